@@ -98,6 +98,8 @@ test('a lost device, a role, a recovery and a leaver, and the audit log has them
   const phone = await withCode(t, paul, 'paul', { userAgent: 'Mozilla/5.0 (Android 16; Mobile; rv:150.0) Gecko/150.0 Firefox/150.0' });
   const hasLabel = async () => (await post(page, 'admin/user', { user: 'oskar', target: 'paul' })).devices.some(({ label }) => label === 'Firefox on Android');
   while (!(await hasLabel())) await page.evaluate(() => new Promise(requestAnimationFrame));
+  const body = JSON.stringify({ user: 'paul', device: 'stolen', password: PASSWORD });
+  await fetch(`${server.origin}/api/v1/sign-in/password`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
   await enter(page, 'a:has-text("Console")');
   await enter(page, 'nav a:has-text("Users")');
   await enter(page, '[aria-label="Search users"]', 'len');
@@ -111,6 +113,10 @@ test('a lost device, a role, a recovery and a leaver, and the audit log has them
   await page.keyboard.press('Enter');
   await enter(page, inDialog('Sign out this device'));
   await phone.waitForSelector('text=This browser was signed out');
+  await page.waitForSelector('dialog', { state: 'detached' });
+  await enter(page, '[aria-label="Lost or stolen: stolen"]');
+  await enter(page, inDialog('Revoke as lost or stolen'));
+  await page.waitForSelector('text=The device is locked out');
 
   await confirm(page, 'Make administrator', 'Change the role', 'The role is changed');
   await open(paul, 'users/oskar', 'Oskar');
@@ -143,7 +149,7 @@ test('a lost device, a role, a recovery and a leaver, and the audit log has them
   await enter(page, '[name=actor]', 'oskar');
   await page.waitForSelector('td:has-text("A command")', { state: 'detached' });
   const actions = (await saved(page, 'Save as CSV')).slice(1).map((row) => row.split(',').slice(3, 5).join(' ').replaceAll('"', ''));
-  assert.deepEqual(actions, ['resume', 'erase', 'suspend', 'recover', 'sign-out', 'role', 'revoke-device'].map((action) => `${action} paul`));
+  assert.deepEqual(actions, ['resume', 'erase', 'suspend', 'recover', 'sign-out', 'role', 'revoke-device', 'retire-device'].map((action) => `${action} paul`));
   assert.equal(await page.locator('tbody tr').count(), actions.length);
 });
 

@@ -40,6 +40,10 @@ pub(crate) enum AdminRequest {
         user: String,
         device: String,
     },
+    RetireDevice {
+        user: String,
+        device: String,
+    },
     ListDevices {
         user: String,
     },

@@ -33,6 +33,9 @@ use crate::management;
 use crate::status::Status;
 use crate::upgrade::Deployment;
 
+/// Note on the revocation of a device.
+const LOST_NOTE: &str =
+    "note: it counts as lost, so its messages get a warning once another device of the user is online";
 /// Maximum length in bytes of a request from `iris admin`. The longest ones name users whose homes move, or have messages.
 const REQUEST_BYTES: u64 = 128 * 1_024; // layout
 /// Time limit for receiving a request from `iris admin`, and for sending the reply.
@@ -160,12 +163,10 @@ impl AdminSocket {
                 receive(answer).await?;
                 Ok(self.recorded(format!("this token of {user} is refused")).await)
             }
-            AdminRequest::RevokeDevice { user, device } => {
-                let (user, device) = (UserId::new(&user)?, DeviceId::new(&device)?);
-                let (reply, answer) = reply_channel();
-                self.core.revoke_device(user.clone(), device.clone(), reply);
-                receive(answer).await.with_context(|| format!("the device {device} of {user}"))?;
-                Ok(self.recorded(format!("the device {device} of {user} is refused")).await)
+            AdminRequest::RevokeDevice { user, device } => self.revoke_device(&user, &device).await,
+            AdminRequest::RetireDevice { user, device } => {
+                let text = accounts::retire_device(&self.core, &user, &device).await?;
+                Ok(self.recorded(text).await)
             }
             AdminRequest::ListDevices { user } => {
                 let user = UserId::new(&user)?;
@@ -244,6 +245,14 @@ impl AdminSocket {
             Some(warning) => format!("{text}\nwarning: {warning}"),
             None => text,
         }
+    }
+
+    async fn revoke_device(&self, user: &str, device: &str) -> Result<String> {
+        let subject = format!("the device {device} of {user}");
+        let (reply, answer) = reply_channel();
+        self.core.revoke_device(UserId::new(user)?, DeviceId::new(device)?, reply);
+        receive(answer).await.context(subject.clone())?;
+        Ok(self.recorded(format!("{subject} is refused\n{LOST_NOTE}")).await)
     }
 
     async fn lift(&self, lift: Lift) -> Result<String> {

@@ -282,10 +282,14 @@ pub(crate) enum Admin {
         /// because tokens may be dated one second ahead. A token made after it works
         #[arg(long, required_unless_present = "token", conflicts_with = "token")]
         user: Option<UserId>,
-        /// Refuse only this device of the user, for ever. Also refuses the user's present tokens that name no device,
-        /// because any device could use them. `iris admin devices` lists the names
+        /// Refuse only this device of the user, for ever, as lost or stolen: the messages written on it get a warning.
+        /// Also refuses the user's present tokens that name no device, because any device could use them.
+        /// `iris admin devices` lists the names
         #[arg(long, requires = "user")]
         device: Option<DeviceId>,
+        /// The device is only no longer used, and nobody else has it: its messages get no warning
+        #[arg(long, requires = "device")]
+        retired: bool,
         /// Refuse this token
         #[arg(long)]
         token: Option<String>,

@@ -12,37 +12,42 @@ use crate::support::{Chat, DevServer, PATIENCE, iris, lines_of, run};
 
 /// Returns the command that runs a client as on a real server. It does not get a recovery key from `iris dev`.
 fn client(server: &DevServer, user: &str, device: &str) -> Command {
-    let (ready, token) = (server.ready(), server.directory().join(format!("{user}.token")));
+    client_of(iris(), server, user, device)
+}
+
+/// Returns the same for any version of the program.
+pub(crate) fn client_of(mut command: Command, server: &DevServer, user: &str, device: &str) -> Command {
+    let (ready, token) = (server.ready(), server.directory().join(format!("{user}-{device}.token")));
     if !token.exists() {
         std::fs::write(
             &token,
-            run(iris().args(["token", "--user", user, "--dir"]).arg(server.directory())).1,
+            run(iris().args(["token", "--user", user, "--device", device, "--dir"]).arg(server.directory()))
+                .1,
         )
         .unwrap();
     }
-    let mut command = iris();
     command.args(["chat", "--as", user, "--device", device, "--server", ready["address"].as_str().unwrap()]);
     command.args(["--ca", ready["ca_file"].as_str().unwrap(), "--token-file"]).arg(token);
     command.arg("--state").arg(server.directory().join(format!("{user}-{device}")));
     command
 }
 
-fn start(server: &DevServer, user: &str, device: &str) -> Chat {
+pub(crate) fn start(server: &DevServer, user: &str, device: &str) -> Chat {
     Chat::spawn(client(server, user, device).arg("--json"))
 }
 
-fn synced(mut chat: Chat) -> Chat {
+pub(crate) fn synced(mut chat: Chat) -> Chat {
     chat.wait_for("synced");
     chat
 }
 
-fn done(chat: &mut Chat, command: &str, fields: Value) {
+pub(crate) fn done(chat: &mut Chat, command: &str, fields: Value) {
     let answer = chat.ask(command, fields, "done");
     assert!(answer.get("code").is_none(), "{command}: {answer}");
 }
 
 /// Sends a text to `{"to": USER}` or `{"group": GROUP}`, and waits until it is sent.
-fn say(chat: &mut Chat, to: &Value, text: &str) {
+pub(crate) fn say(chat: &mut Chat, to: &Value, text: &str) {
     let mut send = to.clone();
     send["text"] = json!(text);
     let sent = chat.ask("send", send, "sent");
@@ -50,7 +55,7 @@ fn say(chat: &mut Chat, to: &Value, text: &str) {
 }
 
 /// Waits for a text, and checks that it was encrypted.
-fn hear(chat: &mut Chat, text: &str) {
+pub(crate) fn hear(chat: &mut Chat, text: &str) {
     let is_it = |message: &&Value| message["text"] == text;
     let seen =
         chat.seen.iter().filter_map(|event| event.get("message").or(event.get("decrypted"))).find(is_it);
@@ -60,7 +65,7 @@ fn hear(chat: &mut Chat, text: &str) {
 }
 
 /// Returns the texts in the history of `{"with": USER}` or `{"group": GROUP}`, or why they are unreadable.
-fn history(chat: &mut Chat, with: &Value) -> Vec<String> {
+pub(crate) fn history(chat: &mut Chat, with: &Value) -> Vec<String> {
     let (mut question, from) = (with.clone(), chat.seen.len());
     question["limit"] = json!(1_000);
     chat.ask("history", question, "history_end");
@@ -70,12 +75,12 @@ fn history(chat: &mut Chat, with: &Value) -> Vec<String> {
         .collect()
 }
 
-fn group(owner: &mut Chat, members: &[&str]) -> Value {
+pub(crate) fn group(owner: &mut Chat, members: &[&str]) -> Value {
     let fields = json!({"name": "Tea", "members": members, "policy": ["admins_add"]});
     json!({"group": owner.ask("group_create", fields, "group")["group"].as_str().unwrap()})
 }
 
-fn assert_no_alarm(chats: &[&Chat]) {
+pub(crate) fn assert_no_alarm(chats: &[&Chat]) {
     let mut events = chats.iter().flat_map(|chat| &chat.seen);
     assert_eq!(events.find(|event| event.get("alarm").is_some()), None);
 }
@@ -238,6 +243,7 @@ fn terminal_removes_a_lost_device_and_resets_the_identity_and_a_script_logs_no_c
     assert_eq!(bob.ask("contact", json!({"user": "alice"}), "contact")["devices"], json!(["terminal"]));
 
     enter("/strict on", "strict checks are on");
+    enter("", "* done");
     bob.ask("strict", json!({}), "done");
     assert!(bob.seen.iter().any(|event| event["strict"]["on"] == false));
 

@@ -20,6 +20,7 @@ mod groups;
 mod interface;
 mod invitations;
 mod isolation;
+mod lost_devices;
 mod lost_region;
 mod metrics;
 mod missing_data;

@@ -19,6 +19,8 @@ impl Format {
     pub const AUTHOR_IDS: Self = Self(2);
     /// An account may have an invitation key, and the server may hold the secret of one.
     pub const INVITATION_KEYS: Self = Self(2);
+    /// A revoked device has the cause of its revocation.
+    pub const REVOCATION_CAUSES: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self::AUTHOR_IDS;
     /// The newest format that a release has written. It and all earlier ones never change.

@@ -12,7 +12,8 @@ pub use key_log::{
 };
 pub use user_keys::{
     AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, HELD_SECRET_VALUE, KeyBackupRecord,
-    PrekeyCount, PutPrekeys, ReadDeviceList, ReadKeyBackup, SharedValue, SharedValuePage, USER_KEY_VALUE,
+    PrekeyCount, PutPrekeys, ReadDeviceList, ReadKeyBackup, RevocationCause, SharedValue, SharedValuePage,
+    USER_KEY_VALUE,
 };
 
 use bytes::Bytes;

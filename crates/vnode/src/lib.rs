@@ -69,7 +69,7 @@ pub use events::{ChunkReader, ChunkWriter, Event};
 pub use forward::{Forward, QueuedForward, Recipient};
 pub use group::Group;
 pub use nonces::Nonces;
-pub use revoked_devices::RevokedDevices;
+pub use revoked_devices::{RevokedDevice, RevokedDevices};
 pub use times::Times;
 pub use user_conversation::UserConversation;
 pub use user_state::UserState;

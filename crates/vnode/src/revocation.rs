@@ -3,16 +3,17 @@
 //!
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
 //! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
-//! remains 1; 8 an erasure.
+//! remains 1; 8 an erasure; 9 a retired device: its name.
 
 use bytes::{BufMut, Bytes};
+use iris_types::keys::RevocationCause;
 use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::{DeviceId, Timestamp, UserId};
 
 use crate::account::{Account, Field as _, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
-use crate::{ChunkNumber, UserState, attach, revoke_tokens};
+use crate::{ChunkNumber, RevokedDevice, UserState, attach, revoke_tokens};
 
 /// A record that a right of a user was withdrawn, and when. It is kept so that the revocation can be applied
 /// again after a restore.
@@ -33,6 +34,8 @@ pub enum Revoked {
         expires_at: Timestamp,
     },
     Device(DeviceId),
+    /// A device whose revocation has the cause [`RevocationCause::Retired`].
+    RetiredDevice(DeviceId),
     /// The account's link, if it was made before the revocation.
     Link,
     /// The account's link, passwords and passkeys, if they were set before the revocation.
@@ -63,13 +66,15 @@ impl Revocation {
             Revoked::Token { id, expires_at } => {
                 vec![revoke_tokens::revoke_token(state, user, (*id, *expires_at), now, chunk)]
             }
-            Revoked::Device(device) => {
+            Revoked::Device(device) | Revoked::RetiredDevice(device) => {
+                let is_retired = matches!(self.revoked, Revoked::RetiredDevice(_));
+                let cause = if is_retired { RevocationCause::Retired } else { RevocationCause::Unknown };
                 state.devices.get_or_insert_default().list.retain(|registered| registered.name != *device);
                 let revoked = state.revoked.get_or_insert_default();
                 if !revoked.contains(device) {
-                    revoked.list.push((device.clone(), at));
+                    revoked.list.push(RevokedDevice { name: device.clone(), at, cause });
                     // The first server has forgotten the oldest ones, too, to make room for this one.
-                    revoked.list.sort_by_key(|(_, at)| *at);
+                    revoked.list.sort_by_key(|revoked| revoked.at);
                     revoked.list.drain(..revoked.list.len().saturating_sub(REVOKED_DEVICES_MAX));
                 }
                 let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };
@@ -110,7 +115,7 @@ impl Revocation {
             // A session seems to begin in the future if the clock was set back.
             Revoked::AllTokens => session.created_at.min(now) <= self.at,
             Revoked::Token { id, .. } => session.token == *id,
-            Revoked::Device(device) => session.device == *device,
+            Revoked::Device(device) | Revoked::RetiredDevice(device) => session.device == *device,
             // Each session that these changes end has a revocation of its own.
             Revoked::Link
             | Revoked::Credentials
@@ -143,6 +148,10 @@ impl Revocation {
             }
             Revoked::Device(device) => {
                 bytes.put_u8(3);
+                put_name(bytes, device.as_bytes());
+            }
+            Revoked::RetiredDevice(device) => {
+                bytes.put_u8(9);
                 put_name(bytes, device.as_bytes());
             }
             Revoked::Link => bytes.put_u8(4),
@@ -183,6 +192,7 @@ impl Revocation {
             5 => Revoked::Credentials,
             6 => Revoked::Account,
             8 => Revoked::Erased,
+            9 => Revoked::RetiredDevice(reader.device()?),
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };
@@ -209,10 +219,12 @@ mod tests {
     #[test]
     fn repeated_revocations_refuse_what_they_refused_and_no_later_token() {
         let phone = DeviceId::new("phone").unwrap();
+        let old = DeviceId::new("old").unwrap();
         let all = [
             Revoked::AllTokens,
             Revoked::Token { id: [2; 16], expires_at: NOW },
             Revoked::Device(phone.clone()),
+            Revoked::RetiredDevice(old.clone()),
         ]
         .map(|revoked| Revocation { user: UserId::new("alice").unwrap(), at: AT, revoked });
         assert_eq!(Revocation::decode_all(Revocation::encode_all(&all)).unwrap(), all);
@@ -223,6 +235,10 @@ mod tests {
         let later = AT.plus_millis(TOKEN_AHEAD_MS_MAX + 1);
         assert!(state.is_revoked(&token(1, AT)) && state.is_revoked(&token(2, later)));
         assert!(!state.is_revoked(&token(1, later)));
-        assert_eq!(state.revoked.unwrap().list, [(phone, AT)]);
+        let expected = [(phone, RevocationCause::Unknown), (old, RevocationCause::Retired)];
+        assert_eq!(
+            state.revoked.unwrap().list,
+            expected.map(|(name, cause)| RevokedDevice { name, at: AT, cause })
+        );
     }
 }

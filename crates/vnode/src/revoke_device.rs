@@ -1,9 +1,10 @@
 //! Decides the revocation of a device by its user. It cannot be undone.
 
+use iris_types::keys::RevocationCause;
 use iris_types::{DeviceId, ErrorCode, UserId};
 
 use crate::events::Event;
-use crate::{ChunkNumber, Times, UserState, attach};
+use crate::{ChunkNumber, RevokedDevice, Times, UserState, attach};
 
 /// Revokes a device. Returns the events that have to be committed in one chunk, or `None` if the device is revoked
 /// already.
@@ -15,6 +16,7 @@ pub fn decide(
     state: &mut UserState,
     user: &UserId,
     device: &DeviceId,
+    cause: RevocationCause,
     times: Times,
     chunk: ChunkNumber,
 ) -> Result<Option<[Event; 3]>, ErrorCode> {
@@ -29,7 +31,7 @@ pub fn decide(
     revoked.correct_dates(times);
     revoked.make_room(now)?;
     list.remove(index);
-    revoked.list.push((device.clone(), now));
+    revoked.list.push(RevokedDevice { name: device.clone(), at: now, cause });
     let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };
     let [devices, cursors] = attach::devices_events(state, user, now, chunk);
     Ok(Some([revoked, devices, cursors]))

@@ -1,25 +1,36 @@
 //! Devices that a user has revoked. They are refused at every login.
 //!
-//! Layout of the row: number of devices, each: name, revoked-at. They are not in the row of the registered devices,
-//! because that row is written with each login.
+//! Layout of the row: number of devices, each: name, revoked-at; tagged field 1: the cause of each, in one byte.
+//! They are not in the row of the registered devices, because that row is written with each login.
 
 use bytes::Bytes;
+use iris_types::keys::RevocationCause;
 use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX, TOKEN_LIFETIME_S_MAX};
 use iris_types::{DeviceId, ErrorCode, Timestamp};
 
 use crate::Times;
-use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
+use crate::codec::{Malformed, Reader, put_date, put_name, put_tagged, put_varint};
+
+const TAG_CAUSES: u64 = 1;
 
 /// Revoked devices of one user, in the order of their revocation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RevokedDevices {
-    pub list: Vec<(DeviceId, Timestamp)>,
+    pub list: Vec<RevokedDevice>,
+}
+
+/// A device, with the time and the cause of its revocation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RevokedDevice {
+    pub name: DeviceId,
+    pub at: Timestamp,
+    pub cause: RevocationCause,
 }
 
 impl RevokedDevices {
     #[must_use]
     pub fn contains(&self, device: &DeviceId) -> bool {
-        self.list.iter().any(|(name, _)| name == device)
+        self.list.iter().any(|revoked| revoked.name == *device)
     }
 
     /// Returns `true` if a token that names no device and was issued at `issued_at` has to be refused. A revoked device
@@ -27,7 +38,7 @@ impl RevokedDevices {
     /// clock of their issuer may have been ahead.
     #[must_use]
     pub fn refuses_unbound(&self, issued_at: Timestamp) -> bool {
-        let last = self.list.iter().map(|(_, revoked_at)| *revoked_at).max();
+        let last = self.list.iter().map(|revoked| revoked.at).max();
         last.is_some_and(|revoked_at| issued_at <= revoked_at.plus_millis(TOKEN_AHEAD_MS_MAX))
     }
 
@@ -36,10 +47,10 @@ impl RevokedDevices {
     ///
     /// Fails with [`ErrorCode::TooManyDevices`] if the list is full and such tokens may still be valid.
     pub(crate) fn make_room(&mut self, now: Timestamp) -> Result<(), ErrorCode> {
-        let Some((_, oldest)) = self.list.first().filter(|_| self.list.len() >= REVOKED_DEVICES_MAX) else {
+        let Some(oldest) = self.list.first().filter(|_| self.list.len() >= REVOKED_DEVICES_MAX) else {
             return Ok(()); // There is room.
         };
-        if now.millis_since(*oldest) <= TOKEN_LIFETIME_S_MAX * 1_000 + TOKEN_AHEAD_MS_MAX {
+        if now.millis_since(oldest.at) <= TOKEN_LIFETIME_S_MAX * 1_000 + TOKEN_AHEAD_MS_MAX {
             return Err(ErrorCode::TooManyDevices);
         }
         self.list.remove(0);
@@ -49,7 +60,7 @@ impl RevokedDevices {
     /// Corrects dates that were stored while the server's clock was ahead. Returns `true` if there were any.
     pub(crate) fn correct_dates(&mut self, times: Times) -> bool {
         let wrong =
-            self.list.iter_mut().filter_map(|(_, revoked_at)| times.correct(revoked_at, 0).then_some(()));
+            self.list.iter_mut().filter_map(|revoked| times.correct(&mut revoked.at, 0).then_some(()));
         wrong.count() > 0
     }
 
@@ -57,9 +68,13 @@ impl RevokedDevices {
     pub fn encode(&self) -> Bytes {
         let mut bytes = Vec::with_capacity(2 + self.list.len() * 24);
         put_varint(&mut bytes, self.list.len() as u64);
-        for (name, revoked_at) in &self.list {
-            put_name(&mut bytes, name.as_bytes());
-            put_date(&mut bytes, *revoked_at);
+        for revoked in &self.list {
+            put_name(&mut bytes, revoked.name.as_bytes());
+            put_date(&mut bytes, revoked.at);
+        }
+        if self.list.iter().any(|revoked| revoked.cause != RevocationCause::Unknown) {
+            let causes: Vec<u8> = self.list.iter().map(|revoked| revoked.cause as u8).collect();
+            put_tagged(&mut bytes, TAG_CAUSES, &causes);
         }
         Bytes::from(bytes)
     }
@@ -72,9 +87,20 @@ impl RevokedDevices {
         let mut reader = Reader::new(bytes, "revoked devices row");
         let mut list = Vec::new();
         for _ in 0..reader.count()? {
-            list.push((reader.device()?, reader.date()?));
+            list.push(RevokedDevice {
+                name: reader.device()?,
+                at: reader.date()?,
+                cause: RevocationCause::Unknown,
+            });
         }
-        reader.end()?;
+        let mut fields = reader.tagged();
+        if let Some(mut causes) = fields.take(TAG_CAUSES)? {
+            for revoked in &mut list {
+                revoked.cause = RevocationCause::from_byte(causes.u8()?).ok_or(causes.malformed())?;
+            }
+            causes.end()?;
+        }
+        fields.end()?;
         Ok(Self { list })
     }
 

@@ -26,7 +26,7 @@ pub enum AdminCommand {
     RevokeToken { user: UserId, token: [u8; 16], expires_at: Timestamp },
     /// Lists the user's devices.
     ListDevices { user: UserId },
-    /// Revokes one of the user's devices: closes its connection and refuses its later logins.
+    /// Revokes one of the user's devices as lost: closes its connection and refuses its later logins.
     RevokeDevice { user: UserId, device: DeviceId },
     /// Revokes tokens or a device again, because the restore of a backup has undone their revocation.
     Repeat(Revocation),

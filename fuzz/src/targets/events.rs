@@ -2,6 +2,7 @@
 //! with the same meaning, and its rows can be built.
 
 use bytes::Bytes;
+use iris_types::keys::RevocationCause;
 use iris_types::keys::{KeyAnswer, KeyEvent, KeyNotice};
 use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, DeviceId, DeviceLabel, Epoch, Fingerprint,
@@ -17,7 +18,7 @@ use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPerio
 use iris_vnode::message_ids::IdKey;
 use iris_vnode::{
     BodyReference, ChunkReader, ChunkWriter, Devices, EntryBody, Event, Forward, Malformed, Recipient,
-    RevokedDevices, Side, StoredMessage, UserConversation, rows, settings,
+    RevokedDevice, RevokedDevices, Side, StoredMessage, UserConversation, rows, settings,
 };
 
 type Committed = (VnodeId, Epoch, Event);
@@ -267,7 +268,10 @@ fn some_devices() -> Option<Devices> {
 }
 
 fn some_revoked() -> Option<RevokedDevices> {
-    Some(RevokedDevices { list: vec![(DeviceId::new("old").ok()?, Timestamp(1_700_000_000_002))] })
+    let name = DeviceId::new("old").ok()?;
+    Some(RevokedDevices {
+        list: vec![RevokedDevice { name, at: Timestamp(1_700_000_000_002), cause: RevocationCause::Unknown }],
+    })
 }
 
 pub(crate) fn some_message() -> Option<InboxMessage> {

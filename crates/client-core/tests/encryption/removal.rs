@@ -3,6 +3,7 @@
 use iris_client_core::{ClientEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus};
 use iris_protocol::Versions;
 use iris_types::ErrorCode;
+use iris_types::keys::RevocationCause;
 use iris_types::request::{Request, RevokeDevice};
 
 use super::account::{
@@ -120,4 +121,37 @@ fn device_whose_session_the_server_has_ended_is_retired_after_a_minute() {
     world.approve(0, 1);
     world.calm();
     assert_in_order(&world, &[0, 1]);
+}
+
+fn revoke_at_server(world: &mut World, name: &str, cause: RevocationCause) {
+    world.change_keys("alice", |keys| {
+        assert!(keys.sessions.remove(&device(name)));
+        keys.revoked.insert(device(name), cause);
+    });
+}
+
+#[test]
+fn revoked_device_counts_as_lost_unless_the_server_knows_that_it_was_retired() {
+    use RevocationCause::{Lost, Retired, Unknown};
+    for cause in [Lost, Retired, Unknown] {
+        let mut world = alice_with(&["phone", "laptop"]);
+        revoke_at_server(&mut world, "laptop", cause);
+        world.run_for_ms(5_000);
+        assert_eq!(removals(&world).len(), usize::from(cause == Lost), "{cause:?}");
+        world.run_for_ms(65_000);
+        assert_eq!(removals(&world), [("laptop".to_owned(), cause != Retired)]);
+        assert_eq!(secrets(&world, 0).secret_count(), 2);
+    }
+}
+
+#[test]
+fn new_device_removes_the_only_other_one_that_was_revoked_before_it_came() {
+    let mut world = alice_with(&["phone"]);
+    let key = create_recovery_key(&mut world, 0, None);
+    revoke_at_server(&mut world, "phone", RevocationCause::Lost);
+    let desk = add(&mut world, "alice", "desk");
+    world.carry_out(desk, EncryptionQuery::Recover { key });
+    world.calm();
+    assert_eq!(removals(&world), [("phone".to_owned(), true)]);
+    assert!(!secrets(&world, 0).is_current(&list(&world, "alice")));
 }

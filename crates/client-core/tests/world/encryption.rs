@@ -87,8 +87,11 @@ impl World {
 
     pub(super) fn close_revoked(&mut self) {
         for device in &mut self.devices {
-            let is_revoked =
-                self.server.keys.get(&device.user).is_some_and(|keys| keys.revoked.contains(&device.name));
+            let is_revoked = self
+                .server
+                .keys
+                .get(&device.user)
+                .is_some_and(|keys| keys.revoked.contains_key(&device.name));
             if let Some(session) = device.session.as_mut().filter(|session| is_revoked && session.logged_in) {
                 session.logged_in = false;
                 session.connection.close(ErrorCode::DeviceRevoked);

@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
+use iris_types::keys::RevocationCause;
 use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
 use iris_types::request::{
     Answer, Attached, ConversationPage, CursorCheck, HistoryFrom, HistoryPage, InboxPage, ListConversations,
@@ -143,8 +144,13 @@ impl Server {
             Request::Keys(_) if self.is_old => self.refused(ErrorCode::UnknownOpcode),
             Request::Keys(request) => self.key_request(user, device, request, &mut pushes),
             Request::ListDevices if self.keys.contains_key(user) => Answer::Devices(self.sessions(user)),
-            Request::RevokeDevice(RevokeDevice { device }) if self.keys.contains_key(user) => {
-                self.revoke(user, &device, &mut pushes)
+            Request::RevokeDevice(revoke) if self.keys.contains_key(user) => {
+                let cause = if revoke.device == *device {
+                    RevocationCause::Retired
+                } else {
+                    RevocationCause::Unknown
+                };
+                self.revoke(user, &revoke.device, cause, &mut pushes)
             }
             Request::ListDevices => Answer::Devices(self.devices.clone()),
             Request::RenameDevice(RenameDevice { device, label }) => self.change(&device, |known| {

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use bytes::Bytes;
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, HELD_SECRET_VALUE, KeyAnswer,
-    KeyBackupRecord, KeyNotice, KeyRequest, PrekeyCount, PutPrekeys, ReadKeyBackup, SharedValue,
-    SharedValuePage, USER_KEY_VALUE,
+    KeyBackupRecord, KeyNotice, KeyRequest, PrekeyCount, PutPrekeys, ReadKeyBackup, RevocationCause,
+    SharedValue, SharedValuePage, USER_KEY_VALUE,
 };
 use iris_types::limits::{ONE_TIME_PREKEYS_MAX, SHARED_VALUES_MAX};
 use iris_types::request::Answer;
@@ -19,7 +19,7 @@ use super::{Pushes, Server};
 #[derive(Clone, Default)]
 pub(crate) struct UserKeys {
     pub(crate) sessions: BTreeSet<DeviceId>,
-    pub(crate) revoked: BTreeSet<DeviceId>,
+    pub(crate) revoked: BTreeMap<DeviceId, RevocationCause>,
     pub(crate) entries: Vec<Bytes>,
     identity: u32,
     pub(crate) prekeys: BTreeMap<DeviceId, Prekeys>,
@@ -49,7 +49,7 @@ impl Server {
 
     pub(crate) fn sign_in(&mut self, user: &UserId, device: &DeviceId) -> Result<(), Refusal> {
         match self.keys.get_mut(user) {
-            Some(keys) if keys.revoked.contains(device) => return Err(ErrorCode::DeviceRevoked.into()),
+            Some(keys) if keys.revoked.contains_key(device) => return Err(ErrorCode::DeviceRevoked.into()),
             Some(keys) => drop(keys.sessions.insert(device.clone())),
             None => {}
         }
@@ -67,13 +67,19 @@ impl Server {
             .collect()
     }
 
-    pub(crate) fn revoke(&mut self, user: &UserId, device: &DeviceId, pushes: &mut Pushes) -> Answer {
+    pub(crate) fn revoke(
+        &mut self,
+        user: &UserId,
+        device: &DeviceId,
+        cause: RevocationCause,
+        pushes: &mut Pushes,
+    ) -> Answer {
         let keys = self.keys_of(user);
         if keys.sessions.remove(device) {
-            keys.revoked.insert(device.clone());
+            keys.revoked.insert(device.clone(), cause);
             keys.prekeys.remove(device);
             self.notify(user, pushes);
-        } else if !keys.revoked.contains(device) {
+        } else if !keys.revoked.contains_key(device) {
             return self.refused(ErrorCode::UnknownDevice);
         }
         Answer::Done
@@ -169,6 +175,7 @@ impl UserKeys {
             lacks_encryption,
             user_key: self.values.get(USER_KEY_VALUE.as_bytes()).filter(|_| ends_list).cloned(),
             invitation: self.invitation.clone().filter(|_| last == 0 && !lacks_encryption),
+            revoked: self.revoked.clone().into_iter().collect(),
         })
     }
 

@@ -1,11 +1,12 @@
 //! The state of users.
 
 use iris_tables::Table;
+use iris_types::keys::RevocationCause;
 use iris_types::{Offset, Timestamp, UserId};
 use iris_vnode::codec::Reader;
 use iris_vnode::devices::Device;
 use iris_vnode::rows::{self, DUE, PendingWork, UnsentReceipts};
-use iris_vnode::{Devices, Malformed, RevokedDevices, settings};
+use iris_vnode::{Devices, Malformed, RevokedDevice, RevokedDevices, settings};
 
 use crate::ConversionError;
 use crate::new_store::VnodeWriter;
@@ -82,7 +83,7 @@ fn read_dated(value: &mut Reader) -> Result<Vec<([u8; 16], Timestamp)>, Malforme
 fn read_revoked_devices(value: &mut Reader) -> Result<RevokedDevices, Malformed> {
     let mut list = Vec::new();
     for _ in 0..value.u16()? {
-        list.push((value.device()?, Timestamp(0)));
+        list.push(RevokedDevice { name: value.device()?, at: Timestamp(0), cause: RevocationCause::Unknown });
         let _revoked_at = value.u64()?;
     }
     Ok(RevokedDevices { list })

@@ -13,7 +13,11 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Devices { user, server } => {
             run_request(server, &AdminRequest::ListDevices { user: user.to_string() })
         }
-        Admin::Revoke { user, device, token, server } => {
+        Admin::Revoke { user: Some(user), device: Some(device), retired: true, server, .. } => run_request(
+            server,
+            &AdminRequest::RetireDevice { user: user.to_string(), device: device.to_string() },
+        ),
+        Admin::Revoke { user, device, token, server, .. } => {
             run_request(server, &revocation(user.as_ref(), device.as_ref(), token.as_deref())?)
         }
         Admin::Home(arguments) => super::homes::run(arguments),

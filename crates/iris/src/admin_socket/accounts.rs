@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, bail};
 use iris_core::Core;
-use iris_types::UserId;
+use iris_types::{DeviceId, ErrorCode, UserId};
 use iris_worker::account::{
     AccountAnswer, AccountCall, AccountRefusal, DisplayName, Role, SecretHash, Summary,
 };
@@ -65,6 +65,18 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
         list(core, user).await.context("cannot add the user to the directory: repeat the command")?;
     }
     Ok(reply(user, change, was_known))
+}
+
+/// Revokes a device that is only no longer used. Returns the text for the operator.
+pub(super) async fn retire_device(core: &Core, user: &str, device: &str) -> Result<String> {
+    let subject = format!("the device {device} of {user}");
+    match core.ask(&UserId::new(user)?, AccountCall::RetireDevice { device: DeviceId::new(device)? }).await {
+        Ok(_) => Ok(format!("{subject} is refused")),
+        Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownOpcode => {
+            bail!(Unchanged("--retired works only after `iris upgrade --finish`".to_owned()))
+        }
+        Err(refusal) => Err(refused(refusal, format!("{subject}: {refusal}"))),
+    }
 }
 
 fn reply(user: &UserId, change: &AccountChange, was_known: bool) -> String {

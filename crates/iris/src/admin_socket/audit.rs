@@ -72,6 +72,7 @@ fn is_urgent(request: &AdminRequest) -> bool {
         | AdminRequest::RevokeUser { .. }
         | AdminRequest::RevokeToken { .. }
         | AdminRequest::RevokeDevice { .. }
+        | AdminRequest::RetireDevice { .. }
         | AdminRequest::Account { change: AccountChange::Suspend, .. } => true,
         AdminRequest::Account { change: AccountChange::SetRole { role }, .. } => {
             role == Role::Standard.name()
@@ -101,6 +102,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         AdminRequest::RevokeDevice { user, device } => {
             Action::new("revoke-device").about(user).detail(device)
         }
+        AdminRequest::RetireDevice { user, device } => Action::new("retire-device").about(user).detail(device),
         AdminRequest::Plan(PlanChange::Pin { vnode, core }) => {
             let place = core.as_deref().unwrap_or("any core");
             Action::new("plan").detail(format_args!("move vnode {vnode} to {place}"))

@@ -1,7 +1,9 @@
 //! Upgrades from the latest release, with its real binary, as `docs/how-to/upgrade.md` describes them. The variable
-//! `IRIS_PREVIOUS` names that binary; `cargo xtask test --full` builds it. All clients are those of the release, and encrypt.
+//! `IRIS_PREVIOUS` names that binary; `cargo xtask test --full` builds it. All clients encrypt, and outside `clients` they are those
+//! of the release.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
+mod clients;
 mod cluster;
 mod one_machine;
 mod regions;

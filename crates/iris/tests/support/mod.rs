@@ -281,6 +281,8 @@ pub struct Chat {
     lines: Receiver<String>,
     /// All events that the client has written so far.
     pub seen: Vec<Value>,
+    /// Maximum time to wait for one of its events.
+    pub patience: Duration,
     asked: u64,
 }
 
@@ -306,7 +308,7 @@ impl Chat {
         let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(errors).spawn().unwrap();
         let input = child.stdin.take();
         let lines = lines_of(child.stdout.take().unwrap());
-        Self { child, input, lines, seen: Vec::new(), asked: 0 }
+        Self { child, input, lines, seen: Vec::new(), patience: PATIENCE, asked: 0 }
     }
 
     /// Sends one line to the client.
@@ -335,10 +337,10 @@ impl Chat {
 
     /// Waits for an event that has one of these names and for which `test` returns `true`.
     pub fn wait_until_any(&mut self, names: &[&str], test: impl Fn(&Value) -> bool) -> Value {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + self.patience;
         loop {
             let Ok(line) = self.lines.recv_timeout(deadline.saturating_duration_since(Instant::now())) else {
-                panic!("none of {names:?} in {PATIENCE:?}; seen: {:#?}", self.seen);
+                panic!("none of {names:?} in {:?}; seen: {:#?}", self.patience, self.seen);
             };
             let event: Value = serde_json::from_str(&line).unwrap();
             self.seen.push(event.clone());

@@ -5,7 +5,7 @@
 use bytes::Bytes;
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyBackupRecord, PrekeyCount, PutPrekeys,
-    ReadDeviceList, ReadKeyBackup, SharedValue, SharedValuePage,
+    ReadDeviceList, ReadKeyBackup, RevocationCause, SharedValue, SharedValuePage,
 };
 use iris_types::limits::{
     DEVICE_LIST_ENTRY_BYTES_MAX, DEVICES_PER_USER_MAX, KEY_BACKUP_PAGE_MAX, KEY_BACKUP_RECORD_BYTES_MAX,
@@ -22,6 +22,8 @@ const TAG_LACKS_ENCRYPTION: u8 = 1;
 /// Tags of the fields in a DeviceList frame with the user key and with the invitation.
 const TAG_USER_KEY: u8 = 2;
 const TAG_INVITATION: u8 = 3;
+/// Tag of the field in a DeviceList frame with the revoked devices.
+const TAG_REVOKED: u8 = 4;
 /// Tag of the empty field in a ReadDeviceList frame which asks for a first key.
 const TAG_WANTS_FIRST_KEY: u8 = 1;
 
@@ -87,7 +89,8 @@ impl Payload for ReadDeviceList {
 /// 12  4  position after which the entries begin
 /// 16  1  1 when the user is known
 /// 17     list of entries (bytes), list of active devices (names)
-///        tagged fields: 1 = the user's clients do not encrypt (empty), 2 = user key, 3 = invitation
+///        tagged fields: 1 = the user's clients do not encrypt (empty), 2 = user key, 3 = invitation,
+///        4 = list of revoked devices: name, cause (1)
 /// ```
 impl Payload for DeviceListPage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -104,6 +107,15 @@ impl Payload for DeviceListPage {
                 put_long(out, bytes);
             }
         }
+        if !self.revoked.is_empty() {
+            let mut field = Vec::new();
+            put_list(&mut field, &self.revoked, |out, (device, cause)| {
+                put_name(out, device.as_bytes());
+                out.push(*cause as u8);
+            });
+            out.push(TAG_REVOKED);
+            put_long(out, &field);
+        }
     }
 
     fn read(reader: &mut Reader<'_>) -> Fields<Self> {
@@ -113,6 +125,7 @@ impl Payload for DeviceListPage {
         let mut lacks_encryption = false;
         let mut user_key = None;
         let mut invitation = None;
+        let mut revoked = Vec::new();
         reader.clone().finish_with(|tag, bytes| {
             // The list is of use without a key, so one of another size counts as absent.
             let key = || fits(bytes, USER_KEY_BYTES_MAX).then(|| Bytes::copy_from_slice(bytes));
@@ -120,12 +133,23 @@ impl Payload for DeviceListPage {
                 TAG_LACKS_ENCRYPTION => lacks_encryption = true,
                 TAG_USER_KEY => user_key = key(),
                 TAG_INVITATION => invitation = key(),
+                TAG_REVOKED => revoked = Reader::new(bytes).list(3, read_revoked)?,
                 _ => {}
             }
             Ok(())
         })?;
-        let page =
-            Self { identity, last, after, entries, active, is_known, lacks_encryption, user_key, invitation };
+        let page = Self {
+            identity,
+            last,
+            after,
+            entries,
+            active,
+            is_known,
+            lacks_encryption,
+            user_key,
+            invitation,
+            revoked,
+        };
         Ok(bounded(is_in_bounds, page))
     }
 }
@@ -347,6 +371,11 @@ impl Payload for SharedValuePage {
 /// Returns `true` if there are 1 to `bytes_max` bytes.
 fn fits(bytes: &[u8], bytes_max: usize) -> bool {
     (1..=bytes_max).contains(&bytes.len())
+}
+
+/// Reads a revoked device. A cause of a later version counts as unknown.
+fn read_revoked(reader: &mut Reader<'_>) -> Result<(DeviceId, RevocationCause), DecodeError> {
+    Ok((read_device(reader)?, RevocationCause::from_byte(reader.u8()?).unwrap_or(RevocationCause::Unknown)))
 }
 
 /// Reads the name of a device in a frame from a server.

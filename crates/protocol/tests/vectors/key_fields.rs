@@ -4,7 +4,8 @@ use bytes::Bytes;
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyEvent,
     KeyEventKind, KeyLogFrom, KeyLogPage, KeyNotice, KeyRequest, PrekeyCount, PutKeyEvent, PutKeyEventPart,
-    PutPrekeys, ReadDeviceList, ReadKeyBackup, ReadKeyEvent, ReadKeyLog, SharedValue, SharedValuePage,
+    PutPrekeys, ReadDeviceList, ReadKeyBackup, ReadKeyEvent, ReadKeyLog, RevocationCause, SharedValue,
+    SharedValuePage,
 };
 use iris_types::{ConversationId, DeviceId, KeyEventNumber, Seq, Timestamp, UserId};
 use serde_json::{Value, json};
@@ -42,7 +43,11 @@ pub(crate) fn request_to_json(request: &KeyRequest) -> (&'static str, Value) {
             ("AppendDeviceList", fields)
         }
         KeyRequest::ReadDeviceList(read) => {
-            ("ReadDeviceList", json!({"user": read.user.as_str(), "after": read.after}))
+            let mut fields = json!({"user": read.user.as_str(), "after": read.after});
+            if read.wants_first_key {
+                fields["wants_first_key"] = true.into();
+            }
+            ("ReadDeviceList", fields)
         }
         KeyRequest::PutPrekeys(put) => (
             "PutPrekeys",
@@ -103,7 +108,7 @@ pub(crate) fn request_from_json(name: &str, fields: &Fields<'_>) -> KeyRequest {
             KeyRequest::ReadDeviceList(ReadDeviceList {
                 user: fields.user("user"),
                 after,
-                wants_first_key: false,
+                wants_first_key: fields.0["wants_first_key"] == true,
             })
         }
         "PutPrekeys" => KeyRequest::PutPrekeys(PutPrekeys {
@@ -143,13 +148,7 @@ pub(crate) fn answer_to_json(answer: &KeyAnswer) -> (&'static str, Value) {
             ("KeyLog", json!({"last": last.0, "created": created.0, "items": items}))
         }
         KeyAnswer::KeyEventBytes(bytes) => ("KeyEventBytes", json!({"bytes": hex(bytes)})),
-        KeyAnswer::DeviceList(page) => (
-            "DeviceList",
-            json!({
-                "identity": page.identity, "last": page.last, "after": page.after, "known": page.is_known,
-                "entries": all_hex(&page.entries), "active": names(&page.active),
-            }),
-        ),
+        KeyAnswer::DeviceList(page) => ("DeviceList", device_list_to_json(page)),
         KeyAnswer::PrekeyCount(PrekeyCount { next, left, signed }) => {
             ("PrekeyCount", json!({"next": next, "left": left, "signed": signed.map(|hash| hex(&hash))}))
         }
@@ -185,17 +184,7 @@ pub(crate) fn answer_from_json(name: &str, fields: &Fields<'_>) -> KeyAnswer {
             KeyAnswer::KeyLog(KeyLogPage { last, created, events: fields.list("items").map(item).collect() })
         }
         "KeyEventBytes" => KeyAnswer::KeyEventBytes(fields.bytes("bytes")),
-        "DeviceList" => KeyAnswer::DeviceList(DeviceListPage {
-            identity: fields.u32("identity"),
-            last: fields.u32("last"),
-            after: fields.u32("after"),
-            entries: fields.texts("entries", |text| unhex(text).into()),
-            active: fields.devices("active"),
-            is_known: fields.flag("known"),
-            lacks_encryption: false,
-            user_key: None,
-            invitation: None,
-        }),
+        "DeviceList" => KeyAnswer::DeviceList(device_list_from_json(fields)),
         "PrekeyCount" => {
             let signed = fields.0["signed"].as_str().map(|text| unhex(text).try_into().unwrap());
             KeyAnswer::PrekeyCount(PrekeyCount { next: fields.u32("next"), left: fields.u16("left"), signed })
@@ -226,6 +215,48 @@ pub(crate) fn notice_from_json(fields: &Fields<'_>) -> KeyNotice {
     let number = fields.key_event("key_event");
     let key_event = (number.0 > 0).then(|| (fields.target("target"), number));
     KeyNotice { key_event, at: Timestamp(fields.u64("at")) }
+}
+
+/// Returns the fields of a DeviceList frame. Tagged fields that the frame lacks are left out.
+fn device_list_to_json(page: &DeviceListPage) -> Value {
+    let mut fields = json!({
+        "identity": page.identity, "last": page.last, "after": page.after, "known": page.is_known,
+        "entries": all_hex(&page.entries), "active": names(&page.active),
+    });
+    if page.lacks_encryption {
+        fields["lacks_encryption"] = true.into();
+    }
+    for (name, field) in [("user_key", &page.user_key), ("invitation", &page.invitation)] {
+        if let Some(bytes) = field {
+            fields[name] = hex(bytes).into();
+        }
+    }
+    if !page.revoked.is_empty() {
+        let revoked = page.revoked.iter();
+        fields["revoked"] = revoked
+            .map(|(device, cause)| json!({"device": device.as_str(), "cause": *cause as u8}))
+            .collect();
+    }
+    fields
+}
+
+fn device_list_from_json(fields: &Fields<'_>) -> DeviceListPage {
+    let tagged = |name| fields.0.get(name).map(|_| fields.bytes(name));
+    let revoked = fields.0.get("revoked").into_iter().flat_map(|_| fields.list("revoked"));
+    DeviceListPage {
+        identity: fields.u32("identity"),
+        last: fields.u32("last"),
+        after: fields.u32("after"),
+        entries: fields.texts("entries", |text| unhex(text).into()),
+        active: fields.devices("active"),
+        is_known: fields.flag("known"),
+        lacks_encryption: fields.0["lacks_encryption"] == true,
+        user_key: tagged("user_key"),
+        invitation: tagged("invitation"),
+        revoked: revoked
+            .map(|item| (item.device(), RevocationCause::from_byte(item.u8("cause")).unwrap()))
+            .collect(),
+    }
 }
 
 fn records_to_json(records: &[KeyBackupRecord]) -> Value {

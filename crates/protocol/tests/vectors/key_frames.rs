@@ -5,7 +5,8 @@ use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
 use iris_protocol::{ClientFrame, ServerFrame};
 use iris_types::keys::{
-    ClaimedPrekey, KeyAnswer, KeyLogFrom, KeyNotice, KeyRequest, PrekeyCount, ReadDeviceList, ReadKeyLog,
+    ClaimedPrekey, DeviceListPage, KeyAnswer, KeyLogFrom, KeyNotice, KeyRequest, PrekeyCount, ReadDeviceList,
+    ReadKeyLog, RevocationCause,
 };
 use iris_types::request::{Answer, Request};
 use iris_types::{DeviceId, InboxEntry, InboxItem, KeyEventNumber, Offset, Timestamp};
@@ -17,6 +18,11 @@ pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
     let others = [
         KeyRequest::ReadKeyLog(ReadKeyLog { target: group().into(), from, limit: 0 }),
         KeyRequest::ReadDeviceList(ReadDeviceList { user: user("bob"), after: None, wants_first_key: false }),
+        KeyRequest::ReadDeviceList(ReadDeviceList {
+            user: user("bob"),
+            after: Some(0),
+            wants_first_key: true,
+        }),
     ];
     (70..)
         .zip(KeyRequest::samples().into_iter().chain(others))
@@ -29,7 +35,12 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
         KeyAnswer::PrekeyCount(PrekeyCount { next: 0, left: 0, signed: None }),
         KeyAnswer::Prekeys(vec![ClaimedPrekey { device, signed, one_time: None }]),
     ];
-    let answers = (70..).zip(KeyAnswer::samples().into_iter().chain(others));
+    let answers = (70..).zip(
+        KeyAnswer::samples()
+            .into_iter()
+            .chain(others)
+            .chain(tagged_device_lists().map(KeyAnswer::DeviceList)),
+    );
     let notices =
         [(50, None), (51, Some(user("bob").into())), (52, Some(group().into()))].map(|(offset, target)| {
             let key_event = target.map(|target| (target, KeyEventNumber(3)));
@@ -41,4 +52,32 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
         .map(|(id, keys)| answer(id, Answer::Keys(keys)))
         .chain(notices.map(ServerFrame::Entry))
         .chain([batch])
+}
+
+/// Returns pages of device lists that have each tagged field.
+fn tagged_device_lists() -> [DeviceListPage; 3] {
+    let empty = DeviceListPage {
+        identity: 0,
+        last: 0,
+        after: 0,
+        entries: Vec::new(),
+        active: Vec::new(),
+        is_known: true,
+        lacks_encryption: false,
+        user_key: None,
+        invitation: None,
+        revoked: Vec::new(),
+    };
+    let causes = [
+        ("phone", RevocationCause::Lost),
+        ("old", RevocationCause::Retired),
+        ("tablet", RevocationCause::Unknown),
+    ];
+    let revoked = causes.map(|(name, cause)| (DeviceId::new(name).unwrap(), cause)).to_vec();
+    let key = Some(Bytes::from_static(&[1, 2, 3]));
+    [
+        DeviceListPage { lacks_encryption: true, ..empty.clone() },
+        DeviceListPage { invitation: key.clone(), ..empty.clone() },
+        DeviceListPage { identity: 1, last: 3, after: 3, user_key: key, revoked, ..empty },
+    ]
 }

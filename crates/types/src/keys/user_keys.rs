@@ -55,6 +55,27 @@ pub struct DeviceListPage {
     pub user_key: Option<Bytes>,
     /// The public invitation key of a user who has no device list.
     pub invitation: Option<Bytes>,
+    /// The devices that were revoked last, at most [`crate::limits::DEVICE_LIST_DEVICES_MAX`]. Only the user gets them.
+    pub revoked: Vec<(DeviceId, RevocationCause)>,
+}
+
+/// The reason for a device's revocation, as far as the server knows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RevocationCause {
+    /// Another device of the user has revoked it, or the cause was not stored.
+    Unknown = 0,
+    /// The device has revoked itself, or an administrator has said that it is only no longer used.
+    Retired = 1,
+    /// An administrator has revoked it, and somebody else may have it.
+    Lost = 2,
+}
+
+impl RevocationCause {
+    /// Returns the cause with this number.
+    #[must_use]
+    pub fn from_byte(byte: u8) -> Option<Self> {
+        [Self::Unknown, Self::Retired, Self::Lost].into_iter().find(|cause| *cause as u8 == byte)
+    }
 }
 
 /// Request to store prekeys of the device that sends it. Without any, it only asks for the [`PrekeyCount`].

@@ -31,8 +31,8 @@ pub const BACKUP_SECRETS_POLLS_MAX: u32 = 5;
 pub const BACKUP_SECRETS_POLL_MS: u64 = 500;
 /// Milliseconds after which a device that has not got the key backup's secrets adds one of its own.
 pub const BACKUP_SECRETS_WAIT_MS: u64 = 10 * 60_000;
-/// Milliseconds before a device whose session has ended is removed as retired. The device that has revoked it gets the
-/// time to remove it as lost.
+/// Milliseconds before a device whose session has ended is removed. The device that has revoked it gets the time to
+/// remove it first, because only that one knows the reason.
 pub const ENDED_SESSION_WAIT_MS: u64 = 60_000;
 
 /// Maximum number of rounds of writes without a pause. More happen only if the server or a thief undoes them.

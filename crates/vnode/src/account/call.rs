@@ -91,8 +91,10 @@ pub enum AccountCall {
     SetRole { role: Role },
     /// Reads what administrators may know of the user.
     ReadSummary,
-    /// Revokes a device for ever.
+    /// Revokes a device for ever, as lost.
     RevokeDevice { device: DeviceId },
+    /// Revokes a device for ever that is only no longer used.
+    RetireDevice { device: DeviceId },
     /// Ends all sessions, and revokes all tokens.
     RevokeTokens,
     /// Lists the groups in one page of the user's conversations.
@@ -274,6 +276,7 @@ impl AccountCall {
             | Self::ChangeCredentials { change: CredentialChange::SetDerivedPassword { .. }, .. } => {
                 Format::WRAPS
             }
+            Self::RetireDevice { .. } => Format::REVOCATION_CAUSES,
             _ => Format::FIRST,
         }
     }
@@ -299,6 +302,7 @@ impl AccountCall {
                 | Self::SetRole { .. }
                 | Self::ReadSummary
                 | Self::RevokeDevice { .. }
+                | Self::RetireDevice { .. }
                 | Self::RevokeTokens
                 | Self::ListGroups { .. }
                 | Self::LeaveGroup { .. }

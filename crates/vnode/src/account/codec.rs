@@ -220,6 +220,7 @@ variants!(AccountCall:
     24 SetRole { role },
     25 ReadSummary,
     26 RevokeDevice { device },
+    53 RetireDevice { device },
     27 RevokeTokens,
     28 ListGroups { after },
     29 LeaveGroup { group, id },

@@ -3,7 +3,8 @@
 use bytes::Bytes;
 use iris_types::keys::{AppendDeviceList, DeviceListPage, KeyAnswer, ReadDeviceList, USER_KEY_VALUE};
 use iris_types::limits::{
-    DEVICE_LIST_ENTRIES_MAX, DEVICE_LIST_PAGE_MAX, DEVICE_SETUP_MS, USER_KEY_BYTES_MAX,
+    DEVICE_LIST_DEVICES_MAX, DEVICE_LIST_ENTRIES_MAX, DEVICE_LIST_PAGE_MAX, DEVICE_SETUP_MS,
+    USER_KEY_BYTES_MAX,
 };
 use iris_types::{ErrorCode, Offset, Timestamp};
 
@@ -72,6 +73,8 @@ pub(super) fn read(
     let is_awaited = last == 0 && is_known && !lacks_encryption;
     let Offer { invitation, events } =
         if is_awaited { invitation::offer(state, rows, situation)? } else { Offer::default() };
+    let revoked = state.revoked.iter().filter(|_| situation.caller.0 == situation.user);
+    let latest = revoked.flat_map(|revoked| revoked.list.iter().rev().take(DEVICE_LIST_DEVICES_MAX));
     let page = DeviceListPage {
         identity,
         last,
@@ -82,6 +85,7 @@ pub(super) fn read(
         lacks_encryption,
         user_key,
         invitation,
+        revoked: latest.map(|revoked| (revoked.name.clone(), revoked.cause)).collect(),
     };
     Ok(Decision { answer: Some(KeyAnswer::DeviceList(page)), events, notifies: false })
 }

@@ -2,11 +2,13 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use iris_types::keys::RevocationCause;
 use iris_types::limits::{DEVICES_PER_USER_MAX, REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::request::{Login, RenameDevice, TokenInfo};
 use iris_types::{DeviceId, DeviceLabel, ErrorCode, Offset, Timestamp};
 use iris_vnode::{
-    ChunkNumber, Event, Nonces, UserState, acknowledge, attach, list_devices, rename_device, revoke_device,
+    ChunkNumber, Event, Nonces, RevokedDevice, UserState, acknowledge, attach, list_devices, rename_device,
+    revoke_device,
 };
 
 use crate::states::stored;
@@ -65,7 +67,14 @@ fn state() -> UserState {
 
 /// Revokes a device. Returns `false` if it was revoked already.
 fn revoke(state: &mut UserState, name: &str) -> Result<bool, ErrorCode> {
-    let events = revoke_device::decide(state, &user("a"), &device(name), times(NOW + 7), ChunkNumber(4))?;
+    let events = revoke_device::decide(
+        state,
+        &user("a"),
+        &device(name),
+        RevocationCause::Lost,
+        times(NOW + 7),
+        ChunkNumber(4),
+    )?;
     if let Some(events) = &events {
         assert!(matches!(
             events,
@@ -130,7 +139,10 @@ fn revoked_device_is_unlisted_and_refused_for_ever() {
         assert_eq!(revoke(&mut state, name), expected, "{name}");
     }
     for mut state in [stored(&state), state] {
-        assert_eq!(state.revoked.as_ref().unwrap().list, [(device("phone"), Timestamp(NOW + 7))]);
+        assert_eq!(
+            state.revoked.as_ref().unwrap().list,
+            [RevokedDevice { name: device("phone"), at: Timestamp(NOW + 7), cause: RevocationCause::Lost }]
+        );
         assert_eq!(listed(&state).len(), 1);
         assert_eq!(state.check_device(&device("phone")), Err(ErrorCode::DeviceRevoked));
         assert_eq!(state.check_device(&device("laptop")), Ok(()));
@@ -183,7 +195,14 @@ fn full_list_of_revoked_devices_drops_only_those_whose_tokens_expired() {
     const DAY: u64 = 24 * 3_600_000;
     let mut state = state();
     let revoke = |state: &mut UserState, name: &str, at| {
-        let events = revoke_device::decide(state, &user("a"), &device(name), times(at), ChunkNumber(4))?;
+        let events = revoke_device::decide(
+            state,
+            &user("a"),
+            &device(name),
+            RevocationCause::Lost,
+            times(at),
+            ChunkNumber(4),
+        )?;
         Ok::<_, ErrorCode>(events.is_some())
     };
     for number in 0..REVOKED_DEVICES_MAX {

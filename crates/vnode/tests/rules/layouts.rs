@@ -1,6 +1,7 @@
 //! Layouts of events, rows and forwards.
 
 use bytes::Bytes;
+use iris_types::keys::RevocationCause;
 use iris_types::{
     Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, Fingerprint, Flags,
     Format, GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy,
@@ -17,8 +18,8 @@ use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPerio
 use iris_vnode::message_ids::IdKey;
 use iris_vnode::rows::{PendingWork, UnsentReceipts};
 use iris_vnode::{
-    BodyReference, Devices, EntryBody, Event, Forward, Recipient, RevokedDevices, Side, StoredItem,
-    StoredMessage, UserConversation, item, rows, settings,
+    BodyReference, Devices, EntryBody, Event, Forward, Recipient, RevokedDevice, RevokedDevices, Side,
+    StoredItem, StoredMessage, UserConversation, item, rows, settings,
 };
 
 use crate::accounts::sample_account;
@@ -76,7 +77,12 @@ pub(crate) fn devices() -> Devices {
 }
 
 pub(crate) fn revoked() -> RevokedDevices {
-    RevokedDevices { list: vec![(device("f"), Timestamp(12)), (device("gg"), Timestamp(13))] }
+    revoked_for([RevocationCause::Unknown; 2])
+}
+
+fn revoked_for([first, second]: [RevocationCause; 2]) -> RevokedDevices {
+    let revoked = |name, at, cause| RevokedDevice { name: device(name), at: Timestamp(at), cause };
+    RevokedDevices { list: vec![revoked("f", 12, first), revoked("gg", 13, second)] }
 }
 
 pub(crate) fn info() -> GroupInfo {
@@ -322,6 +328,7 @@ fn stored_layouts_are_unchanged() {
         (Format::WRAPS, "wraps_", crate::accounts::recovery::sample_events()),
         (Format::AUTHOR_IDS, "author_ids_", crate::message_ids::sample_events()),
         (Format::INVITATION_KEYS, "invitation_", invitation_events()),
+        (Format::REVOCATION_CAUSES, "revocation_causes_", revocation_cause_events()),
     ];
     for (format, prefix, events) in cases {
         let mut rows = Vec::new();
@@ -339,6 +346,12 @@ fn stored_layouts_are_unchanged() {
             assert_eq!(found, expected.trim_end(), "{file}: see docs/how-to/change-the-format.md");
         }
     }
+}
+
+fn revocation_cause_events() -> Vec<Event> {
+    let revoked = revoked_for([RevocationCause::Retired, RevocationCause::Lost]);
+    assert_eq!(RevokedDevices::decode(revoked.encode()).as_ref(), Ok(&revoked));
+    vec![Event::RevokedDevices { user: user("a"), revoked: revoked.encode() }]
 }
 
 fn invitation_events() -> Vec<Event> {

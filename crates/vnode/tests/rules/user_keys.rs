@@ -6,7 +6,7 @@ use std::ops::Range;
 use bytes::Bytes;
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyRequest, PrekeyCount,
-    PutPrekeys, ReadDeviceList, ReadKeyBackup, SharedValue,
+    PutPrekeys, ReadDeviceList, ReadKeyBackup, RevocationCause, SharedValue,
 };
 use iris_types::limits::*;
 use iris_types::{ConversationId, ErrorCode, KeyEventNumber, Monotonic, Offset, Refusal, Timestamp};
@@ -360,8 +360,15 @@ fn revocation_gives_a_notice_only_to_a_user_with_a_list_and_removed_devices_take
     let revoke = |anna: &mut Anna, name| {
         anna.log_in(name);
         anna.put_as(name, 0..2, false).unwrap();
-        revoke_device::decide(&mut anna.state, &user("anna"), &device(name), times(NOW), ChunkNumber(1))
-            .unwrap();
+        revoke_device::decide(
+            &mut anna.state,
+            &user("anna"),
+            &device(name),
+            RevocationCause::Lost,
+            times(NOW),
+            ChunkNumber(1),
+        )
+        .unwrap();
         anna.remove(name);
         assert_eq!(anna.put_as(name, 2..4, false), Err(ErrorCode::DeviceRevoked));
         anna.notices

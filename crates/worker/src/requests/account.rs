@@ -1,5 +1,6 @@
 //! Calls about accounts, and the end of sessions.
 
+use iris_types::keys::RevocationCause;
 use iris_types::{ErrorCode, Refusal, VnodeId};
 use iris_vnode::account::{
     self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, NotificationCall, Session, Situation,
@@ -14,7 +15,7 @@ use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::directory::{Listing, read_listing, write_row};
 use crate::requests::notifications::select_audience;
-use crate::requests::revoke::run_admin;
+use crate::requests::revoke::{revoke_device, run_admin};
 use crate::requests::user_keys::{erase_keys, remove_prekeys};
 use crate::tasks::Effect;
 
@@ -65,7 +66,10 @@ pub(crate) fn run_account_call(
         AccountCall::ReadAudit { before } => read_listing(vnodes, cx, vnode, id, Listing::Audit { before }),
         AccountCall::RevokeTokens => run_admin(vnodes, cx, slot, id, AdminCommand::RevokeUser { user }),
         AccountCall::RevokeDevice { device } => {
-            run_admin(vnodes, cx, slot, id, AdminCommand::RevokeDevice { user, device })
+            revoke_device(vnodes, cx, slot, id, &user, &device, RevocationCause::Lost)
+        }
+        AccountCall::RetireDevice { device } => {
+            revoke_device(vnodes, cx, slot, id, &user, &device, RevocationCause::Retired)
         }
         AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset }) => {
             select_audience(vnodes, cx, (slot, id), (conversation, seq, offset));

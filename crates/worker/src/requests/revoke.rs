@@ -1,5 +1,6 @@
 //! Admin commands: revoke tokens, list devices, revoke devices.
 
+use iris_types::keys::RevocationCause;
 use iris_types::{DeviceId, UserId};
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::{ChunkNumber, revoke_tokens};
@@ -44,7 +45,7 @@ pub(crate) fn run_admin(
             return cx.after_commit(seen, Effect::Admin { id, answer: AdminAnswer::Devices(items) });
         }
         AdminCommand::RevokeDevice { user, device } => {
-            return revoke_device(vnodes, cx, slot, id, &user, &device);
+            return revoke_device(vnodes, cx, slot, id, &user, &device, RevocationCause::Lost);
         }
         AdminCommand::Account { call, .. } => return run_account_call(vnodes, cx, slot, id, *call),
         AdminCommand::Home { order, .. } => return run_order(vnodes, cx, (slot, id), order),
@@ -53,7 +54,7 @@ pub(crate) fn run_admin(
             let events = revocation.repeat(state, times.now, chunk);
             commit_events(vnodes, cx, (vnode, slot), events);
             vnodes.look_at_cursors(vnode, slot);
-            if let Revoked::Device(device) = &revocation.revoked {
+            if let Revoked::Device(device) | Revoked::RetiredDevice(device) = &revocation.revoked {
                 remove_prekeys(vnodes, cx, slot, device, chunk);
                 end_revoked(cx, &revocation.user, device, None, chunk);
             } else {
@@ -76,15 +77,16 @@ pub(crate) fn run_admin(
     cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
 }
 
-fn revoke_device(
+pub(crate) fn revoke_device(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     slot: UserRef,
     id: AdminId,
     user: &UserId,
     device: &DeviceId,
+    cause: RevocationCause,
 ) {
-    match commit_revocation(vnodes, cx, slot, device, Report::Always) {
+    match commit_revocation(vnodes, cx, slot, device, cause, Report::Always) {
         Ok(after) => {
             end_revoked(cx, user, device, None, after);
             cx.after_commit(after, Effect::Admin { id, answer: AdminAnswer::Done });

@@ -1,9 +1,10 @@
 //! Revokes a device for ever. Its connection is closed when the revocation is committed, and every later login is
 //! refused.
 
+use iris_types::keys::RevocationCause;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, ConnectionId, RevokeDevice};
-use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
+use iris_types::{DeviceId, ErrorCode, Format, Refusal, UserId};
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::{ChunkNumber, Event, account, revoke_device};
 
@@ -28,7 +29,9 @@ pub(crate) fn revoke_device(
     if let Some(refusal) = cx.change_refusal() {
         return cx.refuse(caller, refusal, ChunkNumber::default());
     }
-    match commit_revocation(vnodes, cx, slot, &revoke.device, Report::IfNew) {
+    let cause =
+        if revoke.device == caller.device { RevocationCause::Retired } else { RevocationCause::Unknown };
+    match commit_revocation(vnodes, cx, slot, &revoke.device, cause, Report::IfNew) {
         Ok(after) => {
             // A device that revokes itself gets this answer before its connection is closed.
             cx.answer(caller, Answer::Done, after);
@@ -63,17 +66,22 @@ pub(crate) fn commit_revocation(
     cx: &mut Context,
     slot: UserRef,
     device: &DeviceId,
+    cause: RevocationCause,
     report: Report,
 ) -> Result<ChunkNumber, ErrorCode> {
+    let cause = if cx.format >= Format::REVOCATION_CAUSES { cause } else { RevocationCause::Unknown };
     let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
     let user = vnodes.users.get_mut(slot).ok_or(ErrorCode::Unavailable)?;
     let (vnode, name) = (user.vnode, user.user.clone());
     let state = user.state.as_mut().ok_or(ErrorCode::Unavailable)?;
-    let events = revoke_device::decide(state, &name, device, times, chunk)?;
+    let events = revoke_device::decide(state, &name, device, cause, times, chunk)?;
     // This revokes nothing further, because the device is revoked.
     let ended = account::end_sessions(state, &name, (times.now, chunk), |session| session.device == *device);
     let after = state.devices_last_change;
-    let revoked = Revoked::Device(device.clone());
+    let revoked = match cause {
+        RevocationCause::Retired => Revoked::RetiredDevice(device.clone()),
+        RevocationCause::Lost | RevocationCause::Unknown => Revoked::Device(device.clone()),
+    };
     let is_new = events.is_some();
     let is_reported = is_new || report == Report::Always;
     let revocation = is_reported.then(|| Box::new(Revocation { user: name, at: times.now, revoked }));

@@ -7,14 +7,14 @@ use bytes::Bytes;
 use iris_tables::Table;
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyRequest, PutPrekeys,
-    ReadDeviceList, ReadKeyBackup, SharedValue,
+    ReadDeviceList, ReadKeyBackup, RevocationCause, SharedValue,
 };
 use iris_types::limits::{
     DEVICES_PER_USER_MAX, KEY_BACKUP_PAGE_MAX, KEY_REQUESTS_IN_FLIGHT_MAX, KEY_REQUESTS_WAITING_MAX,
     KEY_ROWS_ERASED_MAX,
 };
 use iris_types::request::{Answer, Request, RevokeDevice};
-use iris_types::{ConversationId, ErrorCode, KeyEventNumber, Timestamp};
+use iris_types::{ConversationId, ErrorCode, Format, KeyEventNumber, Timestamp};
 use iris_vnode::account::{AccountCall, Credential, NewSession, PasswordHash, SecretHash};
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_worker::{
@@ -276,6 +276,31 @@ fn revoked_device_loses_its_prekeys_and_its_name_bars_no_other_user() {
         world.restart_without_cache();
         world.damage.texts = vec![b"signed".to_vec()];
         assert_eq!(ask(&mut world, "bob", read_list("anna")), "first", "no block has the prekey");
+    }
+}
+
+#[test]
+fn only_the_user_learns_why_devices_were_revoked_and_the_first_format_stores_no_cause() {
+    use RevocationCause::{Lost, Retired, Unknown};
+    for (format, causes) in [(Format::NEWEST, [Retired, Unknown, Lost]), (Format::FIRST, [Unknown; 3])] {
+        let mut world = with_anna(1, WorkerLimits::default());
+        world.workers = world.workers.drain(..).map(|worker| worker.with_format(format)).collect();
+        let names = ["itself", "other", "stolen"];
+        for name in names {
+            let login = world.login("anna", name);
+            world.attach_as(session(name), login);
+        }
+        world.revoke(AdminCommand::RevokeDevice { user: user("anna"), device: device("stolen") });
+        world.attach("anna");
+        world.ask("anna", Request::RevokeDevice(RevokeDevice { device: device("other") }));
+        let itself = Request::RevokeDevice(RevokeDevice { device: device("itself") });
+        world.ask_as(("anna", "itself", session("itself")), itself);
+        world.restart();
+        let Answer::Keys(KeyAnswer::DeviceList(own)) = world.ask("anna", read_list("anna")) else {
+            panic!("no list")
+        };
+        assert_eq!(own.revoked, names.map(device).into_iter().zip(causes).collect::<Vec<_>>());
+        assert_eq!(page(&mut world, "anna").revoked, []);
     }
 }
 

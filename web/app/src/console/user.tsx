@@ -108,14 +108,23 @@ function Card({ account }: { account: Account }) {
 }
 
 function Devices({ account: { name, devices }, confirm, change, isProtected }: Context & { isProtected: boolean }) {
-  const revoke = ({ device, label }: Device) =>
+  const retire = ({ device, label }: Device) =>
     confirm({
       title: `Sign out ${label ?? device}?`,
       text:
-        `This is the same as “Revoke for ever” under Devices: it gets no new messages, and a browser deletes its copy when it next connects. ${name} stays signed in on the others. ` +
-        `If it is lost or stolen, it is better that ${name} chooses “Revoke as lost or stolen” there, on another device. Only that also puts a warning on the messages written on it, and it cannot be done afterwards.`,
+        `This is for a device that ${name} no longer uses. It gets no new messages, and a browser deletes its copy when it next connects. The messages written on it stay as they are. ` +
+        'If somebody else may have it, choose “Lost or stolen” instead: you cannot choose that later.',
       verb: 'Sign out this device',
-      work: change('revoke-device', 'The device is signed out', { device }),
+      work: change('revoke-device', 'The device is signed out', { device, lost: false }),
+    });
+  const revoke = ({ device, label }: Device) =>
+    confirm({
+      title: `Is ${label ?? device} lost or stolen?`,
+      text:
+        `The device is locked out at once. When ${name} next opens Iris on another device, everybody also sees a warning on all messages written on this one, even those that ${name} wrote. ` +
+        `This cannot be undone. If ${name} merely no longer uses it, choose “Sign out” instead.`,
+      verb: 'Revoke as lost or stolen',
+      work: change('revoke-device', 'The device is locked out', { device, lost: true }),
     });
   const signOut = () =>
     confirm({
@@ -133,14 +142,19 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
           {devices.map((device) => (
             <Action key={device.device} title={device.label ?? device.device} text={aboutDevice(device)}>
               {!isProtected && (
-                <button type="button" class="button button-quiet" aria-label={`Sign out ${device.label ?? device.device}`} onClick={() => revoke(device)}>
-                  Sign out
-                </button>
+                <>
+                  <button type="button" class="button button-quiet" aria-label={`Sign out ${device.label ?? device.device}`} onClick={() => retire(device)}>
+                    Sign out
+                  </button>
+                  <button type="button" class="button button-quiet is-danger" aria-label={`Lost or stolen: ${device.label ?? device.device}`} onClick={() => revoke(device)}>
+                    Lost or stolen
+                  </button>
+                </>
               )}
             </Action>
           ))}
           {!isProtected && (
-            <Action title="All devices" text="Locks out a lost or stolen device at once.">
+            <Action title="All devices" text="For when you do not know which one is lost.">
               <Button label="Sign out everywhere" onClick={signOut} />
             </Action>
           )}

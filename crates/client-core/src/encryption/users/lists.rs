@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use iris_e2ee::{DeviceList, DeviceLists, Malformed, Reader, Stored, Writer};
-use iris_types::keys::{DeviceListPage, KeyAnswer, KeyRequest, ReadDeviceList};
+use iris_types::keys::{DeviceListPage, KeyAnswer, KeyRequest, ReadDeviceList, RevocationCause};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
@@ -36,6 +36,8 @@ pub(super) struct Record {
     pub(super) position: u32,
     last: Vec<u8>,
     active: Vec<DeviceId>,
+    /// The revoked devices that the last read has named. Only the own user has any.
+    pub(super) revoked: Vec<(DeviceId, RevocationCause)>,
     is_unknown: bool,
     lacks_encryption: bool,
     /// `true` if the user has a new identity that this device's user has not accepted.
@@ -203,6 +205,7 @@ impl Users {
         let is_same =
             record.active == page.active && (record.position, &record.last) == (chain.position, &chain.last);
         record.active = page.active;
+        record.revoked = page.revoked;
         if matches!(relation, Relation::Cut | Relation::Forked) {
             let is_new =
                 record.conflict.replace((relation, chain)).is_none_or(|(before, _)| before != relation);

@@ -2,11 +2,14 @@
 //!
 //! Another device is revoked first, so that a thief who has it cannot hold up the entry that removes it. This device is
 //! revoked last, because it can write nothing afterwards.
+//!
+//! A revoked device that is still listed counts as lost, unless the server knows that it was retired. A device that has only
+//! lost its session, for example to an eleventh one, is retired.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_e2ee::{CollectTree, ListChange, Signer};
-use iris_types::keys::KeyRequest;
+use iris_types::keys::{KeyRequest, RevocationCause};
 use iris_types::limits::ENDED_SESSION_WAIT_MS;
 use iris_types::request::{Request, RevokeDevice};
 use iris_types::{DeviceId, Monotonic, Refusal};
@@ -83,6 +86,7 @@ impl Users {
             if device != self.device && !self.removals.revoked.contains(&device) {
                 continue; // The server has not answered the revocation.
             }
+            let is_lost = is_lost || self.revocation_cause(&device) == Some(RevocationCause::Lost);
             if let Some(entry) = self.removal_entry(&device, is_lost, cx) {
                 return Some(entry);
             }
@@ -98,11 +102,17 @@ impl Users {
         let is_due = |(device, at): &(&DeviceId, &Monotonic)| {
             **at <= cx.now && !self.keys.state.removals.contains_key(*device)
         };
-        self.removals
-            .ended
-            .iter()
-            .filter(is_due)
-            .find_map(|(device, _)| self.removal_entry(device, false, cx))
+        self.removals.ended.iter().filter(is_due).find_map(|(device, _)| {
+            let is_lost =
+                self.revocation_cause(device).is_some_and(|cause| cause != RevocationCause::Retired);
+            self.removal_entry(device, is_lost, cx)
+        })
+    }
+
+    /// Returns the cause for which the server has revoked a device of this user. `None` if it has named none.
+    fn revocation_cause(&self, device: &DeviceId) -> Option<RevocationCause> {
+        let revoked = &self.lists.records.get(&self.user)?.revoked;
+        revoked.iter().find(|(name, _)| name == device).map(|(_, cause)| *cause)
     }
 
     fn removal_entry(&self, device: &DeviceId, is_lost: bool, cx: &Context<'_>) -> Option<KeyRequest> {
@@ -110,17 +120,23 @@ impl Users {
         self.append(change, Signer::Device(self.own()?.key), cx.time).ok()
     }
 
-    /// Finds the listed devices that had a session and have none now. A device that was never seen with one may only be
-    /// unknown to a server that was restored from a backup.
+    /// Finds the listed devices that are revoked, or had a session and have none now. Any other without a session may only
+    /// be unknown to a server that was restored from a backup.
     fn note_sessions(&mut self, view: &View, cx: &mut Context<'_>) {
         let listed = self.own_list().into_iter().flat_map(|list| list.devices()).map(|member| &member.device);
-        let is_seen =
-            |device: &&DeviceId| view.has_session(device) || self.keys.state.seen_sessions.contains(*device);
+        let is_seen = |device: &&DeviceId| {
+            view.has_session(device)
+                || self.keys.state.seen_sessions.contains(*device)
+                || self.revocation_cause(device).is_some()
+        };
         let seen: BTreeSet<DeviceId> =
             listed.filter(|device| **device != self.device).filter(is_seen).cloned().collect_tree();
         let before = std::mem::take(&mut self.removals.ended);
         for device in seen.iter().filter(|device| !view.has_session(device)) {
-            let at = before.get(device).copied().unwrap_or(cx.now.plus_millis(ENDED_SESSION_WAIT_MS));
+            let at = match self.revocation_cause(device) {
+                Some(RevocationCause::Lost) => cx.now,
+                _ => before.get(device).copied().unwrap_or(cx.now.plus_millis(ENDED_SESSION_WAIT_MS)),
+            };
             self.removals.ended.insert(device.clone(), at);
             if at > cx.now {
                 self.check.plan(at);

@@ -21,6 +21,8 @@ struct RoleBody {
 #[derive(Deserialize)]
 struct DeviceBody {
     device: String,
+    /// A device counts as lost unless the caller says otherwise.
+    lost: Option<bool>,
 }
 
 pub(super) async fn recover(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
@@ -77,7 +79,16 @@ pub(super) async fn resume(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
 }
 
 pub(super) async fn revoke_device(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let device = request::device(&admin.request.body::<DeviceBody>()?.device)?;
+    let body = admin.request.body::<DeviceBody>()?;
+    let device = request::device(&body.device)?;
+    if body.lost == Some(false) {
+        return change(
+            admin,
+            Action::new("retire-device").detail(&device),
+            AccountCall::RetireDevice { device },
+        )
+        .await;
+    }
     change(admin, Action::new("revoke-device").detail(&device), AccountCall::RevokeDevice { device }).await
 }
 

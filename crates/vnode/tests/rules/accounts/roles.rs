@@ -66,6 +66,7 @@ fn only_owners_act_on_owners_and_make_them() {
         AccountCall::SetRole { role: Role::Standard },
         AccountCall::SetRole { role: Role::Owner },
         AccountCall::RevokeTokens,
+        AccountCall::RetireDevice { device: device("phone") },
         AccountCall::RevokeDevice { device: device("phone") },
     ];
     let roles = [Role::Standard, Role::Administrator, Role::Owner];
