@@ -239,7 +239,10 @@ export class Recovery {
     const status = known ?? (await this.#status());
     const hasKey = 'has_recovery_key' in status && status.has_recovery_key;
     if (!(await ring.tryKeys()) && hasKey && ring.isKeyLost.value) await ring.reset();
-    return ring.install(installation);
+    const key = await ring.install(installation);
+    // The status names a key only some time after its answer. Meanwhile the page would say that nothing brings the messages back.
+    if (!installation.isShown) await this.#status();
+    return key;
   }
 
   /** Brings the account up to date with a device that is ready. `hasKey` was known before the account is read. */

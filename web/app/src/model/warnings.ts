@@ -36,7 +36,9 @@ export function warningText({ name, user }: Pick<Warning, 'name' | 'user'>, me: 
   const whose = isMe ? 'your' : `${who}’s`;
   switch (name) {
     case 'identity_changed':
-      return `${isMe ? 'Your' : whose} keys have changed. That happens when somebody starts over, for example after a forgotten password. You do not have to do anything.`;
+      return isMe
+        ? 'Your keys have changed. That happens when you get a new password by a link, or start over. If that was you, you do not have to do anything.'
+        : `${whose} keys have changed. That happens after a forgotten password, a new invitation or a fresh start. You do not have to do anything.`;
     case 'new_device':
       return `${who} has added a device.`;
     case 'device_list_forked':

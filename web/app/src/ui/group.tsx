@@ -70,7 +70,7 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
             event.preventDefault();
             if (chosen === undefined) return;
             setPerson('');
-            act(() => bring(chosen), mayAdd ? `Added ${chosen}` : `Invited ${chosen}`);
+            act(() => bring(chosen), `${mayAdd ? 'Added' : 'Invited'} ${displayName(chosen)}`);
           }}
         >
           <input
@@ -139,7 +139,7 @@ function MemberLine({ app, group, member, note, mine, act }: LineProps) {
   const { user, role } = member;
   const mayRemove = user !== app.user && (mine === 'owner' || (mine === 'admin' && (role === 'member' || role === 'invited')));
   const choose = (wanted: string) => {
-    if (wanted === 'remove') act(() => app.iris.groups.remove(group, user), `Removed ${user}`);
+    if (wanted === 'remove') act(() => app.iris.groups.remove(group, user), `Removed ${displayName(user)}`);
     else act(() => app.iris.groups.role(group, user, wanted as Role), 'Changed');
   };
   return (

@@ -118,7 +118,7 @@ export const Row = memo(function Row({ entry, place, own, tick, showsName, found
 }, ['entry', 'own', 'tick', 'showsName', 'found', 'isAfterLoss', 'place.opens', 'place.closes', 'place.day', 'place.unread']);
 
 function doubtText(author: string): string {
-  return `This may not be from ${author}: its device was reported lost, or could not be verified. Do not rely on it.`;
+  return `This may not be from ${author}: the device that sent it was reported lost, or could not be verified. Do not rely on it.`;
 }
 
 const EMOJI_ONLY = /^(?:\p{Extended_Pictographic}(?:\p{Emoji_Modifier}|\uFE0F|\u200D\p{Extended_Pictographic})*){1,3}$/u;
