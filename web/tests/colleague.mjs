@@ -1,8 +1,17 @@
 // One browser of a person in an organisation, and what the person does and sees there.
+import { addAuthenticator } from './browser.mjs';
 import { FIELD, waitForKeys } from './pages.mjs';
 
 export const LAPTOP = { viewport: { width: 1180, height: 760 } };
-export const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true };
+const ANDROID = 'Mozilla/5.0 (Linux; Android 14) AppleWebKit/537.36 Chrome/130.0.0.0 Mobile Safari/537.36';
+export const PHONE = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true, userAgent: ANDROID };
+
+/** The things that nobody should meet, as selectors. */
+const TROUBLE = {
+  unreadable: '.bubble-other',
+  warning: '.failure, .lock-open, .is-alarm, .is-wrong, .composer-note:has(button), .toast',
+  question: '.approval, .notice, .offer:not([aria-label="Offer of notifications"])',
+};
 
 /** Moves the clock of a page. */
 function moveClock(aheadMs) {
@@ -14,6 +23,33 @@ function moveClock(aheadMs) {
   });
 }
 
+/** Reports all trouble that a page shows, even for a moment. Runs in the page. */
+function watchScreen(kinds) {
+  const reported = new Set();
+  const look = () => {
+    const previews = [...document.querySelectorAll('.chat-row-preview')].filter(({ textContent }) => /this message|cannot read/i.test(textContent));
+    for (const [kind, selector] of Object.entries(kinds)) {
+      for (const { textContent } of [...document.querySelectorAll(selector), ...(kind === 'unreadable' ? previews : [])]) {
+        if (textContent !== '' && !reported.has(textContent)) globalThis.reportTrouble(kind, textContent);
+        reported.add(textContent);
+      }
+    }
+  };
+  // Only what lasts until the browser next draws can be seen.
+  new MutationObserver(() => requestAnimationFrame(look)).observe(document, { subtree: true, childList: true, characterData: true, attributes: true });
+}
+
+/** Reports each PRF output that a passkey gives to a page. Runs in the page. */
+function watchPasskeys() {
+  if (!globalThis.PublicKeyCredential) return;
+  const { getClientExtensionResults } = PublicKeyCredential.prototype;
+  PublicKeyCredential.prototype.getClientExtensionResults = function () {
+    const results = getClientExtensionResults.call(this);
+    if (results.prf?.results) globalThis.reportPrfOutput([...new Uint8Array(results.prf.results.first)]);
+    return results;
+  };
+}
+
 /** Returns all that a page shows about messages and their encryption. Runs in the page. */
 function readScreen() {
   const all = (selector, read = (element) => element.textContent.trim()) => [...document.querySelectorAll(selector)].map(read);
@@ -22,10 +58,9 @@ function readScreen() {
     isEncrypted: document.querySelector('.lock[aria-label="Encrypted end to end"]') !== null,
     texts: all('.message:not(.is-waiting) .bubble:has(.bubble-text)', textOf),
     marked: all('.bubble:has(.bubble-doubt)', textOf),
-    unreadable: [...all('.bubble-other'), ...all('.chat-row-preview').filter((text) => /this message|cannot read/i.test(text))],
     lines: all('.about-keys'),
-    warnings: all('.failure, .is-waiting, .lock-open, .is-wrong, .composer-note:has(button)'),
-    questions: all('.approval, .notice, dialog[open], .offer:not([aria-label="Offer of notifications"])'),
+    unsent: all('.is-waiting'),
+    dialogs: all('dialog[open]'),
   };
 }
 
@@ -34,32 +69,49 @@ export class Device {
   page;
   #world;
   #profile;
+  /** Seconds by which the clock of the open page is ahead. */
+  #aheadS = 0;
 
-  /** `world` has the `organisation`, the `browser`, the `leaks`, and a list for the `errors` of pages. */
+  /**
+   * `world` has the `organisation`, the `browser`, the `leaks`, and lists for the `errors` of pages and the `trouble` that they show.
+   * A person without a `password` has a passkey.
+   */
   static async create(world, person, label, kind) {
     const device = new Device();
     device.person = person;
     device.name = `${person.user}'s ${label}`;
     device.#world = world;
     device.#profile = await world.browser.newContext({ ...kind, ignoreHTTPSErrors: true, reducedMotion: 'reduce' });
+    await device.#profile.exposeFunction('reportTrouble', (sort, text) => world.trouble.push({ device, kind: sort, text }));
+    await device.#profile.exposeFunction('reportPrfOutput', (bytes) => world.leaks.forbidBytes(`${person.name}'s PRF output`, Buffer.from(bytes)));
+    await device.#profile.addInitScript(watchScreen, TROUBLE);
+    await device.#profile.addInitScript(watchPasskeys);
     return device;
   }
 
   /** Opens an address, does the work, and closes the page, as somebody who shuts the laptop. */
   async use(work, address = this.#world.organisation.origin) {
-    const { organisation, leaks, errors } = this.#world;
-    this.page = await this.#profile.newPage();
-    leaks.tap(this.page);
-    this.page.on('pageerror', (error) => errors.push(`${this.name}: ${error.message}`));
-    await this.page.addInitScript(moveClock, organisation.aheadS * 1_000);
+    const { aheadS } = this.#world.organisation;
+    if (!this.page || this.page.isClosed()) await this.#openPage();
+    if (aheadS !== this.#aheadS) await this.page.addInitScript(moveClock, (aheadS - this.#aheadS) * 1_000);
+    this.#aheadS = aheadS;
     try {
       await this.page.goto(address);
       return await work(this);
     } catch (error) {
-      throw new Error(`${this.name}: ${error.message}\nThe screen says:\n${await this.page.innerText('body')}`, { cause: error });
+      throw new Error(`${this.name}: ${error.message}\nThe screen says:\n${(await this.page.innerText('body')).replace(/\n+/g, ' | ')}`, { cause: error });
     } finally {
-      await this.page.close();
+      // A virtual passkey ends with its tab.
+      await (this.person.password ? this.page.close() : this.page.goto('about:blank'));
     }
+  }
+
+  async #openPage() {
+    this.page = await this.#profile.newPage();
+    this.#aheadS = 0;
+    this.#world.leaks.tap(this.page);
+    this.page.on('pageerror', (error) => this.#world.errors.push(`${this.name}: ${error.message}`));
+    if (!this.person.password) await addAuthenticator(this.page);
   }
 
   /** Deletes cookies and site data, as a browser's "Clear browsing data" does. */
@@ -86,16 +138,20 @@ export class Device {
   }
 
   /** Fills in the page of an invitation or a recovery link. */
-  async choosePassword() {
-    await this.page.fill('[name=password]', this.person.password);
-    await this.press('Use this password');
+  async chooseCredential() {
+    const { password } = this.person;
+    if (password) await this.page.fill('[name=password]', password);
+    await this.press(password ? 'Use this password' : 'Use a passkey');
     await this.ready();
   }
 
   async signIn() {
-    await this.page.fill('[name=user]', this.person.user);
-    await this.page.fill('[name=password]', this.person.password);
-    await this.press('Sign in with the password');
+    const { user, password } = this.person;
+    if (password) {
+      await this.page.fill('[name=user]', user);
+      await this.page.fill('[name=password]', password);
+    }
+    await this.press(password ? 'Sign in with the password' : 'Sign in with a passkey');
     await this.ready();
   }
 
@@ -114,7 +170,7 @@ export class Device {
   async beginChat(name) {
     await this.showList();
     await this.page.getByLabel('New chat').first().click();
-    await this.page.getByLabel('Name of a person').fill(name);
+    await this.page.getByLabel('Name of a person', { exact: true }).fill(name);
     await this.page.locator('.pick', { hasText: name }).first().click();
   }
 
@@ -136,6 +192,13 @@ export class Device {
     await this.page.fill(FIELD, text);
     await this.press('Send');
     await this.page.locator('.chat-row.is-open .chat-row-preview:has(.ticks-sent, .ticks-delivered, .ticks-read)', { hasText: text }).waitFor({ state: 'attached' });
+  }
+
+  /** Saves a picture of the page, if IRIS_SCREENSHOTS names a directory. */
+  async picture(name) {
+    const directory = process.env.IRIS_SCREENSHOTS;
+    const day = this.#aheadS / 86_400 + 1;
+    if (directory) await this.page.screenshot({ path: `${directory}/${day} ${this.name}, ${name}.png`, animations: 'disabled' });
   }
 
   screen() {

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { IDBFactory } from 'fake-indexeddb';
 import { Database } from '../sdk/dist/database.js';
-import { connect, giveKeys, live, next, reach } from './sdkclient.mjs';
-import { Server } from './server.mjs';
+import { closeAll, connect, giveKeys, live, next, reach } from './sdkclient.mjs';
+import { recoveryKey, Server } from './server.mjs';
 
 const LIMIT = { timeout: 60_000 };
 const server = await Server.start();
-after(() => server.stop());
+after(() => closeAll().then(() => server.stop()));
 
 const result = (request) => new Promise((resolve, reject) => Object.assign(request, { onsuccess: () => resolve(request.result), onerror: reject }));
 const putKeys = (name, bytes) => ({ type: 'put_keys', name, bytes });
@@ -100,14 +100,28 @@ test('plain text is sent only by choice', LIMIT, async () => {
   await Promise.all([alice.close(), plain.close()]);
 });
 
+test('a new device reads a message while neither its author nor another device is online', LIMIT, async () => {
+  await giveKeys(server, 'b5');
+  const alice = await connect(server, 'a5', 'web');
+  await (await alice.send({ to: 'b5', text: 'for the other device' })).done;
+  await alice.close();
+  const bob = await connect(server, 'b5', 'new');
+  assert.deepEqual([(await next(bob, 'message')).text, (await bob.encryption.summary()).undecrypted], ['for the other device', 0]);
+  await bob.close();
+});
+
 test('a message that waits for its keys is replaced, also in the local database', LIMIT, async () => {
   const indexedDB = new IDBFactory();
-  await giveKeys(server, 'b4');
+  // A user without the key backup gets no box.
+  const encryption = { recoveryKey: recoveryKey('b4'), keyBackup: false };
+  const first = await connect(server, 'b4', 'offline', { encryption });
+  await live(first);
+  await first.close(30_000);
   let alice = await connect(server, 'a4', 'web', { indexedDB });
   await (await alice.send({ to: 'b4', text: 'for the other device' })).done;
   await alice.close();
   // No device that has the keys is online.
-  const bob = await connect(server, 'b4', 'new');
+  const bob = await connect(server, 'b4', 'new', { encryption });
   const message = await next(bob, 'message');
   assert.deepEqual([message.unreadable, (await bob.encryption.summary()).undecrypted], ['waiting', 1]);
   const decrypted = next(bob, 'decrypted');

@@ -1,5 +1,6 @@
-// Searches what a server has received, logged and kept in memory for secrets.
-import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
+// Searches what a server has received, logged, stored and kept in memory for secrets.
+import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
+import { join } from 'node:path';
 
 const BASE32 = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const PAGE_BYTES = 4_096;
@@ -15,13 +16,24 @@ export class Leaks {
     this.#secrets.set(name, Buffer.from(text));
   }
 
+  /** Adds bytes that the server must never have, also in the forms that JSON would give them. */
+  forbidBytes(name, bytes) {
+    this.#secrets.set(name, bytes);
+    for (const encoding of ['base64url', 'base64', 'hex']) this.forbid(`${name} as ${encoding}`, bytes.toString(encoding));
+  }
+
+  /** Returns `true` if a secret of this name is searched for. */
+  has(name) {
+    return this.#secrets.has(name);
+  }
+
   /** Adds the secret of an invitation link, as text and as bytes. */
   forbidKeyOf(name, link) {
     const key = new URLSearchParams(new URL(link).hash.slice(1)).get('key');
     if (key === null) throw new Error(`${name} has no key`);
     const bits = [...key].map((letter) => BASE32.indexOf(letter).toString(2).padStart(5, '0')).join('');
     this.forbid(name, key);
-    this.#secrets.set(`${name}, decoded`, Buffer.from(bits.match(/.{8}/g).map((byte) => Number.parseInt(byte, 2))));
+    this.forbidBytes(`${name}, decoded`, Buffer.from(bits.match(/.{8}/g).map((byte) => Number.parseInt(byte, 2))));
   }
 
   /** Records all that a page sends. */
@@ -38,9 +50,9 @@ export class Leaks {
    * Returns the secrets that were found, each with the place. The data on disk are encrypted with the master key, so the memory
    * of the running server stands for them. `control` is a text that the server does have, and shows that the search works.
    */
-  find({ pid, log }, control) {
+  find({ pid, log, directory }, control) {
     const received = Buffer.concat(this.#received);
-    const places = { received, 'received, decoded': decodeRuns(received), memory: memoryOf(pid), log: Buffer.from(log) };
+    const places = { received, 'received, decoded': decodeRuns(received), memory: memoryOf(pid), log: Buffer.from(log), files: filesIn(directory) };
     for (const place of ['received', 'memory']) {
       if (!places[place].includes(control)) throw new Error(`the search does not find "${control}" in: ${place}`);
     }
@@ -55,6 +67,12 @@ function decodeRuns(bytes) {
   const text = bytes.toString('latin1');
   const decode = (pattern, encoding) => (text.match(pattern) ?? []).map((run) => Buffer.from(run, encoding));
   return Buffer.concat([...decode(/[\w+/-]{12,}/g, 'base64'), ...decode(/[0-9a-f]{16,}/gi, 'hex')]);
+}
+
+/** Returns the contents of all files below a directory. */
+function filesIn(directory) {
+  const read = (entry) => (entry.isDirectory() ? filesIn : readFileSync)(join(directory, entry.name));
+  return Buffer.concat(readdirSync(directory, { withFileTypes: true }).filter((entry) => !entry.isSocket()).map(read));
 }
 
 /** Returns the writable memory of a child process, without its empty parts. */

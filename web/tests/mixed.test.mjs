@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { WebSocket } from 'ws';
-import { connect, live, next, reach } from './sdkclient.mjs';
+import { closeAll, connect, live, next, reach } from './sdkclient.mjs';
 import { Server } from './server.mjs';
 
 const LIMIT = { timeout: 60_000 };
 /** The frame Refused with `unknown_opcode`, without its last byte, which names the opcode. */
 const UNKNOWN_OPCODE = Buffer.from('83001700000000006500000000000000000000000000010001', 'hex');
 const server = await Server.start();
-after(() => server.stop());
+after(() => closeAll().then(() => server.stop()));
 
 /** A connection on which the server knows only the requests of release 0.1. */
 class OldServerSocket extends WebSocket {

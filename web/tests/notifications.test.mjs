@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { after, describe, test } from 'node:test';
 import { PushService } from './pushservice.mjs';
-import { connect, live } from './sdkclient.mjs';
+import { closeAll, connect, live } from './sdkclient.mjs';
 
 const LIMIT = { timeout: 90_000 };
 const PASSWORD = 'green tea at five';
@@ -79,7 +79,7 @@ const nextMessage = (client) => new Promise((resolve) => client.on('message', re
 
 const cores = process.env.IRIS_TEST_CORES;
 const world = await World.start(cores ? { more: ['--cluster', cores] } : {});
-after(() => world.stop());
+after(() => closeAll().then(() => world.stop()));
 
 describe('notifications', { concurrency: true }, () => {
   test('tell sender, chat and count but no text, five seconds apart, and hide names on request', LIMIT, async () => {

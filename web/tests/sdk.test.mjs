@@ -4,7 +4,7 @@ import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { IDBFactory } from 'fake-indexeddb';
-import { connect, giveKeys, live, next } from './sdkclient.mjs';
+import { closeAll, connect, giveKeys, live, next } from './sdkclient.mjs';
 import { Server } from './server.mjs';
 
 const LIMIT = { timeout: 60_000 };
@@ -15,6 +15,7 @@ before(async () => {
 });
 
 after(async () => {
+  await closeAll();
   await server.stop();
 });
 

@@ -5,9 +5,11 @@ import { WebSocket } from 'ws';
 import { Iris } from '../sdk/dist/index.js';
 import { recoveryKey } from './server.mjs';
 
+const clients = [];
+
 /** Connects a device, which approves itself with the user's recovery key unless `more` has another `encryption`. */
-export function connect(server, user, device, more = {}) {
-  return Iris.connect({
+export async function connect(server, user, device, more = {}) {
+  const iris = await Iris.connect({
     url: server.socket,
     user,
     device,
@@ -18,6 +20,13 @@ export function connect(server, user, device, more = {}) {
     openSocket: (url) => new WebSocket(url),
     ...more,
   });
+  clients.push(iris);
+  return iris;
+}
+
+/** Closes all clients. Those that a failed test has left open would keep Node running. */
+export async function closeAll() {
+  await Promise.all(clients.splice(0).map((iris) => iris.close(0)));
 }
 
 /** The next event of that name for which the condition holds. */

@@ -1,5 +1,6 @@
 // A week of eight people on a server with the default settings. Only one page is open at a time, so nobody ever depends on another
-// being online. Each evening, every screen is counted. With IRIS_SCREENSHOTS=DIRECTORY, pictures of all of them are saved there.
+// being online. All trouble that a page shows is counted, and each evening every chat on every device is compared with what was written.
+// With IRIS_SCREENSHOTS=DIRECTORY, pictures of them are saved there.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -14,10 +15,11 @@ const DAY = { timeout: 900_000 };
 /** Milliseconds that a screen may take to become right, and between two looks at it. */
 const SCREEN_MS_MAX = 20_000;
 const LOOK_MS = 200;
-const SCREENSHOTS = process.env.IRIS_SCREENSHOTS;
+/** Short notes that ask nothing and are not about keys. */
+const NOTES = [/^6 links are made$/, /^Added Heidi$/, /^The device is removed$/, /^The server was restored from a backup\./];
 
 const organisation = await Organisation.start();
-const world = { organisation, browser: await launch(), leaks: new Leaks(), errors: [] };
+const world = { organisation, browser: await launch(), leaks: new Leaks(), errors: [], trouble: [] };
 world.leaks.forbid('the canary', CANARY);
 after(async () => {
   await world.browser.close();
@@ -26,7 +28,8 @@ after(async () => {
 
 const [alice, bob, carol, dave, erin, frank, grace, heidi] = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi'].map((name) => {
   const person = { name, user: name.toLowerCase(), devices: [] };
-  setPassword(person, `marmalade kite ${name} 71`);
+  // Erin has a passkey.
+  if (name !== 'Erin') setPassword(person, `marmalade kite ${name} 71`);
   return person;
 });
 
@@ -85,15 +88,9 @@ async function arrive(person, link, kind, work) {
   world.leaks.forbidKeyOf(`${person.name}'s invitation`, link);
   const device = await addDevice(person, kind === PHONE ? 'phone' : 'laptop', kind);
   await device.use(async () => {
-    await device.choosePassword();
+    await device.chooseCredential();
     await work(device);
   }, link);
-}
-
-async function picture(device, name) {
-  if (!SCREENSHOTS) return;
-  const day = organisation.aheadS / 86_400 + 1;
-  await device.page.screenshot({ path: `${SCREENSHOTS}/${day} ${device.name}, ${name}.png`, animations: 'disabled' });
 }
 
 /** Returns the items of one list that the other lacks. An item that is there twice counts twice. */
@@ -110,11 +107,10 @@ function faultsOf(screen, chat, person) {
   const resets = chat.resets.filter(({ readers }) => readers.includes(person)).map(({ of }) => `${of === person ? 'Your' : `${of.name}’s`} keys have changed`);
   const lines = screen.lines.map((line) => /^\S+ keys have changed/.exec(line)?.[0] ?? line);
   const kinds = {
-    unreadable: screen.unreadable,
     missing: without(texts, screen.texts),
     'shown twice or to an outsider': without(screen.texts, texts),
-    warning: [...screen.warnings, ...without(lines, resets), ...(screen.isEncrypted ? [] : ['the lock is not closed'])],
-    question: screen.questions,
+    warning: [...screen.unsent, ...without(lines, resets), ...(screen.isEncrypted ? [] : ['the lock is not closed'])],
+    question: screen.dialogs,
     'marked without a reason': without(screen.marked, marked),
     'not marked': without(marked, screen.marked),
     'no line': without(resets, lines),
@@ -132,19 +128,25 @@ async function inspect(device, chat) {
     await pause(LOOK_MS);
     faults = faultsOf(await device.screen(), chat, device.person);
   }
-  await picture(device, title);
+  await device.picture(title);
   return faults.map((fault) => `${device.name}, ${title}: ${fault}`);
 }
 
-/** Returns what is wrong in all chats of a device, and in its list of devices, where warnings about the own account stand. */
+/** Returns what is wrong in all chats of a device. Also opens its list of devices, where warnings about the own account stand. */
 async function inspectAll(device) {
   const faults = [];
   for (const chat of chats.filter(({ members }) => members.includes(device.person))) faults.push(...(await inspect(device, chat)));
   await device.showList();
   await device.press('Devices');
   await device.page.waitForSelector('.device');
-  const { warnings, questions } = await device.screen();
-  return [...faults, ...[...warnings, ...questions].map((text) => `${device.name}, Devices: ${text}`)];
+  await device.picture('Devices');
+  return faults;
+}
+
+/** Returns the trouble that pages have shown since the last call. */
+function takeTrouble() {
+  const shown = world.trouble.splice(0).filter(({ text }) => !NOTES.some((note) => note.test(text)));
+  return shown.map(({ device, kind, text }) => `${device.name}: ${kind}: ${text}`);
 }
 
 /** The last day that has run to its evening. */
@@ -160,7 +162,7 @@ function day(name, work) {
     const faults = (await work()) ?? [];
     lived = number;
     for (const device of everybody.members.flatMap(({ devices }) => devices)) faults.push(...(await device.use(inspectAll)));
-    assert.deepEqual([...faults, ...world.leaks.find(organisation, EVERYBODY), ...world.errors.splice(0)], []);
+    assert.deepEqual([...faults, ...takeTrouble(), ...world.leaks.find(organisation, EVERYBODY), ...world.errors.splice(0)], []);
   });
 }
 
@@ -180,10 +182,10 @@ day('Monday: the owner invites six people, writes to them before anybody has sig
     await page.waitForSelector('.about-keys:has-text("whoever has invited them or runs the server may be able to read this")');
     await device.press('Info');
     await page.locator('.member', { hasText: 'Invited, not here yet' }).nth(invited.length - 1).waitFor();
-    await picture(device, 'before anybody has signed in');
+    await device.picture('before anybody has signed in');
     await device.beginChat('Bob');
     await write(device, welcome, 'Your desk is by the window.');
-    await picture(device, 'to somebody who is invited');
+    await device.picture('to somebody who is invited');
   });
   const faults = [];
   for (const person of invited) {
@@ -192,6 +194,7 @@ day('Monday: the owner invites six people, writes to them before anybody has sig
       await write(device, everybody, `${person.name} is here.`);
     });
   }
+  assert.ok(world.leaks.has("Erin's PRF output"));
   return faults;
 });
 
@@ -241,7 +244,7 @@ day('Thursday: Dave loses his only phone', async () => {
     await phone.press('Devices');
     const other = phone.page.locator('.device', { hasNotText: 'This browser' });
     await other.getByLabel(/^Revoke /).click();
-    await picture(phone, 'removing the lost phone');
+    await phone.picture('removing the lost phone');
     await phone.page.getByRole('button', { name: 'Revoke as lost or stolen' }).click();
     await other.waitFor({ state: 'detached' });
     lost.isLost = true;
@@ -262,14 +265,14 @@ day('Friday: Erin clears her browser, and Frank forgets his password', async () 
   setPassword(frank, 'a password that Frank keeps 38');
   const [device] = frank.devices;
   await device.use(async () => {
-    await device.choosePassword();
+    await device.chooseCredential();
     await say(device, everybody, 'I have a new password.');
   }, await organisation.link('recover', '--user', 'frank'));
   for (const chat of [everybody, payroll]) chat.resets.push({ of: frank, readers: [...chat.members] });
   await dropIn(erin, payroll, 'Write it down this time.');
 });
 
-day('Saturday: Heidi joins, Grace leaves, and Erin adds a phone, whose history has the reset', async () => {
+day('Saturday: Heidi joins, Grace leaves, and Alice and Frank add phones, whose history has the reset', async () => {
   const link = await organisation.link('invite', '--user', 'heidi', '--name', 'Heidi');
   await dropIn(grace, everybody, 'Goodbye, all!');
   await organisation.command('admin', 'suspend', '--user', 'grace');
@@ -290,8 +293,10 @@ day('Saturday: Heidi joins, Grace leaves, and Erin adds a phone, whose history h
     faults.push(...(await inspect(device, everybody)).map((fault) => `first screen: ${fault}`));
     await write(device, everybody, 'Glad to be here.');
   });
-  const phone = await addDevice(erin, 'phone', PHONE);
-  await phone.use(() => phone.signIn());
+  for (const person of [alice, frank]) {
+    const phone = await addDevice(person, 'phone', PHONE);
+    await phone.use(() => phone.signIn());
+  }
   return faults;
 });
 
@@ -309,4 +314,26 @@ day('Sunday: the server is restored from the backup of the morning', async () =>
   await dropIn(heidi, everybody, 'I did not notice.');
   await dropIn(carol, project, 'Comments are welcome.');
   await dropIn(bob, welcome, 'Or Wednesday.');
+});
+
+test('the count notices trouble: Heidi loses her only phone and her password, and with them her history', DAY, async () => {
+  await dropDevice(heidi.devices[0]);
+  const phone = await addDevice(heidi, 'new phone', PHONE);
+  await phone.use(async ({ page }) => {
+    await page.fill('[name=password]', 'another password for Heidi 5');
+    await phone.picture('recovery link');
+    await phone.press('Use this password');
+    await page.waitForSelector('.approval');
+    await phone.picture('nothing left');
+    await phone.press('Start over with new keys');
+    await phone.picture('starting over');
+    await phone.press('Start over');
+    await phone.openChat(EVERYBODY);
+    await page.waitForSelector('.bubble-other');
+    await phone.picture('after starting over');
+    assert.ok(faultsOf(await phone.screen(), everybody, heidi).some((fault) => fault.startsWith('missing: Welcome, Heidi!')));
+  }, await organisation.link('recover', '--user', 'heidi'));
+  const trouble = takeTrouble().join('\n');
+  assert.match(trouble, /question: Approve this browser/);
+  assert.match(trouble, /unreadable: This device cannot open this message/);
 });
