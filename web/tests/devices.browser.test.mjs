@@ -122,6 +122,24 @@ test('the sign-in page takes the code, and a device that was signed out is not n
   assert.doesNotMatch(await next.innerText('main'), /Chrome on Linux|web-/);
 });
 
+test('a device that a new password has signed out is marked, and can still be revoked as lost', LIMIT, async (t) => {
+  const laptop = await withNote(t, 'cleo');
+  const phone = await visit(t, laptop.url(), ANDROID);
+  await phone.fill('[name=user]', 'cleo');
+  await enter(phone, '[name=password]', PASSWORD);
+  await readsNote(phone);
+  await phone.close();
+  await laptop.click('[aria-label="Settings"]');
+  await laptop.click('text=Change the password');
+  await enter(laptop, 'dialog [name=password]', 'black coffee at nine');
+  await laptop.waitForSelector('dialog', { state: 'detached' });
+  await laptop.click('[aria-label="Devices"]');
+  await laptop.waitForSelector('.device:has-text("Firefox on Android"):has-text("Signed out.")');
+  assert.equal(await laptop.locator('.device:has-text("Signed out.")').count(), 1);
+  await laptop.click('[aria-label="Revoke Firefox on Android"]');
+  await laptop.waitForSelector('text=Revoke as lost or stolen');
+});
+
 test('a browser whose storage is deleted under the open page signs in as a new device', LIMIT, async (t) => {
   const page = await withNote(t, 'dirk');
   await (await page.context().newCDPSession(page)).send('Storage.clearDataForOrigin', { origin: new URL(page.url()).origin, storageTypes: 'indexeddb' });

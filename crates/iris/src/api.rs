@@ -140,6 +140,7 @@ async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Re
         "account" => return account::read(service, &request).await,
         "account/password" => return account::set_password(service, &request).await,
         "account/recovery" => return recovery::change(service, &request).await,
+        "account/signed-in" => return account::signed_in(service, &request).await,
         "account/add-passkey" => return account::add_passkey(service, &request).await,
         "account/remove-passkey" => return account::remove_passkey(service, &request).await,
         "reauthenticate" => return account::reauthenticate(service, &request).await,

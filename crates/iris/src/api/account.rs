@@ -3,6 +3,7 @@
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_protocol::http::ApiResponse;
+use iris_types::DeviceId;
 use iris_worker::account::{AccountAnswer, AccountCall, Credential, CredentialChange};
 use serde::Deserialize;
 use serde_json::json;
@@ -55,6 +56,17 @@ pub(super) async fn read(service: &Service, request: &Request) -> Result<ApiResp
         "recovery": recovery.map(|recovery| recovery::state(service, &recovery)),
         "fresh_for_s": caller.fresh_for_ms / 1_000,
     })))
+}
+
+/// Lists the user's devices that have a session.
+pub(super) async fn signed_in(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let Caller { user, secret, .. } = sessions::caller(service, request).await?;
+    let AccountAnswer::Sessions { devices } =
+        service.calls.call(&user, &AccountCall::ReadSessions { secret }).await?
+    else {
+        return Err(Problem::unavailable());
+    };
+    Ok(ok(&json!({"devices": devices.iter().map(DeviceId::as_str).collect::<Vec<_>>()})))
 }
 
 /// Makes the session fresh, and returns the wrap of the credential. Wrong passwords count as those of a sign-in do.

@@ -69,6 +69,8 @@ pub enum AccountCall {
     OnBehalf { role: Role, confirmed_after: Option<Timestamp>, call: Box<AccountCall> },
     /// Reads the role of the user, and for how long the session with this secret is fresh.
     ReadRights { secret: SecretHash },
+    /// Lists the devices that have a session, for the session with this secret.
+    ReadSessions { secret: SecretHash },
     /// Checks that the session with this secret is an owner's, and advances the account's `changed_at`.
     ConfirmOwner { secret: SecretHash },
     /// Makes the session with this secret fresh. The other fields are those of [`Self::SignIn`].
@@ -196,6 +198,10 @@ pub enum AccountAnswer {
         fresh_for_ms: u32,
         access_at: Timestamp,
     },
+    /// The devices that have a session.
+    Sessions {
+        devices: Vec<DeviceId>,
+    },
     Summary(Summary),
     /// The wraps. There are none for a user without an account.
     Recovery(Recovery),
@@ -271,6 +277,7 @@ impl AccountCall {
             Self::SetInvitationKey { .. } | Self::ExtendLink { .. } => Format::INVITATION_KEYS,
             Self::ConvertPassword { .. }
             | Self::ReadRecovery
+            | Self::ReadSessions { .. }
             | Self::ChangeRecovery { .. }
             | Self::UseLink { credential: Credential::DerivedPassword(_), .. }
             | Self::ChangeCredentials { change: CredentialChange::SetDerivedPassword { .. }, .. } => {

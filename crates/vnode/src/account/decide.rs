@@ -92,6 +92,7 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         AccountCall::Notifications(call) => deciding.notifications(call),
         AccountCall::ReadProfile => Ok(deciding.profile()),
         AccountCall::ReadRights { secret } => deciding.rights(secret),
+        AccountCall::ReadSessions { secret } => deciding.sessions(secret),
         AccountCall::ConfirmOwner { secret } => deciding.confirm_owner(secret).map(done),
         AccountCall::Reauthenticate { secret, credentials_at, challenge } => {
             deciding.reauthenticate(secret, credentials_at, challenge)

@@ -2,6 +2,7 @@
 
 import { useEffect, useId, useState } from 'preact/hooks';
 import type { DeviceKeys } from '@iris/sdk';
+import { post } from '../model/api.js';
 import type { App } from '../model/app.js';
 import { fullTime, shortTime } from '../model/format.js';
 import { deviceName } from '../model/keys.js';
@@ -24,6 +25,7 @@ const STATES: Record<DeviceKeys['state'], string> = {
 export function Devices({ app, close }: { app: App; close: () => void }) {
   const devices = app.keys.devices.value;
   const warning = app.keys.warnings.value.findLast(({ user, conversation }) => user === app.user && conversation === undefined);
+  const signedIn = useSignedIn(app, devices);
   useEffect(() => void app.keys.readDevices(), []);
   return (
     <SidePanel title="Devices" close={close}>
@@ -36,7 +38,7 @@ export function Devices({ app, close }: { app: App; close: () => void }) {
       {!devices && <span class="skeleton skeleton-block" role="status" aria-label="Loading devices" />}
       <ul class="device-list">
         {devices?.map((device) => (
-          <DeviceLine key={device.device} app={app} device={device} />
+          <DeviceLine key={device.device} app={app} device={device} isSignedOut={signedIn?.includes(device.device) === false} />
         ))}
       </ul>
       {app.session.isAccount && (
@@ -49,7 +51,17 @@ export function Devices({ app, close }: { app: App; close: () => void }) {
   );
 }
 
-function DeviceLine({ app, device }: LineProps) {
+/** Returns the devices that are signed in to the account. Without an account or an answer, nothing is known. */
+function useSignedIn(app: App, devices: readonly DeviceKeys[] | undefined): string[] | undefined {
+  const [signedIn, setSignedIn] = useState<string[]>();
+  useEffect(() => {
+    if (!app.session.isAccount) return;
+    post<{ devices: string[] }>('account/signed-in', { user: app.user }).then((answer) => setSignedIn(answer.devices), () => setSignedIn(undefined));
+  }, [app, devices]);
+  return signedIn;
+}
+
+function DeviceLine({ app, device, isSignedOut }: LineProps & { isSignedOut: boolean }) {
   const [isSure, setSure] = useState(false);
   const { session, current, state } = device;
   return (
@@ -59,6 +71,7 @@ function DeviceLine({ app, device }: LineProps) {
         <DeviceName app={app} device={device} />
         <small title={session ? `First seen ${fullTime(session.registered_at)}` : undefined}>
           {current && <em>This browser. </em>}
+          {isSignedOut && session?.online === false && <em>Signed out. </em>}
           {app.keys.isOn && STATES[state]}
           {!session ? 'It will leave this list by itself.' : session.online ? <span class="is-online">Connected</span> : `Last here ${shortTime(session.last_login)}`}
         </small>

@@ -66,6 +66,12 @@ impl Deciding<'_> {
         Ok(AccountAnswer::Rights { role: account.role, fresh_for_ms, access_at: account.access_at() })
     }
 
+    pub(super) fn sessions(&mut self, secret: SecretHash) -> Decided<AccountAnswer> {
+        self.live_session(secret)?;
+        let devices = self.active_account()?.sessions.iter().map(|session| session.device.clone());
+        Ok(AccountAnswer::Sessions { devices: devices.collect() })
+    }
+
     pub(super) fn check_link_maker(&mut self, access_at: Timestamp, opened: Role) -> Decided<()> {
         let maker = self.active_account().map_err(|_| AccountRefusal::InvalidLink)?;
         // A restore removes credentials that were replaced after the backup, and leaves their date.
