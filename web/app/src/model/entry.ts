@@ -18,7 +18,8 @@ const PLACEHOLDERS: Record<number, string> = {
 };
 
 /** Returns the words that stand for a message without a text. */
-export function placeholderOf(kind = 0): string {
+export function placeholderOf(kind = 0, isOwn = false): string {
+  if (kind === NO_KEY && isOwn) return 'This device cannot open this message.';
   return PLACEHOLDERS[kind] ?? `Message of kind ${kind}; this client cannot show it.`;
 }
 

@@ -105,7 +105,7 @@ export const Row = memo(function Row({ entry, place, own, tick, showsName, found
           <div class="bubble">
             {showsName && place.opens && <span class={`bubble-name ink-${colourOf(entry.from)}`}>{displayName(entry.from)}</span>}
             {entry.doubtful && <span class="bubble-doubt">{doubtText(own ? 'you' : displayName(entry.from))}</span>}
-            <Content text={entry.text} kind={entry.kind} />
+            <Content text={entry.text} kind={entry.kind} isOwn={own} />
             <span class="bubble-meta">
               <time title={fullTime(entry.sent_at)}>{timeOfDay(entry.sent_at)}</time>
               {tick && <Ticks state={tick} />}
@@ -124,8 +124,8 @@ function doubtText(author: string): string {
 const EMOJI_ONLY = /^(?:\p{Extended_Pictographic}(?:\p{Emoji_Modifier}|\uFE0F|\u200D\p{Extended_Pictographic})*){1,3}$/u;
 
 /** Text is text: links are made of what it says, nothing is read as HTML. */
-function Content({ text, kind }: { text: string | undefined; kind: number | undefined }) {
-  if (text === undefined) return <span class="bubble-other">{placeholderOf(kind)}</span>;
+function Content({ text, kind, isOwn = false }: { text: string | undefined; kind: number | undefined; isOwn?: boolean }) {
+  if (text === undefined) return <span class="bubble-other">{placeholderOf(kind, isOwn)}</span>;
   if (EMOJI_ONLY.test(text.trim())) return <span class="bubble-emoji">{text.trim()}</span>;
   return (
     <span class="bubble-text" dir="auto">
