@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { fill } from './fill.mjs';
 import { openChat } from './pages.mjs';
-import { connect } from './sdkclient.mjs';
+import { connect, live } from './sdkclient.mjs';
 import { browser, server } from './world.mjs';
 
 const LIMIT = { timeout: 400_000 };
@@ -28,7 +28,9 @@ test(`${MESSAGES} messages are paged to their first`, LIMIT, async () => {
   }
   assert.equal(expected, 0);
   console.log(`# paged ${MESSAGES} messages in ${Math.round(performance.now() - begin)} ms`);
-  await iris.close();
+  // The browser of the next test is approved by the recovery key, which this first device has to put into the list.
+  await live(iris);
+  await iris.close(30_000);
 });
 
 test(`${SCROLLED} are scrolled: the page stays small, and what one reads stays where it is`, LIMIT, async () => {

@@ -1,7 +1,7 @@
 // The first morning in real browsers: links from the console, their keys, and what happens to a link on its way.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createGroup, openChat, say, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
+import { describeGroup, say, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
 import { PASSWORD, assertAccessible, enter, join, visit } from './people.mjs';
 import { LIMIT, server } from './world.mjs';
 
@@ -33,6 +33,15 @@ async function invite(page, name) {
   return page.inputValue(`[aria-label="Link for ${name}"]`);
 }
 
+/** Creates a group with one other member. Enter would choose nobody until the directory has answered. */
+async function createGroup(page, title, name) {
+  await describeGroup(page, title, []);
+  await page.fill('[aria-label="Add people"]', name);
+  await page.click(`.pick:has-text("${name}")`);
+  await page.click('text=Create group');
+  await page.locator('.bar h2', { hasText: title }).waitFor();
+}
+
 const keptLinks = (page) => page.evaluate(() => Object.values(localStorage).filter((value) => value.includes('&key=')));
 
 test('a link from the console opens the welcome, also if a mail has broken it and its page is loaded again', LIMIT, async (t) => {
@@ -41,7 +50,7 @@ test('a link from the console opens the welcome, also if a mail has broken it an
   const address = await invite(olga, 'Ben');
   await olga.goto(new URL('/', address).href);
   await waitForKeys(olga);
-  await createGroup(olga, 'Everybody', ['ben']);
+  await createGroup(olga, 'Everybody', 'Ben');
   await say(olga, 'Welcome!');
   await waitForTicks(olga, 'sent', 1);
   await openConsole(olga, 'users/ben');
@@ -53,7 +62,7 @@ test('a link from the console opens the welcome, also if a mail has broken it an
   assert.equal(new URL(ben.url()).hash, '');
   await ben.reload();
   await enter(ben, '[name=password]', PASSWORD);
-  await openChat(ben, 'Everybody');
+  await ben.click('.chat-row:has-text("Everybody")');
   await waitForText(ben, 'Welcome!');
   await ben.reload();
   await waitForKeys(ben);
@@ -72,7 +81,7 @@ test('"Send again" keeps the link, "Replace" ends it, and a link without its end
   await page.reload();
   await page.click('button:has-text("Send again")');
   assert.equal(await page.inputValue('[aria-label="Link"]'), first);
-  await page.keyboard.press('Escape');
+  await page.press('dialog[open]', 'Escape');
   await page.click('main button:has-text("Replace")');
   await page.waitForSelector('dialog[open]:has-text("only once their author or another member is online")');
   await page.click('dialog[open] button:has-text("Replace the link")');
@@ -90,8 +99,24 @@ test('"Send again" keeps the link, "Replace" ends it, and a link without its end
   await clara.waitForSelector('text=Welcome, Clara');
 
   await server.admin('invite', '--user', 'clara');
-  await page.keyboard.press('Escape');
+  await page.press('dialog[open]', 'Escape');
   await page.click('button:has-text("Send again")');
   await page.waitForSelector('text=was used or replaced meanwhile');
   assert.deepEqual(await keptLinks(page), []);
+});
+
+test('a writer gets the grey line if somebody arrives with another invitation key than the one that was written to', LIMIT, async (t) => {
+  const page = await join(t, 'otto', 'Otto');
+  await server.admin('invite', '--user', 'dana', '--name', 'Dana');
+  await createGroup(page, 'Office', 'Dana');
+  await say(page, 'Welcome!');
+  await waitForTicks(page, 'sent', 1);
+  const dana = await join(t, 'dana', 'Dana');
+  const line = page.locator('.about-keys:not(.is-alarm)', { hasText: 'Dana’s keys have changed' });
+  await line.waitFor();
+  await dana.click('.chat-row:has-text("Office")');
+  await waitForText(dana, 'Welcome!');
+  await page.reload();
+  await line.waitFor();
+  assert.equal(await page.locator('.about-keys').count(), 1);
 });
