@@ -143,7 +143,7 @@ impl World {
         let (scenario, user) = (&self.encryption, self.devices[index].user.clone());
         let overdue = scenario.devices[index].not_admitted.iter().find(|(group, since)| {
             **since + ADMISSION_PATIENCE_MS <= self.now
-                && scenario.messages.overlaps.contains(&(**group, user.clone()))
+                && scenario.messages.may_lack_admission(**group, &user)
         });
         let Some((&group, _)) = overdue else { return }; // No message has waited that long.
         let admissions =

@@ -3,6 +3,7 @@
 use iris_types::planted::{Bug, is_planted};
 
 use super::hostile::Attack;
+use super::restores::has_restore;
 use super::wipes::wipes_of;
 use crate::Options;
 
@@ -57,7 +58,7 @@ impl Choices {
             late_per_cent: if has_changes { [0, 0, 40][random.usize(..3)] } else { 0 },
             prekeys: [0, 1, 3][random.usize(..3)],
             crashes_per_mille: [0, 0, 10, 40][random.usize(..4)],
-            wipes: wipes_of(seed).filter(|_| has_changes),
+            wipes: wipes_of(seed).filter(|_| has_changes && !has_restore(seed)),
             attacks: if is_hostile { Attack::draw(&mut random) } else { Vec::new() },
         };
         let mut options = Options {

@@ -156,6 +156,10 @@ impl World {
         scenario.totals.alarms += 1;
         if scenario.attacker.is_active {
             scenario.attacker.alarmed.insert(index);
+        } else if let Alarm::NotAdmitted { conversation: group, user } = alarm
+            && scenario.messages.brought_back.contains(&(*group, user.clone()))
+        {
+            // The device has not seen the departure, and others have dropped the user. The remover has yet to repeat it.
         } else if let Alarm::NotAdmitted { conversation: group, user } = alarm.clone()
             && scenario.messages.overlaps.contains(&(group, user.clone()))
         {

@@ -153,7 +153,6 @@ impl Scenario {
     /// under the accomplice's own name.
     pub(super) fn may_begin_falsely(&self, index: usize, conversation: ConversationId) -> bool {
         !self.attacker.begun.contains(&(index, conversation))
-            || self.choices.attacks.contains(&Attack::ChangeKeyLogs)
     }
 
     fn accomplice(&self) -> UserId {

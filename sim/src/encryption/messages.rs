@@ -78,6 +78,8 @@ pub(super) struct Messages {
     pub(super) places: BTreeSet<(MessageId, ConversationId, Seq)>,
     /// Users who have left a group while somebody was adding or inviting them.
     pub(super) overlaps: BTreeSet<(ConversationId, UserId)>,
+    /// Users whose departure from a group a restore has lost.
+    pub(super) brought_back: BTreeSet<(ConversationId, UserId)>,
     pub(super) groups_asked: usize,
     /// The requests that create groups, because the log's message does not name the first members.
     pub(super) creations: BTreeMap<MessageId, CreateGroup>,
@@ -138,12 +140,19 @@ impl Messages {
         known.flat_map(|known| known.messages.values().filter(|message| message.seq > known.cut_after))
     }
 
-    /// Returns `true` if the author of a message has been no member of its conversation at some time since [`Self::cut`].
+    /// Returns `true` if the author of a message has been no member of its conversation at some time since the backup.
     pub(super) fn was_out(&self, message: &Committed) -> bool {
         let Committed { conversation, author, .. } = message;
         let cut = self.conversations.get(conversation).map(|known| known.cut_after).unwrap_or_default();
         let mut seqs = self.since_cut(*conversation).map(|later| later.seq).chain([cut]);
         seqs.any(|seq| !self.was_member(*conversation, author, seq))
+            || self.brought_back.contains(&(*conversation, author.clone()))
+    }
+
+    /// Returns `true` if the user can be a member whom nobody has admitted, with an honest server.
+    pub(super) fn may_lack_admission(&self, group: ConversationId, user: &UserId) -> bool {
+        let member = (group, user.clone());
+        self.overlaps.contains(&member) || self.brought_back.contains(&member)
     }
 
     /// Returns `true` if the user has created the group, and has never left it.

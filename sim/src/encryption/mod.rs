@@ -13,8 +13,8 @@
 //! | E6 | a one-time prekey is given out once | `wire.rs` |
 //! | E7 | the server gets no text and no key | `wire.rs` |
 //! | G1 | an acknowledged message is readable without anybody else | `boxes.rs`, `delivery.rs` |
-//! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
 //! | G2 | a newcomer reads the first messages with the link alone, which opens no later one | `invitations.rs` |
+//! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
 //! | G4 | a user who loses all storage gets the history back by signing in | `wipes.rs` |
 //! | G5 | senders repair a restore of the server | `restores.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
@@ -88,8 +88,8 @@ pub enum Check {
     E6,
     E7,
     G1,
-    G3,
     G2,
+    G3,
     G4,
     G5,
     Calm,

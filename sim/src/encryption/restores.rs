@@ -20,8 +20,8 @@ use crate::world::World;
 
 /// One of this many seeds with an honest server has a restore.
 const SEEDS_PER_RESTORE: u64 = 8;
-/// Checks that take each `seq`, key event and prekey to be used once, and allow no alarm about an outdated device list.
-const WITHOUT_RESTORES: &[Check] = &[Check::E4, Check::E5, Check::E6, Check::Calm];
+/// Checks that take each `seq`, key event and prekey to be used once.
+const WITHOUT_RESTORES: &[Check] = &[Check::E4, Check::E5, Check::E6];
 
 /// The members of a key epoch, each with the beginning of the identity hash.
 type Readers = BTreeSet<(UserId, Option<[u8; 16]>)>;
@@ -39,6 +39,15 @@ fn readers_of(event: Option<&SentKeyEvent>) -> Readers {
     let users = event.and_then(SentKeyEvent::admissions).unwrap_or_default().users.into_iter();
     let members = users.filter(|(_, admission)| admission.since.is_some());
     members.map(|(user, admission)| (user, admission.list.map(|mark| mark.identity))).collect()
+}
+
+/// Returns the group that somebody leaves with this message, and that user.
+fn departure(message: &Committed) -> Option<(ConversationId, UserId)> {
+    match Change::from_body(&message.body).ok()? {
+        Change::Left(_) => Some((message.conversation, message.author.clone())),
+        Change::Removed(user) => Some((message.conversation, user)),
+        _ => None,
+    }
 }
 
 impl World {
@@ -84,6 +93,7 @@ impl World {
         let acknowledged =
             BTreeSet::from_iter(lost.iter().map(|(message, _)| message.id).filter(is_acknowledged));
         scenario.is_restored = true;
+        scenario.messages.brought_back = lost.iter().filter_map(|(message, _)| departure(message)).collect();
         self.surprise_senders();
         self.plan_faults();
         self.run_traffic(traffic_ms / 2);

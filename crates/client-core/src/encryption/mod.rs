@@ -20,10 +20,11 @@ use iris_e2ee::{Random, SecretBytes};
 use iris_types::keys::KeyNotice;
 use iris_types::limits::{ONE_TIME_PREKEYS_MAX, QUERIES_MAX};
 use iris_types::request::{Answer, Attached};
-use iris_types::{ErrorCode, InboxMessage, Monotonic, Offset, Refusal, Timestamp};
+use iris_types::{ErrorCode, InboxMessage, Monotonic, Offset, Refusal, Timestamp, UserId};
 
 use self::api::{
-    DecryptedNumber, EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus,
+    Alarm, DecryptedNumber, EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery,
+    EncryptionStatus,
 };
 pub(crate) use self::conversations::{Arrival, Outbound, placeholder};
 use self::conversations::{ConversationKeys, KeptMessages};
@@ -120,6 +121,13 @@ impl Context<'_> {
     /// Passes an event to the application, once all that was stored before is durable.
     fn event(&mut self, event: EncryptionEvent) {
         self.outputs.then(AfterStored::Event(ClientEvent::Encryption(event)));
+    }
+
+    /// Reports that the server lacks entries of a user's device list, unless a restore explains that.
+    fn report_cut_list(&mut self, user: UserId) {
+        if !self.kept.has_any {
+            self.event(EncryptionEvent::Alarm(Alarm::DeviceListCut { user }));
+        }
     }
 
     fn done(&mut self, query: QueryNumber) {

@@ -3,14 +3,16 @@
 use std::collections::BTreeMap;
 
 use iris_client_core::{
-    ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, NewMessage, Outcome, WaitReason,
+    ClientEvent, EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, NewMessage, Outcome,
+    WaitReason,
 };
+use iris_protocol::Versions;
 use iris_types::limits::{BODY_BYTES_MAX, DEDUP_WINDOW_MS, GENERATIONS_MAX};
 use iris_types::{Body, BodyKind, ErrorCode, MessageId, Seq};
 
 use super::account::{add, at_each_store, failure};
 use super::chat::*;
-use crate::world::{message, user};
+use crate::world::{World, message, user};
 
 #[test]
 fn two_users_exchange_texts_that_the_server_cannot_read() {
@@ -177,8 +179,29 @@ fn chosen_id_that_is_sent_twice_is_one_message_unless_the_text_differs() {
 }
 
 #[test]
-fn device_re_keys_after_a_hundred_messages_and_after_a_day() {
+fn device_with_a_key_backup_re_keys_only_if_the_key_epoch_is_a_day_old() {
     let mut world = world_of(&["alice", "bob"]);
+    (0..101).for_each(|_| say(&mut world, 0, &to("bob"), "x"));
+    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED]);
+    world.pass_ms(24 * 3_600_000);
+    world.calm();
+    say(&mut world, 1, &to("alice"), "x");
+    say(&mut world, 0, &to("bob"), "x");
+    assert_eq!(world.server.key_log(direct()).kinds(), [CREATED, REKEYED]);
+    assert_quiet(&world);
+}
+
+#[test]
+fn device_without_a_key_backup_re_keys_after_a_hundred_messages_and_after_a_day() {
+    let mut world = World::new(Versions::ALL);
+    for name in ["alice", "bob"] {
+        world.add_encrypted(
+            name,
+            "phone",
+            EncryptionConfig { key_backup: false, ..EncryptionConfig::default() },
+        );
+    }
+    world.calm();
     (0..99).for_each(|_| say(&mut world, 0, &to("bob"), "x"));
     assert_eq!(world.server.key_log(direct()).kinds(), [CREATED]);
     say(&mut world, 0, &to("bob"), "x");

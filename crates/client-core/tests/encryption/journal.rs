@@ -266,3 +266,43 @@ fn journal_keeps_a_bounded_number_of_texts() {
     world.settle();
     assert!((JOURNAL_MESSAGES_MAX - 256..=JOURNAL_MESSAGES_MAX).contains(&journaled_texts(&world, ALICE)));
 }
+
+#[test]
+fn user_whom_a_member_adds_after_a_restore_is_admitted_for_a_device_that_was_away() {
+    let mut world = world_of(&["alice", "bob", "carol", "dave"]);
+    let (group, target) =
+        create_group(&mut world, ALICE, Policy::ADMINS_ADD.with(Policy::MEMBERS_ADD), &["bob", "carol"]);
+    say(&mut world, ALICE, &target, "kept");
+    world.calm();
+    let backup = world.server.clone();
+    world.turn_off(BOB);
+    change(&mut world, CAROL, group, GroupChange::Leave);
+    say(&mut world, ALICE, &target, "lost");
+    world.turn_off(ALICE);
+    world.restore_server(backup);
+    world.restart(BOB);
+    world.calm();
+    change(&mut world, BOB, group, GroupChange::Add(user("dave")));
+    world.restart(ALICE);
+    world.calm();
+    say(&mut world, ALICE, &target, "welcome");
+    assert_eq!(world.devices[ALICE].alarms(), []);
+    assert_eq!(read(&world, 3, group).last().unwrap(), "welcome");
+}
+
+#[test]
+fn device_list_that_a_restore_has_cut_raises_no_alarm_while_its_user_is_away() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, ALICE, &to("bob"), "kept");
+    world.calm();
+    let backup = world.server.clone();
+    let laptop = approved(&mut world, BOB, "laptop");
+    say(&mut world, ALICE, &to("bob"), "lost");
+    world.calm();
+    world.turn_off(BOB);
+    world.turn_off(laptop);
+    world.restore_server(backup);
+    world.calm();
+    world.ask(ALICE, EncryptionQuery::Contact { user: user("bob") });
+    assert_eq!(world.devices[ALICE].alarms(), []);
+}

@@ -134,7 +134,7 @@ fn key_backup_gets_the_root_key_of_a_kept_message_from_its_box_again() {
 }
 
 #[test]
-fn root_key_that_was_on_its_way_is_uploaded_only_if_the_server_still_has_its_key_event() {
+fn root_key_that_was_on_its_way_takes_no_place_of_another_and_comes_from_its_box() {
     for has_key_event in [true, false] {
         let mut world = alice_and_bob(true);
         let mut backup = world.server.clone();

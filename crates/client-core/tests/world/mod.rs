@@ -202,14 +202,18 @@ impl World {
 
     /// Runs until only regular pings are left.
     pub(crate) fn settle(&mut self) {
-        self.run_until(|world| {
+        let is_settled = |world: &Self| {
             world
                 .devices
                 .iter()
                 .all(|device| device.core.is_idle() && device.core.is_ready() && device.is_quiet())
                 && world.devices.iter().all(|device| device.is_synced(&world.server))
-        });
-        self.drain();
+        };
+        // The answer to a sync that is under way can show a restore, after which the device connects again.
+        for _ in 0..2 {
+            self.run_until(is_settled);
+            self.drain();
+        }
     }
 
     /// Runs until nothing more can happen without a later time.

@@ -275,10 +275,11 @@ impl Conversation {
     fn adopt(&mut self, w: &mut Work<'_>, Signed { event, header, admissions }: Signed<'_>) {
         // The missing entries may remove a lost device.
         for user in self.users_with_short_lists(w, &admissions) {
-            w.alarm(Alarm::DeviceListCut { user });
+            w.cx.report_cut_list(user);
         }
         self.carry_identities(w, &admissions);
         self.carry_departures(w, header.signer(), &admissions);
+        self.carry_trust(w, event.number, header.signer(), &admissions);
         self.carry_signed(event, &admissions);
         let before = self.admissions.take();
         let mark = before.as_ref().and_then(|before| before.users.get(&event.author)?.list);

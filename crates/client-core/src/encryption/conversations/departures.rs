@@ -4,9 +4,9 @@
 //! earlier key log. Their key events are valid, because all members have to agree on that. But a device that knows better
 //! counts the users whom they admit as departed, too. A user stays departed until a key event drops them.
 
-use iris_e2ee::{Admissions, CollectTree, ListMark, Member};
+use iris_e2ee::{Admission, Admissions, CollectTree, ListMark, Member};
 use iris_types::keys::KeyEvent;
-use iris_types::{Body, BodyKind, Change, Target, UserId};
+use iris_types::{Body, BodyKind, Change, KeyEventNumber, Seq, Target, UserId};
 
 use super::apply::lists_of;
 use super::groups::GroupQuery;
@@ -55,6 +55,37 @@ impl Conversation {
                 }
                 _ => {}
             }
+        }
+    }
+
+    /// Trusts the users whom a trusted member admits in a key log that has replaced a lost one. That excludes all whom this
+    /// device has seen leave, and key events from before it began, because a server can replay those without the removals.
+    pub(super) fn carry_trust(
+        &mut self,
+        w: &Work<'_>,
+        number: KeyEventNumber,
+        signer: &Member,
+        next: &Admissions,
+    ) {
+        let Some(before) = &self.admissions else { return }; // Nobody has signed for these users in particular.
+        let dropped =
+            Vec::from_iter(before.users.keys().filter(|user| !next.users.contains_key(*user)).cloned());
+        let unchecked = self.trusted.as_mut().filter(|it| !it.is_applied && !it.awaits_first_admissions());
+        if let Some(trusted) = unchecked.filter(|_| number > self.known_roots.trusted_up_to)
+            && let Some(list) = w.users.lists().get(&signer.user).filter(|list| list.has(signer))
+            && let Some(terms) = trusted.admissions.users.get(&signer.user)
+            && !terms.has_other_identity(Some(ListMark::of(list)))
+        {
+            for (user, admission) in &next.users {
+                let is_new = !before.users.contains_key(user) && !self.readers.removals.contains_key(user);
+                if is_new && trusted.admissions.users.len() < Admissions::USERS_MAX {
+                    let terms = Admission { since: None, ..*admission };
+                    trusted.admissions.users.entry(user.clone()).or_insert(terms);
+                }
+            }
+        }
+        for user in &dropped {
+            self.removal_logged(user, Seq::ZERO);
         }
     }
 

@@ -17,7 +17,7 @@ pub(super) struct Epoch {
     pub(super) keys: KeyEpoch,
     /// Number of stored parts of `keys`.
     parts: u32,
-    began_at: Timestamp,
+    pub(super) began_at: Timestamp,
     /// The key event that began the next key epoch, with its `seq` and time.
     end: Option<(KeyEventNumber, (Seq, Timestamp))>,
     /// `None` if the device has missed a message.

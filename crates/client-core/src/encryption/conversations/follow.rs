@@ -229,7 +229,7 @@ impl Conversation {
         self.drop_secrets(w);
         self.check.has_lost = true;
         self.forget_box_search(w);
-        self.unproven_roots.extend(w.users.doubt_root_keys_of(self.id, &mut w.cx));
+        w.users.forget_root_keys_of(self.id, &mut w.cx);
         let last = self.last().max(self.trusted.as_ref().map(|trusted| trusted.last).unwrap_or_default());
         let is_checked = self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied);
         if let Some(mut admissions) = self.admissions.take().filter(|_| is_checked) {

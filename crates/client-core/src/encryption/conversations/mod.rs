@@ -419,7 +419,6 @@ impl Conversation {
             Change::DeviceKeyDropped => self.drop_secrets(w),
             Change::ServerRestored => {
                 self.forget_waiting(w);
-                self.unproven_roots.extend(w.users.take_unproven_roots(self.id));
                 self.roster.forget();
                 self.epochs.values_mut().for_each(epoch::Epoch::forget_messages);
                 self.unsaved.epochs.extend(self.epochs.keys());

@@ -77,11 +77,7 @@ impl Conversation {
         }
         let Some(root) = self.find_root(w, named)? else { return Ok(false) };
         // Anybody can make a key event with a box. A device that has applied another one with this number knows better.
-        let has_lost_events =
-            self.trusted.as_ref().is_some_and(|trusted| trusted.last != KeyEventNumber::ZERO);
-        if self.shared_roots.contains_key(&root.key_event())
-            || !has_lost_events && self.known_roots.contradicts(&root, named)
-        {
+        if self.shared_roots.contains_key(&root.key_event()) || self.known_roots.contradicts(&root, named) {
             return Ok(false);
         }
         if self.shared_roots.len() >= ASKED_ROOT_KEYS_MAX {

@@ -129,10 +129,13 @@ impl Conversation {
         });
         let lacks_boxes = self.lacks_boxes(w, &next);
         let is_due = lacks_boxes && self.has_sends
-            || self.planning.is_regular
+            || self.planning.is_regular && self.needs_regular_re_key(w)
             || self.record.must_re_key
             || self.needs_own_signature(&next, &roster);
         if self.group.is_some() && !has_changed && add.is_empty() && surplus.is_empty() && !is_due {
+            if self.planning.is_regular {
+                self.begin_period(w);
+            }
             self.planning.boxes_fit_until = Timestamp::default();
             if !lacks_boxes {
                 self.note_reach(w, &next, &roster);
@@ -394,21 +397,41 @@ impl Conversation {
             trusted.is_applied = true;
         }
         if renews {
-            let record = self.change();
-            (record.re_keyed_at, record.sent_since_re_key, record.must_re_key) = (w.cx.time, 0, false);
-            self.planning.is_regular = false;
+            self.change().must_re_key = false;
+            self.begin_period(w);
         }
     }
 
-    /// Returns `true` if this device's keys in the MLS group are old enough for a regular re-key.
+    fn begin_period(&mut self, w: &Work<'_>) {
+        let record = self.change();
+        record.re_keyed_at = w.cx.time;
+        record.sent_since_re_key = 0;
+        self.planning.is_regular = false;
+    }
+
+    /// Returns `true` if the end of this device's period needs a key event although nothing has changed. With a key backup
+    /// that depends on the age of the key epoch, because a thief of this device would also have the secrets that open its boxes.
+    fn needs_regular_re_key(&self, w: &Work<'_>) -> bool {
+        let Some((epoch, (age_ms, _))) = self.epochs.get(&self.record.epoch).zip(self.period(w)) else {
+            return true; // The device is outside the key epoch.
+        };
+        !w.users.config().key_backup || w.cx.time.millis_since(epoch.began_at) >= age_ms
+    }
+
+    /// Returns `true` if this device's period has ended, so that it reads all device lists again.
     pub(super) fn is_re_key_due(&self, w: &Work<'_>) -> bool {
-        let (Some(group), Some(own)) = (&self.group, w.users.own()) else { return false }; // The device has no such keys.
-        let (devices, at, sent) =
-            (group.members().count(), self.record.re_keyed_at, self.record.sent_since_re_key);
-        RE_KEY_PERIODS.iter().find(|(most, ..)| devices <= *most).is_some_and(|(_, age_ms, messages)| {
-            // Up to a quarter earlier, so that devices that have joined together do not re-key together.
-            let jitter_ms = age_ms / 1_024 * u64::from(own.key.member().key.0[0] ^ self.id.0[0]);
-            w.cx.time.millis_since(at) >= age_ms - jitter_ms || sent >= *messages
+        self.period(w).is_some_and(|(age_ms, messages)| {
+            w.cx.time.millis_since(self.record.re_keyed_at) >= age_ms
+                || self.record.sent_since_re_key >= messages
         })
+    }
+
+    /// Returns the length of this device's period, in milliseconds and in own messages. `None` without an MLS group.
+    fn period(&self, w: &Work<'_>) -> Option<(u64, u32)> {
+        let devices = self.group.as_ref()?.members().count();
+        let (_, age_ms, messages) = RE_KEY_PERIODS.iter().find(|(most, ..)| devices <= *most)?;
+        // Up to a quarter shorter, so that devices that have joined together do not re-key together.
+        let jitter_ms = age_ms / 1_024 * u64::from(w.users.own()?.key.member().key.0[0] ^ self.id.0[0]);
+        Some((age_ms - jitter_ms, *messages))
     }
 }

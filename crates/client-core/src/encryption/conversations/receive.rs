@@ -125,12 +125,7 @@ impl Conversation {
         };
         if !matches!(result, Some(Decryption::Final(..))) {
             match w.cx.kept.body(self.id, message, w.cx.outputs) {
-                Ok(Some(body)) => {
-                    if w.users.config().key_backup && matches!(result, Some(Decryption::NoKey)) {
-                        self.waiting.want_root(message.named(), message.from);
-                    }
-                    result = Some(Decryption::Final(body, None));
-                }
+                Ok(Some(body)) => result = Some(Decryption::Final(body, None)),
                 Err(halt) if has_time => return Err(halt),
                 _ => {}
             }

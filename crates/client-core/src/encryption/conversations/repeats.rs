@@ -86,17 +86,22 @@ impl ClientCore {
         is_refused
     }
 
-    /// Reports the repeated messages as lost that would wait until the user accepts a reader. No question is shown for them.
+    /// Reports the repeated messages as lost that would wait for a person. No question is shown for them.
     pub(super) fn end_waiting_repeats(&mut self, to: &Target, result: &Step) {
-        if let Err(Halt::Waits(WaitReason::IdentityChanged { .. } | WaitReason::Unconfirmed { .. })) = result
-        {
-            let keys = self.encryption.as_ref().map(|encryption| &encryption.conversations);
-            let waiting =
-                self.outbox.waiting(to).filter(|it| keys.is_some_and(|keys| keys.ciphertext(it).is_none()));
-            let repeats = waiting.map(|unsent| unsent.number).filter(|number| self.outbox.is_repeat(*number));
-            for number in Vec::from_iter(repeats) {
-                self.give_up_repeat(number, LossCause::ReadersChanged);
+        let cause = match result {
+            Err(Halt::Waits(WaitReason::IdentityChanged { .. } | WaitReason::Unconfirmed { .. })) => {
+                LossCause::ReadersChanged
             }
+            // The other members have seen this user leave.
+            Err(Halt::Waits(WaitReason::NotAdmitted)) => LossCause::Refused,
+            _ => return,
+        };
+        let keys = self.encryption.as_ref().map(|encryption| &encryption.conversations);
+        let waiting =
+            self.outbox.waiting(to).filter(|it| keys.is_some_and(|keys| keys.ciphertext(it).is_none()));
+        let repeats = waiting.map(|unsent| unsent.number).filter(|number| self.outbox.is_repeat(*number));
+        for number in Vec::from_iter(repeats) {
+            self.give_up_repeat(number, cause);
         }
     }
 

@@ -133,19 +133,6 @@ impl Conversation {
         require(are_proven)
     }
 
-    /// Adds to the key backup the root keys from before a restore of the server whose key events it still has.
-    pub(super) fn prove_roots(&mut self, w: &mut Work<'_>) -> Step {
-        if self.unproven_roots.is_empty() {
-            return Ok(());
-        }
-        if let Err(Failure::Halt(halt)) = self.take_roots(w, self.unproven_roots.clone()) {
-            return Err(halt);
-        }
-        self.unproven_roots.clear();
-        self.reading.heads.clear();
-        Ok(())
-    }
-
     /// Returns `true` if a device that has asked this one for help needs a re-key first.
     pub(super) fn owes_re_key(&self, w: &Work<'_>) -> bool {
         self.record.requests.values().filter(|request| !request.wishes.helpers.is_empty()).any(|request| {

@@ -234,8 +234,6 @@ pub(super) struct Conversation {
     pub(super) queries: BTreeMap<QueryNumber, GroupQuery>,
     /// Root keys that another device has shared or a box has given, until the waiting messages are tried with them.
     pub(super) shared_roots: BTreeMap<KeyEventNumber, RootKey>,
-    /// Root keys that had not reached the key backup when the server was restored, until the key log has proved them.
-    pub(super) unproven_roots: Vec<RootKey>,
     /// Committed messages of this device: id, named key event and hash of the body.
     pub(super) own_hashes: VecDeque<(MessageId, KeyEventNumber, [u8; 32])>,
     /// `true` while messages of the outbox wait for the keys.
@@ -287,7 +285,6 @@ impl Conversation {
             title: None,
             queries: BTreeMap::new(),
             shared_roots: BTreeMap::new(),
-            unproven_roots: Vec::new(),
             own_hashes: VecDeque::new(),
             has_sends: false,
             has_written: false,
@@ -350,8 +347,7 @@ impl Conversation {
         if self.own_event.is_some() || self.has_to_write(w) {
             self.check_key_log();
         }
-        let followed =
-            self.follow(w).and_then(|()| self.prove_roots(w)).and_then(|()| self.send_own_event(w));
+        let followed = self.follow(w).and_then(|()| self.send_own_event(w));
         if let Err(halt) = followed {
             return Progress {
                 write: self.has_to_write(w).then(|| Err(halt.clone())),

@@ -24,9 +24,6 @@ pub(super) struct WaitingMessages {
     /// The pass over the messages that is under way: the time after which keys have to be read, and the next message.
     pass: Option<(Moment, Seq)>,
     repeat_at: Option<Monotonic>,
-    /// Key events whose root keys the key backup has lost, each with the author of a kept message. The device asks for
-    /// them once, so that the user's later devices can read the messages.
-    lost_roots: Vec<(KeyEventNumber, UserId)>,
 }
 
 impl WaitingMessages {
@@ -68,14 +65,6 @@ impl WaitingMessages {
     /// Begins a pass over all messages, with keys that were read after `since`.
     pub(super) fn retry(&mut self, since: Moment) {
         self.pass = Some((self.pass.map_or(since, |(before, _)| before.max(since)), Seq::ZERO));
-    }
-
-    /// Records that the key backup has lost the root key for messages that name the key event `named`.
-    pub(super) fn want_root(&mut self, named: KeyEventNumber, author: &UserId) {
-        let is_new = self.lost_roots.iter().all(|(lost, _)| *lost != named);
-        if is_new && self.lost_roots.len() < ASKED_ROOT_KEYS_MAX {
-            self.lost_roots.push((named, author.clone()));
-        }
     }
 
     /// Halts until the next repetition, if one is planned.
@@ -143,7 +132,6 @@ impl Conversation {
 
     /// Forgets all waiting messages, because their `seq` can now belong to others.
     pub(super) fn forget_waiting(&mut self, w: &mut Work<'_>) {
-        self.waiting.lost_roots.clear();
         // The server may have lost the requests, or their answers.
         let record = self.change();
         (record.asked_roots, record.repeats) = Default::default();
@@ -193,7 +181,6 @@ impl Conversation {
 
     /// Forgets the requests for root keys that no message needs any more.
     fn forget_answered(&mut self) {
-        self.waiting.lost_roots.retain(|(named, _)| !self.record.asked_roots.contains(named));
         let named: BTreeSet<_> =
             self.waiting.messages.values().filter_map(|(it, _)| it.body.key_event()).collect_tree();
         if !self.record.asked_roots.is_subset(&named) {
@@ -209,15 +196,14 @@ impl Conversation {
             .filter(|_| !self.waiting.is_retrying() && asked.len() < ASKED_ROOT_KEYS_MAX);
         let lacking =
             self.waiting.messages.values().rev().filter(|(_, lacks_key)| *lacks_key && from.is_some());
-        let lacking = lacking.map(|(message, _)| (message.body.key_event(), &message.from));
-        let lost = self.waiting.lost_roots.iter().filter(|_| from.is_some());
-        for (named, author) in lacking.chain(lost.map(|(named, author)| (Some(*named), author))) {
-            let named = named.filter(|named| Some(*named) >= from && !asked.contains(named));
+        for (message, _) in lacking {
+            let named =
+                message.body.key_event().filter(|named| Some(*named) >= from && !asked.contains(named));
             if let Some(named) =
                 named.filter(|named| wanted.len() < WANTED_ROOT_KEYS_MAX || wanted.contains(named))
             {
                 wanted.insert(named);
-                authors.insert(author.clone());
+                authors.insert(message.from.clone());
             }
         }
         (wanted.into_iter().collect(), authors)

@@ -215,7 +215,7 @@ impl Users {
                 }
                 // This device gives the server the entries of its own user again.
                 (_, user) if user == self.user => self.check_own_list(),
-                (_, user) if is_new => cx.event(EncryptionEvent::Alarm(Alarm::DeviceListCut { user })),
+                (_, user) if is_new => cx.report_cut_list(user),
                 _ => {}
             }
             return;

@@ -67,6 +67,11 @@ impl Users {
         self.record(Waiting { number, query, since: self.moment, new_key: None, chosen }, progress, cx);
     }
 
+    /// Returns `true` if a query installs a recovery key that the application has chosen.
+    pub(super) fn installs_chosen_key(&self) -> bool {
+        self.queries.iter().any(|waiting| waiting.chosen.is_some())
+    }
+
     /// Returns the key of a query that is to approve this device.
     pub(super) fn offered_recovery_key(&self) -> Option<RecoveryKey> {
         self.queries.iter().find_map(|waiting| match &waiting.query {

@@ -150,9 +150,12 @@ impl Users {
         }
     }
 
-    /// Returns `true` while this device has yet to name or sign with the configured recovery key. Messages wait for that,
-    /// because the key opens nothing before its signature.
+    /// Returns `true` while this device has yet to name or sign with the recovery key of its application. Messages wait for
+    /// that, because the key opens nothing before its signature.
     pub(crate) fn is_installing_recovery_key(&self) -> bool {
+        if self.installs_chosen_key() {
+            return true;
+        }
         let Some((key, own)) = self.config.recovery_key.as_ref().zip(self.own()) else { return false }; // It has no such task.
         let facts = ListFacts::of(own.list);
         let is_open = !own.list.has_recovery_key() || facts.names(key) && !facts.is_signed_by_recovery_key;

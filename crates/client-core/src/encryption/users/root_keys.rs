@@ -70,8 +70,6 @@ pub(super) struct RootKeys {
     sent: Vec<Place>,
     /// The spare number for each of them whose place has an undecryptable record. `None` if none is left.
     spares: BTreeMap<Place, Option<KeyEventNumber>>,
-    /// Root keys that were waiting when the server was restored, until their conversations take them in the same turn.
-    unproven: Vec<RootKey>,
     /// Conversations whose root keys stay waiting, because the server may have lost their key events.
     held: BTreeSet<ConversationId>,
     /// End of the pause after a refusal.
@@ -243,14 +241,6 @@ impl Users {
         keys.reads.retain(|(conversation, _), _| !changed.contains(conversation));
     }
 
-    /// Sets the waiting root keys aside, because after a restore of the server their numbers can belong to other key events.
-    /// The first record of a number stays for good.
-    pub(super) fn doubt_root_keys(&mut self, cx: &mut Context<'_>) {
-        let unproven = self.root_keys.waiting.values().cloned().collect();
-        self.forget_root_keys(cx);
-        self.root_keys.unproven = unproven;
-    }
-
     /// Stops the upload of a conversation's root keys until [`Self::release_root_keys`]. Returns `false` if none is waiting.
     pub(crate) fn hold_root_keys(&mut self, conversation: ConversationId) -> bool {
         let places = (conversation, KeyEventNumber::ZERO)..=(conversation, KeyEventNumber(u64::MAX));
@@ -263,17 +253,11 @@ impl Users {
         self.is_touched |= self.root_keys.held.remove(&conversation);
     }
 
-    /// Sets aside the waiting root keys of a conversation whose key events the server has lost, and returns them.
-    pub(crate) fn doubt_root_keys_of(
-        &mut self,
-        conversation: ConversationId,
-        cx: &mut Context<'_>,
-    ) -> Vec<RootKey> {
+    /// Drops the waiting root keys of a conversation whose key events the server has lost. Their numbers can belong to other key
+    /// events now, and the first record of a number stays for good. Boxes have those that are still needed.
+    pub(crate) fn forget_root_keys_of(&mut self, conversation: ConversationId, cx: &mut Context<'_>) {
         let keys = &mut self.root_keys;
-        let roots: Vec<RootKey> =
-            keys.waiting.values().filter(|root| root.conversation() == conversation).cloned().collect();
-        for place in roots.iter().map(place) {
-            keys.waiting.remove(&place);
+        for (place, _) in keys.waiting.extract_if(.., |(of, _), _| *of == conversation) {
             keys.spares.remove(&place);
             cx.delete(name(place));
         }
@@ -281,14 +265,6 @@ impl Users {
             cx.requests.cancel(Tag::PutRootKeys);
             (keys.sent, self.is_touched) = (Vec::new(), true);
         }
-        roots
-    }
-
-    pub(crate) fn take_unproven_roots(
-        &mut self,
-        conversation: ConversationId,
-    ) -> impl Iterator<Item = RootKey> {
-        self.root_keys.unproven.extract_if(.., move |root| root.conversation() == conversation)
     }
 
     /// Drops all root keys and records.
