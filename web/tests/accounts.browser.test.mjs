@@ -47,7 +47,10 @@ test('an invited person chooses a password, finds a colleague by name, and stays
   await enter(later, '[name=password]', PASSWORD);
   await later.waitForSelector('.chat-row:has-text("Ben Weber")');
   assert.equal((await server.admin('devices', '--user', 'anna+x')).split('\n').length, 2, 'it is a new device');
-  await signOut(later);
+  // Nothing is asked, because the first device still has the messages.
+  await enter(later, '[aria-label="Settings"]');
+  await enter(later, 'button:has-text("Sign out of this browser")');
+  await later.waitForSelector('text=Welcome to Iris');
   assert.deepEqual(await later.context().cookies(), []);
   await later.goto(link);
   await later.waitForSelector('text=This link does not work any more');
@@ -65,7 +68,7 @@ test('an open page replaces its expired token by itself', LIMIT, async (t) => {
   const page = await join(t, 'carl', 'Carl');
   const [device] = (await server.admin('devices', '--user', 'carl')).split(' ');
   // The first token lasts three seconds, although the page believes in twelve hours.
-  await page.route('**/api/v1/token', (route) => route.fulfill({ json: { token: server.deviceToken('carl', device, 3), expires_in_s: 43_200 } }), { times: 1 });
+  await page.route('**/api/v1/token', (route) => route.fulfill({ json: { device, token: server.deviceToken('carl', device, 3), expires_in_s: 43_200 } }), { times: 1 });
   await Promise.all([page.waitForResponse('**/api/v1/token'), page.reload()]);
   const renewed = await page.waitForResponse('**/api/v1/token');
   assert.equal((await renewed.json()).device, device);

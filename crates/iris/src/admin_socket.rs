@@ -35,7 +35,7 @@ use crate::upgrade::Deployment;
 
 /// Note on the revocation of a device.
 const LOST_NOTE: &str =
-    "note: it counts as lost, so its messages get a warning once another device of the user is online";
+    "note: it counts as lost, so its messages are marked once another device of the user is online";
 /// Maximum length in bytes of a request from `iris admin`. The longest ones name users whose homes move, or have messages.
 const REQUEST_BYTES: u64 = 128 * 1_024; // layout
 /// Time limit for receiving a request from `iris admin`, and for sending the reply.

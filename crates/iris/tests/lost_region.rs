@@ -1,6 +1,6 @@
 //! The loss of a region, with the configurations of `deploy/regions/` and the commands of `docs/regions.md`: real processes,
 //! real databases, encrypted chats.
-#![allow(clippy::unwrap_used, clippy::disallowed_methods)]
+#![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
 use std::collections::BTreeSet;
 use std::time::Instant;
@@ -74,7 +74,8 @@ fn region_goes_on_with_its_recovery_copy_and_the_old_one_stops_when_it_returns()
     assert_eq!(us.stop(), Some(0));
     us.configuration = us.configuration.replace("recovery_standby", "# recovery_standby");
     us.start();
-    assert_eq!(bert.wait_for("sent")["seq"], 3);
+    // Anna's device repeats the message that the copy lacks, before or after this one arrives.
+    assert!((3..=4).contains(&bert.wait_for("sent")["seq"].as_u64().unwrap()));
     send(&mut anna, &second, "a2", "sent");
     receive(&mut bert, "a2");
     receive(&mut bert, "c2");
@@ -91,9 +92,11 @@ fn region_goes_on_with_its_recovery_copy_and_the_old_one_stops_when_it_returns()
     send(&mut bert, &first, "b3", "sent");
     receive(&mut anna, "b3");
     assert_eq!(anna.texts(), ["b1", "b2", "b3"]);
-    assert_eq!(BTreeSet::from_iter(bert.texts()), ["a1", "a2", "c1", "c2"].map(str::to_owned).into());
-    let expected = ["b1", "a1", "b2", "a2", "b3"].map(|text| json!(text).to_string());
-    assert_eq!([history(&mut anna, &second), history(&mut bert, &first)], [expected.clone(), expected]);
+    assert_eq!(BTreeSet::from_iter(bert.texts()), ["a1", "lost", "a2", "c1", "c2"].map(str::to_owned).into());
+    let mut texts = history(&mut anna, &second);
+    assert_eq!(history(&mut bert, &first), texts);
+    texts[2..4].sort();
+    assert_eq!(texts, ["b1", "a1", "b2", "lost", "a2", "b3"].map(|text| json!(text).to_string()));
 }
 
 /// Nobody declares this loss. Afterwards the old data tell what the copy has lacked.

@@ -210,7 +210,7 @@ fn a_group_shows_who_is_in_it_and_what_became_of_it() {
 
 #[test]
 fn help_names_every_command() {
-    let mut screen = TestScreen::new(100, 60);
+    let mut screen = TestScreen::new(100, 64);
     screen.line("/help");
     for (name, ..) in super::super::slash::commands() {
         assert!(screen.shows(&format!("/{name}")), "{name}");
