@@ -3,6 +3,7 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::Command;
 use std::time::Duration;
 
 use anyhow::Result;
@@ -19,6 +20,8 @@ const BROWSER_TEST: &str = ".browser.test.mjs";
 const VECTORS: &str = "vectors.test.mjs";
 /// Test of the web client in Firefox. Only a full run has it.
 const FIREFOX: &str = "firefox.test.mjs";
+/// Browser test that lives a week with eight people. It is a step of its own in a full run.
+const WEEK: &str = "week.browser.test.mjs";
 /// Browser tests that run without `--full`: each file with a part of their names. `.` stands for all.
 const STANDARD: &[(&str, &str)] = &[
     ("app.browser.test.mjs", "."),
@@ -28,6 +31,7 @@ const STANDARD: &[(&str, &str)] = &[
     ("encryption.browser.test.mjs", "two browsers, a terminal and a bot talk"),
 ];
 const LIMIT: Duration = Duration::from_secs(900);
+const WEEK_LIMIT: Duration = Duration::from_secs(1_200);
 
 /// Tests the SDK in Node.
 pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
@@ -48,12 +52,23 @@ pub(crate) fn browser(root: &Path, tier: Tier) -> Result<Outcome> {
     if tier == Tier::Full {
         all = all.and(web::module(root, &["--features", "vectors"], &root.join("target/web/vectors"))?);
         all = all.and(run(root, tier, &[VECTORS.to_owned()], ".")?);
-        return Ok(all.and(run(root, tier, &files_ending(root, BROWSER_TEST)?, ".")?));
+        let mut files = files_ending(root, BROWSER_TEST)?;
+        files.retain(|file| file != WEEK);
+        return Ok(all.and(run(root, tier, &files, ".")?));
     }
     for (file, pattern) in STANDARD {
         all = all.and(run(root, tier, &[(*file).to_owned()], pattern)?);
     }
     Ok(all)
+}
+
+/// Lives a week with eight people in Chromium.
+pub(crate) fn week(root: &Path) -> Result<Outcome> {
+    if let Some(missing) = web::missing().or_else(web::no_browser) {
+        return Ok(missing);
+    }
+    let command = test_command(root, Tier::Full, &[WEEK.to_owned()], ".")?;
+    Ok(web::packages(root)?.and(process::run(command, WEEK_LIMIT)?))
 }
 
 /// Tests the web client in Debian's Firefox.
@@ -80,12 +95,16 @@ fn files_ending(root: &Path, ending: &str) -> Result<Vec<String>> {
 
 /// Runs those tests of the files whose names match `pattern`.
 fn run(root: &Path, tier: Tier, files: &[String], pattern: &str) -> Result<Outcome> {
+    process::run(test_command(root, tier, files, pattern)?, LIMIT)
+}
+
+fn test_command(root: &Path, tier: Tier, files: &[String], pattern: &str) -> Result<Command> {
     let mut command = web::node_command(root, &["--test", "--test-reporter=tap", "--test-concurrency=1"]);
     command.arg(format!("--test-name-pattern={pattern}"));
     command.args(files.iter().map(|file| format!("{FOLDER}/{file}")));
     command.env("IRIS_BINARY", build::program(root, "iris")?);
     command.env("IRIS_TEST_TIER", tier.choose("standard", "full"));
-    process::run(command, LIMIT)
+    Ok(command)
 }
 
 #[cfg(test)]
