@@ -51,8 +51,11 @@ try {
   await page.close();
   for (const [user, name] of [[others[0], 'phone'], [others.at(-1), 'laptop']]) {
     const device = await RustDevice.start(server, user, name);
-    const { text, encrypted } = await device.next('message').finally(() => device.stop());
-    assert.deepEqual([text, encrypted], [TEXT, true]);
+    const { text, encrypted, group } = await device.next('message');
+    device.command({ send: { group, text: 'An answer' } });
+    // The time includes a box for each member only if all have published a user key.
+    const { without_keys } = await device.next('sent').finally(() => device.stop());
+    assert.deepEqual([text, encrypted, without_keys], [TEXT, true, undefined]);
   }
   browser.assertNoErrors();
   assert.ok(ms <= BUDGET_MS, `the budget is ${seconds(BUDGET_MS)}`);
