@@ -37,6 +37,7 @@ pub(super) struct Choices {
     pub(super) crashes_per_mille: u16,
     /// Number of times that a user is yet to lose all storage. `None` outside the worlds of G4.
     pub(super) wipes: Option<u8>,
+    pub(super) has_restore: bool,
     pub(super) attacks: Vec<Attack>,
 }
 
@@ -59,6 +60,7 @@ impl Choices {
             prekeys: [0, 1, 3][random.usize(..3)],
             crashes_per_mille: [0, 0, 10, 40][random.usize(..4)],
             wipes: wipes_of(seed).filter(|_| has_changes && !has_restore(seed)),
+            has_restore: !is_hostile && has_restore(seed),
             attacks: if is_hostile { Attack::draw(&mut random) } else { Vec::new() },
         };
         let mut options = Options {

@@ -156,10 +156,12 @@ impl World {
         scenario.totals.alarms += 1;
         if scenario.attacker.is_active {
             scenario.attacker.alarmed.insert(index);
-        } else if let Alarm::NotAdmitted { conversation: group, user } = alarm
-            && scenario.messages.brought_back.contains(&(*group, user.clone()))
+        } else if scenario.is_restored && matches!(alarm, Alarm::DeviceListCut { .. }) {
+            // The alarm is true: the server has lost entries, and the device may have no other sign of the restore.
+        } else if let Alarm::NotAdmitted { conversation: group, .. } = alarm
+            && scenario.messages.has_lost_departure(*group)
         {
-            // The device has not seen the departure, and others have dropped the user. The remover has yet to repeat it.
+            // The alarm is true, and ends when the departure is repeated.
         } else if let Alarm::NotAdmitted { conversation: group, user } = alarm.clone()
             && scenario.messages.overlaps.contains(&(group, user.clone()))
         {

@@ -151,8 +151,13 @@ impl Messages {
 
     /// Returns `true` if the user can be a member whom nobody has admitted, with an honest server.
     pub(super) fn may_lack_admission(&self, group: ConversationId, user: &UserId) -> bool {
-        let member = (group, user.clone());
-        self.overlaps.contains(&member) || self.brought_back.contains(&member)
+        self.overlaps.contains(&(group, user.clone())) || self.has_lost_departure(group)
+    }
+
+    /// Returns `true` if a restore has lost a departure from the group. The devices that have seen it trust neither that user nor
+    /// those whom the user admits, and the others cannot know.
+    pub(super) fn has_lost_departure(&self, group: ConversationId) -> bool {
+        self.brought_back.iter().any(|(of, _)| *of == group)
     }
 
     /// Returns `true` if the user has created the group, and has never left it.

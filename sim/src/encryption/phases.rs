@@ -8,7 +8,6 @@ use iris_types::planted::{Bug, plant};
 
 use super::choices::Choices;
 use super::invitations::Arrival;
-use super::restores::has_restore;
 use super::{Check, Report, Scenario, Server};
 use crate::world::{Event, World};
 
@@ -34,7 +33,7 @@ pub fn run(seed: u64, server: Server, bug: Option<Bug>, lines_max: usize) -> Rep
     world.encryption = Scenario { is_on: true, choices, ..Scenario::default() };
     let phases = || match server {
         _ if let Some(arrival) = arrival => world.run_with_newcomer(arrival),
-        Server::Honest if has_restore(seed) => world.run_restored(),
+        Server::Honest if world.encryption.choices.has_restore => world.run_restored(),
         Server::Honest => world.run_honest(),
         Server::Hostile => world.run_hostile(),
     };

@@ -8,10 +8,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_client_core::{ClientCore, EncryptionQuery, LossCause, Notice};
+use iris_client_core::{ClientCore, EncryptionQuery, LossCause, Notice, Query};
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Change, ConversationId, MessageId, UserId};
+use iris_types::{Change, ConversationId, GroupChange, MessageId, UserId};
 
 use super::messages::Committed;
 use super::wire::SentKeyEvent;
@@ -94,6 +94,7 @@ impl World {
             BTreeSet::from_iter(lost.iter().map(|(message, _)| message.id).filter(is_acknowledged));
         scenario.is_restored = true;
         scenario.messages.brought_back = lost.iter().filter_map(|(message, _)| departure(message)).collect();
+        scenario.note_open_additions();
         self.surprise_senders();
         self.plan_faults();
         self.run_traffic(traffic_ms / 2);
@@ -198,6 +199,17 @@ impl World {
 }
 
 impl Scenario {
+    /// Records the additions that are under way. The restore can lose their admissions, as a removal can cancel them.
+    fn note_open_additions(&mut self) {
+        for query in self.devices.iter().flat_map(|device| device.asked.1.values()) {
+            if let Query::ChangeGroup { group, change: GroupChange::Add(user) | GroupChange::Invite(user) } =
+                query
+            {
+                self.messages.overlaps.insert((*group, user.clone()));
+            }
+        }
+    }
+
     /// Returns `true` if a key epoch of the restored key log has a reader who is not one of `readers`, or an open history.
     fn has_new_reader(&self, conversation: ConversationId, readers: &Readers) -> bool {
         let is_opened = self.messages.open_histories(conversation).contains(&true);

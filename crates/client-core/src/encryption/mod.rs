@@ -16,7 +16,7 @@ mod requests;
 mod stored;
 mod users;
 
-use iris_e2ee::{Random, SecretBytes};
+use iris_e2ee::{DeviceList, Random, SecretBytes};
 use iris_types::keys::KeyNotice;
 use iris_types::limits::{ONE_TIME_PREKEYS_MAX, QUERIES_MAX};
 use iris_types::request::{Answer, Attached};
@@ -79,9 +79,11 @@ impl Encryption {
     }
 
     /// Returns `true` if the device may receive its inbox. Without keys it would acknowledge messages that it cannot read,
-    /// unless the server has only plain text.
+    /// unless the server has only plain text. A new identity gets its recovery key first, so that all it shows can be recovered.
     pub(crate) fn may_sync(&self) -> bool {
-        self.users.own().is_some() || self.requests.is_server_old
+        let is_recoverable =
+            |list: &DeviceList| list.user_key_entry().is_some() || !self.users.is_installing_recovery_key();
+        self.users.own().is_some_and(|own| is_recoverable(own.list)) || self.requests.is_server_old
     }
 
     pub(crate) fn decrypted_handled(&mut self, number: DecryptedNumber, outputs: &mut TurnOutputs) {

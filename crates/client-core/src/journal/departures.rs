@@ -29,6 +29,8 @@ pub(super) struct Departure {
     pub(super) place: Place,
     /// `true` if the server has lost the change and lists the user again, and the application was told.
     pub(super) is_brought_back: bool,
+    /// `true` if the user has been invited since. The end of an invitation looks like a departure.
+    is_invited: bool,
 }
 
 /// The last departure of each user from each group, the oldest first.
@@ -56,7 +58,7 @@ impl Departure {
                 .name(self.user.as_bytes())
                 .name(self.author.as_bytes());
             stored::write_place(writer, &self.place);
-            writer.u8(self.is_brought_back.into());
+            writer.u8(self.is_brought_back.into()).u8(self.is_invited.into());
         });
     }
 }
@@ -72,6 +74,7 @@ impl Departures {
                 author: reader.user()?,
                 place: stored::read_place(reader)?,
                 is_brought_back: reader.flag()?,
+                is_invited: reader.flag()?,
             });
             Ok(())
         });
@@ -113,6 +116,15 @@ impl ClientCore {
         if self.journal.departures.get(group, &user).is_some_and(|known| !known.place.is_before(&place)) {
             return;
         }
+        let is_repaired = self.journal.repairs.has(&Target::Group(group));
+        if self
+            .journal
+            .departures
+            .get(group, &user)
+            .is_some_and(|it| it.is_invited && !it.is_brought_back && !is_repaired)
+        {
+            return; // Only an invitation has ended. The departure before it is the one to repeat.
+        }
         let is_own_user = user == self.config.user;
         let obsolete = self
             .journal
@@ -129,9 +141,19 @@ impl ClientCore {
         }
         let departures = &mut self.journal.departures.0;
         let number = departures.last().map_or(1, |last| last.number + 1);
-        let departure = Departure { number, group, user, author, place, is_brought_back: false };
+        let departure =
+            Departure { number, group, user, author, place, is_brought_back: false, is_invited: false };
         departure.store(&mut self.outputs);
         departures.push(departure);
+    }
+
+    /// Records that a user who has left is invited again.
+    pub(super) fn record_invitation(&mut self, group: ConversationId, user: &UserId, place: &Place) {
+        let departure = self.journal.departures.0.iter_mut().find(|it| it.group == group && it.user == *user);
+        if let Some(departure) = departure.filter(|it| it.place.is_before(place)) {
+            departure.is_invited = true;
+            departure.store(&mut self.outputs);
+        }
     }
 
     pub(super) fn forget_departure(&mut self, group: ConversationId, user: &UserId) {

@@ -176,6 +176,9 @@ impl ClientCore {
         let change = Change::from_body(&message.body).ok();
         let change = change.filter(|_| matches!(message.with, ConversationTitle::Group(_)));
         let place = Place { id: *id, seq: *seq, sent_at: *sent_at, after_entry: self.inbox.cursor() };
+        if let Some(Change::Invited(user)) = &change {
+            self.record_invitation(*group, user, &place);
+        }
         match change.and_then(|change| Movement::of(change, from)) {
             Some(Movement::Out(user)) => self.record_departure(*group, user, from.clone(), place),
             Some(Movement::In(user)) => {

@@ -5,7 +5,7 @@
 //! j/older/B      count 4 · entries, for the numbers from B times JOURNAL_BLOCK_MESSAGES on
 //! j/readers/N    number 8 · target · first key event 8 · open history 1 · count 4
 //!                · for each user: name 1+n · identity 1+n · id of the invitation key 1+n
-//! j/departure/N  number 8 · group 16 · user 1+n · author 1+n · place · is brought back 1
+//! j/departure/N  number 8 · group 16 · user 1+n · author 1+n · place · is brought back 1 · is invited 1
 //! j/lost/N       number 8 · target · id 16 · sent at 8 · durability 1+n · cause 1 · has a body 1 · body
 //! j/repair/T     target · anchors before 8 · is announced 1
 //! j/awaited      offset 8

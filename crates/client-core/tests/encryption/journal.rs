@@ -306,3 +306,32 @@ fn device_list_that_a_restore_has_cut_raises_no_alarm_while_its_user_is_away() {
     world.ask(ALICE, EncryptionQuery::Contact { user: user("bob") });
     assert_eq!(world.devices[ALICE].alarms(), []);
 }
+
+#[test]
+fn repeated_removal_is_not_taken_for_the_lost_key_event_in_its_place() {
+    let mut world = world_of(&["alice", "bob", "carol", "dave"]);
+    let (group, target) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob", "carol", "dave"]);
+    say(&mut world, ALICE, &target, "kept");
+    world.calm();
+    let backup = world.server.clone();
+    let remove_two = |world: &mut World, words: &str| {
+        change(world, ALICE, group, GroupChange::Remove(user("carol")));
+        say(world, ALICE, &target, words);
+        change(world, ALICE, group, GroupChange::Remove(user("dave")));
+        world.calm();
+    };
+    let mut other_past = copy_of(&world);
+    remove_two(&mut world, "lost");
+    history(&mut world, BOB, &target);
+    other_past.server = backup;
+    other_past.pass_ms(60_000);
+    other_past.turn_off(BOB);
+    other_past.restart(ALICE);
+    other_past.calm();
+    remove_two(&mut other_past, "new");
+    world.turn_off(ALICE);
+    world.restore_server(other_past.server.clone());
+    world.calm();
+    assert_eq!(world.devices[BOB].alarms(), []);
+    assert!(history(&mut world, BOB, &target).contains(&"new".to_owned()));
+}

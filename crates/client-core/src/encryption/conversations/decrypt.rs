@@ -124,6 +124,9 @@ impl Conversation {
                     let is_whole = self.admissions.is_some()
                         && self.trusted.as_ref().is_none_or(|it| it.last == KeyEventNumber::ZERO);
                     if attempt.is_ok() && is_whole && self.known_roots.contradicts(&root, named) {
+                        if source == (Source::Inbox { has_read_log: false }) {
+                            return Ok(Decryption::Withheld);
+                        }
                         self.report_fork(w, message.seq, message.from);
                     }
                     return self.conclude(w, message, attempt, Keys::Root(&root), source);

@@ -6,7 +6,7 @@
 
 use iris_e2ee::{Admission, Admissions, CollectTree, ListMark, Member};
 use iris_types::keys::KeyEvent;
-use iris_types::{Body, BodyKind, Change, KeyEventNumber, Seq, Target, UserId};
+use iris_types::{Body, BodyKind, Change, KeyEventNumber, Target, UserId};
 
 use super::apply::lists_of;
 use super::groups::GroupQuery;
@@ -37,6 +37,7 @@ impl Conversation {
         let is_admitted =
             self.admissions.as_ref().is_some_and(|admissions| admissions.users.contains_key(&user));
         if is_admitted && matches!(self.target, Target::Group(_)) {
+            self.admission_ended(&user);
             self.change().departed.insert(user);
         }
     }
@@ -58,8 +59,8 @@ impl Conversation {
         }
     }
 
-    /// Trusts the users whom a trusted member admits in a key log that has replaced a lost one. That excludes all whom this
-    /// device has seen leave, and key events from before it began, because a server can replay those without the removals.
+    /// Trusts the users whom a trusted member admits in a key log that has replaced a lost one. That excludes the admissions
+    /// that this device has seen end, and those from before it began, because a server can replay those without the removals.
     pub(super) fn carry_trust(
         &mut self,
         w: &Work<'_>,
@@ -77,7 +78,7 @@ impl Conversation {
             && !terms.has_other_identity(Some(ListMark::of(list)))
         {
             for (user, admission) in &next.users {
-                let is_new = !before.users.contains_key(user) && !self.readers.removals.contains_key(user);
+                let is_new = !before.users.contains_key(user) && self.readers.is_new_admission(user, number);
                 if is_new && trusted.admissions.users.len() < Admissions::USERS_MAX {
                     let terms = Admission { since: None, ..*admission };
                     trusted.admissions.users.entry(user.clone()).or_insert(terms);
@@ -85,7 +86,7 @@ impl Conversation {
             }
         }
         for user in &dropped {
-            self.removal_logged(user, Seq::ZERO);
+            self.admission_ended(user);
         }
     }
 

@@ -58,6 +58,16 @@ pub(super) fn begins_epoch(event: &KeyEvent) -> bool {
     matches!(event.kind, KeyEventKind::CREATED | KeyEventKind::REKEYED)
 }
 
+/// Returns the bytes by which a device recognises a key event in its place. They include the time, because a change or a request
+/// that is repeated after a restore has the same hash.
+fn fingerprint(event: &KeyEvent) -> [u8; 32] {
+    let mut bytes = event.hash;
+    for (byte, time) in bytes.iter_mut().zip(event.at.0.to_be_bytes()) {
+        *byte ^= time;
+    }
+    bytes
+}
+
 impl Conversation {
     /// Has the key log read to its end, by a request that is sent from now on.
     pub(super) fn read_key_log(&mut self) {
@@ -90,7 +100,8 @@ impl Conversation {
             while let Some(event) = self.reading.events.front().cloned() {
                 self.apply(w, &event)?;
                 let record = self.change();
-                (record.followed, record.followed_after) = (Some((event.number, event.hash)), event.seq);
+                (record.followed, record.followed_after) =
+                    (Some((event.number, fingerprint(&event))), event.seq);
                 self.reading.events.pop_front();
                 self.reading.ranges.clear();
                 self.reading.heads.clear();
@@ -124,10 +135,15 @@ impl Conversation {
 
     fn take_page(&mut self, w: &mut Work<'_>, page: KeyLogPage) {
         let is_continued = self.reading.search.is_some();
-        let (followed, first) = (self.record.followed, page.events.first().map(|it| (it.number, it.hash)));
+        // Version 0.2 has stored the hash alone.
+        let begins_with = |(number, known): (KeyEventNumber, [u8; 32])| {
+            let first = page.events.first();
+            first.is_some_and(|it| it.number == number && [fingerprint(it), it.hash].contains(&known))
+        };
+        let followed = self.record.followed;
         match followed {
             None if !self.find_beginning(w, &page) => return,
-            Some(known) if known.1 != [0; 32] && !is_continued && first != Some(known) => {
+            Some(known) if known.1 != [0; 32] && !is_continued && !begins_with(known) => {
                 return self.begin_again(w);
             }
             _ => {}
@@ -172,7 +188,7 @@ impl Conversation {
                     self.entry_logged(event);
                     self.membership_changed(event);
                 }
-                (last.number, last.hash)
+                (last.number, fingerprint(last))
             }
             (Some(beginning), _) => (before(beginning), [0; 32]),
             _ if earlier != KeyEventNumber::ZERO && earlier < self.reading.search.unwrap_or(END) => {

@@ -41,7 +41,8 @@ impl ClientCore {
         for conversation in keys.all.values_mut() {
             conversation.check.has_answer = false;
             let is_unsafe = conversation.record.witnessed < conversation.last();
-            if is_unsafe && (w.users.hold_root_keys(conversation.id) || conversation.own_event.is_some()) {
+            // A key event would leave before the first sync, whose answer shows a restore.
+            if is_unsafe && w.users.hold_root_keys(conversation.id) || conversation.own_event.is_some() {
                 // The key event is sent again only if the key log still ends before it.
                 conversation.put_answered(&mut w, None, Ok(()));
                 conversation.check.is_reading = true;

@@ -420,6 +420,8 @@ impl Conversation {
             Change::ServerRestored => {
                 self.forget_waiting(w);
                 self.roster.forget();
+                self.readers.forget_places();
+                self.unsaved.admissions = true;
                 self.epochs.values_mut().for_each(epoch::Epoch::forget_messages);
                 self.unsaved.epochs.extend(self.epochs.keys());
                 let record = self.change();

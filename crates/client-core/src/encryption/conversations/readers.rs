@@ -9,7 +9,9 @@ use iris_e2ee::Admissions;
 use iris_types::keys::KeyEvent;
 use iris_types::limits::UNCONFIRMED_WAIT_MS;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, BodyKind, Change, InboxMessage, Monotonic, RosterPage, Seq, Target, UserId};
+use iris_types::{
+    Body, BodyKind, Change, InboxMessage, KeyEventNumber, Monotonic, RosterPage, Seq, Target, UserId,
+};
 
 use super::groups::Roster;
 use super::state::{Conversation, Halt, Step, Work};
@@ -27,6 +29,8 @@ pub(super) struct Readers {
     /// The `seq` of those admissions. The device has not read the removals before them.
     pub(super) began_after: Seq,
     pub(super) removals: BTreeMap<UserId, Removal>,
+    /// The last key event that the device had followed when each of those users lost their admission.
+    pub(super) dropped_after: BTreeMap<UserId, KeyEventNumber>,
     pub(super) unstored: Unstored,
 }
 
@@ -54,6 +58,20 @@ impl Readers {
     fn show(&mut self, user: &UserId) {
         if let Some((members, _)) = &mut self.unstored.listed {
             insert_bounded(members, user);
+        }
+    }
+
+    /// Returns `true` if an admission of a user in this key event cannot be one that the device has seen end.
+    pub(super) fn is_new_admission(&self, user: &UserId, number: KeyEventNumber) -> bool {
+        self.dropped_after.get(user).map_or(!self.removals.contains_key(user), |last| number > *last)
+    }
+
+    /// Forgets the places of removals, because a restored server gives them again. One that the key log has not had stays open.
+    pub(super) fn forget_places(&mut self) {
+        for removal in self.removals.values_mut() {
+            let is_open = removal.logged.max(self.began_after) < removal.shown;
+            let shown = if is_open { Seq(self.began_after.0.saturating_add(1)) } else { Seq::ZERO };
+            *removal = Removal { shown, logged: Seq::ZERO };
         }
     }
 
@@ -125,6 +143,7 @@ impl Conversation {
         let removals = &mut self.readers.removals;
         if removals.len() >= Admissions::USERS_MAX {
             removals.retain(|user, _| self.admissions.as_ref().is_some_and(|it| it.users.contains_key(user)));
+            self.readers.dropped_after.retain(|user, _| removals.contains_key(user));
         }
         self.planning.ready = None;
         self.unsaved.admissions = true;
@@ -141,6 +160,14 @@ impl Conversation {
     pub(super) fn removal_logged(&mut self, user: &UserId, seq: Seq) {
         let removal = self.removal(user);
         removal.logged = removal.logged.max(seq);
+    }
+
+    /// Records that the admission of a user ends here.
+    pub(super) fn admission_ended(&mut self, user: &UserId) {
+        let last = self.last();
+        self.removal(user);
+        let known = self.readers.dropped_after.entry(user.clone()).or_default();
+        *known = last.max(*known);
     }
 
     /// Processes a `MEMBERSHIP_CHANGED` by which a user enters who is no reader. It stands in for the end of an earlier
@@ -210,6 +237,10 @@ impl Conversation {
             }
             return Ok(());
         };
+        if self.journaled.brought_back.contains(&user) && !self.needs_confirmation(w) {
+            // The repair of a restore is about to drop this user, or to find that the departure has stayed.
+            return Err(Halt::Until(w.cx.now.plus_millis(UNCONFIRMED_WAIT_MS)));
+        }
         // The key log or the inbox may be a moment behind the roster.
         match self.readers.unstored.patient_until {
             None if !self.needs_confirmation(w) => {

@@ -84,7 +84,7 @@ pub(super) type Step<T = ()> = Result<T, Halt>;
 /// The small stored values of a conversation.
 #[derive(Debug, Default)]
 pub(super) struct Record {
-    /// The last key event that the device has followed, and its hash, or zeros if it begins behind that one.
+    /// The last key event that the device has followed, and its fingerprint, or zeros if it begins behind that one.
     /// `None` until it knows where to begin.
     pub(super) followed: Option<(KeyEventNumber, [u8; 32])>,
     /// `seq` of the last message before that key event.

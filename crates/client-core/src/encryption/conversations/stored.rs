@@ -246,7 +246,7 @@ structs! {
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
 
-/// The layout of version 0.2, with empty values in place of its signers, introduction and suspicion, and one more field.
+/// The layout of version 0.2, with empty values in place of its signers, introduction and suspicion, and two more fields.
 impl Field for Readers {
     fn put(&self, writer: &mut Writer) {
         self.is_confirmed.put(writer);
@@ -257,6 +257,7 @@ impl Field for Readers {
         self.removals.put(writer);
         false.put(writer);
         self.began_after.put(writer);
+        self.dropped_after.put(writer);
     }
 
     fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
@@ -268,7 +269,16 @@ impl Field for Readers {
         let removals = Field::get(reader)?;
         let _is_suspicious: bool = Field::get(reader)?;
         let began_after = Field::get(reader).unwrap_or_default();
-        Ok(Self { is_confirmed, admitted, first_seen_from, began_after, removals, ..Self::default() })
+        let dropped_after = Field::get(reader).unwrap_or_default();
+        Ok(Self {
+            is_confirmed,
+            admitted,
+            first_seen_from,
+            began_after,
+            removals,
+            dropped_after,
+            ..Self::default()
+        })
     }
 }
 
