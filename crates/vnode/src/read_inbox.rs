@@ -77,8 +77,11 @@ fn compare(
     after: Offset,
     fingerprint: Fingerprint,
 ) -> Result<Option<Fingerprint>, ErrorCode> {
-    // A message that its sender has repeated after a restore has the fingerprint of the lost one.
-    if after > state.committed || state.may_be_of_lost_entry(after, device) {
+    // A message that its sender has repeated after a restore has the fingerprint of the lost one. A device that has
+    // acknowledged nothing may have been displaced and registered again, and then does have new entries.
+    let registered = state.devices.as_ref().and_then(|devices| devices.device(device));
+    let has_acknowledged = registered.is_some_and(|device| device.acknowledged > Offset::ZERO);
+    if after > state.committed || has_acknowledged && state.may_be_of_lost_entry(after, device) {
         return Err(ErrorCode::CursorInvalid);
     }
     if let Some(known) = state.fingerprint(after) {
@@ -89,9 +92,8 @@ fn compare(
     }
     // The entry is deleted, so it has expired or all devices have acknowledged it. Neither can be true for a device
     // that never logged in before. One that did may have received entries without ever acknowledging any.
-    let device = state.devices.as_ref().and_then(|devices| devices.device(device));
-    let is_known = device
-        .is_some_and(|device| device.acknowledged > Offset::ZERO || device.registered_at < device.last_login);
+    let is_known =
+        has_acknowledged || registered.is_some_and(|device| device.registered_at < device.last_login);
     if is_known { Ok(None) } else { Err(ErrorCode::CursorInvalid) }
 }
 

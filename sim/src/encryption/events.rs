@@ -159,9 +159,9 @@ impl World {
         } else if scenario.is_restored && matches!(alarm, Alarm::DeviceListCut { .. }) {
             // The alarm is true: the server has lost entries, and the device may have no other sign of the restore.
         } else if let Alarm::NotAdmitted { conversation: group, .. } = alarm
-            && scenario.messages.has_lost_departure(*group)
+            && scenario.messages.is_disputed(*group)
         {
-            // The alarm is true, and ends when the departure is repeated.
+            // The alarm is true, and ends with a repeated departure or a new admission.
         } else if let Alarm::NotAdmitted { conversation: group, user } = alarm.clone()
             && scenario.messages.overlaps.contains(&(group, user.clone()))
         {

@@ -151,13 +151,24 @@ impl Messages {
 
     /// Returns `true` if the user can be a member whom nobody has admitted, with an honest server.
     pub(super) fn may_lack_admission(&self, group: ConversationId, user: &UserId) -> bool {
-        self.overlaps.contains(&(group, user.clone())) || self.has_lost_departure(group)
+        self.overlaps.contains(&(group, user.clone())) || self.is_disputed(group)
     }
 
-    /// Returns `true` if a restore has lost a departure from the group. The devices that have seen it trust neither that user nor
-    /// those whom the user admits, and the others cannot know.
-    pub(super) fn has_lost_departure(&self, group: ConversationId) -> bool {
-        self.brought_back.iter().any(|(of, _)| *of == group)
+    /// Returns `true` if a restore has lost a departure from the group, or a former member has entered since. The devices that have
+    /// seen the departure trust neither that user nor those whom the user admits, and the others cannot know.
+    pub(super) fn is_disputed(&self, group: ConversationId) -> bool {
+        let cut = self.conversations.get(&group).map(|known| known.cut_after).unwrap_or_default();
+        let has_returned = |(message, change): (&Committed, Change)| match change {
+            Change::Added(user) | Change::Invited(user) => {
+                cut > Seq::ZERO
+                    && message.seq > cut
+                    && self
+                        .standings(group, &user)
+                        .any(|(at, standing)| at < message.seq && standing == Standing::Outside)
+            }
+            _ => false,
+        };
+        self.brought_back.iter().any(|(of, _)| *of == group) || self.changes(group).any(has_returned)
     }
 
     /// Returns `true` if the user has created the group, and has never left it.

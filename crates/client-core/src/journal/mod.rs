@@ -181,12 +181,16 @@ impl ClientCore {
         }
         match change.and_then(|change| Movement::of(change, from)) {
             Some(Movement::Out(user)) => self.record_departure(*group, user, from.clone(), place),
-            Some(Movement::In(user)) => {
-                if self.journal.departures.get(*group, &user).is_some_and(|it| it.place.is_before(&place)) {
-                    self.forget_departure(*group, &user);
-                }
+            Some(Movement::In(user))
+                if self
+                    .journal
+                    .departures
+                    .get(*group, &user)
+                    .is_some_and(|it| it.place.is_before(&place)) =>
+            {
+                self.forget_departure(*group, &user);
             }
-            None => {}
+            _ => {}
         }
     }
 }

@@ -59,8 +59,8 @@ impl Conversation {
         }
     }
 
-    /// Trusts the users whom a trusted member admits in a key log that has replaced a lost one. That excludes the admissions
-    /// that this device has seen end, and those from before it began, because a server can replay those without the removals.
+    /// Trusts the users whom a trusted member admits in a key log that has replaced a lost one. That excludes users whose
+    /// admission this device has seen end, and key events from before it began, because a server can replay those without the removals.
     pub(super) fn carry_trust(
         &mut self,
         w: &Work<'_>,
@@ -78,7 +78,7 @@ impl Conversation {
             && !terms.has_other_identity(Some(ListMark::of(list)))
         {
             for (user, admission) in &next.users {
-                let is_new = !before.users.contains_key(user) && self.readers.is_new_admission(user, number);
+                let is_new = !before.users.contains_key(user) && !self.readers.may_have_left(user);
                 if is_new && trusted.admissions.users.len() < Admissions::USERS_MAX {
                     let terms = Admission { since: None, ..*admission };
                     trusted.admissions.users.entry(user.clone()).or_insert(terms);

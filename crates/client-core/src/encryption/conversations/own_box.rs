@@ -77,7 +77,9 @@ impl Conversation {
         }
         let Some(root) = self.find_root(w, named)? else { return Ok(false) };
         // Anybody can make a key event with a box. A device that has applied another one with this number knows better.
-        if self.shared_roots.contains_key(&root.key_event()) || self.known_roots.contradicts(&root, named) {
+        let is_contradicted =
+            self.known_roots.contradicts(&root, named) && !self.known_roots.is_in_key_log(&root);
+        if is_contradicted || self.shared_roots.contains_key(&root.key_event()) {
             return Ok(false);
         }
         if self.shared_roots.len() >= ASKED_ROOT_KEYS_MAX {

@@ -9,9 +9,7 @@ use iris_e2ee::Admissions;
 use iris_types::keys::KeyEvent;
 use iris_types::limits::UNCONFIRMED_WAIT_MS;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{
-    Body, BodyKind, Change, InboxMessage, KeyEventNumber, Monotonic, RosterPage, Seq, Target, UserId,
-};
+use iris_types::{Body, BodyKind, Change, InboxMessage, Monotonic, RosterPage, Seq, Target, UserId};
 
 use super::groups::Roster;
 use super::state::{Conversation, Halt, Step, Work};
@@ -29,8 +27,8 @@ pub(super) struct Readers {
     /// The `seq` of those admissions. The device has not read the removals before them.
     pub(super) began_after: Seq,
     pub(super) removals: BTreeMap<UserId, Removal>,
-    /// The last key event that the device had followed when each of those users lost their admission.
-    pub(super) dropped_after: BTreeMap<UserId, KeyEventNumber>,
+    /// `true` if `removals` may lack a user whose admission the device has seen end.
+    pub(super) has_forgotten: bool,
     pub(super) unstored: Unstored,
 }
 
@@ -61,9 +59,10 @@ impl Readers {
         }
     }
 
-    /// Returns `true` if an admission of a user in this key event cannot be one that the device has seen end.
-    pub(super) fn is_new_admission(&self, user: &UserId, number: KeyEventNumber) -> bool {
-        self.dropped_after.get(user).map_or(!self.removals.contains_key(user), |last| number > *last)
+    /// Returns `true` if the device may have seen an admission of the user end. No later one is proved to be newer, because a
+    /// server can have an admission signed for several numbers.
+    pub(super) fn may_have_left(&self, user: &UserId) -> bool {
+        self.has_forgotten || self.removals.contains_key(user)
     }
 
     /// Forgets the places of removals, because a restored server gives them again. One that the key log has not had stays open.
@@ -143,7 +142,7 @@ impl Conversation {
         let removals = &mut self.readers.removals;
         if removals.len() >= Admissions::USERS_MAX {
             removals.retain(|user, _| self.admissions.as_ref().is_some_and(|it| it.users.contains_key(user)));
-            self.readers.dropped_after.retain(|user, _| removals.contains_key(user));
+            self.readers.has_forgotten = true;
         }
         self.planning.ready = None;
         self.unsaved.admissions = true;
@@ -164,10 +163,7 @@ impl Conversation {
 
     /// Records that the admission of a user ends here.
     pub(super) fn admission_ended(&mut self, user: &UserId) {
-        let last = self.last();
         self.removal(user);
-        let known = self.readers.dropped_after.entry(user.clone()).or_default();
-        *known = last.max(*known);
     }
 
     /// Processes a `MEMBERSHIP_CHANGED` by which a user enters who is no reader. It stands in for the end of an earlier

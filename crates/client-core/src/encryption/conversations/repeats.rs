@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use iris_e2ee::{Admission, ListMark};
 use iris_types::{ConversationId, KeyEventNumber, MessageId, Target, UserId};
 
+use super::readers::Removal;
 use super::state::{Conversation, Halt, Step};
 use crate::encryption::users::Users;
 use crate::journal::{Protection, Reader, Readers};
@@ -134,7 +135,7 @@ impl ClientCore {
         let conversation = keys.conversation(group, &Target::Group(group));
         conversation.change().removed.insert(user.clone());
         // Its numbers are those of the lost history. The next admission of the user is a new one in any case.
-        conversation.readers.removals.remove(user);
+        conversation.readers.removals.entry(user.clone()).and_modify(|it| *it = Removal::default());
         conversation.unsaved.admissions = true;
         conversation.read_again();
         keys.due.insert(group);

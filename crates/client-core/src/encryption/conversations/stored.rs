@@ -257,7 +257,7 @@ impl Field for Readers {
         self.removals.put(writer);
         false.put(writer);
         self.began_after.put(writer);
-        self.dropped_after.put(writer);
+        self.has_forgotten.put(writer);
     }
 
     fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
@@ -269,14 +269,14 @@ impl Field for Readers {
         let removals = Field::get(reader)?;
         let _is_suspicious: bool = Field::get(reader)?;
         let began_after = Field::get(reader).unwrap_or_default();
-        let dropped_after = Field::get(reader).unwrap_or_default();
+        let has_forgotten = Field::get(reader).unwrap_or(true);
         Ok(Self {
             is_confirmed,
             admitted,
             first_seen_from,
             began_after,
             removals,
-            dropped_after,
+            has_forgotten,
             ..Self::default()
         })
     }
