@@ -182,13 +182,14 @@ impl Run {
     }
 
     /// Starts the server again. As long as there are kills left, kills about half of the starts before the server is
-    /// ready.
+    /// ready, and each of them until one such kill has succeeded.
     fn restart_server(&mut self, kills: u64) -> Result<()> {
         loop {
             self.recorder.server(ServerFact::Started);
             self.server.launch()?;
             let launched_us = self.clock.micros();
-            let dies = self.counters.kills < kills && self.random.bool();
+            let is_needed = self.counters.kills_in_recovery == 0;
+            let dies = self.counters.kills < kills && (is_needed || self.random.bool());
             let killed_at_us = dies.then(|| launched_us + self.moment_of_a_start());
             loop {
                 self.turn(1_000)?;
