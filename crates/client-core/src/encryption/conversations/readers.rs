@@ -65,12 +65,12 @@ impl Readers {
         self.has_forgotten || self.removals.contains_key(user)
     }
 
-    /// Forgets the places of removals, because a restored server gives them again. One that the key log has not had stays open.
+    /// Forgets the places of the removals that the key log has not had, because a restored server gives them again. Any
+    /// removal in the key log then counts for them.
     pub(super) fn forget_places(&mut self) {
-        for removal in self.removals.values_mut() {
-            let is_open = removal.logged.max(self.began_after) < removal.shown;
-            let shown = if is_open { Seq(self.began_after.0.saturating_add(1)) } else { Seq::ZERO };
-            *removal = Removal { shown, logged: Seq::ZERO };
+        let began_after = self.began_after;
+        for removal in self.removals.values_mut().filter(|it| it.logged.max(began_after) < it.shown) {
+            *removal = Removal { shown: Seq(began_after.0.saturating_add(1)), logged: Seq::ZERO };
         }
     }
 
