@@ -134,7 +134,7 @@ impl Build {
             if found.insert(library.target.name.as_str(), library).is_none() {
                 for dependency in self.dependencies(library).filter(|one| one.pkg.starts_with("path+")) {
                     unvisited
-                        .push(self.library(&dependency.pkg).context("a crate of the SDK was not built")?);
+                        .push(self.artifact_of(&dependency.pkg).context("a crate of the SDK was not built")?);
                 }
             }
         }
@@ -154,7 +154,8 @@ impl Build {
         let mut directories = BTreeSet::new();
         for dependency in self.dependencies(library) {
             // An optional dependency may not have been built.
-            let Some(file) = self.library(&dependency.pkg).and_then(|built| built.filenames.last()) else {
+            let Some(file) = self.artifact_of(&dependency.pkg).and_then(|built| built.filenames.last())
+            else {
                 continue;
             };
             command.arg(format!("--extern={}={}", dependency.name, file.display()));
@@ -174,7 +175,7 @@ impl Build {
     }
 
     /// Returns the library of a package. If a build script has a copy of its own, that one has fewer features.
-    fn library(&self, package: &str) -> Option<&Artifact> {
+    fn artifact_of(&self, package: &str) -> Option<&Artifact> {
         self.libraries()
             .filter(|library| library.package_id == package)
             .max_by_key(|library| library.features.len())
