@@ -43,7 +43,7 @@ impl World {
                 let with = self.any_target(index);
                 self.read_history(index, with);
             }
-            8 if self.encryption.may_make_recovery_key(index) => {
+            8 if self.encryption.people[self.encryption.devices[index].person].recovery_key.is_none() => {
                 self.ask_noted(index, EncryptionQuery::CreateRecoveryKey { current: None });
             }
             _ => {

@@ -76,7 +76,6 @@ impl World {
     pub(super) fn check_mark(&mut self, index: usize, id: MessageId) {
         let scenario = &mut self.encryption;
         if let Some(written) = scenario.messages.text(id)
-            && !scenario.messages.is_disputed(written.conversation)
             && !scenario.calm.lost.contains(&self.devices[written.device].name)
         {
             let text = format!("d{index} marks {id} of d{}, which was not lost", written.device);

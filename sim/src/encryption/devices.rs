@@ -84,13 +84,6 @@ impl Scenario {
             .with_invitation(self.invitation_of(index))
     }
 
-    /// Returns `true` if the user has no recovery key, and a restore cannot make two devices fork their list by making one each.
-    pub(super) fn may_make_recovery_key(&self, index: usize) -> bool {
-        let person = self.devices[index].person;
-        let is_first = self.devices.iter().position(|device| device.person == person) == Some(index);
-        self.people[person].recovery_key.is_none() && (is_first || !self.choices.has_restore)
-    }
-
     pub(super) fn live_devices(&self) -> Vec<usize> {
         (0..self.devices.len()).filter(|index| !self.devices[*index].is_off).collect()
     }
