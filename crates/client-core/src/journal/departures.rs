@@ -97,7 +97,7 @@ impl Departures {
 impl Journal {
     /// Returns the users whose place in a group's roster a restore explains, or may turn out to explain.
     pub(crate) fn brought_back(&self, to: &Target) -> BTreeSet<UserId> {
-        let Target::Group(group) = to else { return BTreeSet::new() };
+        let Target::Group(group) = to else { return BTreeSet::new() }; // Nobody leaves a direct conversation.
         let is_repaired = self.repairs.has(to);
         let departures = self.departures.of(*group).filter(|it| it.is_brought_back || is_repaired);
         departures.map(|departure| departure.user.clone()).collect_tree()

@@ -68,7 +68,7 @@ impl Conversation {
         signer: &Member,
         next: &Admissions,
     ) {
-        let Some(before) = &self.admissions else { return }; // Nobody has signed for these users in particular.
+        let Some(before) = &self.admissions else { return }; // The first admissions that a device sees add nobody.
         let dropped =
             Vec::from_iter(before.users.keys().filter(|user| !next.users.contains_key(*user)).cloned());
         let unchecked = self.trusted.as_mut().filter(|it| !it.is_applied && !it.awaits_first_admissions());

@@ -108,7 +108,7 @@ impl ClientCore {
 
     /// Returns the form in which a message that is being settled has gone to the server.
     pub(crate) fn protection(&self, unsent: &UnsentMessage) -> Protection {
-        let Some(encryption) = &self.encryption else { return Protection::PlainText };
+        let Some(encryption) = &self.encryption else { return Protection::PlainText }; // The client does not encrypt.
         match encryption.conversations.ciphertext(unsent) {
             Some(body) => Protection::Encrypted(body.key_event()),
             None if self.is_encrypted(unsent.to.conversation(&self.config.user)) => {
