@@ -3,9 +3,9 @@
 
 use iris_client_core::{MessageNumber, Outcome, SettledMessage, UndeliveredEntry, UnsentMessage};
 use iris_types::{
-    Audience, Change, ConversationId, ConversationState, ConversationTitle, ErrorCode, GroupReceipt,
-    InboxItem, InboxMessage, MessageId, Offset, Receipt, ReceiptMarkers, Refusal, Role, Seq, Settings,
-    Target, Timestamp,
+    Audience, Change, ConversationId, ConversationState, ConversationTitle, ErrorCode, GroupDescription,
+    GroupReceipt, GroupTitle, InboxItem, InboxMessage, MessageId, Offset, Receipt, ReceiptMarkers, Refusal,
+    Role, Seq, Settings, Target, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -13,8 +13,8 @@ use serde_json::Value;
 use crate::BadCommand;
 use crate::event::{ChangeFields, Content, Event, Marks, Member, Message, SettingsFields};
 use crate::values::{
-    Names, bad, body, description, device, durability, durability_name, id, policy, reference_bytes,
-    reference_value, target, target_fields, title, user,
+    Names, bad, body, device, durability, durability_name, id, policy, reference_bytes, reference_value,
+    target, target_fields, user,
 };
 
 /// Reason why a row of a local database is damaged. It contains no values from the row, because they may be private.
@@ -241,6 +241,15 @@ fn change(fields: ChangeFields) -> Result<Change, BadCommand> {
         "policy" => Change::Policy(policy(Names::Many(fields.policy.unwrap_or_default()))?),
         _ => return Err(bad("change", "unknown change")),
     })
+}
+
+/// Reads a stored title. Unlike that of a command, it may have hidden characters.
+fn title(text: &str) -> Result<GroupTitle, BadCommand> {
+    GroupTitle::from_bytes(text.as_bytes()).map_err(|error| bad("name", error))
+}
+
+fn description(text: &str) -> Result<GroupDescription, BadCommand> {
+    GroupDescription::from_bytes(text.as_bytes()).map_err(|error| bad("description", error))
 }
 
 fn message_id(text: &str) -> Result<MessageId, BadCommand> {

@@ -166,6 +166,20 @@ fn stored_entries_and_outcomes_are_read_back() {
 }
 
 #[test]
+fn stored_titles_with_hidden_characters_are_read_back() {
+    let mut changed = 0;
+    for item in items() {
+        let stored = serde_json::to_string(&codec().item(&item)).unwrap();
+        let hidden = stored
+            .replace("name\":\"", "name\":\"\u{202e}")
+            .replace("description\":\"", "description\":\"\u{200b}");
+        changed += usize::from(hidden != stored);
+        assert!(undelivered_entry(Offset(5), serde_json::from_str(&hidden).unwrap()).is_ok(), "{hidden:?}");
+    }
+    assert!(changed > 0);
+}
+
+#[test]
 fn decrypted_doubtful_and_unreadable_messages_are_told_apart() {
     let marks = |message| {
         let line = serde_json::to_value(codec().message(&message)).unwrap();

@@ -21,6 +21,10 @@ impl Format {
     pub const INVITATION_KEYS: Self = Self(2);
     /// A revoked device has the cause of its revocation.
     pub const REVOCATION_CAUSES: Self = Self(2);
+    /// Display names can be changed.
+    pub const NAME_CHANGES: Self = Self(2);
+    /// The user handle of a new passkey is encrypted.
+    pub const PASSKEY_HANDLES: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self::AUTHOR_IDS;
     /// The newest format that a release has written. It and all earlier ones never change.

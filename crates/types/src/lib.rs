@@ -17,6 +17,7 @@ pub mod durability;
 pub mod error;
 pub mod format;
 pub mod group;
+pub mod hidden_text;
 pub mod inbox;
 pub mod keys;
 pub mod limits;

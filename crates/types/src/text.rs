@@ -1,8 +1,12 @@
 //! Short human-readable texts: labels of devices, titles and descriptions of groups.
+//!
+//! A new text has no [hidden characters](crate::hidden_text). One that is read from a frame or a row may have them,
+//! because releases up to 0.2 have stored such texts.
 
 use std::fmt;
 use std::sync::Arc;
 
+use crate::hidden_text;
 use crate::limits::{DESCRIPTION_BYTES_MAX, LABEL_BYTES_MAX, TITLE_BYTES_MAX};
 
 /// Reason why a text is not valid. The text is not included, because logs must not contain it.
@@ -12,7 +16,7 @@ pub enum InvalidText {
     Length { bytes: usize, min: usize, max: usize },
     #[error("not UTF-8 from byte {at} on")]
     NotUtf8 { at: usize },
-    #[error("byte {at} begins a control character")]
+    #[error("byte {at} begins a control character, or one that hides or reverses text")]
     Control { at: usize },
 }
 
@@ -27,6 +31,15 @@ fn check(text: &str, (min, max): (usize, usize), allowed: &[char]) -> Result<(),
     }
 }
 
+/// Refuses a text with hidden characters, and a required one that shows nothing.
+fn check_visible(text: &str, is_required: bool) -> Result<(), InvalidText> {
+    match hidden_text::find(text).next() {
+        Some((at, _)) => Err(InvalidText::Control { at }),
+        None if is_required && hidden_text::is_blank(text) => Err(InvalidText::Control { at: 0 }),
+        None => Ok(()),
+    }
+}
+
 macro_rules! text {
     ($(#[$doc:meta])* $name:ident, $min:expr, $max:expr, $allowed:expr) => {
         $(#[$doc])*
@@ -37,21 +50,22 @@ macro_rules! text {
             /// Creates the value from a text, after checking its length and characters.
             ///
             /// # Errors
-            /// [`InvalidText`] if it is too short, too long, or contains a control character.
+            /// [`InvalidText`] if it is too short, too long, or contains a control character or one that hides or
+            /// reverses text. Emoji and scripts may have the invisible characters that they need.
             pub fn new(text: &str) -> Result<Self, InvalidText> {
                 check(text, ($min, $max), $allowed)?;
+                check_visible(text, $min > 0)?;
                 Ok(Self(Arc::from(text)))
             }
 
             /// Creates the value from the bytes of a frame or a row, after checking them.
             ///
             /// # Errors
-            /// [`InvalidText`] as in [`Self::new`], and for bytes that are not UTF-8.
+            /// [`InvalidText`] if they are too few, too many or not UTF-8, or contain a control character.
             pub fn from_bytes(bytes: &[u8]) -> Result<Self, InvalidText> {
-                match std::str::from_utf8(bytes) {
-                    Ok(text) => Self::new(text),
-                    Err(error) => Err(InvalidText::NotUtf8 { at: error.valid_up_to() }),
-                }
+                let text = std::str::from_utf8(bytes).map_err(|error| InvalidText::NotUtf8 { at: error.valid_up_to() })?;
+                check(text, ($min, $max), $allowed)?;
+                Ok(Self(Arc::from(text)))
             }
 
             #[must_use]
@@ -107,6 +121,14 @@ mod tests {
         }
         let shown = DeviceLabel::new("secret").map(|label| format!("{label:?}"));
         assert_eq!(shown.as_deref(), Ok("DeviceLabel(6 bytes)"));
+    }
+
+    #[test]
+    fn hidden_characters_are_refused_in_new_texts_and_read_in_stored_ones() {
+        for (text, at) in [("Tea\u{202e}", 3), ("a\u{2028}b", 1), ("\u{200b}", 0), ("\u{2800} ", 0)] {
+            assert_eq!(GroupTitle::new(text).err(), Some(InvalidText::Control { at }), "{text:?}");
+            assert!(GroupTitle::from_bytes(text.as_bytes()).is_ok(), "{text:?}");
+        }
     }
 
     #[test]

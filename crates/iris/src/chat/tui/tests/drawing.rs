@@ -115,7 +115,7 @@ fn nothing_that_a_stranger_writes_drives_the_terminal() {
     let hostile = "\u{1b}[2J\u{9b}31m\u{202e}evil\u{7}\r\nline";
     screen.tell(message(user("bob").into(), direct("bob"), 5, "bob", text(hostile)));
     let (id, _) = tea();
-    let title = ConversationTitle::Group(GroupTitle::new("a\u{202e}b").unwrap());
+    let title = ConversationTitle::Group(GroupTitle::from_bytes("a\u{202e}b".as_bytes()).unwrap());
     screen.tell(message(title, id, 10, "carol", text(hostile)));
     for row in screen.rows() {
         assert!(row.chars().all(|char| !char.is_control() && char != '\u{202e}'), "{row:?}");
