@@ -19,7 +19,8 @@ use rustls_pki_types::{CertificateDer, ServerName, UnixTime};
 pub fn client_config(authorities: &Path) -> Result<Arc<ClientConfig>> {
     let mut roots = RootCertStore::empty();
     let read = || format!("cannot read the authority {}", authorities.display());
-    for certificate in CertificateDer::pem_file_iter(authorities).with_context(read)? {
+    let pem = iris_server_files::read_pem(authorities).with_context(read)?;
+    for certificate in CertificateDer::pem_slice_iter(pem.as_bytes()) {
         roots.add(certificate.with_context(read)?)?;
     }
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());

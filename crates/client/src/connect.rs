@@ -146,12 +146,14 @@ fn roots(trust: &Trust) -> Result<RootCertStore, ConnectError> {
     };
     let failed = |reason: String| ConnectError::Trust { path: path.clone(), reason };
     let mut roots = RootCertStore::empty();
-    for certificate in CertificateDer::pem_file_iter(path).map_err(|error| failed(error.to_string()))? {
+    let bytes = crate::key_file::read(path).map_err(|error| failed(error.to_string()))?;
+    let pem = iris_types::pasted::pem(&bytes).map_err(|error| failed(error.to_string()))?;
+    for certificate in CertificateDer::pem_slice_iter(pem.as_bytes()) {
         let certificate = certificate.map_err(|error| failed(error.to_string()))?;
         roots.add(certificate).map_err(|error| failed(error.to_string()))?;
     }
     if roots.is_empty() {
-        return Err(failed(io::Error::from(io::ErrorKind::NotFound).to_string()));
+        return Err(failed("it holds no certificate in PEM form".to_owned()));
     }
     Ok(roots)
 }

@@ -122,6 +122,7 @@ mod driver;
 mod error;
 mod events;
 mod first_layout;
+mod key_file;
 mod losses;
 mod options;
 mod previews;

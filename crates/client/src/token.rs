@@ -7,9 +7,9 @@ use std::sync::Arc;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use bytes::Bytes;
-use iris_types::UserId;
+use iris_types::{UserId, pasted};
 
-use crate::TokenError;
+use crate::{TokenError, key_file};
 
 /// Place from which the client gets its tokens.
 #[derive(Clone)]
@@ -24,13 +24,14 @@ pub enum TokenSource {
 impl TokenSource {
     /// Returns a token for `user`. Blocks.
     pub(crate) fn token(&self, user: &UserId) -> Result<Bytes, TokenError> {
-        let text = match self {
-            Self::File(path) => std::fs::read_to_string(path)
-                .map_err(|error| TokenError::File { path: path.clone(), error })?,
-            Self::Provider(provider) => provider().map_err(TokenError::Provider)?,
+        let bytes = match self {
+            Self::File(path) => {
+                key_file::read(path).map_err(|error| TokenError::File { path: path.clone(), error })?
+            }
+            Self::Provider(provider) => provider().map_err(TokenError::Provider)?.into_bytes(),
         };
-        let token = text.trim();
-        check_user(token, user)?;
+        let token = pasted::word(&bytes).map_err(|_| TokenError::Malformed)?;
+        check_user(&token, user)?;
         Ok(Bytes::copy_from_slice(token.as_bytes()))
     }
 }

@@ -1,5 +1,6 @@
 //! Crockford's Base32, for codes that people type. It has no I, L, O and U.
 
+use iris_types::pasted::is_separator;
 use zeroize::Zeroizing;
 
 const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -20,10 +21,10 @@ pub(crate) fn encode(bytes: &[u8], characters: usize) -> Zeroizing<String> {
     text
 }
 
-/// Sets the bits of `bytes`, which are zero, from a text of exactly `characters` characters. Ignores case, hyphens and
-/// spaces, and reads I and L as 1, and O as 0. Returns `None` if a bit beyond the end is not zero.
+/// Sets the bits of `bytes`, which are zero, from a text of exactly `characters` characters. Ignores case, dashes, spaces
+/// and invisible characters, and reads I and L as 1, and O as 0. Returns `None` if a bit beyond the end is not zero.
 pub(crate) fn decode(text: &str, characters: usize, bytes: &mut [u8]) -> Option<()> {
-    let mut typed = text.chars().filter(|typed| *typed != '-' && !typed.is_whitespace());
+    let mut typed = text.chars().filter(|typed| !is_separator(*typed));
     for character in 0..characters {
         let letter = match typed.next()?.to_ascii_uppercase() {
             'I' | 'L' => '1',

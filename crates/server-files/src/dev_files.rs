@@ -115,7 +115,7 @@ impl DevFiles {
         authority.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
         authority.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
         let authority_key = if self.authority_key().exists() && self.authority().exists() {
-            KeyPair::from_pem(&fs::read_to_string(self.authority_key())?)
+            KeyPair::from_pem(&crate::read_pem(&self.authority_key())?)
                 .with_context(|| format!("{} is not a private key", self.authority_key().display()))?
         } else {
             let key = KeyPair::generate()?;

@@ -5,11 +5,15 @@
 //! data of clients and the data directory are not part of this crate.
 
 mod dev_files;
+mod pem_file;
 mod private_file;
 mod random;
 mod ready;
+mod token_secret;
 
 pub use dev_files::DevFiles;
-pub use private_file::{read_private, read_token_secret, write_new, write_private};
+pub use pem_file::{read_pem, read_private_pem};
+pub use private_file::{read_private, write_new, write_private};
 pub use random::{hexadecimal, random};
 pub use ready::Ready;
+pub use token_secret::{read_token_secret, read_untrimmed_token_secret};

@@ -1,16 +1,14 @@
 //! Reads and writes files that only their owner may read.
 
 use std::fs;
-use std::io::Write;
+use std::io::{Read as _, Write};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt};
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
-use iris_edge::TokenSecret;
+use anyhow::{Context, Result, bail, ensure};
+use iris_types::limits::KEY_FILE_BYTES_MAX;
+use iris_types::pasted::TooLong;
 use zeroize::Zeroizing;
-
-const HOW_TO_MAKE_A_SECRET: &str =
-    "make one with: head -c 32 /dev/urandom | base64 -w 0 > FILE && chmod 600 FILE";
 
 /// Reads a file that holds a secret, and removes trailing line breaks. The file's permissions must give access only to
 /// its owner. If the owner is root, the file's group may read it too, because Kubernetes and Debian provide keys to
@@ -30,22 +28,21 @@ pub fn read_private(path: &Path, what: &str, advice: &str) -> Result<Zeroizing<V
         );
     }
     let mut bytes =
-        Zeroizing::new(fs::read(path).with_context(|| format!("cannot read the {what} {}", path.display()))?);
+        read_limited(path).with_context(|| format!("cannot read the {what} {}", path.display()))?;
     while bytes.last().is_some_and(|byte| matches!(byte, b'\n' | b'\r')) {
         bytes.pop();
     }
     Ok(bytes)
 }
 
-/// Reads the secret that signs tokens.
-///
-/// # Errors
-/// The file is missing, other users can read it, or the secret is too short or not random. The message says how to
-/// create a good one.
-pub fn read_token_secret(file: &Path) -> Result<TokenSecret> {
-    let bytes = read_private(file, "token secret", HOW_TO_MAKE_A_SECRET)?;
-    TokenSecret::new(&bytes)
-        .with_context(|| format!("the token secret {} is too weak\n  {HOW_TO_MAKE_A_SECRET}", file.display()))
+/// Reads a file of at most [`KEY_FILE_BYTES_MAX`] bytes, without leaving a copy of it in memory.
+pub(crate) fn read_limited(path: &Path) -> Result<Zeroizing<Vec<u8>>> {
+    let file = fs::File::open(path)?;
+    let limit = KEY_FILE_BYTES_MAX as u64 + 1;
+    let mut bytes = Zeroizing::new(Vec::with_capacity(file.metadata()?.len().min(limit) as usize + 1));
+    file.take(limit).read_to_end(&mut bytes)?;
+    ensure!(bytes.len() <= KEY_FILE_BYTES_MAX, TooLong);
+    Ok(bytes)
 }
 
 /// Returns `true` if the Unix permission bits `mode` give access only to the file's owner. If the user id `owner` is 0

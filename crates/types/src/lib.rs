@@ -8,6 +8,7 @@
 //! - [`request::Request`], [`request::Answer`]: requests and answers as data.
 //! - [`ErrorCode`]: reasons for refusals, stable over versions.
 //! - [`limits`]: all limits, with unit and reason.
+//! - [`pasted`]: keys, tokens and certificates as editors save them.
 //! - [`placement`]: the cell and the vnode of a user or conversation.
 
 mod answer;
@@ -22,6 +23,7 @@ pub mod inbox;
 pub mod keys;
 pub mod limits;
 pub mod message;
+pub mod pasted;
 pub mod placement;
 pub mod planted;
 pub mod presence;
