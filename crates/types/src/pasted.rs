@@ -120,8 +120,8 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
-    const KEY: &str = "-----BEGIN EC PRIVATE KEY-----\nAAAA\nBB+/\n-----END EC PRIVATE KEY-----\n";
-    const CLEAN: &str = "-----BEGIN EC PRIVATE KEY-----\nAAAABB+/\n-----END EC PRIVATE KEY-----\n";
+    const SECTION: &str = "-----BEGIN X509 CRL-----\nAAAA\nBB+/\n-----END X509 CRL-----\n";
+    const CLEAN: &str = "-----BEGIN X509 CRL-----\nAAAABB+/\n-----END X509 CRL-----\n";
 
     /// Returns the files that editors make of `text`.
     fn saved(text: &str) -> Vec<Vec<u8>> {
@@ -144,7 +144,7 @@ mod tests {
         for file in saved("ab-c\nde_f") {
             assert_eq!(*word(&file).unwrap(), "ab-cde_f", "{file:?}");
         }
-        for file in saved(KEY) {
+        for file in saved(SECTION) {
             assert_eq!(*pem(&file).unwrap(), CLEAN, "{file:?}");
         }
         assert_eq!(*trimmed("\u{feff} a b \n".as_bytes()).unwrap(), "a b");
@@ -153,8 +153,9 @@ mod tests {
 
     #[test]
     fn joined_files_keep_their_sections_and_lose_their_comments() {
-        let disabled: String = KEY.lines().map(|line| format!("# {line}\n")).collect();
-        let joined = format!("BEGIN here - by Anna\n{}{KEY}\u{feff}{KEY}{disabled}", KEY.trim_end());
+        let disabled: String = SECTION.lines().map(|line| format!("# {line}\n")).collect();
+        let joined =
+            format!("BEGIN here - by Anna\n{}{SECTION}\u{feff}{SECTION}{disabled}", SECTION.trim_end());
         assert_eq!(*pem(joined.as_bytes()).unwrap(), CLEAN.repeat(3));
     }
 
