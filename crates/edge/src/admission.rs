@@ -27,6 +27,7 @@ use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal, UserId};
 use crate::clock::Now;
 use crate::machine::{TokenCheck, TokenResult};
 use crate::rates::{Rate, TokenBuckets};
+use crate::refusals::RefusalReason;
 use crate::token::{self, TokenError};
 
 pub(crate) const MINUTE_MS: u64 = 60_000; // layout
@@ -230,7 +231,7 @@ impl Admission {
         token: &[u8],
         device: &DeviceId,
         now: Now,
-    ) -> TokenResult<Refusal> {
+    ) -> TokenResult<RefusedLogin> {
         let wait_ms = match check(token, device, now.wall) {
             Ok((user, info)) => {
                 match self.lock().logins.wait_ms(&(user.clone(), device.clone()), now.monotonic) {
@@ -242,15 +243,40 @@ impl Admission {
                 let claimed = (error == TokenError::Signature).then(|| token::claimed_user(token)).flatten();
                 match claimed.map(|user| self.lock().failed.take(&user, now.monotonic)) {
                     Some(Err(wait_ms)) => wait_ms,
-                    _ => return Err(error.into()),
+                    _ => return Err(RefusedLogin::Token(error)),
                 }
             }
         };
-        Err(rate_limited(wait_ms))
+        Err(RefusedLogin::RateLimited { wait_ms })
     }
 
     fn lock(&self) -> MutexGuard<'_, Counts> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Reason why [`Admission::check`] refuses a login.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum RefusedLogin {
+    Token(TokenError),
+    RateLimited { wait_ms: u64 },
+}
+
+impl RefusedLogin {
+    /// Returns the refusal that the client gets.
+    pub(crate) fn refusal(self) -> Refusal {
+        match self {
+            Self::Token(error) => error.into(),
+            Self::RateLimited { wait_ms } => rate_limited(wait_ms),
+        }
+    }
+
+    /// Returns the reason that the log gives.
+    pub(crate) fn reason(self) -> RefusalReason {
+        match self {
+            Self::Token(TokenError::Claims(error)) => RefusalReason::Claims(error),
+            _ => RefusalReason::Code(self.refusal().code),
+        }
     }
 }
 

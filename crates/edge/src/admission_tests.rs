@@ -95,7 +95,10 @@ fn outcome(admission: &Admission, token: &str, name: &str, millis: u64) -> Resul
     };
     let now = Now { monotonic: Monotonic(millis), ..Now::default() };
     let checked = admission.check(&check, token.as_bytes(), &device(name), now);
-    checked.map(|_| ()).map_err(|refusal| (refusal.code, refusal.retry_after_ms))
+    checked
+        .map(|_| ())
+        .map_err(RefusedLogin::refusal)
+        .map_err(|refusal| (refusal.code, refusal.retry_after_ms))
 }
 
 #[test]

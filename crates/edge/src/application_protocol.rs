@@ -10,12 +10,11 @@ use iris_types::limits::{HTTP_WRITE_BYTES, OUTPUT_BYTES_MAX};
 use iris_types::request::ConnectionId;
 use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal};
 
-use crate::admission::Reservation;
+use crate::admission::{RefusedLogin, Reservation};
 use crate::clock::Now;
 use crate::loop_context::LoopContext;
 use crate::machine::EdgeMachine;
 use crate::proxied::Proxy;
-use crate::refusals::RefusalReason;
 
 #[allow(
     clippy::large_enum_variant,
@@ -74,7 +73,9 @@ impl ApplicationProtocol {
                     let LoopContext { now, check, admission, refusals, core_batch, .. } = context;
                     let check = |token: &[u8], device: &DeviceId, _| {
                         let checked = admission.check(&**check, token, device, *now);
-                        checked.inspect_err(|refusal| refusals.count(RefusalReason::Code(refusal.code)))
+                        checked
+                            .inspect_err(|refused| refusals.count(refused.reason()))
+                            .map_err(RefusedLogin::refusal)
                     };
                     machine.receive(frames, *now, &check, core_batch);
                 }

@@ -55,5 +55,5 @@ pub use iris_cluster::{CoreLink, EdgeLink};
 pub use machine::{CoreBatch, EdgeMachine, TokenCheck, TokenResult};
 pub use refusals::{ProxyFault, RefusalReason};
 pub use tls::{TlsConfig, TlsMaterialError};
-pub use token::{TokenError, TokenSecret};
+pub use token::{ClaimsError, TokenError, TokenSecret};
 pub use web::{WebAddress, WebListener};

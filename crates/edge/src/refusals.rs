@@ -14,12 +14,15 @@ use iris_types::request::Answer;
 
 use crate::machine::EdgeMachine;
 use crate::proxied::Proxy;
+use crate::token::ClaimsError;
 
 /// Reason why a connection or a login was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RefusalReason {
     /// The client was refused with this error.
     Code(ErrorCode),
+    /// The client was refused with `bad_token`, although the signature of its token is valid.
+    Claims(ClaimsError),
     /// An HTTP request named a host that is not allowed, or a page of a foreign origin tried to open a WebSocket.
     Origin,
     /// The trusted proxy at this address sent something invalid, which suggests that it is misconfigured.
@@ -52,6 +55,7 @@ impl RefusalReason {
     fn name(self) -> &'static str {
         match self {
             Self::Code(code) => code.name(),
+            Self::Claims(_) => ErrorCode::BadToken.name(),
             Self::Origin => "foreign_origin",
             Self::Proxy(..) => "bad_proxy",
         }
@@ -101,6 +105,7 @@ impl fmt::Display for RefusalReason {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Code(code) => write!(f, "{code}"),
+            Self::Claims(error) => write!(f, "token with a valid signature (bad_token), because {error}"),
             Self::Origin => f.write_str(
                 "WebSocket of a page that is not this server's: if it is, have the proxy pass on the name that browsers \
                  use, or give its origin in [web]",

@@ -156,11 +156,17 @@ impl ResolvesServerCert for Certificates {
 }
 
 /// Returns the cryptographic algorithms of aws-lc-rs. They are chosen explicitly, so that Cargo features enabled by
-/// other crates cannot change them. Clients choose the key exchange: the hybrid with ML-KEM if they support it,
-/// otherwise X25519.
+/// other crates cannot change them. Clients choose the key exchange: a hybrid with ML-KEM, X25519, or one of the NIST curves,
+/// to which systems in FIPS mode are limited. P-256 is mandatory (RFC 8446 section 9.1).
 fn provider() -> CryptoProvider {
     CryptoProvider {
-        kx_groups: vec![aws_lc_rs::kx_group::X25519MLKEM768, aws_lc_rs::kx_group::X25519],
+        kx_groups: vec![
+            aws_lc_rs::kx_group::X25519MLKEM768,
+            aws_lc_rs::kx_group::SECP256R1MLKEM768,
+            aws_lc_rs::kx_group::X25519,
+            aws_lc_rs::kx_group::SECP256R1,
+            aws_lc_rs::kx_group::SECP384R1,
+        ],
         ..aws_lc_rs::default_provider()
     }
 }

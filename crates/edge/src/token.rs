@@ -1,6 +1,6 @@
 //! Tokens: JSON Web Tokens signed with HS256 and nothing else (RFC 7519, RFC 7518 section 3.2).
 //!
-//! A token's claims give its user (`sub`), its device (`dev`), its lifetime (`iat` and `exp`, whole seconds, at most 24
+//! A token's claims give its user (`sub`), its device (`dev`), its lifetime (`iat` and `exp`, in seconds, at most 24
 //! hours apart) and its unique id (`jti`). `nbf` is honoured if present, and all other claims are ignored. A token
 //! without `dev` is *unbound*: any device can use it, and it is accepted only if the configuration allows that. Keys
 //! named in the header (`kid`, `jku`, `jwk`, `x5c`) are ignored, because there is only one secret. Revocation is
@@ -53,9 +53,25 @@ pub enum TokenError {
     /// The signature is wrong, or the algorithm is not HS256. Somebody may be guessing the secret.
     #[error("the signature is wrong")]
     Signature,
+    /// The signature is valid, but the back-end that has signed the token has to be corrected.
+    #[error(transparent)]
+    Claims(#[from] ClaimsError),
     /// The signature is valid, but the token is refused for another reason.
     #[error("{0}")]
     Refused(ErrorCode),
+}
+
+/// Fault in the claims of a token with a valid signature. Clients get `bad_token` for each, and the log tells them apart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
+pub enum ClaimsError {
+    #[error("it needs the claims `sub` and `jti` as text, and `iat` and `exp` as numbers of seconds")]
+    Malformed,
+    #[error("its `exp` has to be 1 to {TOKEN_LIFETIME_S_MAX} seconds after its `iat`")]
+    Lifetime,
+    #[error(
+        "it names no device: add the claim `dev`, as `iris token --device` does, or set `accept_unbound` in [tokens]"
+    )]
+    NoDevice,
 }
 
 impl TokenError {
@@ -63,7 +79,7 @@ impl TokenError {
     #[must_use]
     pub const fn code(self) -> ErrorCode {
         match self {
-            Self::Signature => ErrorCode::BadToken,
+            Self::Signature | Self::Claims(_) => ErrorCode::BadToken,
             Self::Refused(code) => code,
         }
     }
@@ -147,8 +163,8 @@ pub fn mint(
 /// Checks the signature, claims and times of a token, and that `device` may use it.
 ///
 /// # Errors
-/// [`TokenError::Signature`], or [`TokenError::Refused`] with one of these codes: [`ErrorCode::BadToken`] (a claim is
-/// missing or wrong), [`ErrorCode::InvalidName`], [`ErrorCode::TokenExpired`] (or not valid yet),
+/// [`TokenError::Signature`], [`TokenError::Claims`], or [`TokenError::Refused`] with one of these codes:
+/// [`ErrorCode::BadToken`] (the header is wrong), [`ErrorCode::InvalidName`], [`ErrorCode::TokenExpired`] (or not valid yet),
 /// [`ErrorCode::WrongDevice`].
 pub fn verify(
     secret: &TokenSecret,
@@ -158,16 +174,17 @@ pub fn verify(
     now: Timestamp,
 ) -> Result<(UserId, TokenInfo), TokenError> {
     let claims = signed_claims(secret, token)?;
-    claims.check(accept_unbound, device, now).map_err(TokenError::Refused)
+    claims.check(accept_unbound, device, now)
 }
 
 /// Verifies a token's signature, and returns its user and properties without checking its expiry or device. This allows
 /// a token to be revoked even if it has expired.
 ///
 /// # Errors
-/// [`TokenError::Signature`], or [`TokenError::Refused`] with [`ErrorCode::BadToken`] or [`ErrorCode::InvalidName`].
+/// [`TokenError::Signature`], [`TokenError::Claims`], or [`TokenError::Refused`] with [`ErrorCode::BadToken`] or
+/// [`ErrorCode::InvalidName`].
 pub fn inspect(secret: &TokenSecret, token: &[u8]) -> Result<(UserId, TokenInfo), TokenError> {
-    signed_claims(secret, token)?.token_info().map_err(TokenError::Refused)
+    signed_claims(secret, token)?.token_info()
 }
 
 /// Returns the user that a token names, without a check of the signature. Only for counting failed logins.
@@ -198,24 +215,47 @@ struct Claims {
     sub: String,
     #[serde(default, deserialize_with = "present")]
     dev: Option<String>,
-    iat: u64,
-    exp: u64,
+    iat: NumericDate,
+    exp: NumericDate,
     jti: String,
     #[serde(default, deserialize_with = "present")]
-    nbf: Option<u64>,
+    nbf: Option<NumericDate>,
+}
+
+/// A time in seconds, which may have a fraction (RFC 7519 section 2).
+#[derive(Clone, Copy, Deserialize)]
+#[serde(untagged)]
+enum NumericDate {
+    Whole(u64),
+    Fractional(f64),
+}
+
+impl NumericDate {
+    /// Returns the whole seconds. Without its fraction a token ends earlier and counts as older for revocations, never later.
+    fn seconds(self) -> Result<u64, ClaimsError> {
+        match self {
+            Self::Whole(seconds) => Ok(seconds),
+            Self::Fractional(seconds) if seconds >= 0.0 => Ok(seconds as u64),
+            Self::Fractional(_) => Err(ClaimsError::Malformed),
+        }
+    }
 }
 
 impl Claims {
-    fn token_info(&self) -> Result<(UserId, TokenInfo), ErrorCode> {
-        let lifetime = self.exp.checked_sub(self.iat).ok_or(ErrorCode::BadToken)?;
-        if lifetime == 0 || lifetime > TOKEN_LIFETIME_S_MAX || self.jti.is_empty() {
-            return Err(ErrorCode::BadToken);
+    fn token_info(&self) -> Result<(UserId, TokenInfo), TokenError> {
+        let issued_s = self.iat.seconds()?;
+        let expires_s = self.exp.seconds()?;
+        if !(1..=TOKEN_LIFETIME_S_MAX).contains(&expires_s.saturating_sub(issued_s)) {
+            return Err(ClaimsError::Lifetime.into());
         }
-        let user = UserId::new(&self.sub).map_err(|_| ErrorCode::InvalidName)?;
+        if self.jti.is_empty() {
+            return Err(ClaimsError::Malformed.into());
+        }
+        let user = UserId::new(&self.sub).map_err(|_| TokenError::Refused(ErrorCode::InvalidName))?;
         let info = TokenInfo {
             id: token_id(&self.jti),
-            issued_at: in_millis(self.iat),
-            expires_at: in_millis(self.exp),
+            issued_at: in_millis(issued_s),
+            expires_at: in_millis(expires_s),
             is_bound: self.dev.is_some(),
         };
         Ok((user, info))
@@ -226,18 +266,18 @@ impl Claims {
         accept_unbound: bool,
         device: &DeviceId,
         now: Timestamp,
-    ) -> Result<(UserId, TokenInfo), ErrorCode> {
+    ) -> Result<(UserId, TokenInfo), TokenError> {
         let (user, info) = self.token_info()?;
-        let not_before = self.nbf.map_or(Timestamp(0), in_millis);
+        let not_before = in_millis(self.nbf.map_or(Ok(0), NumericDate::seconds)?);
         let too_early = now < not_before || info.issued_at.millis_since(now) > TOKEN_AHEAD_MS_MAX;
         if too_early || now >= info.expires_at {
-            return Err(ErrorCode::TokenExpired);
+            return Err(TokenError::Refused(ErrorCode::TokenExpired));
         }
         match &self.dev {
             Some(name) if name == device.as_str() => Ok((user, info)),
-            Some(_) => Err(ErrorCode::WrongDevice),
+            Some(_) => Err(TokenError::Refused(ErrorCode::WrongDevice)),
             None if accept_unbound => Ok((user, info)),
-            None => Err(ErrorCode::BadToken),
+            None => Err(ClaimsError::NoDevice.into()),
         }
     }
 }
@@ -252,6 +292,7 @@ fn signed_claims(secret: &TokenSecret, token: &[u8]) -> Result<Claims, TokenErro
     let data = decoded.map_err(|error| match error.kind() {
         // The claims are parsed only if the signature is valid. A header that cannot be parsed is no attempt to guess
         // the secret.
+        ErrorKind::Json(_) if jsonwebtoken::decode_header(token).is_ok() => ClaimsError::Malformed.into(),
         ErrorKind::Json(_) => TokenError::Refused(ErrorCode::BadToken),
         _ => TokenError::Signature,
     })?;

@@ -185,6 +185,18 @@ fn token_times_are_checked_to_the_millisecond() {
 }
 
 #[test]
+fn fractions_of_times_are_dropped() {
+    let now = NOW.0 / 1_000;
+    for fraction in [".0", ".5", ".999999", "0e-1"] {
+        let times =
+            format!(r#""iat":{now}{fraction},"nbf":{now}{fraction},"exp":{}{fraction}"#, now + 86_400);
+        let token = signed(HS256, &format!(r#"{{"sub":"alice","jti":"x",{times}}}"#));
+        let (_, info) = verify(&secret(), true, token.as_bytes(), &phone(), NOW).unwrap();
+        assert_eq!((info.issued_at, info.expires_at), (NOW, NOW.plus_millis(86_400_000)), "{fraction}");
+    }
+}
+
+#[test]
 fn token_is_valid_only_for_its_device() {
     let check = |dev: Option<Value>, accept_unbound| {
         let token = signed(HS256, &claims_with("dev", dev));
@@ -213,11 +225,18 @@ fn wrong_signature_differs_from_other_refusals() {
     for (genuine, code) in [
         (expired, ErrorCode::TokenExpired),
         (claims_with("dev", Some(json!("laptop"))), ErrorCode::WrongDevice),
-        (claims_with("jti", None), ErrorCode::BadToken),
-        ("[]".to_owned(), ErrorCode::BadToken),
     ] {
         assert_eq!(error(&signed(HS256, &genuine)), Some(TokenError::Refused(code)), "{genuine}");
     }
+    for (genuine, fault) in [
+        (claims_with("jti", None), ClaimsError::Malformed),
+        ("[]".to_owned(), ClaimsError::Malformed),
+        (claims_with("exp", Some(json!(IAT * 1_000))), ClaimsError::Lifetime),
+        (good_claims().to_string(), ClaimsError::NoDevice),
+    ] {
+        assert_eq!(error(&signed(HS256, &genuine)), Some(fault.into()), "{genuine}");
+    }
+    assert_eq!(error(&signed("{", "{}")), Some(TokenError::Refused(ErrorCode::BadToken)));
 }
 
 #[test]

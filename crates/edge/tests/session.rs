@@ -57,6 +57,16 @@ fn clients_of_all_versions_exchange_messages_over_any_event_loop() {
 }
 
 #[test]
+fn client_whose_first_key_exchange_is_not_offered_is_asked_for_another() {
+    let world = World::new();
+    let mut provider = default_provider();
+    provider.kx_groups = vec![kx_group::MLKEM768, kx_group::SECP256R1];
+    let stream = TlsClient::with(&world, tls_config(&world, provider));
+    assert_eq!(stream.tls.negotiated_key_exchange_group().unwrap().name(), kx_group::SECP256R1.name());
+    Client::over(stream, &world.token("alice", 60), Versions::ALL).wait_until_ready();
+}
+
+#[test]
 fn offered_cipher_suites_and_key_exchanges_work() {
     let world = World::new();
     let suites = [
@@ -66,7 +76,13 @@ fn offered_cipher_suites_and_key_exchanges_work() {
     ];
     let mut bob = Client::live(&world, "bob", Versions::ALL);
     for (number, suite) in suites.into_iter().enumerate() {
-        for group in [kx_group::X25519MLKEM768, kx_group::X25519] {
+        for group in [
+            kx_group::X25519MLKEM768,
+            kx_group::SECP256R1MLKEM768,
+            kx_group::X25519,
+            kx_group::SECP256R1,
+            kx_group::SECP384R1,
+        ] {
             let mut provider = default_provider();
             provider.cipher_suites = vec![suite];
             provider.kx_groups = vec![group];

@@ -268,7 +268,7 @@ fn slow_requests_and_browser_logins_are_closed_in_time() {
         world.wait_for("read", |statistics| statistics.records_received == 3);
         assert_eq!(world.edge.statistics().connections, 2);
         world.advance(1_001);
-        pipes.into_iter().for_each(|pipe| assert!(pipe.read_to_close().is_empty()));
+        pipes.into_iter().for_each(|pipe| assert!(pipe.read_to_close().starts_with(b"HTTP/1.1 408 ")));
 
         let mut fetched = door.connect(&world);
         fetched.ask(&get("/", &host, ""));

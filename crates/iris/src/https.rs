@@ -1,4 +1,4 @@
-//! Outgoing requests: HTTP/1.1 over TLS 1.3, one connection for each. Redirects are never followed.
+//! Outgoing requests: HTTP/1.1 over TLS 1.3 or 1.2, one connection for each. Redirects are never followed.
 
 use std::path::Path;
 use std::pin::pin;
@@ -35,7 +35,7 @@ pub(crate) fn connector(authorities: Authorities) -> Option<TlsConnector> {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(authorities);
     let config = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()))
-        .with_protocol_versions(&[&rustls::version::TLS13])
+        .with_safe_default_protocol_versions()
         .ok()
         .filter(|_| !roots.is_empty())?
         .with_root_certificates(roots)

@@ -313,10 +313,12 @@ pub const BATCH_CAPACITY_BYTES: usize = 1_024;
 pub const REFUSAL_REASONS_MAX: usize = 256;
 /// Maximum size in bytes of a PROXY protocol header, in which a proxy passes on the address of its client.
 pub const PROXY_HEADER_BYTES_MAX: usize = 2 * 1_024;
-/// Maximum size in bytes of an HTTP request's line and headers, with room for cookies of other servers on the host.
-pub const HTTP_HEAD_BYTES_MAX: usize = 8 * 1_024;
-/// Maximum number of headers in an HTTP request. Browsers send about 20.
-pub const HTTP_HEADERS_MAX: usize = 64;
+/// Maximum size in bytes of an HTTP request's line and headers, with room for cookies of other servers in the domain.
+pub const HTTP_HEAD_BYTES_MAX: usize = 32 * 1_024;
+/// Maximum number of headers in an HTTP request. Browsers send about 20, and each proxy adds some.
+pub const HTTP_HEADERS_MAX: usize = 100;
+/// Maximum size in bytes of all chunk extensions and trailers of a chunked body, which the server ignores.
+pub const HTTP_CHUNK_METADATA_BYTES_MAX: usize = 4 * 1_024;
 /// Milliseconds within which the head of an HTTP request must arrive, from the time at which the client may send it.
 pub const HTTP_HEAD_MS_MAX: u64 = 5_000;
 /// HTTP responses that wait to be sent to one client. With more, the connection is closed. Browsers wait for each

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_protocol::http::{AllowedOrigins, ApiResponse, Asset, Assets, HttpConnection, Site};
-use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX};
+use iris_types::limits::{
+    API_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX,
+};
 use iris_types::{Monotonic, Timestamp};
 
 const NOW: Monotonic = Monotonic(1_000);
@@ -42,7 +44,8 @@ fn outcome(bytes: &[u8], piece: usize) -> Outcome {
     for piece in bytes.chunks(piece) {
         let progress = connection.receive(piece, &site, Timestamp(0));
         let responses = 4 * HTTP_RESPONSES_MAX * size_of::<Bytes>();
-        assert!(connection.heap_bytes() <= HTTP_HEAD_BYTES_MAX + 2 * API_BODY_BYTES_MAX + responses);
+        let body = 2 * (API_BODY_BYTES_MAX + HTTP_CHUNK_METADATA_BYTES_MAX);
+        assert!(connection.heap_bytes() <= HTTP_HEAD_BYTES_MAX + body + responses);
         taken += progress.consumed;
         if progress.is_upgraded {
             upgraded_at = Some(taken);
@@ -51,8 +54,8 @@ fn outcome(bytes: &[u8], piece: usize) -> Outcome {
         assert_eq!(progress.consumed, piece.len(), "something is left over");
     }
     if let Some(request) = connection.take_api_request(NOW) {
-        assert_eq!(request.body.len(), request.head.body_bytes());
-        let body = format!("{} bytes", request.body.len()).into();
+        assert!(request.body.len() <= API_BODY_BYTES_MAX);
+        let body = format!("{:?}", request.body).into();
         connection.respond_to_api(
             ApiResponse { status: (202, "Accepted"), headers: Vec::new(), body },
             &site,
@@ -62,7 +65,7 @@ fn outcome(bytes: &[u8], piece: usize) -> Outcome {
     while connection.transmit(97, NOW, &mut out) {}
     assert_eq!(connection.pending_output_bytes(), 0);
     let told = String::from_utf8(out).unwrap_or_default();
-    let responses = told.matches("HTTP/1.1 ").count();
+    let responses = told.matches("\r\n\r\n").count() - told.matches("HTTP/1.1 100 Continue\r\n").count();
     assert!(responses <= HTTP_RESPONSES_MAX + 1, "{responses} responses");
     assert!(told.matches(BODY).count() <= told.matches("HTTP/1.1 200 OK\r\n").count());
     assert!(bytes.is_empty() || told.is_empty() || told.starts_with("HTTP/1.1 "));
@@ -84,6 +87,10 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
         get("/", "").replace("GET", "POST"),
         get("/", "Content-Length: 4\r\n"),
         get("/api/v1/token", "Content-Length: 2\r\n").replace("GET", "POST") + "{}",
+        get("/api/v1/token", "Transfer-Encoding: chunked\r\nExpect: 100-continue\r\n").replace("GET", "POST")
+            + "1;a=b\r\n{\r\n01\r\n}\r\n0\r\nTrailer: c\r\n\r\n",
+        get("/api/v1/token", "Origin: https://example.org\r\n").replace("GET", "OPTIONS"),
+        get("https://example.org/?a", "Accept-Encoding: gzip;q=0.5, *;q=0\r\n"),
         get("/", "").repeat(12),
         get("/", "") + &websocket,
         websocket + "frames",

@@ -19,7 +19,8 @@ pub(crate) fn run(input: &[u8]) {
 fn outcome(bytes: &[u8], piece: usize) -> Result<Option<(bool, usize)>, UpgradeError> {
     let Some((head, length)) = head(bytes, piece)? else { return Ok(None) };
     let raw = bytes.get(..length).unwrap_or_default();
-    assert!(raw.ends_with(b"\r\n\r\n") && length <= HTTP_HEAD_BYTES_MAX, "a head has an end");
+    let raw = raw.strip_prefix(b"\r\n").unwrap_or(raw);
+    assert!(raw.ends_with(b"\r\n\r\n") && raw.len() <= HTTP_HEAD_BYTES_MAX, "a head has an end");
     let lines = raw.iter().filter(|byte| **byte == b'\n').count();
     assert!(lines <= HTTP_HEADERS_MAX + 2 && lines == raw.iter().filter(|byte| **byte == b'\r').count());
     assert!(head.path().starts_with('/') && !head.host().is_empty());

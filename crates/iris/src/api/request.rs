@@ -13,7 +13,7 @@ const JSON: &str = "application/json";
 /// A POST request with a JSON body.
 ///
 /// Three things keep other sites from sending one with a user's cookie: the listener has refused foreign origins, no
-/// page may send JSON to another origin without a preflight request, which is refused, and cookies are `SameSite=Strict`.
+/// page may send JSON to another origin without a preflight request, which only listed origins pass, and cookies are `SameSite=Strict`.
 pub(super) struct Request {
     inner: ApiRequest,
     pub(super) from: AddressKey,

@@ -139,7 +139,10 @@ pub(super) fn granted(
 pub(super) fn secret_of(request: &Request, user: &UserId) -> Option<Secret> {
     match request.origin() {
         Some(_) => cookies(request).find_map(|(owner, secret)| (owner == *user).then_some(secret)),
-        None => request.headers("authorization").next()?.strip_prefix("Bearer ").map(Secret::claimed),
+        None => {
+            let (scheme, secret) = request.headers("authorization").next()?.split_once(' ')?;
+            scheme.eq_ignore_ascii_case("bearer").then(|| Secret::claimed(secret.trim_start()))
+        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! Sends the requests of the ACME client: HTTP/1.1 over TLS 1.3, one connection for each, with bounded time and size.
+//! Sends the requests of the ACME client: one connection for each, with bounded time and size.
 
 use std::path::Path;
 use std::pin::Pin;

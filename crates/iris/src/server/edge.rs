@@ -105,7 +105,7 @@ pub(super) fn log_refusals(edge: &Edge) {
     for (reason, count) in edge.take_refusals() {
         match reason {
             RefusalReason::Code(code) => codes.push(format!("{count} {}", code.name())),
-            RefusalReason::Origin | RefusalReason::Proxy(..) => {
+            RefusalReason::Claims(_) | RefusalReason::Origin | RefusalReason::Proxy(..) => {
                 tracing::warn!("refused in the last minute: {count} times a {reason}");
             }
         }

@@ -8,9 +8,10 @@ use bytes::Bytes;
 use iris_types::Timestamp;
 use sha1::{Digest as _, Sha1};
 
-use super::{AllowedOrigins, ApiResponse, NOT_FOUND, RequestHead};
+use super::{AllowedOrigins, ApiResponse, NOT_FOUND, RequestHead, encodings};
 
 const OK: (u16, &str) = (200, "OK");
+const NO_CONTENT: (u16, &str) = (204, "No Content");
 const NOT_MODIFIED: (u16, &str) = (304, "Not Modified");
 const METHOD_NOT_ALLOWED: (u16, &str) = (405, "Method Not Allowed");
 
@@ -101,18 +102,41 @@ impl Assets {
 }
 
 impl Response {
-    /// Returns a response of the API with the headers that all responses have. No cache may keep it.
+    /// Returns a response of the API with the headers that all responses have. No cache may keep it. A page of `origin`,
+    /// which the listener allows, may read it.
     pub(super) fn of_api(
         response: ApiResponse,
+        origin: Option<&str>,
         (allowed_origins, host): (&AllowedOrigins, &str),
         now: Timestamp,
         is_last: bool,
     ) -> Self {
         let mut writer = ResponseWriter::new(now, is_last, allowed_origins, host);
+        if let Some(origin) = origin {
+            writer.allow_origin(origin);
+            writer.header("Access-Control-Expose-Headers", "Retry-After");
+        }
         writer.header("Cache-Control", "no-store");
         response.headers.iter().for_each(|(name, value)| writer.header(name, value));
         writer.header("Content-Length", &response.body.len().to_string());
         writer.finish(response.status, response.body)
+    }
+
+    /// Returns the response to a browser that asks if a page of `origin` may call the API (a preflight request of CORS). The
+    /// listener allows that origin.
+    pub(super) fn of_preflight(
+        origin: &str,
+        allowed_origins: &AllowedOrigins,
+        host: &str,
+        now: Timestamp,
+        is_last: bool,
+    ) -> Self {
+        let mut writer = ResponseWriter::new(now, is_last, allowed_origins, host);
+        writer.allow_origin(origin);
+        writer.header("Access-Control-Allow-Methods", "POST");
+        writer.header("Access-Control-Allow-Headers", "Authorization, Content-Type");
+        writer.header("Access-Control-Max-Age", "600");
+        writer.finish(NO_CONTENT, Bytes::new())
     }
 }
 
@@ -161,9 +185,15 @@ impl ResponseWriter {
         let _ = write!(self.headers, "{name}: {value}\r\n");
     }
 
+    /// Lets a page of `origin` read the response, also to a request with cookies.
+    fn allow_origin(&mut self, origin: &str) {
+        self.header("Access-Control-Allow-Origin", origin);
+        self.header("Access-Control-Allow-Credentials", "true");
+        self.header("Vary", "Origin");
+    }
+
     fn asset(mut self, asset: &PreparedAsset, head: &RequestHead, is_head: bool) -> Response {
-        let compressed =
-            asset.compressed.iter().find(|(encoding, _)| head.lists("accept-encoding", encoding));
+        let compressed = encodings::preferred(head, &asset.compressed);
         let variant = compressed.map_or(&asset.plain, |(_, variant)| variant);
         self.header("ETag", &variant.etag);
         self.header("Cache-Control", asset.cache);
@@ -229,11 +259,8 @@ fn content_security_policy(allowed_origins: &AllowedOrigins, host: &str) -> Stri
 /// Returns `true` if the request's `If-None-Match` header matches `etag`, which means that the browser has the current
 /// version of the file in its cache.
 fn is_known(head: &RequestHead, etag: &str) -> bool {
-    let mut known = head.values("if-none-match").flat_map(|value| value.split(|byte| *byte == b','));
-    known.any(|one| {
-        let one = one.trim_ascii();
-        one == b"*" || one.strip_prefix(b"W/").unwrap_or(one) == etag.as_bytes()
-    })
+    head.elements("if-none-match")
+        .any(|one| one == b"*" || one.strip_prefix(b"W/").unwrap_or(one) == etag.as_bytes())
 }
 
 fn content_type(name: &str) -> &'static str {

@@ -9,9 +9,13 @@ use iris_types::limits::{API_CALL_MS_MAX, HTTP_CONNECTION_MS_MAX, HTTP_HEAD_MS_M
 use iris_types::{Monotonic, Timestamp};
 
 use super::assets::Response;
-use super::{ApiRequest, ApiResponse, HeadReader, RequestHead, Site, WEBSOCKET_PATH};
+use super::body::BodyReader;
+use super::{ApiRequest, ApiResponse, BodyError, HeadReader, RequestHead, Site, WEBSOCKET_PATH};
 use crate::proxy::Forwarded;
 use crate::websocket::{Upgrade, UpgradeError};
+
+/// The interim response that asks a client for the body of its request.
+const CONTINUE: &[u8] = b"HTTP/1.1 100 Continue\r\n\r\n";
 
 /// State machine of the server's side of an HTTP connection. Its memory is bounded: it buffers one request, one
 /// response of the API, and the headers of at most [`HTTP_RESPONSES_MAX`] responses. Files are shared by all connections.
@@ -36,6 +40,9 @@ pub struct HttpConnection {
 struct ApiExchange {
     /// The request while its body is being read. `None` once [`HttpConnection::take_api_request`] has passed it on.
     request: Option<ApiRequest>,
+    body: BodyReader,
+    /// Origin of the page that has sent the request, `None` if the client is not a browser.
+    origin: Option<String>,
     /// Name of the server in the client's URL.
     host: String,
     /// `true` if the connection closes after the response.
@@ -93,23 +100,27 @@ impl HttpConnection {
         let mut rest = bytes;
         while !self.is_last && !rest.is_empty() {
             if let Some(exchange) = &mut self.api {
-                rest = exchange.receive(rest);
+                match exchange.receive(rest) {
+                    Ok(behind) => rest = behind,
+                    Err(error) => self.refuse(error.into(), false),
+                }
                 continue; // The bytes were for the body, or are dropped.
             }
             match self.head.receive(rest) {
                 Ok(progress) => {
                     rest = rest.get(progress.consumed..).unwrap_or_default();
                     let Some(head) = progress.head else { continue }; // The head needs more bytes.
+                    let is_head = head.method() == "HEAD";
                     match self.respond(head, site, wall) {
                         Ok(Answer::WebSocket { client }) => {
                             let consumed = bytes.len() - rest.len();
                             return HttpProgress { consumed, is_upgraded: true, client, refused: None };
                         }
                         Ok(Answer::Response) => {}
-                        Err(error) => self.refuse(error),
+                        Err(error) => self.refuse(error, is_head),
                     }
                 }
-                Err(error) => self.refuse(error.into()),
+                Err(error) => self.refuse(error.into(), false),
             }
         }
         let refused = self.refused.take();
@@ -120,7 +131,8 @@ impl HttpConnection {
     /// [`Self::respond_to_api`].
     pub fn take_api_request(&mut self, now: Monotonic) -> Option<ApiRequest> {
         let exchange = self.api.as_mut()?;
-        let request = exchange.request.take_if(|request| request.body.len() == request.head.body_bytes())?;
+        let mut request = exchange.request.take_if(|_| exchange.body.is_complete())?;
+        request.body = exchange.body.take();
         // A request that comes shortly before the end of the connection still gets its response.
         let answered_by = now.plus_millis(API_CALL_MS_MAX + HTTP_HEAD_MS_MAX);
         exchange.is_last |= self.ends_at < answered_by;
@@ -133,7 +145,14 @@ impl HttpConnection {
         // The deadline has passed.
         let Some(exchange) = self.api.take_if(|exchange| exchange.request.is_none()) else { return };
         self.is_last |= exchange.is_last;
-        self.queue(Response::of_api(response, (&site.allowed_origins, &exchange.host), wall, self.is_last));
+        let origin = exchange.origin.as_deref();
+        self.queue(Response::of_api(
+            response,
+            origin,
+            (&site.allowed_origins, &exchange.host),
+            wall,
+            self.is_last,
+        ));
     }
 
     /// Moves at most `room` bytes of responses to `out`. Returns `true` if there were any. When all responses are sent,
@@ -189,12 +208,18 @@ impl HttpConnection {
     }
 
     /// Closes the connection if the client took too long to send a request or to receive the responses. Responses that
-    /// are not sent are dropped.
+    /// are not sent are dropped. A request that has begun is refused.
     pub fn handle_deadline(&mut self, now: Monotonic) {
         if self.deadline().is_some_and(|deadline| now >= deadline) {
+            let has_begun =
+                self.head.has_begun() || self.api.as_ref().is_some_and(|api| api.request.is_some());
+            let is_request_late = has_begun && !self.is_last && self.waiting.is_empty();
             self.is_last = true;
             self.waiting = VecDeque::new();
             self.api = None;
+            if is_request_late {
+                self.waiting.push_back(UpgradeError::Late.response(false).into());
+            }
         }
     }
 
@@ -202,8 +227,7 @@ impl HttpConnection {
     /// share.
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
-        let request = self.api.as_ref().and_then(|exchange| exchange.request.as_ref());
-        request.map_or(0, |request| request.body.capacity())
+        self.api.as_ref().map_or(0, |exchange| exchange.body.heap_bytes())
             + self.head.heap_bytes()
             + self.waiting.capacity() * size_of::<Bytes>()
     }
@@ -227,10 +251,20 @@ impl HttpConnection {
             if !site.allowed_origins.allows_websocket(host, origin) {
                 return Err(UpgradeError::Forbidden);
             }
-            let (host, origin) = (host.to_owned(), origin.map(str::to_owned));
+            let body = BodyReader::new(head.framing());
+            if let Some(origin) = origin.filter(|_| head.method() == "OPTIONS" && body.is_complete()) {
+                self.is_last = is_last;
+                self.queue(Response::of_preflight(origin, &site.allowed_origins, host, wall, is_last));
+                return Ok(Answer::Response);
+            }
+            if head.expects_continue() {
+                self.waiting.push_back(Bytes::from_static(CONTINUE));
+            }
+            let host = host.to_owned();
+            let origin = origin.map(str::to_owned);
             let client = forwarded.map(|forwarded| forwarded.client);
-            let request = Some(ApiRequest { head, body: Vec::new(), origin, client });
-            self.api = Some(Box::new(ApiExchange { request, host, is_last }));
+            let request = Some(ApiRequest { head, body: Vec::new(), origin: origin.clone(), client });
+            self.api = Some(Box::new(ApiExchange { request, body, origin, host, is_last }));
         } else {
             self.is_last = is_last;
             self.queue(site.assets.respond(&head, (&site.allowed_origins, host), wall, is_last));
@@ -257,10 +291,9 @@ impl HttpConnection {
         Ok(())
     }
 
-    fn refuse(&mut self, error: UpgradeError) {
-        let mut response = Vec::new();
-        error.refuse(&mut response);
-        self.waiting.push_back(response.into());
+    fn refuse(&mut self, error: UpgradeError, is_head: bool) {
+        self.waiting.push_back(error.response(is_head).into());
+        self.api = None;
         self.is_last = true;
         self.refused = Some(error);
     }
@@ -269,19 +302,12 @@ impl HttpConnection {
 impl ApiExchange {
     /// Appends the beginning of `bytes` to the body, and returns the rest. Bytes behind a complete request belong to one
     /// that the client has sent without waiting. They are dropped, and the connection closes after the response.
-    fn receive<'a>(&mut self, bytes: &'a [u8]) -> &'a [u8] {
-        match self.request.as_mut().filter(|request| request.body.len() < request.head.body_bytes()) {
-            Some(request) => {
-                let (body, rest) =
-                    bytes.split_at(bytes.len().min(request.head.body_bytes() - request.body.len()));
-                request.body.extend_from_slice(body);
-                rest
-            }
-            None => {
-                self.is_last = true;
-                &[]
-            }
+    fn receive<'a>(&mut self, bytes: &'a [u8]) -> Result<&'a [u8], BodyError> {
+        if self.body.is_complete() {
+            self.is_last = true;
+            return Ok(&[]);
         }
+        self.body.receive(bytes)
     }
 }
 

@@ -1,12 +1,14 @@
 //! Parser for the head of an HTTP/1.1 request: its request line and headers (RFC 9112). Only requests to the API may
-//! have a body, and it must have a `Content-Length`. Ambiguous heads are refused too, because attackers use them to smuggle requests past a proxy.
+//! have a body. Ambiguous heads are refused, because attackers use them to smuggle requests past a proxy.
 
 use std::fmt;
+use std::ops::Range;
 
 use iris_types::Monotonic;
 use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
 
 use super::API_PATH;
+use super::body::Framing;
 
 /// Incremental parser for the head of an HTTP request: its request line and headers. It buffers at most
 /// [`HTTP_HEAD_BYTES_MAX`] bytes, and is ready for the next request once a head is complete.
@@ -14,6 +16,8 @@ pub struct HeadReader {
     bytes: Vec<u8>,
     line_begins: usize,
     lines: usize,
+    /// `true` if an empty line has come before the request line, which is ignored once (RFC 9112 section 2.2).
+    has_skipped_line: bool,
     opened_at: Monotonic,
 }
 
@@ -31,22 +35,32 @@ pub struct HeadProgress {
 /// one header `Host`.
 pub struct RequestHead {
     bytes: Vec<u8>,
-    method_ends: usize,
-    target_ends: usize,
+    line: RequestLine,
+    framing: Framing,
+}
+
+/// Positions of the parts of the request line.
+struct RequestLine {
+    method: Range<usize>,
+    /// Host and port of an absolute target, `None` if the target is only a path.
+    host: Option<Range<usize>>,
+    /// Path and query.
+    target: Range<usize>,
     is_old: bool,
-    body_bytes: usize,
 }
 
 /// Reason why the head of a request is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum HeadError {
-    #[error("the head is longer than {HTTP_HEAD_BYTES_MAX} bytes")]
+    #[error(
+        "the headers are longer than {HTTP_HEAD_BYTES_MAX} bytes; in a browser, delete the cookies of this domain"
+    )]
     TooLong,
     #[error("the head has more than {HTTP_HEADERS_MAX} headers")]
     TooManyHeaders,
     #[error("a line does not end with CR LF")]
     LineBreak,
-    #[error("a control character")]
+    #[error("the head has a control character")]
     ControlCharacter,
     #[error("the first line is not `METHOD /path HTTP/1.1`, or 1.0")]
     RequestLine,
@@ -54,12 +68,20 @@ pub enum HeadError {
     /// line.
     #[error("a line is not `Name: value`")]
     Header,
-    #[error("there is not exactly one host")]
+    #[error("there is not exactly one valid header `Host`")]
     Host,
     #[error("a header that has one value is there twice")]
     Repeated,
-    #[error("the request has a body where none is allowed, or without a valid length")]
+    #[error("only requests to {API_PATH} may have a body")]
     Body,
+    #[error(
+        "a body needs either a number in `Content-Length`, or HTTP/1.1 with `Transfer-Encoding: chunked`"
+    )]
+    Framing,
+    #[error("`chunked` is the only transfer coding that this server knows")]
+    TransferCoding,
+    #[error("`100-continue` is the only expectation that this server knows")]
+    Expectation,
     #[error("the body is longer than {API_BODY_BYTES_MAX} bytes")]
     BodyTooLong,
 }
@@ -68,7 +90,7 @@ impl HeadReader {
     /// Creates a reader. The client has to send the head within a limited time from now on.
     #[must_use]
     pub fn new(now: Monotonic) -> Self {
-        Self { bytes: Vec::new(), line_begins: 0, lines: 0, opened_at: now }
+        Self { bytes: Vec::new(), line_begins: 0, lines: 0, has_skipped_line: false, opened_at: now }
     }
 
     /// Restarts the time limit within which the client has to send the head. Called when the server has sent its
@@ -87,7 +109,7 @@ impl HeadReader {
             self.take(*byte)?;
             if *byte == b'\n' && self.ends_line()? {
                 let head = RequestHead::parse(std::mem::take(&mut self.bytes))?;
-                (self.line_begins, self.lines) = (0, 0);
+                *self = Self::new(self.opened_at);
                 return Ok(HeadProgress { consumed: at + 1, head: Some(head) });
             }
         }
@@ -98,6 +120,11 @@ impl HeadReader {
     #[must_use]
     pub fn deadline(&self) -> Monotonic {
         self.opened_at.plus_millis(HTTP_HEAD_MS_MAX)
+    }
+
+    /// Returns `true` if a part of a head has been received.
+    pub(super) fn has_begun(&self) -> bool {
+        !self.bytes.is_empty()
     }
 
     #[must_use]
@@ -125,7 +152,12 @@ impl HeadReader {
     fn ends_line(&mut self) -> Result<bool, HeadError> {
         let is_empty = self.bytes.len() == self.line_begins + 2;
         match (is_empty, self.lines) {
-            (true, 0) => return Err(HeadError::RequestLine),
+            (true, 0) if self.has_skipped_line => return Err(HeadError::RequestLine),
+            (true, 0) => {
+                self.has_skipped_line = true;
+                self.bytes.clear();
+                return Ok(false);
+            }
             (true, _) => return Ok(true),
             (false, lines) if lines > HTTP_HEADERS_MAX => return Err(HeadError::TooManyHeaders),
             (false, _) => {}
@@ -140,29 +172,46 @@ impl RequestHead {
     /// Parses and validates a complete head. The caller has checked that `bytes` contains no forbidden control
     /// characters and ends with an empty line.
     fn parse(bytes: Vec<u8>) -> Result<Self, HeadError> {
-        let (method_ends, target_ends, is_old) = request_line(&bytes).ok_or(HeadError::RequestLine)?;
-        let mut head = Self { bytes, method_ends, target_ends, is_old, body_bytes: 0 };
-        if !head.lines().all(|line| header(line).is_some_and(|(name, _)| is_token(name))) {
+        let line = RequestLine::parse(&bytes).ok_or(HeadError::RequestLine)?;
+        let mut head = Self { bytes, line, framing: Framing::Length(0) };
+        if !head.lines().all(is_header) {
             return Err(HeadError::Header);
         }
         let host = head.single("host").map_err(|_| HeadError::Host)?.ok_or(HeadError::Host)?;
         if !is_host(host) {
             return Err(HeadError::Host);
         }
-        head.body_bytes = head.announced_body_bytes()?;
+        head.framing = head.announced_framing()?;
+        if !head.is_old() && !head.elements("expect").all(|one| one.eq_ignore_ascii_case(b"100-continue")) {
+            return Err(HeadError::Expectation);
+        }
         Ok(head)
     }
 
-    fn announced_body_bytes(&self) -> Result<usize, HeadError> {
-        let length = self.single("content-length")?.unwrap_or(b"0");
-        let is_number =
-            length.first().is_some_and(|first| *first != b'0') && length.iter().all(u8::is_ascii_digit);
-        if self.values("transfer-encoding").next().is_some()
-            || length != b"0" && !(is_number && self.is_for_api())
-        {
-            return Err(HeadError::Body);
+    fn announced_framing(&self) -> Result<Framing, HeadError> {
+        let framing = match (self.single("content-length")?, self.single("transfer-encoding")?) {
+            (None, None) => Framing::Length(0),
+            (Some(digits), None) if !digits.is_empty() && digits.iter().all(u8::is_ascii_digit) => {
+                Framing::Length(text(digits).parse().unwrap_or(usize::MAX))
+            }
+            (None, Some(_)) if !self.is_old() => self.transfer_coding()?,
+            _ => return Err(HeadError::Framing),
+        };
+        match framing {
+            Framing::Length(0) => Ok(framing),
+            _ if !self.is_for_api() => Err(HeadError::Body),
+            Framing::Length(bytes) if bytes > API_BODY_BYTES_MAX => Err(HeadError::BodyTooLong),
+            _ => Ok(framing),
         }
-        text(length).parse().ok().filter(|bytes| *bytes <= API_BODY_BYTES_MAX).ok_or(HeadError::BodyTooLong)
+    }
+
+    /// Checks the header `Transfer-Encoding`. Unless its last coding is `chunked`, the body has no end (RFC 9112 section 6.3).
+    fn transfer_coding(&self) -> Result<Framing, HeadError> {
+        match self.elements("transfer-encoding").enumerate().last() {
+            Some((0, last)) if last.eq_ignore_ascii_case(b"chunked") => Ok(Framing::Chunked),
+            Some((_, last)) if last.eq_ignore_ascii_case(b"chunked") => Err(HeadError::TransferCoding),
+            _ => Err(HeadError::Framing),
+        }
     }
 
     /// Returns `true` if the HTTP API answers the request. It answers no `HEAD`, whose response must not have a body.
@@ -171,40 +220,48 @@ impl RequestHead {
         self.path().starts_with(API_PATH) && self.method() != "HEAD"
     }
 
-    /// Returns the length of the body that follows the head.
-    #[must_use]
-    pub fn body_bytes(&self) -> usize {
-        self.body_bytes
+    pub(super) fn framing(&self) -> Framing {
+        self.framing
+    }
+
+    /// Returns `true` if the client waits for the response 100 before it sends the body (RFC 9110 section 10.1.1).
+    pub(super) fn expects_continue(&self) -> bool {
+        self.framing != Framing::Length(0) && !self.is_old() && self.lists("expect", "100-continue")
     }
 
     #[must_use]
     pub fn method(&self) -> &str {
-        text(self.bytes.get(..self.method_ends).unwrap_or_default())
+        self.part(&self.line.method)
     }
 
     /// Returns path and query as the client wrote them. Escaped characters are not decoded.
     #[must_use]
     pub fn target(&self) -> &str {
-        text(self.bytes.get(self.method_ends + 1..self.target_ends).unwrap_or_default())
+        self.part(&self.line.target)
     }
 
     /// Returns `true` for HTTP/1.0, which proxies such as nginx use by default. The connection then closes after the
     /// response, and cannot become a WebSocket.
     #[must_use]
     pub fn is_old(&self) -> bool {
-        self.is_old
+        self.line.is_old
     }
 
     /// Returns the path: the target without the query.
     #[must_use]
     pub fn path(&self) -> &str {
-        self.target().split('?').next().unwrap_or_default()
+        // An absolute target may end behind its host.
+        self.target().split('?').next().filter(|path| !path.is_empty()).unwrap_or("/")
     }
 
-    /// Returns the header `Host`: the name of the server, with the port if it is not the default one.
+    /// Returns the name of the server, with the port if it is not the default one. That of an absolute target replaces the
+    /// header `Host` (RFC 9112 section 3.2.2).
     #[must_use]
     pub fn host(&self) -> &str {
-        text(self.values("host").next().unwrap_or_default())
+        match &self.line.host {
+            Some(host) => self.part(host),
+            None => text(self.values("host").next().unwrap_or_default()),
+        }
     }
 
     /// Returns the values of all headers with this name, without spaces around them. The case of the name does not
@@ -227,8 +284,17 @@ impl RequestHead {
     /// Returns `true` if a header with this name contains `word` in its comma-separated list. Case does not matter.
     #[must_use]
     pub fn lists(&self, name: &str, word: &str) -> bool {
-        let mut words = self.values(name).flat_map(|value| value.split(|byte| *byte == b','));
-        words.any(|other| trim(other).eq_ignore_ascii_case(word.as_bytes()))
+        self.elements(name).any(|other| other.eq_ignore_ascii_case(word.as_bytes()))
+    }
+
+    /// Returns the elements of the comma-separated lists in all headers with this name, without empty ones.
+    pub(super) fn elements<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a [u8]> {
+        let elements = self.values(name).flat_map(|value| value.split(|byte| *byte == b','));
+        elements.map(trim).filter(|element| !element.is_empty())
+    }
+
+    fn part(&self, range: &Range<usize>) -> &str {
+        text(self.bytes.get(range.clone()).unwrap_or_default())
     }
 
     /// Returns the header lines, which are between the request line and the empty line.
@@ -239,24 +305,47 @@ impl RequestHead {
     }
 }
 
-/// Parses the request line. Returns the byte indexes at which the method and the target (path and query) end, and
-/// `true` for HTTP/1.0. `None` if the line is not valid.
-fn request_line(bytes: &[u8]) -> Option<(usize, usize, bool)> {
-    let line = bytes.split(|byte| *byte == b'\r').next()?;
-    let mut parts = line.split(|byte| *byte == b' ');
-    let (method, target, version) = (parts.next()?, parts.next()?, parts.next()?);
-    // The target must be a path. Other forms exist only in requests to proxies.
-    let is_path =
-        target.starts_with(b"/") && target.iter().all(|byte| byte.is_ascii_graphic() && *byte != b'#');
-    let is_old = version == b"HTTP/1.0";
-    let is_whole = parts.next().is_none() && (is_old || version == b"HTTP/1.1");
-    let ends = (method.len(), method.len() + 1 + target.len(), is_old);
-    (is_token(method) && is_path && is_whole).then_some(ends)
+impl RequestLine {
+    /// Parses the first line of a head. Returns `None` if it is not valid.
+    fn parse(bytes: &[u8]) -> Option<Self> {
+        let line = bytes.split(|byte| *byte == b'\r').next()?;
+        let mut parts = line.split(|byte| *byte == b' ');
+        let method = parts.next().filter(|method| is_token(method))?;
+        let target =
+            parts.next().filter(|url| url.iter().all(|byte| byte.is_ascii_graphic() && *byte != b'#'))?;
+        let version = parts.next().filter(|version| matches!(*version, b"HTTP/1.0" | b"HTTP/1.1"))?;
+        if parts.next().is_some() {
+            return None;
+        }
+        let begins = method.len() + 1;
+        let host = if target.starts_with(b"/") { None } else { Some(host_of_url(text(target))?) };
+        let host = host.map(|host| begins + host.start..begins + host.end);
+        Some(Self {
+            method: 0..method.len(),
+            target: host.as_ref().map_or(begins, |host| host.end)..begins + target.len(),
+            host,
+            is_old: version == b"HTTP/1.0",
+        })
+    }
+}
+
+/// Returns the position of host and port in a URL. Returns `None` unless it is one of HTTP or HTTPS without a user.
+fn host_of_url(url: &str) -> Option<Range<usize>> {
+    let (scheme, rest) = url.split_once("://")?;
+    let host = rest.split(['/', '?']).next()?;
+    let is_http = scheme.eq_ignore_ascii_case("http") || scheme.eq_ignore_ascii_case("https");
+    let begins = url.len() - rest.len();
+    (is_http && is_host(host.as_bytes())).then_some(begins..begins + host.len())
 }
 
 fn header(line: &[u8]) -> Option<(&[u8], &[u8])> {
     let colon = line.iter().position(|byte| *byte == b':')?;
     Some((line.get(..colon)?, trim(line.get(colon + 1..)?)))
+}
+
+/// Returns `true` if the line has the form `Name: value`.
+pub(super) fn is_header(line: &[u8]) -> bool {
+    header(line).is_some_and(|(name, _)| is_token(name))
 }
 
 fn trim(value: &[u8]) -> &[u8] {

@@ -1,9 +1,9 @@
-//! The server's end of HTTP/1.1, as far as browsers need it to load the web client, to call the API and to open
-//! a WebSocket.
+//! The server's end of HTTP/1.1, for the files of the web client, the API and WebSockets.
 //!
 //! - [`HttpConnection`]: a connection from its first byte to its end, or until it becomes a WebSocket. It answers
 //!   requests in their order, and its memory is bounded.
-//! - [`HeadReader`], [`RequestHead`]: the head of a request. Only requests to the API have a body.
+//! - [`HeadReader`], [`RequestHead`]: the head of a request. Only requests to the API have a body, with a length
+//!   or in chunks.
 //! - [`ApiRequest`], [`ApiResponse`]: a request to the HTTP API, and its response.
 //! - [`Assets`]: the files of the web client, in memory, and the responses to requests for them.
 //! - [`Site`]: the assets and the [`AllowedOrigins`] of a listener.
@@ -11,12 +11,15 @@
 mod allowed_origins;
 mod api;
 mod assets;
+mod body;
 mod connection;
+mod encodings;
 mod head;
 
 pub use self::allowed_origins::AllowedOrigins;
 pub use self::api::{ApiRequest, ApiResponse};
 pub use self::assets::{Asset, Assets};
+pub use self::body::BodyError;
 pub use self::connection::{HttpConnection, HttpProgress};
 pub(crate) use self::head::is_host;
 pub use self::head::{HeadError, HeadProgress, HeadReader, RequestHead};

@@ -2,9 +2,10 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use iris_types::limits::HTTP_HEAD_MS_MAX;
 use sha1::{Digest as _, Sha1};
 
-use crate::http::{HeadError, RequestHead};
+use crate::http::{BodyError, HeadError, RequestHead};
 use crate::proxy::ForwardedError;
 
 /// Text that the server appends to the client's key before it computes the hash for the response (RFC 6455 section
@@ -25,29 +26,37 @@ pub struct Upgrade<'a> {
 }
 
 /// Reason why an HTTP request, in most cases one to open a WebSocket, is refused. It determines the status code of the
-/// response.
+/// response, whose body is the text of the reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UpgradeError {
     #[error(transparent)]
     Head(#[from] HeadError),
+    #[error(transparent)]
+    Body(#[from] BodyError),
+    #[error("it was not complete within {HTTP_HEAD_MS_MAX} milliseconds")]
+    Late,
     /// The header in which a trusted proxy has to report the client's address is missing or invalid.
-    #[error("a proxy's request is refused: {0}")]
+    #[error("it comes from a proxy, and {0}")]
     Forwarded(#[from] ForwardedError),
-    #[error("the origin is not text")]
+    #[error("`Origin` is not text")]
     Origin,
-    #[error("the key is not 16 bytes in base64")]
+    #[error("`Sec-WebSocket-Key` is not 16 bytes in base64")]
     Key,
     /// The request's `Host` or `Origin` header is not among those that the listener allows.
-    #[error("pages of this origin may not connect")]
+    #[error(
+        "its `Host` is not this server's, or its `Origin` is not among the `origins` in [web] of the configuration"
+    )]
     Forbidden,
     /// The client asked for a WebSocket while responses to its earlier requests on this connection were still unsent.
     #[error("answers to earlier requests are still to be sent")]
     Pipelined,
-    #[error("the method is not GET")]
+    #[error("a WebSocket is opened with GET")]
     Method,
-    #[error("the request does not ask for a WebSocket")]
+    #[error(
+        "this path needs HTTP/1.1 with `Upgrade: websocket` and `Connection: Upgrade`, which a proxy has to pass on"
+    )]
     NotAnUpgrade,
-    #[error("the version is not 13")]
+    #[error("`Sec-WebSocket-Version` is not 13")]
     Version,
 }
 
@@ -97,18 +106,27 @@ impl UpgradeError {
             Self::Head(HeadError::TooLong | HeadError::TooManyHeaders) => {
                 (431, "Request Header Fields Too Large")
             }
-            Self::Head(HeadError::BodyTooLong) => (413, "Content Too Large"),
-            Self::Head(_) | Self::Forwarded(_) | Self::Origin | Self::Key | Self::Pipelined => {
-                (400, "Bad Request")
-            }
+            Self::Head(HeadError::BodyTooLong)
+            | Self::Body(BodyError::TooLong | BodyError::MetadataTooLong) => (413, "Content Too Large"),
+            Self::Head(HeadError::Expectation) => (417, "Expectation Failed"),
+            Self::Head(HeadError::TransferCoding) => (501, "Not Implemented"),
+            Self::Late => (408, "Request Timeout"),
+            Self::Head(_)
+            | Self::Body(_)
+            | Self::Forwarded(_)
+            | Self::Origin
+            | Self::Key
+            | Self::Pipelined => (400, "Bad Request"),
             Self::Forbidden => (403, "Forbidden"),
             Self::Method => (405, "Method Not Allowed"),
             Self::NotAnUpgrade | Self::Version => (426, "Upgrade Required"),
         }
     }
 
-    /// Appends the response that refuses the request. The connection has to be closed after it.
-    pub fn refuse(self, out: &mut Vec<u8>) {
+    /// Returns the response that refuses the request. It has no body if `is_head` is set, for a HEAD request. The connection
+    /// has to be closed after it.
+    #[must_use]
+    pub fn response(self, is_head: bool) -> String {
         let (number, phrase) = self.status();
         // Headers that the standards require for some status codes (RFC 9110 sections 15.5.6 and 15.5.22, RFC 6455
         // section 4.4).
@@ -117,10 +135,13 @@ impl UpgradeError {
             426 => ("close, Upgrade", "Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"),
             _ => ("close", ""),
         };
-        let lines = format!(
-            "HTTP/1.1 {number} {phrase}\r\nConnection: {connection}\r\n{more}Content-Length: 0\r\n\r\n"
-        );
-        out.extend_from_slice(lines.as_bytes());
+        let reason = format!("The request is refused: {self}.\n");
+        format!(
+            "HTTP/1.1 {number} {phrase}\r\nConnection: {connection}\r\n{more}\
+             Content-Type: text/plain; charset=utf-8\r\nContent-Length: {}\r\n\r\n{}",
+            reason.len(),
+            if is_head { "" } else { &reason }
+        )
     }
 }
 

@@ -1,6 +1,6 @@
 //! Requests to the HTTP API: their bodies, and the responses that come later.
 
-use iris_protocol::http::{ApiResponse, HttpConnection};
+use iris_protocol::http::{AllowedOrigins, ApiResponse, HttpConnection, Site};
 use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_CONNECTION_MS_MAX, HTTP_HEAD_MS_MAX};
 
 use super::{NOW, WALL, answered, get, site};
@@ -66,10 +66,9 @@ fn foreign_origins_and_ambiguous_or_long_bodies_are_refused() {
     let cases = [
         (post("Origin: https://evil.example\r\n", ""), "403"),
         (post("Origin: null\r\n", ""), "403"),
-        (post("Transfer-Encoding: chunked\r\n", ""), "400"),
         (post("Content-Length: 1\r\nContent-Length: 1\r\n", "1"), "400"),
         (length("+1"), "400"),
-        (length("01"), "400"),
+        (length("1, 1"), "400"),
         (length(""), "400"),
         (length("1").replace("POST", "HEAD"), "400"),
         (length(&(API_BODY_BYTES_MAX + 1).to_string()), "413"),
@@ -85,10 +84,40 @@ fn foreign_origins_and_ambiguous_or_long_bodies_are_refused() {
 fn slow_body_is_cut_off_but_a_complete_request_gets_its_response() {
     let mut slow = receiving(&post("Content-Length: 5\r\n", "he"), 1_000);
     slow.handle_deadline(NOW.plus_millis(HTTP_HEAD_MS_MAX));
-    assert!(slow.is_closing());
+    let mut told = Vec::new();
+    slow.transmit(usize::MAX, NOW, &mut told);
+    assert!(slow.is_closing() && told.starts_with(b"HTTP/1.1 408 "));
     let (mut late, end) = (receiving(&post("", ""), 1_000), NOW.plus_millis(HTTP_CONNECTION_MS_MAX));
     late.take_api_request(end).unwrap();
     late.handle_deadline(end.plus_millis(1_000));
     late.close();
     assert!(respond(&mut late).contains("Connection: close") && late.is_closing());
+}
+
+#[test]
+fn only_a_listed_origin_passes_the_preflight_and_may_read_the_response() {
+    let site =
+        Site { allowed_origins: AllowedOrigins::secure(vec!["https://app.test".to_owned()]), ..site() };
+    let told = |method: &str, origin: &str| {
+        let mut connection = HttpConnection::new(NOW);
+        let sent = post(&format!("Origin: {origin}\r\n"), "").replace("POST", method);
+        connection.receive(sent.as_bytes(), &site, WALL);
+        if connection.take_api_request(NOW).is_some() {
+            return respond(&mut connection);
+        }
+        let mut out = Vec::new();
+        connection.transmit(usize::MAX, NOW, &mut out);
+        String::from_utf8(out).unwrap()
+    };
+    let allowed =
+        "Access-Control-Allow-Origin: https://app.test\r\nAccess-Control-Allow-Credentials: true\r\n";
+    let preflight = told("OPTIONS", "https://app.test");
+    assert!(preflight.starts_with("HTTP/1.1 204 ") && preflight.contains(allowed), "{preflight}");
+    assert!(preflight.contains("Allow-Headers: Authorization, Content-Type\r\n"), "{preflight}");
+    assert!(told("POST", "https://app.test").contains(allowed));
+    for origin in ["https://other.test", "http://app.test", "null"] {
+        let refused = told("OPTIONS", origin);
+        assert!(refused.starts_with("HTTP/1.1 403 ") && !refused.contains("Access-Control"), "{refused}");
+        assert!(refused.contains("`origins` in [web]"), "{refused}");
+    }
 }

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
 mod api;
+mod bodies;
 
 use std::sync::Arc;
 
@@ -101,6 +102,38 @@ fn brotli_is_preferred_to_gzip() {
         let (told, _) = answered(&get("/both.js", &format!("Accept-Encoding: {accepted}\r\n")), 9);
         let headers = [format!("Content-Encoding: {encoding}\r\n"), format!("-{encoding}\"\r\n")];
         assert!(told.ends_with(body) && headers.iter().all(|header| told.contains(header)), "{told}");
+    }
+}
+
+#[test]
+fn encoding_with_the_highest_weight_is_served() {
+    for (accepted, body) in [
+        ("gzip;q=1.0, identity;q=0.5", "(short)"),
+        ("br;q=0.9, gzip", "(short)"),
+        ("gzip ; Q=0.001, br;q=0", "(short)"),
+        ("gzip;q=0.5,,br;q=0.5", "(br)"),
+        ("*", "(br)"),
+        ("*;q=0.1, br;q=0", "(short)"),
+        ("gzip;q=0.5, identity", "let application;"),
+        ("gzip;q=2, br;q=NaN", "let application;"),
+        ("*;q=0", "let application;"),
+    ] {
+        let (told, _) = answered(&get("/both.js", &format!("Accept-Encoding: {accepted}\r\n")), 9);
+        assert!(told.ends_with(body), "{accepted}: {told}");
+    }
+}
+
+#[test]
+fn absolute_target_large_cookies_and_a_leading_empty_line_change_nothing() {
+    let expected = answered(&get("/", ""), 9);
+    for sent in [
+        get("https://iris.test/index.html?a=b", ""),
+        get("HTTP://iris.test", ""),
+        get("https://iris.test?a=/b", "").replace("Host: iris.test", "Host: ignored.test"),
+        get("/", &format!("Cookie: {}\r\n", format!("a={}; ", "b".repeat(4_000)).repeat(7))),
+        format!("\r\n{}", get("/", "")),
+    ] {
+        assert_eq!(answered(&sent, 9), expected, "{sent}");
     }
 }
 
@@ -211,7 +244,8 @@ fn requests_are_answered_in_order_up_to_the_first_fault() {
     for (sent, status) in faults {
         let (told, is_closing) = answered(&(sent.clone() + &get("/", "")), sent.len() + 10);
         assert!(told.contains(&format!("HTTP/1.1 {status}\r\nConnection: close")), "{sent}: {told}");
-        assert!(is_closing && told.ends_with("Content-Length: 0\r\n\r\n"), "{told}");
+        let has_reason = told.contains("\r\n\r\nThe request is refused: ");
+        assert!(is_closing && has_reason != sent.starts_with("HEAD"), "{told}");
     }
 }
 
@@ -220,7 +254,7 @@ fn requests_are_answered_in_order_up_to_the_first_fault() {
 fn connection_serves_any_number_of_requests() {
     let (site, mut connection, mut out) = (site(), HttpConnection::new(NOW), Vec::new());
     let request = get("/", &"X: y\r\n".repeat(HTTP_HEADERS_MAX - 1));
-    let times = 10 * HTTP_HEAD_BYTES_MAX / request.len();
+    let times = 3 * HTTP_HEAD_BYTES_MAX / request.len();
     for _ in 0..times {
         connection.receive(request.as_bytes(), &site, WALL);
         while connection.transmit(1_000_000, NOW, &mut out) {}

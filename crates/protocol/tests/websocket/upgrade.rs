@@ -43,7 +43,7 @@ fn outcome(bytes: &[u8], pieces: usize) -> Result<String, U> {
 
 /// Reads a request as a whole and in pieces of each size.
 fn check(name: &str, sent: &[u8], expected: &Result<&str, U>) {
-    let sizes = (1..sent.len().min(300)).chain([sent.len()]);
+    let sizes = (1..sent.len().min(300)).step_by(1 + sent.len() / 1_000).chain([sent.len()]);
     for size in sizes {
         let outcome = outcome(sent, size);
         assert_eq!(outcome.as_deref().map_err(|error| *error), *expected, "{name}, in pieces of {size}");
@@ -100,6 +100,7 @@ fn well_formed_request_opens_a_websocket() {
             ),
             plain,
         ),
+        ("a URL", request().replace("/ws ", "https://a.org:1/ws "), is("/ws", "a.org:1", "None", "")),
         ("less than all", request()[..60].to_owned(), "not whole".to_owned()),
     ];
     for (name, sent, expected) in &cases {
@@ -122,7 +123,9 @@ fn wrong_request_opens_no_websocket() {
         (change("GET ", "GET  "), H::RequestLine.into()),
         (change("GET", "G\u{e9}T"), H::RequestLine.into()),
         (change("/ws", "ws"), H::RequestLine.into()),
-        (change("/ws", "https://example.org/ws"), H::RequestLine.into()),
+        (change("/ws", "ftp://example.org/ws"), H::RequestLine.into()),
+        (change("/ws", "https://user@example.org/ws"), H::RequestLine.into()),
+        (change("/ws", "https:///ws"), H::RequestLine.into()),
         (change("/ws", "*"), H::RequestLine.into()),
         (change("/ws", "/ws#top"), H::RequestLine.into()),
         (change("/ws", "/w\u{e9}s"), H::RequestLine.into()),
@@ -130,7 +133,7 @@ fn wrong_request_opens_no_websocket() {
         (change("HTTP/1.1", "HTTP/0.9"), H::RequestLine.into()),
         (change("HTTP/1.1", "HTTP/1.1 "), H::RequestLine.into()),
         (change("HTTP/1.1", "http/1.1"), H::RequestLine.into()),
-        (format!("\r\n{}", request()), H::RequestLine.into()),
+        (format!("\r\n\r\n{}", request()), H::RequestLine.into()),
         ("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".to_owned(), H::RequestLine.into()),
         (change("\r\n", "\n"), H::LineBreak.into()),
         (change("org\r\n", "org\n"), H::LineBreak.into()),
@@ -154,10 +157,10 @@ fn wrong_request_opens_no_websocket() {
         (change("example.org", "user@example.org"), H::Host.into()),
         (change(HOST, "Host: example.org\r\nhost: example.org\r\n"), H::Host.into()),
         (change(HOST, "Host: example.org\r\nContent-Length: 5\r\n"), H::Body.into()),
-        (change(HOST, "Host: example.org\r\nContent-Length: +0\r\n"), H::Body.into()),
+        (change(HOST, "Host: example.org\r\nContent-Length: +0\r\n"), H::Framing.into()),
         (change(HOST, "Host: a\r\nContent-Length: 0\r\nContent-Length: 0\r\n"), H::Repeated.into()),
         (change(HOST, "Host: example.org\r\nTransfer-Encoding: chunked\r\n"), H::Body.into()),
-        (change(HOST, "Host: example.org\r\nTransfer-Encoding:\r\n"), H::Body.into()),
+        (change(HOST, "Host: example.org\r\nTransfer-Encoding:\r\n"), H::Framing.into()),
         (change(HOST, "Host: a\r\nOrigin: https://a\r\nOrigin: https://b\r\n"), H::Repeated.into()),
         (change("Upgrade: websocket\r\n", ""), U::NotAnUpgrade),
         (change("Upgrade: websocket", "Upgrade: websockets"), U::NotAnUpgrade),
@@ -201,12 +204,7 @@ fn head_that_is_too_long_is_refused() {
 }
 
 #[test]
-fn refusal_has_the_required_headers() {
-    let refused = |error: U| {
-        let mut out = Vec::new();
-        error.refuse(&mut out);
-        String::from_utf8(out).unwrap()
-    };
+fn refusal_has_the_required_headers_and_a_reason() {
     let cases = [
         (U::Head(H::TooLong), "431 Request Header Fields Too Large", "close", ""),
         (U::Head(H::TooManyHeaders), "431 Request Header Fields Too Large", "close", ""),
@@ -230,9 +228,14 @@ fn refusal_has_the_required_headers() {
         ),
     ];
     for (error, status, connection, more) in cases {
-        let expected =
-            format!("HTTP/1.1 {status}\r\nConnection: {connection}\r\n{more}Content-Length: 0\r\n\r\n");
-        assert_eq!(refused(error), expected);
+        let reason = format!("The request is refused: {error}.\n");
+        let head = format!(
+            "HTTP/1.1 {status}\r\nConnection: {connection}\r\n{more}\
+             Content-Type: text/plain; charset=utf-8\r\nContent-Length: {}\r\n\r\n",
+            reason.len()
+        );
+        assert_eq!(error.response(true), head);
+        assert_eq!(error.response(false), head + &reason);
     }
 }
 

@@ -43,6 +43,32 @@ pub const WEB_PUSH_REQUEST_MS_MAX: u64 = 10_000;
 pub const WEB_PUSH_CONNECT_MS_MAX: u64 = 3_000;
 /// Maximum size in bytes of the body of a push service's answer.
 pub const WEB_PUSH_ANSWER_BYTES_MAX: usize = 64 * 1_024;
+/// Maximum number of characters of a push service's explanation that the log repeats.
+pub const WEB_PUSH_REASON_CHARACTERS_MAX: usize = 200;
+/// Maximum number of push services whose reasons for failures are logged in one minute.
+pub const WEB_PUSH_REASONS_MAX: usize = 8;
+
+/// Maximum number of attempts to send one notification to a push service that is busy or cannot be reached.
+pub const WEB_PUSH_ATTEMPTS_MAX: u32 = 6;
+/// Milliseconds before the second attempt, unless the service names a time. Each further pause is three times as long, so
+/// all attempts span ten minutes.
+pub const WEB_PUSH_RETRY_MS: u64 = 5_000;
+/// Minimum of that pause in milliseconds, whatever the service names.
+pub const WEB_PUSH_RETRY_MS_MIN: u64 = 1_000;
+/// Maximum of that pause in milliseconds.
+pub const WEB_PUSH_RETRY_MS_MAX: u64 = 3_600_000;
+/// Maximum number of notifications of one process that wait for another attempt (about 10 MB), and of their subscriptions.
+pub const WEB_PUSH_RETRIES_MAX: usize = 16_384;
+
+/// Maximum number of topics in the notifications of one device. Google's push service keeps no more for a device that is away.
+pub const WEB_PUSH_TOPICS_MAX: u8 = 4;
+/// Milliseconds after its last notification for which a conversation keeps its topic.
+pub const WEB_PUSH_TOPIC_MS: u64 = 3_600_000;
+
+/// Maximum number of signatures for push services that one process keeps.
+pub const VAPID_SIGNATURES_MAX: usize = 1_024;
+/// Seconds for which a signature is used. Apple asks for at least an hour.
+pub const VAPID_REUSE_S: u64 = 2 * 3_600;
 /// Seconds for which the signature of a request to a push service is valid. RFC 8292 allows 24 hours, and half of that
 /// tolerates a wrong clock in both directions.
 pub const VAPID_SIGNATURE_S: u64 = 12 * 3_600;

@@ -17,9 +17,18 @@ pub const DISK_WARNING_RESERVES: u64 = 2;
 /// Milliseconds after which a failed renewal of the certificate is tried again. The time doubles with each failure. So
 /// there are five attempts in the first hour, which is the number of failures that Let's Encrypt allows.
 pub const RENEWAL_RETRY_MS: u64 = 120_000;
-/// Maximum time in milliseconds between two attempts to renew the certificate. The server also compares the end of its
-/// certificate with the clock this often, because the clock may have been set.
+/// Maximum time in milliseconds between two failed attempts to renew the certificate. Let's Encrypt suspends orders for a
+/// name that keeps failing more often than once a day.
+pub const RENEWAL_RETRY_MS_MAX: u64 = 86_400_000;
+/// Milliseconds after which the server compares the end of its certificate with the clock again, because the clock may have
+/// been set.
 pub const RENEWAL_PAUSE_MS_MAX: u64 = 3_600_000;
+/// Milliseconds between two requests for renewal information, unless the authority names a time (RFC 9773 section 4.3).
+pub const RENEWAL_INFO_MS: u64 = 6 * 3_600_000;
+/// Minimum of that time in milliseconds, whatever the authority names.
+pub const RENEWAL_INFO_MS_MIN: u64 = 60_000;
+/// Maximum of that time in milliseconds, so that the server learns of a revocation in time.
+pub const RENEWAL_INFO_MS_MAX: u64 = 86_400_000;
 /// Milliseconds that an order at an ACME authority may take, from the first request to the certificate.
 pub const ACME_ORDER_MS_MAX: u64 = 180_000;
 /// Milliseconds that one request to an ACME authority may take.
