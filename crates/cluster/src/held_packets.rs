@@ -18,7 +18,8 @@ pub struct CopyProgress {
     pub copied: u64,
 }
 
-/// Queue of the packets that wait. Their senders repeat what matters, so it drops old packets, and new ones if it is full.
+/// Queue of the packets that wait. Their senders repeat what matters, so it drops old packets while the copy makes no
+/// progress, and new ones if it is full.
 #[derive(Debug, Default)]
 pub struct HeldPackets {
     /// Packets in the order in which they came.
@@ -26,6 +27,12 @@ pub struct HeldPackets {
     bytes: usize,
     /// Number of packets that were ever added.
     count: u64,
+    /// Position of the copy in the last answer.
+    copied: u64,
+    /// `true` if that position has changed since the last packet was added.
+    has_advanced: bool,
+    /// Time at which the first packet after the last such change was added.
+    advanced_at: Option<Monotonic>,
 }
 
 /// A question to the engine about its copy. The answer says nothing about packets that are added after it was asked.
@@ -48,7 +55,13 @@ struct Held {
 impl HeldPackets {
     /// Adds a packet for the cell `to`. Everything that it shows has to be committed.
     pub fn push(&mut self, to: CellId, packet: Vec<u8>, now: Monotonic) {
-        while self.pop_if(|held| now.millis_since(held.since) >= HELD_PACKET_MS_MAX).is_some() {}
+        if std::mem::take(&mut self.has_advanced) {
+            self.advanced_at = Some(now);
+        }
+        // Behind a copy that is only slow, each repetition would be dropped in its turn, and nothing would leave.
+        if self.advanced_at.is_none_or(|at| now.millis_since(at) >= HELD_PACKET_MS_MAX) {
+            while self.pop_if(|held| now.millis_since(held.since) >= HELD_PACKET_MS_MAX).is_some() {}
+        }
         if self.bytes < HELD_PACKETS_BYTES_MAX {
             let held = Held { to, packet, since: now, number: self.count, needs: None };
             (self.bytes, self.count) = (self.bytes + held.bytes(), self.count + 1);
@@ -64,6 +77,7 @@ impl HeldPackets {
 
     /// Takes the engine's answer to `question`, and returns the packets that may leave now, oldest first.
     pub fn answered(&mut self, question: Question, progress: CopyProgress) -> Vec<(CellId, Vec<u8>)> {
+        self.has_advanced |= std::mem::replace(&mut self.copied, progress.copied) != progress.copied;
         let new = self.packets.iter_mut().rev().take_while(|held| held.needs.is_none());
         new.filter(|held| held.number < question.count).for_each(|held| held.needs = Some(progress.written));
         let is_copied = |held: &Held| held.needs.is_some_and(|needs| needs <= progress.copied);
@@ -120,6 +134,21 @@ mod tests {
         assert_eq!(names(held.answered(question, CopyProgress { written: 10, copied: 10 })), [1]);
         assert_eq!(release(&mut held, 11, 10), []);
         assert_eq!(release(&mut held, 11, 11), [2]);
+    }
+
+    #[test]
+    fn packets_wait_for_a_slow_copy_but_not_for_one_that_has_stopped() {
+        let mut held = HeldPackets::default();
+        let mut released = Vec::new();
+        for second in 0..12_u8 {
+            let position = u64::from(second);
+            push(&mut held, second, 1_000 * position);
+            released.extend(release(&mut held, position + 9, position));
+        }
+        assert_eq!(released, [0, 1, 2]);
+        push(&mut held, 12, 12_000);
+        push(&mut held, 13, 12_000 + HELD_PACKET_MS_MAX);
+        assert_eq!(release(&mut held, 99, 99), [13]);
     }
 
     #[test]

@@ -75,9 +75,10 @@ impl fmt::Display for Addresses {
     }
 }
 
-/// Returns the address that follows from a configuration, or `None` for a server without a name.
+/// Returns the address that follows from a configuration, or `None` for a server without a name. Also `None` with regions,
+/// which may each have a name of their own but share the stored addresses.
 pub(crate) fn configured(config: &Config) -> Option<String> {
-    let name = config.name.as_ref()?;
+    let name = config.name.as_ref().filter(|_| config.regions.is_empty())?;
     let port = config.web_address()?.port();
     // Browsers do not see the port behind a proxy.
     let is_hidden = [0, 443].contains(&port) || config.proxies != Proxies::default();

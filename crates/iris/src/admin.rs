@@ -143,8 +143,10 @@ impl AdminResponse {
 }
 
 /// Maximum time that `iris admin` waits for the server's reply. The server handles requests one at a time, so this
-/// allows for an earlier request to finish first.
-const RESPONSE_TIME_LIMIT: Duration = Duration::from_secs(35);
+/// allows for an earlier request to finish first, and for a slow database.
+const RESPONSE_TIME_LIMIT: Duration = Duration::from_secs(35).saturating_add(SLOW_ALLOWANCE_MAX);
+/// Maximum time that the server adds to the limits of a request while its database is slow.
+pub(crate) const SLOW_ALLOWANCE_MAX: Duration = Duration::from_secs(45); // layout
 
 /// Maximum time that `iris admin` waits for a core's report on the cluster. It is short, because a core that takes
 /// longer is probably frozen, and another one can be asked.

@@ -45,6 +45,8 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
 /// Time limit for `iris upgrade`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
 const UPGRADE_TIME_LIMIT: Duration = Duration::from_secs(30);
+/// Number of commits that a request may wait for: each of its steps waits for the one under way, and then for its own.
+const COMMITS_PER_REQUEST: u32 = 8; // layout
 /// Reply to a request that exceeds its time limit.
 const NO_ANSWER: &str = "no answer in time: a core or a region may be out of reach. A change may have been made or not, so look or repeat the command";
 
@@ -92,7 +94,7 @@ impl AdminSocket {
             return self.start(job, stream);
         }
         let reply = match serde_json::from_str(&line) {
-            Ok(request) => timeout(time_limit(&request), self.answer(request, &from))
+            Ok(request) => timeout(time_limit(&request) + self.allowance(), self.answer(request, &from))
                 .await
                 .unwrap_or_else(|_| AdminResponse::Refused { reason: NO_ANSWER.to_owned() }),
             Err(error) => AdminResponse::Refused { reason: format!("{NOT_A_REQUEST}: {error}") },
@@ -101,6 +103,11 @@ impl AdminSocket {
         Ok(timeout(TRANSFER_TIME_LIMIT, write.write_all(line.as_bytes()))
             .await
             .context("nobody reads the answer")??)
+    }
+
+    /// Returns the time that is added to the limits of a request while the database is slow.
+    fn allowance(&self) -> Duration {
+        (COMMITS_PER_REQUEST * self.status.slow_commit()).min(crate::admin::SLOW_ALLOWANCE_MAX)
     }
 
     /// Executes a long job, such as a backup, on a separate thread, so that other requests do not have to wait.
@@ -131,7 +138,7 @@ impl AdminSocket {
     async fn answer(&self, request: AdminRequest, from: &str) -> AdminResponse {
         let result = match request {
             AdminRequest::Upgrade { finish: true } => self.finish_upgrade(&request, from).await,
-            _ => audit::run(&*self.core, &request, from, self.act(request.clone())).await,
+            _ => audit::run(&*self.core, &request, from, self.allowance(), self.act(request.clone())).await,
         };
         // These replies are long lists for the command, not sentences.
         let is_list = matches!(request, AdminRequest::Homes(_) | AdminRequest::Salvage(_));
@@ -214,7 +221,7 @@ impl AdminSocket {
         if !obstacles.is_empty() {
             bail!("the upgrade cannot be finished yet:\n  {}", obstacles.join("\n  "));
         }
-        audit::run(&*self.core, request, from, self.deployment.finish(&report)).await
+        audit::run(&*self.core, request, from, self.allowance(), self.deployment.finish(&report)).await
     }
 
     async fn change_account(&self, user: &UserId, change: &AccountChange) -> Result<String> {

@@ -2,6 +2,7 @@
 
 use std::sync::Mutex;
 use std::sync::PoisonError;
+use std::time::Duration;
 
 use iris_store_postgres::Replication;
 
@@ -39,6 +40,8 @@ pub(crate) struct Status {
     /// Primary and standbys of the PostgreSQL database. `None` if the server uses no database, or if it does not
     /// answer.
     replication: Mutex<Option<Replication>>,
+    /// Duration of the last commit with which the database was checked, if it was slow. Otherwise zero.
+    slow_commit: Mutex<Duration>,
     /// State of the scheduled backups. `None` if there is no schedule.
     backups: Mutex<Option<BackupState>>,
     pub(crate) backup_requests: BackupRequests,
@@ -49,6 +52,7 @@ impl Status {
         Self {
             phase: Mutex::new(Phase::Starting),
             replication: Mutex::new(None),
+            slow_commit: Mutex::default(),
             backups: Mutex::new(None),
             backup_requests: BackupRequests::default(),
         }
@@ -68,6 +72,14 @@ impl Status {
 
     pub(crate) fn set_replication(&self, replication: Option<Replication>) {
         *self.replication.lock().unwrap_or_else(PoisonError::into_inner) = replication;
+    }
+
+    pub(crate) fn slow_commit(&self) -> Duration {
+        *self.slow_commit.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn set_slow_commit(&self, duration: Duration) {
+        *self.slow_commit.lock().unwrap_or_else(PoisonError::into_inner) = duration;
     }
 
     pub(crate) fn phase(&self) -> Phase {

@@ -2,6 +2,7 @@
 
 mod conversion;
 pub(crate) mod database;
+mod database_watch;
 mod files;
 pub(crate) mod import_mark;
 pub(crate) mod missing_data;
@@ -214,7 +215,7 @@ impl Storage {
     }
 
     /// Starts the store's background threads. For files they write the durable mark, check free space and scrub. For a
-    /// database, one thread keeps the lease and checks that the database answers.
+    /// database, they keep the lease and check that the database completes commits.
     pub(crate) fn maintain(
         &self,
         core: &Arc<Core>,

@@ -93,6 +93,65 @@ fn advice_about_durability_helps() {
     assert!(!server.doctor().1.contains("standbys"));
 }
 
+/// The database refuses the functions of the write-ahead log and has no standby, as Amazon Aurora.
+#[test]
+fn advice_about_a_managed_service_helps() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    database.query("CREATE ROLE iris LOGIN; GRANT CREATE ON DATABASE postgres TO iris");
+    database.query("REVOKE EXECUTE ON FUNCTION pg_current_wal_lsn, pg_current_wal_flush_lsn FROM PUBLIC");
+    let mut server = server_on(&database, &folder, "user = \"iris\"");
+    database.set_standby_names("unseen");
+    advice(&server.doctor().1, "database", "let the role execute");
+    database.set_standby_names("");
+    advice(&server.doctor().1, "database", "replicated_storage = true");
+    server.reconfigure("\n[admin]", "\nreplicated_storage = true\n[admin]");
+    check_ok(&server.doctor().1, "database");
+
+    database.configure("full_page_writes = off");
+    database.reload();
+    database.wait_until("SHOW full_page_writes", "off");
+    advice(&server.doctor().1, "database", "full_page_writes = on");
+    database.query("CREATE FUNCTION aurora_version() RETURNS text LANGUAGE sql AS 'SELECT version()'");
+    let (code, findings) = server.doctor();
+    assert!(code == Some(0) && !findings.contains("standbys"), "{findings}");
+    server.start();
+    let message = json!({"to": "bob", "text": "stored", "durability": "guaranteed"});
+    assert_eq!(server.chat("alice", "a").ask("send", message, "sent")["durability"], "guaranteed");
+}
+
+#[test]
+fn advice_about_tls_helps() {
+    let folder = tempfile::tempdir().unwrap();
+    let port = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    let mut database = PostgresServer::start("ssl_max_protocol_version = 'TLSv1.2'");
+    let mut server = server_on(&database, &folder, &format!("{SINGLE}\nca_file = \"trusted.pem\""));
+    server.reconfigure(database.socket().to_str().unwrap(), &format!("localhost:{port}"));
+    std::fs::copy(server.file("ca.pem"), server.file("trusted.pem")).unwrap();
+    let made = folder.path().join("made");
+    std::fs::create_dir(&made).unwrap();
+    let install = |database: &mut PostgresServer, command: &str, settings: &str| {
+        shell(&format!("cd {}; {}", made.display(), command.replace("NAME", "localhost")));
+        let [certificate, key] =
+            ["server.crt", "server.key"].map(|name| std::fs::read_to_string(made.join(name)));
+        database.kill();
+        database.listen(port, &certificate.unwrap(), &key.unwrap());
+        database.configure(settings);
+        database.restart();
+    };
+    let usual = "openssl req -x509 -nodes -subj /CN=NAME -keyout server.key -out server.crt";
+    install(&mut database, usual, "ssl = off");
+    advice(&server.doctor().1, "database", "set ssl = on");
+    install(&mut database, usual, "");
+    let findings = server.doctor().1;
+    assert!(findings.contains("CA:TRUE"), "{findings}");
+    install(&mut database, command(&advice(&findings, "database", "self-signed"), "openssl"), "");
+    let findings = server.doctor().1;
+    assert!(findings.contains("signed by no authority in ca_file"), "{findings}");
+    std::fs::copy(made.join("server.crt"), server.file("trusted.pem")).unwrap();
+    check_ok(&server.doctor().1, "database");
+}
+
 #[test]
 fn advice_about_the_clock_of_the_database_helps() {
     let (folder, database) = (tempfile::tempdir().unwrap(), PostgresServer::start(""));

@@ -9,11 +9,12 @@ use tokio_postgres::error::SqlState;
 use tokio_postgres::types::Type;
 
 use crate::check::Problem;
-use crate::engine::{PostgresEngine, lock};
+use crate::engine::PostgresEngine;
 use crate::error::Failure;
 use crate::kept::{KeptChunk, KeptLog};
 use crate::logs::{CREATE, HEAD, SEAL, head, integer};
 use crate::session::{Session, Values};
+use crate::wait::lock;
 
 /// Statement that appends a chunk if the log is not sealed, the position is the next one, and the database is
 /// configured with a synchronous standby (unless `$5` permits a single server). Otherwise it inserts no row. The
@@ -31,14 +32,15 @@ impl PostgresEngine {
     pub(crate) fn append_chunk(&self, log: LogId, kept: KeptChunk) -> Appended {
         let (at, chunk) = (kept.at, kept.chunk);
         self.kept().keep(log, kept.clone());
-        let is_single = self.0.servers.config().is_single;
-        match self.0.writers.with(|session| append(session, log, &kept, is_single)) {
-            Ok(true) => {
+        let is_single = !self.0.servers.config().needs_standby();
+        match self.0.writers.with_position(|session| append(session, log, &kept, is_single)) {
+            Ok((true, end)) => {
                 self.0.is_unsafe.store(false, Ordering::Relaxed);
                 self.kept().acknowledge(log, at);
+                self.kept().locate(log, at, end);
                 Appended::Committed
             }
-            Ok(false) => self.refused(log, at, chunk),
+            Ok((false, _)) => self.refused(log, at, chunk),
             Err(Failure::Unsafe(problem)) => self.postpone(&problem),
             Err(failure) if failure.is(&SqlState::DISK_FULL) => Appended::InDoubt(Doubt::NoSpace),
             Err(failure) => {

@@ -5,6 +5,7 @@ use std::net::IpAddr;
 use std::path::PathBuf;
 use std::str::FromStr;
 use std::sync::Arc;
+use std::time::Duration;
 
 use iris_types::Timestamp;
 use zeroize::Zeroizing;
@@ -31,6 +32,10 @@ pub struct Config {
     /// `true` permits a database without synchronous standbys. Acknowledged data may then be on the disk of only one
     /// machine.
     pub is_single: bool,
+    /// `true` if the storage below the database has each commit on several machines. Then no standby is needed.
+    pub has_replicated_storage: bool,
+    /// Time after which a statement or a login is given up, although the database may still be at work.
+    pub wait_max: Duration,
     /// Name of the standby in another region with which this one would go on after its loss.
     pub recovery_standby: Option<String>,
     /// Function that returns this machine's wall-clock time. The engine refuses a database whose clock differs too much
@@ -63,6 +68,13 @@ pub enum ServerAddress {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("`{0}` is no address like db1.example.org, 10.0.0.5:5433 or /run/postgresql")]
 pub struct InvalidAddress(String);
+
+impl Config {
+    /// Returns `true` if a commit counts only when a synchronous standby has it.
+    pub(crate) const fn needs_standby(&self) -> bool {
+        !self.is_single && !self.has_replicated_storage
+    }
+}
 
 impl Password {
     #[must_use]

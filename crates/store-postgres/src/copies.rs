@@ -11,6 +11,7 @@ use iris_types::limits::COPIES_WAIT_MS_MAX;
 use iris_types::{LogId, Position};
 use tokio_postgres::types::Type;
 
+use crate::check::FLUSHED;
 use crate::engine::PostgresEngine;
 use crate::error::Failure;
 use crate::logs::counter;
@@ -18,11 +19,10 @@ use crate::pool::Pool;
 use crate::session::{Session, get, value};
 use crate::wait::now;
 
-/// Query for the last position of a log, the position up to which the primary has flushed its write-ahead log, and the
-/// setting that names the standbys. The log's position shows that no fail-over has lost the chunk.
-const TARGET: &str = "
-SELECT position, (pg_current_wal_flush_lsn() - '0/0')::int8, current_setting('synchronous_standby_names')
-FROM iris.log WHERE log = $1";
+/// Query for the last position of a log, and the setting that names the standbys. The log's position shows that no
+/// fail-over has lost the chunk.
+const TARGET: &str =
+    "SELECT position, current_setting('synchronous_standby_names') FROM iris.log WHERE log = $1";
 
 /// Query for the name and the flushed position of each connected standby, for the role's right to see positions, and for the
 /// setting that names the standbys. After a fail-over, a standby may report a position of the former primary. So only one that
@@ -112,17 +112,18 @@ impl PostgresEngine {
     /// one primary.
     pub(crate) fn await_standbys(&self, log: LogId, at: Position) -> Result<Copies, StoreError> {
         let config = self.0.servers.config();
+        let commit_end = self.kept().commit_end(log, at);
         self.0.copy_watchers.with(|session| {
             let rows = session.query(TARGET, &[(&&log.0[..], Type::BYTEA)], 0)?;
             let Some(row) = rows.first() else { return Ok(Err(StoreError::NoSuchLog(log))) };
             if counter(row, 0)? < at.0 {
                 return Ok(Err(StoreError::NoSuchPosition { log, position: at }));
             }
-            let setting: String = value(row, 2)?;
+            let setting: String = value(row, 1)?;
             let mut names = standby_names(&setting);
             names.extend(config.recovery_standby.clone());
             Ok(Ok(match names[..] {
-                _ if setting.is_empty() && !config.is_single => {
+                _ if setting.is_empty() && config.needs_standby() => {
                     Copies::Incomplete("synchronous_standby_names names no standby".to_owned())
                 }
                 [] => Copies::Complete,
@@ -130,7 +131,14 @@ impl PostgresEngine {
                 _ if names.iter().any(|name| name == "*") => {
                     Copies::Incomplete("synchronous_standby_names has to name each standby".to_owned())
                 }
-                _ => wait_for(session, &setting, &names, value(row, 1)?)?,
+                _ => {
+                    // Standbys that are equally slow never reach the primary's present position in time.
+                    let target = match commit_end {
+                        Some(end) if self.0.servers.newest().as_ref() == Some(&end.history) => end.bytes,
+                        _ => get(&session.query_prepared(FLUSHED)?, 0)?,
+                    };
+                    wait_for(session, &setting, &names, target)?
+                }
             }))
         })?
     }
@@ -182,7 +190,7 @@ fn lack(names: &[String], standbys: &[Standby], target: i64) -> Option<Lack> {
 
 /// Returns the names in a value of `synchronous_standby_names`: `a, b`, or `[FIRST | ANY] 1 (a, b)`. A name may be in
 /// double quotes, inside which two quotes stand for one. PostgreSQL has checked the syntax.
-fn standby_names(setting: &str) -> Vec<String> {
+pub(crate) fn standby_names(setting: &str) -> Vec<String> {
     let (mut names, mut name, mut is_quoted) = (Vec::new(), String::new(), false);
     let mut letters = setting.chars().peekable();
     while let Some(letter) = letters.next() {

@@ -1,13 +1,14 @@
 //! The `PostgresEngine` type: its shared state, and how it connects to a database.
 
 use std::sync::atomic::AtomicBool;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard};
 
 use iris_store::{Engine, StoreError};
 use iris_types::limits::{
     DATABASE_CONNECTIONS_AHEAD, DATABASE_COPY_WATCHERS_MAX, DATABASE_READERS_MAX, DATABASE_WRITERS_MAX,
 };
 
+use crate::activity::Activities;
 use crate::check::History;
 use crate::config::Config;
 use crate::error::OpenError;
@@ -15,6 +16,22 @@ use crate::kept::KeptChunks;
 use crate::pool::Pool;
 use crate::schema;
 use crate::servers::{Primary, Servers};
+use crate::session::get;
+use crate::wait::lock;
+
+/// Query for the number of connections that this role could have if the calling session ended. The least of three limits
+/// counts: those of the server, the role and the database.
+const FREE_CONNECTIONS: &str = "
+SELECT 1 + least(
+  current_setting('max_connections')::int8
+    - CASE WHEN rolsuper THEN 0 ELSE current_setting('superuser_reserved_connections')::int8
+      + coalesce(current_setting('reserved_connections', true)::int8, 0) END
+    - (SELECT count(*) FROM pg_stat_activity WHERE datid IS NOT NULL AND usesysid IS NOT NULL),
+  CASE WHEN NOT rolsuper AND rolconnlimit >= 0
+    THEN rolconnlimit - (SELECT count(*) FROM pg_stat_activity WHERE usename = rolname) END,
+  CASE WHEN NOT rolsuper AND datconnlimit >= 0
+    THEN datconnlimit - (SELECT count(*) FROM pg_stat_activity WHERE datid = own.oid) END)
+FROM pg_roles, pg_database AS own WHERE rolname = session_user AND own.datname = current_database()";
 
 /// A storage engine on PostgreSQL. Clones share their connections.
 #[derive(Clone)]
@@ -22,9 +39,9 @@ pub struct PostgresEngine(pub(crate) Arc<Shared>);
 
 pub(crate) struct Shared {
     pub(crate) servers: Arc<Servers>,
-    /// Pool of connections for all statements except reads of run blocks.
+    /// Share of the connections for all statements except reads of run blocks.
     pub(crate) writers: Pool,
-    /// Pool of connections for reads of run blocks. It is separate so that these frequent reads cannot use up the
+    /// Share of the connections for reads of run blocks. It is separate so that these frequent reads cannot use up the
     /// connections that appends need.
     pub(crate) readers: Pool,
     /// Connections that wait until all standbys have a commit.
@@ -45,16 +62,22 @@ impl PostgresEngine {
     /// Connects to a database, and creates the tables if there are none.
     ///
     /// # Errors
-    /// Any [`OpenError`]. After [`OpenError::Unreachable`], a later attempt may succeed.
+    /// Any [`OpenError`]. [`OpenError::may_pass`] tells if a later attempt may succeed.
     pub fn open(config: Config) -> Result<Self, OpenError> {
         let servers = Arc::new(Servers::new(config)?);
         let clock = &servers.config().clock;
         let before = clock();
-        let primary = servers.connect()?;
-        let refuse = |problem| OpenError::Unsafe { server: servers.name(&primary), problem };
+        let primary = servers.take()?;
+        let server = servers.name(&primary);
+        let refuse = |problem| OpenError::Unsafe { server: server.clone(), problem };
         if let Some(problem) = primary.state.clock_problem(before, clock()) {
             return Err(refuse(problem));
         }
+        // Each start would leave one more commit behind, until the database has no connection left.
+        if Activities::read(primary.session())?.longest_standby_wait() >= Some(servers.config().wait_max) {
+            return Err(OpenError::Unconfirmed);
+        }
+        servers.give_back(primary);
         let writers = Pool::new(Arc::clone(&servers), DATABASE_WRITERS_MAX);
         if let Some(problem) = writers.until_answered(|session, _| schema::prepare(session))? {
             return Err(refuse(problem));
@@ -77,17 +100,43 @@ impl PostgresEngine {
     /// Any [`OpenError`].
     pub fn has_tables(config: Config) -> Result<bool, OpenError> {
         let servers = Arc::new(Servers::new(config)?);
-        servers.connect()?;
+        servers.fill(1)?;
         Ok(Pool::new(servers, 1).until_answered(|session, _| schema::exists(session))?)
     }
 
     /// Opens the connections that a busy server needs, so that its first reads and writes do not wait for logins.
     ///
     /// # Errors
-    /// The database does not accept a further connection. Those that were opened stay open.
-    pub fn connect_ahead(&self) -> Result<(), StoreError> {
-        self.0.writers.fill(DATABASE_CONNECTIONS_AHEAD)?;
-        Ok(self.0.readers.fill(DATABASE_CONNECTIONS_AHEAD)?)
+    /// [`OpenError::NoConnection`] if the database does not allow so many. Those that were opened stay open.
+    pub fn connect_ahead(&self) -> Result<(), OpenError> {
+        self.0.servers.fill(DATABASE_CONNECTIONS_AHEAD)
+    }
+
+    /// Returns the number of connections that the database would allow a server that starts now.
+    ///
+    /// # Errors
+    /// The database does not answer.
+    pub fn free_connections(&self) -> Result<usize, StoreError> {
+        let free: i64 = self.0.readers.with(|session| get(&session.query(FREE_CONNECTIONS, &[], 0)?, 0))?;
+        Ok(usize::try_from(free).unwrap_or(0))
+    }
+
+    /// Commits a dummy write, which shows that the database is safe and that its standbys follow it.
+    ///
+    /// # Errors
+    /// The commit is not proven.
+    pub fn check_commits(&self) -> Result<(), OpenError> {
+        match self.0.writers.with(|session| session.query_proven("SELECT 1", &[], 0)) {
+            Ok(_) => Ok(()),
+            Err(_) if self.awaits_standbys() => Err(OpenError::Unconfirmed),
+            Err(failure) => Err(failure.into()),
+        }
+    }
+
+    /// Returns `true` if the primary has just been seen to answer, and to wait long for its standbys.
+    #[must_use]
+    pub fn awaits_standbys(&self) -> bool {
+        self.0.servers.monitor.sees_standby_wait()
     }
 
     /// Returns an `Engine` whose logs, runs and registers are stored in this database, over this engine's connections.
@@ -103,10 +152,4 @@ impl PostgresEngine {
     pub(crate) fn kept(&self) -> MutexGuard<'_, KeptChunks> {
         lock(&self.0.kept)
     }
-}
-
-/// Locks a mutex, even if another thread has panicked while it held the lock. That is safe, because the engine changes
-/// the values in its mutexes in single steps.
-pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -9,6 +9,8 @@ use bytes::Bytes;
 use iris_types::limits::DATABASE_KEPT_BYTES_MAX;
 use iris_types::{ChunkId, LogId, Position};
 
+use crate::check::WalPosition;
+
 /// Copies in memory of the newest chunks of each log to which this process appends. They are appended again if the
 /// database loses them in a fail-over.
 #[derive(Default)]
@@ -23,6 +25,8 @@ pub(crate) struct KeptLog {
     pub(crate) chunks: VecDeque<KeptChunk>,
     /// Position of the last chunk that the database has acknowledged.
     pub(crate) acknowledged: Position,
+    /// Position of a chunk, and a position of the write-ahead log that is not before the end of its commit.
+    located: Option<(Position, WalPosition)>,
     bytes: usize,
 }
 
@@ -43,6 +47,19 @@ impl KeptChunks {
     pub(crate) fn acknowledge(&mut self, log: LogId, at: Position) {
         let kept = self.logs.entry(log).or_default();
         kept.acknowledged = kept.acknowledged.max(at);
+    }
+
+    /// Records a position of the write-ahead log that is not before the commit of the chunk at `at`, if one is known.
+    pub(crate) fn locate(&mut self, log: LogId, at: Position, end: Option<WalPosition>) {
+        if let Some(kept) = self.logs.get_mut(&log) {
+            kept.located = end.map(|end| (at, end));
+        }
+    }
+
+    /// Returns a position of the write-ahead log that is not before the commit of the chunk at `at`, if one is known.
+    pub(crate) fn commit_end(&self, log: LogId, at: Position) -> Option<WalPosition> {
+        let (located, end) = self.logs.get(&log)?.located.as_ref()?;
+        (*located >= at).then(|| end.clone())
     }
 
     /// Returns the position of the last chunk of the log that the database has acknowledged to this process.

@@ -8,17 +8,13 @@
 use iris_store::StoreError;
 use tokio_postgres::types::Type;
 
-use crate::engine::{PostgresEngine, lock};
+use crate::engine::PostgresEngine;
 use crate::error::Failure;
-use crate::session::{Session, get, value};
+use crate::session::{Session, get};
+use crate::wait::lock;
 
 /// Key of the PostgreSQL advisory lock that an Iris process holds while it uses the database.
 const LOCK: i64 = i64::from_be_bytes(*b"irislock");
-
-/// SQL that enables TCP keepalives on the connection that holds the advisory lock. If the machine of the Iris process
-/// stops answering, PostgreSQL closes the connection after 15 seconds, which releases the lock.
-const NOTICE_LOSS: &str =
-    "SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 5; SET tcp_keepalives_count = 2";
 
 const TAKE: &str = "SELECT pg_try_advisory_lock($1)";
 
@@ -28,13 +24,6 @@ const HOLDER: &str = "
 SELECT coalesce(min(application_name || coalesce(' at ' || host(client_addr), '')), 'another server')
 FROM pg_locks JOIN pg_stat_activity USING (pid)
 WHERE locktype = 'advisory' AND (classid::int8 << 32) + objid::int8 = $1";
-
-/// Query that returns a line of text for each standby, with its name, sync state and lag. A role without `pg_monitor`
-/// sees only the names.
-const STANDBYS: &str = "
-SELECT application_name || coalesce(' (' || sync_state || ', '
-  || pg_size_pretty(greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), flush_lsn), 0)) || ' behind)', '')
-FROM pg_stat_replication ORDER BY application_name";
 
 /// Kind of lock that an Iris process takes on the database: for itself alone, or shared with the other members of a
 /// cluster.
@@ -48,58 +37,38 @@ pub enum Lease {
     Shared,
 }
 
-/// Replication status of the database, to be shown to operators: the address of the primary, and its standbys.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Replication {
-    pub primary: String,
-    /// One line for each standby, with its name, PostgreSQL's `sync_state` for it, and its replication lag, like
-    /// `db-2 (quorum, 0 bytes behind)`. A line has only the name if the database role lacks `pg_monitor`.
-    pub standbys: Vec<String>,
-}
-
 impl PostgresEngine {
-    /// Returns the address of the primary and the state of its standbys. Returns `None` if this process does not hold
-    /// the advisory lock that `hold_lease` takes, because the query uses that lock's connection.
-    ///
-    /// # Errors
-    /// The database does not answer.
-    pub fn replication(&self) -> Result<Option<Replication>, StoreError> {
-        let lease = lock(&self.0.lease);
-        let Some(primary) = lease.as_ref() else { return Ok(None) };
-        let rows = primary.session().query(STANDBYS, &[], 0)?;
-        let standbys = rows.iter().map(|row| value(row, 0)).collect::<Result<_, Failure>>()?;
-        Ok(Some(Replication { primary: self.0.servers.name(primary), standbys }))
-    }
-
     /// Takes the lock that keeps other Iris servers from using the database, or checks that this process still has it.
     /// Returns `None` if this process has the lock, and otherwise the name of the process that has it. Has to be called
     /// at intervals of about a second, because a fail-over of the database frees the lock.
     ///
     /// # Errors
-    /// The database does not answer, or completes no write.
+    /// The database does not answer.
     pub fn hold_lease(&self, kind: Lease) -> Result<Option<String>, StoreError> {
+        let servers = &self.0.servers;
         let mut lease = lock(&self.0.lease);
-        if let Some(mut primary) = lease.take().filter(|primary| self.0.servers.is_usable(primary)) {
-            // A primary without standbys answers reads.
-            primary.session().query_proven("SELECT 1", &[], 0)?;
-            let proven = self.0.servers.prove(&mut primary);
-            if proven.as_ref().err().is_none_or(Failure::keeps_connection) {
-                *lease = Some(primary);
-            }
-            proven?;
+        if let Some(primary) = lease.take().filter(|primary| servers.is_current(primary)) {
+            // This connection never commits. A commit that is given up would keep the lock from this very process.
+            primary
+                .session()
+                .batch("SELECT 1")
+                .inspect_err(|failure| servers.note_failure(&primary, failure))?;
+            *lease = Some(primary);
             return Ok(None);
         }
-        let primary = self.0.servers.connect().map_err(Failure::from)?;
-        let holder = take(primary.session(), kind)?;
+        let primary = servers.take().map_err(Failure::from)?;
+        let holder =
+            take(primary.session(), kind).inspect_err(|failure| servers.note_failure(&primary, failure))?;
         if holder.is_none() {
             *lease = Some(primary);
+        } else {
+            servers.give_back(primary);
         }
         Ok(holder)
     }
 }
 
 fn take(session: &Session, kind: Lease) -> Result<Option<String>, Failure> {
-    session.batch(NOTICE_LOSS)?;
     if get(
         &session.query(if kind == Lease::Shared { TAKE_SHARED } else { TAKE }, &[(&LOCK, Type::INT8)], 0)?,
         0,

@@ -10,15 +10,18 @@
 //! - [`PostgresEngine`]: connects to a database, or refuses to, and implements the three traits of `iris-store`.
 //! - [`Config`], [`ServerAddress`]: the servers of the database, and how to log in.
 //! - [`OpenError`], [`Problem`]: the reason for which a database is not used, with what to do about it.
+//! - [`ReplicationWatch`]: tells operators how the primary and its standbys are.
 //! - [`RecoveryCopy`]: tells how far the standby in another region is. [`StandbyServer`]: watches and promotes it there.
 //! - [`SCHEMA`]: the first tables, as SQL. [`Migration`]: a later addition to them.
 //!
 //! To understand the code, read first `session.rs` and `proof.rs` (when an answer of the database can be trusted),
-//! then `schema.sql` and `logs.rs`.
+//! `monitor.rs` and `pool.rs` (how long it is awaited), then `schema.sql` and `logs.rs`.
 
+mod activity;
 mod append;
 mod check;
 mod config;
+mod connector;
 mod copies;
 mod engine;
 mod error;
@@ -26,11 +29,12 @@ mod kept;
 mod lease;
 mod logs;
 mod migrations;
-mod patience;
+mod monitor;
 mod pool;
 mod pooler;
 mod proof;
 mod registers;
+mod replication;
 mod runs;
 mod runtime;
 mod schema;
@@ -39,12 +43,13 @@ mod session;
 mod standby;
 mod wait;
 
-pub use check::Problem;
+pub use check::{CLOCK_DIFFERENCE_MS, Problem};
 pub use config::{Config, Password, ServerAddress};
 pub use copies::RecoveryCopy;
 pub use engine::PostgresEngine;
 pub use error::OpenError;
-pub use lease::{Lease, Replication};
+pub use lease::Lease;
 pub use migrations::{Migration, whole_schema};
+pub use replication::{Commits, Replication, ReplicationWatch};
 pub use schema::SCHEMA;
 pub use standby::{StandbyServer, StandbyState};

@@ -5,8 +5,12 @@
 //! wait just after it is set, until the checkpointer has read it, which a checkpoint can delay for seconds.
 //!
 //! So one more query follows on the same connection, and is repeated until as many synchronous standbys as the setting
-//! now asks for have flushed all that the primary had flushed. No setting is a proof: the checkpointer, which switches the
+//! now asks for have flushed the commit. No setting is a proof: the checkpointer, which switches the
 //! waits on and off, reads the configuration later than the sessions, and the file may have changed in between.
+//!
+//! PostgreSQL does not tell the position of a commit, so any later position of the primary stands for it. After a slow commit,
+//! the primary is far ahead with those of other sessions, and a wait for them would double the time. So the position counts
+//! at which the monitor first saw the commit wait, if it did.
 //!
 //! A role without `pg_read_all_stats` cannot see the standbys, and has a weaker proof: the server is known to make commits
 //! wait, and the session has not reloaded its configuration since that was seen. After a reload it tests that commits wait,
@@ -15,40 +19,38 @@
 
 use std::time::Duration;
 
+use tokio_postgres::Row;
 use tokio_postgres::error::SqlState;
 
-use crate::check::Problem;
+use crate::check::{Demands, Problem};
 use crate::error::Failure;
 use crate::pooler::Tagged;
-use crate::session::{Session, get};
+use crate::session::{DUMMY_WRITE, Session, UNCONFIRMED, get};
 use crate::wait::now;
 
-/// Query for the fields of [`Replicated`]. It calls the function behind the view `pg_stat_replication`, because the view
+/// Query for the session's tag and the server's settings. It calls no function that a managed service may refuse.
+const SETTINGS: &str = "
+SELECT current_setting('iris.session', true),
+  current_setting('fsync')::bool,
+  current_setting('full_page_writes')::bool,
+  current_setting('synchronous_standby_names')";
+
+/// Query for the columns of [`SETTINGS`], and then the other fields of [`Replicated`]. It calls the function behind the view `pg_stat_replication`, because the view
 /// also copies the state of every session. After a fail-over, a standby may report a position of the former primary. So
 /// only one that this primary has sent counts.
 const REPLICATED: &str = "
 SELECT current_setting('iris.session', true),
-  pg_conf_load_time()::text,
   current_setting('fsync')::bool,
   current_setting('full_page_writes')::bool,
   current_setting('synchronous_standby_names'),
+  pg_conf_load_time()::text,
   (pg_current_wal_flush_lsn() - '0/0')::int8,
   CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') THEN ARRAY (
     SELECT (flush_lsn - '0/0')::int8 FROM pg_stat_get_wal_senders()
     WHERE sync_state IN ('sync', 'quorum') AND flush_lsn <= sent_lsn
   ) END";
 
-/// Statement that commits dummy writes until its `statement_timeout` is over. If that happens while a commit waits for a
-/// standby, the server ends the wait with a warning. At any other moment it ends the statement with an error.
-const COMMIT_UNTIL_CANCELLED: &str = "
-DO $$ BEGIN
-  WHILE clock_timestamp() < statement_timestamp() + current_setting('statement_timeout')::interval LOOP
-    UPDATE iris.proof SET writes = writes + 1 WHERE id = pg_backend_pid() % 16;
-    COMMIT;
-  END LOOP;
-END $$";
-
-/// First `statement_timeout` of [`COMMIT_UNTIL_CANCELLED`]. Each further attempt has twice as long, up to [`LONGEST_PAUSE`].
+/// First `statement_timeout` of [`commit_until_cancelled`]. Each further attempt has twice as long, up to [`LONGEST_PAUSE`].
 const FIRST_TIMEOUT: Duration = Duration::from_millis(4);
 /// First pause between two queries for the standbys, which are usually only a moment behind. Each further pause is twice as
 /// long, up to [`LONGEST_PAUSE`].
@@ -77,37 +79,41 @@ struct Replicated {
 }
 
 impl Prover {
-    /// Returns when the standbys have all that `connection` has committed or read. If `is_single` is `true`, only checks
-    /// the session and the settings.
+    /// Returns when the standbys have all that `connection` has committed or read. Only checks the session and the settings
+    /// if `demands` include no standbys. Returns a position of the write-ahead log that is not before the end of all that,
+    /// if one is known.
     ///
     /// # Errors
     /// There is no proof, so the connection's statements since the last proof are in doubt.
-    pub(crate) fn prove(&mut self, connection: &Tagged, is_single: bool) -> Result<(), Failure> {
-        self.find_proof(connection, is_single).map_err(|failure| match failure {
+    pub(crate) fn prove(&mut self, connection: &Tagged, demands: Demands) -> Result<Option<i64>, Failure> {
+        self.find_proof(connection, demands).map_err(|failure| match failure {
             Failure::Unsafe(_) => failure,
             // A refusal would tell the caller that its own statements have changed nothing.
             other => Failure::InDoubt(other.to_string()),
         })
     }
 
-    fn find_proof(&mut self, connection: &Tagged, is_single: bool) -> Result<(), Failure> {
-        let found = Replicated::read(connection, is_single)?;
-        if is_single {
-            Ok(())
-        } else if found.standbys.is_some() {
-            await_standbys(connection, found)
-        } else if self.waits_under.as_ref() == Some(&found.loaded) {
-            Ok(())
-        } else {
-            self.commit_again(connection, found)
+    fn find_proof(&mut self, connection: &Tagged, demands: Demands) -> Result<Option<i64>, Failure> {
+        if demands != Demands::Standbys {
+            check_settings(connection, &connection.session.query_prepared(SETTINGS)?, demands)?;
+            return Ok(None);
         }
+        let observed = connection.session.commit_end();
+        let found = Replicated::read(connection)?;
+        let target = observed.unwrap_or(found.primary);
+        if found.standbys.is_some() {
+            await_standbys(connection, found, target)?;
+        } else if self.waits_under.as_ref() != Some(&found.loaded) {
+            self.commit_again(connection, found)?;
+        }
+        Ok(Some(target))
     }
 
     /// Commits a dummy write once commits wait, and checks that the configuration has been that of `found` all the time.
     fn commit_again(&mut self, connection: &Tagged, found: Replicated) -> Result<(), Failure> {
         await_a_cancelled_wait(&connection.session)?;
         connection.session.query_proven("SELECT 1", &[], 0)?;
-        if Replicated::read(connection, false)?.loaded != found.loaded {
+        if Replicated::read(connection)?.loaded != found.loaded {
             return Err(Failure::InDoubt(
                 "the database has reloaded its configuration during a commit".to_owned(),
             ));
@@ -119,17 +125,10 @@ impl Prover {
 
 impl Replicated {
     /// Asks the primary. Fails if the session or the settings are no longer safe, as they were when `connection` was opened.
-    fn read(connection: &Tagged, is_single: bool) -> Result<Self, Failure> {
+    fn read(connection: &Tagged) -> Result<Self, Failure> {
         let rows = connection.session.query_prepared(REPLICATED)?;
-        if get::<Option<String>>(&rows, 0)?.as_ref() != Some(&connection.tag) {
-            return Err(Failure::Unsafe(Problem::Pooler));
-        }
-        let required = required_standbys(&get::<String>(&rows, 4)?);
-        if let Some(problem) = Problem::of_settings(get(&rows, 2)?, get(&rows, 3)?, is_single || required > 0)
-        {
-            return Err(Failure::Unsafe(problem));
-        }
-        Ok(Self { loaded: get(&rows, 1)?, required, primary: get(&rows, 5)?, standbys: get(&rows, 6)? })
+        let required = check_settings(connection, &rows, Demands::Standbys)?;
+        Ok(Self { loaded: get(&rows, 4)?, required, primary: get(&rows, 5)?, standbys: get(&rows, 6)? })
     }
 
     fn has_quorum_at(&self, target: i64) -> bool {
@@ -137,18 +136,30 @@ impl Replicated {
     }
 }
 
-/// Waits until enough standbys have reached the position that the primary has in `found`.
-fn await_standbys(connection: &Tagged, mut found: Replicated) -> Result<(), Failure> {
-    let target = found.primary;
-    let deadline = now() + connection.session.time_limit();
+/// Checks the columns of [`SETTINGS`] in `rows`, and returns the number of standbys for which a commit has to wait.
+fn check_settings(connection: &Tagged, rows: &[Row], demands: Demands) -> Result<usize, Failure> {
+    if get::<Option<String>>(rows, 0)?.as_ref() != Some(&connection.tag) {
+        return Err(Failure::Unsafe(Problem::Pooler));
+    }
+    let required = required_standbys(&get::<String>(rows, 3)?);
+    match demands.problem(get(rows, 1)?, get(rows, 2)?, required > 0) {
+        Some(problem) => Err(Failure::Unsafe(problem)),
+        None => Ok(required),
+    }
+}
+
+/// Waits until enough standbys have reached the position `target`. `found` is their present state.
+fn await_standbys(connection: &Tagged, mut found: Replicated, target: i64) -> Result<(), Failure> {
+    let began = now();
     let mut pause = FIRST_PAUSE;
     while !found.has_quorum_at(target) {
-        if now() >= deadline {
-            return Err(connection.session.time_out("no standby has flushed the commit in time"));
+        connection.session.check_is_primary(began)?;
+        if now() - began >= connection.session.time_limit() {
+            return Err(Failure::InDoubt(UNCONFIRMED.to_owned()));
         }
         std::thread::park_timeout(pause);
         pause = (2 * pause).min(LONGEST_PAUSE);
-        found = Replicated::read(connection, false)?;
+        found = Replicated::read(connection)?;
     }
     Ok(())
 }
@@ -160,13 +171,26 @@ fn await_a_cancelled_wait(session: &Session) -> Result<(), Failure> {
     let mut timeout = FIRST_TIMEOUT;
     while now() < deadline {
         set_statement_timeout(session, timeout)?;
-        match session.causes_warning(COMMIT_UNTIL_CANCELLED) {
+        match session.causes_warning(&commit_until_cancelled()) {
             Ok(true) => return set_statement_timeout(session, Duration::ZERO),
             Err(failure) if !failure.is(&SqlState::QUERY_CANCELED) => return Err(failure),
             _ => timeout = (2 * timeout).min(LONGEST_PAUSE),
         }
     }
-    Err(session.time_out("commits do not wait for a standby yet"))
+    Err(Failure::InDoubt("commits do not wait for a standby yet".to_owned()))
+}
+
+/// Returns a statement that commits dummy writes until its `statement_timeout` is over. If that happens while a commit waits
+/// for a standby, the server ends the wait with a warning. At any other moment it ends the statement with an error.
+fn commit_until_cancelled() -> String {
+    format!(
+        "DO $$ BEGIN
+          WHILE clock_timestamp() < statement_timestamp() + current_setting('statement_timeout')::interval LOOP
+            {DUMMY_WRITE};
+            COMMIT;
+          END LOOP;
+        END $$"
+    )
 }
 
 fn set_statement_timeout(session: &Session, timeout: Duration) -> Result<(), Failure> {
@@ -195,8 +219,6 @@ fn required_standbys(setting: &str) -> usize {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use std::sync::Arc;
-
     use iris_testkit::postgres::PostgresServer;
 
     use super::*;
@@ -205,7 +227,8 @@ mod tests {
     fn connect(runtime: &Runtime, server: &PostgresServer, user: &str) -> Tagged {
         let mut login = tokio_postgres::Config::new();
         login.host_path(server.socket()).user(user).dbname("postgres");
-        Tagged::new(Session::open(&runtime.handle, login, None, &Arc::default()).unwrap()).unwrap()
+        Tagged::new(Session::open(&runtime.handle, login, None, Duration::from_secs(1), None).unwrap())
+            .unwrap()
     }
 
     /// The setting is as before when the proof begins, so only the load time shows that it was weaker meanwhile. The
@@ -222,17 +245,17 @@ mod tests {
         for (user, weaker) in [("postgres", ""), ("postgres", "ANY 1 (one, two)"), ("plain", "")] {
             server.set_standby_names("ANY 2 (one, two)");
             let connection = connect(&runtime, &server, user);
-            let waits_under = Some(Replicated::read(&connection, false).unwrap().loaded);
+            let waits_under = Some(Replicated::read(&connection).unwrap().loaded);
             let mut prover = Prover { waits_under };
             if user == "plain" {
-                prover.prove(&connection, false).unwrap();
+                prover.prove(&connection, Demands::Standbys).unwrap();
             }
             server.set_standby_names(weaker);
             let minute = 60 << 20;
             connection.session.query_proven("SELECT 1", &[], minute).unwrap();
             server.freeze_checkpointer();
             server.set_standby_names("ANY 2 (one, two)");
-            let proven = prover.prove(&connection, false);
+            let proven = prover.prove(&connection, Demands::Standbys);
             assert!(matches!(proven, Err(Failure::InDoubt(_))), "{user}, {weaker}: {proven:?}");
             server.resume();
         }
@@ -247,13 +270,13 @@ mod tests {
         server.freeze_checkpointer();
         server.set_standby_names("absent");
         let connection = connect(&runtime, &server, "postgres");
-        let waits_under = Some(Replicated::read(&connection, false).unwrap().loaded);
+        let waits_under = Some(Replicated::read(&connection).unwrap().loaded);
         server.query("ALTER SYSTEM SET synchronous_standby_names = ''");
         server.resume();
         let minute = 60 << 20;
         connection.session.query_proven("SELECT 1", &[], minute).unwrap();
-        assert_eq!(Some(Replicated::read(&connection, false).unwrap().loaded), waits_under);
-        let proven = Prover { waits_under }.prove(&connection, false);
+        assert_eq!(Some(Replicated::read(&connection).unwrap().loaded), waits_under);
+        let proven = Prover { waits_under }.prove(&connection, Demands::Standbys);
         assert!(matches!(proven, Err(Failure::InDoubt(_))), "{proven:?}");
     }
 
@@ -262,18 +285,18 @@ mod tests {
         let server = PostgresServer::start("");
         let runtime = Runtime::start().unwrap();
         let connection = connect(&runtime, &server, "postgres");
-        let problem = |is_single| match Prover::default().prove(&connection, is_single) {
+        let problem = |demands| match Prover::default().prove(&connection, demands) {
             Err(Failure::Unsafe(problem)) => Some(problem),
-            proven => proven.map(|()| None).unwrap(),
+            proven => proven.map(|_| None).unwrap(),
         };
-        assert_eq!(problem(true), None);
-        assert_eq!(problem(false), Some(Problem::NoStandby));
+        assert_eq!(problem(Demands::OwnDisk), None);
+        assert_eq!(problem(Demands::Standbys), Some(Problem::NoStandby));
         server.configure("fsync = off");
         server.reload();
         server.wait_until("SHOW fsync", "off");
-        assert_eq!(problem(true), Some(Problem::NoFsync));
+        assert_eq!(problem(Demands::OwnDisk), Some(Problem::NoFsync));
         connection.session.batch("RESET ALL").unwrap();
-        assert_eq!(problem(true), Some(Problem::Pooler));
+        assert_eq!(problem(Demands::OwnDisk), Some(Problem::Pooler));
     }
 
     #[test]

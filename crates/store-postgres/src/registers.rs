@@ -101,6 +101,12 @@ impl Registers for PostgresEngine {
         self.registers(SCAN, &[(&prefix, Type::TEXT)])
     }
 
+    fn peek(&self, prefix: &str) -> Result<Vec<(String, Value)>, StoreError> {
+        let values: Values<'_> = &[(&prefix, Type::TEXT)];
+        let rows = self.0.writers.read(|session| session.query(SCAN, values, 0))?;
+        rows.iter().map(read).collect::<Result<_, Failure>>().map_err(StoreError::from)
+    }
+
     fn compare_and_set(&self, changes: &[Change]) -> Result<Compared, StoreError> {
         let expected = |key: &str| changes.iter().find(|change| change.key == key)?.expected;
         // This finds a key that is changed twice. The database decides about all other conflicts.

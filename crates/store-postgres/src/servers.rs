@@ -1,27 +1,32 @@
-//! Finds the primary among the configured PostgreSQL servers, and connects to it.
+//! Finds the primary among the configured PostgreSQL servers, connects to it, and keeps the idle connections.
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
-use tokio_postgres::config::SslMode;
-use tokio_postgres_rustls::MakeRustlsConnect;
+use tokio_postgres::error::SqlState;
 
+use crate::activity::Backend;
 use crate::check::{History, Problem, ServerState};
 use crate::config::{Config, ServerAddress};
+use crate::connector::Connector;
 use crate::error::{Failure, OpenError};
-use crate::patience::Patience;
+use crate::monitor::{Monitor, TAKEN_OVER};
 use crate::pooler::{self, Tagged};
 use crate::proof::Prover;
-use crate::runtime::Runtime;
 use crate::session::Session;
+use crate::wait::lock;
+
+/// Time for which a thread waits for the connection of another one, after the database has refused a further login.
+const SHARING_TIME: Duration = Duration::from_secs(1);
 
 /// The PostgreSQL servers of the database. Finds the primary among them, and opens connections to it.
 pub(crate) struct Servers {
-    config: Config,
-    tls: Option<MakeRustlsConnect>,
-    runtime: Runtime,
-    patience: Arc<Patience>,
+    pub(crate) monitor: Arc<Monitor>,
     known: Mutex<Known>,
+    /// Connections that nobody uses. All pools share them, so that none goes without while the database has few.
+    idle: Mutex<Vec<Primary>>,
+    returned: Condvar,
 }
 
 /// Results of earlier connections: which PostgreSQL servers have failed to answer, and the newest primary's timeline.
@@ -53,12 +58,14 @@ pub(crate) struct Primary {
     /// that number grows, the connection is not used again.
     failures: u64,
     pub(crate) state: ServerState,
+    pub(crate) backend: Backend,
 }
 
-/// Reason for which a PostgreSQL server is not used: it is unreachable or not the current primary (`No`), or it is a
-/// primary with settings that could lose data (`Unsafe`).
+/// Reason for which a PostgreSQL server is not used: it is unreachable or not the current primary (`No`), it has no
+/// free connection (`Full`), or an operator has to correct it (`Unsafe`).
 enum Unusable {
     No(String),
+    Full(String),
     Unsafe(Problem),
 }
 
@@ -70,10 +77,6 @@ impl Primary {
 
 impl Servers {
     pub(crate) fn new(config: Config) -> Result<Self, OpenError> {
-        if let Some(remote) = config.servers.iter().find(|server| config.tls.is_none() && !server.is_local())
-        {
-            return Err(OpenError::NoTls(remote.to_string()));
-        }
         let known = Known {
             random: fastrand::Rng::with_seed(config.seed),
             silent: None,
@@ -83,55 +86,97 @@ impl Servers {
             unpooled: BTreeSet::new(),
         };
         Ok(Self {
-            tls: config.tls.clone().map(MakeRustlsConnect::new),
-            config,
-            runtime: Runtime::start().map_err(|error| OpenError::NoThread(error.to_string()))?,
-            patience: Arc::default(),
+            monitor: Monitor::new(Connector::new(config)?),
             known: Mutex::new(known),
+            idle: Mutex::default(),
+            returned: Condvar::new(),
         })
     }
 
     pub(crate) fn config(&self) -> &Config {
-        &self.config
+        &self.monitor.connector.config
     }
 
     /// Returns the address of the PostgreSQL server to which `primary` is connected, as text for operators.
     pub(crate) fn name(&self, primary: &Primary) -> String {
-        self.config.servers.get(primary.server).map(ToString::to_string).unwrap_or_default()
+        self.config().servers.get(primary.server).map(ToString::to_string).unwrap_or_default()
     }
 
-    /// Tries the configured PostgreSQL servers one after the other, and returns a connection to the primary.
+    /// Returns an idle connection to the primary, or else a new one.
     ///
     /// # Errors
-    /// [`OpenError::Unsafe`] if the primary has settings that could lose data, and [`OpenError::Unreachable`] if no
-    /// primary is found.
-    pub(crate) fn connect(&self) -> Result<Primary, OpenError> {
+    /// As [`Self::connect`].
+    pub(crate) fn take(&self) -> Result<Primary, OpenError> {
+        match self.take_idle(Duration::ZERO).map_or_else(|| self.connect(), Ok) {
+            Err(full @ OpenError::NoConnection(_)) => self.take_idle(SHARING_TIME).ok_or(full),
+            taken => taken,
+        }
+    }
+
+    /// Keeps a connection, on which no statement or transaction is under way, for the next [`Self::take`].
+    pub(crate) fn give_back(&self, primary: Primary) {
+        lock(&self.idle).push(primary);
+        self.returned.notify_one();
+    }
+
+    /// Opens connections until `count` of them are idle.
+    pub(crate) fn fill(&self, count: usize) -> Result<(), OpenError> {
+        let idle = lock(&self.idle).len();
+        (idle..count).try_for_each(|_| self.connect().map(|primary| self.give_back(primary)))
+    }
+
+    fn take_idle(&self, wait: Duration) -> Option<Primary> {
+        let is_empty = |idle: &mut Vec<Primary>| {
+            idle.retain(|primary| self.is_usable(primary));
+            idle.is_empty()
+        };
+        let waited = self.returned.wait_timeout_while(lock(&self.idle), wait, is_empty);
+        waited.unwrap_or_else(PoisonError::into_inner).0.pop()
+    }
+
+    /// Tries the configured PostgreSQL servers one after the other, and returns a new connection to the primary.
+    ///
+    /// # Errors
+    /// [`OpenError::Unsafe`] if an operator has to correct a server, [`OpenError::NoConnection`] if one has no free
+    /// connection, and [`OpenError::Unreachable`] if no primary is found for other reasons.
+    fn connect(&self) -> Result<Primary, OpenError> {
         let mut reasons = Vec::new();
         let mut found_unsafe = None;
+        let mut is_full = false;
         for (server, address) in self.in_order() {
-            match self.connect_to(server, address) {
+            match self.connect_to(server) {
                 Ok(primary) => return Ok(primary),
                 Err(Unusable::No(reason)) => reasons.push(format!("{address}: {reason}")),
+                Err(Unusable::Full(reason)) => {
+                    reasons.push(format!("{address}: {reason}"));
+                    is_full = true;
+                    if self.known().primary == Some(server) {
+                        break;
+                    }
+                }
                 Err(Unusable::Unsafe(problem)) => {
                     found_unsafe = Some(OpenError::Unsafe { server: address.to_string(), problem });
                 }
             }
         }
-        Err(found_unsafe.unwrap_or_else(|| OpenError::Unreachable(reasons.join("; "))))
+        let otherwise = if is_full { OpenError::NoConnection } else { OpenError::Unreachable };
+        Err(found_unsafe.unwrap_or_else(|| otherwise(reasons.join("; "))))
     }
 
-    /// Returns `true` if a connection may be used for the next statement: it is open, its server has not failed to
-    /// answer since it was opened, and no newer primary was found.
-    pub(crate) fn is_usable(&self, primary: &Primary) -> bool {
-        let known = self.known();
-        known.failures.get(primary.server) == Some(&primary.failures)
-            && known.newest.as_ref() == Some(&primary.state.history)
-            && !primary.session().is_closed()
+    /// Returns `true` if a connection is open, and no newer primary was found.
+    pub(crate) fn is_current(&self, primary: &Primary) -> bool {
+        self.known().newest.as_ref() == Some(&primary.state.history) && !primary.session().is_closed()
     }
 
-    /// Returns when the standbys are proven to have all that this connection has committed or read.
-    pub(crate) fn prove(&self, primary: &mut Primary) -> Result<(), Failure> {
-        primary.prover.prove(&primary.connection, self.config.is_single)
+    /// Returns `true` if an idle connection may be used: it is current, and its server has not failed to answer since it
+    /// was opened.
+    fn is_usable(&self, primary: &Primary) -> bool {
+        self.is_current(primary) && self.known().failures.get(primary.server) == Some(&primary.failures)
+    }
+
+    /// Returns when the standbys are proven to have all that this connection has committed or read: see [`Prover::prove`].
+    pub(crate) fn prove(&self, primary: &mut Primary) -> Result<Option<i64>, Failure> {
+        primary.prover.prove(&primary.connection, primary.state.demands(self.config()))
     }
 
     /// Records that a statement of this connection has failed. If its outcome is in doubt, the server's present
@@ -156,55 +201,55 @@ impl Servers {
     /// random, except that the last primary comes first until it fails to answer, and the server that most recently failed
     /// to answer comes last. With a fixed order, the engine could always choose a former primary that still claims to be one.
     fn in_order(&self) -> Vec<(usize, &ServerAddress)> {
-        let mut servers: Vec<_> = self.config.servers.iter().enumerate().collect();
+        let mut servers: Vec<_> = self.config().servers.iter().enumerate().collect();
         let mut known = self.known();
         known.random.shuffle(&mut servers);
         servers.sort_by_key(|(server, _)| (known.primary != Some(*server), known.silent == Some(*server)));
         servers
     }
 
-    fn connect_to(&self, server: usize, address: &ServerAddress) -> Result<Primary, Unusable> {
+    fn connect_to(&self, server: usize) -> Result<Primary, Unusable> {
         let failures = self.known().failures.get(server).copied().unwrap_or_default();
-        let unusable = |failure: Failure| {
-            // A server that refuses a login, for example because it has too many clients, still serves the open connections.
-            if !matches!(failure, Failure::Refused { .. }) {
+        let unusable = |failure: Failure| match failure {
+            // A server that refuses a login still serves the open connections.
+            Failure::Refused { code: SqlState::TOO_MANY_CONNECTIONS, what } => Unusable::Full(what),
+            Failure::Refused { what, .. } => Unusable::No(what),
+            Failure::Unsafe(problem) => Unusable::Unsafe(problem),
+            failure => {
                 self.note_silence(server);
+                Unusable::No(failure.to_string())
             }
-            Unusable::No(failure.to_string())
         };
-        let session = self.open(address).map_err(unusable)?;
+        let session = self.open(server).map_err(unusable)?;
         let state = ServerState::read(&session).map_err(unusable)?;
         if !state.takes_writes {
             return Err(Unusable::No("takes no writes".to_owned()));
         }
-        let connection = Tagged::new(session).map_err(unusable)?;
-        if self.is_pooled(server, address, &connection).map_err(unusable)? {
+        let mut connection = Tagged::new(session).map_err(unusable)?;
+        if self.is_pooled(server, &connection).map_err(unusable)? {
             return Err(Unusable::Unsafe(Problem::Pooler));
         }
-        if let Some(problem) = state.problem(self.config.is_single) {
+        if let Some(problem) = state.problem(state.demands(self.config())) {
             return Err(Unusable::Unsafe(problem));
         }
+        let backend = Backend::of(&connection.session).map_err(unusable)?;
+        connection.session.set_observer(self.monitor.observer(server, backend, state.history.clone()));
         let mut known = self.known();
         if known.newest.as_ref().is_some_and(|newest| state.history.is_before(newest)) {
-            return Err(Unusable::No("a standby has taken over from this server".to_owned()));
+            return Err(Unusable::No(TAKEN_OVER.to_owned()));
         }
         known.newest = Some(state.history.clone());
         known.primary = Some(server);
-        Ok(Primary { connection, prover: Prover::default(), server, failures, state })
+        Ok(Primary { connection, prover: Prover::default(), server, failures, state, backend })
     }
 
     /// Returns `true` if `connection` leads through a pooler that shares sessions. Finding that out takes a second
     /// connection, so a server that has passed is not tested again.
-    fn is_pooled(
-        &self,
-        server: usize,
-        address: &ServerAddress,
-        connection: &Tagged,
-    ) -> Result<bool, Failure> {
+    fn is_pooled(&self, server: usize, connection: &Tagged) -> Result<bool, Failure> {
         if self.known().unpooled.contains(&server) {
             return Ok(false);
         }
-        let is_pooled = pooler::shares_sessions(connection, &Tagged::new(self.open(address)?)?)?;
+        let is_pooled = pooler::shares_sessions(connection, &Tagged::new(self.open(server)?)?)?;
         if !is_pooled {
             self.known().unpooled.insert(server);
         }
@@ -213,32 +258,15 @@ impl Servers {
 
     /// Connects to the first configured server, even if it takes no writes.
     pub(crate) fn connect_to_first(&self) -> Result<Session, Failure> {
-        let address =
-            self.config.servers.first().ok_or_else(|| Failure::InDoubt("no server is named".to_owned()))?;
-        let connection = Tagged::new(self.open(address)?)?;
-        if self.is_pooled(0, address, &connection)? {
+        let connection = Tagged::new(self.open(0)?)?;
+        if self.is_pooled(0, &connection)? {
             return Err(Failure::Unsafe(Problem::Pooler));
         }
         Ok(connection.session)
     }
 
-    fn open(&self, address: &ServerAddress) -> Result<Session, Failure> {
-        let tls = self.tls.clone().filter(|_| !matches!(address, ServerAddress::Socket { .. }));
-        Session::open(&self.runtime.handle, self.login(address, tls.is_some()), tls, &self.patience)
-    }
-
-    fn login(&self, address: &ServerAddress, has_tls: bool) -> tokio_postgres::Config {
-        let mut login = tokio_postgres::Config::new();
-        match address {
-            ServerAddress::Socket { directory, port } => login.host_path(directory).port(*port),
-            ServerAddress::Network { host, port } => login.host(host).port(*port),
-        };
-        login.ssl_mode(if has_tls { SslMode::Require } else { SslMode::Disable });
-        login.dbname(&self.config.database).user(&self.config.user).application_name(&self.config.name);
-        if let Some(password) = &self.config.password {
-            login.password(password.as_bytes());
-        }
-        login
+    fn open(&self, server: usize) -> Result<Session, Failure> {
+        self.monitor.connector.open(server, Some(self.monitor.observer_of_login(server)))
     }
 
     fn note_silence(&self, server: usize) {
@@ -251,7 +279,6 @@ impl Servers {
     }
 
     fn known(&self) -> MutexGuard<'_, Known> {
-        // Each change is a single step, so a panic of another thread leaves no half of one.
-        self.known.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.known)
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! While no standby answers, a commit waits on the primary. It stays invisible until a standby has it. If the wait is
 //! cancelled, however, PostgreSQL reports success with a warning, although only one machine has the commit. So this
-//! engine never cancels a write of data, and closes the connection instead when an answer does not come in time. A
-//! statement is in doubt after such a timeout, and also after a warning, because an operator may have cancelled it.
+//! engine never cancels a write of data, and closes the connection instead when it gives a statement up (`monitor.rs`).
+//! A statement is in doubt after that, and also after a warning, because an operator may have cancelled it.
 //!
 //! After a crash, or while it is cut off from the standbys, a server may return data that no other server has. Such a
 //! server cannot complete a write, however. So a read on whose result a decision depends is combined with a write in
@@ -14,9 +14,9 @@
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
-use std::pin::Pin;
+use std::pin::{Pin, pin};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use tokio::io::{AsyncRead, AsyncWrite};
@@ -28,8 +28,7 @@ use tokio_postgres::{AsyncMessage, Client, Connection, NoTls, Row, Statement};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
 use crate::error::Failure;
-use crate::patience::Patience;
-use crate::wait::wait;
+use crate::wait::{lock, now, wait};
 
 /// Parameters of an SQL statement (`$1`, `$2` and so on), each with its PostgreSQL type.
 pub(crate) type Values<'a> = &'a [(&'a (dyn ToSql + Sync), Type)];
@@ -41,10 +40,25 @@ type Warning = Arc<Mutex<Option<String>>>;
 /// Future that sends and receives for one connection until the connection ends.
 type Driver = Pin<Box<dyn Future<Output = ()> + Send>>;
 
+/// Function that is called again and again during an overdue wait, with the time at which the wait began. An error ends
+/// the wait. If the statement has committed and waits for the standbys, the function may return a position of the
+/// write-ahead log that is not before the end of that commit.
+pub(crate) type Observer = Box<dyn Fn(Awaited, Instant) -> Result<Option<i64>, Failure> + Send + Sync>;
+
+/// The object of a wait.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Awaited {
+    /// The answer to a login, or to a statement that sends and receives about this number of bytes.
+    Answer { bytes: usize },
+    /// Progress of the standbys, while no statement is under way.
+    Standbys,
+}
+
 /// SQL that is run on each new connection, to override defaults of the server and the role. It makes commits wait for a
 /// standby, and turns off the timeouts that would cancel that wait. It forces index lookups, because the planner's
 /// statistics are outdated after a burst of writes. It turns off JIT compilation, which takes longer than the
-/// statements.
+/// statements. With the keepalives, PostgreSQL ends the session 15 seconds after the machine of Iris has stopped
+/// answering, which frees its connection and its locks.
 const SETTINGS: &str = "
 SET synchronous_commit = on;
 SET default_transaction_isolation = 'read committed';
@@ -55,14 +69,25 @@ SET client_min_messages = warning;
 SET enable_seqscan = off;
 SET enable_hashjoin = off;
 SET enable_mergejoin = off;
-SET jit = off";
+SET jit = off;
+SET tcp_keepalives_idle = 5;
+SET tcp_keepalives_interval = 5;
+SET tcp_keepalives_count = 2";
 
-/// Clause that adds a write to a `SELECT`. Only a real primary can complete a write, so the result cannot come from an
-/// outdated server. The write goes to one of 16 rows, so that such statements seldom wait for each other.
-const PROOF: &str =
-    "WITH proof AS (UPDATE iris.proof SET writes = writes + 1 WHERE id = pg_backend_pid() % 16)";
+/// Statement that changes no data, but makes its transaction a write. Only a real primary can complete a write, so a
+/// result that comes with it cannot be from an outdated server. It takes a row that is not locked if there is one,
+/// because a row stays locked until the standbys have its commit.
+pub(crate) const DUMMY_WRITE: &str = "
+UPDATE iris.proof SET writes = writes + 1
+WHERE id = coalesce((SELECT id FROM iris.proof ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED), pg_backend_pid() % 16)";
 
-const NO_ANSWER: &str = "no answer in time";
+/// Time after which an answer is overdue. It normally takes milliseconds.
+const OVERDUE_TIME: Duration = Duration::from_millis(100);
+/// Time that a statement may take for each MiB that it sends or receives, in addition to that of a small one.
+const TIME_PER_MIB: Duration = Duration::from_secs(1);
+
+/// Reason for which a commit is given up, or not tried, while the primary answers.
+pub(crate) const UNCONFIRMED: &str = "no standby confirms commits";
 
 /// A logged-in connection to one PostgreSQL server, with blocking methods that run SQL statements under a time limit.
 /// The connection is closed when this value is dropped.
@@ -70,43 +95,71 @@ pub(crate) struct Session {
     client: Client,
     connection: JoinHandle<()>,
     warning: Warning,
-    patience: Arc<Patience>,
+    waiter: Waiter,
     /// Statements that [`Self::prepare`] has prepared on this connection, by their SQL.
     prepared: Mutex<BTreeMap<&'static str, Statement>>,
 }
 
+/// The rules by which a connection waits for answers.
+struct Waiter {
+    wait_max: Duration,
+    observer: Option<Observer>,
+    /// The first position that `observer` has returned during the last statement.
+    commit_end: Mutex<Option<i64>>,
+}
+
+impl Waiter {
+    /// Waits for the answer to a login or a statement, until the observer or the time limit ends the wait.
+    fn wait<F: Future>(&self, answer: F, bytes: usize) -> Result<F::Output, Failure> {
+        let mut answer = pin!(answer);
+        let began = now();
+        *lock(&self.commit_end) = None;
+        loop {
+            if let Some(answer) = wait(answer.as_mut(), OVERDUE_TIME) {
+                return Ok(answer);
+            }
+            let observed = self.observe(Awaited::Answer { bytes }, began)?;
+            let mut commit_end = lock(&self.commit_end);
+            *commit_end = commit_end.or(observed);
+            if now() - began >= self.wait_max + transfer_time(bytes) {
+                let reason = if commit_end.is_some() { UNCONFIRMED } else { "no answer in time" };
+                return Err(Failure::InDoubt(reason.to_owned()));
+            }
+        }
+    }
+
+    fn observe(&self, awaited: Awaited, began: Instant) -> Result<Option<i64>, Failure> {
+        self.observer.as_ref().map_or(Ok(None), |observer| observer(awaited, began))
+    }
+}
+
 impl Session {
     /// Connects to a PostgreSQL server, logs in, and applies `SETTINGS`. The connection's I/O runs on `runtime`. If
-    /// `tls` is `None`, the connection is not encrypted. `patience` supplies the time limits.
+    /// `tls` is `None`, the connection is not encrypted. `wait_max` limits the login and each small statement.
     pub(crate) fn open(
         runtime: &Handle,
         server: tokio_postgres::Config,
         tls: Option<MakeRustlsConnect>,
-        patience: &Arc<Patience>,
+        wait_max: Duration,
+        observer: Option<Observer>,
     ) -> Result<Self, Failure> {
         let warning = Warning::default();
+        let waiter = Waiter { wait_max, observer, commit_end: Mutex::default() };
         // The login runs on this thread. On the runtime's thread, the hashing of the password for SCRAM would hold up the
         // statements of all other connections.
         let _sockets = runtime.enter();
         let connecting = unconstrained(connect(server, tls, Arc::clone(&warning)));
         // A frozen server accepts connections, because its system does that, and never says anything.
-        let Some(connected) = wait(connecting, patience.limit(0)) else {
-            patience.timed_out();
-            return Err(Failure::InDoubt(NO_ANSWER.to_owned()));
-        };
-        // The refusal of a login ends the connection, but leaves no statement in doubt.
-        let (client, driver) = connected.map_err(|error| match error.as_db_error() {
-            Some(answer) => {
-                Failure::Refused { code: answer.code().clone(), what: answer.message().to_owned() }
-            }
-            None => error.into(),
-        })?;
+        let (client, driver) = waiter.wait(connecting, 0)?.map_err(Failure::of_login)?;
         let connection = runtime.spawn(driver);
-        let (patience, prepared) = (Arc::clone(patience), Mutex::default());
-        let session = Self { client, connection, warning, patience, prepared };
+        let session = Self { client, connection, warning, waiter, prepared: Mutex::default() };
         // A warning that came with the login, for example about the version of a collation, causes no doubt.
         session.answer(session.client.batch_execute(SETTINGS), 0)?;
         Ok(session)
+    }
+
+    pub(crate) fn set_observer(&mut self, observer: Observer) {
+        self.waiter.observer = Some(observer);
     }
 
     pub(crate) fn is_closed(&self) -> bool {
@@ -165,18 +218,24 @@ impl Session {
         values: Values<'_>,
         bytes: usize,
     ) -> Result<Vec<Row>, Failure> {
-        self.query(&format!("{PROOF} {select}"), values, bytes)
+        self.query(&format!("WITH proof AS ({DUMMY_WRITE}) {select}"), values, bytes)
     }
 
-    /// Returns the present time limit of a small statement.
-    pub(crate) fn time_limit(&self) -> Duration {
-        self.patience.limit(0)
+    /// Returns a position of the write-ahead log that is not before the end of the last statement's commit. It is known
+    /// only if that commit has waited long enough for the standbys to be observed.
+    pub(crate) fn commit_end(&self) -> Option<i64> {
+        *lock(&self.waiter.commit_end)
     }
 
-    /// Records that a wait has exceeded its time limit, and returns the failure for that.
-    pub(crate) fn time_out(&self, reason: &str) -> Failure {
-        self.patience.timed_out();
-        Failure::InDoubt(reason.to_owned())
+    /// Returns the time limit of a small statement.
+    pub(crate) const fn time_limit(&self) -> Duration {
+        self.waiter.wait_max
+    }
+
+    /// Fails if another server has taken over from this one. To be called repeatedly during a wait for the standbys
+    /// that began at `began`, because they may follow that server by now.
+    pub(crate) fn check_is_primary(&self, began: Instant) -> Result<(), Failure> {
+        self.waiter.observe(Awaited::Standbys, began).map(drop)
     }
 
     /// Returns the prepared statement for `sql`. Asks the server only the first time.
@@ -189,7 +248,7 @@ impl Session {
     }
 
     /// Waits for the result of a statement, with the time limit for `bytes` bytes of data. Returns `Failure::InDoubt`
-    /// after a timeout, and also if the server sends a warning: an operator may have cancelled the commit's wait for a
+    /// if it is given up, and also if the server sends a warning: an operator may have cancelled the commit's wait for a
     /// standby.
     fn certain_answer<T>(
         &self,
@@ -209,11 +268,7 @@ impl Session {
         statement: impl Future<Output = Result<T, tokio_postgres::Error>>,
         bytes: usize,
     ) -> Result<T, Failure> {
-        let Some(answer) = wait(statement, self.patience.limit(bytes)) else {
-            return Err(self.time_out(NO_ANSWER));
-        };
-        self.patience.answered();
-        Ok(answer?)
+        Ok(self.waiter.wait(statement, bytes)??)
     }
 }
 
@@ -222,6 +277,11 @@ impl Drop for Session {
         // Without this, the task would wait for the answer of a statement that was given up.
         self.connection.abort();
     }
+}
+
+/// Returns the additional time that a statement may take if it sends and receives about this number of bytes.
+pub(crate) fn transfer_time(bytes: usize) -> Duration {
+    TIME_PER_MIB.mul_f64(bytes as f64 / f64::from(1 << 20))
 }
 
 /// Returns the value in `column` of the first row of a query's result. An empty result is an error.
@@ -296,13 +356,12 @@ mod tests {
         server.query("CREATE TABLE numbers (number integer)");
         server.configure("synchronous_standby_names = 'nobody'");
         server.reload();
-        let (runtime, patience) = (Runtime::start().unwrap(), Arc::default());
+        let runtime = Runtime::start().unwrap();
         let mut login = Config::new();
         login.host_path(server.socket()).user("postgres").dbname("postgres");
-        let session = Session::open(&runtime.handle, login, None, &patience).unwrap();
-        let minute = 60 << 20;
+        let session = Session::open(&runtime.handle, login, None, Duration::from_secs(60), None).unwrap();
         let answer = std::thread::scope(|scope| {
-            let answer = scope.spawn(|| session.execute("INSERT INTO numbers VALUES (1)", &[], minute));
+            let answer = scope.spawn(|| session.execute("INSERT INTO numbers VALUES (1)", &[], 0));
             let waiting = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
             server.wait_until(&format!("SELECT count(*) {waiting}"), "1");
             server.query(&format!("SELECT pg_cancel_backend(pid) {waiting}"));

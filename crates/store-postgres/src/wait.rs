@@ -1,7 +1,7 @@
-//! Waits for a future on a thread that has no runtime.
+//! Waits on a thread that has no runtime: for a future, or for a mutex.
 
 use std::pin::pin;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll, Wake};
 use std::thread::Thread;
 use std::time::{Duration, Instant};
@@ -39,6 +39,12 @@ pub(crate) fn wait<F: Future>(future: F, limit: Duration) -> Option<F::Output> {
 #[allow(clippy::disallowed_methods, reason = "the engine's only clock, for time limits")]
 pub(crate) fn now() -> Instant {
     Instant::now()
+}
+
+/// Locks a mutex, even if another thread has panicked while it held the lock. That is safe, because the engine changes
+/// the values in its mutexes in single steps.
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
 use iris_store::{Appended, Change, Compared, Copies, Doubt, Engine, LogEnd, NewRun, Resolved, StoreError};
 use iris_store_postgres::{Config, Lease};
@@ -10,13 +11,13 @@ use iris_types::{ChunkId, LogId, Position, RunName, VnodeId};
 
 use crate::support::{config, open};
 
-const LOG: LogId = LogId([1; 16]);
+pub(crate) const LOG: LogId = LogId([1; 16]);
 
-fn chunk(at: u64) -> ChunkId {
+pub(crate) fn chunk(at: u64) -> ChunkId {
     ChunkId([at as u8; 16])
 }
 
-fn append(engine: &Engine, at: u64) -> Appended {
+pub(crate) fn append(engine: &Engine, at: u64) -> Appended {
     engine.logs.append(LOG, Position(at), chunk(at), &at.to_be_bytes())
 }
 
@@ -24,7 +25,7 @@ fn append(engine: &Engine, at: u64) -> Appended {
 const ATTEMPTS: usize = 100;
 
 /// Appends chunks one after the other, whatever it takes, as a worker does.
-fn append_all(engine: &Engine, positions: std::ops::RangeInclusive<u64>) {
+pub(crate) fn append_all(engine: &Engine, positions: std::ops::RangeInclusive<u64>) {
     for at in positions {
         let mut appended = append(engine, at);
         for _ in 0..ATTEMPTS {
@@ -47,7 +48,7 @@ fn end(at: u64) -> LogEnd {
 }
 
 /// Seals the log, and checks that it has exactly the chunks up to `last`.
-fn check(engine: &Engine, last: u64) {
+pub(crate) fn check(engine: &Engine, last: u64) {
     assert_eq!(engine.logs.seal(LOG), Ok(end(last)));
     let mut seen = Vec::new();
     let mut visit = |found: iris_store::LogChunk<'_>| {
@@ -63,7 +64,7 @@ fn check(engine: &Engine, last: u64) {
 }
 
 /// Starts a primary and its standbys. A commit waits for one of them.
-fn quorum<const STANDBYS: usize>() -> (PostgresServer, [PostgresServer; STANDBYS]) {
+pub(crate) fn quorum<const STANDBYS: usize>() -> (PostgresServer, [PostgresServer; STANDBYS]) {
     let primary = PostgresServer::start("");
     let names: [String; STANDBYS] = std::array::from_fn(|number| format!("standby{number}"));
     primary.configure(&format!("synchronous_standby_names = 'ANY 1 ({})'", names.join(", ")));
@@ -74,14 +75,14 @@ fn quorum<const STANDBYS: usize>() -> (PostgresServer, [PostgresServer; STANDBYS
     (primary, standbys)
 }
 
-fn safe(servers: &[&PostgresServer]) -> Config {
+pub(crate) fn safe(servers: &[&PostgresServer]) -> Config {
     Config { is_single: false, ..config(servers) }
 }
 
 #[test]
 fn append_is_in_doubt_until_a_standby_has_it() {
     let (primary, [standby]) = quorum();
-    let engine = open(safe(&[&primary])).engine();
+    let engine = open(Config { wait_max: Duration::from_secs(1), ..safe(&[&primary]) }).engine();
     engine.logs.create(LOG).unwrap();
     append_all(&engine, 1..=1);
     standby.freeze();
@@ -204,11 +205,11 @@ fn lease_is_kept_but_reported_while_standbys_are_not_waited_for() {
     let engine = open(safe(&[&primary]));
     assert_eq!(engine.hold_lease(Lease::Exclusive), Ok(None));
     primary.set_standby_names("");
-    let error = engine.hold_lease(Lease::Exclusive).unwrap_err().to_string();
+    let error = engine.check_commits().unwrap_err().to_string();
     assert!(error.contains("no synchronous standby"), "{error}");
-    assert!(engine.replication().unwrap().is_some(), "the connection with the lock is open");
-    primary.set_standby_names("standby0");
     assert_eq!(engine.hold_lease(Lease::Exclusive), Ok(None));
+    primary.set_standby_names("standby0");
+    assert_eq!(engine.check_commits(), Ok(()));
 }
 
 #[test]
@@ -312,7 +313,9 @@ fn connections_are_opened_ahead_without_logins_to_the_standby() {
     let before = logins();
     engine.connect_ahead().unwrap();
     let open = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'iris test'";
-    primary.wait_until(open, &(2 * iris_types::limits::DATABASE_CONNECTIONS_AHEAD).to_string());
+    // The monitor has one more if an answer was overdue.
+    let ahead = iris_types::limits::DATABASE_CONNECTIONS_AHEAD;
+    primary.wait_until(&format!("SELECT ({open}) - {ahead} IN (0, 1)"), "t");
     // A session is counted when it ends. That of the first connection, which had to search, may have been late.
     assert!(logins() <= before + 1);
 }

@@ -6,3 +6,4 @@ mod migrations;
 mod poolers;
 mod refusals;
 mod support;
+mod waits;

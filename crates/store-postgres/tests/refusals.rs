@@ -58,7 +58,7 @@ fn open_connections_stay_in_use_when_a_login_is_refused_for_too_many_connections
     let engine = open(Config { user: "iris".to_owned(), ..config(&[&server]) });
     assert_eq!(engine.engine().runs.list(), Ok(vec![]));
     server.query("ALTER ROLE iris CONNECTION LIMIT 0");
-    let refusal = engine.hold_lease(Lease::Shared).unwrap_err().to_string();
+    let refusal = engine.connect_ahead().unwrap_err().to_string();
     assert!(refusal.contains("too many connections"), "{refusal}");
     assert_eq!(engine.engine().runs.list(), Ok(vec![]));
 }
@@ -135,7 +135,8 @@ fn server_needs_a_certificate_of_a_trusted_authority() {
     assert_eq!(server.query(encrypted), "t");
     for (host, tls) in [("localhost", &other), ("127.0.0.1", &authority)] {
         let refused = PostgresEngine::open(at(host, Some(tls))).err();
-        assert!(matches!(refused, Some(OpenError::Unreachable(_))), "{host}: {refused:?}");
+        let is_about_it = matches!(refused, Some(OpenError::Unsafe { problem: Problem::Certificate(_), .. }));
+        assert!(is_about_it, "{host}: {refused:?}");
     }
     let remote = PostgresEngine::open(at("db1.example.org", None)).err();
     assert_eq!(remote, Some(OpenError::NoTls(format!("db1.example.org:{port}"))));

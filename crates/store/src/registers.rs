@@ -8,7 +8,8 @@ use crate::StoreError;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Version(pub u64);
 
-/// Small values, each with a key, that are changed by compare-and-set. All operations are linearizable.
+/// Small values, each with a key, that are changed by compare-and-set. All operations but [`Self::peek`] are
+/// linearizable.
 pub trait Registers: Send + Sync {
     /// Returns the value of a key, or `None` if the key was never set.
     ///
@@ -21,6 +22,15 @@ pub trait Registers: Send + Sync {
     /// # Errors
     /// As [`Self::read`].
     fn scan(&self, prefix: &str) -> Result<Vec<(String, Value)>, StoreError>;
+
+    /// Returns the same as [`Self::scan`], without waiting for a proof that the values are the newest and durable. Only
+    /// for decisions that an outdated value cannot make unsafe.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    fn peek(&self, prefix: &str) -> Result<Vec<(String, Value)>, StoreError> {
+        self.scan(prefix)
+    }
 
     /// Sets several registers durably if every one of them has the version that its change expects. Otherwise changes
     /// nothing.

@@ -10,4 +10,5 @@
 pub mod conformance;
 pub mod pgbouncer;
 pub mod postgres;
+pub mod relay;
 pub mod seed;

@@ -31,11 +31,12 @@ pub(super) fn refused(refusal: AccountRefusal, text: String) -> anyhow::Error {
 }
 
 /// Runs `command`, which carries out `request`, after its entry is committed. Only urgent commands run without an entry
-/// if none can be written.
+/// if none can be written. The others wait longer for it by `allowance`.
 pub(super) async fn run(
     core: &impl Operator,
     request: &AdminRequest,
     from: &str,
+    allowance: Duration,
     command: impl Future<Output = Result<String>>,
 ) -> Result<String> {
     let Some(action) = action(request) else { return command.await };
@@ -44,7 +45,12 @@ pub(super) async fn run(
         tokio::time::timeout(URGENT_ENTRY_TIME_LIMIT, begun).await.ok().and_then(Result::ok)
     } else {
         let unchanged = "nothing is changed, because the audit log cannot be written";
-        Some(tokio::time::timeout(ENTRY_TIME_LIMIT, begun).await.context(unchanged)?.context(unchanged)?)
+        Some(
+            tokio::time::timeout(ENTRY_TIME_LIMIT + allowance, begun)
+                .await
+                .context(unchanged)?
+                .context(unchanged)?,
+        )
     };
     let result = command.await;
     let Some(entry) = entry else {

@@ -1,4 +1,4 @@
-//! The key `name`: defaults for a single server on port 443, and the sections that say where its certificate comes from.
+//! The key `name`: defaults for a server on port 443, and the sections that say where its certificate comes from.
 
 use std::net::{Ipv6Addr, UdpSocket};
 use std::path::{Path, PathBuf};
@@ -75,17 +75,23 @@ fn defaults(given: &toml::Table) -> String {
     let has_ipv6 = UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0)).is_ok();
     let mut lines = vec![
         format!("server.listen = '{}:443'", if has_ipv6 { "[::]" } else { "0.0.0.0" }),
-        "web = {}".to_owned(),
         "tokens.secret_file = 'tokens.secret'".to_owned(),
         "users.refuse_unknown = true".to_owned(),
         "encryption.required = true".to_owned(),
         "admin.listen = '127.0.0.1:7480'".to_owned(),
         format!("admin.socket = {}", in_state("admin.sock")),
     ];
-    lines.extend((!has("postgres")).then(|| format!("storage.directory = {}", in_state("data"))));
-    lines.extend(
-        (!has("master_key_environment")).then(|| "storage.master_key_file = 'master.key'".to_owned()),
-    );
+    // In a cluster, a node without a certificate for clients is a core alone, and one without storage an edge.
+    let has_part = |section: &str| !given.contains_key("cluster") || given.contains_key(section);
+    if has_part("tls") {
+        lines.push("web = {}".to_owned());
+    }
+    if has_part("storage") && !has("postgres") {
+        lines.push(format!("storage.directory = {}", in_state("data")));
+    }
+    if has_part("storage") && !has("master_key_environment") {
+        lines.push("storage.master_key_file = 'master.key'".to_owned());
+    }
     lines.join("\n")
 }
 
@@ -122,10 +128,14 @@ impl Config {
             return Err(("name", NAME_RULE.to_owned()));
         }
         if self.cluster.is_some() {
-            return Err((
-                "name",
-                "is for a single server: a node of a cluster gives all its sections".to_owned(),
-            ));
+            // The challenge of an order could reach another edge, and each node would make an authority of its own.
+            let why =
+                "is for a single server: give the edges of a cluster their certificate in [tls]".to_owned();
+            return match (&self.acme, &self.own_authority) {
+                (Some(_), _) => Err(("[acme]", why)),
+                (_, Some(_)) => Err(("[own_authority]", why)),
+                (None, None) => Ok(()),
+            };
         }
         let issuer = match (&self.tls, &self.acme, &self.own_authority) {
             (Some(_), None, None) => return Ok(()),
@@ -186,6 +196,21 @@ mod tests {
         let apart = parse("[server]\nlisten = '0.0.0.0:7443'\n[web]\nlisten = '0.0.0.0:443'").unwrap();
         assert!(!apart.has_one_port());
         assert!(!parse("[tls]\ncertificate_file = 'a'\nkey_file = 'b'").unwrap().renews_certificate());
+    }
+
+    #[test]
+    fn node_of_a_cluster_gets_the_defaults_of_its_parts_and_orders_no_certificate() {
+        let cluster = "[cluster]\nnode = 'a'\nca_file = 'a'\ncertificate_file = 'a'\nkey_file = 'a'\n";
+        let edge = parse(&format!("{cluster}[tls]\ncertificate_file = 'a'\nkey_file = 'b'")).unwrap();
+        assert!(edge.has_one_port() && edge.storage.is_absent());
+        let core = parse(&format!("{cluster}[storage]")).unwrap();
+        assert!(core.encryption.required && core.users.refuse_unknown && core.storage.directory.is_some());
+        assert!(core.web.is_none() && core.tls.is_none() && !core.renews_certificate());
+        for section in ["[acme]", "[own_authority]"] {
+            assert!(
+                parse(&format!("{cluster}{section}")).unwrap_err().contains("their certificate in [tls]")
+            );
+        }
     }
 
     #[test]

@@ -50,6 +50,9 @@ pub(crate) struct Postgres {
     /// `true` if the server may use a database without synchronous standbys.
     #[serde(default)]
     pub(crate) single_database: bool,
+    /// `true` if the storage below the database has each commit on several machines, so that it needs no standbys.
+    #[serde(default)]
+    pub(crate) replicated_storage: bool,
     /// Name of the standby in another region with which this region goes on after its loss.
     pub(crate) recovery_standby: Option<String>,
     /// Seconds of silence after which this core takes its region over. Until then it stands by, and `servers` is the region's

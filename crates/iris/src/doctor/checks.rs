@@ -35,6 +35,7 @@ pub(super) fn machine(places: &Places) -> Vec<Finding> {
         findings.extend(misplaced(data));
     }
     findings.extend(opened.as_ref().map(|(postgres, engine)| database(postgres, engine)));
+    findings.extend(engine.and_then(|engine| super::connections::check(places, engine)));
     findings.extend(postgres.zip(engine).and_then(|(postgres, engine)| hidden_standbys(postgres, engine)));
     findings
 }
@@ -42,7 +43,7 @@ pub(super) fn machine(places: &Places) -> Vec<Finding> {
 /// Warns if commits wait for standbys whose progress the role may not see.
 fn hidden_standbys(postgres: &Postgres, engine: &PostgresEngine) -> Option<Finding> {
     let seen = "the role may not see them, so `guaranteed` messages are refused";
-    (!postgres.single_database && engine.sees_standbys() == Ok(false))
+    (!postgres.single_database && !postgres.replicated_storage && engine.sees_standbys() == Ok(false))
         .then(|| Finding::warning("standbys", seen, Advice::GrantStatistics { role: postgres.user.clone() }))
 }
 

@@ -1,35 +1,34 @@
-//! The store in a PostgreSQL database: opens it, and watches it.
+//! The store in a PostgreSQL database: opens it, and starts its watch.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_core::CoreClock;
 use iris_server_files::{random, read_private};
+use iris_store::Engine;
 use iris_store::keys::DataKey;
-use iris_store::{Engine, StoreError};
 use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine, StandbyServer};
-use iris_types::Monotonic;
+use iris_types::limits::DATABASE_WAIT_MS_MAX;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use zeroize::Zeroizing;
 
-use super::{Maintenance, encrypt, master_key};
+use super::{Maintenance, database_watch, encrypt, master_key};
 use crate::clock::wall;
 use crate::config;
 use crate::data_key;
-use crate::status::{Phase, Status};
+use crate::status::Status;
 
-/// Pause between two attempts to use the database at a start, and between two checks of it while the server runs.
+/// Pause between two attempts to use the database at a start.
 const PAUSE: Duration = Duration::from_secs(1);
-/// Maximum number of attempts at startup, `PAUSE` apart, to reach a database server that accepts writes. The same limit
+/// Number of times `PAUSE` for which a start tries to reach a database server that accepts writes. The same limit
 /// applies to taking the lease from another Iris server. It covers a fail-over (about 20 seconds), and the 15 seconds
 /// in which PostgreSQL notices a lost machine.
 const LOOKS: u32 = 30;
-/// Time in milliseconds without an answer from the database after which the Iris server reports that it is not ready.
-const SILENCE_MS: u64 = 3_000; // layout
+/// Time for which a check waits for an answer of the database. A server waits longer.
+const CHECK_TIME: Duration = Duration::from_secs(10);
 
 /// An open store in PostgreSQL, with this server's lease on it and its encrypting engine.
 pub(crate) struct Database {
@@ -45,14 +44,11 @@ impl Database {
         let master = master_key(config)?;
         let engine = connect(&login(postgres)?)?;
         take_lease(&engine, postgres.lease)?;
-        let key = data_key::read_or_make_register(&engine.engine(), &master)?;
-        if postgres.lease == Lease::Shared
-            && let Err(error) = engine.connect_ahead()
-        {
-            tracing::warn!(
-                "not all connections to the database are open, so moves of vnodes may take longer: {error}"
-            );
+        if postgres.lease == Lease::Shared {
+            connect_ahead(&engine)?;
         }
+        until_reachable(|| engine.check_commits())?;
+        let key = data_key::read_or_make_register(&engine.engine(), &master)?;
         let revocations = postgres.revocations_directory.clone().map(|directory| (directory, key.clone()));
         Ok(Self { encrypted: encrypt(engine.engine(), &key)?, engine, lease: postgres.lease, revocations })
     }
@@ -64,14 +60,7 @@ impl Database {
 
     pub(super) fn maintain(&self, status: &Arc<Status>, clock: CoreClock) -> Result<Maintenance> {
         let mut maintenance = Maintenance::default();
-        let watch = Watch {
-            engine: self.engine.clone(),
-            lease: self.lease,
-            status: Arc::clone(status),
-            clock,
-            silence: None,
-        };
-        maintenance.start("database watch", move |stop| watch.run(stop))?;
+        database_watch::start(&self.engine, self.lease, status, clock, &mut maintenance)?;
         Ok(maintenance)
     }
 }
@@ -81,7 +70,9 @@ impl Database {
 /// # Errors
 /// The reason for which a server would not start, with advice.
 pub(crate) fn check(postgres: &config::Postgres) -> Result<PostgresEngine> {
-    Ok(PostgresEngine::open(login(postgres)?)?)
+    let engine = PostgresEngine::open(Config { wait_max: CHECK_TIME, ..login(postgres)? })?;
+    engine.check_commits()?;
+    Ok(engine)
 }
 
 /// Returns the encrypting engine, for reads without the lease. Returns `None` if the database has no data key. Creates
@@ -90,7 +81,7 @@ pub(super) fn open_existing(config: &config::Storage, postgres: &config::Postgre
     if !PostgresEngine::has_tables(login(postgres)?)? {
         return Ok(None);
     }
-    let engine = check(postgres)?.engine();
+    let engine = PostgresEngine::open(login(postgres)?)?.engine();
     let key = data_key::read_register(&engine, &master_key(config)?)?;
     key.map(|key| encrypt(engine, &key)).transpose()
 }
@@ -103,7 +94,7 @@ pub(super) fn await_has_tables(postgres: &config::Postgres) -> Result<bool> {
 
 /// Returns the configured server for a core that stands by beside it.
 pub(crate) fn standby(postgres: &config::Postgres) -> Result<StandbyServer> {
-    Ok(StandbyServer::new(login(postgres)?)?)
+    Ok(StandbyServer::new(Config { wait_max: CHECK_TIME, ..login(postgres)? })?)
 }
 
 /// Returns `true` if the database has a data key. Creates nothing.
@@ -117,11 +108,26 @@ fn connect(login: &Config) -> Result<PostgresEngine> {
     until_reachable(|| PostgresEngine::open(login.clone()))
 }
 
+/// Opens the connections of a member of a cluster. Fails if the database has too few, because the member would take
+/// vnodes that it serves badly, and the last connections of the other members.
+fn connect_ahead(engine: &PostgresEngine) -> Result<()> {
+    match engine.connect_ahead() {
+        Err(error @ OpenError::NoConnection(_)) => return Err(error.into()),
+        Err(error) => tracing::warn!(
+            "not all connections to the database are open, so moves of vnodes may take longer: {error}"
+        ),
+        Ok(()) => {}
+    }
+    Ok(())
+}
+
 /// Repeats `attempt` for about 30 seconds while the database is unreachable, as it is after a boot or during a fail-over.
 fn until_reachable<T>(attempt: impl Fn() -> Result<T, OpenError>) -> Result<T> {
+    #[allow(clippy::disallowed_methods, reason = "an attempt can take any time, so they are not counted")]
+    let began = std::time::Instant::now();
     for look in 1.. {
         match attempt() {
-            Err(OpenError::Unreachable(reason)) if look < LOOKS => {
+            Err(reason) if reason.may_pass() && began.elapsed() < LOOKS * PAUSE => {
                 if look == 1 {
                     tracing::warn!("waiting for the database: {reason}");
                 }
@@ -174,6 +180,8 @@ fn login(postgres: &config::Postgres) -> Result<Config> {
         name: format!("iris on {}", host.trim()),
         tls: postgres.ca_file.as_deref().map(trusting).transpose()?,
         is_single: postgres.single_database,
+        has_replicated_storage: postgres.replicated_storage,
+        wait_max: Duration::from_millis(DATABASE_WAIT_MS_MAX),
         recovery_standby: postgres.recovery_standby.clone(),
         clock: Arc::new(wall),
         seed: u64::from_be_bytes(*random::<8>()?),
@@ -194,58 +202,4 @@ fn trusting(authorities: &Path) -> Result<rustls::ClientConfig> {
     let builder =
         rustls::ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
     Ok(builder.with_root_certificates(roots).with_no_client_auth())
-}
-
-/// State of the background thread that keeps the lease on the database and checks that the database answers. It reports
-/// the result in `Status`.
-struct Watch {
-    engine: PostgresEngine,
-    lease: Lease,
-    status: Arc<Status>,
-    clock: CoreClock,
-    /// The time since which the database does not answer. `None` if it answers.
-    silence: Option<Monotonic>,
-}
-
-impl Watch {
-    fn run(mut self, stop: &AtomicBool) {
-        let mut has_rival = false;
-        while !stop.load(Ordering::SeqCst) {
-            let holder = self.engine.hold_lease(self.lease).and_then(|holder| {
-                self.engine.compare_logs()?;
-                Ok(holder)
-            });
-            if let Ok(holder) = &holder {
-                if let Some(rival) = holder.as_ref().filter(|_| !has_rival) {
-                    tracing::error!(
-                        "{rival} uses the database, too: one of the two servers is about to stop"
-                    );
-                }
-                has_rival = holder.is_some();
-            }
-            self.status.set_replication(holder.is_ok().then(|| self.engine.replication().ok()?).flatten());
-            self.note(holder.map(drop));
-            std::thread::park_timeout(PAUSE);
-        }
-    }
-
-    /// Records the result of one check of the database. Enters `Phase::Waiting` after `SILENCE_MS` of failures, and
-    /// returns to `Phase::Serving` at the next success.
-    fn note(&mut self, answer: Result<(), StoreError>) {
-        let (_, now) = (self.clock)();
-        match answer {
-            Ok(()) if self.silence.take().is_some() && self.status.phase() == Phase::Waiting => {
-                tracing::warn!("the database answers again");
-                self.status.enter(Phase::Serving);
-            }
-            Ok(()) => {}
-            Err(error) => {
-                let since = *self.silence.get_or_insert(now);
-                if now.millis_since(since) >= SILENCE_MS && self.status.phase() == Phase::Serving {
-                    tracing::error!("the database does not answer, so messages wait: {error}");
-                    self.status.enter(Phase::Waiting);
-                }
-            }
-        }
-    }
 }

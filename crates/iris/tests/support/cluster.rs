@@ -13,13 +13,16 @@ use super::{Chat, PATIENCE, iris, lines_of, run, this_program, wait};
 
 const DOCUMENT: &str = include_str!("../../../../docs/how-to/run-edges-apart.md");
 
+/// The line with which the configurations of the documents name the server.
+pub const NAME: &str = "name = \"chat.example.org\"\n";
+
 /// A core and two edges. The processes are killed when this value is dropped.
 pub struct Cluster {
     pub directory: PathBuf,
     pub core: Node,
     pub edges: [Node; 2],
     /// Certificate for clients, token secret and master key, of which each node has a copy.
-    secrets: Configured,
+    pub secrets: Configured,
 }
 
 /// One process of a cluster.
@@ -41,12 +44,22 @@ fn blocks(language: &str) -> Vec<&'static str> {
 }
 
 impl Cluster {
-    /// Makes the certificates, and starts the core. The edges are not started.
+    /// Makes the certificates, and starts the core. The edges are not started. The nodes have no `name`, so they accept
+    /// messages to users who have never logged in.
     pub fn new(directory: &Path) -> Self {
+        Self::with_first_line(directory, "")
+    }
+
+    /// Does the same as [`Self::new`], but the nodes have a name, as in the document.
+    pub fn named(directory: &Path) -> Self {
+        Self::with_first_line(directory, "name = \"localhost\"\n")
+    }
+
+    fn with_first_line(directory: &Path, line: &str) -> Self {
         let secrets = Configured::new(&directory.join("secrets"), &[]);
         let node = |name: &str, role, block: usize, files: &[&str]| {
             let configuration = blocks("toml")[block].replace("edge-1", name).replace(":7480", ":0");
-            let configuration = configuration.replace("0.0.0.0:7443", "127.0.0.1:0");
+            let configuration = configuration.replace("0.0.0.0:7443", "127.0.0.1:0").replace(NAME, line);
             let node = Node::new(directory.join(name), role, configuration);
             for file in files {
                 std::fs::copy(secrets.file(file), node.file(file)).unwrap();
@@ -97,29 +110,25 @@ impl Cluster {
 
     /// Starts a client that knows these nodes, and waits until it is synced.
     pub fn chat(&self, user: &str, nodes: &[&Node]) -> Chat {
-        let (token, state) = (self.directory.join(format!("{user}.token")), self.directory.join(user));
-        let mut command = iris();
-        command.args(["token", "--user", user, "--device", "terminal", "--secret-file"]);
-        std::fs::write(&token, run(command.arg(self.secrets.file("tokens.secret"))).1).unwrap();
-        let servers: Vec<String> = nodes.iter().map(|node| node.addresses[0].to_string()).collect();
-        let [token, state, authority] =
-            [token, state, self.secrets.file("ca.pem")].map(|path| path.display().to_string());
-        let servers = servers.join(",");
-        let mut chat = Chat::with(&[
-            "--as",
-            user,
-            "--server",
-            &servers,
-            "--ca",
-            &authority,
-            "--token-file",
-            &token,
-            "--state",
-            &state,
-        ]);
-        chat.wait_for("synced");
-        chat
+        chat(&self.directory, &self.secrets, user, nodes, &[])
     }
+}
+
+/// Starts a client with its files in `directory` and further `options`, and waits until it is synced.
+pub fn chat(directory: &Path, secrets: &Configured, user: &str, nodes: &[&Node], options: &[&str]) -> Chat {
+    let token = directory.join(format!("{user}.token"));
+    let mut command = iris();
+    command.args(["token", "--user", user, "--device", "terminal", "--secret-file"]);
+    std::fs::write(&token, run(command.arg(secrets.file("tokens.secret"))).1).unwrap();
+    let servers: Vec<String> = nodes.iter().map(|node| node.addresses[0].to_string()).collect();
+    let servers = servers.join(",");
+    let [token, state, authority] =
+        [token, directory.join(user), secrets.file("ca.pem")].map(|path| path.display().to_string());
+    let arguments =
+        ["--as", user, "--server", &servers, "--ca", &authority, "--token-file", &token, "--state", &state];
+    let mut chat = Chat::with(&[&arguments, options].concat());
+    chat.wait_for("synced");
+    chat
 }
 
 impl Node {

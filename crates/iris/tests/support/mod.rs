@@ -7,6 +7,7 @@ pub mod cluster;
 pub mod configured;
 pub mod findings;
 pub mod fixture;
+pub mod guide;
 pub mod pages;
 pub mod regions;
 pub mod watch;

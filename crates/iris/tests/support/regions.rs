@@ -6,7 +6,7 @@ use iris_testkit::postgres::PostgresServer;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::{CellId, UserId};
 
-use super::cluster::Node;
+use super::cluster::{NAME, Node};
 use super::configured::Configured;
 use super::{iris, run};
 
@@ -28,8 +28,18 @@ impl Deployment {
         Self { directory: directory.to_owned(), secrets: Configured::new(&directory.join("secrets"), &[]) }
     }
 
-    /// Prepares a machine of the example. Here all machines have one address, and differ by their ports.
+    /// Prepares a machine of the example without its `name`, so that it accepts messages to users who have never logged in.
     pub fn machine(&self, name: &str, database: &PostgresServer) -> Node {
+        self.node(name, self.example(name, database).replace(NAME, ""))
+    }
+
+    /// Prepares a machine of the example.
+    pub fn named_machine(&self, name: &str, database: &PostgresServer) -> Node {
+        self.node(name, self.example(name, database).replace(NAME, "name = \"localhost\"\n"))
+    }
+
+    /// Returns the configuration of a machine. Here all machines have one address, and differ by their ports.
+    fn example(&self, name: &str, database: &PostgresServer) -> String {
         let example = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../deploy/regions/{name}.toml"));
         let mut text = std::fs::read_to_string(example).unwrap();
         for (number, machine) in (1..).zip(MACHINES) {
@@ -37,8 +47,11 @@ impl Deployment {
         }
         let text = text.replace("[tokens]", "[tokens]\naccept_unbound = true");
         let text = text.replace("/run/postgresql", database.socket().to_str().unwrap());
-        let text =
-            text.replace("\"iris\"", "\"postgres\"").replace(":7480", ":0") + "[worker]\nvnodes = 16\n";
+        text.replace("\"iris\"", "\"postgres\"").replace(":7480", ":0") + "[worker]\nvnodes = 16\n"
+    }
+
+    /// Prepares a node with both roles, and gives it its certificate and the secrets.
+    pub fn node(&self, name: &str, text: String) -> Node {
         let (node, certs) = (Node::new(self.directory.join(name), "all", text), self.directory.join("certs"));
         let issue = ["admin", "certs", "issue", "--role", "all", "--node", name, "--dir"];
         assert_eq!(run(iris().args(issue).arg(&certs)).0, Some(0));

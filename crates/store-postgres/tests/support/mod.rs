@@ -7,6 +7,7 @@ use std::time::{Duration, SystemTime};
 use iris_store_postgres::{Config, PostgresEngine, ServerAddress};
 use iris_testkit::postgres::PostgresServer;
 use iris_types::Timestamp;
+use iris_types::limits::DATABASE_WAIT_MS_MAX;
 
 /// Returns the configuration for a database on these servers. It accepts a database without standbys.
 pub fn config(servers: &[&PostgresServer]) -> Config {
@@ -20,6 +21,8 @@ pub fn config(servers: &[&PostgresServer]) -> Config {
         name: "iris test".to_owned(),
         tls: None,
         is_single: true,
+        has_replicated_storage: false,
+        wait_max: Duration::from_millis(DATABASE_WAIT_MS_MAX),
         recovery_standby: None,
         clock: Arc::new(wall),
         seed: 7,

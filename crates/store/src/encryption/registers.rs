@@ -41,6 +41,11 @@ impl EncryptedRegisters {
         let from = EPOCH_BYTES + NONCE_BYTES;
         Ok(Value { version: value.version, bytes: Bytes::from(encrypted).slice(from..from + length) })
     }
+
+    fn decrypt_values(&self, stored: Vec<(String, Value)>) -> Result<Vec<(String, Value)>, StoreError> {
+        let open = |(key, value): (String, Value)| self.decrypt_value(&key, value).map(|value| (key, value));
+        stored.into_iter().map(open).collect()
+    }
 }
 
 impl Registers for EncryptedRegisters {
@@ -49,8 +54,11 @@ impl Registers for EncryptedRegisters {
     }
 
     fn scan(&self, prefix: &str) -> Result<Vec<(String, Value)>, StoreError> {
-        let open = |(key, value): (String, Value)| self.decrypt_value(&key, value).map(|value| (key, value));
-        self.inner.scan(prefix)?.into_iter().map(open).collect()
+        self.decrypt_values(self.inner.scan(prefix)?)
+    }
+
+    fn peek(&self, prefix: &str) -> Result<Vec<(String, Value)>, StoreError> {
+        self.decrypt_values(self.inner.peek(prefix)?)
     }
 
     fn compare_and_set(&self, changes: &[Change]) -> Result<Compared, StoreError> {

@@ -2,15 +2,21 @@
 
 use super::LOGS_MAX;
 
+/// Maximum number of connections that one Iris server has to one server of PostgreSQL. Besides those for reading, writing
+/// and watching copies, there is one each for the lease, for overdue statements, for the recovery copy and for the status.
+pub const DATABASE_CONNECTIONS_MAX: usize =
+    DATABASE_READERS_MAX + DATABASE_WRITERS_MAX + DATABASE_COPY_WATCHERS_MAX + 4;
+/// Milliseconds after which a server gives up a statement or a login, although the database may still be at work.
+pub const DATABASE_WAIT_MS_MAX: u64 = 30_000;
 /// Maximum number of connections to PostgreSQL with which one server reads runs. PostgreSQL permits 100 connections by
 /// default.
-pub const DATABASE_READERS_MAX: usize = 16;
+pub const DATABASE_READERS_MAX: usize = 12;
 /// Maximum number of one server's connections to PostgreSQL for all work but reading runs: one for each log, and some
 /// for flushes, registers, merges and maintenance.
 pub const DATABASE_WRITERS_MAX: usize = LOGS_MAX + 8;
-/// Connections for reading runs, and as many for other work, that a core opens before it joins a cluster. Otherwise
-/// requests for a vnode that moves would wait for logins to the database.
-pub const DATABASE_CONNECTIONS_AHEAD: usize = 8;
+/// Connections that a core opens before it joins a cluster, besides that of its lease. It does not join with fewer.
+/// Otherwise requests for a vnode that moves would wait for logins to the database.
+pub const DATABASE_CONNECTIONS_AHEAD: usize = 16;
 /// Maximum number of bytes that one SQL statement sends or receives, unless a single row is larger. It is limited,
 /// because PostgreSQL holds several copies of these bytes in memory.
 pub const DATABASE_BATCH_BYTES: usize = 4 * 1_024 * 1_024;
@@ -37,7 +43,8 @@ pub const DATABASE_PAUSE_FACTOR: u64 = 16;
 pub const PAUSE_MS_MAX: u64 = 1_000;
 /// Milliseconds between two questions about the recovery copy, while packets for other cells wait for it.
 pub const COPY_POLL_MS: u64 = 5;
-/// Milliseconds after which a packet that waits for the recovery copy may be dropped. Its sender has repeated it by then.
+/// Milliseconds after which a packet may be dropped if the recovery copy has made no progress meanwhile. Its sender has
+/// repeated it by then.
 pub const HELD_PACKET_MS_MAX: u64 = 5_000;
 /// Bytes of the packets that wait for the recovery copy, from which on further ones are dropped.
 pub const HELD_PACKETS_BYTES_MAX: usize = 64 * 1_024 * 1_024;

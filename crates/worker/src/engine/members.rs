@@ -234,8 +234,12 @@ pub(crate) fn require_format(engine: &Engine, format: Format) -> Result<Change, 
 
 /// Reads the records of all members, and the plan. Fails if this program does not know the required format.
 pub(crate) fn read_members(engine: &Engine) -> Result<MemberRegisters, StoreError> {
+    decode_members(engine.registers.scan(PREFIX)?)
+}
+
+fn decode_members(found: Vec<(String, Value)>) -> Result<MemberRegisters, StoreError> {
     let mut registers = MemberRegisters::default();
-    for (key, Value { version, bytes }) in engine.registers.scan(PREFIX)? {
+    for (key, Value { version, bytes }) in found {
         if key == PLAN {
             registers.plan = Plan::decode(bytes)?;
         } else if key == REQUIRED_FORMAT {
@@ -255,7 +259,8 @@ pub(crate) fn read_members(engine: &Engine) -> Result<MemberRegisters, StoreErro
 /// Reads the records of all members, and then writes this member's record, unless another process has taken over its
 /// name.
 pub(crate) fn heartbeat(work: &Heartbeat, engine: &Engine) -> Result<HeartbeatResult, StoreError> {
-    let registers = read_members(engine)?;
+    // With a proven read, a heartbeat would take two commits. A claim reads the records again, with proof.
+    let registers = decode_members(engine.registers.peek(PREFIX)?)?;
     let found = registers.records.get(&work.index);
     if !work.is_first && found.is_some_and(|(_, record)| record.process != work.record.process) {
         return Ok(HeartbeatResult::Replaced);

@@ -2,11 +2,14 @@
 //! suspects.
 //!
 //! A wrong suspicion costs a fail-over, but no data, because the suspect's log is sealed before its vnodes are claimed.
+//!
+//! All members write to the same engine. If this member's heartbeats are slow, so are those of the others, and all times
+//! that count heartbeats get longer.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_store::Version;
-use iris_types::limits::{DOUBT_HEARTBEATS, REFUSING_HEARTBEATS, SUSPECT_HEARTBEATS};
+use iris_types::limits::{CUT_OFF_HEARTBEATS, DOUBT_HEARTBEATS, REFUSING_HEARTBEATS, SUSPECT_HEARTBEATS};
 use iris_types::{LogId, Monotonic};
 
 use crate::config::WorkerIndex;
@@ -23,6 +26,9 @@ pub(super) struct Detector {
     others: BTreeMap<WorkerIndex, Observed>,
     /// Time at which this worker's last successful heartbeat began.
     last_heartbeat: Option<Monotonic>,
+    /// Duration of that heartbeat if it was slow, otherwise 0. A heartbeat is slow if it took longer than its interval.
+    /// One that took `CUT_OFF_HEARTBEATS` intervals has waited for an outage, which says nothing about the next one.
+    slow_ms: u64,
 }
 
 /// Another member of the cluster: its latest record, and the signs that it may have failed.
@@ -49,7 +55,7 @@ impl Observed {
 
 impl Detector {
     pub(super) const fn new(heartbeat_ms: u64) -> Self {
-        Self { heartbeat_ms, others: BTreeMap::new(), last_heartbeat: None }
+        Self { heartbeat_ms, others: BTreeMap::new(), last_heartbeat: None, slow_ms: 0 }
     }
 
     pub(super) fn others(&self) -> impl Iterator<Item = (WorkerIndex, &Observed)> {
@@ -59,7 +65,18 @@ impl Detector {
     /// Returns the time at which this worker will have missed `heartbeats` of its own heartbeats, counted from the
     /// start of the last successful one. `None` if none has succeeded yet.
     pub(super) fn missed_at(&self, heartbeats: u64) -> Option<Monotonic> {
-        self.last_heartbeat.map(|last| last.plus_millis(heartbeats * self.heartbeat_ms))
+        self.last_heartbeat.map(|last| last.plus_millis(self.allowed_ms(heartbeats)))
+    }
+
+    /// Returns the time that counts as `heartbeats` missed heartbeats. It includes two slow ones, because that is the
+    /// time from the start of one heartbeat to the end of the next.
+    pub(super) const fn allowed_ms(&self, heartbeats: u64) -> u64 {
+        heartbeats * self.heartbeat_ms + 2 * self.slow_ms
+    }
+
+    /// Returns `true` if the last successful heartbeat was slow, and took at least `heartbeats` intervals.
+    pub(super) const fn is_slow(&self, heartbeats: u64) -> bool {
+        self.slow_ms >= heartbeats * self.heartbeat_ms
     }
 
     /// Updates the other members from `records`, which a successful heartbeat of this worker has read between `began`
@@ -68,13 +85,16 @@ impl Detector {
         // If this worker could not write for a while, the others may have had the same trouble.
         let was_away = self.missed_at(DOUBT_HEARTBEATS).is_none_or(|at| at < now);
         self.last_heartbeat = Some(began);
+        let took_ms = now.millis_since(began);
+        let is_slow = took_ms > self.heartbeat_ms && took_ms < CUT_OFF_HEARTBEATS * self.heartbeat_ms;
+        self.slow_ms = if is_slow { took_ms } else { 0 };
         for (index, (version, record)) in records {
             let known = self.others.remove(&index);
             let member = match known {
                 Some(mut known) if known.version == version => {
                     known.silent_since = if was_away { now } else { known.silent_since };
                     let allowed = if known.is_refusing { REFUSING_HEARTBEATS } else { SUSPECT_HEARTBEATS };
-                    known.is_suspect |= began.millis_since(known.silent_since) >= allowed * self.heartbeat_ms;
+                    known.is_suspect |= began.millis_since(known.silent_since) >= self.allowed_ms(allowed);
                     known
                 }
                 known => {

@@ -55,9 +55,8 @@ impl Membership {
             Err(error) => return cx.warn(format!("a heartbeat failed: {error}")),
         };
         // Others may have sealed the log meanwhile. The next commit finds that out.
-        if self.stage == Stage::Serving
-            && self.detector.missed_at(REFUSING_HEARTBEATS).is_some_and(|at| at < cx.mono)
-        {
+        let is_late = self.detector.missed_at(REFUSING_HEARTBEATS).is_some_and(|at| at < cx.mono);
+        if self.stage == Stage::Serving && (is_late || self.detector.is_slow(1)) {
             cx.log.force(cx.mono);
         }
         registers.records.remove(&cx.config.index);
@@ -164,7 +163,8 @@ impl Membership {
         let chunk = cx.log.in_flight.as_ref().map(|chunk| chunk.number);
         let known = self.in_flight.filter(|(known, _)| Some(*known) == chunk);
         self.in_flight = known.or(chunk.map(|chunk| (chunk, cx.mono)));
-        known.is_some_and(|(_, since)| cx.mono.millis_since(since) >= self.millis(SUSPECT_HEARTBEATS))
+        let allowed_ms = self.detector.allowed_ms(SUSPECT_HEARTBEATS);
+        known.is_some_and(|(_, since)| cx.mono.millis_since(since) >= allowed_ms)
     }
 
     fn judge_contact(&mut self, cx: &mut Context) {

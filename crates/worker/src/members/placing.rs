@@ -6,7 +6,8 @@ use std::sync::Arc;
 use iris_store::StoreError;
 use iris_types::VnodeId;
 use iris_types::limits::{
-    COLLECT_HEARTBEATS, OFFER_HEARTBEATS, RANK_HEARTBEATS, RELEASES_MAX, STABLE_HEARTBEATS,
+    COLLECT_HEARTBEATS, OFFER_HEARTBEATS, RANK_HEARTBEATS, RELEASES_MAX, SLOW_MOVE_HEARTBEATS,
+    STABLE_HEARTBEATS,
 };
 
 use crate::admission::send_quota::ask_new_owners;
@@ -114,18 +115,20 @@ impl Membership {
     fn claim_vnodes(&self, cx: &mut Context, moves: &mut Moves) {
         let is_due = |vnode: VnodeId, since| {
             let rank = self.targets.rank(cx.config.index, vnode);
-            rank.is_some_and(|rank| cx.mono.millis_since(since) >= self.millis(rank * RANK_HEARTBEATS))
+            let step_ms = self.detector.allowed_ms(RANK_HEARTBEATS);
+            rank.is_some_and(|rank| cx.mono.millis_since(since) >= rank * step_ms)
         };
         let due = self.unowned.iter().filter(|(vnode, since)| is_due(**vnode, **since));
         moves.claim(cx, due.map(|(vnode, _)| *vnode).collect());
     }
 
-    /// Releases some of the vnodes whose target is another member, once no member has joined or failed for a while.
-    /// There is no such wait if this member is leaving or drained, or if an operator has pinned the vnode to its
-    /// target.
+    /// Releases some of the vnodes whose target is another member, once no member has joined or failed for a while
+    /// and the engine is fast enough. There is no such wait if this member is leaving or drained, or if an operator has
+    /// pinned the vnode to its target.
     fn release_vnodes(&mut self, cx: &mut Context, moves: &mut Moves) {
         let own = cx.config.index;
-        let is_stable = cx.mono.millis_since(self.stable_since) >= self.millis(STABLE_HEARTBEATS);
+        let is_stable = cx.mono.millis_since(self.stable_since) >= self.millis(STABLE_HEARTBEATS)
+            && !self.detector.is_slow(SLOW_MOVE_HEARTBEATS);
         let (is_drained, until) =
             (self.plan.drained.contains(&own), cx.mono.plus_millis(self.millis(OFFER_HEARTBEATS)));
         self.offers

@@ -211,6 +211,31 @@ fn nobody_is_suspected_while_the_engine_answers_nobody() {
     assert_eq!((world.members.serving, world.stops), (before, Vec::new()));
 }
 
+/// Lets `rounds` times five seconds pass, at the end of which the heartbeats and appends that have begun are done.
+fn pass_slowly(world: &mut World, rounds: usize) {
+    world.hold = vec!["heartbeat", "append"];
+    for _ in 0..rounds {
+        (0..5).for_each(|_| world.pass(1_000));
+        (0..world.held.len()).for_each(|_| world.finish_held(0));
+    }
+}
+
+#[test]
+fn slow_engine_puts_nobody_in_doubt_and_moves_only_the_vnodes_of_a_failed_member() {
+    let (mut world, alice, _) = chatting();
+    let before = world.members.serving.clone();
+    pass_slowly(&mut world, 2);
+    world.join(3);
+    pass_slowly(&mut world, 20);
+    assert!(world.members.status.values().all(|status| !status.is_in_doubt));
+    assert!(before.iter().all(|(member, vnodes)| world.members.serving[member] == *vnodes));
+    world.members.frozen.insert(1);
+    pass_slowly(&mut world, 12);
+    assert!(is_served(&world) && world.stops.is_empty(), "{:?} {:?}", world.owners(), world.stops);
+    world.release();
+    assert_eq!(world.texts(&alice), ["1", "2"]);
+}
+
 #[test]
 fn members_that_are_cut_off_from_the_engine_serve_nothing_and_return_with_new_epochs() {
     let (mut world, alice, _) = chatting();
