@@ -1,4 +1,5 @@
 # Alert rules for Prometheus. They expect the job `iris` of prometheus.yml; docs/operations.md says what to do.
+# Each subject of the list of problems has a rule. The page /problems of the instance has the texts.
 groups:
   - name: iris
     rules:
@@ -9,7 +10,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: the server does not answer"
       - alert: IrisNotReady
-        expr: iris_ready == 0
+        expr: iris_ready == 0 unless on (instance) iris_phase{phase="standing_by"} == 1
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -27,19 +28,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: the slowest 1 % of the writes take more than 50 ms"
       - alert: IrisDiskFull
-        expr: iris_phase{phase="read_only"} == 1
+        expr: iris_problems{subject="disk", severity="critical"} > 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }}: the disk is nearly full, and sends are refused"
       - alert: IrisDiskFillsUp
-        expr: predict_linear(iris_disk_free_bytes[6h], 3 * 86400) < iris_disk_reserve_bytes
+        expr: predict_linear(iris_disk_free_bytes[6h], 3 * 86400) < iris_disk_reserve_bytes or on (instance) iris_problems{subject="disk", severity="warning"} > 0
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }}: the disk will be full within three days"
+          summary: "{{ $labels.instance }}: the disk is nearly full, or will be within three days"
       - alert: IrisDataDamaged
-        expr: iris_files_damaged > 0 or iris_forwards_parked > 0 or iris_streams_stopped > 0
+        expr: iris_problems{subject="data"} > 0
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -63,23 +64,35 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: the server gets no new certificate; /readyz says why"
       - alert: IrisCertificateEndsSoon
-        expr: iris_certificate_ends_in_seconds < 14 * 86400
+        expr: iris_problems{subject="certificate", severity="warning"} > 0 unless on (instance) iris_certificate_renewal_failing == 1
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }}: a certificate ends within 14 days"
+          summary: "{{ $labels.instance }}: a certificate ends soon, or some clients refuse it; /readyz says which"
       - alert: IrisCertificateEnds
         expr: iris_certificate_ends_in_seconds < 2 * 86400
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }}: a certificate ends within two days, or has ended"
+      - alert: IrisCertificateRefused
+        expr: iris_problems{subject="certificate", severity="critical"} > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: clients refuse the certificate; /readyz says why"
+      - alert: IrisReloadRefused
+        expr: iris_problems{subject="reload"} > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: a new certificate or secret is not used; /readyz says why"
       - alert: IrisBackupsNotScheduled
-        expr: iris_backup_scheduled == 0
+        expr: iris_problems{subject="backups", severity="notice"} > 0
         for: 1d
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }}: the configuration has no section [backup]"
+          summary: "{{ $labels.instance }}: the server knows of no backups"
       - alert: IrisBackupMissing
         expr: iris_backup_scheduled == 1 unless iris_backup_age_seconds
         for: 2h
@@ -105,14 +118,68 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: more than 10 % of the notifications are not sent; the log says why"
       - alert: IrisVnodesWithoutOwner
-        expr: iris_vnodes_without_owner > 0
+        expr: iris_problems{subject="cluster"} > 0
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }}: no core serves some users"
       - alert: IrisCoreFailed
-        expr: iris_members_failed > 0
+        expr: iris_problems{subject="core"} > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: a core has failed; iris admin status names it"
+      - alert: IrisDatabaseUnusable
+        expr: iris_problems{subject="database", severity="critical"} > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: the database completes no commit; /readyz says why"
+      - alert: IrisDatabaseSlow
+        expr: iris_problems{subject="database", severity="warning"} > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: commits of the database take a second or more"
+      - alert: IrisStandbyMissing
+        expr: iris_problems{subject="standby"} > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: a standby does not follow the database; /readyz names it"
+      - alert: IrisClockWrong
+        expr: iris_problems{subject="clock"} > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: the clocks of two machines differ; /readyz names them"
+      - alert: IrisRegionSilent
+        expr: iris_problems{subject="region"} > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: another region does not answer; /readyz names it"
+      - alert: IrisRegionQueueStuck
+        expr: iris_problems{subject="queue"} > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: messages for other regions pile up"
+      - alert: IrisRecoveryCopyStopped
+        expr: iris_problems{subject="recovery_copy", severity="critical"} > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: the recovery copy does not follow, so nothing leaves the region"
+      - alert: IrisRecoveryCopyMissing
+        expr: iris_problems{subject="recovery_copy", severity="notice"} > 0
+        for: 1d
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: the region has no recovery copy, so its loss would be final"
+      - alert: IrisTakeoverNotReady
+        expr: iris_problems{subject="takeover"} > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: the standby core would not take its region over; /readyz says why"

@@ -29,6 +29,7 @@ use crate::backup;
 use crate::clock::wall;
 use crate::config::IN_A_DATABASE;
 use crate::credentials::Credentials;
+use crate::health::Health;
 use crate::management;
 use crate::status::Status;
 use crate::upgrade::Deployment;
@@ -52,6 +53,7 @@ const NO_ANSWER: &str = "no answer in time: a core or a region may be out of rea
 
 /// Serves the requests of `iris admin`. Contains the parts of the server that they need.
 pub(crate) struct AdminSocket {
+    pub(crate) health: Health,
     pub(crate) credentials: Arc<Credentials>,
     pub(crate) core: Arc<iris_core::Core>,
     pub(crate) status: Arc<Status>,
@@ -147,10 +149,7 @@ impl AdminSocket {
 
     async fn act(&self, request: AdminRequest) -> Result<String> {
         match request {
-            AdminRequest::Status => Ok(serde_json::to_string(&Report::of(
-                &*cluster::view(&self.core)?,
-                self.status.replication(),
-            ))?),
+            AdminRequest::Status => Ok(serde_json::to_string(&self.report())?),
             AdminRequest::Plan(change) => {
                 change.store(&*cluster::view(&self.core)?, self.engine.clone()).await
             }
@@ -163,7 +162,9 @@ impl AdminSocket {
                 Ok(self.recorded(format!("every token issued to {user} so far is refused")).await)
             }
             AdminRequest::RevokeToken { token } => {
-                let (user, facts) = iris_edge::token::inspect(&self.credentials.secret(), token.as_bytes())
+                let (user, facts) = self
+                    .credentials
+                    .check_token(|secret| iris_edge::token::inspect(secret, token.as_bytes()))
                     .map_err(|code| anyhow!("this is no token of this server: {code}"))?;
                 let (reply, answer) = reply_channel();
                 self.core.revoke_token(user.clone(), &facts, reply);
@@ -211,6 +212,16 @@ impl AdminSocket {
             AdminRequest::LiftAll => self.lift(Lift::All).await,
             AdminRequest::Upgrade { .. } => Ok(self.deployment.survey().await?.to_string()),
         }
+    }
+
+    fn report(&self) -> Report {
+        let cluster = self.core.cluster();
+        Report::of(
+            cluster.as_deref(),
+            self.status.replication(),
+            self.health.nodes(),
+            self.health.problems(wall()),
+        )
     }
 
     /// Finishes an upgrade unless something stands in its way. The check comes before the entry in the audit log, because

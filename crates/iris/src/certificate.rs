@@ -1,15 +1,15 @@
-//! The validity period of a certificate, and the warning before it ends.
+//! The checks of a certificate: its validity period here, and all else that a client looks at in `chain.rs`.
+
+mod chain;
+mod given;
 
 use iris_types::Timestamp;
 use iris_types::limits::CERTIFICATE_NOTICE_MS;
-use rustls::client::verify_server_name;
-use rustls::server::ParsedCertificate;
-use rustls_pki_types::pem::PemObject as _;
-use rustls_pki_types::{CertificateDer, ServerName};
-use x509_parser::extensions::GeneralName;
-use x509_parser::pem::Pem;
 
+pub(crate) use self::chain::Chain;
+pub(crate) use self::given::{GivenCertificate, RENEW, expected_name};
 use crate::clock::date;
+use crate::problem::{Problem, Severity, Subject};
 
 /// Period in which a certificate is valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,10 +19,9 @@ pub(crate) struct Validity {
 }
 
 impl Validity {
-    /// Returns the validity period of the first certificate in a PEM file, which is the server's own. Returns `None` if
-    /// the file has no valid certificate.
+    /// Returns the validity period of the server's own certificate in a PEM file, or `None` if the file has none.
     pub(crate) fn of_pem(text: &[u8]) -> Option<Self> {
-        Self::of_der(&Pem::iter_from_buffer(text).next()?.ok()?.contents)
+        Chain::of_pem(text).ok()?.validity()
     }
 
     /// Returns the validity period of a certificate in DER form. Returns `None` if the bytes are no certificate.
@@ -45,15 +44,39 @@ impl Validity {
         self.begins_at.plus_millis(self.ends_at.millis_since(self.begins_at) / 3 * 2)
     }
 
-    /// Describes the problem of a certificate that has expired, expires within 14 days, or is not valid yet. Returns
-    /// `None` if there is no problem.
+    /// Returns the problem that [`Self::problem`] describes. `what` names the certificate.
+    pub(crate) fn as_problem(self, what: &str, remedy: &str, now: Timestamp) -> Option<Problem> {
+        Some(Problem::new(
+            self.severity(now),
+            Subject::Certificate,
+            &format!("{what} {}", self.problem(now)?),
+            remedy,
+        ))
+    }
+
+    /// Returns the severity that a problem with these dates has.
+    pub(crate) fn severity(self, now: Timestamp) -> Severity {
+        if now < self.begins_at || self.has_ended(now) { Severity::Critical } else { Severity::Warning }
+    }
+
+    /// Describes the problem of a certificate that has ended, ends soon, or is not valid yet.
+    ///
+    /// Tools renew when a third of the period is left. The warning leaves them half of that time, but begins no earlier than
+    /// [`CERTIFICATE_NOTICE_MS`] before the end. A certificate with a shorter period than that always ends soon.
     pub(crate) fn problem(self, now: Timestamp) -> Option<String> {
+        let period_ms = self.ends_at.millis_since(self.begins_at);
+        let notice_ms = if period_ms <= CERTIFICATE_NOTICE_MS { period_ms } else { period_ms / 6 };
+        self.problem_within(notice_ms.min(CERTIFICATE_NOTICE_MS), now)
+    }
+
+    /// Does the same as [`Self::problem`] with a warning from `notice_ms` before the end.
+    pub(crate) fn problem_within(self, notice_ms: u64, now: Timestamp) -> Option<String> {
         let Self { begins_at, ends_at } = self;
         if self.has_ended(now) {
             Some(format!("ended on {}", date(ends_at)))
         } else if now < begins_at {
             Some(format!("is not valid before {}", date(begins_at)))
-        } else if ends_at.millis_since(now) <= CERTIFICATE_NOTICE_MS {
+        } else if ends_at.millis_since(now) <= notice_ms {
             Some(format!("ends on {}", date(ends_at)))
         } else {
             None
@@ -61,29 +84,29 @@ impl Validity {
     }
 }
 
-/// Returns the first DNS name without a wildcard of the first certificate in a PEM file. `None` if there is none.
+/// Returns the first DNS name without a wildcard of the server's own certificate in a PEM file. `None` if there is none.
 pub(crate) fn first_name(text: &[u8]) -> Option<String> {
-    let pem = Pem::iter_from_buffer(text).next()?.ok()?;
-    let certificate = pem.parse_x509().ok()?;
-    certificate.subject_alternative_name().ok()??.value.general_names.iter().find_map(|name| match name {
-        GeneralName::DNSName(name) if !name.contains('*') => Some((*name).to_owned()),
-        _ => None,
-    })
+    Chain::of_pem(text).ok()?.dns_names().into_iter().find(|name| !name.contains('*'))
 }
 
-/// Returns `true` if the first certificate in a PEM file is one for `name`.
+/// Returns `true` if the server's own certificate in a PEM file is one for `name`.
 pub(crate) fn has_name(text: &[u8], name: &str) -> bool {
-    let check = || {
-        let certificate = CertificateDer::from_pem_slice(text).ok()?;
-        let parsed = ParsedCertificate::try_from(&certificate).ok()?;
-        verify_server_name(&parsed, &ServerName::try_from(name).ok()?).ok()
-    };
-    check().is_some()
+    Chain::of_pem(text).is_ok_and(|chain| chain.has_name(name))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn warning_leaves_a_renewal_half_of_its_time() {
+        let day = 86_400_000;
+        let days_of_warning = |period: u64| {
+            let validity = Validity { begins_at: Timestamp(0), ends_at: Timestamp(period * day) };
+            (0..period).filter(|age| validity.problem(Timestamp(age * day)).is_some()).count()
+        };
+        assert_eq!([3, 45, 90, 398].map(days_of_warning), [3, 7, 14, 14]);
+    }
 
     #[test]
     fn end_is_reported_fourteen_days_ahead() {

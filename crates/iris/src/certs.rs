@@ -14,7 +14,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use anyhow::{Context, Result, bail};
 use iris_console::print_line;
 use iris_peer::{NodeNames, NodeRole};
-use iris_server_files::{hexadecimal, random, read_private, write_new, write_private};
+use iris_server_files::{hexadecimal, random, read_pem, read_private_pem, write_new, write_private};
 use iris_types::Timestamp;
 use iris_types::limits::AUTHORITY_DAYS;
 use rcgen::{
@@ -181,13 +181,12 @@ fn set_validity(params: &mut CertificateParams, days: u16) -> Timestamp {
 }
 
 fn read_key(file: &Path, advice: &str) -> Result<KeyPair> {
-    let text = read_private(file, "private key", advice)?;
-    let key = str::from_utf8(&text).ok().and_then(|text| KeyPair::from_pem(text).ok());
+    let key = KeyPair::from_pem(&read_private_pem(file, "private key", advice)?).ok();
     key.with_context(|| format!("{} is not a private key\n  {advice}", file.display()))
 }
 
 fn read_certificate(file: &Path, advice: &str) -> Result<Pem> {
-    let text = fs::read(file).with_context(|| format!("cannot read {}\n  {advice}", file.display()))?;
-    let pem = Pem::iter_from_buffer(&text).next().and_then(Result::ok);
+    let text = read_pem(file).with_context(|| format!("cannot read {}\n  {advice}", file.display()))?;
+    let pem = Pem::iter_from_buffer(text.as_bytes()).next().and_then(Result::ok);
     pem.with_context(|| format!("{} is not a certificate\n  {advice}", file.display()))
 }

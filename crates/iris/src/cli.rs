@@ -298,7 +298,7 @@ pub(crate) enum Admin {
     },
     /// Show in which regions users are at home, or move them to another one
     Home(Home),
-    /// Show the cores of a cluster, their vnodes, and the database
+    /// Show the nodes and their problems; for a cluster also its cores, their vnodes, and the database
     Status(ClusterStatus),
     /// Move a vnode to another core of the cluster. It stays there while that core is alive and not drained
     Move {
@@ -419,7 +419,7 @@ pub(crate) struct Backup {
     /// Number of backups to keep. Older ones are removed
     #[arg(long, requires = "to", value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) keep: Option<u32>,
-    /// Verify the newest backup in this directory: read all its files, and test that a server starts on a temporary copy
+    /// Verify the newest backup in this directory, or the one in this folder: read all its files, and test that a server starts on a temporary copy
     #[arg(long, conflicts_with = "to")]
     pub(crate) check: Option<PathBuf>,
     #[command(flatten)]
@@ -428,7 +428,7 @@ pub(crate) struct Backup {
 
 #[derive(Debug, Args)]
 pub(crate) struct Restore {
-    /// Directory of all backups
+    /// Directory of all backups, or the folder of one
     #[arg(required_unless_present_any = ["database", "recovery_copy"])]
     pub(crate) from: Option<PathBuf>,
     /// Name of the backup [default: the newest]

@@ -1,20 +1,21 @@
 //! The server's certificates, their private keys and the token secret. They are read from files when the server starts,
 //! and again when it receives SIGHUP. A certificate that the server renews by itself comes from `renewal.rs` instead.
 
-use std::fs;
 use std::path::Path;
 use std::sync::{Arc, PoisonError, RwLock};
 
-use anyhow::{Context, Result, bail};
-use iris_edge::{TlsConfig, TokenSecret};
+use anyhow::{Context, Result, anyhow, bail};
+use iris_edge::{TlsConfig, TlsMaterialError, TokenError, TokenSecret};
 use iris_peer::{Identity, NodeRole};
-use iris_server_files::{read_private, read_token_secret};
+use iris_server_files::{read_pem, read_private_pem, read_token_secret, read_untrimmed_token_secret};
 use iris_types::Timestamp;
+use iris_types::limits::CERTIFICATE_NOTICE_MS;
 use tokio::sync::Notify;
 
-use crate::certificate::Validity;
-use crate::clock::date;
+use crate::certificate::{Chain, GivenCertificate, RENEW, Validity, expected_name};
+use crate::clock::{date, wall};
 use crate::config::{Cluster, Config, Role, Tls, Tokens};
+use crate::problem::{Problem, Subject};
 
 /// The credentials that the server uses at present. A reload changes this value, which all parts of the server share.
 pub(crate) struct Credentials {
@@ -24,9 +25,29 @@ pub(crate) struct Credentials {
     nodes: Option<InUse<Cluster, Identity>>,
     /// `None` if an operator renews the certificate for clients.
     renewal: Option<RenewalState>,
+    /// The certificate for clients, if an operator renews it.
+    given: Option<RwLock<GivenCertificate>>,
+    /// Problems about the files that the last reload has refused.
+    refused: RwLock<Vec<Problem>>,
     role: Role,
     tokens: Tokens,
-    secret: RwLock<Arc<TokenSecret>>,
+    secrets: RwLock<Secrets>,
+}
+
+/// The token secret, and its untrimmed form if there is one: see [`read_untrimmed_token_secret`].
+#[derive(Clone)]
+struct Secrets {
+    signing: Arc<TokenSecret>,
+    untrimmed: Option<Arc<TokenSecret>>,
+}
+
+impl Secrets {
+    fn read(file: &Path) -> Result<Self> {
+        Ok(Self {
+            signing: Arc::new(read_token_secret(file)?),
+            untrimmed: read_untrimmed_token_secret(file).map(Arc::new),
+        })
+    }
 }
 
 /// State of the automatic renewal of the certificate for clients.
@@ -52,16 +73,19 @@ impl RenewalState {
     }
 
     /// Returns a warning about the dates of the certificate in use, unless its next renewal will mend them.
-    fn problem(&self, validity: Validity, now: Timestamp) -> Option<String> {
-        let problem = format!("the certificate in use {}", validity.problem(now)?);
+    fn problem(&self, validity: Validity, now: Timestamp) -> Option<Problem> {
+        const WHAT: &str = "the certificate in use";
         if self.has_own_authority {
-            Some(format!(
-                "{problem}: if its authority ends, too, remove both files of that and run `iris setup` again"
-            ))
-        } else {
-            // Some authorities issue certificates for only a few days.
-            self.failure().map(|_| problem)
+            // Certificates get shorter as the end of their authority comes near.
+            let text = format!("{WHAT} {}", validity.problem_within(CERTIFICATE_NOTICE_MS, now)?);
+            let remedy = "if its authority ends, too, remove both files of that and run `iris setup` again";
+            return Some(Problem::new(validity.severity(now), Subject::Certificate, &text, remedy));
         }
+        // Some authorities issue certificates for only a few days.
+        let is_in_doubt = self.failure().is_some() || now < validity.begins_at || validity.has_ended(now);
+        let remedy =
+            "nobody can connect without a valid certificate. See Certificate in the guide for operators";
+        validity.as_problem(WHAT, remedy, now).filter(|_| is_in_doubt)
     }
 }
 
@@ -80,52 +104,55 @@ impl<Files: Clone, Settings> InUse<Files, Settings> {
         Self { files: files.clone(), settings, validity: RwLock::new(validity) }
     }
 
-    /// Replaces the certificate in use by the one in `read`, which was read from its files after SIGHUP. If `read` is
-    /// an error, logs it and keeps the former certificate. `what` names the certificate in the log.
+    /// Replaces the certificate in use by one that was read from its files after SIGHUP. `what` names it in the log.
     fn renew(
         &self,
         what: &str,
-        read: Result<(Settings, Option<Validity>)>,
+        new: &Settings,
+        validity: Option<Validity>,
         replace: fn(&Settings, &Settings),
     ) {
-        match read {
-            Ok((new, validity)) => {
-                replace(&self.settings, &new);
-                *self.validity.write().unwrap_or_else(PoisonError::into_inner) = validity;
-                let ends = validity.map(|validity| date(validity.ends_at)).unwrap_or_default();
-                tracing::info!("SIGHUP: new connections get the {what} that ends on {ends}");
-            }
-            Err(error) => tracing::error!("SIGHUP: the {what} of before stays in use: {error:#}\n  {AGAIN}"),
-        }
+        replace(&self.settings, new);
+        *self.validity.write().unwrap_or_else(PoisonError::into_inner) = validity;
+        let ends = validity.map(|validity| date(validity.ends_at)).unwrap_or_default();
+        tracing::info!("SIGHUP: new connections get the {what} that ends on {ends}");
     }
 
     fn validity(&self) -> Option<Validity> {
         *self.validity.read().unwrap_or_else(PoisonError::into_inner)
     }
-
-    fn problem(&self, what: &str, now: Timestamp) -> Option<String> {
-        let problem = self.validity()?.problem(now)?;
-        Some(format!("the {what} {problem}: renew it, then send the server SIGHUP"))
-    }
 }
 
 impl Credentials {
-    /// Reads the certificates that the role of the process needs, their private keys and the token secret.
+    /// Reads the certificates that the role of the process needs, their private keys and the token secret. A certificate
+    /// that clients may refuse is taken, because there is no other, and is reported as a problem.
     pub(crate) fn read(config: &Config) -> Result<Self> {
-        let (role, secret) = (config.role, Arc::new(read_token_secret(&config.tokens.secret_file)?));
-        let read = if config.renews_certificate() { read_renewed_certificate } else { read_certificate };
-        let clients = |files| read(files).map(|read| InUse::new(files, read));
+        let role = config.role;
+        let secrets = Secrets::read(&config.tokens.secret_file)?;
+        let (clients, given) = match config.tls.as_ref().filter(|_| role.has_edge()) {
+            Some(files) if config.renews_certificate() => {
+                (Some(InUse::new(files, read_renewed_certificate(files)?)), None)
+            }
+            Some(files) => {
+                let (settings, chain) = read_chain(files)?;
+                let clients = InUse::new(files, (settings, chain.validity()));
+                (Some(clients), Some(RwLock::new(GivenCertificate::new(chain, expected_name(config)))))
+            }
+            None => (None, None),
+        };
         let nodes = |files| read_identity(files, role.in_certificate()).map(|read| InUse::new(files, read));
         Ok(Self {
-            clients: config.tls.as_ref().filter(|_| role.has_edge()).map(clients).transpose()?,
+            clients,
             nodes: config.cluster.as_ref().map(nodes).transpose()?,
             renewal: config.renews_certificate().then(|| RenewalState {
                 has_own_authority: config.own_authority.is_some(),
                 ..RenewalState::default()
             }),
+            given,
+            refused: RwLock::default(),
             role,
             tokens: config.tokens.clone(),
-            secret: RwLock::new(secret),
+            secrets: RwLock::new(secrets),
         })
     }
 
@@ -151,11 +178,6 @@ impl Credentials {
         self.clients.as_ref()?.validity()
     }
 
-    /// Returns `true` if the server has to get its first certificate before it can serve clients.
-    pub(crate) fn awaits_certificate(&self) -> bool {
-        self.renewal.is_some() && self.validity().is_none()
-    }
-
     /// Presents a renewed certificate to new connections of clients.
     pub(crate) fn present(&self, renewed: &TlsConfig, validity: Validity) {
         if let Some(clients) = &self.clients {
@@ -164,32 +186,75 @@ impl Credentials {
         }
     }
 
-    /// Returns the secret with which tokens are verified.
+    /// Returns the secret with which tokens are signed.
     pub(crate) fn secret(&self) -> Arc<TokenSecret> {
-        Arc::clone(&self.secret.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.secrets.read().unwrap_or_else(PoisonError::into_inner).signing)
     }
 
-    /// Reads certificates, private keys and token secret again. If a file cannot be used, logs the reason and keeps the
+    /// Calls `check` with the secret, and with its untrimmed form if the token is not signed with the first.
+    pub(crate) fn check_token<T>(
+        &self,
+        check: impl Fn(&TokenSecret) -> Result<T, TokenError>,
+    ) -> Result<T, TokenError> {
+        let Secrets { signing, untrimmed } =
+            self.secrets.read().unwrap_or_else(PoisonError::into_inner).clone();
+        match (check(&signing), untrimmed) {
+            (Err(TokenError::Signature), Some(untrimmed)) => check(&untrimmed),
+            (checked, _) => checked,
+        }
+    }
+
+    /// Reads certificates, private keys and token secret again. If a file cannot be used, reports the reason and keeps the
     /// former contents. Open connections are not affected.
     pub(crate) fn reload(&self) {
         if let Some(renewal) = &self.renewal {
             renewal.try_now.notify_one();
-        } else if let Some(clients) = &self.clients {
-            clients.renew("certificate", read_certificate(&clients.files), TlsConfig::replace);
         }
-        if let Some(nodes) = &self.nodes {
-            nodes.renew(
-                "node certificate",
-                read_identity(&nodes.files, self.role.in_certificate()),
-                Identity::replace,
-            );
-        }
-        match read_token_secret(&self.tokens.secret_file) {
-            Ok(new) => *self.secret.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(new),
-            Err(error) => {
-                tracing::error!("SIGHUP: the token secret of before stays in use: {error:#}\n  {AGAIN}");
+        // Held throughout, so that nobody who has read the log sees the problems of before.
+        let mut refused = self.refused.write().unwrap_or_else(PoisonError::into_inner);
+        refused.clear();
+        let results = [
+            ("certificate", self.reload_given()),
+            ("node certificate", self.reload_identity()),
+            ("token secret", self.reload_secrets()),
+        ];
+        for (what, result) in results {
+            if let Err(error) = result {
+                tracing::error!("SIGHUP: the {what} of before stays in use: {error:#}\n  {AGAIN}");
+                let text = format!("the new {what} is not used: {error:#}");
+                refused.push(Problem::warning(Subject::Reload, &text, AGAIN));
             }
         }
+    }
+
+    fn reload_given(&self) -> Result<()> {
+        // The process has no edge, or gets its certificate by itself.
+        let (Some(clients), Some(given)) = (&self.clients, &self.given) else { return Ok(()) };
+        let (settings, chain) = read_chain(&clients.files)?;
+        let validity = chain.validity();
+        let mut given = given.write().unwrap_or_else(PoisonError::into_inner);
+        *given = given
+            .replaced_by(chain, wall())
+            .map_err(|problem| anyhow!("{}\n  {}", problem.text, problem.remedy))?;
+        clients.renew("certificate", &settings, validity, TlsConfig::replace);
+        for problem in given.problems(wall()) {
+            tracing::warn!("{}: {}", problem.text, problem.remedy);
+        }
+        Ok(())
+    }
+
+    fn reload_identity(&self) -> Result<()> {
+        if let Some(nodes) = &self.nodes {
+            let (identity, validity) = read_identity(&nodes.files, self.role.in_certificate())?;
+            nodes.renew("node certificate", &identity, validity, Identity::replace);
+        }
+        Ok(())
+    }
+
+    fn reload_secrets(&self) -> Result<()> {
+        *self.secrets.write().unwrap_or_else(PoisonError::into_inner) =
+            Secrets::read(&self.tokens.secret_file)?;
+        Ok(())
     }
 
     /// Returns the time at which each certificate in use ends, with the name `clients` or `nodes` for its purpose.
@@ -201,29 +266,66 @@ impl Credentials {
             .filter_map(|(name, validity)| Some((name, validity?.ends_at)))
     }
 
-    /// Returns a warning for each certificate in use that has expired, expires soon, or is not valid yet. See
-    /// [`Validity::problem`].
-    pub(crate) fn certificate_problems(&self, now: Timestamp) -> impl Iterator<Item = String> {
-        let clients = match &self.renewal {
-            Some(renewal) => self.validity().and_then(|validity| renewal.problem(validity, now)),
-            None => self.clients.as_ref().and_then(|clients| clients.problem("certificate", now)),
-        };
-        clients
-            .into_iter()
-            .chain(self.nodes.as_ref().and_then(|nodes| nodes.problem("node certificate", now)))
+    /// Returns the problems of the certificates in use.
+    pub(crate) fn certificate_problems(&self, now: Timestamp) -> Vec<Problem> {
+        let given = self
+            .given
+            .as_ref()
+            .map(|given| given.read().unwrap_or_else(PoisonError::into_inner).problems(now));
+        let mut problems = given.unwrap_or_default();
+        problems.extend(self.renewal.as_ref().and_then(|renewal| renewal.problem(self.validity()?, now)));
+        problems.extend(
+            self.nodes
+                .as_ref()
+                .and_then(|nodes| nodes.validity()?.as_problem("the node certificate", RENEW, now)),
+        );
+        problems
+    }
+
+    /// Returns the problems of the certificates in use, of their renewal, and of the last reload.
+    pub(crate) fn problems(&self, now: Timestamp) -> Vec<Problem> {
+        let mut problems = self.refused.read().unwrap_or_else(PoisonError::into_inner).clone();
+        problems.extend(self.certificate_problems(now));
+        if let Some(renewal) = &self.renewal {
+            let remedy = "the authority has to reach port 443 of the server. Once you have removed the cause, \
+                          `systemctl reload iris` tries again at once";
+            if self.validity().is_none() {
+                problems.push(Problem::blocking(Subject::Certificate, "there is no certificate yet", remedy));
+            }
+            let failure = renewal.failure().map(|failure| format!("{NO_NEW_CERTIFICATE}: {failure}"));
+            problems.extend(failure.map(|text| Problem::warning(Subject::Certificate, &text, remedy)));
+        }
+        problems
     }
 }
 
 /// Reads a certificate and its private key, and checks that they belong together.
 pub(crate) fn read_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>)> {
+    read_chain(tls).map(|(settings, chain)| (settings, chain.validity()))
+}
+
+/// Does the same as [`read_certificate`], and returns the whole chain.
+pub(crate) fn read_chain(tls: &Tls) -> Result<(TlsConfig, Chain)> {
     const HOW: &str = "get a certificate for the server's name, or try `iris dev`, which makes its own";
-    let (certificate, key) = (&tls.certificate_file, &tls.key_file);
-    let chain = fs::read(certificate)
-        .with_context(|| format!("cannot read the certificate {}\n  {HOW}", certificate.display()))?;
-    let private = read_private(key, "private key", HOW)?;
-    let config = TlsConfig::from_pem(&chain, &private)
-        .with_context(|| format!("cannot use {} and {}", certificate.display(), key.display()))?;
-    Ok((config, Validity::of_pem(&chain)))
+    const CONVERT: &str =
+        "mend the file; `openssl x509`, `openssl pkey` and `openssl pkcs12 -nodes` convert other forms";
+    let certificate = tls.certificate_file.display();
+    let key = tls.key_file.display();
+    let text = read_pem(&tls.certificate_file)
+        .with_context(|| format!("cannot read the certificate {certificate}\n  {HOW}"))?;
+    let private = read_private_pem(&tls.key_file, "private key", HOW)?;
+    let chain =
+        Chain::of_pem(text.as_bytes()).map_err(|error| anyhow!("{certificate} {error}\n  {CONVERT}"))?;
+    match TlsConfig::from_pem(chain.to_pem().as_bytes(), private.as_bytes()) {
+        Ok(settings) => Ok((settings, chain)),
+        Err(TlsMaterialError::NoKey) => bail!("{key} holds no private key in PEM form\n  {CONVERT}"),
+        Err(TlsMaterialError::Unusable(rustls::Error::InconsistentKeys(_))) => {
+            bail!(
+                "{key} is not the key of the certificate in {certificate}\n  mend the files: take both from the same renewal"
+            )
+        }
+        Err(error) => bail!("cannot use {certificate} and {key}: {error}"),
+    }
 }
 
 /// Reads the certificate that the server has got by itself. If that fails, the server starts without one and gets another.
@@ -240,14 +342,13 @@ fn read_renewed_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>)> 
 /// the certificate has the node's name and allows these roles.
 pub(crate) fn read_identity(cluster: &Cluster, roles: &[NodeRole]) -> Result<(Identity, Option<Validity>)> {
     const HOW: &str = "copy the files that `iris admin certs` has made for this node";
-    let read = |file| {
-        fs::read(file)
-            .with_context(|| format!("cannot read the certificate {}\n  {HOW}", Path::display(file)))
+    let read = |file: &Path| {
+        read_pem(file).with_context(|| format!("cannot read the certificate {}\n  {HOW}", file.display()))
     };
     let (authorities, chain) = (read(&cluster.ca_file)?, read(&cluster.certificate_file)?);
-    let key = read_private(&cluster.key_file, "private key", HOW)?;
+    let key = read_private_pem(&cluster.key_file, "private key", HOW)?;
     let file = cluster.certificate_file.display();
-    let identity = match Identity::from_pem(&authorities, &chain, &key) {
+    let identity = match Identity::from_pem(authorities.as_bytes(), chain.as_bytes(), key.as_bytes()) {
         Ok(identity) => identity,
         Err(error) => bail!(
             "cannot use {file} with {} and {}: {error}\n  {HOW}",
@@ -264,5 +365,5 @@ pub(crate) fn read_identity(cluster: &Cluster, roles: &[NodeRole]) -> Result<(Id
             "{file} does not allow the role {role}\n  give another --role, or issue a certificate for this one"
         );
     }
-    Ok((identity, Validity::of_pem(&chain)))
+    Ok((identity, Validity::of_pem(chain.as_bytes())))
 }

@@ -7,6 +7,7 @@ mod checks;
 mod connections;
 mod credentials;
 mod data;
+mod running;
 mod served;
 mod verify;
 
@@ -95,6 +96,8 @@ pub(crate) struct Places {
     pub(crate) tls: Option<Tls>,
     /// `true` if the server gets and renews that certificate by itself.
     renews_certificate: bool,
+    /// The name that this certificate has to have, if it is known.
+    name: Option<String>,
     pub(crate) cluster: Option<Cluster>,
     pub(crate) tokens: Tokens,
     pub(crate) proxies: Proxies,
@@ -142,6 +145,7 @@ impl Places {
             missing_data: data::missing(&config),
             witness: data::witness(&config),
             renews_certificate: config.renews_certificate(),
+            name: crate::certificate::expected_name(&config),
             backup: config.backup,
             tls: config.tls,
             cluster: config.cluster,
@@ -206,6 +210,7 @@ pub(crate) fn run(arguments: &Doctor) -> Result<()> {
         }
         None => {}
     }
+    running::add_problems(&mut findings, &arguments.server.configuration()?, places.is_running);
     for finding in &findings {
         iris_console::print(format_args!("{finding}\n"))?;
     }

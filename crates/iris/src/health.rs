@@ -1,6 +1,15 @@
-//! HTTP pages for operators: health, readiness, metrics and statistics. They only read the server's state.
+//! HTTP pages for operators: health, readiness, problems, metrics and statistics. They only read the server's state.
 
+mod checks;
+mod contacts;
+mod database;
+mod exchange;
+mod monitor;
+
+use std::io::{self, Read as _, Write as _};
+use std::net::{SocketAddr, TcpStream};
 use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 
 use axum::Router;
 use axum::extract::State;
@@ -9,17 +18,28 @@ use axum::response::IntoResponse;
 use axum::routing::get;
 use iris_core::Core;
 use iris_edge::Edge;
-use iris_peer::{EdgeLinks, LinkStatus};
+use iris_peer::{EdgeLinks, Node};
 use iris_store_local::LocalEngine;
 
+pub(crate) use self::checks::of_configuration;
+pub(crate) use self::exchange::report_handler;
+pub(crate) use self::monitor::monitor;
 use crate::clock::wall;
-use crate::credentials::{Credentials, NO_NEW_CERTIFICATE, RenewalState};
+use crate::config::Config;
+use crate::credentials::Credentials;
 use crate::notifications::Outcomes;
+use crate::problem::{Problem, Severity};
 use crate::status::{Phase, Status};
+
+/// Time limit for each step of [`read_page`].
+const PAGE_TIME_LIMIT: Duration = Duration::from_secs(5);
 
 /// Sources of the values on the HTTP pages for operators.
 #[derive(Clone)]
 pub(crate) struct Health {
+    pub(crate) config: Arc<Config>,
+    /// This process as a node. `None` outside a cluster.
+    pub(crate) node: Option<Node>,
     pub(crate) status: Arc<Status>,
     pub(crate) credentials: Arc<Credentials>,
     /// Links of this process's edge to the cores of a cluster. `None` without an edge or outside a cluster.
@@ -38,64 +58,63 @@ pub(crate) fn router(health: Health) -> Router {
     Router::new()
         .route("/healthz", get(async || "alive\n"))
         .route("/readyz", get(ready))
+        .route("/problems", get(problems))
         .route("/metrics", get(metrics))
         .route("/stats", get(statistics))
         .with_state(health)
 }
 
 /// Returns the status code and the first line of the page `/readyz`.
-pub(crate) fn readiness(health: &Health) -> (StatusCode, &'static str) {
-    let links = health.links.as_ref().map(|links| links.status());
-    let is_in_doubt =
-        health.cores.iter().filter_map(|core| core.cluster()).any(|cluster| cluster.is_in_doubt);
-    match health.status.phase() {
-        Phase::Serving | Phase::ReadOnly if health.credentials.awaits_certificate() => {
-            (StatusCode::SERVICE_UNAVAILABLE, "waiting: there is no certificate yet\n")
+///
+/// A load balancer takes out a node that is not ready. So that is only for a node that can serve nobody: a problem that all
+/// nodes share must not stop a service that still works.
+pub(crate) fn readiness(health: &Health, problems: &[Problem]) -> (StatusCode, String) {
+    let blocking = problems.iter().find(|problem| problem.blocks_node);
+    let reason = match (health.status.phase(), blocking) {
+        (Phase::Starting, _) if health.cores.is_empty() => "starting: no core has answered".to_owned(),
+        (Phase::Starting, _) => "starting: replaying the log".to_owned(),
+        (Phase::Draining, _) => "draining".to_owned(),
+        (Phase::StandingBy, _) => {
+            "standing by: this core serves only after the loss of its region".to_owned()
         }
-        Phase::Serving if is_in_doubt => {
-            (StatusCode::SERVICE_UNAVAILABLE, "waiting: this core cannot write its heartbeats\n")
+        (_, Some(problem)) => format!("waiting: {}", problem.text),
+        (Phase::Waiting, None) => "waiting: the database completes no commit".to_owned(),
+        (Phase::ReadOnly, None) => {
+            return (StatusCode::OK, "ready, but the disk is nearly full: sends are refused".to_owned());
         }
-        Phase::Serving | Phase::ReadOnly if links.is_some_and(|links| links.vnodes_with_owner == 0) => {
-            (StatusCode::SERVICE_UNAVAILABLE, "waiting: no core serves this edge\n")
-        }
-        Phase::Starting if health.cores.is_empty() => {
-            (StatusCode::SERVICE_UNAVAILABLE, "starting: no core has answered\n")
-        }
-        Phase::Serving => (StatusCode::OK, "ready\n"),
-        Phase::ReadOnly => (StatusCode::OK, "ready, but the disk is nearly full: sends are refused\n"),
-        Phase::Waiting => (StatusCode::SERVICE_UNAVAILABLE, "waiting: the database does not answer\n"),
-        Phase::Starting => (StatusCode::SERVICE_UNAVAILABLE, "starting: replaying the log\n"),
-        Phase::Draining => (StatusCode::SERVICE_UNAVAILABLE, "draining\n"),
-    }
+        (Phase::Serving, None) => return (StatusCode::OK, "ready".to_owned()),
+    };
+    (StatusCode::SERVICE_UNAVAILABLE, reason)
 }
 
+/// Returns the status code and the body of a page of the server whose `admin.listen` is `address`.
+pub(crate) fn read_page(address: SocketAddr, path: &str) -> io::Result<(u16, String)> {
+    let mut stream = TcpStream::connect_timeout(&address, PAGE_TIME_LIMIT)?;
+    stream.set_read_timeout(Some(PAGE_TIME_LIMIT))?;
+    stream.write_all(format!("GET {path} HTTP/1.0\r\n\r\n").as_bytes())?;
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer)?;
+    let page = answer
+        .split_once("\r\n\r\n")
+        .and_then(|(head, body)| Some((head.split(' ').nth(1)?.parse().ok()?, body.to_owned())));
+    page.ok_or_else(|| io::Error::other("the answer is not HTTP"))
+}
+
+/// Lists the problems behind the first line. Notices are left out, so that a server that works as configured says only `ready`.
 async fn ready(State(health): State<Health>) -> impl IntoResponse {
-    let (code, text) = readiness(&health);
-    let (links, now) = (health.links.as_ref().map(|links| links.status()), wall());
-    let backups = health
-        .status
-        .backups()
-        .into_iter()
-        .flat_map(|state| [state.backup_problem(now), state.check_problem(now)]);
-    let renewal = health.credentials.renewal().and_then(RenewalState::failure);
-    // The server is ready even if its certificate ends soon, so the status code is unchanged and the problem is only
-    // mentioned in the text.
-    // The same holds while the vnodes of one core move: all other edges are in the same state.
-    let problems = health
-        .credentials
-        .certificate_problems(now)
-        .chain(renewal.map(|failure| format!("{NO_NEW_CERTIFICATE}: {failure}")))
-        .chain(links.and_then(without_owner))
-        .chain(backups.flatten());
-    (code, problems.fold(text.to_owned(), |text, problem| text + &problem + "\n"))
+    let problems = health.problems(wall());
+    let (code, first) = readiness(&health, &problems);
+    let mut page = format!("{first}\n");
+    for problem in problems.iter().filter(|problem| problem.severity != Severity::Notice) {
+        if !(problem.blocks_node && first.ends_with(&problem.text)) {
+            page += &format!("{problem}\n");
+        }
+    }
+    (code, page)
 }
 
-/// Returns a warning for `/readyz` if some vnodes have no owner. Returns `None` if all have one. Also returns `None` if
-/// none has, because the page then reports that the edge is not ready.
-fn without_owner(LinkStatus { vnodes, vnodes_with_owner, .. }: LinkStatus) -> Option<String> {
-    (1..vnodes)
-        .contains(&vnodes_with_owner)
-        .then(|| format!("{} of {vnodes} vnodes have no owner", vnodes - vnodes_with_owner))
+async fn problems(State(health): State<Health>) -> impl IntoResponse {
+    axum::Json(health.problems(wall()))
 }
 
 async fn statistics(State(health): State<Health>) -> impl IntoResponse {

@@ -21,8 +21,8 @@ use tokio_rustls::TlsConnector;
 pub(crate) type Authorities = Vec<CertificateDer<'static>>;
 
 pub(crate) fn read_authorities(file: &Path) -> Result<Authorities> {
-    CertificateDer::pem_file_iter(file)
-        .and_then(Iterator::collect)
+    iris_server_files::read_pem(file)
+        .and_then(|pem| Ok(CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>()?))
         .with_context(|| format!("cannot read {}", file.display()))
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use iris_client::InvitationSecret;
 use iris_server_files::read_private;
-use iris_types::{ErrorCode, UserId};
+use iris_types::{ErrorCode, UserId, pasted};
 use iris_worker::account::{AccountCall, AccountRefusal, SecretHash};
 
 use crate::config::Config;
@@ -45,7 +45,7 @@ pub(crate) async fn set_key(
 /// Reads the secret from a file that has an invitation link, or only the text behind its `&key=`.
 pub(crate) fn read_secret(file: &Path) -> Result<InvitationSecret> {
     let bytes = read_private(file, "invitation link", "save the whole link in it")?;
-    secret_in(str::from_utf8(&bytes).unwrap_or_default()).with_context(|| {
+    secret_in(&pasted::text(&bytes)?).with_context(|| {
         format!(
             "{} has no invitation key: save the whole link in it, with the 52 characters behind {KEY_SUFFIX}",
             file.display()
@@ -55,7 +55,7 @@ pub(crate) fn read_secret(file: &Path) -> Result<InvitationSecret> {
 
 /// Returns the secret at the end of a link. Mail programs break long links, so white space is ignored.
 fn secret_in(link: &str) -> Option<InvitationSecret> {
-    InvitationSecret::parse(link.trim_start_matches('\u{feff}').rsplit('=').next()?)
+    InvitationSecret::parse(link.rsplit('=').next()?)
 }
 
 #[cfg(test)]

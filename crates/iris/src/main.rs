@@ -36,6 +36,8 @@ mod organisation;
 mod overview;
 mod owner;
 mod ownerless;
+mod peer_reports;
+mod problem;
 mod recovery;
 mod recovery_file;
 mod renewal;

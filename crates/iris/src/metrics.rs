@@ -16,6 +16,7 @@ use rustix::time::{ClockId, clock_gettime};
 use self::page::{Page, labelled, plain};
 use crate::clock::wall;
 use crate::health::{Health, readiness};
+use crate::problem::{Severity, Subject};
 use crate::status::Phase;
 
 /// Media type of the page.
@@ -40,6 +41,7 @@ impl fmt::Debug for Metrics {
 impl Collector for Metrics {
     fn encode(&self, encoder: DescriptorEncoder<'_>) -> fmt::Result {
         let (page, health) = (&mut Page(encoder), &self.0);
+        problems(page, health)?;
         process(page, health)?;
         backups(page, health)?;
         disk(page, health)?;
@@ -54,17 +56,34 @@ impl Collector for Metrics {
     }
 }
 
+/// Counts only the problems that this node finds itself, so that one problem raises no alert for each node that hears of it.
+fn problems(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let problems = health.own_problems(wall());
+    page.gauge(
+        "iris_ready",
+        "Is 1 if /readyz says that the process is ready.",
+        plain([u64::from(readiness(health, &problems).0.is_success())]),
+    )?;
+    let mut samples = Vec::new();
+    for (subject, subject_name) in Subject::NAMES {
+        for (severity, severity_name) in Severity::NAMES {
+            let count =
+                problems.iter().filter(|one| one.subject == subject && one.severity == severity).count();
+            samples.push((
+                vec![("subject", subject_name.to_owned()), ("severity", severity_name.to_owned())],
+                count,
+            ));
+        }
+    }
+    page.gauge("iris_problems", "Problems that this node has found. /problems describes them.", samples)
+}
+
 fn process(page: &mut Page<'_>, health: &Health) -> fmt::Result {
     let (phase, now) = (health.status.phase(), wall());
     page.gauge(
         "iris_version",
         "Is 1, with the version of Iris as a label.",
         labelled("version", [(env!("CARGO_PKG_VERSION"), 1_u64)]),
-    )?;
-    page.gauge(
-        "iris_ready",
-        "Is 1 if /readyz says that the process is ready.",
-        plain([u64::from(readiness(health).0.is_success())]),
     )?;
     let phases = Phase::NAMES.map(|(one, name)| (name, u64::from(one == phase)));
     page.gauge("iris_phase", "Is 1 for the phase in which the process is.", labelled("phase", phases))?;

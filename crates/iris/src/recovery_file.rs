@@ -8,6 +8,7 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use iris_client::RecoveryKey;
 use iris_server_files::{random, read_private, write_private};
+use iris_types::pasted;
 use zeroize::Zeroizing;
 
 /// Returns the key in `file`. A missing file is first created with a new key, readable only by its owner. Programs that
@@ -17,8 +18,7 @@ pub(crate) fn read_or_create(file: &Path) -> Result<RecoveryKey> {
         create(&std::path::absolute(file)?).with_context(|| format!("cannot create {}", file.display()))?;
     }
     let bytes = read_private(file, "recovery key", "")?;
-    RecoveryKey::parse(str::from_utf8(&bytes).unwrap_or_default())
-        .with_context(|| format!("in {}", file.display()))
+    RecoveryKey::parse(&pasted::text(&bytes)?).with_context(|| format!("in {}", file.display()))
 }
 
 fn create(file: &Path) -> Result<()> {

@@ -105,7 +105,8 @@ async fn serve(
     let credentials = Arc::new(Credentials::read(config)?);
     let (reports, mut reported) = mpsc::channel(64);
     let on_failure = failure_handler(reports.clone());
-    let node = ClusterNode::open(config, &credentials, (clock_of_the_core(), Arc::clone(&on_failure)))?;
+    let node =
+        ClusterNode::open(config, &credentials, &status, (clock_of_the_core(), Arc::clone(&on_failure)))?;
     let inboxes = edge::inboxes(config)?;
     let storage = config.role.has_core().then(|| Storage::open_to_serve(config)).transpose()?;
     let renewal = Renewal::prepare(config, &credentials)?;
@@ -126,6 +127,8 @@ async fn serve(
 
     let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
     let health = Arc::new(Health {
+        config: Arc::new(config.clone()),
+        node: links.node.clone(),
         status: Arc::clone(&status),
         credentials: Arc::clone(&credentials),
         links: links.edge.clone(),
@@ -305,7 +308,7 @@ async fn run_until_stopped(
             _ = summaries.tick() => edge.into_iter().for_each(edge::log_refusals),
             _ = reminders.tick() => {
                 for problem in credentials.certificate_problems(wall()) {
-                    tracing::warn!("{problem}");
+                    tracing::warn!("{}: {}", problem.text, problem.remedy);
                 }
             }
         }

@@ -1,12 +1,14 @@
 //! The state of the server, as operators see it.
 
-use std::sync::Mutex;
-use std::sync::PoisonError;
+use std::collections::BTreeMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use iris_store_postgres::Replication;
 
 use crate::backup::{BackupRequests, BackupState};
+use crate::peer_reports::PeerReports;
+use crate::problem::{Problem, Subject};
 
 /// State of a running server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,16 +22,19 @@ pub(crate) enum Phase {
     Waiting,
     /// The server is stopping. It is not ready.
     Draining,
+    /// The core waits beside the recovery copy of its region, and serves nobody.
+    StandingBy,
 }
 
 impl Phase {
     /// All phases, with their names in metrics.
-    pub(crate) const NAMES: [(Self, &str); 5] = [
+    pub(crate) const NAMES: [(Self, &str); 6] = [
         (Self::Starting, "starting"),
         (Self::Serving, "serving"),
         (Self::ReadOnly, "read_only"),
         (Self::Waiting, "waiting"),
         (Self::Draining, "draining"),
+        (Self::StandingBy, "standing_by"),
     ];
 }
 
@@ -45,6 +50,9 @@ pub(crate) struct Status {
     /// State of the scheduled backups. `None` if there is no schedule.
     backups: Mutex<Option<BackupState>>,
     pub(crate) backup_requests: BackupRequests,
+    /// Problems that only one thread can see, by their subject.
+    posted: Mutex<BTreeMap<Subject, Vec<Problem>>>,
+    reports: Mutex<PeerReports>,
 }
 
 impl Status {
@@ -55,7 +63,23 @@ impl Status {
             slow_commit: Mutex::default(),
             backups: Mutex::new(None),
             backup_requests: BackupRequests::default(),
+            posted: Mutex::default(),
+            reports: Mutex::default(),
         }
+    }
+
+    /// Replaces the posted problems about `subject`. Each subject has one thread that posts.
+    pub(crate) fn post(&self, subject: Subject, problems: impl IntoIterator<Item = Problem>) {
+        let problems = problems.into_iter().collect();
+        self.posted.lock().unwrap_or_else(PoisonError::into_inner).insert(subject, problems);
+    }
+
+    pub(crate) fn posted(&self) -> Vec<Problem> {
+        self.posted.lock().unwrap_or_else(PoisonError::into_inner).values().flatten().cloned().collect()
+    }
+
+    pub(crate) fn reports(&self) -> MutexGuard<'_, PeerReports> {
+        self.reports.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub(crate) fn backups(&self) -> Option<BackupState> {

@@ -322,7 +322,7 @@ pub(crate) fn master_key(config: &config::Storage) -> Result<MasterKey> {
         (None, Some(name)) => {
             let text = std::env::var(name)
                 .with_context(|| format!("the master key is not in the environment variable {name}"))?;
-            parse_master_key(text.trim().as_bytes(), &format!("the environment variable {name}"))?
+            parse_master_key(text.as_bytes(), &format!("the environment variable {name}"))?
         }
         (None, None) => {
             bail!("storage.master_key_file or storage.master_key_environment has to name the master key")

@@ -258,9 +258,12 @@ fn vnodes_move_between_workers_of_one_process_and_one_that_loses_its_log_starts_
 }
 
 #[test]
-fn server_without_a_cluster_says_that_it_has_no_cores_to_show() {
+fn server_without_a_cluster_shows_its_problems_but_has_no_cores_to_drain() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(folder.path());
-    let (code, _, errors) = run(iris().args(["admin", "status", "--dir"]).arg(server.directory()));
+    let (code, status, _) =
+        run(iris().args(["admin", "status", "--until-settled", "--dir"]).arg(server.directory()));
+    assert!(code == Some(0) && status.contains("the server makes no backups"), "{status}");
+    let (code, _, errors) = run(iris().args(["admin", "drain", "this", "--dir"]).arg(server.directory()));
     assert!(code == Some(1) && errors.contains("not a member of a cluster"), "{errors}");
 }

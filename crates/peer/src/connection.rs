@@ -17,7 +17,7 @@ use tokio::sync::Notify;
 use tokio::time::{sleep, timeout};
 use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
 
-use crate::identity::{ALPN_OF_CORES, ALPN_OF_EDGES, ALPN_OF_QUESTIONS};
+use crate::identity::{ALPN_OF_CORES, ALPN_OF_EDGES, ALPN_OF_QUESTIONS, ALPN_OF_REPORTS};
 use crate::names::{NodeNames, NodeRole};
 use crate::node::Node;
 use crate::write_pace::WritePace;
@@ -153,6 +153,8 @@ pub(crate) async fn accept(node: &Node, socket: TcpStream) -> Result<(Stream, No
     let role = match stream.get_ref().1.alpn_protocol() {
         Some(ALPN_OF_EDGES) => NodeRole::Edge,
         Some(ALPN_OF_CORES | ALPN_OF_QUESTIONS) => NodeRole::Core,
+        Some(ALPN_OF_REPORTS) if name_of(node, &stream, NodeRole::Core).is_ok() => NodeRole::Core,
+        Some(ALPN_OF_REPORTS) => NodeRole::Edge,
         _ => return Err(PeerError::Protocol),
     };
     let name = name_of(node, &stream, role)?;

@@ -10,7 +10,8 @@ use iris_cluster::frame::hello::Hello;
 use iris_cluster::{BetweenCores, CoreEnd, EdgeLink, EdgeQueue, LinkError, LinkedCore, Routed, ToEdge};
 use iris_types::Monotonic;
 use iris_types::limits::{
-    ACCEPT_PAUSE_MS, CORES_MAX, EDGES_MAX, LINK_HANDSHAKES_MAX, LINK_REFUSAL_LOG_MS, LOST_EDGE_MS_MAX,
+    ACCEPT_PAUSE_MS, CORES_MAX, EDGES_MAX, HEALTH_NODES_MAX, LINK_HANDSHAKES_MAX, LINK_REFUSAL_LOG_MS,
+    LOST_EDGE_MS_MAX,
 };
 use iris_types::placement::VnodeCount;
 use tokio::net::{TcpListener, TcpStream};
@@ -20,10 +21,10 @@ use tokio::time::sleep;
 
 use crate::connection::{self, End, PeerError, Stream};
 use crate::handshakes::to_evict;
-use crate::identity::ALPN_OF_QUESTIONS;
+use crate::identity::{ALPN_OF_QUESTIONS, ALPN_OF_REPORTS};
 use crate::names::NodeRole;
 use crate::node::{Node, Tasks, Thread, lock};
-use crate::question::{self, QuestionHandler};
+use crate::question::{self, QuestionHandler, ReportHandler};
 use crate::versions::{LinkedNode, Listing, Versions};
 
 /// Configuration of a [`CoreListener`].
@@ -34,6 +35,7 @@ pub struct CoreListenerConfig {
     /// Callback for each message received from another core. It runs on the listener's thread, and must not block.
     pub on_message: Arc<dyn Fn(Vec<u8>) + Send + Sync>,
     pub on_question: QuestionHandler,
+    pub on_report: ReportHandler,
 }
 
 /// Listener that accepts a core's connections from edges and other cores, and serves them on its own thread. They all
@@ -48,6 +50,8 @@ struct Shared {
     /// Semaphore that limits the connections from edges to `EDGES_MAX`. `cores` does the same for those from cores.
     edges: Semaphore,
     cores: Semaphore,
+    /// Semaphore that limits the exchanges of health reports, so that they never take the place of a link.
+    reports: Semaphore,
     refusals: Mutex<Refusals>,
 }
 
@@ -74,7 +78,9 @@ impl CoreListener {
             TcpListener::from_std(socket)?
         };
         let (edges, cores) = (Semaphore::new(EDGES_MAX), Semaphore::new(CORES_MAX));
-        let shared = Shared { config, tasks: tasks.clone(), edges, cores, refusals: Mutex::default() };
+        let reports = Semaphore::new(HEALTH_NODES_MAX);
+        let shared =
+            Shared { config, tasks: tasks.clone(), edges, cores, reports, refusals: Mutex::default() };
         tasks.spawn(Arc::new(shared).listen(listener));
         Ok(Self { _thread: thread })
     }
@@ -111,13 +117,21 @@ impl Shared {
     }
 
     async fn serve(self: Arc<Self>, stream: Stream, address: SocketAddr, role: NodeRole, name: String) {
+        let is_report = stream.get_ref().1.alpn_protocol() == Some(ALPN_OF_REPORTS);
         let (room, most) = match role {
+            _ if is_report => (&self.reports, HEALTH_NODES_MAX),
             NodeRole::Edge => (&self.edges, EDGES_MAX),
             NodeRole::Core => (&self.cores, CORES_MAX),
         };
         let Ok(place) = room.try_acquire() else {
             return self.log_refusal(address, &PeerError::TooMany(most));
         };
+        if is_report {
+            let handler = Arc::clone(&self.config.on_report);
+            // The other node notices a failure, and asks again.
+            let _ = question::answer(stream, Arc::new(move |report| handler(&name, report))).await;
+            return;
+        }
         if stream.get_ref().1.alpn_protocol() == Some(ALPN_OF_QUESTIONS) {
             if let Err(error) = question::answer(stream, Arc::clone(&self.config.on_question)).await {
                 tracing::warn!("a question of the core {name} at {address} is not answered: {error}");

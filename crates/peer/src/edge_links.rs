@@ -113,6 +113,12 @@ impl EdgeLinks {
         self.shared.change(work);
     }
 
+    /// Returns the addresses of the cores to which this edge is linked, or tries to connect.
+    #[must_use]
+    pub fn addresses(&self) -> Vec<String> {
+        lock(&self.shared.state).dialled.iter().cloned().collect()
+    }
+
     #[must_use]
     pub fn status(&self) -> LinkStatus {
         let state = lock(&self.shared.state);

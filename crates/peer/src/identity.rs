@@ -18,6 +18,8 @@ pub const ALPN_OF_EDGES: &[u8] = b"iris-peer/1";
 pub const ALPN_OF_CORES: &[u8] = b"iris-cores/1";
 /// Protocol name (ALPN) in the TLS handshake of a connection on which a core asks another one a single question.
 pub(crate) const ALPN_OF_QUESTIONS: &[u8] = b"iris-question/1";
+/// Protocol name (ALPN) in the TLS handshake of a connection on which any node and a core exchange their health reports.
+pub(crate) const ALPN_OF_REPORTS: &[u8] = b"iris-health/1";
 
 /// Certificate and key of this node, and the authorities that it trusts. Clones share them, so [`Self::replace`] applies to
 /// all clones.
@@ -82,7 +84,8 @@ impl Identity {
             .with_client_cert_verifier(verifier)
             .with_single_cert(chain, key)?;
         // The first of these that the other end offers is chosen.
-        server.alpn_protocols = [ALPN_OF_QUESTIONS, ALPN_OF_EDGES, ALPN_OF_CORES].map(<[u8]>::to_vec).into();
+        server.alpn_protocols =
+            [ALPN_OF_REPORTS, ALPN_OF_QUESTIONS, ALPN_OF_EDGES, ALPN_OF_CORES].map(<[u8]>::to_vec).into();
         server.session_storage = Arc::new(NoServerSessionStorage {});
         server.send_tls13_tickets = 0;
         Ok(Self(Arc::new(RwLock::new(Arc::new(Settings { names, server: Arc::new(server), edge, core })))))
@@ -107,11 +110,11 @@ impl Identity {
 }
 
 impl Settings {
-    /// Returns the TLS settings with which this core asks another one a question. They also offer the protocol between
-    /// cores, so that a core of release 0.2 completes the handshake, and thereby proves its name.
-    pub(crate) fn client_for_questions(&self) -> Arc<ClientConfig> {
-        let mut client = ClientConfig::clone(&self.core);
-        client.alpn_protocols.insert(0, ALPN_OF_QUESTIONS.to_vec());
+    /// Returns the TLS settings with which this node asks a core a question in `protocol`. They also offer the usual
+    /// protocol of `role`, so that a core of release 0.2 completes the handshake, and thereby proves its name.
+    pub(crate) fn client_for_questions(&self, role: NodeRole, protocol: &[u8]) -> Arc<ClientConfig> {
+        let mut client = ClientConfig::clone(&self.client(role));
+        client.alpn_protocols.insert(0, protocol.to_vec());
         Arc::new(client)
     }
 

@@ -5,7 +5,8 @@
 //! - [`EdgeLinks`]: the links of an edge to all cores of a cell. [`CellLinks`]: those to all cells.
 //! - [`CoreListener`]: accepts the connections of edges and of other cores.
 //! - [`CoreSender`]: sends messages from one core to others.
-//! - [`ask`]: puts one question to another core. [`Versions`]: the versions of this node and of the connected ones.
+//! - [`ask`]: puts one question to another core. [`exchange_reports`]: the same for health reports, from any node.
+//! - [`Versions`]: the versions of this node and of the connected ones.
 //!
 //! Links, listener and sender each have one thread, which ends when the value is dropped.
 
@@ -29,5 +30,5 @@ pub use edge_links::{EdgeLinks, LinkStatus};
 pub use identity::{ALPN_OF_CORES, ALPN_OF_EDGES, Identity, IdentityError};
 pub use names::{NodeNames, NodeRole};
 pub use node::Node;
-pub use question::{QuestionHandler, Reply, ask};
+pub use question::{QuestionHandler, Reply, ReportHandler, ask, exchange_reports};
 pub use versions::{LinkedNode, Versions};

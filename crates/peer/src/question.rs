@@ -1,4 +1,5 @@
-//! A single question from one core to another, and its answer. Both are opaque bytes.
+//! A single question to a core, and its answer. Both are opaque bytes. Only cores may ask about upgrades, but every node
+//! may exchange health reports.
 //!
 //! Each question has a connection of its own, without a greeting, so that it works between any two versions. The question
 //! and the answer end where their sender closes its half of the connection.
@@ -12,12 +13,15 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::time::timeout;
 
 use crate::connection::{self, PeerError, Stream};
-use crate::identity::ALPN_OF_QUESTIONS;
+use crate::identity::{ALPN_OF_QUESTIONS, ALPN_OF_REPORTS};
 use crate::names::NodeRole;
 use crate::node::Node;
 
 /// Function that returns the answer to a question of another core. It runs on a thread of its own, and may block.
 pub type QuestionHandler = Arc<dyn Fn(&[u8]) -> Vec<u8> + Send + Sync>;
+
+/// Function that takes the name of another node and its health report, and returns the report of this core.
+pub type ReportHandler = Arc<dyn Fn(&str, &[u8]) -> Vec<u8> + Send + Sync>;
 
 /// Reply of a core that was asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,11 +37,34 @@ pub struct Reply {
 /// # Errors
 /// The reason for which there is no reply. The core may have got the question.
 pub async fn ask(node: &Node, address: &str, question: &[u8]) -> io::Result<Reply> {
+    ask_in(ALPN_OF_QUESTIONS, node, NodeRole::Core, address, question).await
+}
+
+/// Gives the core at `address` the health report of this node, which has `role`, and waits for the core's as [`ask`] does.
+///
+/// # Errors
+/// The reason for which there is no reply.
+pub async fn exchange_reports(
+    node: &Node,
+    role: NodeRole,
+    address: &str,
+    report: &[u8],
+) -> io::Result<Reply> {
+    ask_in(ALPN_OF_REPORTS, node, role, address, report).await
+}
+
+async fn ask_in(
+    protocol: &[u8],
+    node: &Node,
+    role: NodeRole,
+    address: &str,
+    question: &[u8],
+) -> io::Result<Reply> {
     let exchange = async {
-        let client = node.identity.current().client_for_questions();
+        let client = node.identity.current().client_for_questions(role, protocol);
         let mut stream = connection::connect_with(node, client, address).await?;
         let name = connection::name_of(node, &stream, NodeRole::Core)?;
-        if stream.get_ref().1.alpn_protocol() != Some(ALPN_OF_QUESTIONS) {
+        if stream.get_ref().1.alpn_protocol() != Some(protocol) {
             return Ok(Reply { name, answer: None });
         }
         write(&mut stream, question).await?;

@@ -10,7 +10,7 @@ use iris_cluster::frame::hello::Build;
 use iris_cluster::{CoreLink, EdgeLink, LinkedCore, Routed, ToCore, ToEdge};
 use iris_peer::{
     CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Identity, Node, NodeNames, NodeRole, Versions,
-    ask,
+    ask, exchange_reports,
 };
 use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, CORE_QUESTION_BYTES_MAX};
 use iris_types::placement::VnodeCount;
@@ -88,6 +88,7 @@ fn core(node: &Node, address: &str) -> Core {
         core: Arc::new(Workers { edges: edges.0, disconnected: disconnected.0, routed: routed.0 }),
         on_message: Arc::new(move |message| drop(messages.0.send(message))),
         on_question: Arc::new(|question| question.repeat(2)),
+        on_report: Arc::new(|name, report| [name.as_bytes(), report].concat()),
     };
     let address = socket.local_addr().unwrap().to_string();
     let listener = CoreListener::start(socket, config).unwrap();
@@ -199,6 +200,17 @@ fn question_gets_its_answer_up_to_the_limit() {
     assert!(reply.name == "one" && reply.answer == Some(half.repeat(2)));
     let error = runtime.block_on(ask(&node, &core.address, &[&half[..], &[7]].concat())).unwrap_err();
     assert!(error.to_string().contains("too long"), "{error}");
+}
+
+#[test]
+fn report_comes_with_the_name_of_its_node_and_makes_no_link() {
+    let node = node();
+    let core = core(&node, "127.0.0.1:0");
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let reply =
+        runtime.block_on(exchange_reports(&node, NodeRole::Edge, &core.address, b" is well")).unwrap();
+    assert_eq!(reply.answer.unwrap(), b"one is well");
+    assert!(core.edges.try_recv().is_err());
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! `iris admin status`, `move` and `drain`: show the state of a cluster, pin a vnode to a core, and move all vnodes off
+//! `iris admin status`, `move` and `drain`: show the state of a server or a cluster, pin a vnode to a core, and move all vnodes off
 //! a core.
 
 use std::fmt::Write as _;
@@ -18,6 +18,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{AdminRequest, ask};
 use crate::cli::{self, ServerSelection};
+use crate::peer_reports::NodeSummary;
+use crate::problem::{Problem, Severity};
 
 /// Pause between two requests for a core's report, while a command waits for vnodes to move.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -29,8 +31,11 @@ const LOOKS: u32 = 6_000;
 const SETTLED_REPORTS: u128 = 2 * HEARTBEAT_MS as u128 / PAUSE.as_millis();
 
 /// The cluster as one core sees it. `iris admin status --json` prints it.
-#[derive(Debug, Serialize, Deserialize, PartialEq, Eq)]
+#[derive(Debug, Default, Serialize, Deserialize, PartialEq, Eq)]
+#[serde(default)]
 pub(crate) struct Report {
+    /// `true` if the server is no member of a cluster, and serves all vnodes itself.
+    stands_alone: bool,
     pub(crate) cores: Vec<CoreReport>,
     /// All vnodes, by their number.
     vnodes: Vec<VnodeReport>,
@@ -41,6 +46,9 @@ pub(crate) struct Report {
     /// The primary PostgreSQL server, as text for the operator. `None` while the database does not answer.
     primary: Option<String>,
     standbys: Vec<String>,
+    /// The edges and cores of all regions that the core has heard of lately. Empty from a core of release 0.2.
+    nodes: Vec<NodeSummary>,
+    pub(crate) problems: Vec<Problem>,
 }
 
 #[derive(Debug, Serialize, Deserialize, PartialEq, Eq)]
@@ -86,13 +94,15 @@ pub(crate) fn status(arguments: &cli::ClusterStatus) -> Result<()> {
     let is_done = |report: &Report| {
         let is_settled = report.unsettled == 0 && !report.in_doubt && report.primary.is_some();
         settled_reports = if is_settled { settled_reports + 1 } else { 0 };
-        !arguments.until_settled || settled_reports > SETTLED_REPORTS
+        !arguments.until_settled || report.stands_alone || settled_reports > SETTLED_REPORTS
     };
     let report = wait(&arguments.server, is_done)?;
     let text = match arguments {
         cli::ClusterStatus { json: true, .. } => serde_json::to_string_pretty(&report)?,
+        _ if report.stands_alone => report.nodes_and_problems(),
         cli::ClusterStatus { vnodes: true, .. } => format!("{}\n\n{}", report.summary(), report.list()),
-        _ => report.summary(),
+        _ if report.nodes.is_empty() => report.summary(),
+        _ => format!("{}\n\n{}", report.summary(), report.nodes_and_problems()),
     };
     print_line!("{text}");
     Ok(())
@@ -221,7 +231,26 @@ fn workers_of(cluster: &ClusterStatus, name: &str) -> Result<Vec<WorkerIndex>> {
 }
 
 impl Report {
-    pub(crate) fn of(cluster: &ClusterStatus, replication: Option<Replication>) -> Self {
+    /// `cluster` is `None` for a server that is no member of one.
+    pub(crate) fn of(
+        cluster: Option<&ClusterStatus>,
+        replication: Option<Replication>,
+        nodes: Vec<NodeSummary>,
+        problems: Vec<Problem>,
+    ) -> Self {
+        let (primary, standbys) = replication.map(|found| (found.primary, found.standbys)).unzip();
+        let members = cluster.map(Self::of_members).unwrap_or_default();
+        Self {
+            stands_alone: cluster.is_none(),
+            primary,
+            standbys: standbys.unwrap_or_default(),
+            nodes,
+            problems,
+            ..members
+        }
+    }
+
+    fn of_members(cluster: &ClusterStatus) -> Self {
         let core = |member: &MemberStatus| {
             let (record, is_up) = (&member.record, !member.is_suspect);
             CoreReport {
@@ -243,14 +272,12 @@ impl Report {
         };
         let mut cores: Vec<CoreReport> = cluster.members.iter().map(core).collect();
         cores.sort_by(|one, other| one.name.cmp(&other.name));
-        let (primary, standbys) = replication.map(|found| (found.primary, found.standbys)).unzip();
         Self {
             cores,
             vnodes: (0..=u16::MAX).zip(&cluster.owners).map(vnode).collect(),
             unsettled: cluster.unsettled.len(),
             in_doubt: cluster.is_in_doubt,
-            primary,
-            standbys: standbys.unwrap_or_default(),
+            ..Self::default()
         }
     }
 
@@ -303,6 +330,27 @@ impl Report {
             (Some(primary), standbys) => format!("Database: {primary}; standbys: {standbys}."),
         };
         format!("{}\n{vnodes}\n{database}", table(&rows))
+    }
+
+    /// Returns a table of the nodes, and each problem with its remedy.
+    fn nodes_and_problems(&self) -> String {
+        let has_regions = self.nodes.iter().any(|node| node.region.is_some());
+        let mut rows =
+            vec![["node", "role", "version", if has_regions { "region" } else { "" }].map(str::to_owned)];
+        for NodeSummary { name, role, region, version } in self.nodes.iter().cloned() {
+            rows.push([name, role, version, region.unwrap_or_default()]);
+        }
+        let mut text = table(&rows) + "\n";
+        if self.problems.is_empty() {
+            text += "\nNothing needs attention.";
+        }
+        for problem in &self.problems {
+            let mark = Severity::NAMES.iter().find(|(severity, _)| *severity == problem.severity);
+            let mark = mark.map_or("", |(_, name)| name);
+            // Writing to a string cannot fail.
+            let _ = write!(text, "\n{mark:9} {}\n{:9} -> {}", problem.located(), "", problem.remedy);
+        }
+        text
     }
 
     /// Returns a table of the vnodes.

@@ -54,7 +54,8 @@ pub(super) fn run(arguments: &Home) -> Result<()> {
     if let Some(file) = &arguments.file {
         let text =
             std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
-        for name in text.lines().map(str::trim).filter(|name| !name.is_empty()) {
+        for name in text.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|name| !name.is_empty())
+        {
             users.insert(UserId::new(name).with_context(|| format!("`{name}` in {}", file.display()))?);
         }
     }

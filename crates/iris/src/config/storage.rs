@@ -60,6 +60,9 @@ pub(crate) struct Postgres {
     pub(crate) take_over_after_seconds: Option<u64>,
     /// Directory in which the server records revocations, so that a restore of the database cannot undo them.
     pub(crate) revocations_directory: Option<PathBuf>,
+    /// `true` if the operator says that the database is backed up, which Iris cannot see.
+    #[serde(default)]
+    pub(crate) backed_up: bool,
     /// Lease that the server takes on the database: exclusive, or shared with the other cores of a cluster. It is not
     /// in the file: [`super::Config::with_role`] sets it.
     #[serde(skip)]

@@ -87,6 +87,13 @@ pub(crate) enum Advice {
     /// `crates/iris/tests/doctor_database.rs::advice_about_the_login_helps` and
     /// `crates/iris/tests/doctor_database.rs::advice_about_the_master_key_of_a_database_helps`.
     OfStartError(String),
+    /// The remedy of an entry in the list of problems. Tried in
+    /// `crates/iris/tests/certificates.rs::certificate_that_clients_refuse_is_reported_at_a_start_and_not_taken_at_a_reload`,
+    /// `crates/iris/tests/health.rs::failed_core_and_missing_standby_are_in_all_five_lists_until_they_are_mended` and
+    /// `crates/iris/tests/health.rs::wrong_clock_of_an_edge_is_reported_by_edge_and_core`.
+    OfProblem(String),
+    /// Tried in `crates/iris/tests/health.rs::frozen_server_is_not_healthy`.
+    SeeProcess,
 }
 
 /// The server to which the commands in a piece of advice refer.
@@ -200,7 +207,8 @@ impl fmt::Display for Advice {
                 write!(f, "{}: a server does not start without {file}", server.restore())
             }
             Self::GoBack(server) => f.write_str(&server.go_back()),
-            Self::FindData(text) | Self::OfStartError(text) => f.write_str(text),
+            Self::SeeProcess => f.write_str("read its log, and restart it if this lasts"),
+            Self::FindData(text) | Self::OfStartError(text) | Self::OfProblem(text) => f.write_str(text),
         }
     }
 }

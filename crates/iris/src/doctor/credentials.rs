@@ -2,16 +2,15 @@
 
 use std::net::SocketAddr;
 
-use iris_server_files::read_token_secret;
+use iris_server_files::{read_pem, read_token_secret};
 use iris_store::Engine;
-use rustls_pki_types::CertificateDer;
-use rustls_pki_types::pem::PemObject;
 
 use super::{Advice, Finding, Places, served};
-use crate::certificate::Validity;
+use crate::certificate::{Chain, GivenCertificate, Validity};
 use crate::clock::{date, wall};
 use crate::config::{Cluster, Tls};
-use crate::credentials::{read_certificate, read_identity};
+use crate::credentials::{read_chain, read_identity};
+use crate::problem::{Problem, Severity};
 use crate::storage::check_master_key;
 
 /// `database` is the engine of a server on PostgreSQL, if the database is usable.
@@ -74,9 +73,17 @@ fn node_certificate(cluster: &Cluster) -> Finding {
 fn certificate(places: &Places, tls: &Tls) -> Finding {
     const WHAT: &str = "certificate";
     let file = tls.certificate_file.display();
-    match read_certificate(tls) {
-        Ok((_, validity)) => {
-            judge(WHAT, &file.to_string(), validity, unless_renewed(places, Advice::RenewCertificate))
+    match read_chain(tls) {
+        Ok((_, chain)) => {
+            match GivenCertificate::new(chain.clone(), places.name.clone()).problems(wall()).first() {
+                Some(problem) => of_problem(places, &file.to_string(), problem),
+                None => judge(
+                    WHAT,
+                    &file.to_string(),
+                    chain.validity(),
+                    unless_renewed(places, Advice::RenewCertificate),
+                ),
+            }
         }
         Err(_) if places.renews_certificate => {
             Finding::bad(WHAT, format!("there is no usable one in {file}"), Advice::SeeRenewal)
@@ -86,12 +93,18 @@ fn certificate(places: &Places, tls: &Tls) -> Finding {
     }
 }
 
+fn of_problem(places: &Places, file: &str, problem: &Problem) -> Finding {
+    let finding = if problem.severity == Severity::Critical { Finding::bad } else { Finding::warning };
+    let advice = unless_renewed(places, Advice::OfProblem(problem.remedy.clone()));
+    finding("certificate", format!("{file}: {}", problem.text), advice)
+}
+
 /// Compares the certificate that the running server presents at an address with the one in the file. Returns `None` if
 /// the file cannot be read, because [`certificate`] reports this.
 fn shown(places: &Places, listen: SocketAddr, is_for_browsers: bool) -> Option<Finding> {
     const WHAT: &str = "served";
-    let text = std::fs::read(&places.tls.as_ref()?.certificate_file).ok()?;
-    let in_file = CertificateDer::pem_slice_iter(&text).next()?.ok()?;
+    let text = read_pem(&places.tls.as_ref()?.certificate_file).ok()?;
+    let in_file = Chain::of_pem(text.as_bytes()).ok()?;
     let shown = match served::certificate(listen, is_for_browsers, &places.proxies) {
         Ok(shown) => shown,
         Err(error) => {
@@ -100,7 +113,14 @@ fn shown(places: &Places, listen: SocketAddr, is_for_browsers: bool) -> Option<F
         }
     };
     let validity = Validity::of_der(&shown);
-    if shown == in_file {
+    let refusal =
+        in_file.defect(places.name.as_deref()).filter(|defect| defect.severity == Severity::Critical);
+    if let Some(Problem { remedy, .. }) = refusal {
+        let seen = format!("{listen} shows this certificate, which clients refuse");
+        // A server that has kept a good one does right.
+        return (shown == in_file.own).then(|| Finding::bad(WHAT, seen, Advice::OfProblem(remedy)));
+    }
+    if shown == in_file.own {
         let subject = format!("{listen} shows this certificate, which");
         return Some(judge(WHAT, &subject, validity, unless_renewed(places, Advice::RenewCertificate)));
     }

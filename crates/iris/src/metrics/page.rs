@@ -1,4 +1,4 @@
-//! Writes metrics whose values are known, each with at most one label.
+//! Writes metrics whose values are known.
 
 use std::fmt;
 
@@ -12,12 +12,12 @@ use prometheus_client::metrics::MetricType;
 /// counts are exact.
 const BOUNDS: [u64; 13] = [1, 3, 7, 15, 31, 47, 63, 127, 255, 511, 1_023, 4_095, 16_383];
 
-/// The values of one metric, each with the name and value of its label if it has one.
-pub(super) type Samples<V> = Vec<(Option<(&'static str, String)>, V)>;
+/// The values of one metric, each with the names and values of its labels.
+pub(super) type Samples<V> = Vec<(Vec<(&'static str, String)>, V)>;
 
 /// Returns samples without a label. `value` has one item, or none if this process does not know the value.
 pub(super) fn plain<V>(value: impl IntoIterator<Item = V>) -> Samples<V> {
-    value.into_iter().map(|value| (None, value)).collect()
+    value.into_iter().map(|value| (Vec::new(), value)).collect()
 }
 
 /// Returns samples that differ in the label `name`.
@@ -25,7 +25,7 @@ pub(super) fn labelled<V>(
     name: &'static str,
     values: impl IntoIterator<Item = (impl ToString, V)>,
 ) -> Samples<V> {
-    values.into_iter().map(|(label, value)| (Some((name, label.to_string())), value)).collect()
+    values.into_iter().map(|(label, value)| (vec![(name, label.to_string())], value)).collect()
 }
 
 /// The page that is being written.
@@ -79,9 +79,12 @@ impl Page<'_> {
         encode: impl Fn(&mut MetricEncoder<'_>, V) -> fmt::Result,
     ) -> fmt::Result {
         let mut encoder = self.0.encode_descriptor(name, help, None, kind)?;
-        samples.into_iter().try_for_each(|(label, value)| match label {
-            Some(label) => encode(&mut encoder.encode_family(&[label])?, value),
-            None => encode(&mut encoder, value),
+        samples.into_iter().try_for_each(|(labels, value)| {
+            if labels.is_empty() {
+                encode(&mut encoder, value)
+            } else {
+                encode(&mut encoder.encode_family(&labels)?, value)
+            }
         })
     }
 }

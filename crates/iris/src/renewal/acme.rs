@@ -9,7 +9,7 @@ use instant_acme::{
     Account, AuthorizationStatus, ChallengeType, Identifier, Key, NewOrder, Order, OrderStatus, RetryPolicy,
 };
 use iris_edge::TlsConfig;
-use iris_server_files::{read_private, write_private};
+use iris_server_files::{read_private_pem, write_private};
 use iris_types::limits::ACME_ORDER_MS_MAX;
 use rcgen::{CertificateParams, CustomExtension, KeyPair};
 use rustls_pki_types::PrivatePkcs8KeyDer;
@@ -52,8 +52,9 @@ async fn account(acme: &Acme, directory: &Path) -> Result<Account> {
         write_private(&file, Zeroizing::new(KeyPair::generate()?.serialize_pem()).as_bytes())?;
     }
     let damaged = || format!("{} is no private key: {HOW}", file.display());
-    let der = PrivatePkcs8KeyDer::from_pem_slice(&read_private(&file, "key of the account", HOW)?)
-        .with_context(damaged)?;
+    let der =
+        PrivatePkcs8KeyDer::from_pem_slice(read_private_pem(&file, "key of the account", HOW)?.as_bytes())
+            .with_context(damaged)?;
     let key = Key::from_pkcs8_der(der.clone_key()).with_context(damaged)?;
     let builder = Account::builder_with_http(Box::new(Https::new(acme.ca_file.as_deref())?));
     Ok(builder.create_from_key((key, der.into()), acme.directory.clone()).await?.0)

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, Result, anyhow};
-use iris_server_files::read_private;
+use iris_server_files::{read_pem, read_private_pem};
 use iris_types::limits::{OWN_AUTHORITY_DAYS, OWN_CERTIFICATE_DAYS};
 use rcgen::{
     BasicConstraints, CertificateParams, CidrSubnet, DnType, ExtendedKeyUsagePurpose, GeneralSubtree, IsCa,
@@ -45,7 +45,8 @@ pub(crate) fn certificate(key_file: &Path, name: &str) -> Result<String> {
 /// The files of the authority cannot be read, or a device that trusts it would refuse the certificate.
 pub(super) fn issue(files: &OwnAuthority, name: &str) -> Result<Pem> {
     let (file, key_file) = (files.certificate_file.display(), files.key_file.display());
-    let trusted = CertificateDer::from_pem_file(&files.certificate_file)
+    let trusted = read_pem(&files.certificate_file)
+        .and_then(|text| Ok(CertificateDer::from_pem_slice(text.as_bytes())?))
         .map_err(|error| anyhow!("cannot read the authority {file}: {error}\n  {HOW}"))?;
     let signing_key = read_key(&files.key_file)?;
     let mut params = valid_for(OWN_CERTIFICATE_DAYS, name);
@@ -65,7 +66,7 @@ pub(super) fn issue(files: &OwnAuthority, name: &str) -> Result<Pem> {
 }
 
 fn read_key(file: &Path) -> Result<KeyPair> {
-    KeyPair::from_pem(&String::from_utf8_lossy(&read_private(file, "key of the authority", HOW)?))
+    KeyPair::from_pem(&read_private_pem(file, "key of the authority", HOW)?)
         .ok()
         .with_context(|| format!("{} is no private key\n  {HOW}", file.display()))
 }

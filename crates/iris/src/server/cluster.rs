@@ -20,12 +20,15 @@ use super::parts::Parts;
 use super::regions::Regions;
 use crate::config::{Cluster, Config};
 use crate::credentials::Credentials;
+use crate::health::report_handler;
+use crate::status::Status;
 use crate::storage::Storage;
 use crate::version::THIS_BUILD;
 
 /// This process as a node of a cluster, before its core and its edge have started.
 pub(super) struct ClusterNode {
     node: Node,
+    status: Arc<Status>,
     /// One endpoint for each worker of a member, one for a core on files, and none for an edge.
     endpoints: Vec<Endpoint>,
     /// Addresses of the cores in the configuration.
@@ -50,6 +53,8 @@ struct Endpoint {
 /// The connections to other nodes. A server without `[cluster]` has none.
 #[derive(Default)]
 pub(super) struct Links {
+    /// This process as a node.
+    pub(super) node: Option<Node>,
     /// Listeners of this process's core, each with the address at which other nodes reach it.
     pub(super) listeners: Vec<(CoreListener, String)>,
     /// Links of this process's edge to all cores of its region, its own included.
@@ -63,6 +68,7 @@ impl ClusterNode {
     pub(super) fn open(
         config: &Config,
         credentials: &Credentials,
+        status: &Arc<Status>,
         (clock, on_failure): (CoreClock, FailureHandler),
     ) -> Result<Option<Self>> {
         let (Some(cluster), Some(identity)) = (&config.cluster, credentials.identity()) else {
@@ -82,7 +88,8 @@ impl ClusterNode {
             Some(listen) => (0..count).map(|worker| Endpoint::open(&node, cluster, listen, worker)).collect(),
             None => Ok(Vec::new()),
         }?;
-        Ok(Some(Self { node, endpoints, cores: cluster.cores.clone(), generations: OnceLock::new() }))
+        let status = Arc::clone(status);
+        Ok(Some(Self { node, status, endpoints, cores: cluster.cores.clone(), generations: OnceLock::new() }))
     }
 
     pub(super) fn node(&self) -> Node {
@@ -99,8 +106,9 @@ impl ClusterNode {
     ) -> Result<Option<Regions>> {
         self.node.cluster.get_or_init(|| cell.region.unwrap_or(cell.cluster).0);
         self.node.versions.require(cell.format);
-        let regions =
-            (cell.cells > 1).then(|| Regions::enter(config, &self.node, (cell, storage))).transpose()?;
+        let regions = (cell.cells > 1)
+            .then(|| Regions::enter(config, &self.node, &self.status, (cell, storage)))
+            .transpose()?;
         Ok(regions.inspect(|regions| _ = self.generations.set(Arc::clone(&regions.generations))))
     }
 
@@ -124,8 +132,8 @@ impl ClusterNode {
         parts: Option<&Parts>,
         inboxes: Vec<Arc<dyn EdgeLink>>,
     ) -> Result<Links> {
-        let Self { node, endpoints, mut cores, generations } = self;
-        let mut links = Links::default();
+        let Self { node, status, endpoints, mut cores, generations } = self;
+        let mut links = Links { node: Some(node.clone()), ..Links::default() };
         let gated = parts.into_iter().flat_map(|parts| parts.all.iter().map(|core| (core, &parts.gate)));
         for (endpoint, (core, gate)) in endpoints.into_iter().zip(gated) {
             endpoint.core.get_or_init(|| Arc::downgrade(core));
@@ -143,6 +151,7 @@ impl ClusterNode {
                 core: Arc::clone(core) as _,
                 on_message: Arc::new(on_message),
                 on_question: gate.handler(),
+                on_report: report_handler(Arc::clone(&status), node.clone()),
             };
             cores.push(endpoint.advertised.clone());
             links.listeners.push((CoreListener::start(endpoint.socket, listener)?, endpoint.advertised));

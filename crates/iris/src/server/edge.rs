@@ -85,7 +85,8 @@ pub(super) fn start(
         inboxes: inboxes.loops,
         tls,
         token_check: Arc::new(move |token, device, now| {
-            iris_edge::token::verify(&credentials.secret(), accept_unbound, token, device, now)
+            credentials
+                .check_token(|secret| iris_edge::token::verify(secret, accept_unbound, token, device, now))
         }),
         protocol: Arc::new(protocol),
         clock: Arc::new(SystemClock::new()),

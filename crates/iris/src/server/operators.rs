@@ -23,18 +23,13 @@ pub(super) async fn serve(
     data: Option<(&Parts, &Storage)>,
     recorder: &Recorder,
 ) -> Result<SocketAddr> {
-    let listener = tokio::net::TcpListener::bind(config.admin.listen)
-        .await
-        .with_context(|| format!("cannot listen on {} (admin.listen)", config.admin.listen))?;
-    let (address, credentials, status) =
-        (listener.local_addr()?, Arc::clone(&health.credentials), Arc::clone(&health.status));
-    let router = health::router(health.clone());
-    start_task("HTTP listener for operators", async move { axum::serve(listener, router).await });
+    let address = serve_pages(health).await?;
     if let Some((parts, storage)) = data {
         let socket = bind_admin_socket(&config.admin.socket)?;
         let admin = AdminSocket {
-            credentials,
-            status,
+            health: health.clone(),
+            credentials: Arc::clone(&health.credentials),
+            status: Arc::clone(&health.status),
             engine: storage.engine(),
             recorder: recorder.clone(),
             configured: config.limits,
@@ -45,6 +40,19 @@ pub(super) async fn serve(
         };
         start_task("socket of `iris admin`", admin.serve(socket));
     }
+    Ok(address)
+}
+
+/// Starts the HTTP pages for operators, and the task that watches for problems. Returns the address of the pages.
+pub(super) async fn serve_pages(health: &Health) -> Result<SocketAddr> {
+    let listen = health.config.admin.listen;
+    let listener = tokio::net::TcpListener::bind(listen)
+        .await
+        .with_context(|| format!("cannot listen on {listen} (admin.listen)"))?;
+    let address = listener.local_addr()?;
+    let router = health::router(health.clone());
+    start_task("HTTP listener for operators", async move { axum::serve(listener, router).await });
+    start_task("watch for problems", health::monitor(health.clone()));
     Ok(address)
 }
 

@@ -18,7 +18,9 @@ use iris_worker::{Cell, Generation};
 
 use super::cluster::node_in;
 use crate::config::Config;
+use crate::problem::{Problem, Subject};
 use crate::recovery::{self, Replaced};
+use crate::status::Status;
 use crate::storage::{Maintenance, Storage};
 
 /// The way from a core to the other regions. Its threads stop when this value is dropped.
@@ -44,9 +46,10 @@ struct Releaser {
     waiting: Arc<Waiting>,
     senders: Arc<Senders>,
     clock: CoreClock,
+    status: Arc<Status>,
     /// Last time at which a packet has left or none has waited.
     moved: Monotonic,
-    /// `true` from the error in the log that packets do not leave until they do.
+    /// `true` from the report that packets do not leave until they do.
     is_stalled: bool,
 }
 
@@ -55,7 +58,12 @@ impl Regions {
     ///
     /// # Errors
     /// The data must not be served, because they are restored from a backup or were replaced.
-    pub(super) fn enter(config: &Config, node: &Node, (cell, storage): (&Cell, &Storage)) -> Result<Self> {
+    pub(super) fn enter(
+        config: &Config,
+        node: &Node,
+        status: &Arc<Status>,
+        (cell, storage): (&Cell, &Storage),
+    ) -> Result<Self> {
         let (engine, copy) = (storage.engine(), storage.recovery_copy());
         let has_copy = copy.is_some();
         recovery::begin_serving(&engine, cell, has_copy, crate::clock::wall())?;
@@ -70,7 +78,9 @@ impl Regions {
             (Maintenance::default(), Arc::clone(&generations), Arc::clone(&senders));
         threads.start("generations", move |stop| announce(&known, &to, (&engine, has_copy), stop))?;
         let send: CellSender = match copy {
-            Some(copy) => Releaser::start(copy, senders, Arc::clone(&node.clock), &mut threads)?,
+            Some(copy) => {
+                Releaser::start(copy, senders, Arc::clone(&node.clock), Arc::clone(status), &mut threads)?
+            }
             None => Arc::new(move |to, packet| senders.send(to, packet)),
         };
         let own = Arc::clone(&generations);
@@ -139,6 +149,7 @@ impl Releaser {
         copy: RecoveryCopy,
         senders: Arc<Senders>,
         clock: CoreClock,
+        status: Arc<Status>,
         threads: &mut Maintenance,
     ) -> Result<CellSender> {
         let (waiting, (_, moved)) = (Arc::new(Waiting::default()), clock());
@@ -147,6 +158,7 @@ impl Releaser {
             waiting: Arc::clone(&waiting),
             senders,
             clock: Arc::clone(&clock),
+            status,
             moved,
             is_stalled: false,
         };
@@ -171,28 +183,31 @@ impl Releaser {
             let released = self.copy.progress().map(|(written, copied)| {
                 self.waiting.lock().answered(question, CopyProgress { written, copied })
             });
-            self.log_stall(released.as_ref().map(Vec::len));
+            self.report_stall(released.as_ref().map(Vec::len));
             let pause = if released.is_ok() { Duration::from_millis(COPY_POLL_MS) } else { rest };
             released.into_iter().flatten().for_each(|(to, packet)| self.senders.send(to, packet));
             std::thread::park_timeout(pause);
         }
     }
 
-    /// Logs when packets stop leaving, and when they leave again. `released` is the number of those that leave now.
-    fn log_stall(&mut self, released: Result<usize, &String>) {
+    /// Reports when packets stop leaving, and when they leave again. `released` is the number of those that leave now.
+    fn report_stall(&mut self, released: Result<usize, &String>) {
         let (_, now) = (self.clock)();
         if released.is_ok_and(|count| count > 0) {
             self.moved = now;
             if std::mem::take(&mut self.is_stalled) {
+                self.status.post(Subject::RecoveryCopy, None);
                 tracing::warn!("the recovery copy has caught up, so messages for other regions leave again");
             }
         } else if !self.is_stalled && now.millis_since(self.moved) >= HELD_PACKET_MS_MAX {
             self.is_stalled = true;
             let reason = released.err().map_or("it is too far behind", String::as_str);
-            tracing::error!(
-                "messages for other regions wait for the recovery copy: {reason}; only if it is lost, and has not been \
-                 and will never be promoted, not by a standby core either, remove recovery_standby from [storage.postgres], and restart the cores"
-            );
+            let text = format!("messages for other regions wait for the recovery copy: {reason}");
+            let remedy = "only if it is lost, and has not been and will never be promoted, not by a standby core either, \
+                          remove recovery_standby from [storage.postgres], and restart the cores";
+            tracing::error!("{text}; {remedy}");
+            self.status
+                .post(Subject::RecoveryCopy, [Problem::critical(Subject::RecoveryCopy, &text, remedy)]);
         }
     }
 }

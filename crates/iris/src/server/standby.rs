@@ -12,9 +12,12 @@ use iris_store_postgres::{StandbyServer, StandbyState};
 use iris_types::limits::{COPY_BEHIND_MS_MAX, STANDBY_LOOK_MS};
 
 use super::cluster::node_in;
-use super::{clock_of_the_core, systemd};
+use super::{clock_of_the_core, operators, systemd};
 use crate::config::Config;
 use crate::credentials::Credentials;
+use crate::health::Health;
+use crate::problem::{Problem, Subject};
+use crate::status::{Phase, Status};
 use crate::storage::database;
 use crate::version::THIS_BUILD;
 
@@ -26,18 +29,35 @@ pub(super) fn wait_for_loss(config: &Config) -> Result<()> {
     };
     let Some(seconds) = postgres.take_over_after_seconds else { return Ok(()) }; // This is an ordinary core.
     let mut standby = Standby::start(config, database::standby(postgres)?, seconds)?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    match runtime.block_on(operators::serve_pages(&standby.health)) {
+        Ok(address) => tracing::info!("health of this standby core at http://{address}/readyz"),
+        // The address may be free by the time of the loss.
+        Err(error) => tracing::error!("{error:#}: this core cannot serve unless that is mended"),
+    }
     // The service manager would otherwise end a start that takes so long.
     systemd::notify("READY=1");
-    while !standby.look()? {
-        std::thread::park_timeout(Duration::from_millis(STANDBY_LOOK_MS));
-    }
-    drop(standby);
+    #[allow(
+        clippy::disallowed_methods,
+        reason = "the looks wait for the database, and the pages must answer meanwhile"
+    )]
+    let looks = runtime.spawn_blocking(move || {
+        while !standby.look()? {
+            std::thread::park_timeout(Duration::from_millis(STANDBY_LOOK_MS));
+        }
+        anyhow::Ok(())
+    });
+    let ended = runtime.block_on(looks);
+    // This frees the address of the pages. A name lookup cannot be cancelled, and must not delay the takeover.
+    runtime.shutdown_background();
+    ended??;
     crate::backup::finish_takeover(config)
 }
 
 struct Standby {
     copy: StandbyServer,
     node: Node,
+    health: Health,
     /// For each region, a sender that only keeps connections open, and the addresses of the region's cores.
     regions: Vec<(CoreSender, Vec<String>)>,
     detector: LossDetector,
@@ -49,10 +69,9 @@ struct Standby {
 
 impl Standby {
     fn start(config: &Config, copy: StandbyServer, seconds: u64) -> Result<Self> {
+        let credentials = Arc::new(Credentials::read(config)?);
         let node = Node {
-            identity: Credentials::read(config)?
-                .identity()
-                .context("a standby needs the section [cluster]")?,
+            identity: credentials.identity().context("a standby needs the section [cluster]")?,
             process: *random::<16>()?,
             cluster: Arc::default(),
             versions: Arc::new(Versions::new(*THIS_BUILD)),
@@ -66,7 +85,19 @@ impl Standby {
             regions.push((sender, region.cores.clone()));
         }
         let detector = LossDetector::new(config.cells().own(), 1_000 * seconds);
-        Ok(Self { copy, node, regions, detector, replayed: None, logged: String::new() })
+        let health = Health {
+            config: Arc::new(config.clone()),
+            node: Some(node.clone()),
+            status: Arc::new(Status::new()),
+            credentials,
+            links: None,
+            cores: Vec::new(),
+            edge: Arc::default(),
+            notifications: None,
+            files: None,
+        };
+        health.status.enter(Phase::StandingBy);
+        Ok(Self { copy, node, health, regions, detector, replayed: None, logged: String::new() })
     }
 
     /// Looks at the copy and the regions once, and promotes the copy if its region is lost. Returns `true` if it is promoted.
@@ -106,10 +137,14 @@ impl Standby {
         Ok(false)
     }
 
+    /// Shows a new state in the log, and as a problem unless it is normal.
     fn log(&mut self, state: String, is_normal: bool) {
         if state == self.logged {
             return;
         }
+        let remedy = "see to the copy and to the network. Meanwhile the region is not taken over by itself";
+        let problem = (!is_normal).then(|| Problem::warning(Subject::Takeover, &state, remedy));
+        self.health.status.post(Subject::Takeover, problem);
         if is_normal {
             tracing::info!("{state}");
         } else {

@@ -1,7 +1,5 @@
 //! Starts the systemd unit of the package, and waits until the server can serve clients.
 
-use std::io::{Read as _, Write as _};
-use std::net::{SocketAddr, TcpStream};
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -12,11 +10,10 @@ use iris_types::limits::{ACME_ORDER_MS_MAX, ACME_REQUEST_MS_MAX};
 
 use crate::config::Config;
 use crate::credentials::NO_NEW_CERTIFICATE;
+use crate::health::read_page;
 
 /// Interval at which the server is asked if it is ready.
 const PAUSE: Duration = Duration::from_millis(200);
-/// Time limit for one answer of the server.
-const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(5);
 const SEE_LOG: &str = "`journalctl --unit iris` says why; afterwards repeat this command";
 
 /// Returns `true` if systemd runs on this machine and has the unit.
@@ -34,30 +31,21 @@ pub(super) fn start(config: &Config) -> Result<()> {
     // The server gives up an order before this, and then says why.
     let deadline = clock.now().monotonic.plus_millis(ACME_ORDER_MS_MAX + ACME_REQUEST_MS_MAX);
     while clock.now().monotonic < deadline {
-        let answer = ask_if_ready(config.admin.listen)
+        let (code, answer) = read_page(config.admin.listen, "/readyz")
             .with_context(|| format!("the server does not answer\n  {SEE_LOG}"))?;
-        if let Some(failure) = answer.lines().find(|line| line.starts_with(NO_NEW_CERTIFICATE)) {
+        let mut problems = answer.lines().filter_map(|line| line.rsplit_once(" -> "));
+        if let Some((failure, _)) = problems.find(|(text, _)| text.starts_with(NO_NEW_CERTIFICATE)) {
             bail!(
                 "{failure}\n  remove the cause and repeat this command; the server keeps trying, too. Without Internet, \
                  `--own-authority` is the way"
             );
         }
-        if answer.starts_with("HTTP/1.1 200") {
+        if code == 200 {
             return Ok(());
         }
         std::thread::park_timeout(PAUSE);
     }
     bail!("the server does not get ready\n  {SEE_LOG}")
-}
-
-/// Returns the whole response of the page `/readyz`.
-fn ask_if_ready(address: SocketAddr) -> std::io::Result<String> {
-    let mut stream = TcpStream::connect_timeout(&address, ANSWER_TIME_LIMIT)?;
-    stream.set_read_timeout(Some(ANSWER_TIME_LIMIT))?;
-    stream.write_all(b"GET /readyz HTTP/1.1\r\nHost: iris\r\nConnection: close\r\n\r\n")?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer)?;
-    Ok(answer)
 }
 
 fn systemctl(arguments: &[&str]) -> Result<()> {

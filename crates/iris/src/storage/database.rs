@@ -6,11 +6,12 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_core::CoreClock;
-use iris_server_files::{random, read_private};
+use iris_server_files::{random, read_pem, read_private};
 use iris_store::Engine;
 use iris_store::keys::DataKey;
 use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine, StandbyServer};
 use iris_types::limits::DATABASE_WAIT_MS_MAX;
+use iris_types::pasted;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use zeroize::Zeroizing;
@@ -161,16 +162,7 @@ fn take_lease(engine: &PostgresEngine, lease: Lease) -> Result<()> {
 }
 
 fn login(postgres: &config::Postgres) -> Result<Config> {
-    let password = match &postgres.password_file {
-        Some(file) => {
-            let text =
-                read_private(file, "password of the database", "write it to this file, with mode 0600")?;
-            let text =
-                std::str::from_utf8(&text).with_context(|| format!("{} is not text", file.display()))?;
-            Some(Password::new(Zeroizing::new(text.trim_end_matches(['\r', '\n']).to_owned())))
-        }
-        None => None,
-    };
+    let password = postgres.password_file.as_deref().map(password).transpose()?;
     let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
     Ok(Config {
         servers: postgres.servers.clone(),
@@ -188,11 +180,29 @@ fn login(postgres: &config::Postgres) -> Result<Config> {
     })
 }
 
+/// Reads the password. Spaces may be a part of it, so they are kept, with a warning if they are at its beginning or end.
+fn password(file: &Path) -> Result<Password> {
+    let bytes = read_private(file, "password of the database", "write it to this file, with mode 0600")?;
+    let text = pasted::text(&bytes)?;
+    if text.contains(char::REPLACEMENT_CHARACTER) {
+        bail!("{} is not text", file.display());
+    }
+    let password = text.trim_end_matches(['\r', '\n']);
+    if password.trim() != password {
+        let file = file.display();
+        tracing::warn!(
+            "the password in {file} begins or ends with a space: remove that if the login is refused"
+        );
+    }
+    Ok(Password::new(Zeroizing::new(password.to_owned())))
+}
+
 /// Returns a TLS configuration for database connections that trusts the CA certificates in the PEM file `authorities`.
 fn trusting(authorities: &Path) -> Result<rustls::ClientConfig> {
     let read = || format!("cannot read {} (ca_file)", authorities.display());
     let mut roots = rustls::RootCertStore::empty();
-    for certificate in CertificateDer::pem_file_iter(authorities).with_context(read)? {
+    let pem = read_pem(authorities).with_context(read)?;
+    for certificate in CertificateDer::pem_slice_iter(pem.as_bytes()) {
         roots.add(certificate.with_context(read)?).with_context(read)?;
     }
     if roots.is_empty() {

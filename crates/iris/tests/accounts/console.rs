@@ -176,7 +176,10 @@ fn console_manages_users_through_edges_apart_and_every_change_is_in_the_audit_lo
     let overview = other.post(&owner, "admin/overview", json!({})).unwrap();
     assert!(["users_online", "disk", "backups"].iter().all(|key| overview[key].is_null()), "{overview}");
     assert!(overview["cluster"]["node"].is_string() && overview["devices_online"] == 0, "{overview}");
-    assert!(!overview["problems"].to_string().contains("backups"), "{overview}");
+    assert!(
+        overview["problems"].as_array().unwrap().iter().all(|problem| problem["nodes"] == json!(["core-1"])),
+        "{overview}"
+    );
     assert_eq!(other.post(&owner, "admin/back-up", json!({})), refused("bad_request"));
     let names = ["Ben Weber", "Owner", "Bot", "李明"].map(|name| json!({"name": name}));
     let invited = other.post(&owner, "admin/invite", json!({"people": names})).unwrap()["people"].clone();

@@ -32,6 +32,8 @@ pub struct Node {
     pub configuration: String,
     /// Binary for the next start.
     pub program: PathBuf,
+    /// Environment variables for the next start.
+    pub environment: Vec<(&'static str, String)>,
     child: Option<(Child, Receiver<String>)>,
     /// Addresses that the node has printed when it was ready. The last one is for operators.
     pub addresses: Vec<SocketAddr>,
@@ -135,7 +137,15 @@ impl Node {
     /// Creates the node's directory, without starting the node.
     pub fn new(directory: PathBuf, role: &'static str, configuration: String) -> Self {
         std::fs::create_dir(&directory).unwrap();
-        Self { directory, role, configuration, program: this_program(), child: None, addresses: Vec::new() }
+        Self {
+            directory,
+            role,
+            configuration,
+            program: this_program(),
+            environment: Vec::new(),
+            child: None,
+            addresses: Vec::new(),
+        }
     }
 
     pub fn file(&self, name: &str) -> PathBuf {
@@ -147,6 +157,7 @@ impl Node {
         std::fs::write(self.file("iris.toml"), &self.configuration).unwrap();
         let mut command = Command::new(&self.program);
         command.args(["serve", "--role", self.role, "--config"]).arg(self.file("iris.toml"));
+        command.envs(self.environment.clone());
         command
     }
 

@@ -65,7 +65,7 @@ export function Overview() {
 
 function Summary({ state: { phase, problems, cluster } }: { state: State }) {
   const isWell = problems.length === 0;
-  const none = cluster ? `The node ${cluster.node} sees no problem.` : 'Nothing needs your attention.';
+  const none = cluster ? `The node ${cluster.node} and its cores see no problem.` : 'Nothing needs your attention.';
   return (
     <section class="card" aria-label="State">
       <div class="summary">
@@ -114,7 +114,7 @@ function Facts({ state, backUp }: { state: State; backUp: () => Promise<void> })
     <div class="card rows">
       {cluster && (
         <Fact icon="server" title="Cluster">
-          This page shows what the node {cluster.node} knows, which has {count(cluster.links, 'link')} to cores. The metrics of all nodes show the whole.
+          The figures are those of the node {cluster.node}, which has {count(cluster.links, 'link')} to cores. The problems include those that the cores report.
         </Fact>
       )}
       <Fact icon="disk" title="Disk">

@@ -24,9 +24,9 @@ export function isWithoutPassword(key: string): boolean {
   return key.startsWith(WITHOUT_PASSWORD);
 }
 
-/** Returns a typed recovery key in capitals and in groups of four. */
+/** Returns a typed recovery key in capitals and in groups of four. Dashes of all kinds and invisible characters are left out. */
 export function tidyRecoveryKey(typed: string): string {
-  const characters = typed.toUpperCase().replace(/[\s-]/g, '').replace(/[IL]/g, '1').replaceAll('O', '0');
+  const characters = typed.toUpperCase().replace(/[\s\p{Dash}\p{Cf}]/gu, '').replace(/[IL]/g, '1').replaceAll('O', '0');
   return characters.replace(/.{4}(?=.)/g, '$&-');
 }
 

@@ -1,0 +1,62 @@
+//! Adds the list of problems that the running server has.
+
+use anyhow::{Context, Result};
+
+use super::{Advice, Finding, Verdict};
+use crate::admin::cluster::Report;
+use crate::config::Config;
+use crate::health::{of_configuration, read_page};
+use crate::problem::{Problem, Severity, Subject};
+
+/// Adds a finding for each problem that the doctor's own checks have not found. Without a server, these are only the risks
+/// of the configuration.
+pub(super) fn add_problems(findings: &mut Vec<Finding>, config: &Config, is_running: bool) {
+    let mut problems = match ask(config, is_running) {
+        Ok(Some(problems)) => problems,
+        Ok(None) => of_configuration(config),
+        Err(error) => return findings.push(Finding::bad("server", format!("{error:#}"), Advice::SeeProcess)),
+    };
+    // A development server, which has no configuration file, needs no backups.
+    problems.retain(|problem| config.file.is_some() || problem.severity != Severity::Notice);
+    let new: Vec<Finding> = problems.iter().filter_map(|problem| unless_found(problem, findings)).collect();
+    findings.extend(new);
+}
+
+/// Returns `None` if no server runs, or if it is of a release without such a list.
+fn ask(config: &Config, is_running: bool) -> Result<Option<Vec<Problem>>> {
+    const SILENT: &str = "it runs, but does not answer";
+    if is_running && !config.storage.is_absent() {
+        return match Report::ask(&config.admin.socket) {
+            Ok(report) => Ok(Some(report.problems)),
+            Err(error) if error.is::<std::io::Error>() => Err(error.context(SILENT)),
+            Err(_) => Ok(None),
+        };
+    }
+    // Edges and standby cores have no socket.
+    let stands_by =
+        config.storage.postgres.as_ref().is_some_and(|postgres| postgres.take_over_after_seconds.is_some());
+    let page = match (is_running, stands_by) {
+        (true, _) => Some(read_page(config.admin.listen, "/problems").context(SILENT)?),
+        (false, true) => read_page(config.admin.listen, "/problems").ok(),
+        (false, false) => None,
+    };
+    Ok(page.and_then(|(_, body)| serde_json::from_str(&body).ok()))
+}
+
+fn unless_found(problem: &Problem, findings: &[Finding]) -> Option<Finding> {
+    let verdict = if problem.severity == Severity::Critical { Verdict::Bad } else { Verdict::Warning };
+    let checks: &[&str] = match problem.subject {
+        Subject::Backups => &["backup", "checked"],
+        Subject::Certificate => &["certificate", "served", "node"],
+        Subject::Disk => &["free space"],
+        _ => &[],
+    };
+    let is_found =
+        findings.iter().any(|finding| checks.contains(&finding.what) && finding.verdict >= verdict);
+    (!is_found || !problem.nodes.is_empty()).then(|| Finding {
+        what: problem.subject.name(),
+        verdict,
+        seen: problem.located(),
+        advice: Some(Advice::OfProblem(problem.remedy.clone())),
+    })
+}

@@ -1,0 +1,124 @@
+//! The reports in which the nodes of a deployment tell each other their problems.
+//!
+//! A report has only what its own node has found, so no problem travels in a circle or outlives its cause.
+
+use std::collections::BTreeMap;
+
+use iris_types::Monotonic;
+use iris_types::limits::{HEALTH_NODES_MAX, HEALTH_PROBLEMS_MAX, HEALTH_REPORT_MS_MAX};
+use serde::{Deserialize, Serialize};
+
+use crate::problem::Problem;
+
+/// A node as `iris admin status` lists it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct NodeSummary {
+    pub(crate) name: String,
+    /// `edge`, `core`, `all` or `standby`.
+    pub(crate) role: String,
+    pub(crate) region: Option<String>,
+    pub(crate) version: String,
+}
+
+/// A node and its problems. Nodes of different versions exchange it as JSON, so all fields have defaults.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct NodeReport {
+    pub(crate) node: NodeSummary,
+    /// Id with which the nodes of its region greet. `None` if the node does not know it yet.
+    pub(crate) cluster: Option<[u8; 8]>,
+    /// Wall clock of a core at the time of its answer, in Unix milliseconds.
+    pub(crate) clock_ms: u64,
+    pub(crate) problems: Vec<Problem>,
+}
+
+/// The latest report of this node, and the recent ones of others.
+#[derive(Debug, Default)]
+pub(crate) struct PeerReports {
+    pub(crate) own: NodeReport,
+    /// Reports with the times of their arrival, by the names in the certificates of their nodes.
+    others: BTreeMap<String, (Monotonic, NodeReport)>,
+}
+
+impl PeerReports {
+    /// Keeps the report of the node `name`, unless that is this node or too many are kept.
+    pub(crate) fn add(&mut self, name: &str, mut report: NodeReport, now: Monotonic) {
+        let has_room = self.others.len() < HEALTH_NODES_MAX || self.others.contains_key(name);
+        if has_room && name != self.own.node.name {
+            name.clone_into(&mut report.node.name);
+            report.problems.truncate(HEALTH_PROBLEMS_MAX);
+            self.others.insert(name.to_owned(), (now, report));
+        }
+    }
+
+    pub(crate) fn remove_old(&mut self, now: Monotonic) {
+        self.others.retain(|_, (arrived, _)| now.millis_since(*arrived) < HEALTH_REPORT_MS_MAX);
+    }
+
+    /// Returns the other nodes that have reported.
+    pub(crate) fn nodes(&self) -> impl Iterator<Item = &NodeSummary> {
+        self.others.values().map(|(_, report)| &report.node)
+    }
+
+    /// Adds the problems of other nodes to `own`, and returns the most severe ones. A problem that several nodes of one
+    /// region report is listed once.
+    pub(crate) fn merged_with(&self, own: Vec<Problem>) -> Vec<Problem> {
+        let mut all: Vec<_> = own.into_iter().map(|problem| (&self.own.node.region, problem)).collect();
+        for (_, NodeReport { node, problems, .. }) in self.others.values() {
+            for problem in problems {
+                let same = all
+                    .iter_mut()
+                    .find(|(region, known)| **region == node.region && known.text == problem.text);
+                match same {
+                    Some((_, known)) if known.nodes.is_empty() => {}
+                    Some((_, known)) => known.nodes.push(node.name.clone()),
+                    None => all
+                        .push((&node.region, Problem { nodes: vec![node.name.clone()], ..problem.clone() })),
+                }
+            }
+            all.sort_by_key(|(_, problem)| problem.severity);
+            all.truncate(HEALTH_PROBLEMS_MAX);
+        }
+        all.into_iter().map(|(_, problem)| problem).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::problem::Subject;
+
+    fn report(region: &str, problems: &[Problem]) -> NodeReport {
+        let node = NodeSummary { region: Some(region.to_owned()), ..NodeSummary::default() };
+        NodeReport { node, problems: problems.to_vec(), ..NodeReport::default() }
+    }
+
+    #[test]
+    fn problem_is_listed_once_for_each_region_until_its_reports_are_old() {
+        let both = [Problem::warning(Subject::Standby, "a", ""), Problem::critical(Subject::Disk, "b", "")];
+        let mut reports = PeerReports { own: report("eu", &[]), ..PeerReports::default() };
+        reports.add("eu-2", report("eu", &both), Monotonic(0));
+        reports.add("eu-3", report("eu", &both), Monotonic(0));
+        reports.add("us-1", report("us", &both[..1]), Monotonic(1));
+        let listed = |reports: &PeerReports| -> Vec<String> {
+            reports.merged_with(both[..1].to_vec()).iter().map(Problem::located).collect()
+        };
+        assert_eq!(listed(&reports), ["on eu-2, eu-3: b", "a", "on us-1: a"]);
+        reports.remove_old(Monotonic(HEALTH_REPORT_MS_MAX));
+        assert_eq!(listed(&reports), ["a", "on us-1: a"]);
+    }
+
+    #[test]
+    fn nodes_and_problems_are_limited_and_the_most_severe_stay() {
+        let mut reports = PeerReports::default();
+        for number in 0..=HEALTH_NODES_MAX {
+            let problem = Problem::warning(Subject::Disk, &number.to_string(), "");
+            reports.add(&number.to_string(), report("eu", &[problem]), Monotonic(0));
+        }
+        reports.add("999", report("eu", &[Problem::critical(Subject::Disk, "full", "")]), Monotonic(0));
+        let all = reports.merged_with(Vec::new());
+        assert_eq!((reports.nodes().count(), all.len()), (HEALTH_NODES_MAX, HEALTH_PROBLEMS_MAX));
+        assert_eq!(all[0].text, "full");
+    }
+}
