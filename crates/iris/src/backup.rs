@@ -3,6 +3,7 @@
 
 mod check;
 mod directory;
+mod location;
 mod requests;
 mod restore;
 mod revocations;
@@ -33,6 +34,7 @@ use crate::data_turn::DataTurn;
 use crate::owner;
 use crate::storage::{REPAIR, Storage};
 use directory::BackupDirectory;
+use location::Location;
 use since::Since;
 
 pub(crate) use directory::has_backup_for;
@@ -46,6 +48,10 @@ pub(crate) use state::BackupState;
 const LOOK_FOR_SERVER: Duration = Duration::from_secs(5);
 /// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
 const LINES_MAX: usize = 20; // layout
+
+/// The limit of a region's backups, which every command names that could be taken to promise a restore.
+const NOT_FOR_REGIONS: &str = "a region cannot be restored from a backup, because the other regions have seen newer data. \
+                               Its backups serve `iris repair`; only a recovery copy outlasts its loss: see docs/regions.md";
 
 /// Niceness of a thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
 /// clients. With much less, it would hold the store's locks for too long on a busy machine.
@@ -104,6 +110,9 @@ impl Source {
 
     /// Adds a backup to the directory `to`, even if the store has lost data. Returns the directory, still locked.
     fn write_next(&self, to: &Path) -> Result<(BackupDirectory, Written)> {
+        if to.canonicalize().is_ok_and(|to| self.directory.canonicalize().is_ok_and(|data| data == to)) {
+            bail!("{} is the data directory: give another one, best on another disk", to.display());
+        }
         let backups = BackupDirectory::make(to)?;
         let known = backups.known(&self.key)?;
         backups.remove_unfinished()?;
@@ -210,13 +219,18 @@ fn listed(lines: &[String]) -> String {
 
 /// Runs `iris backup`.
 pub(crate) fn run(arguments: &Backup) -> Result<()> {
-    if let Some(directory) = &arguments.check {
-        owner::check_new(directory)?;
-        print_line!("{}", check::check(directory, &arguments.server.configuration()?)?);
+    let config = arguments.server.configuration()?;
+    if let Some(path) = &arguments.check {
+        config.storage.directory()?;
+        let Location { directory, name } = Location::of(path)?;
+        owner::check_new(&directory)?;
+        print_line!("{}", check::check(&directory, name.as_deref(), &config)?);
         return Ok(());
     }
-    let to = arguments.to.as_deref().context("give --to DIRECTORY")?;
-    let to = std::path::absolute(to).with_context(|| format!("cannot resolve {}", to.display()))?;
+    let to = location::target(arguments.to.as_deref().context("give --to DIRECTORY")?)?;
+    if !config.regions.is_empty() {
+        print_error!("iris: warning: {NOT_FOR_REGIONS}");
+    }
     let job = Job::BackUp { to: to.clone(), keep: arguments.keep };
     match arguments.every {
         None => act(&arguments.server, &job, |source| source.back_up(&to, arguments.keep)),
@@ -250,7 +264,7 @@ fn repeat(server: &ServerSelection, job: &Job, every: Duration) -> ! {
 
 /// Runs `iris repair`.
 pub(crate) fn repair(arguments: &Repair) -> Result<()> {
-    let from = std::path::absolute(arguments.from.as_deref().context("give --from DIRECTORY")?)?;
+    let from = Location::of(arguments.from.as_deref().context("give --from DIRECTORY")?)?.directory;
     act(&arguments.server, &Job::Repair { from: from.clone() }, |source| source.repair(&from))
 }
 

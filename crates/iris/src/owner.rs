@@ -10,6 +10,8 @@ use anyhow::{Context, Result, bail};
 
 /// User id of `root`, who may open every file.
 const ROOT: u32 = 0;
+/// Directory of `root` that a new ext4 file system has. It is no part of the data.
+pub(crate) const LOST_AND_FOUND: &str = "lost+found";
 
 /// Returns an error if the data directory contains files of another user, usually because the command does not run as
 /// the server's user. Changes nothing.
@@ -69,7 +71,7 @@ fn foreign_file(directory: &Path, user: u32) -> io::Result<Option<(PathBuf, u32)
             let file = entry?.path();
             // A running server may have removed the file meanwhile.
             let Ok(owner) = fs::symlink_metadata(&file).map(|metadata| metadata.uid()) else { continue };
-            if owner != user && (user == ROOT || is_denied(&file)) {
+            if owner != user && !file.ends_with(LOST_AND_FOUND) && (user == ROOT || is_denied(&file)) {
                 return Ok(Some((file, owner)));
             }
         }

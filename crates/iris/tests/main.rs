@@ -4,6 +4,7 @@ mod accounts;
 mod acme;
 mod address;
 mod backup;
+mod backup_paths;
 mod bench;
 mod bot;
 mod canary;

@@ -7,7 +7,8 @@ use anyhow::{Context, Result, bail};
 use iris_store::keys::MasterKey;
 use iris_store_local::{Backup, BackupFile, RealDisk};
 
-use super::directory::BackupDirectory;
+use super::NOT_FOR_REGIONS;
+use super::directory::{BackupDirectory, time_of};
 use super::state::Check;
 use crate::clock::wall;
 use crate::config::Config;
@@ -19,17 +20,18 @@ use crate::storage::master_key;
 /// are hard links to those of the backup, if the file system allows it.
 const COPY: &str = "check";
 
-/// Checks the newest backup in `directory`, and records the result there. Returns a summary for the operator.
-pub(crate) fn check(directory: &Path, config: &Config) -> Result<String> {
-    config.storage.directory()?;
-    if !directory.is_dir() {
-        bail!("there is no directory {}", directory.display());
-    }
+/// Checks the backup `name` in `directory`, or else the newest one. The result for the newest is recorded there. Returns a
+/// summary for the operator.
+pub(crate) fn check(directory: &Path, name: Option<&str>, config: &Config) -> Result<String> {
+    // This fails if the directory is missing, which the next line would create.
+    BackupDirectory::open(directory)?;
     let backups = BackupDirectory::make(directory)?;
-    let name = backups.choose(None)?;
+    let name = backups.choose(name)?;
     let master = master_key(&config.storage)?;
     let checked = read_and_start((directory, &backups), &name, &master, config.clone());
-    if let Err(error) = (Check { at: wall(), is_good: checked.is_ok() }).write(directory) {
+    if backups.newest_whole()? == time_of(&name)
+        && let Err(error) = (Check { at: wall(), is_good: checked.is_ok() }).write(directory)
+    {
         tracing::warn!("the result of the check is not recorded: {error:#}");
     }
     checked
@@ -68,7 +70,12 @@ fn read_and_start(
     // A copy that is left after an error could fill the disk.
     remove(&copy)?;
     started?;
-    Ok(format!("the backup {name} is whole: {} files were read, and a server starts with it", files.len()))
+    let read = format!("the backup {name} is whole: {} files were read", files.len());
+    if config.regions.is_empty() {
+        Ok(format!("{read}, and a server starts with it"))
+    } else {
+        Ok(format!("{read}\nwarning: {NOT_FOR_REGIONS}"))
+    }
 }
 
 fn remove(copy: &Path) -> Result<()> {

@@ -19,7 +19,7 @@ use iris_store::keys::{DataKey, MasterKey};
 use iris_store_local::{BackupFile, Disk as _, DiskError, RealDisk};
 use iris_types::Timestamp;
 
-const LIST: &str = "list";
+pub(super) const LIST: &str = "list";
 const FIRST_LINE: &str = "iris backup 1";
 const INCOMPLETE: &str = "-incomplete";
 const TIME: &str = "%Y-%m-%dT%H-%M-%S%.3fZ";
@@ -75,7 +75,13 @@ impl BackupDirectory {
                     tracing::warn!("there are newer backups, which lack what the server had lost: {newer}");
                 }
                 let whole = whole.and_then(|whole| finished.get(whole)).cloned();
-                whole.with_context(|| format!("{} has no whole backup", self.directory.display()))
+                whole.with_context(|| match finished.len() {
+                    0 => format!("{} has no finished backup", self.directory.display()),
+                    _ => format!(
+                        "{} has no whole backup: --at NAME takes an incomplete one",
+                        self.directory.display()
+                    ),
+                })
             }
             Some(name) if finished.iter().any(|found| found == name) => Ok(name.to_owned()),
             Some(name) => bail!("there is no backup {name}, but: {}", finished.join(", ")),

@@ -12,8 +12,9 @@ use iris_types::Timestamp;
 use iris_worker::{Cell, Generation, Revocation};
 
 use super::directory::{BackupDirectory, time_of};
+use super::location::Location;
 use super::since::Since;
-use super::{listed, revocations};
+use super::{NOT_FOR_REGIONS, listed, revocations};
 use crate::cli::Restore;
 use crate::clock::date;
 use crate::config;
@@ -24,7 +25,7 @@ use crate::{owner, recovery};
 /// Name of a file that exists in the data directory while a restore is under way.
 const UNFINISHED: &str = "restoring";
 /// Files that may be in a data directory although it counts as empty.
-const NO_DATA: [&str; 2] = ["lock", UNFINISHED];
+const NO_DATA: [&str; 3] = ["lock", UNFINISHED, owner::LOST_AND_FOUND];
 
 /// Returns an error if an interrupted restore has left the data directory incomplete.
 pub(crate) fn check_restored(directory: &Path) -> Result<()> {
@@ -66,6 +67,9 @@ fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()
         (Cell::take_next_generation(&engine, used)?, "backup".to_owned())
     };
     print_line!("the data are now generation {generation}");
+    if !config.regions.is_empty() && !arguments.recovery_copy {
+        bail!("no core will serve these data: {NOT_FOR_REGIONS}");
+    }
     let revoked = repeat_in_database(&config, &storage)?;
     print_line!(
         "Start the server. Clients notice by themselves that messages since the {source} are gone.\n{revoked}"
@@ -133,11 +137,16 @@ fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<Stri
     ))
 }
 
-fn restore_files(from: &Path, arguments: &Restore, config: &config::Config) -> Result<()> {
+fn restore_files(path: &Path, arguments: &Restore, config: &config::Config) -> Result<()> {
     let directory = config.storage.directory()?;
+    if !config.regions.is_empty() {
+        bail!("nothing was restored: {NOT_FOR_REGIONS}");
+    }
+    let location = Location::of(path)?.at(arguments.at.as_deref())?;
+    let from = &location.directory;
     let backups = BackupDirectory::open(from)?;
     owner::check_new(directory)?;
-    let name = backups.choose(arguments.at.as_deref())?;
+    let name = backups.choose(location.name.as_deref())?;
     let master =
         master_key(&config.storage).context("a backup needs the master key of the server that made it")?;
     let others = || {

@@ -121,7 +121,7 @@ impl Schedule {
 
     /// Checks the newest backup and logs the result. Returns `true` if it is good.
     fn check(&self) -> bool {
-        check::check(&self.backup.directory, &self.config)
+        check::check(&self.backup.directory, None, &self.config)
             .inspect(|summary| tracing::info!("{summary}"))
             .inspect_err(|error| tracing::error!("the check of the backup has failed: {error:#}"))
             .is_ok()
