@@ -145,8 +145,9 @@ impl Monitor {
         let Some(monitored) = self.servers.get(server) else { return }; // No server is named.
         let kept = lock(monitored).connection.take().filter(|(_, opened)| now() - *opened < CONNECTION_TIME);
         let open = || self.connector.open(server, None).map(|session| (session, now()));
-        let answer = kept.map_or_else(open, Ok).and_then(|(session, opened)| {
+        let answer = kept.map_or_else(open, Ok).and_then(|(mut session, opened)| {
             let report = Report::read(&session)?;
+            session.set_observer(Box::new(limit_reuse));
             Ok((report, (session, opened)))
         });
         let mut monitored = lock(monitored);
@@ -157,6 +158,12 @@ impl Monitor {
             monitored.connection = Some(connection);
         }
     }
+}
+
+/// Observes a connection of the monitor that is used again. It may be lost like the one whose answer is overdue, so it is
+/// soon replaced. A new one has the whole time limit, because the server may be slow.
+fn limit_reuse(_: Awaited, began: Instant) -> Result<Option<i64>, Failure> {
+    if now() - began < RECENT { Ok(None) } else { Err(Failure::InDoubt("no answer in time".to_owned())) }
 }
 
 impl Report {
