@@ -41,6 +41,10 @@ const OWN_TOKEN_SECONDS: u64 = 12 * 3_600; // layout
 const CLIENT_PANICKED: &str =
     "the client stopped because of a defect; what it had stored is there at the next start";
 
+/// Advice after `bad_token`. The protocol does not say which rule a token breaks.
+const TOKEN_RULES: &str = "a token has to be signed with this server's secret, and to name its device (claim `dev`) unless the \
+     server has `accept_unbound`: make one with `iris token --user USER --device DEVICE`. The server's log names a wrong claim";
+
 /// State of the client when a chat ends.
 struct Ended {
     /// Messages that are still in the outbox. They are sent after the next start.
@@ -57,6 +61,9 @@ pub(crate) fn run(arguments: &Chat) -> ExitCode {
         Ok(Ended { closed: Closed { unsettled, wait_reasons }, refusal }) => {
             if let Some(refusal) = refusal {
                 print_error!("iris: the server says {refusal}: this device does not connect again by itself");
+                if refusal.code == ErrorCode::BadToken && arguments.token_file.is_some() {
+                    print_error!("iris: {TOKEN_RULES}");
+                }
             }
             if unsettled > 0 {
                 print_error!("iris: {unsettled} messages wait for the next start of this device");

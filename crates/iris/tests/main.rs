@@ -45,6 +45,7 @@ mod server_fixtures;
 mod setup;
 mod slow_database;
 mod support;
+mod tokens;
 mod two_terminals;
 mod upgrade;
 mod web;

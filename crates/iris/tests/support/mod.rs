@@ -439,7 +439,7 @@ pub fn lines_of(stream: impl std::io::Read + Send + 'static) -> Receiver<String>
     receiver
 }
 
-fn wait(mut child: Child) -> Option<i32> {
+pub fn wait(mut child: Child) -> Option<i32> {
     let deadline = Instant::now() + PATIENCE;
     // The standard library cannot wait with a time limit. So a helper thread kills the process if it takes too long.
     let pid = rustix::process::Pid::from_raw(i32::try_from(child.id()).unwrap()).unwrap();
