@@ -1,7 +1,11 @@
 // Notifications of the real server, as a push service gets them. The tests wait for the server's pauses at the same time.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { connect as connectTo } from 'node:net';
+import { pipeline } from 'node:stream';
 import { after, describe, test } from 'node:test';
 import { PushService } from './pushservice.mjs';
 import { closeAll, connect, live } from './sdkclient.mjs';
@@ -93,15 +97,16 @@ describe('notifications', { concurrency: true }, () => {
     assert.equal(first.headers.ttl, '259200');
     const nameless = await hidden.next();
     assert.deepEqual([nameless.content, nameless.bytes], [{ user: 'anna', conversation, unread: 1 }, first.bytes]);
-    assert.notEqual(nameless.headers.topic, first.headers.topic);
+    assert.equal(first.contact, 'https://example.com', 'the server has no public name');
 
     await Promise.all([1, 2, 3].map(() => send(sender, { to: 'anna' })));
     const group = await sender.groups.create({ name: 'Budget', members: ['anna'], policy: ['admins_add'] });
     await send(sender, { group });
     const [second, third] = [await named.next(), await named.next()];
-    assert.deepEqual([second.content.unread, second.headers.topic], [4, first.headers.topic]);
+    assert.deepEqual([second.content.unread, second.headers.authorization], [4, first.headers.authorization]);
     assert.deepEqual(third.content, { user: 'anna', conversation: group, unread: 2, from: 'ben', name: 'Dr ben', group: 'Budget' });
-    assert.notEqual(third.headers.topic, first.headers.topic);
+    assert.deepEqual([first, second, third].map(({ headers }) => 'topic' in headers), [false, true, false]);
+    assert.notEqual((await hidden.next()).headers.topic, second.headers.topic);
     assert.ok(second.at - begun >= 5_000 && third.at - begun >= 10_000);
     assert.ok(!JSON.stringify([named.received, hidden.received]).includes(CANARY));
   });
@@ -138,6 +143,43 @@ describe('notifications', { concurrency: true }, () => {
     assert.deepEqual(await world.results(sessions[0]), { kept: 'sent', gone: 'not_subscribed' });
     assert.deepEqual([out, revoked, gone].map(({ received }) => received.length), [0, 0, 1]);
     assert.equal((await world.post('notifications/test', sessions[1])).code, 'no_session');
+  });
+
+  test('are repeated when a busy service asks for it, unless the device has signed out', LIMIT, async () => {
+    const sessions = await world.join('jana', 'busy', 'out', 'refused', 'failing');
+    const [busy, out, refused, failing] = await Promise.all(sessions.map((session) => world.subscribe(session)));
+    Object.assign(busy, { status: 429, headers: { 'Retry-After': '8' } });
+    Object.assign(out, { status: 503, headers: { 'Retry-After': '6' } });
+    refused.status = 400;
+    failing.status = 502;
+    const sender = await world.connect('to-jana');
+    await send(sender, { to: 'jana' });
+    const [first] = await Promise.all([busy, out, refused, failing].map((device) => device.next()));
+    await world.post('sign-out', sessions[1]);
+    assert.equal((await failing.next()).content.unread, 1);
+    busy.status = 201;
+    await send(sender, { to: 'jana' });
+    const second = await busy.next();
+    assert.deepEqual([second.content.unread, second.at - first.at >= 8_000], [2, true]);
+    assert.deepEqual([out.received.length, refused.received.map(({ content }) => content.unread)], [1, [1, 2]]);
+  });
+
+  test('reach a service with TLS 1.2 through a proxy, with the configured contact', LIMIT, async (t) => {
+    const tunnels = [];
+    const proxy = createServer().on('connect', ({ url }, near) => {
+      tunnels.push(url);
+      near.write('HTTP/1.1 200 Connection established\r\n\r\n');
+      pipeline(near, connectTo(own.service.port, '127.0.0.1'), near, () => undefined);
+    });
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    const environment = { https_proxy: '', HTTPS_PROXY: `127.0.0.1:${proxy.address().port}`, no_proxy: 'example.org' };
+    const own = await World.start({ environment, maxVersion: 'TLSv1.2', settings: 'contact = "mailto:it@example.org"' });
+    t.after(() => own.stop().then(() => proxy.close()));
+    const [phone, local] = await own.join('karl', 'phone', 'local');
+    const device = await own.subscribe(phone);
+    await own.subscribe(local, { endpoint: 'https://localhost/a' });
+    assert.deepEqual(await own.results(phone), { phone: 'sent', local: 'not_allowed' });
+    assert.deepEqual([tunnels, device.received[0].contact], [[`127.0.0.1:${own.service.port}`], 'mailto:it@example.org']);
   });
 
   test('go to no private address and follow no redirect', LIMIT, async () => {

@@ -27,14 +27,15 @@ export class PushService {
   }
 
   /** Starts a server that may use this service, which borrows the server's certificate. */
-  async startServer({ more = [], settings = '' } = {}) {
+  async startServer({ more = [], settings = '', environment = {}, maxVersion } = {}) {
     const server = new Server();
     const file = (name) => join(server.directory, name);
     const own = `own_services = ["127.0.0.1:${this.port}"]\nca_file = "${file('ca.pem')}"`;
     writeFileSync(file('overrides.toml'), `[notifications]\n${own}\n${settings}\n`);
     server.more = ['--overrides', file('overrides.toml'), '--no-accounts', ...more];
+    server.environment = environment;
     await server.start();
-    this.#listener.setSecureContext({ cert: readFileSync(file('server.pem')), key: readFileSync(file('server.key')) });
+    this.#listener.setSecureContext({ cert: readFileSync(file('server.pem')), key: readFileSync(file('server.key')), maxVersion });
     return server;
   }
 
@@ -84,17 +85,17 @@ class PushDevice extends EventEmitter {
   /** Checks a request. A failure is an unhandled rejection, which fails the tests. */
   take({ method, headers }, body) {
     assert.deepEqual([method, headers['content-encoding']], ['POST', 'aes128gcm']);
-    assert.match(headers.topic, /^[\w-]{1,32}$/);
+    assert.match(headers.topic ?? 'none', /^[\w-]{1,32}$/);
     const [, head, claims, signature, key] = /^vapid t=([\w-]+)\.([\w-]+)\.([\w-]+), k=([\w-]+)$/.exec(headers.authorization);
     assert.equal(key, this.key);
     const [x, y] = [1, 33].map((at) => Buffer.from(key, 'base64url').subarray(at, at + 32).toString('base64url'));
     const signer = { key: createPublicKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', x, y } }), dsaEncoding: 'ieee-p1363' };
     assert.ok(verify('sha256', Buffer.from(`${head}.${claims}`), signer, Buffer.from(signature, 'base64url')));
     const [{ alg }, { aud, exp, sub }] = [head, claims].map((part) => JSON.parse(Buffer.from(part, 'base64url')));
-    assert.deepEqual([alg, aud, new URL(sub).protocol], ['ES256', this.origin, 'https:']);
+    assert.deepEqual([alg, aud], ['ES256', this.origin]);
     assert.ok(Date.now() < exp * 1000 && exp * 1000 <= Date.now() + 86_400_000);
     const text = ece.decrypt(body, { version: 'aes128gcm', privateKey: this.#pair, authSecret: this.keys.auth }).toString();
-    this.received.push({ text, content: JSON.parse(text), headers, bytes: body.length, at: Date.now() });
+    this.received.push({ text, content: JSON.parse(text), headers, contact: sub, bytes: body.length, at: Date.now() });
     this.emit('received');
   }
 }

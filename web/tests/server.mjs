@@ -22,6 +22,8 @@ export class Server {
 
   /** Further arguments of `iris dev`. */
   more = [];
+  /** Further environment variables. */
+  environment = {};
 
   /** `overrides` returns settings as TOML, given the server's directory. */
   static async start(overrides) {
@@ -38,7 +40,7 @@ export class Server {
   async start() {
     const { address = '127.0.0.1:0', web_address, web_https_address = '127.0.0.1:0' } = this.ready ?? {};
     const ports = ['--listen', address, '--web-listen', web_https_address, '--http-port', web_address?.split(':').at(-1) ?? '0'];
-    this.#child = spawn(BINARY, ['dev', '--dir', this.directory, ...ports, ...this.more], { stdio: ['ignore', 'ignore', 'inherit'] });
+    this.#child = spawn(BINARY, ['dev', '--dir', this.directory, ...ports, ...this.more], { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, ...this.environment } });
     this.#endsWithUs ??= process.on('exit', () => this.#child.kill('SIGKILL'));
     this.ready = await this.#announced();
     return this.ready;

@@ -1,9 +1,10 @@
 //! Gets and renews the certificate of a named server, from an ACME authority or from its own.
 //!
-//! A certificate is renewed when a third of its time is left. The one in use stays until a new one works, and open
-//! connections are not affected.
+//! A certificate is renewed when a third of its time is left, or earlier if its ACME authority asks for that. The one in
+//! use stays until a new one works, and open connections are not affected.
 
 mod acme;
+mod advice;
 mod https;
 pub(crate) mod own_authority;
 
@@ -14,11 +15,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_edge::TlsConfig;
-use iris_server_files::write_private;
-use iris_types::limits::{RENEWAL_PAUSE_MS_MAX, RENEWAL_RETRY_MS};
+use instant_acme::CertificateIdentifier;
+use iris_edge::{Clock as _, SystemClock, TlsConfig};
+use iris_server_files::{random, write_private};
+use iris_types::Monotonic;
+use iris_types::limits::{RENEWAL_INFO_MS_MAX, RENEWAL_PAUSE_MS_MAX, RENEWAL_RETRY_MS, RENEWAL_RETRY_MS_MAX};
 use zeroize::Zeroizing;
 
+use self::advice::Window;
+use self::https::Https;
 use crate::certificate::Validity;
 use crate::clock::{date, wall};
 use crate::config::{Acme, Config, OwnAuthority};
@@ -36,6 +41,15 @@ pub(crate) struct Renewal {
     credentials: Arc<Credentials>,
     /// The certificate in use, while it could not be written. It is kept, because authorities limit the number of orders.
     unsaved: Option<Pem>,
+    clock: SystemClock,
+    /// The period in which the authority wants the certificate in use to be renewed. `None` if it has named none.
+    window: Option<Window>,
+    /// The random position in that period at which this server renews.
+    position: u8,
+    /// Time from which the authority is asked for that period again.
+    advice_due_at: Monotonic,
+    /// Milliseconds for which the authority has asked to be left alone during the last order.
+    asked_pause_ms: u64,
 }
 
 enum Issuer {
@@ -55,7 +69,18 @@ impl Renewal {
             return Ok(None);
         };
         let file = tls.certificate_file.clone();
-        let mut renewal = Self { name, issuer, file, credentials: Arc::clone(credentials), unsaved: None };
+        let mut renewal = Self {
+            name,
+            issuer,
+            file,
+            credentials: Arc::clone(credentials),
+            unsaved: None,
+            clock: SystemClock::new(),
+            window: None,
+            position: random::<1>()?[0],
+            advice_due_at: Monotonic(0),
+            asked_pause_ms: 0,
+        };
         if let Issuer::Own(authority) = &renewal.issuer {
             renewal.adopt(own_authority::issue(authority, &renewal.name)?)?;
         }
@@ -76,41 +101,64 @@ impl Renewal {
     async fn run(mut self) {
         let credentials = Arc::clone(&self.credentials);
         let Some(state) = credentials.renewal() else { return }; // Nothing is renewed.
-        let mut retry_ms = RENEWAL_RETRY_MS;
+        let mut failures = 0;
         loop {
             let pause_ms = match self.renew_if_due().await {
                 Ok(()) => {
                     state.set_failure(None);
-                    retry_ms = RENEWAL_RETRY_MS;
-                    self.due_in_ms().min(RENEWAL_PAUSE_MS_MAX)
+                    failures = 0;
+                    self.due_in_ms().min(self.advice_due_in_ms()).min(RENEWAL_PAUSE_MS_MAX)
                 }
                 Err(error) => {
-                    let (error, minutes) = (format!("{error:#}"), retry_ms / 60_000);
+                    let error = format!("{error:#}");
+                    let pause_ms = self.retry_in_ms(failures);
+                    let minutes = pause_ms.div_ceil(60_000);
+                    failures += 1;
                     state.set_failure(error.lines().next().map(str::to_owned));
                     tracing::error!(
                         "{NO_NEW_CERTIFICATE}: {error}\n  it tries again in {minutes} minutes, or at SIGHUP"
                     );
-                    let next_ms = (retry_ms * 2).min(RENEWAL_PAUSE_MS_MAX);
-                    std::mem::replace(&mut retry_ms, next_ms)
+                    pause_ms
                 }
             };
-            // The end of the pause and a signal lead to the same next step.
-            let _ = tokio::time::timeout(Duration::from_millis(pause_ms), state.try_now.notified()).await;
+            if tokio::time::timeout(Duration::from_millis(pause_ms), state.try_now.notified()).await.is_ok() {
+                self.advice_due_at = Monotonic(0);
+            }
         }
     }
 
-    /// Returns the milliseconds until the certificate has to be renewed, 0 if that is now.
+    /// Returns the milliseconds until the certificate has to be renewed, 0 if that is now. The authority can only bring the
+    /// renewal forward, so that there is always time to mend a failure.
     fn due_in_ms(&self) -> u64 {
         let now = wall();
+        let advised_ms =
+            self.window.map_or(u64::MAX, |window| window.time_at(self.position).millis_since(now));
         match (self.credentials.validity(), &self.issuer) {
             // The clock was wrong when the server signed it.
             (Some(validity), Issuer::Own(_)) if now < validity.begins_at => 0,
-            (Some(validity), _) => validity.renewal_at().millis_since(now),
+            (Some(validity), _) => validity.renewal_at().millis_since(now).min(advised_ms),
             (None, _) => 0,
         }
     }
 
+    fn advice_due_in_ms(&self) -> u64 {
+        match self.issuer {
+            Issuer::Acme(_) => self.advice_due_at.millis_since(self.clock.now().monotonic),
+            Issuer::Own(_) => u64::MAX,
+        }
+    }
+
+    /// Returns the pause after a failed attempt that has followed `failures` others.
+    fn retry_in_ms(&self, failures: u32) -> u64 {
+        let left_ms = self.credentials.validity().map_or(0, |validity| validity.ends_at.millis_since(wall()));
+        let pause_ms = back_off_ms(failures, left_ms, self.asked_pause_ms);
+        // Failures that are the server's own do not load an authority.
+        let is_own = matches!(self.issuer, Issuer::Own(_)) || self.due_in_ms() > 0;
+        if is_own { pause_ms.min(RENEWAL_PAUSE_MS_MAX) } else { pause_ms }
+    }
+
     async fn renew_if_due(&mut self) -> Result<()> {
+        self.follow_advice().await;
         if self.due_in_ms() > 0 {
             return self.save();
         }
@@ -118,16 +166,64 @@ impl Renewal {
             Issuer::Own(authority) => own_authority::issue(authority, &self.name)?,
             Issuer::Acme(acme) => {
                 let tls = self.credentials.tls().context("this process serves no clients")?;
-                Box::pin(acme::order(acme, &self.name, self.directory()?, &tls)).await?
+                let https = Https::new(acme.ca_file.as_deref())?;
+                let ordered = Box::pin(acme::order(
+                    &https,
+                    acme,
+                    &self.name,
+                    self.identifier(),
+                    self.directory()?,
+                    &tls,
+                ))
+                .await;
+                self.asked_pause_ms = https.asked_pause_ms();
+                ordered?
             }
         };
         self.adopt(pem)?;
         self.save()?;
+        self.follow_advice().await;
         // Without this error the server would order one certificate after the other.
         if self.due_in_ms() == 0 {
-            bail!("the new one is already near its end: is the clock of this machine right?");
+            bail!("the new one is already due for renewal: is the clock of this machine right?");
         }
         Ok(())
+    }
+
+    /// Asks an ACME authority when to renew, unless its last answer still holds. A failure does not hold up the usual renewal.
+    async fn follow_advice(&mut self) {
+        let Issuer::Acme(acme) = &self.issuer else { return }; // An own authority revokes nothing.
+        if self.advice_due_in_ms() > 0 || self.due_in_ms() == 0 {
+            return; // The last answer holds, or the certificate is renewed anyway.
+        }
+        let mut pause_ms = RENEWAL_PAUSE_MS_MAX;
+        // An authority cannot be asked about a certificate without an identifier. If it cannot be trusted, an order says so.
+        if let (Some(certificate), Ok(https)) = (self.identifier(), Https::new(acme.ca_file.as_deref())) {
+            match Box::pin(advice::ask(&https, &acme.directory, &certificate)).await {
+                Ok(advice) => {
+                    self.window = advice.window;
+                    pause_ms = advice.valid_for_ms;
+                }
+                Err(error) => {
+                    tracing::warn!(
+                        "the authority does not say if the certificate has to be renewed early: {error:#}"
+                    );
+                    pause_ms = https.asked_pause_ms().clamp(pause_ms, RENEWAL_INFO_MS_MAX);
+                }
+            }
+        }
+        self.advice_due_at = self.clock.now().monotonic.plus_millis(pause_ms);
+        if self.window.is_some() && self.due_in_ms() == 0 {
+            tracing::info!("the authority asks for the renewal of the certificate now");
+        }
+    }
+
+    /// Returns the name by which its authority knows the certificate in use, `None` if there is none.
+    fn identifier(&self) -> Option<CertificateIdentifier<'static>> {
+        match &self.unsaved {
+            Some(pem) => advice::identifier(pem.as_bytes()),
+            None => advice::identifier(&Zeroizing::new(std::fs::read(&self.file).ok()?)),
+        }
     }
 
     /// Stores a new certificate and presents it to clients. If it cannot be stored, it is presented all the same, and the
@@ -137,6 +233,8 @@ impl Renewal {
             TlsConfig::from_pem(pem.as_bytes(), pem.as_bytes()).context("the new certificate is refused")?;
         let validity = Validity::of_pem(pem.as_bytes()).context("the new certificate cannot be read")?;
         self.unsaved = Some(pem);
+        self.window = None;
+        self.advice_due_at = Monotonic(0);
         // The file comes first, because `iris setup` reads it as soon as the server is ready.
         let _ = self.save();
         self.credentials.present(&tls, validity);
@@ -167,5 +265,30 @@ impl Renewal {
             .create(directory)
             .with_context(|| format!("cannot create {}", directory.display()))?;
         Ok(directory)
+    }
+}
+
+/// Returns the pause after a failed attempt that has followed `failures` others. It doubles up to a day, but is at most a quarter
+/// of the `left_ms` of a certificate that is still valid, or an hour. It is at least the `asked_ms` of a busy authority.
+fn back_off_ms(failures: u32, left_ms: u64, asked_ms: u64) -> u64 {
+    let doubled_ms = RENEWAL_RETRY_MS.saturating_mul(2_u64.saturating_pow(failures));
+    let longest_ms = if left_ms == 0 { u64::MAX } else { (left_ms / 4).max(RENEWAL_PAUSE_MS_MAX) };
+    doubled_ms.min(longest_ms).max(asked_ms).min(RENEWAL_RETRY_MS_MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pauses_grow_to_a_day_but_leave_attempts_before_the_end() {
+        let minutes =
+            |failures, left: u64, asked: u64| back_off_ms(failures, left * 60_000, asked * 60_000) / 60_000;
+        assert_eq!(
+            [0, 1, 5, 9, 10, 999].map(|failures| minutes(failures, 0, 0)),
+            [2, 4, 64, 1_024, 1_440, 1_440]
+        );
+        assert_eq!([43_200, 1_440, 10].map(|left| minutes(999, left, 0)), [1_440, 360, 60]);
+        assert_eq!([1, 180, 99_999].map(|asked| minutes(0, 10, asked)), [2, 180, 1_440]);
     }
 }

@@ -1,6 +1,8 @@
 //! Certificates from a real ACME authority: Pebble, the test server of Let's Encrypt.
 #![allow(clippy::unwrap_used)]
 
+mod advice;
+
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Child, Command};

@@ -2,7 +2,7 @@
 //!
 //! Users choose endpoints. Without these rules they could make the server send requests into its own network.
 
-use std::net::{IpAddr, Ipv4Addr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
 use hyper::Uri;
 use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
@@ -25,6 +25,23 @@ const SPECIAL_V4: [([u8; 4], u32); 14] = [
     ([198, 51, 100, 0], 24),
     ([203, 0, 113, 0], 24),
     ([224, 0, 0, 0], 3),
+];
+
+/// Last labels of names that are reserved for local networks and examples, or are customary there.
+const LOCAL_DOMAINS: [&str; 13] = [
+    "arpa",
+    "corp",
+    "example",
+    "home",
+    "internal",
+    "intranet",
+    "invalid",
+    "lan",
+    "local",
+    "localdomain",
+    "localhost",
+    "private",
+    "test",
 ];
 
 /// The URL of a subscription: HTTPS, with a host and without a user.
@@ -60,6 +77,21 @@ impl Endpoint {
     }
 }
 
+/// Returns `true` if `host` can be a name on the Internet: it is no address, no single label, and in no local domain.
+pub(super) fn is_public_name(host: &str) -> bool {
+    host.trim_end_matches('.').rsplit_once('.').is_some_and(|(_, last)| {
+        last.starts_with(|first: char| first.is_ascii_alphabetic())
+            && !LOCAL_DOMAINS.iter().any(|local| last.eq_ignore_ascii_case(local))
+    })
+}
+
+/// Returns `true` if a proxy may be asked for `host`, for which this machine has found `addresses`. The proxy looks the name up
+/// again and may take any address, so all have to be public. Behind a proxy, names of the Internet often have none.
+pub(super) fn may_tunnel(host: &str, addresses: &[SocketAddr]) -> bool {
+    (host.parse().is_ok_and(is_public) || is_public_name(host))
+        && addresses.iter().all(|address| is_public(address.ip()))
+}
+
 /// Returns `true` if `address` belongs to the Internet, and not to a machine or a local network.
 pub(super) fn is_public(address: IpAddr) -> bool {
     match address.to_canonical() {
@@ -93,6 +125,19 @@ mod tests {
             for address in addresses.split(' ') {
                 assert_eq!(is_public(address.parse().unwrap()), expected, "{address}");
             }
+        }
+    }
+
+    #[test]
+    fn proxy_is_asked_only_for_public_hosts() {
+        let [public, private]: [SocketAddr; 2] =
+            ["8.8.8.8:443", "10.0.0.1:443"].map(|text| text.parse().unwrap());
+        assert!(may_tunnel("push.example.org", &[]) && may_tunnel("push.example.org", &[public]));
+        assert!(may_tunnel("8.8.8.8", &[public]) && !may_tunnel("push.example.org", &[public, private]));
+        for host in
+            ["localhost", "wiki", "wiki.corp.", "10.0.0.1", "::ffff:10.0.0.1", "0x7f.0x1", "2130706433"]
+        {
+            assert!(!may_tunnel(host, &[]), "{host}");
         }
     }
 

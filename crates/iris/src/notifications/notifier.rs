@@ -3,13 +3,8 @@
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
-use aws_lc_rs::hmac;
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use iris_core::{Core, TestReply};
-use iris_types::limits::{
-    API_CALL_MS_MAX, SENDER_NAME_MS_MAX, WEB_PUSH_TEST_WAIT_MS_MAX, WEB_PUSH_WAIT_MS_MAX,
-};
+use iris_types::limits::{API_CALL_MS_MAX, SENDER_NAME_MS_MAX, WEB_PUSH_TEST_WAIT_MS_MAX};
 use iris_types::{ConversationTitle, UserId};
 use iris_worker::Arrival;
 use iris_worker::account::{
@@ -21,10 +16,7 @@ use tokio::sync::oneshot;
 use tokio::task::JoinSet;
 
 use super::outcomes::Outcomes;
-use super::sender::{Failure, Notification, Sender};
-
-/// Bytes of a topic before it is encoded. RFC 8030 allows 32 characters.
-const TOPIC_BYTES: usize = 24;
+use super::sender::{Notification, Report, Sender};
 
 /// The parts that all tasks for notifications share.
 pub(super) struct Notifier {
@@ -35,14 +27,14 @@ pub(super) struct Notifier {
 }
 
 impl Notifier {
-    /// Returns the user of a message, and a notification for each device that has to be told of it.
-    pub(super) async fn prepare(self: Arc<Self>, arrival: Box<Arrival>) -> (UserId, Vec<Notification>) {
-        let Arrival { user, conversation, seq, offset, from, with, .. } = *arrival;
+    /// Returns a notification for each device that has to be told of a message.
+    pub(super) async fn prepare(&self, arrival: &Arrival) -> Vec<Notification> {
+        let Arrival { user, conversation, seq, offset, from, with, .. } = arrival.clone();
         let select = AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset });
         let Some(AccountAnswer::Audience(audience)) = self.call(&user, select, API_CALL_MS_MAX).await else {
             self.outcomes.count(Outcome::Dropped);
-            self.outcomes.explain("a user's subscriptions could not be read".to_owned());
-            return (user, Vec::new());
+            self.outcomes.explain("this core", "a user's subscriptions could not be read");
+            return Vec::new();
         };
         let nameless = json!({"user": user.as_str(), "conversation": conversation.to_string(), "unread": audience.unread});
         let mut named = nameless.clone();
@@ -58,24 +50,22 @@ impl Notifier {
         }
         let notifications = audience.subscribed.into_iter().map(|Subscriber { subscription, .. }| {
             let content = if subscription.hides_names { &nameless } else { &named };
-            notification(&user, subscription, content, &conversation.0)
+            notification(&user, subscription, content)
         });
-        let notifications = notifications.collect();
-        (user, notifications)
+        notifications.collect()
     }
 
-    pub(super) async fn notify(self: Arc<Self>, notification: Notification) {
-        self.send(notification, WEB_PUSH_WAIT_MS_MAX).await;
-    }
-
-    /// Sends a test to each subscribed device, and answers with the results.
+    /// Sends a test to each subscribed device, once, and answers with the results.
     pub(super) async fn test(self: Arc<Self>, audience: Box<Audience>, reply: TestReply) {
         let Audience { user, subscribed, others, .. } = *audience;
         let (content, mut tests) = (json!({"user": user.as_str(), "test": true}), JoinSet::new());
         for Subscriber { device, subscription } in subscribed {
-            let (notifier, test) = (Arc::clone(&self), notification(&user, subscription, &content, b"test"));
+            let (notifier, test) = (Arc::clone(&self), notification(&user, subscription, &content));
             tests.spawn(async move {
-                TestResult { device, outcome: Some(notifier.send(test, WEB_PUSH_TEST_WAIT_MS_MAX).await) }
+                TestResult {
+                    device,
+                    outcome: Some(notifier.send(test, WEB_PUSH_TEST_WAIT_MS_MAX).await.outcome),
+                }
             });
         }
         let mut results = tests.join_all().await;
@@ -84,21 +74,19 @@ impl Notifier {
         reply.send(&AccountAnswer::Tested { results });
     }
 
-    async fn send(&self, notification: Notification, wait_ms: u64) -> Outcome {
-        let outcome = match self.sender.send(&notification, Duration::from_millis(wait_ms)).await {
-            Ok(outcome) => outcome,
-            Err(Failure { outcome, reason }) => {
-                self.outcomes.explain(reason);
-                outcome
-            }
-        };
-        if outcome == Outcome::Gone {
+    /// Makes one attempt to send a notification, and counts it. Removes the subscription if its service has ended it.
+    pub(super) async fn send(&self, notification: Notification, wait_ms: u64) -> Report {
+        let report = self.sender.send(&notification, Duration::from_millis(wait_ms)).await;
+        if let Some(reason) = &report.reason {
+            self.outcomes.explain(&report.service, reason);
+        }
+        if report.outcome == Outcome::Gone {
             // If this fails, the next notification tries again.
             let forget = NotificationCall::Forget { subscription: notification.subscription };
             self.call(&notification.user, AccountCall::Notifications(forget), API_CALL_MS_MAX).await;
         }
-        self.outcomes.count(outcome);
-        outcome
+        self.outcomes.count(report.outcome);
+        report
     }
 
     /// Makes a call about a user's account. Returns `None` if there is no answer in time.
@@ -114,11 +102,6 @@ impl Notifier {
     }
 }
 
-/// Returns a notification that replaces earlier ones about the same `subject`. Its topic depends on a secret of the device,
-/// so that the push service cannot tell which devices share a conversation.
-fn notification(user: &UserId, subscription: Subscription, content: &Value, subject: &[u8]) -> Notification {
-    let key = hmac::Key::new(hmac::HMAC_SHA256, &subscription.auth);
-    let topic = hmac::sign(&key, &[b"topic ", user.as_bytes(), b" ", subject].concat());
-    let topic = BASE64.encode(&topic.as_ref()[..TOPIC_BYTES]);
-    Notification { user: user.clone(), subscription, topic, content: content.to_string() }
+fn notification(user: &UserId, subscription: Subscription, content: &Value) -> Notification {
+    Notification { user: user.clone(), subscription, topic: None, content: content.to_string() }
 }

@@ -1,10 +1,12 @@
 //! Counters of notifications, for the metrics and the log.
 
+use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use iris_types::limits::WEB_PUSH_REASONS_MAX;
 use iris_worker::account::NotificationOutcome as Outcome;
 
-/// Numbers of notifications by their outcome.
+/// Numbers of attempts to send a notification, by their outcome.
 #[derive(Default)]
 pub(crate) struct Outcomes(Mutex<Counts>);
 
@@ -14,8 +16,8 @@ struct Counts {
     all: [u64; Outcome::ALL.len()],
     /// Number of failures since the last line in the log.
     failures: u64,
-    /// Reason for the last of those failures that had one. It names neither a user nor the path of an endpoint.
-    reason: Option<String>,
+    /// Reason for the last of those failures at each push service. It names neither a user nor the path of an endpoint.
+    reasons: BTreeMap<String, String>,
 }
 
 impl Outcomes {
@@ -30,19 +32,27 @@ impl Outcomes {
         counts.failures += u64::from(!matches!(outcome, Outcome::Sent | Outcome::Gone));
     }
 
-    pub(super) fn explain(&self, reason: String) {
-        self.lock().reason = Some(reason);
+    /// Keeps the reason for a failure at `service` for the log, unless too many other services have failed.
+    pub(super) fn explain(&self, service: &str, reason: &str) {
+        let reasons = &mut self.lock().reasons;
+        if reasons.len() < WEB_PUSH_REASONS_MAX || reasons.contains_key(service) {
+            reasons.insert(service.to_owned(), reason.to_owned());
+        }
     }
 
     /// Logs the failures since the last call, if there were any.
     pub(super) fn log_failures(&self) {
         let mut counts = self.lock();
-        let (failures, reason) = (std::mem::take(&mut counts.failures), counts.reason.take());
+        let failures = std::mem::take(&mut counts.failures);
+        let reasons = std::mem::take(&mut counts.reasons);
         drop(counts);
         if failures > 0 {
-            let reason = reason.unwrap_or_else(|| "too many were waiting".to_owned());
+            let reasons: Vec<_> =
+                reasons.iter().map(|(service, reason)| format!("{service}: {reason}")).collect();
+            let reasons =
+                if reasons.is_empty() { "too many were waiting".to_owned() } else { reasons.join("; ") };
             tracing::warn!(
-                "notifications that were not sent in the last minute: {failures}; last reason: {reason}"
+                "failed attempts to send a notification in the last minute: {failures}; last reasons: {reasons}"
             );
         }
     }

@@ -1,13 +1,16 @@
 //! Sends one notification to a push service (RFC 8030), within limits for the user, the service and the process.
 
 use std::net::{SocketAddr, ToSocketAddrs as _};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, ensure};
+use aws_lc_rs::{digest, hmac};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use bytes::Bytes;
 use http_body_util::Full;
-use hyper::{Request, StatusCode};
+use hyper::{Request, Response};
 use iris_server_files::random;
 use iris_types::UserId;
 use iris_types::limits::{
@@ -20,28 +23,51 @@ use tokio::net::TcpStream;
 use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
 
-use super::destination::{Endpoint, is_public};
+use super::contact::default_contact;
+use super::destination::{Endpoint, is_public, may_tunnel};
 use super::encryption::{Ephemeral, encrypt};
+use super::explanation;
 use super::shares::{Place, Shares};
-use super::vapid;
+use super::vapid::{Claims, Signatures};
 use crate::clock::wall;
 use crate::config::Notifications;
-use crate::https::{self, Authorities};
+use crate::https::{self, Authorities, Proxy};
+
+/// Bytes of a topic before it is encoded. RFC 8030 allows 32 characters.
+const TOPIC_BYTES: usize = 24;
 
 /// A notification for one device.
 pub(super) struct Notification {
     pub(super) user: UserId,
     pub(super) subscription: Subscription,
-    /// Name under which the push service keeps only the newest notification while the device is away.
-    pub(super) topic: String,
+    /// Number of the topic under which the push service keeps only the newest notification while the device is away.
+    pub(super) topic: Option<u8>,
     /// JSON, before it is encrypted.
     pub(super) content: String,
 }
 
-/// A notification that was not sent, with the reason for the operator's log.
-pub(super) struct Failure {
+/// One user's subscription, as the digest of the user's name and the endpoint.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Recipient(pub(super) [u8; 32]);
+
+/// The result of one attempt to send a notification.
+pub(super) struct Report {
     pub(super) outcome: Outcome,
-    pub(super) reason: String,
+    /// Name of the push service, for the operator's log.
+    pub(super) service: String,
+    /// Reason for a failure, for the operator's log.
+    pub(super) reason: Option<String>,
+    pub(super) retry: Retry,
+}
+
+/// The prospect of another attempt.
+#[derive(Clone, Copy)]
+pub(super) enum Retry {
+    Never,
+    /// The failure may pass. `asked_ms` is the pause that the service has asked for.
+    Later {
+        asked_ms: Option<u64>,
+    },
 }
 
 /// A client of push services.
@@ -51,6 +77,7 @@ pub(super) struct Sender {
     authorities: Authorities,
     /// Made for the first notification, because reading the system's authorities would delay the start.
     tls: OnceLock<Option<TlsConnector>>,
+    signatures: Mutex<Signatures>,
     of_users: Shares<UserId>,
     of_hosts: Shares<String>,
     of_process: Shares<()>,
@@ -58,6 +85,48 @@ pub(super) struct Sender {
 
 /// The right to one connection.
 type Turn = (Place<UserId>, Place<String>, Place<()>);
+
+impl Notification {
+    pub(super) fn recipient(&self) -> Recipient {
+        let named = [self.user.as_bytes(), b" ", self.subscription.endpoint.as_bytes()].concat();
+        let mut recipient = Recipient([0; 32]);
+        recipient.0.copy_from_slice(digest::digest(&digest::SHA256, &named).as_ref());
+        recipient
+    }
+
+    /// Returns the header `Topic`. It depends on a secret of the device, so that it differs for all devices and their users.
+    fn topic_name(&self) -> Option<String> {
+        let key = hmac::Key::new(hmac::HMAC_SHA256, &self.subscription.auth);
+        let name = hmac::sign(&key, &[b"topic ", self.user.as_bytes(), b" ", &[self.topic?]].concat());
+        Some(BASE64.encode(&name.as_ref()[..TOPIC_BYTES]))
+    }
+}
+
+impl Report {
+    fn failed(outcome: Outcome, service: &str, reason: String, retry: Retry) -> Self {
+        Self { outcome, service: service.to_owned(), reason: Some(reason), retry }
+    }
+
+    fn of_answer(answer: &Response<Bytes>, endpoint: &Endpoint) -> Self {
+        let ended =
+            |outcome| Self { outcome, service: endpoint.service.clone(), reason: None, retry: Retry::Never };
+        let retry = match answer.status().as_u16() {
+            200..300 => return ended(Outcome::Sent),
+            404 | 410 => return ended(Outcome::Gone),
+            // Microsoft's service answers 406 where others answer 429.
+            406 | 408 | 429 | 500 | 502..=504 => {
+                Retry::Later { asked_ms: https::retry_after_ms(answer.headers(), wall()) }
+            }
+            _ => Retry::Never,
+        };
+        Self::failed(
+            Outcome::Refused,
+            &endpoint.service,
+            explanation::of_refusal(answer, &endpoint.url),
+            retry,
+        )
+    }
+}
 
 impl Sender {
     pub(super) fn new(config: &Notifications) -> Result<Self> {
@@ -67,39 +136,38 @@ impl Sender {
             config: config.clone(),
             authorities: authorities.context("`ca_file` in [notifications]")?.unwrap_or_default(),
             tls: OnceLock::new(),
+            signatures: Mutex::default(),
             of_users: Shares::new(WEB_PUSH_CONNECTIONS_OF_USER_MAX, WEB_PUSH_WAITING_OF_USER_MAX),
             of_hosts: Shares::new(of_host, of_host * WEB_PUSH_WAITING_FACTOR),
             of_process: Shares::new(of_process, of_process * WEB_PUSH_WAITING_FACTOR),
         })
     }
 
-    /// Sends a notification, unless it has to wait longer than `patience` for a connection. Returns [`Outcome::Sent`] or
-    /// [`Outcome::Gone`].
-    pub(super) async fn send(
-        &self,
-        notification: &Notification,
-        patience: Duration,
-    ) -> Result<Outcome, Failure> {
+    /// Sends a notification, unless it has to wait longer than `patience` for a connection.
+    pub(super) async fn send(&self, notification: &Notification, patience: Duration) -> Report {
         let endpoint = Endpoint::parse(&notification.subscription.endpoint).filter(|_| self.config.enabled);
         let Some(endpoint) = endpoint else {
-            let reason = "notifications are switched off on this core".to_owned();
-            return Err(Failure { outcome: Outcome::NotAllowed, reason });
+            let reason = "notifications are switched off".to_owned();
+            return Report::failed(Outcome::NotAllowed, "this core", reason, Retry::Never);
         };
-        let failure =
-            |outcome, reason: &str| Failure { outcome, reason: format!("{}: {reason}", endpoint.service) };
-        let turn = timeout(patience, self.turn(&notification.user, &endpoint)).await.ok().flatten();
-        let turn = turn.ok_or_else(|| failure(Outcome::Dropped, "too many notifications wait"))?;
-        let request = self.request(notification, &endpoint, Arc::new(turn));
+        let failed = |outcome, reason: &str, retry| {
+            Report::failed(outcome, &endpoint.service, reason.to_owned(), retry)
+        };
+        let Ok(Some(turn)) = timeout(patience, self.turn(&notification.user, &endpoint)).await else {
+            return failed(Outcome::Dropped, "too many notifications wait", Retry::Never);
+        };
+        // The box keeps the many tasks small that only wait for their turn.
+        let request = Box::pin(self.request(notification, &endpoint, Arc::new(turn)));
         let answer = timeout(Duration::from_millis(WEB_PUSH_REQUEST_MS_MAX), request).await;
         match answer.unwrap_or_else(|_| Err(anyhow!("no answer in time"))) {
-            Ok(Some(status)) if status.is_success() => Ok(Outcome::Sent),
-            Ok(Some(StatusCode::NOT_FOUND | StatusCode::GONE)) => Ok(Outcome::Gone),
-            Ok(Some(status)) => Err(failure(Outcome::Refused, &format!("status {status}"))),
-            Ok(None) => Err(failure(
-                Outcome::NotAllowed,
-                "a private address or a port other than 443, and not in `own_services`",
-            )),
-            Err(error) => Err(failure(Outcome::Unreachable, &format!("{error:#}"))),
+            Ok(Some(answer)) => Report::of_answer(&answer, &endpoint),
+            Ok(None) => {
+                let reason = "a private address or a port other than 443, and not in `own_services`";
+                failed(Outcome::NotAllowed, reason, Retry::Never)
+            }
+            Err(error) => {
+                failed(Outcome::Unreachable, &format!("{error:#}"), Retry::Later { asked_ms: None })
+            }
         }
     }
 
@@ -117,16 +185,26 @@ impl Sender {
         Some(turn)
     }
 
-    /// Returns the status of the push service's answer, or `None` if the server may not connect to it.
+    /// Returns the push service's answer, or `None` if the server may not connect to it.
     async fn request(
         &self,
         notification: &Notification,
         endpoint: &Endpoint,
         turn: Arc<Turn>,
-    ) -> Result<Option<StatusCode>> {
+    ) -> Result<Option<Response<Bytes>>> {
         let is_own = self.config.own_services.iter().any(|service| endpoint.is_at(service));
         if !is_own && !endpoint.has_usual_port() {
             return Ok(None);
+        }
+        let request = self.encode(notification, endpoint)?;
+        if let Some(proxy) = Proxy::for_target(&endpoint.url)? {
+            if !is_own && !may_tunnel(&endpoint.host, &known_addresses(endpoint, Arc::clone(&turn)).await) {
+                return Ok(None);
+            }
+            let tunnel = proxy.tunnel(self.tls()?, &endpoint.url).await?;
+            return Box::pin(https::exchange(self.tls()?, tunnel, request, WEB_PUSH_ANSWER_BYTES_MAX))
+                .await
+                .map(Some);
         }
         // The connection goes to an address that was checked, so a name that changes its address gains nothing.
         let mut addresses = resolve(endpoint, Arc::clone(&turn)).await?;
@@ -134,13 +212,49 @@ impl Sender {
         if addresses.is_empty() {
             return Ok(None);
         }
+        let tls = self.tls()?;
+        Box::pin(https::exchange(tls, connect(addresses).await?, request, WEB_PUSH_ANSWER_BYTES_MAX))
+            .await
+            .map(Some)
+    }
+
+    fn tls(&self) -> Result<&TlsConnector> {
         let tls = self.tls.get_or_init(|| {
             https::connector([self.authorities.clone(), https::system_authorities()].concat())
         });
-        let tls = tls.as_ref().context("no authority is trusted: install the package ca-certificates")?;
-        let (request, socket) = (encode(notification, endpoint)?, connect(addresses).await?);
-        Ok(Some(https::exchange(tls, socket, request, WEB_PUSH_ANSWER_BYTES_MAX).await?.status()))
+        tls.as_ref().context("no authority is trusted: install the package ca-certificates")
     }
+
+    fn encode(&self, notification: &Notification, endpoint: &Endpoint) -> Result<Request<Full<Bytes>>> {
+        let Notification { subscription, content, .. } = notification;
+        let ephemeral = Ephemeral { private_key: *random()?, salt: *random()? };
+        let device = (&subscription.device_key[..], &subscription.auth);
+        let body = encrypt(content.as_bytes(), NOTIFICATION_PADDED_BYTES, device, &ephemeral)
+            .context("cannot encrypt")?;
+        let claims = Claims {
+            signing_key: subscription.signing_key,
+            service: endpoint.service.clone(),
+            contact: self.config.contact.clone().unwrap_or_else(|| default_contact(&subscription.contact)),
+        };
+        let mut signatures = self.signatures.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut request = Request::post(&endpoint.url)
+            .header("Authorization", signatures.authorization(claims, wall()).context("cannot sign")?)
+            .header("Content-Encoding", "aes128gcm")
+            .header("Content-Type", "application/octet-stream")
+            .header("TTL", NOTIFICATION_TTL_S)
+            // Phones that save power get other notifications only when they wake up.
+            .header("Urgency", "high");
+        if let Some(topic) = notification.topic_name() {
+            request = request.header("Topic", topic);
+        }
+        Ok(request.body(body.into())?)
+    }
+}
+
+/// Returns the addresses of an endpoint that this machine finds soon. Behind a proxy, the DNS may not answer at all.
+async fn known_addresses(endpoint: &Endpoint, turn: Arc<Turn>) -> Vec<SocketAddr> {
+    let found = timeout(Duration::from_millis(WEB_PUSH_CONNECT_MS_MAX), resolve(endpoint, turn)).await;
+    found.ok().and_then(Result::ok).unwrap_or_default()
 }
 
 /// Looks up the addresses of an endpoint. A look-up cannot be cancelled, so it keeps `turn` until it ends.
@@ -168,23 +282,4 @@ async fn connect(mut addresses: Vec<SocketAddr>) -> Result<TcpStream> {
         }
     }
     Err(failure.context("cannot connect"))
-}
-
-fn encode(notification: &Notification, endpoint: &Endpoint) -> Result<Request<Full<Bytes>>> {
-    let Notification { subscription, topic, content, .. } = notification;
-    let ephemeral = Ephemeral { private_key: *random()?, salt: *random()? };
-    let device = (&subscription.device_key[..], &subscription.auth);
-    let body = encrypt(content.as_bytes(), NOTIFICATION_PADDED_BYTES, device, &ephemeral)
-        .context("cannot encrypt")?;
-    let authorization =
-        vapid::authorization(subscription, &endpoint.service, wall()).context("cannot sign")?;
-    Ok(Request::post(&endpoint.url)
-        .header("Authorization", authorization)
-        .header("Content-Encoding", "aes128gcm")
-        .header("Content-Type", "application/octet-stream")
-        .header("TTL", NOTIFICATION_TTL_S)
-        .header("Topic", topic)
-        // Phones that save power get other notifications only when they wake up.
-        .header("Urgency", "high")
-        .body(body.into())?)
 }

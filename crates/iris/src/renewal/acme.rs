@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
 use instant_acme::{
-    Account, AuthorizationStatus, ChallengeType, Identifier, Key, NewOrder, Order, OrderStatus, RetryPolicy,
+    Account, AuthorizationStatus, CertificateIdentifier, ChallengeType, Identifier, Key, NewOrder, Order,
+    OrderStatus, RetryPolicy,
 };
 use iris_edge::TlsConfig;
 use iris_server_files::{read_private_pem, write_private};
@@ -26,12 +27,19 @@ const TIME_LIMIT: Duration = Duration::from_millis(ACME_ORDER_MS_MAX);
 /// Pauses between the questions to an authority that is at work.
 const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(TIME_LIMIT);
 
-/// Returns a new certificate for `name`. `directory` keeps the key of the account. `tls` belongs to the listener to which
-/// the authority connects.
-pub(super) async fn order(acme: &Acme, name: &str, directory: &Path, tls: &TlsConfig) -> Result<Pem> {
+/// Returns a new certificate for `name`, in place of the one that `replaced` names. `directory` keeps the key of the account.
+/// `tls` belongs to the listener to which the authority connects.
+pub(super) async fn order(
+    https: &Https,
+    acme: &Acme,
+    name: &str,
+    replaced: Option<CertificateIdentifier<'static>>,
+    directory: &Path,
+    tls: &TlsConfig,
+) -> Result<Pem> {
     let work = async {
-        let account = account(acme, directory).await?;
-        let mut order = account.new_order(&NewOrder::new(&[Identifier::Dns(name.to_owned())])).await?;
+        let account = account(https, acme, directory).await?;
+        let mut order = begin_order(https, &account, name, replaced).await?;
         prove_name(&mut order, name, tls).await?;
         let key = Zeroizing::new(order.finalize().await?);
         let chain = order.poll_certificate(&POLLING).await?;
@@ -44,8 +52,26 @@ pub(super) async fn order(acme: &Acme, name: &str, directory: &Path, tls: &TlsCo
         .context(acme.directory.clone())
 }
 
+/// Begins an order. One that names the certificate which it replaces is exempt from rate limits (RFC 9773 section 5). An
+/// authority refuses that name if it is of another authority or was in an earlier order, and then the order goes without it.
+async fn begin_order(
+    https: &Https,
+    account: &Account,
+    name: &str,
+    replaced: Option<CertificateIdentifier<'static>>,
+) -> Result<Order> {
+    let names = [Identifier::Dns(name.to_owned())];
+    if let Some(replaced) = replaced {
+        let begun = account.new_order(&NewOrder::new(&names).replaces(replaced)).await;
+        if begun.is_ok() || https.asked_pause_ms() > 0 {
+            return Ok(begun?);
+        }
+    }
+    Ok(account.new_order(&NewOrder::new(&names)).await?)
+}
+
 /// Returns the account of this server. The authority finds it by its key, or creates it.
-async fn account(acme: &Acme, directory: &Path) -> Result<Account> {
+async fn account(https: &Https, acme: &Acme, directory: &Path) -> Result<Account> {
     const HOW: &str = "remove the file, and the server makes another one";
     let file = directory.join(ACCOUNT_KEY);
     if !file.exists() {
@@ -56,7 +82,7 @@ async fn account(acme: &Acme, directory: &Path) -> Result<Account> {
         PrivatePkcs8KeyDer::from_pem_slice(read_private_pem(&file, "key of the account", HOW)?.as_bytes())
             .with_context(damaged)?;
     let key = Key::from_pkcs8_der(der.clone_key()).with_context(damaged)?;
-    let builder = Account::builder_with_http(Box::new(Https::new(acme.ca_file.as_deref())?));
+    let builder = Account::builder_with_http(Box::new(https.clone()));
     Ok(builder.create_from_key((key, der.into()), acme.directory.clone()).await?.0)
 }
 
