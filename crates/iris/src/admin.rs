@@ -98,6 +98,9 @@ pub(crate) enum AccountChange {
     SetRole {
         role: String,
     },
+    Rename {
+        name: String,
+    },
     Recover {
         link: [u8; 32],
     },

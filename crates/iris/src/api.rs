@@ -6,6 +6,7 @@
 
 mod account;
 mod admin;
+mod attestation;
 mod calls;
 mod directory;
 mod notifications;
@@ -21,6 +22,7 @@ pub(crate) mod secret;
 mod service;
 mod sessions;
 mod sign_in;
+mod user_handle;
 mod users;
 
 use std::sync::Arc;
@@ -74,6 +76,7 @@ pub(crate) fn start(
         overview,
         clock: SystemClock::new(),
         directory: Default::default(),
+        handles: Default::default(),
         refused: 0.into(),
     });
     let api = Api(Arc::clone(&service));
@@ -132,12 +135,16 @@ async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Re
         "link" => return sign_in::read_link(service, &request).await,
         "password-salt" => return password_check::salt(service, &request).await,
         "passkey-challenge" => return sign_in::challenge(service),
+        "passkey-handle" => return user_handle::read(service, &request).await,
+        "passkey-user" => return user_handle::user(service, &request).await,
         "organisation" => return Ok(organisation::name(service)),
         "sessions" => return Ok(sessions::list(&request)),
         "token" => return sessions::renew(service, &request).await,
+        "suspension" => return sessions::suspension(service, &request).await,
         "sign-out" => return sessions::sign_out(service, &request).await,
         "device-code" => return sessions::offer_code(service, &request).await,
         "account" => return account::read(service, &request).await,
+        "account/name" => return account::rename(service, &request).await,
         "account/password" => return account::set_password(service, &request).await,
         "account/recovery" => return recovery::change(service, &request).await,
         "account/signed-in" => return account::signed_in(service, &request).await,
@@ -146,8 +153,10 @@ async fn respond(service: &Service, request: ApiRequest, from: AddressKey) -> Re
         "reauthenticate" => return account::reauthenticate(service, &request).await,
         "notifications/key" => return notifications::key(service),
         "notifications/subscribe" => return notifications::subscribe(service, &request).await,
+        "notifications/find" => return notifications::find(service, &request).await,
         "notifications/unsubscribe" => return notifications::unsubscribe(service, &request).await,
         "notifications/test" => return notifications::test(service, &request).await,
+        "users/list" => return users::list(service, &request).await,
         "users/search" => return users::search(service, &request).await,
         "users/profiles" => return users::profiles(service, &request).await,
         "sign-in/code" => sign_in::with_code(service, &request).await,

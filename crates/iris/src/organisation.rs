@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX};
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DisplayName, Setting};
+use iris_worker::account::{
+    AccountAnswer, AccountCall, AccountRefusal, DisplayName, HandleKey, InvalidDisplayName, Setting,
+};
 use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::address::Addresses;
@@ -73,7 +75,11 @@ static LIMITS: [Limit; 5] = [
 
 /// The settings that are stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Settings(BTreeMap<String, String>);
+pub(crate) struct Settings {
+    texts: BTreeMap<String, String>,
+    /// Keys for the user handles of passkeys. All nodes read them in the same order.
+    pub(crate) handle_keys: Vec<HandleKey>,
+}
 
 /// The settings as administrators see them.
 #[derive(Serialize, Deserialize)]
@@ -114,20 +120,28 @@ impl Settings {
             return Err(UNAVAILABLE);
         };
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-        Ok(Self(list.iter().map(|setting| (text(&setting.name), text(&setting.value))).collect()))
+        let mut settings = Self::default();
+        for setting in &list {
+            if let Some(key) = HandleKey::of_setting(setting) {
+                settings.handle_keys.push(key);
+            } else {
+                settings.texts.insert(text(&setting.name), text(&setting.value));
+            }
+        }
+        Ok(settings)
     }
 
     pub(crate) fn name(&self) -> Option<&str> {
-        self.0.get(NAME).map(String::as_str)
+        self.texts.get(NAME).map(String::as_str)
     }
 
     pub(crate) fn addresses(&self) -> Addresses {
-        Addresses::parse(self.0.get(ADDRESSES).map_or("", String::as_str))
+        Addresses::parse(self.texts.get(ADDRESSES).map_or("", String::as_str))
     }
 
     /// Returns `true` if the recovery key may be wrapped under a password.
     pub(crate) fn allows_password_recovery(&self) -> bool {
-        self.0.get(PASSWORD_RECOVERY).is_none_or(|value| value != OFF)
+        self.texts.get(PASSWORD_RECOVERY).is_none_or(|value| value != OFF)
     }
 
     /// Returns the limits that are in effect in a process with the limits `configured`.
@@ -162,15 +176,15 @@ impl Settings {
 
     /// Returns the stored value of a limit. Ignores one that only another version allows.
     fn value(&self, limit: &Limit) -> Option<u32> {
-        self.0.get(limit.key)?.parse().ok().filter(|value| limit.range.contains(value))
+        self.texts.get(limit.key)?.parse().ok().filter(|value| limit.range.contains(value))
     }
 }
 
 impl Change {
     /// Returns the call that makes the whole change, or a sentence that says what is wrong.
     pub(crate) fn call(&self) -> Result<AccountCall, &'static str> {
-        if self.name.iter().flatten().any(|name| name.parse::<DisplayName>().is_err()) {
-            return Err("A name has 1 to 100 bytes, no control characters, and no spaces around it.");
+        if let Some(Some(name)) = &self.name {
+            name.parse::<DisplayName>().map_err(about_name)?;
         }
         for (key, value) in &self.limits {
             let limit = LIMITS.iter().find(|limit| limit.key == key).ok_or("There is no such limit.")?;
@@ -198,6 +212,18 @@ impl Change {
         let recovery =
             self.password_recovery.map(|is_on| (PASSWORD_RECOVERY, (!is_on).then(|| OFF.to_owned())));
         limits.chain(recovery).chain(self.name.clone().map(|name| (NAME, name)))
+    }
+}
+
+/// Returns the sentence that tells people why the name of a person or of the organisation is refused.
+pub(crate) const fn about_name(error: InvalidDisplayName) -> &'static str {
+    match error {
+        InvalidDisplayName::Form => {
+            "A name has 1 to 100 bytes, no control characters, and no spaces around it. A letter outside A to Z takes 2 to 4 bytes."
+        }
+        InvalidDisplayName::Hidden => {
+            "This name has an invisible character that hides or reverses text. Type the name instead of pasting it."
+        }
     }
 }
 

@@ -3,8 +3,8 @@
 use iris_types::limits::{GROUP_ROSTER_MAX, MEMBERSHIP_PERIODS_MAX};
 use iris_types::request::Sent;
 use iris_types::{
-    Change, ChangeGroup, ErrorCode, GroupChange, MembershipStatus, MessageId, Policy, ReceiptMarkers, Role,
-    Seq, Timestamp, UserId,
+    Change, ChangeGroup, ErrorCode, GroupChange, GroupDescription, GroupTitle, MembershipStatus, MessageId,
+    Policy, ReceiptMarkers, Role, Seq, Timestamp, UserId,
 };
 
 use crate::conversation::{Author, Conversation, KeyLogEnd};
@@ -215,10 +215,13 @@ fn plan(
         GroupChange::Add(other) => add(group, role, other, members_max)?,
         GroupChange::Remove(other) => remove(group, role, other)?,
         GroupChange::SetRole(other, new) => set_role(group, (user, role), other, *new)?,
+        // Frames may have hidden characters, but a new text may not.
         GroupChange::Rename(title) => {
+            GroupTitle::new(title.as_str()).map_err(|_| ErrorCode::InvalidGroup)?;
             set_info(describes(role, group.info.policy), group.info.title == *title)?
         }
         GroupChange::Describe(text) => {
+            GroupDescription::new(text.as_str()).map_err(|_| ErrorCode::InvalidGroup)?;
             set_info(describes(role, group.info.policy), group.info.description == *text)?
         }
         GroupChange::SetPolicy(policy) => set_info(role >= Role::Admin, group.info.policy == *policy)?,

@@ -2,7 +2,8 @@
 
 use bytes::BufMut;
 use iris_types::{
-    Change, CreateGroup, ErrorCode, MembershipStatus, Policy, ReceiptMarkers, Role, Timestamp, UserId,
+    Change, CreateGroup, ErrorCode, GroupDescription, GroupTitle, MembershipStatus, Policy, ReceiptMarkers,
+    Role, Timestamp, UserId,
 };
 use sha2::{Digest, Sha256};
 
@@ -43,6 +44,7 @@ pub fn decide(
     others.dedup();
     let checked = checked
         .and_then(|()| if others.len() + 1 > members_max { Err(ErrorCode::GroupFull) } else { Ok(()) })
+        .and_then(|()| check_texts(create))
         .and_then(|()| check_users(&lookups));
     if let Err(code) = checked {
         return Decision::Refused { code, after: conversation.last_change };
@@ -85,6 +87,13 @@ pub fn decide(
     let authorship = Authorship::Group { author: creator.clone() };
     let (event, sent) = append(conversation, authorship, create.id, id_key, &body, (seq, now), chunk);
     Decision::New(DecidedChange { event, sent, events, recipients })
+}
+
+/// Refuses hidden characters, which frames may have.
+fn check_texts(create: &CreateGroup) -> Result<(), ErrorCode> {
+    GroupTitle::new(create.title.as_str()).map_err(|_| ErrorCode::InvalidGroup)?;
+    GroupDescription::new(create.description.as_str()).map_err(|_| ErrorCode::InvalidGroup)?;
+    Ok(())
 }
 
 /// Returns the membership that the users listed in a request to create a group get. They become members if `policy`

@@ -1,7 +1,7 @@
 //! Decides a request to change the label of a device.
 
 use iris_types::request::RenameDevice;
-use iris_types::{ErrorCode, Timestamp, UserId};
+use iris_types::{DeviceLabel, ErrorCode, Timestamp, UserId};
 
 use crate::events::Event;
 use crate::{ChunkNumber, UserState, attach};
@@ -10,7 +10,8 @@ use crate::{ChunkNumber, UserState, attach};
 /// already.
 ///
 /// # Errors
-/// [`ErrorCode::UnknownDevice`] if the device never logged in, or was revoked.
+/// [`ErrorCode::UnknownDevice`] if the device never logged in, or was revoked. [`ErrorCode::InvalidName`] if the label
+/// has hidden characters.
 pub fn decide(
     state: &mut UserState,
     user: &UserId,
@@ -23,6 +24,6 @@ pub fn decide(
     if device.label.as_ref() == Some(&rename.label) {
         return Ok(None);
     }
-    device.label = Some(rename.label.clone());
+    device.label = Some(DeviceLabel::new(rename.label.as_str()).map_err(|_| ErrorCode::InvalidName)?);
     Ok(Some(attach::devices_event(state, user, now, chunk)))
 }

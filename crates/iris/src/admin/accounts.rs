@@ -1,4 +1,4 @@
-//! `iris admin invite`, `recover`, `role`, `suspend` and `resume`.
+//! `iris admin invite`, `recover`, `rename`, `role`, `suspend` and `resume`.
 //!
 //! The command makes the secret of a link itself, and sends only its hash to the server. Of an invitation key it sends only
 //! the public half.
@@ -24,6 +24,9 @@ pub(super) fn run(command: &Accounts) -> Result<()> {
             print_link(new, |link| AccountChange::Invite { name, role, link })
         }
         Accounts::Recover(new) => print_link(new, |link| AccountChange::Recover { link }),
+        Accounts::Rename { user, name, server } => {
+            run_request(server, &request(user, AccountChange::Rename { name: name.as_str().to_owned() }))
+        }
         Accounts::Role { user, role, server } => {
             run_request(server, &request(user, AccountChange::SetRole { role: role.name().to_owned() }))
         }

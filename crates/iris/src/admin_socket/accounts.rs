@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, bail};
 use iris_core::Core;
-use iris_types::{DeviceId, ErrorCode, UserId};
+use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
 use iris_worker::account::{
     AccountAnswer, AccountCall, AccountRefusal, DisplayName, Role, SecretHash, Summary,
 };
@@ -45,6 +45,7 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
             });
         }
         AccountChange::SetRole { role } => AccountCall::SetRole { role: role.parse()? },
+        AccountChange::Rename { name } => AccountCall::Rename { name: name.parse()? },
         AccountChange::Recover { link } => AccountCall::Recover { link: SecretHash(*link), maker: None },
         AccountChange::Erase { is_urgent } => AccountCall::Erase { is_urgent: *is_urgent },
         AccountChange::Suspend => AccountCall::Suspend,
@@ -101,6 +102,7 @@ fn reply(user: &UserId, change: &AccountChange, was_known: bool) -> String {
             format!("{user} is suspended\nwarning: this name was never used here; check its spelling")
         }
         (AccountChange::Erase { .. }, _) => format!("{user} is erased, and the name cannot be used again"),
+        (AccountChange::Rename { .. }, _) => format!("{user} has the new display name"),
         (AccountChange::Resume, _) => format!("{user} may sign in again"),
         (AccountChange::SetRole { role }, _) if role == Role::Owner.name() => {
             format!(
@@ -149,6 +151,9 @@ const fn way_out(refusal: AccountRefusal) -> &'static str {
         AccountRefusal::NotSuspended => "\n  use `iris admin suspend` first",
         AccountRefusal::TooEarly(_) => "\n  --now erases it at once; that cannot be undone",
         AccountRefusal::CapitalLetters => "\n  --name takes the display name",
+        AccountRefusal::Other(Refusal { code: ErrorCode::UnknownOpcode, .. }) => {
+            "\n  this works only after `iris upgrade --finish`"
+        }
         _ => "",
     }
 }

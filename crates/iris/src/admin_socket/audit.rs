@@ -133,6 +133,7 @@ fn account_action(change: &AccountChange) -> Action {
         AccountChange::InviteFirstOwner { .. } => Action::new("invite").detail("owner"),
         AccountChange::Recover { .. } => Action::new("recover"),
         AccountChange::SetRole { role } => Action::new("role").detail(role),
+        AccountChange::Rename { name } => Action::new("rename").detail(name),
         AccountChange::Erase { is_urgent } => {
             Action::new("erase").detail(if *is_urgent { "at once" } else { "" })
         }

@@ -1,10 +1,10 @@
-//! Re-authentication, and a user's own password and passkeys.
+//! Re-authentication, and a user's own display name, password and passkeys.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_protocol::http::ApiResponse;
 use iris_types::DeviceId;
-use iris_worker::account::{AccountAnswer, AccountCall, Credential, CredentialChange};
+use iris_worker::account::{AccountAnswer, AccountCall, Credential, CredentialChange, DirectoryEntry};
 use serde::Deserialize;
 use serde_json::json;
 
@@ -12,14 +12,20 @@ use super::passkeys::{Assertion, Registration};
 use super::password_check::{self, Given};
 use super::problem::Problem;
 use super::recovery;
-use super::request::{Request, ok};
+use super::request::{self, Request, ok};
 use super::service::Service;
 use super::sessions::{self, Caller};
 use super::sign_in::{in_ceremony, read_credentials};
+use crate::management::Operator as _;
 
 #[derive(Deserialize)]
 struct ProofBody {
     passkey: Option<Assertion>,
+}
+
+#[derive(Deserialize)]
+struct NameBody {
+    name: String,
 }
 
 #[derive(Deserialize)]
@@ -56,6 +62,19 @@ pub(super) async fn read(service: &Service, request: &Request) -> Result<ApiResp
         "recovery": recovery.map(|recovery| recovery::state(service, &recovery)),
         "fresh_for_s": caller.fresh_for_ms / 1_000,
     })))
+}
+
+/// Changes the caller's display name. If the directory is not changed with it, the request fails, and can be repeated.
+pub(super) async fn rename(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let Caller { user, secret, .. } = sessions::caller(service, request).await?;
+    let name = request::display_name(&request.body::<NameBody>()?.name)?;
+    let call = AccountCall::RenameSelf { secret, name: name.clone() };
+    service.calls.call(&user, &call).await.map_err(Problem::or_upgrading)?;
+    tracing::info!(%user, "changed the display name");
+    let response = ok(&json!({"name": name.as_str()}));
+    service.ask_directory(AccountCall::Relist { entry: DirectoryEntry { user, name } }).await?;
+    service.directory.lock().await.expire();
+    Ok(response)
 }
 
 /// Lists the user's devices that have a session.

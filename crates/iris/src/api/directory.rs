@@ -69,11 +69,22 @@ fn searchable(DirectoryEntry { user, name }: &DirectoryEntry) -> (UserId, String
 }
 
 /// Returns a text in small letters and without accents, with a space before each word.
-pub(super) fn words(text: &str) -> String {
+fn words(text: &str) -> String {
     let letters = text.nfkd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase);
-    std::iter::once(' ')
-        .chain(letters.map(|letter| if letter.is_alphanumeric() { letter } else { ' ' }))
-        .collect()
+    let mut words = String::from(" ");
+    for letter in letters {
+        if is_unspaced(letter) {
+            words.push(' ');
+        }
+        words.push(if letter.is_alphanumeric() { letter } else { ' ' });
+    }
+    words
+}
+
+/// Returns `true` for a letter that may begin a word anywhere, because Chinese, Japanese and Korean names have no spaces.
+/// A Korean syllable is taken apart, and begins with its first consonant.
+const fn is_unspaced(letter: char) -> bool {
+    matches!(letter, '\u{1100}'..='\u{115e}' | '\u{3040}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}')
 }
 
 #[cfg(test)]
@@ -88,12 +99,19 @@ mod tests {
             user: user.parse().unwrap(),
             name: name.parse().unwrap(),
         };
-        let entries = [("b.weber", "Ben Weber"), ("jm", "José Müller-Benz"), ("ruben", "Ruben")].map(entry);
+        let entries = [
+            ("b.weber", "Ben Weber"),
+            ("jm", "José Müller-Benz"),
+            ("ruben", "Ruben"),
+            ("wang", "王小明"),
+            ("kim", "김민준"),
+        ]
+        .map(entry);
         let directory = Directory { users: entries.iter().map(searchable).collect(), ..Directory::default() };
         let found = |text| directory.search(text).iter().map(UserId::to_string).collect::<Vec<_>>().join(" ");
         assert_eq!(
-            ["BEN", "mul jose", "b.web", "eber", " "].map(found),
-            ["b.weber jm", "jm", "b.weber", "", ""]
+            ["BEN", "mul jose", "b.web", "eber", " ", "小明", "민준"].map(found),
+            ["b.weber jm", "jm", "b.weber", "", "", "wang", "kim"]
         );
     }
 }

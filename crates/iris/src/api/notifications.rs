@@ -34,6 +34,11 @@ struct Subscribe {
 }
 
 #[derive(Deserialize)]
+struct Find {
+    endpoint: String,
+}
+
+#[derive(Deserialize)]
 struct DeviceKeys {
     p256dh: String,
     auth: String,
@@ -67,6 +72,14 @@ pub(super) async fn subscribe(service: &Service, request: &Request) -> Result<Ap
     };
     call(service, request, |secret| NotificationCall::Subscribe { secret, subscription }).await?;
     Ok(ok(&json!({})))
+}
+
+/// Tells if the server has a subscription. A browser does not always know that its push service has dropped one.
+pub(super) async fn find(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let Find { endpoint } = request.body()?;
+    let answer = call(service, request, |secret| NotificationCall::Find { secret, endpoint }).await;
+    let is_found = answer.map_err(Problem::or_upgrading)? == AccountAnswer::Done { was_known: true };
+    Ok(ok(&json!({"found": is_found})))
 }
 
 pub(super) async fn unsubscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {

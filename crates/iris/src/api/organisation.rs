@@ -21,6 +21,7 @@ pub(crate) struct Api(pub(super) Arc<Service>);
 impl Api {
     pub(crate) fn apply(&self, settings: &Settings) {
         self.0.allows_password_recovery.store(settings.allows_password_recovery(), Ordering::Relaxed);
+        self.0.handles.remember(&settings.handle_keys);
         self.0.limits.set_login_limits(settings.limits(self.0.configured).admission());
         *self.0.organisation.lock().unwrap_or_else(PoisonError::into_inner) =
             settings.name().map(str::to_owned);
@@ -31,10 +32,16 @@ impl Api {
     }
 }
 
-/// The calls name no role, so cores accept only those that any edge may make.
 impl Operator for Api {
     async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
-        self.0.calls.ask(user, &call).await
+        self.0.ask(user, call).await
+    }
+}
+
+/// The calls name no role, so cores accept only those that any edge may make.
+impl Operator for Service {
+    async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+        self.calls.ask(user, &call).await
     }
 }
 

@@ -1,7 +1,7 @@
 //! Checks passkeys (WebAuthn level 3, sections 7.1 and 7.2), without attestation.
 //!
-//! Browsers return the public key as SubjectPublicKeyInfo, so no CBOR is parsed. The id of the relying party is the host
-//! of the page's origin. The signature counter is ignored, because synchronised passkeys have none.
+//! The id of the relying party is the host of the page's origin. The signature counter is ignored, because synchronised
+//! passkeys have none.
 //!
 //! A challenge is its date (8 bytes), 16 random bytes, and an HMAC of both, so no edge has to remember it. The user's
 //! vnode refuses a second use, by the date.
@@ -17,13 +17,11 @@ use iris_types::limits::{PASSKEY_CHALLENGE_MS, PASSKEY_FIELD_BYTES_MAX};
 use iris_worker::account::{Credential, Passkey, PasskeyAlgorithm};
 use serde::Deserialize;
 
+use super::attestation;
 use super::secret::sha256;
 
 /// Bytes of a challenge before its HMAC.
 const SIGNED_BYTES: usize = 24;
-/// Bytes of the authenticator data before the id of a new credential: hash of the relying party 32, flags 1, counter 4,
-/// kind of authenticator 16.
-const BEFORE_ID_BYTES: usize = 53;
 /// Flags that a person was present (bit 0), and was verified by a PIN or biometrics (bit 2).
 const PRESENT_AND_VERIFIED: u8 = 0b101;
 /// Flag that the authenticator data contain a new credential.
@@ -41,11 +39,14 @@ pub(super) struct Ceremony<'a> {
 #[derive(Deserialize)]
 pub(super) struct Registration {
     id: String,
-    /// Number of the algorithm in COSE.
-    algorithm: i32,
-    public_key: String,
     client_data: String,
-    authenticator_data: String,
+    /// The answer as every browser and password manager gives it. It contains the authenticator data.
+    attestation_object: Option<String>,
+    authenticator_data: Option<String>,
+    /// Number of the algorithm in COSE. With `public_key` it takes the place of the key in the authenticator data.
+    algorithm: Option<i128>,
+    /// The key as SubjectPublicKeyInfo.
+    public_key: Option<String>,
 }
 
 /// A passkey's signature, as the browser returns it. Bytes are in base64url.
@@ -76,24 +77,20 @@ pub(super) fn challenge(key: &hmac::Key, now: Timestamp) -> Result<String> {
 impl Registration {
     /// Returns the passkey to store, or `None` if any check fails.
     pub(super) fn verify(&self, ceremony: &Ceremony<'_>) -> Option<Passkey> {
-        let (id, public_key, data) =
-            (decode(&self.id)?, decode(&self.public_key)?, decode(&self.authenticator_data)?);
-        ceremony.check(
-            "webauthn.create",
-            &decode(&self.client_data)?,
-            &data,
-            PRESENT_AND_VERIFIED | HAS_CREDENTIAL,
-        )?;
-        let (length, credential) = data.get(BEFORE_ID_BYTES..)?.split_first_chunk()?;
-        let algorithm = match self.algorithm {
-            -7 => PasskeyAlgorithm::Es256,
-            -8 => PasskeyAlgorithm::EdDsa,
-            -257 => PasskeyAlgorithm::Rs256,
-            _ => return None,
+        let data = match &self.attestation_object {
+            Some(object) => attestation::authenticator_data(&decode(object)?)?,
+            None => decode(self.authenticator_data.as_deref()?)?,
         };
-        let is_valid = credential.get(..usize::from(u16::from_be_bytes(*length)))? == id
-            && [&id, &public_key].iter().all(|field| (1..=PASSKEY_FIELD_BYTES_MAX).contains(&field.len()));
-        let passkey = Passkey { id: id.into(), algorithm, public_key: public_key.into() };
+        let flags = PRESENT_AND_VERIFIED | HAS_CREDENTIAL;
+        ceremony.check("webauthn.create", &decode(&self.client_data)?, &data, flags)?;
+        let (id, cose_key) = attestation::credential(&data)?;
+        let (algorithm, public_key) = match self.public_key.as_deref().filter(|key| !key.is_empty()) {
+            Some(key) => (attestation::algorithm(self.algorithm?)?, decode(key)?),
+            None => attestation::public_key(cose_key)?,
+        };
+        let is_valid = id == decode(&self.id)?
+            && [id, &public_key].iter().all(|field| (1..=PASSKEY_FIELD_BYTES_MAX).contains(&field.len()));
+        let passkey = Passkey { id: id.to_vec().into(), algorithm, public_key: public_key.into() };
         (is_valid && parsed_key(&passkey).is_some()).then_some(passkey)
     }
 }
@@ -158,7 +155,8 @@ fn parsed_key(passkey: &Passkey) -> Option<ParsedPublicKey> {
 }
 
 fn decode(text: &str) -> Option<Vec<u8>> {
-    BASE64.decode(text).ok()
+    // Some password managers pad the id and the challenge.
+    BASE64.decode(text.trim_end_matches('=')).ok()
 }
 
 #[cfg(test)]

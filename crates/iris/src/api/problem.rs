@@ -110,6 +110,14 @@ impl Problem {
         }
     }
 
+    /// Returns the problem of a call that cores refuse as unknown until the upgrade is finished.
+    pub(super) fn or_upgrading(self) -> Self {
+        match self {
+            Self::Refused(Refusal { code: ErrorCode::UnknownOpcode, .. }) => Self::Upgrading,
+            other => other,
+        }
+    }
+
     pub(super) const fn code(self) -> &'static str {
         self.status_and_code().1
     }

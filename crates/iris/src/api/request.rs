@@ -3,10 +3,12 @@
 use iris_edge::AddressKey;
 use iris_protocol::http::{ApiRequest, ApiResponse};
 use iris_types::{DeviceId, UserId};
+use iris_worker::account::DisplayName;
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::problem::Problem;
+use crate::organisation::about_name;
 
 const JSON: &str = "application/json";
 
@@ -62,6 +64,11 @@ impl Request {
 
 pub(super) fn user(name: &str) -> Result<UserId, Problem> {
     UserId::new(name).map_err(|_| Problem::BadRequest("A user name has 1 to 64 letters, digits or . _ @ + -"))
+}
+
+/// Reads a display name, without the spaces that people leave around it.
+pub(super) fn display_name(text: &str) -> Result<DisplayName, Problem> {
+    text.trim().parse().map_err(|error| Problem::BadRequest(about_name(error)))
 }
 
 pub(super) fn device(name: &str) -> Result<DeviceId, Problem> {

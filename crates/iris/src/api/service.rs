@@ -8,6 +8,7 @@ use iris_edge::{ApiLimits, SystemClock};
 use super::calls::Calls;
 use super::directory::Directory;
 use super::passwords::Hasher;
+use super::user_handle::HandleKeys;
 use crate::credentials::Credentials;
 use crate::overview::Overview;
 
@@ -30,6 +31,7 @@ pub(super) struct Service {
     pub(super) clock: SystemClock,
     /// Searches wait at this lock while one of them reads the directory.
     pub(super) directory: tokio::sync::Mutex<Directory>,
+    pub(super) handles: HandleKeys,
     /// Number of sign-ins that were refused since the last line in the log.
     pub(super) refused: AtomicU64,
 }

@@ -68,6 +68,20 @@ pub(super) async fn renew(service: &Service, request: &Request) -> Result<ApiRes
     granted(service, request, (&user, &secret), answer, json!({}))
 }
 
+/// Tells a device whose session has ended if a suspension is the reason. Its random name proves that it is no stranger.
+pub(super) async fn suspension(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let body: Body = request.body()?;
+    let user = request::user(&body.user)?;
+    let name = body.device.filter(|name| is_random_name(name)).ok_or(Problem::NoSession)?;
+    let call = AccountCall::CheckSuspension { device: request::device(&name)? };
+    let is_suspended = match service.calls.call(&user, &call).await {
+        Ok(_) => false,
+        Err(Problem::Suspended) => true,
+        Err(problem) => return Err(problem.or_upgrading()),
+    };
+    Ok(ok(&json!({"suspended": is_suspended})))
+}
+
 /// Returns `true` if a device's name ends in 64 bits as hexadecimal digits, like the random names of the web client.
 fn is_random_name(name: &str) -> bool {
     name.bytes().rev().take_while(u8::is_ascii_hexdigit).count() >= 16

@@ -61,7 +61,7 @@ pub(super) async fn read_link(service: &Service, request: &Request) -> Result<Ap
 }
 
 /// Checks a link and its maker. Returns the user's display name, and `true` for a link that replaces credentials.
-async fn check_link(
+pub(super) async fn check_link(
     service: &Service,
     user: &UserId,
     link: SecretHash,

@@ -1,5 +1,6 @@
-//! Display names, and the search for colleagues. Only a signed-in user may ask for them.
+//! Display names, the list of colleagues, and the search in it. Only a signed-in user may ask for them.
 
+use futures_util::future::join_all;
 use iris_edge::Clock as _;
 use iris_protocol::http::ApiResponse;
 use iris_types::UserId;
@@ -12,6 +13,7 @@ use super::problem::Problem;
 use super::request::{self, Request, ok};
 use super::service::Service;
 use super::sessions;
+use crate::management;
 
 #[derive(Deserialize)]
 struct SearchBody {
@@ -23,6 +25,26 @@ struct SearchBody {
 struct ProfilesBody {
     user: String,
     users: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct ListBody {
+    user: String,
+    after: Option<String>,
+}
+
+/// Lists a page of the users who have an account and can be written to.
+pub(super) async fn list(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+    let ListBody { user, after } = request.body()?;
+    sessions::check(service, request, &request::user(&user)?).await?;
+    let after = after.as_deref().map(request::user).transpose()?;
+    let entries = management::read_directory(service, after).await?;
+    let has_more = entries.len() > PROFILES_MAX;
+    let page: Vec<UserId> = entries.into_iter().take(PROFILES_MAX).map(|entry| entry.user).collect();
+    let next = page.last().filter(|_| has_more).map(UserId::to_string);
+    let mut users = read(service, page).await?;
+    users.retain(|profile| profile["suspended"] == false);
+    Ok(ok(&json!({"users": users, "next": next})))
 }
 
 /// Finds the users who can be written to: those with a matching name in the directory, and the one whose user name is
@@ -61,8 +83,10 @@ pub(super) async fn profiles(service: &Service, request: &Request) -> Result<Api
 /// Returns the profiles of those users who exist.
 async fn read(service: &Service, users: Vec<UserId>) -> Result<Vec<Value>, Problem> {
     let mut profiles = Vec::new();
-    for user in users {
-        match service.calls.call(&user, &AccountCall::ReadProfile).await {
+    let call = AccountCall::ReadProfile;
+    let answers = join_all(users.iter().map(|user| service.calls.call(user, &call))).await;
+    for (user, answer) in users.iter().zip(answers) {
+        match answer {
             Ok(AccountAnswer::Profile { name: Some(name), is_suspended }) => {
                 profiles
                     .push(json!({"user": user.as_str(), "name": name.as_str(), "suspended": is_suspended}));

@@ -25,6 +25,16 @@ pub(crate) enum Accounts {
     /// Print a link for a user who cannot sign in any more. It works once, within 24 hours. Using it replaces the
     /// password or passkey, and signs out all other devices
     Recover(NewLink),
+    /// Change a user's display name. The user name stays
+    Rename {
+        #[arg(long)]
+        user: UserId,
+        /// New display name, like "Anna Weber"
+        #[arg(long)]
+        name: DisplayName,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
     /// Set a user's role. It applies at once. Administrators and owners use the console of the web client
     Role {
         #[arg(long)]

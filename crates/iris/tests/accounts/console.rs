@@ -59,7 +59,8 @@ impl Site {
     /// Sends a request of the console about `target`.
     pub(super) fn act(&self, session: &Value, path: &str, target: &str) -> Result<Value, String> {
         let people = json!([{"name": format!("New {}", session["user"].as_str().unwrap())}]);
-        let body = json!({"target": target, "role": "standard", "device": "phone", "people": people});
+        let body =
+            json!({"target": target, "role": "standard", "device": "phone", "people": people, "name": "New"});
         self.post(session, &format!("admin/{path}"), body)
     }
 
@@ -134,7 +135,7 @@ fn every_request_of_the_console_needs_the_role_now_and_a_fresh_session() {
     check(&site, &borrowed, "no_session");
     check(&site, &by_code, "reauthentication_required");
     assert_eq!(site.post(&by_code, "device-code", json!({})), refused("reauthentication_required"));
-    for path in ["recover", "role", "suspend", "resume", "revoke-device", "sign-out"] {
+    for path in ["recover", "rename", "role", "suspend", "resume", "revoke-device", "sign-out"] {
         assert_eq!(site.act(&admin, path, "owner"), refused("owners_only"), "{path}");
         assert_eq!(site.act(&admin, path, "nobody"), refused("no_account"), "{path}");
     }
@@ -181,7 +182,7 @@ fn console_manages_users_through_edges_apart_and_every_change_is_in_the_audit_lo
         "{overview}"
     );
     assert_eq!(other.post(&owner, "admin/back-up", json!({})), refused("bad_request"));
-    let names = ["Ben Weber", "Owner", "Bot", "李明"].map(|name| json!({"name": name}));
+    let names = ["Ben Weber", "Owner", "Bot", "…"].map(|name| json!({"name": name}));
     let invited = other.post(&owner, "admin/invite", json!({"people": names})).unwrap()["people"].clone();
     assert_eq!([1, 2, 3].map(|index| &invited[index]["code"]), ["exists", "exists", "bad_request"]);
     let link = invited[0]["link"].as_str().unwrap();

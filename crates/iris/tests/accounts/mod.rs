@@ -4,6 +4,7 @@
 mod console;
 mod matrix;
 mod months;
+mod names;
 mod organisation;
 mod passkeys;
 mod wraps;

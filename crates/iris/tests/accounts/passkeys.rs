@@ -88,3 +88,39 @@ fn added_passkey_makes_a_session_fresh_until_it_is_removed() {
     let removed = json!({"passkey": second.passkey("webauthn.get")});
     assert_eq!(second.post("reauthenticate", removed)["code"], "wrong_passkey");
 }
+
+#[test]
+fn user_handle_hides_the_name_and_finds_the_account_after_a_restart() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    let api = Api::of(&server);
+    let key = Ed25519KeyPair::generate().unwrap();
+    let url = admin(&server, "invite --user anna.schmidt");
+    let link = url.trim().rsplit("#link=").next().unwrap();
+    let mut browser = Browser { api: &api, user: "anna.schmidt", key: &key, cookie: String::new() };
+    assert_eq!(browser.post("passkey-handle", json!({}))["code"], "no_session");
+    assert_eq!(browser.post("passkey-handle", json!({"link": "anna.schmidt:guess"}))["code"], "invalid_link");
+    let handle = browser.post("passkey-handle", json!({"link": link}))["user_handle"].clone();
+    let bytes = BASE64.decode(handle.as_str().unwrap()).unwrap();
+    assert!(bytes.len() == 64 && !bytes.windows(7).any(|part| part == b"schmidt"));
+    let passkey = browser.passkey("webauthn.create");
+    browser.post("sign-in/link", json!({"link": link, "device": "phone", "passkey": passkey}));
+    assert_eq!(browser.post("passkey-handle", json!({}))["user_handle"], handle);
+
+    server.kill();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let api = Api::of(&server);
+    let mut browser = Browser { api: &api, user: "bob", key: &key, cookie: String::new() };
+    let find = |browser: &mut Browser<'_>, handle: &Value| {
+        let passkey = browser.passkey("webauthn.get");
+        browser.post("passkey-user", json!({"user_handle": handle, "passkey": passkey}))
+    };
+    let of_release_0_2 = BASE64.encode("anna.schmidt").into();
+    for handle in [&handle, &of_release_0_2] {
+        assert_eq!(find(&mut browser, handle), json!({"user": "anna.schmidt"}));
+    }
+    assert_eq!(find(&mut browser, &BASE64.encode([200; 64]).into())["code"], "wrong_passkey");
+    let other = Ed25519KeyPair::generate().unwrap();
+    browser.key = &other;
+    assert_eq!(find(&mut browser, &handle)["code"], "wrong_passkey", "a handle alone tells no name");
+}

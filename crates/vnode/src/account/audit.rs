@@ -82,12 +82,11 @@ impl AuditId {
 }
 
 impl AuditText {
-    /// Returns the beginning of `text`, with a space for each control character.
+    /// Returns the beginning of `text`, with a space for each control character and each that hides or reverses text.
     #[must_use]
     pub fn new(text: &str) -> Self {
-        let mut text = text.replace(char::is_control, " ");
-        text.truncate(text.floor_char_boundary(AUDIT_TEXT_BYTES_MAX));
-        Self(text)
+        let beginning = &text[..text.floor_char_boundary(AUDIT_TEXT_BYTES_MAX)];
+        Self(iris_types::hidden_text::replace(beginning, ' ').replace(char::is_control, " "))
     }
 
     #[must_use]

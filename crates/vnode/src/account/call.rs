@@ -10,7 +10,7 @@ use super::audit::{AuditEntry, AuditId};
 use super::directory::DirectoryEntry;
 use super::groups::{GroupCursor, GroupOverview};
 use super::notifications::{Audience, NotificationCall, TestResult};
-use super::organisation::Setting;
+use super::organisation::{HandleKey, Setting};
 use super::recovery::{Recovery, RecoveryChange};
 use super::role::Role;
 use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
@@ -55,10 +55,18 @@ pub enum AccountCall {
     UseCode { code: SecretHash, session: NewSession, is_own_name: bool },
     /// Reads what other users may know of this one.
     ReadProfile,
+    /// Changes the display name.
+    Rename { name: DisplayName },
+    /// Changes the display name for the session with this secret.
+    RenameSelf { secret: SecretHash, name: DisplayName },
+    /// Refuses with [`AccountRefusal::Suspended`] if the account is suspended and has this device.
+    CheckSuspension { device: DeviceId },
     /// Changes or reads subscriptions to notifications.
     Notifications(NotificationCall),
     /// Adds an entry to the user directory, or replaces it. The call is for [`super::DIRECTORY_HOME`].
     List { entry: DirectoryEntry },
+    /// Does the same as [`Self::List`] after [`Self::RenameSelf`]. It needs no role, because the directory only proposes names.
+    Relist { entry: DirectoryEntry },
     /// Reads a page of the user directory, ascending by user. The call is for [`super::DIRECTORY_HOME`].
     ReadDirectory { after: Option<UserId> },
     /// An operator's `call` that an edge makes for a user whose `role` and fresh session it has just read.
@@ -113,6 +121,8 @@ pub enum AccountCall {
     ReadSettings,
     /// Sets or removes some of the organisation's settings in one commit. The call is for [`super::DIRECTORY_HOME`].
     ChangeSettings { changes: Vec<Setting> },
+    /// Stores a key for the user handles of passkeys among the settings. The call is for [`super::DIRECTORY_HOME`].
+    AddHandleKey { key: HandleKey },
     /// Erases a suspended user, if the account has not changed for 30 days or the call `is_urgent`.
     Erase { is_urgent: bool },
     /// Removes an entry from the user directory. The call is for [`super::DIRECTORY_HOME`].
@@ -152,6 +162,7 @@ pub struct NewSession {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AccountAnswer {
     /// The change is durable. `was_known` is `false` if the user had no account, no device and no message before.
+    /// For [`NotificationCall::Find`] it is `false` if the user has no such subscription.
     Done {
         was_known: bool,
     },
@@ -284,6 +295,12 @@ impl AccountCall {
                 Format::WRAPS
             }
             Self::RetireDevice { .. } => Format::REVOCATION_CAUSES,
+            Self::Rename { .. } | Self::RenameSelf { .. } | Self::Relist { .. } => Format::NAME_CHANGES,
+            // These only read, and came with the same format.
+            Self::CheckSuspension { .. } | Self::Notifications(NotificationCall::Find { .. }) => {
+                Format::NAME_CHANGES
+            }
+            Self::AddHandleKey { .. } => Format::PASSKEY_HANDLES,
             _ => Format::FIRST,
         }
     }
@@ -307,6 +324,7 @@ impl AccountCall {
                 | Self::Create { .. }
                 | Self::InviteWithRole { .. }
                 | Self::SetRole { .. }
+                | Self::Rename { .. }
                 | Self::ReadSummary
                 | Self::RevokeDevice { .. }
                 | Self::RetireDevice { .. }
@@ -343,7 +361,7 @@ impl AccountCall {
         )
     }
 
-    /// Returns `true` if the call stores a new right. Such calls are refused while the disk is full.
+    /// Returns `true` if the call stores a new right or name. Such calls are refused while the disk is full.
     #[must_use]
     pub const fn adds_right(&self) -> bool {
         matches!(
@@ -361,6 +379,10 @@ impl AccountCall {
                 | Self::InviteWithRole { .. }
                 | Self::ChangeCredentials { change: CredentialChange::AddPasskey(_), .. }
                 | Self::List { .. }
+                | Self::Relist { .. }
+                | Self::Rename { .. }
+                | Self::RenameSelf { .. }
+                | Self::AddHandleKey { .. }
         )
     }
 }

@@ -24,7 +24,7 @@ use super::audit::{AuditEntry, AuditId, AuditText, Outcome};
 use super::call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
 use super::directory::DirectoryEntry;
 use super::groups::{GroupCursor, GroupOverview};
-use super::organisation::Setting;
+use super::organisation::{HandleKey, Setting};
 use super::recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 use super::role::Role;
 use super::state::{
@@ -128,8 +128,9 @@ value!(DeviceId, |value, into| put_name(into, value.as_bytes()), |reader| reader
 value!(UserId, |value, into| put_name(into, value.as_bytes()), |reader| reader.user());
 value!(SecretHash, |value, into| into.put_slice(&value.0), |reader| reader.array().map(Self));
 value!(DisplayName, |value, into| put_sized(into, value.as_str().as_bytes()), |reader| {
-    str::from_utf8(&reader.sized()?).ok().and_then(|text| text.parse().ok()).ok_or(reader.malformed())
+    str::from_utf8(&reader.sized()?).ok().and_then(Self::stored).ok_or(reader.malformed())
 });
+value!(HandleKey, |value, into| into.put_slice(&value.0), |reader| reader.array().map(Self));
 value!(iris_types::GroupTitle, |value, into| put_name(into, value.as_bytes()), |reader| reader.title());
 value!(iris_types::Role, |value, into| into.put_u8(value.number()), |reader| {
     Self::from_number(reader.u8()?).ok_or(reader.malformed())
@@ -237,7 +238,12 @@ variants!(AccountCall:
     46 ReadSettings,
     47 ChangeSettings { changes },
     48 SetInvitationKey { link, invitation },
-    49 ExtendLink { link, maker }
+    49 ExtendLink { link, maker },
+    54 Rename { name },
+    55 RenameSelf { secret, name },
+    56 Relist { entry },
+    57 CheckSuspension { device },
+    58 AddHandleKey { key }
 );
 variants!(AccountAnswer:
     1 Done { was_known },

@@ -6,6 +6,7 @@
 mod credentials;
 mod invitation;
 mod notifications;
+mod profile;
 mod recovery;
 mod roles;
 
@@ -50,11 +51,17 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
     if let Some(devices) = &mut state.devices {
         devices.correct_dates(situation.times);
     }
+    let mut deciding = Deciding { state, situation, now, changes: Changes::default(), removed: None };
+    let answer = answer(&mut deciding, call).unwrap_or_else(AccountAnswer::Refused);
+    Decision { answer, changes: deciding.changes, removed: deciding.removed }
+}
+
+fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnswer> {
+    let state = &*deciding.state;
     let was_known = state.account.is_some() || state.devices.is_some() || state.last > Offset::ZERO;
     let is_erased = state.account.as_ref().is_some_and(|account| account.is_erased);
-    let mut deciding = Deciding { state, situation, now, changes: Changes::default(), removed: None };
     let done = |()| AccountAnswer::Done { was_known };
-    let answer = match call {
+    match call {
         AccountCall::Erase { is_urgent } => deciding.erase(is_urgent).map(done),
         _ if is_erased && (call.is_for_operators() || call == AccountCall::ReadProfile) => {
             Err(AccountRefusal::Erased)
@@ -91,6 +98,9 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         AccountCall::UseCode { code, session, is_own_name } => deciding.use_code(code, session, is_own_name),
         AccountCall::Notifications(call) => deciding.notifications(call),
         AccountCall::ReadProfile => Ok(deciding.profile()),
+        AccountCall::Rename { name } => deciding.rename(name).map(done),
+        AccountCall::RenameSelf { secret, name } => deciding.rename_self(secret, name).map(done),
+        AccountCall::CheckSuspension { device } => deciding.check_suspension(&device).map(done),
         AccountCall::ReadRights { secret } => deciding.rights(secret),
         AccountCall::ReadSessions { secret } => deciding.sessions(secret),
         AccountCall::ConfirmOwner { secret } => deciding.confirm_owner(secret).map(done),
@@ -113,9 +123,7 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
         AccountCall::ReadSummary => deciding.summary(),
         // The worker carries out all other calls, because they are not about the account alone.
         _ => Err(Refusal::new(ErrorCode::WrongState).into()),
-    };
-    let Deciding { changes, removed, .. } = deciding;
-    Decision { answer: answer.unwrap_or_else(AccountAnswer::Refused), changes, removed }
+    }
 }
 
 type Decided<T> = Result<T, AccountRefusal>;
@@ -307,15 +315,6 @@ impl Deciding<'_> {
         let session = self.admit(new, Timestamp(0))?;
         self.change_session(offering, |session| session.code = None)?;
         self.grant(&session)
-    }
-
-    fn profile(&self) -> AccountAnswer {
-        let account = self.state.account.as_deref();
-        let of_back_end = crate::recipients::exists(self.state).then(|| self.situation.user.into());
-        AccountAnswer::Profile {
-            name: account.map(|account| account.name.clone()).or(of_back_end),
-            is_suspended: account.is_some_and(|account| account.is_suspended),
-        }
     }
 
     fn renew(&mut self, secret: SecretHash, device: Option<&DeviceId>) -> Decided<AccountAnswer> {

@@ -36,7 +36,7 @@ pub use groups::{GroupCursor, GroupOverview};
 pub use notifications::{
     Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
 };
-pub use organisation::Setting;
+pub use organisation::{HandleKey, Setting};
 pub use recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 pub use role::{InvalidRole, Role, permit};
 pub use state::{

@@ -15,6 +15,8 @@ pub enum NotificationCall {
     Subscribe { secret: SecretHash, subscription: Subscription },
     /// Removes the subscription of the session with this secret.
     Unsubscribe { secret: SecretHash },
+    /// Tells the session with this secret if the user has a subscription with this endpoint.
+    Find { secret: SecretHash, endpoint: String },
     /// Reads the subscriptions of all sessions, for the session with this secret. The core sends each a test, and the
     /// edge gets only the results.
     Test { secret: SecretHash },

@@ -7,7 +7,7 @@ use iris_types::limits::{
     DISPLAY_NAME_BYTES_MAX, FRESH_SESSION_MS, INVITATION_KEY_OFFERED_MS, INVITATION_LINK_MS,
     LOGIN_SKEW_MS_MAX,
 };
-use iris_types::{DeviceId, Timestamp, UserId};
+use iris_types::{DeviceId, Timestamp, UserId, hidden_text};
 
 use super::recovery::Recovery;
 use super::role::Role;
@@ -45,15 +45,20 @@ pub struct Account {
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
+/// A new one has no [hidden characters](hidden_text) either. Releases up to 0.2 have stored names with them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DisplayName(String);
 
 /// Error for a text that is no [`DisplayName`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "a display name has 1 to {DISPLAY_NAME_BYTES_MAX} bytes, no control characters, and no spaces around it"
-)]
-pub struct InvalidDisplayName;
+pub enum InvalidDisplayName {
+    #[error(
+        "a display name has 1 to {DISPLAY_NAME_BYTES_MAX} bytes, no control characters, and no spaces around it"
+    )]
+    Form,
+    #[error("a display name has no characters that hide or reverse text: type it instead of pasting it")]
+    Hidden,
+}
 
 /// SHA-256 of the random secret of a link or session. Comparing hashes takes a time that tells nothing about the secret.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -232,6 +237,14 @@ impl Account {
 }
 
 impl DisplayName {
+    /// Returns a name that is read from a row or a call, or `None` if no version has allowed it.
+    pub(super) fn stored(text: &str) -> Option<Self> {
+        let is_valid = (1..=DISPLAY_NAME_BYTES_MAX).contains(&text.len())
+            && text.trim() == text
+            && !text.contains(char::is_control);
+        is_valid.then(|| Self(text.to_owned()))
+    }
+
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -248,10 +261,9 @@ impl std::str::FromStr for DisplayName {
     type Err = InvalidDisplayName;
 
     fn from_str(text: &str) -> Result<Self, InvalidDisplayName> {
-        let is_valid = (1..=DISPLAY_NAME_BYTES_MAX).contains(&text.len())
-            && text.trim() == text
-            && !text.contains(char::is_control);
-        if is_valid { Ok(Self(text.to_owned())) } else { Err(InvalidDisplayName) }
+        let name = Self::stored(text).ok_or(InvalidDisplayName::Form)?;
+        let is_hidden = hidden_text::find(text).next().is_some() || hidden_text::is_blank(text);
+        if is_hidden { Err(InvalidDisplayName::Hidden) } else { Ok(name) }
     }
 }
 

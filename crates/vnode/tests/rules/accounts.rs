@@ -359,3 +359,13 @@ fn recovery_succeeds_although_an_intruder_keeps_all_devices_connected() {
 fn invitation_does_not_open_an_account_that_has_credentials() {
     assert_eq!(Anna::new().call(AccountCall::Invite { name: None, link: CODE }), Err(AccountRefusal::Exists));
 }
+
+#[test]
+fn display_name_with_hidden_characters_is_read_but_not_accepted() {
+    for name in ["Anna\u{202e}", "An\u{2028}na", "\u{200b}"] {
+        assert_eq!(name.parse::<account::DisplayName>(), Err(account::InvalidDisplayName::Hidden));
+        let stored = [&[name.len() as u8], name.as_bytes()].concat();
+        assert_eq!(account::DisplayName::decode(&stored).unwrap().as_str(), name);
+    }
+    assert_eq!(account::AuditText::new("name=a\u{202e}b\n👩\u{200d}💻").as_str(), "name=a b 👩\u{200d}💻");
+}

@@ -1,6 +1,6 @@
 //! Creation of groups.
 
-use iris_types::{ErrorCode, Policy, Role, Seq};
+use iris_types::{CreateGroup, ErrorCode, GroupDescription, GroupTitle, Policy, Role, Seq};
 use iris_vnode::group::Membership;
 use iris_vnode::{Conversation, Members};
 
@@ -23,6 +23,23 @@ fn named_users_are_added_or_invited_by_policy() {
         assert_eq!(sample.group().roster.len(), 3);
         assert_eq!((sample.one.last, sample.group().info.policy), (Seq(1), policy));
     }
+}
+
+#[test]
+fn hidden_characters_get_into_no_title_or_description() {
+    let mut sample = Sample::unmade();
+    let title = GroupTitle::from_bytes("\u{200b}".as_bytes()).unwrap();
+    let create = CreateGroup { title, ..creation(sample.id(), Policy::default(), &[]) };
+    assert_eq!(sample.create("o", &create).code(), ErrorCode::InvalidGroup);
+    let description = GroupDescription::from_bytes("a\u{202e}b".as_bytes()).unwrap();
+    let create = CreateGroup { description, ..creation(sample.id(), Policy::default(), &[]) };
+    assert_eq!(sample.create("o", &create).code(), ErrorCode::InvalidGroup);
+
+    let mut sample = Sample::made("o", Policy::default(), &[]);
+    for change in ["rename a\u{202e}b", "rename a\u{2028}b", "describe a\u{2066}b"] {
+        assert_eq!(sample.act("o", change).code(), ErrorCode::InvalidGroup, "{change:?}");
+    }
+    assert_eq!(sample.act("o", "rename 👩\u{200d}💻").seq(), 2);
 }
 
 #[test]

@@ -86,7 +86,8 @@ fn revoke(state: &mut UserState, name: &str) -> Result<bool, ErrorCode> {
 }
 
 fn rename(state: &mut UserState, name: &str, label: &str) -> Result<bool, ErrorCode> {
-    let rename = RenameDevice { device: device(name), label: DeviceLabel::new(label).unwrap() };
+    let rename =
+        RenameDevice { device: device(name), label: DeviceLabel::from_bytes(label.as_bytes()).unwrap() };
     let event = rename_device::decide(state, &user("a"), &rename, Timestamp(NOW), ChunkNumber(5))?;
     Ok(event.is_some())
 }
@@ -117,6 +118,7 @@ fn only_registered_devices_can_be_renamed() {
         ("phone", "Büro", Ok(true)),
         ("phone", "Büro", Ok(false)),
         ("phone", "Home", Ok(true)),
+        ("phone", "Ho\u{202e}me", Err(ErrorCode::InvalidName)),
         ("tablet", "Home", Err(ErrorCode::UnknownDevice)),
     ] {
         assert_eq!(rename(&mut state, name, label), expected, "{name} {label}");

@@ -45,7 +45,7 @@ pub(crate) fn run_account_call(
         }
     };
     match call {
-        AccountCall::List { entry } => {
+        AccountCall::List { entry } | AccountCall::Relist { entry } => {
             write_row(vnodes, cx, vnode, id, Event::Listed { user: entry.user, name: entry.name.encode() });
         }
         // An empty value removes a row.
@@ -60,6 +60,9 @@ pub(crate) fn run_account_call(
             let chunk = cx.prove_ownership();
             commit_events(vnodes, cx, (vnode, slot), changes.into_iter().map(Event::Setting).collect());
             cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
+        }
+        AccountCall::AddHandleKey { key } => {
+            write_row(vnodes, cx, vnode, id, Event::Setting(key.to_setting()))
         }
         AccountCall::ReadSettings => read_listing(vnodes, cx, vnode, id, Listing::Settings),
         AccountCall::ReadDirectory { after } => read_listing(vnodes, cx, vnode, id, Listing::Users { after }),

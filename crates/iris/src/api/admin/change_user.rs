@@ -1,4 +1,4 @@
-//! Changes of one user: recovery link, role, suspension, devices and sessions.
+//! Changes of one user: display name, recovery link, role, suspension, devices and sessions.
 
 use iris_protocol::http::ApiResponse;
 use iris_types::limits::RECOVERY_LINK_MS;
@@ -14,6 +14,11 @@ use crate::audit::Action;
 use crate::management;
 
 #[derive(Deserialize)]
+struct NameBody {
+    name: String,
+}
+
+#[derive(Deserialize)]
 struct RoleBody {
     role: String,
 }
@@ -23,6 +28,18 @@ struct DeviceBody {
     device: String,
     /// A device counts as lost unless the caller says otherwise.
     lost: Option<bool>,
+}
+
+pub(super) async fn rename(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let target = admin.target()?;
+    let name = request::display_name(&admin.request.body::<NameBody>()?.name)?;
+    let action = Action::new("rename").about(&target).detail(name.as_str());
+    let change =
+        async { admin.call(&target, AccountCall::Rename { name }).await.map_err(Problem::or_upgrading) };
+    admin.audited(action, change).await?;
+    management::list(admin, &target).await?;
+    admin.service.directory.lock().await.expire();
+    Ok(ok(&json!({})))
 }
 
 pub(super) async fn recover(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {

@@ -1,5 +1,5 @@
-//! Invites several people at once, and extends or replaces an unused link. A first invitation from the console never opens
-//! an account or messages that exist.
+//! Previews and invites several people at once, and extends or replaces an unused link. A first invitation from the console
+//! never opens an account or messages that exist.
 //!
 //! The page makes each invitation key, and sends only its public half.
 
@@ -8,13 +8,16 @@ use base64::prelude::BASE64_STANDARD;
 use futures_util::future::join_all;
 use iris_protocol::http::ApiResponse;
 use iris_types::UserId;
-use iris_types::limits::{CONSOLE_USERS_MAX, INVITATION_LINK_MS, RECOVERY_LINK_MS, USER_KEY_BYTES_MAX};
-use iris_worker::account::{AccountCall, AccountRefusal, Role};
+use iris_types::limits::{
+    CONSOLE_USERS_MAX, INVITATION_LINK_MS, NAME_BYTES_MAX, RECOVERY_LINK_MS, USER_KEY_BYTES_MAX,
+};
+use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, Role};
 use serde::Deserialize;
 use serde_json::{Value, json};
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
 
 use super::guard::{self, Admin};
-use crate::api::directory::words;
 use crate::api::problem::Problem;
 use crate::api::request::{self, ok};
 use crate::api::secret::Secret;
@@ -45,41 +48,67 @@ struct ReplaceBody {
     invitation: String,
 }
 
-pub(super) async fn invite(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let Body { people, role } = admin.request.body()?;
-    let role = role.as_deref().map_or(Ok(Role::Standard), guard::role)?;
-    if !(1..=CONSOLE_USERS_MAX).contains(&people.len()) {
-        return Err(Problem::BadRequest("A request invites 1 to 50 people."));
+impl Body {
+    fn read(admin: &Admin<'_>) -> Result<Self, Problem> {
+        let body: Self = admin.request.body()?;
+        let is_within_limit = (1..=CONSOLE_USERS_MAX).contains(&body.people.len());
+        if is_within_limit { Ok(body) } else { Err(Problem::BadRequest("A request invites 1 to 50 people.")) }
     }
+}
+
+impl Person {
+    /// Returns the user name that was chosen, or else the one that follows from the display name.
+    fn user(&self) -> Result<UserId, Problem> {
+        self.user.as_deref().map_or_else(|| user_name(&self.name), request::user)
+    }
+
+    /// Returns both names, with the fields of the object in `outcome` or the reason why there is none.
+    fn result(&self, outcome: Result<Value, Problem>) -> Value {
+        let refusal = |problem: Problem| json!({"code": problem.code(), "detail": problem.to_string()});
+        let mut result = outcome.unwrap_or_else(refusal);
+        result["name"] = self.name.trim().into();
+        result["user"] = self.user().ok().as_ref().map(UserId::as_str).into();
+        result
+    }
+}
+
+/// Tells which user names an invitation of these people would make, and whom it would refuse. Changes nothing.
+pub(super) async fn preview(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let Body { people, .. } = Body::read(admin)?;
+    let results = people.iter().map(|person| async move { person.result(check(admin, person).await) });
+    Ok(ok(&json!({"people": join_all(results).await})))
+}
+
+async fn check(admin: &Admin<'_>, person: &Person) -> Result<Value, Problem> {
+    request::display_name(&person.name)?;
+    let user = person.user()?;
+    match admin.call(&user, AccountCall::ReadProfile).await? {
+        AccountAnswer::Profile { name: Some(name), .. } => {
+            let problem = Problem::Exists;
+            Ok(json!({"code": problem.code(), "detail": problem.to_string(), "taken_by": name.as_str()}))
+        }
+        _ if user.as_bytes().iter().any(u8::is_ascii_uppercase) => Err(AccountRefusal::CapitalLetters.into()),
+        _ => Ok(json!({})),
+    }
+}
+
+pub(super) async fn invite(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+    let Body { people, role } = Body::read(admin)?;
+    let role = role.as_deref().map_or(Ok(Role::Standard), guard::role)?;
     if role == Role::Owner {
         admin.require_owner()?;
     }
-    let people = join_all(people.iter().map(|person| result_for(admin, person, role))).await;
+    let results = people.iter().map(|person| async move { person.result(create(admin, person, role).await) });
+    let people = join_all(results).await;
     admin.service.directory.lock().await.expire();
     Ok(ok(&json!({"people": people, "expires_in_s": INVITATION_LINK_MS / 1_000})))
 }
 
-/// Invites one person. Returns the link, or the reason why there is none.
-async fn result_for(admin: &Admin<'_>, person: &Person, role: Role) -> Value {
-    let name = person.name.trim();
-    let user = person.user.as_deref().map_or_else(|| user_name(name), request::user);
-    let mut result = json!({"name": name, "user": user.as_ref().ok().map(UserId::as_str)});
-    match async { create(admin, &user?, person, role).await }.await {
-        Ok(link) => result["link"] = link.into(),
-        Err(problem) => {
-            (result["code"], result["detail"]) = (problem.code().into(), problem.to_string().into())
-        }
-    }
-    result
-}
-
-async fn create(admin: &Admin<'_>, user: &UserId, person: &Person, role: Role) -> Result<String, Problem> {
+/// Invites one person, and returns an object with the link.
+async fn create(admin: &Admin<'_>, person: &Person, role: Role) -> Result<Value, Problem> {
+    let name = request::display_name(&person.name)?;
+    let user = &person.user()?;
     let key = person.invitation.as_deref().map(public_key).transpose()?;
-    let name = person
-        .name
-        .trim()
-        .parse()
-        .map_err(|_| Problem::BadRequest("A name has 1 to 100 bytes and no control characters."))?;
     let secret = Secret::for_link().map_err(Problem::internal)?;
     let call = AccountCall::Create { name, role, link: secret.hash(), maker: Some(admin.as_maker()) };
     admin.audited(Action::new("invite").about(user).detail(role.name()), admin.call(user, call)).await?;
@@ -87,7 +116,7 @@ async fn create(admin: &Admin<'_>, user: &UserId, person: &Person, role: Role) -
         invitation::set_key(admin, user, secret.hash(), key).await?;
     }
     management::list(admin, user).await?;
-    Ok(secret.link_of(user))
+    Ok(json!({"link": secret.link_of(user)}))
 }
 
 /// Makes an unused invitation link valid for its full time again. Its key stays, and so do the messages for that key.
@@ -125,14 +154,23 @@ fn public_key(text: &str) -> Result<Vec<u8>, Problem> {
     key.ok_or(Problem::BadRequest("`invitation` is the public half of an invitation key, in Base64."))
 }
 
-/// Derives a user name from a display name: `anna.schmidt` from `Anna Schmidt`.
+/// Derives a user name from a display name: `anna.schmidt` from `Anna Schmidt`, and `ivan.petrov` from `Иван Петров`.
 fn user_name(name: &str) -> Result<UserId, Problem> {
-    // Unicode does not take these letters apart into a plain one and an accent.
-    const SPELLINGS: [(char, &str); 8] =
-        [('ß', "ss"), ('æ', "ae"), ('œ', "oe"), ('ø', "o"), ('ł', "l"), ('đ', "d"), ('ı', "i"), ('þ', "th")];
-    let joined = words(&name.replace(['\'', '’'], "")).split_whitespace().collect::<Vec<_>>().join(".");
-    let plain = SPELLINGS.iter().fold(joined, |text, (letter, plain)| text.replace(*letter, plain));
-    UserId::new(&plain).map_err(|_| Problem::BadRequest("No user name follows from this name. Give one."))
+    // Apostrophes and joiners stand inside words. Emoji are left out, because they would be spelled.
+    let letters: String = name
+        .nfkc()
+        .filter(|letter| !matches!(letter, '\'' | '’' | '\u{200c}' | '\u{200d}'))
+        .map(|letter| if letter.is_alphanumeric() || is_combining_mark(letter) { letter } else { ' ' })
+        .collect();
+    let mut latin = deunicode::deunicode_with_tofu(&letters, "").to_ascii_lowercase();
+    latin.retain(|letter| letter.is_ascii_alphanumeric() || letter == ' ');
+    let mut joined = latin.split_whitespace().collect::<Vec<_>>().join(".");
+    joined.truncate(NAME_BYTES_MAX);
+    UserId::new(joined.trim_end_matches('.')).map_err(|_| {
+        Problem::BadRequest(
+            "No user name follows from this name. Choose one of small letters a to z, digits and dots.",
+        )
+    })
 }
 
 #[cfg(test)]
@@ -141,8 +179,17 @@ mod tests {
 
     #[test]
     fn user_name_has_the_words_of_the_name_in_plain_letters() {
-        let names = ["José Müller-Benz", "Søren O’Weiß (IT)", "李明", "…"];
-        let users = names.map(|name| user_name(name).map(|user| user.to_string()).unwrap_or_default());
-        assert_eq!(users, ["jose.muller.benz", "soren.oweiss.it", "", ""]);
+        for (name, user) in [
+            ("José Müller-Benz", "jose.muller.benz"),
+            ("Søren O’Weiß (IT) 🦄", "soren.oweiss.it"),
+            ("Nguye\u{302}\u{303}n Đức", "nguyen.duc"),
+            ("Иван Петров", "ivan.petrov"),
+            ("李明", "li.ming"),
+            ("محمد علي", "mhmd.ly"),
+            (&"abc ".repeat(20), &["abc"; 16].join(".")),
+            ("…", ""),
+        ] {
+            assert_eq!(user_name(name).map(|user| user.to_string()).unwrap_or_default(), user);
+        }
     }
 }

@@ -31,6 +31,7 @@ variants!(NotificationCall:
     2 Unsubscribe { secret },
     3 Test { secret },
     4 Select { conversation, seq, offset },
-    5 Forget { subscription }
+    5 Forget { subscription },
+    6 Find { secret, endpoint }
 );
 variants!(NotificationOutcome: 1 Sent, 2 Gone, 3 Refused, 4 Unreachable, 5 NotAllowed, 6 Dropped);

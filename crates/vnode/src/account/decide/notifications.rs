@@ -17,6 +17,14 @@ impl Deciding<'_> {
                 self.active_account()?.subscribe(secret, None)
             }
             NotificationCall::Forget { subscription } => self.active_account()?.forget(&subscription),
+            NotificationCall::Find { secret, endpoint } => {
+                self.live_session(secret)?;
+                let sessions = &self.active_account()?.sessions;
+                let mut stored = sessions.iter().filter_map(|session| session.subscription.as_deref());
+                return Ok(AccountAnswer::Done {
+                    was_known: stored.any(|stored| stored.endpoint == endpoint),
+                });
+            }
             NotificationCall::Test { secret } => {
                 self.live_session(secret)?;
                 return Ok(AccountAnswer::Audience(Audience::all(self.state, self.situation.user, self.now)));

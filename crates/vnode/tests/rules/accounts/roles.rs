@@ -65,6 +65,7 @@ fn only_owners_act_on_owners_and_make_them() {
         AccountCall::Resume,
         AccountCall::SetRole { role: Role::Standard },
         AccountCall::SetRole { role: Role::Owner },
+        AccountCall::Rename { name: "Anna".parse().unwrap() },
         AccountCall::RevokeTokens,
         AccountCall::RetireDevice { device: device("phone") },
         AccountCall::RevokeDevice { device: device("phone") },
