@@ -106,6 +106,8 @@ test('a suspended person is out at once, and a browser that was revoked while cl
   await page.waitForSelector('text=within 10 minutes');
   await assertAccessible(page, 'code');
   await server.admin('suspend', '--user', 'emil');
+  await page.waitForSelector('h1:text-is("Your account is suspended")');
+  assert.equal(await page.locator('text=Sign in again to go on').count(), 0);
   await enter(page, '[name=password]', PASSWORD);
   await page.waitForSelector('[role=alert]:has-text("suspended")');
   await server.admin('resume', '--user', 'emil');

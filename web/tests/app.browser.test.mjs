@@ -167,6 +167,7 @@ test('a group of three: made, joined, renamed, left; receipts of all', LIMIT, as
   await carol.bringToFront();
   await carol.click('[aria-label="Info"]');
   await carol.click('text=Leave group');
+  await carol.click('dialog button:text-is("Leave")');
   await bob.waitForSelector('.change:has-text("carol5 left")');
   await carol.waitForSelector('text=You are not in this group any more.');
   await alice.selectOption('[aria-label="Role of bob5"]', 'admin');

@@ -60,10 +60,12 @@ test('a new owner is led to invite people, whose links work, and who get no cons
   await enter(page, 'a:has-text("Invite people")');
   const many = Array.from({ length: 52 }, (_, at) => `Worker ${at}`);
   await page.fill('textarea', ['José Müller', '', '=Ina (ina)', 'Olga Other (olga)', 'José Müller', ...many].join('\n'));
+  await enter(page, button('Check the list'));
+  await page.waitForSelector('h2:focus:has-text("54 accounts will be made")');
   await enter(page, button('Make the links'));
   await page.waitForSelector('text=54 links are made');
-  assert.equal(await page.inputValue('textarea'), 'Olga Other (olga)\nJosé Müller', 'only the refused lines are left');
-  await page.waitForSelector('[role=alert]:has-text("The user name olga is taken")');
+  assert.deepEqual(await page.locator('.guest strong').allTextContents(), ['Olga Other', 'José Müller'], 'only the refused people are left');
+  await page.waitForSelector('.guest:has-text("The user name olga is taken by Olga Berg")');
   const address = await page.inputValue('[aria-label="Link for José Müller"]');
   const rows = await saved(page, 'Save as CSV');
   assert.equal(rows[1], `"José Müller","jose.muller","${address}"`);
@@ -273,6 +275,9 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
     await enter(page, '[name=password]', PASSWORD);
     await enter(page, 'a:has-text("Invite people")');
     await page.fill('textarea', `Maximiliane Wolkenstein-Rodenegg on a ${device}`);
+    await enter(page, button('Check the list'));
+    await page.waitForSelector('.guest');
+    await assertAccessible(page, `${device}, preview`);
     await enter(page, button('Make the links'));
     await page.waitForSelector('table');
     const pages = { invite: 'table', overview: '.problem', users: 'a.row', 'users/alice': 'text=Suspension', groups: '.empty', limits: 'form', audit: 'table' };

@@ -59,6 +59,7 @@ await anna.press('Use a passkey');
 await anna.press('Invite people', 'link');
 anna.tell('has chosen a passkey, is signed in, and follows "Invite people"');
 await anna.type('Names', NAMES.join('\n'));
+await anna.press('Check the list');
 await anna.press('Make the links');
 await anna.page.getByRole('heading', { name: '10 links' }).waitFor();
 const linkFor = (name) => anna.page.getByRole('textbox', { name: `Link for ${name}` }).inputValue();

@@ -29,6 +29,7 @@ async function openConsole(page, place) {
 async function invite(page, name) {
   await openConsole(page, 'invite');
   await page.fill('textarea', name);
+  await page.click('button:has-text("Check the list")');
   await page.click('button:has-text("Make the links")');
   return page.inputValue(`[aria-label="Link for ${name}"]`);
 }

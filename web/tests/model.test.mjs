@@ -5,6 +5,11 @@ import { test } from 'node:test';
 import { wellFormed } from '../sdk/dist/text.js';
 import { model } from './model.mjs';
 
+test('a stored name cannot reverse the text around it, and keeps its joiners', async () => {
+  const { harmless } = await model('hidden');
+  assert.equal(harmless('a\u202Eb\u2028c\u2067 👩\u200D💻'), 'ab c 👩\u200D💻');
+});
+
 test('addresses end where people mean them to', async () => {
   const { partsOf } = await model('links');
   const cases = {

@@ -31,6 +31,7 @@ test('a message whose readers have changed is shown as lost until it is sent aga
   await inChat(carol, 'Team', async (page) => {
     await carol.press('Info');
     await carol.press('Leave group');
+    await page.click('dialog button:text-is("Leave")');
     await page.waitForSelector('text=You are not in this group any more');
   });
   await inChat(alice, 'Team', async (page) => {

@@ -108,6 +108,7 @@ test('the count of a group that one was removed from goes for good', LIMIT, asyn
   await say(bob, 'one');
   await bob.click('[aria-label="Info"]');
   await bob.selectOption('[aria-label="Role of alice4"]', 'remove');
+  await bob.click('dialog button:text-is("Remove")');
   await bob.waitForSelector('.change:has-text("You removed alice4")');
   const alice = await browser.open(own, server, 'alice4');
   await alice.waitForSelector('.chat-row .badge');

@@ -174,6 +174,7 @@ day('Monday: the owner invites six people, writes to them before anybody has sig
     const { page } = device;
     await device.press('Invite people', 'link');
     await page.fill('[name=names]', names.join('\n'));
+    await device.press('Check the list');
     await device.press('Make the links');
     for (const person of invited) links.set(person, await page.getByRole('textbox', { name: `Link for ${person.name}` }).inputValue());
     await page.goto(organisation.origin);

@@ -26,6 +26,8 @@ const WEEK: &str = "week.browser.test.mjs";
 const STANDARD: &[(&str, &str)] = &[
     ("app.browser.test.mjs", "."),
     ("history.browser.test.mjs", "."),
+    ("habits.browser.test.mjs", "a chat follows the keyboard"),
+    ("habits.browser.test.mjs", "a pasted list is corrected"),
     ("releases.browser.test.mjs", "unsent messages, the draft and the theme are there"),
     ("accounts.browser.test.mjs", "an invited person chooses a password"),
     ("encryption.browser.test.mjs", "two browsers, a terminal and a bot talk"),

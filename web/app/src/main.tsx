@@ -5,8 +5,10 @@ import { render } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { readAddresses } from './model/address.js';
 import { App } from './model/app.js';
+import { followClock } from './model/clock.js';
 import { hasCodeLink, takeCodeLink } from './model/code.js';
 import { labelDevice } from './model/device.js';
+import { followProfiles } from './model/freshness.js';
 import { takeAccountLink } from './model/link.js';
 import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
 import { chooseUser, hasLink, reloadSignedOut, signIn, takeSignedOut, type LinkKey } from './model/signin.js';
@@ -80,6 +82,7 @@ async function start(session: Session, profile: Profile, recovery?: LinkKey): Pr
   const app = await App.start(session, profile, recovery);
   root.value = <Page app={app} />;
   followNotifications(app);
+  followProfiles();
   // The client has stored the key by then. After a failure the next start deletes it.
   effect(() => void (app.keys.isReady.value && profile.dropInvitationKey(session.user).catch(() => undefined)));
   effect(() => {
@@ -111,6 +114,7 @@ function showSignedOut(session: Session, profile: Profile, signedIn: (session: S
 
 async function main(): Promise<void> {
   followTheme();
+  followClock();
   leaveKeysToInputMethods();
   takeOpened();
   const container = document.getElementById('app');

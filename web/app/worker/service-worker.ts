@@ -4,7 +4,8 @@
  * It handles no requests and caches nothing, so it cannot keep an old page alive, and a new version can replace it at once.
  */
 
-import { ICON, NAMELESS, addressOf, subscribe, tagOf, type Order, type Subject } from '../src/model/notices.js';
+import { harmless } from '../src/model/hidden.js';
+import { NAMELESS, addressOf, renew, showInstead, type Order, type Subject } from '../src/model/notices.js';
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -21,7 +22,7 @@ interface Content extends Subject {
 
 self.addEventListener('install', (event) => event.waitUntil(self.skipWaiting()));
 self.addEventListener('push', (event) => event.waitUntil(show(contentOf(event))));
-self.addEventListener('pushsubscriptionchange', (event) => event.waitUntil(renew()));
+self.addEventListener('pushsubscriptionchange', (event) => event.waitUntil(renew(self.registration)));
 self.addEventListener('notificationclick', (event) => {
   event.notification.close();
   event.waitUntil(open(event.notification.data as Subject));
@@ -41,9 +42,7 @@ function show({ user, conversation, unread = 1, name, group, test }: Content): P
   const count = unread > 1 ? `${unread} new messages` : 'New message';
   const from = group === undefined || name === undefined ? '' : `${unread > 1 ? ', the last' : ''} from ${name}`;
   const body = test ? 'This is a test. Notifications work on this device.' : count + from;
-  // Without `renotify`, a notification that replaces another makes no sound.
-  const options = { body, data, icon: ICON, tag: tagOf(data), renotify: true };
-  return self.registration.showNotification(group ?? name ?? NAMELESS, options);
+  return showInstead(self.registration, harmless(group ?? name ?? NAMELESS), harmless(body), data);
 }
 
 /** Brings a page of the user to the front, or opens one. Pages of other users are left alone. */
@@ -65,29 +64,4 @@ function userOf(page: Client): Promise<string | undefined> {
     page.postMessage({ kind: 'who' } satisfies Order, [port2]);
     setTimeout(resolve, ANSWER_MS_MAX);
   });
-}
-
-/** Tells the server the browser's new subscription, for each user who has switched notifications on. */
-async function renew(): Promise<void> {
-  for (const [user, { notifications, hideNames }] of await preferences()) {
-    // A user without a session is refused. After any other failure the page subscribes when it is next opened.
-    if (notifications) await subscribe(self.registration, user, hideNames ?? false).catch(() => undefined);
-  }
-}
-
-/** Reads the preferences of all users from the database of `profile.ts`. */
-async function preferences(): Promise<[string, { notifications?: boolean; hideNames?: boolean }][]> {
-  const result = <T>(request: IDBRequest<T>) =>
-    new Promise<T>((resolve, reject) => {
-      request.onsuccess = () => resolve(request.result);
-      request.onerror = () => reject(request.error);
-    });
-  const database = await result(indexedDB.open('iris-app'));
-  try {
-    const store = database.transaction('preferences').objectStore('preferences');
-    const [users, values] = await Promise.all([result(store.getAllKeys()), result<object[]>(store.getAll())]);
-    return users.map((user, at) => [String(user), values[at] ?? {}]);
-  } finally {
-    database.close();
-  }
 }

@@ -29,6 +29,7 @@ type Filter = Partial<Record<'actor' | 'target' | 'action', string | undefined>>
 const ACTIONS: Record<string, string> = {
   invite: 'Invitation',
   recover: 'Recovery link',
+  rename: 'Change of name',
   role: 'Change of role',
   suspend: 'Suspension',
   resume: 'Resumption',

@@ -22,8 +22,12 @@ export function completeLink(user: string, link: string, { key }: Invitation): s
   return whole;
 }
 
+export function keptLink(user: string): string | undefined {
+  return kept().get(user);
+}
+
 export function canSendAgain(user: string): boolean {
-  return kept().get(user) !== undefined;
+  return keptLink(user) !== undefined;
 }
 
 /** Makes the user's link work for its full time again, and returns it. */

@@ -3,6 +3,7 @@
 import { signal } from '@preact/signals';
 import { render } from 'preact';
 import { sentenceOf } from '../model/api.js';
+import { followClock } from '../model/clock.js';
 import { openDirectory } from '../model/directory.js';
 import { question } from '../model/reauthentication.js';
 import { Icon, Logo } from '../ui/icons.js';
@@ -104,6 +105,7 @@ async function open() {
 }
 
 followTheme();
+followClock();
 addEventListener('hashchange', () => {
   // A change that waits for the password belongs to the page that was left.
   question.value?.answer('closed');

@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { say } from '../model/voice.js';
-import { Form, FormDialog, Problem, useAttempts } from '../ui/forms.js';
+import { Problem, useAttempts } from '../ui/forms.js';
 
 /** The heading of a page. It takes the focus, so that the keyboard and screen readers begin there. */
 export function Heading(props: { title: string; about?: string; children?: ComponentChildren }) {
@@ -23,41 +23,14 @@ export function Heading(props: { title: string; about?: string; children?: Compo
   );
 }
 
-export interface Confirmation {
-  title: string;
-  /** The consequences, in sentences. */
-  text: string;
-  /** The words on the button. */
-  verb: string;
-  isHarmless?: boolean;
-  /** A word that has to be typed, for what cannot be undone. */
-  word?: string;
-  work: () => Promise<unknown>;
-}
-
-export function Confirm({ title, text, verb, isHarmless, word, work, close }: Confirmation & { close: () => void }) {
+/** The heading of a step's result. Unless it `isQuiet`, it takes the focus when it appears, which also brings it into sight. */
+export function Subheading({ children, isQuiet }: { children: ComponentChildren; isQuiet?: boolean }) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => void (isQuiet || heading.current?.focus()), []);
   return (
-    <FormDialog title={title} close={close}>
-      <Form attempts={useAttempts()} submit={() => work().then(close)}>
-        <p>{text}</p>
-        {word !== undefined && (
-          <label>
-            <span>
-              Type <strong>{word}</strong> to confirm
-            </span>
-            <input class="field" name="word" required autofocus autocomplete="off" autocapitalize="off" pattern={word.replace(/[.+]/g, '\\$&')} />
-          </label>
-        )}
-        <div class="dialog-buttons">
-          <button type="button" class="button button-quiet" onClick={close}>
-            Cancel
-          </button>
-          <button type="submit" class={isHarmless ? 'button' : 'button button-danger'}>
-            {verb}
-          </button>
-        </div>
-      </Form>
-    </FormDialog>
+    <h2 ref={heading} tabIndex={-1}>
+      {children}
+    </h2>
   );
 }
 

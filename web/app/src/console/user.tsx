@@ -4,12 +4,13 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Role } from '../model/reauthentication.js';
 import { say } from '../model/voice.js';
-import { FormDialog } from '../ui/forms.js';
+import { Confirm, FormDialog, type Confirmation } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { Avatar } from '../ui/parts.js';
+import { RenameDialog } from '../ui/rename.js';
 import { canSendAgain, replaceLink, sendAgain, type Link } from './invitations.js';
 import { Loaded, useAnswer } from './loading.js';
-import { Confirm, Heading, LinkField, WorkButton, copy, type Confirmation } from './parts.js';
+import { Heading, LinkField, WorkButton, copy } from './parts.js';
 import { aboutRecovery, aboutRecoveryLink } from './recovery.js';
 import { addressOf, ask, me, type User } from './server.js';
 import { Tags, aboutPresence } from './users.js';
@@ -46,6 +47,7 @@ export function UserPage({ target }: { target: string }) {
   const answer = useAnswer(() => ask<Account>('user', { target }));
   const [confirmation, confirm] = useState<Confirmation>();
   const [link, setLink] = useState<Link>();
+  const [isRenaming, setRenaming] = useState(false);
   const change: Context['change'] = (path, done, body) => async () => {
     await ask(path, { target, ...body });
     await answer.reload();
@@ -60,7 +62,9 @@ export function UserPage({ target }: { target: string }) {
       <a class="link" href="#users">
         <Icon name="back" size={16} /> Users
       </a>
-      <Heading title={answer.value?.name ?? target} />
+      <Heading title={answer.value?.name ?? target}>
+        {answer.value && (answer.value.role !== 'owner' || me.role === 'owner') && <Button label="Change the name" onClick={() => setRenaming(true)} />}
+      </Heading>
       <Loaded answer={answer}>
         {(account) => {
           const context = { account, confirm, change };
@@ -78,6 +82,15 @@ export function UserPage({ target }: { target: string }) {
         }}
       </Loaded>
       {confirmation && <Confirm {...confirmation} close={() => confirm(undefined)} />}
+      {isRenaming && (
+        <RenameDialog
+          title="Change the name"
+          user={target}
+          name={answer.value?.name ?? ''}
+          save={(name) => change('rename', 'The name is changed', { name })()}
+          close={() => setRenaming(false)}
+        />
+      )}
       {link && !confirmation && <NewLink {...link} close={() => setLink(undefined)} />}
     </>
   );

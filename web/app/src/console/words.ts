@@ -1,5 +1,6 @@
 /** Numbers, times and roles as the console says them. */
 
+import { now as present } from '../model/clock.js';
 import type { Role } from '../model/reauthentication.js';
 
 const UNITS = [
@@ -24,7 +25,7 @@ export function duration(seconds: number): string {
   return count(Math.floor(seconds / length), unit);
 }
 
-export function ago(at: number, now = Date.now()): string {
+export function ago(at: number, now = present()): string {
   return now - at < 60_000 ? 'just now' : `${duration((now - at) / 1000)} ago`;
 }
 

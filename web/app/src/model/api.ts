@@ -1,6 +1,7 @@
 /** Requests to the server's HTTP API. The secret of a session is in a cookie, which this page cannot read. */
 
 import { explain, explainCode } from './errors.js';
+import { harmless } from './hidden.js';
 
 /** A refusal of the API, or a failure to reach it. Its message is a sentence for people. */
 export class ApiError extends Error {
@@ -31,6 +32,9 @@ export interface Granted {
 /** Codes that the client protocol has, too. The page has better words for them than the server. */
 const OF_PROTOCOL = ['busy', 'data_corrupt', 'draining', 'rate_limited', 'storage_full', 'too_many_devices', 'unavailable'];
 
+/** Fields whose texts people have chosen. */
+const NAMES = ['name', 'title', 'label', 'taken_by'];
+
 export async function post<T>(path: string, body: object): Promise<T> {
   const response = await fetch(`/api/v1/${path}`, {
     method: 'POST',
@@ -39,8 +43,12 @@ export async function post<T>(path: string, body: object): Promise<T> {
     // With the page's own policy, some browsers would send the origin `null`.
     referrerPolicy: 'same-origin',
   }).catch(() => undefined);
-  const answer = (await response?.json().catch(() => undefined)) as (T & { code?: string; detail?: string }) | undefined;
+  const answer = (await response?.text().then(parse).catch(() => undefined)) as (T & { code?: string; detail?: string }) | undefined;
   if (response?.ok && answer) return answer;
   const code = answer?.code ?? 'unavailable';
   throw new ApiError(code, OF_PROTOCOL.includes(code) ? explainCode(code) : (answer?.detail ?? explainCode(code)), { ...answer });
+}
+
+function parse(text: string): unknown {
+  return JSON.parse(text, (field, value: unknown) => (NAMES.includes(field) && typeof value === 'string' ? harmless(value) : value));
 }

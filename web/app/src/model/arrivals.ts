@@ -8,6 +8,7 @@ import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
 import { authorOf, previewOf } from './entry.js';
+import { harmless } from './hidden.js';
 import { NAMELESS } from './notices.js';
 import { hasReceived, notify } from './notify.js';
 import { announce } from './voice.js';
@@ -82,7 +83,7 @@ export class Arrivals {
     const chat = this.#chatOf(entry);
     const isNew = chat.conversation === undefined;
     chat.conversation = entry.conversation;
-    if (entry.group_name !== undefined) chat.name.value = entry.group_name;
+    if (entry.group_name !== undefined) chat.name.value = harmless(entry.group_name);
     if (chat.isGroup && (isNew || (isChange && entry.change !== 'renamed'))) void app.refresh();
     const own = author === app.user;
     const isNews = entry.seq > chat.lastSeq.value;

@@ -2,6 +2,7 @@
 
 import type { Change } from '@iris/sdk';
 import { displayName } from './directory.js';
+import { harmless } from './hidden.js';
 
 /** Describes a change that the user `by` made, for the user `me`. */
 export function changeText(change: Change, by: string, me: string): string {
@@ -9,7 +10,7 @@ export function changeText(change: Change, by: string, me: string): string {
   const whom = (user: string) => (user === me ? 'you' : displayName(user));
   switch (change.change) {
     case 'created':
-      return `${who} created the group “${change.name}”`;
+      return `${who} created the group “${harmless(change.name)}”`;
     case 'invited':
       return `${who} invited ${whom(change.user)}`;
     case 'added':
@@ -21,7 +22,7 @@ export function changeText(change: Change, by: string, me: string): string {
     case 'left':
       return change.owner === undefined ? `${who} left` : `${who} left; ${whom(change.owner)} ${change.owner === me ? 'are' : 'is'} the owner now`;
     case 'renamed':
-      return `${who} renamed the group to “${change.name}”`;
+      return `${who} renamed the group to “${harmless(change.name)}”`;
     case 'described':
       return change.description === '' ? `${who} removed the description` : `${who} changed the description`;
     case 'role':

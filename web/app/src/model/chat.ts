@@ -1,9 +1,10 @@
 /** One chat: what the list shows of it, and its timeline. */
 
 import { signal, type Signal } from '@preact/signals';
-import type { BroughtBack, ConversationEncryption, Entry, Flags, KeyChange, Last, Lost, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
+import type { BroughtBack, ConversationEncryption, Entry, Flags, Group, KeyChange, Last, Lost, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
 import { nameSignal } from './directory.js';
 import { isUndecrypted, lastOf } from './entry.js';
+import { harmless } from './hidden.js';
 import { Timeline } from './timeline.js';
 
 export type ChatKey = string;
@@ -40,8 +41,10 @@ export class Chat {
   readonly readByOthers = signal(0);
   readonly typing = signal<ReadonlySet<string>>(new Set());
   readonly members = signal<RosterItem[] | undefined>(undefined);
-  /** How many are in a group, as far as is known. */
-  readonly size = signal<number | undefined>(undefined);
+  /** Size, description and policies of a group, once they are read. */
+  readonly about = signal<Group | undefined>(undefined);
+  /** The `seq` of the last change of the group that has come to this page. */
+  readonly lastChange = signal(0);
   readonly online = signal(false);
   readonly lastSeen = signal<number | null>(null);
   readonly encryption = signal<ConversationEncryption | undefined>(undefined);
@@ -136,7 +139,7 @@ export class Chat {
   take(item: Summary): void {
     this.conversation = item.conversation;
     this.lastSeq.value = Math.max(this.lastSeq.value, item.seq);
-    if ('group' in item) this.name.value = item.name;
+    if ('group' in item) this.name.value = harmless(item.name);
     this.standing.value = item.standing;
     this.readOnServer(item.read, item.unread);
     this.flag(item);
@@ -151,7 +154,7 @@ export class Chat {
     this.unreadTold.value = undefined;
     this.members.value = undefined;
     this.encryption.value = undefined;
-    this.size.value = undefined;
+    this.about.value = undefined;
     for (const mark of [this.lastSeq, this.read, this.delivered, this.readByOthers]) mark.value = 0;
     this.touch();
   }
@@ -183,8 +186,9 @@ export class Chat {
     if (entry.seq > this.lastSeq.value) {
       this.lastSeq.value = entry.seq;
       if (!own && this.unreadTold.value !== undefined) this.unreadTold.value += 1;
-      if ('change' in entry && (entry.change === 'renamed' || entry.change === 'created')) this.name.value = entry.name;
+      if ('change' in entry && (entry.change === 'renamed' || entry.change === 'created')) this.name.value = harmless(entry.name);
     }
+    if ('change' in entry) this.lastChange.value = entry.seq;
     if (!this.last.value || entry.seq >= this.last.value.seq) this.last.value = { seq: entry.seq, ...lastOf(entry) };
     // Whoever writes has read what came before.
     if (own) this.readUpTo(entry.seq);

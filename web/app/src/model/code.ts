@@ -25,12 +25,18 @@ export function hasCodeLink(): boolean {
   return location.hash.startsWith(CODE_LINK);
 }
 
-/** Reads the `#code=…` of a QR code, and drops it from the address. */
+/** Returns the code of this tab. Moves the `#code=…` of a QR code from the address to the history's entry, where a reload finds it. */
 export function takeCodeLink(): SignInCode | undefined {
-  if (!hasCodeLink()) return undefined;
-  const [user, code] = (new URLSearchParams(location.hash.slice(1)).get('code') ?? '').split(':');
-  history.replaceState(null, '', location.pathname + location.search);
-  return user && code ? { user, code } : undefined;
+  if (hasCodeLink()) {
+    const [user, code] = (new URLSearchParams(location.hash.slice(1)).get('code') ?? '').split(':');
+    history.replaceState(user && code ? { scanned: { user, code } } : null, '', location.pathname + location.search);
+  }
+  return (history.state as { scanned?: SignInCode } | null)?.scanned;
+}
+
+/** Forgets the code of this tab, once it is used or declined. */
+export function dropCodeLink(): void {
+  history.replaceState(null, '');
 }
 
 /** Signs in as a new device. A browser that is signed in as the user already keeps its device, and so its keys. */

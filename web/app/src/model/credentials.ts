@@ -1,7 +1,7 @@
 /** Signing in with a password or a passkey, and choosing the first one with a link. */
 
 import { signInWith } from './account.js';
-import { createPasskey, proveNewPasskey, signWithPasskey } from './passkeys.js';
+import { createPasskey, proveNewPasskey, signWithPasskey, userOfPasskey } from './passkeys.js';
 import { choosePassword, provePassword } from './password.js';
 import type { Profile, Session } from './profile.js';
 import { keepSignIn, PASSWORD, type Proved } from './proofs.js';
@@ -17,8 +17,14 @@ export async function signInWithPassword(profile: Profile, user: string, typed: 
   return session;
 }
 
-export async function signInWithPasskey(profile: Profile): Promise<Session> {
-  const { user, passkey, proof } = await signWithPasskey();
+/** `typedUser` helps if the server cannot tell whose passkey it is. */
+export async function signInWithPasskey(profile: Profile, typedUser: string): Promise<Session> {
+  const { handle, passkey, proof } = await signWithPasskey();
+  // The user comes first, because a browser that has been here keeps its device.
+  const user = await userOfPasskey(handle, passkey).catch((error: unknown) => {
+    if (typedUser === '') throw error;
+    return typedUser;
+  });
   const session = await signInWith(profile, user, 'passkey', { passkey }, proof);
   keepSignIn(session.user, proof);
   return session;
@@ -32,7 +38,7 @@ export async function joinWithPassword(profile: Profile, user: string, link: str
 }
 
 export async function joinWithPasskey(profile: Profile, user: string, name: string, link: string): Promise<Session> {
-  const created = await createPasskey(user, name);
+  const created = await createPasskey(user, name, { link });
   const session = await signInWith(profile, user, 'link', { link, passkey: created.passkey });
   const proof = await proveNewPasskey(created);
   if (proof) keepSignIn(session.user, proof);

@@ -1,4 +1,4 @@
-/** Display names, and the search for colleagues. Only users with an account have them; the others see user names. */
+/** Display names, the list of colleagues and the search in it. Only users with an account have them; the others see user names. */
 
 import { signal, type Signal } from '@preact/signals';
 import { post } from './api.js';
@@ -9,13 +9,14 @@ const PROFILES_MAX = 50;
 const RETRY_MS = 10_000;
 
 interface Found {
-  users: { user: string; name: string }[];
+  users: { user: string; name: string; suspended: boolean }[];
 }
 
 const names = new Map<string, Signal<string>>();
 const unasked = new Set<string>();
 /** Users whom the directory was asked for, and does not have. */
 const missing = signal<ReadonlySet<string>>(new Set());
+const suspended = signal<ReadonlySet<string>>(new Set());
 let me: string | undefined;
 let isAsking = false;
 
@@ -34,12 +35,31 @@ export function nameSignal(user: string): Signal<string> {
   if (known) return known;
   const name = signal(user);
   names.set(user, name);
-  if (me !== undefined) {
-    unasked.add(user);
-    // Names that are shown together are asked for together.
-    setTimeout(() => void ask());
-  }
+  refreshProfile(user);
   return name;
+}
+
+/** Asks for a user's name and state. */
+export function refreshProfile(user: string): void {
+  if (me === undefined || unasked.has(user)) return;
+  unasked.add(user);
+  // Names that are shown together are asked for together.
+  setTimeout(() => void ask());
+}
+
+/** Asks for all known names again. */
+export function refreshProfiles(): void {
+  for (const user of names.keys()) refreshProfile(user);
+}
+
+/** Changes the display name of the signed-in user. */
+export async function renameMe(wanted: string): Promise<void> {
+  const { name } = await post<{ name: string }>('account/name', { user: me, name: wanted });
+  nameSignal(me ?? '').value = name;
+}
+
+export function isSuspended(user: string): boolean {
+  return suspended.value.has(user);
 }
 
 export function displayName(user: string): string {
@@ -56,6 +76,19 @@ export async function search(text: string): Promise<string[]> {
   const found = await post<Found>('users/search', { user: me, text });
   learn(found);
   return found.users.map(({ user }) => user);
+}
+
+/** Returns the users who have an account and are not suspended: all, or at least `count`. */
+export async function listColleagues(count: number): Promise<string[]> {
+  const users: string[] = [];
+  let after: string | null | undefined;
+  while (after !== null && users.length < count) {
+    const page: Found & { next: string | null } = await post('users/list', { user: me, after });
+    learn(page);
+    users.push(...page.users.map(({ user }) => user));
+    after = page.next;
+  }
+  return users;
 }
 
 async function ask(): Promise<void> {
@@ -81,4 +114,8 @@ function learn({ users }: Found): void {
     if (!names.has(user)) names.set(user, signal(name));
     nameSignal(user).value = name;
   }
+  const changed = users.filter((one) => one.suspended !== suspended.peek().has(one.user));
+  if (changed.length === 0) return;
+  const others = [...suspended.peek()].filter((user) => !changed.some((one) => one.user === user));
+  suspended.value = new Set([...others, ...changed.filter((one) => one.suspended).map(({ user }) => user)]);
 }

@@ -59,7 +59,7 @@ const SENTENCES: Record<string, string> = {
   already_encrypted: 'This chat is encrypted, and stays so.',
   unconfirmed: 'First check who is in this group: open the lock at the top of the chat.',
   keys_unavailable: 'This browser cannot write in this chat yet. Try again when another member has been online.',
-  bad_command: 'Iris cannot take this. Look again at what you typed: it may be too long or too short.',
+  bad_command: 'Iris cannot take this. Look again at what you typed: it may be too long or too short, or have an invisible character that hides or reverses text.',
   closed: 'Iris was closed in this tab. Load the page again.',
   database_failed: 'This browser cannot keep your messages: its storage is full, switched off or was deleted.',
   unsupported: 'This server cannot do that yet.',

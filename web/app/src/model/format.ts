@@ -1,5 +1,7 @@
 /** Times, names and colours as people see them. */
 
+import { now } from './clock.js';
+
 const clock = new Intl.DateTimeFormat(undefined, { hour: 'numeric', minute: '2-digit' });
 const weekday = new Intl.DateTimeFormat(undefined, { weekday: 'long' });
 const date = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short' });
@@ -15,7 +17,7 @@ export function dayOf(ms: number): number {
 
 /** Whole days before today; daylight saving makes days of 23 and 25 hours. */
 function daysAgo(ms: number): number {
-  return Math.round((dayOf(Date.now()) - dayOf(ms)) / DAY_MS);
+  return Math.round((dayOf(now()) - dayOf(ms)) / DAY_MS);
 }
 
 export function timeOfDay(ms: number): string {
@@ -45,7 +47,7 @@ export function fullTime(ms: number): string {
 }
 
 export function lastSeen(ms: number): string {
-  const minutes = Math.floor((Date.now() - ms) / 60_000);
+  const minutes = Math.floor((now() - ms) / 60_000);
   if (minutes < 1) return 'last seen just now';
   if (minutes < 60) return `last seen ${minutes} min ago`;
   return `last seen ${daysAgo(ms) === 0 ? `at ${timeOfDay(ms)}` : shortTime(ms)}`;

@@ -3,6 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import type { DeviceKeys, EncryptionStatus, SendWaits, State } from '@iris/sdk';
 import type { App } from './app.js';
+import { harmless } from './hidden.js';
 import { directKey, type Chat } from './chat.js';
 import { claimsOf } from './signin.js';
 import { announce, say } from './voice.js';
@@ -198,5 +199,5 @@ export class Keys {
 
 /** Returns the name by which people know one of their devices. */
 export function deviceName({ device, session }: DeviceKeys): string {
-  return session?.label ?? device;
+  return harmless(session?.label ?? device);
 }

@@ -2,7 +2,7 @@
 
 import { signal } from '@preact/signals';
 import { isLookedAt } from './attention.js';
-import { ICON, tagOf, type Subject } from './notices.js';
+import { showInstead, type Subject } from './notices.js';
 import { cut } from './voice.js';
 
 export type Permission = 'unsupported' | NotificationPermission;
@@ -51,9 +51,9 @@ export function serviceWorker(): Promise<ServiceWorkerRegistration> {
 /** Shows a notification, which takes the place of the former one about the same conversation. */
 export function notify(title: string, text: string, about: Subject): void {
   if (permission() !== 'granted') return;
-  // Without `renotify`, a notification that replaces another makes no sound, and the server sends none to a device that has the message.
-  const options = { body: cut(text, SHOWN_MAX), tag: tagOf(about), data: about, icon: ICON, renotify: !isLookedAt.value };
-  const show = (worker: ServiceWorkerRegistration) => worker.showNotification(title, options).catch(() => (isRefused.value = true));
+  // A page in the background has to be heard, because the server sends nothing to a device that has the message.
+  const quiet = isLookedAt.value;
+  const show = (worker: ServiceWorkerRegistration) => showInstead(worker, title, cut(text, SHOWN_MAX), about, quiet).catch(() => (isRefused.value = true));
   void inTurn(() => serviceWorker().then(show));
 }
 

@@ -2,6 +2,7 @@
 
 import { ApiError, post } from './api.js';
 import { decode, encode } from './base64url.js';
+import { isName } from './names.js';
 import type { Proof } from './proofs.js';
 
 /** ES256, EdDSA and RS256, by their numbers in COSE. */
@@ -21,26 +22,25 @@ export function hasPasskeys(): boolean {
   return 'PublicKeyCredential' in globalThis && !/^[\d.]+$|^\[/.test(location.hostname);
 }
 
-/** Makes a passkey. A device that has one of the ids in `existing` refuses, because it would replace that one. */
-export async function createPasskey(user: string, name: string, existing: readonly string[] = []): Promise<CreatedPasskey> {
+/**
+ * Makes a passkey for the holder of `link`, or else for the user's session. A device that has one of the ids in `existing` refuses,
+ * because it would replace that one.
+ */
+export async function createPasskey(user: string, name: string, { link, existing = [] }: { link?: string; existing?: readonly string[] | undefined }): Promise<CreatedPasskey> {
+  const [fresh, { user_handle }] = await Promise.all([challenge(), post<{ user_handle: string }>('passkey-handle', { user, link })]);
   const publicKey: PublicKeyCredentialCreationOptions = {
-    challenge: await challenge(),
+    challenge: fresh,
     rp: { name: 'Iris' },
     // The id comes back with each signature, and leads the server to the account.
-    user: { id: new TextEncoder().encode(user), name: user, displayName: name },
+    user: { id: decode(user_handle), name: user, displayName: name },
     pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: 'public-key', alg })),
     excludeCredentials: existing.map(descriptor),
     authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' },
     extensions: { prf: {} },
   };
   const { id, response, prf } = await ceremony<AuthenticatorAttestationResponse>(navigator.credentials.create({ publicKey }));
-  const passkey = {
-    id,
-    algorithm: response.getPublicKeyAlgorithm(),
-    public_key: encode(response.getPublicKey()),
-    client_data: encode(response.clientDataJSON),
-    authenticator_data: encode(response.getAuthenticatorData()),
-  };
+  // Password managers often lack the methods of the response, or return nothing from them.
+  const passkey = { id, client_data: encode(response.clientDataJSON), attestation_object: encode(response.attestationObject) };
   return { id, passkey, hasPrf: prf?.enabled === true };
 }
 
@@ -53,8 +53,8 @@ export async function proveNewPasskey({ id, hasPrf }: CreatedPasskey): Promise<P
   return signWithPasskey([id]).then(({ proof }) => proof, () => undefined);
 }
 
-/** Lets the person choose one of the passkeys with these ids, or any if there are none. Returns its user and its signature. */
-export async function signWithPasskey(ids: readonly string[] = []): Promise<{ user: string; passkey: object; proof: Proof }> {
+/** Lets the person choose one of the passkeys with these ids, or any if there are none. Returns its user handle and its signature. */
+export async function signWithPasskey(ids: readonly string[] = []): Promise<{ handle: string; passkey: object; proof: Proof }> {
   const publicKey: PublicKeyCredentialRequestOptions = { challenge: await challenge(), allowCredentials: ids.map(descriptor), userVerification: 'required', extensions: PRF };
   const { id, response, prf } = await ceremony<AuthenticatorAssertionResponse>(navigator.credentials.get({ publicKey }));
   const passkey = {
@@ -66,14 +66,29 @@ export async function signWithPasskey(ids: readonly string[] = []): Promise<{ us
   // Some password managers return an array or a view instead of a buffer.
   const output = new Uint8Array((prf?.results?.first as ArrayBuffer | undefined) ?? new ArrayBuffer(0));
   const proof = { credential: id, wrappingKey: output.length === 32 ? encode(output) : undefined };
-  return { user: new TextDecoder().decode(response.userHandle ?? undefined), passkey, proof };
+  return { handle: encode(response.userHandle), passkey, proof };
+}
+
+/** Returns the user of a passkey that has signed. The handle of one from release 0.2 is the user name. */
+export async function userOfPasskey(handle: string, passkey: object): Promise<string> {
+  const text = new TextDecoder().decode(decode(handle));
+  return isName(text) ? text : (await post<{ user: string }>('passkey-user', { user_handle: handle, passkey })).user;
 }
 
 async function ceremony<T>(asked: Promise<Credential | null>): Promise<{ id: string; response: T; prf: AuthenticationExtensionsPRFOutputs | undefined }> {
   // Browsers do not tell a refusal from a missing passkey.
   const credential = (await asked.catch(() => null)) as PublicKeyCredential | null;
   if (!credential) throw new ApiError('no_passkey', 'The browser gave no passkey. Try again, or use a password.');
-  return { id: credential.id, response: credential.response as T, prf: credential.getClientExtensionResults().prf };
+  return { id: credential.id, response: credential.response as T, prf: prfOf(credential) };
+}
+
+/** Returns the output of the PRF extension. A password manager that knows no extensions may have no method for them. */
+function prfOf(credential: PublicKeyCredential): AuthenticationExtensionsPRFOutputs | undefined {
+  try {
+    return credential.getClientExtensionResults().prf;
+  } catch {
+    return undefined;
+  }
 }
 
 async function challenge(): Promise<Uint8Array<ArrayBuffer>> {

@@ -177,7 +177,7 @@ export class Recovery {
     const { user } = this.#app;
     // The proof comes first, or the device would keep a passkey that the server has refused.
     await this.prepareChange();
-    const created = await createPasskey(user, displayName(user), this.account.value?.passkeys);
+    const created = await createPasskey(user, displayName(user), { existing: this.account.value?.passkeys });
     await postFresh(user, 'account/add-passkey', { passkey: created.passkey });
     const proof = await proveNewPasskey(created);
     await this.#quietly(() => (proof ? this.#take(proof) : this.#ring.refresh()));

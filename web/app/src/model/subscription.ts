@@ -43,7 +43,7 @@ export function followNotifications(app: App): void {
   });
   let wasLive = false;
   app.state.subscribe(({ status }) => {
-    const isDue = status === 'live' && !wasLive && ['unknown', 'noAnswer'].includes(reach.peek());
+    const isDue = status === 'live' && !wasLive && ['unknown', 'noAnswer', 'on'].includes(reach.peek());
     wasLive = status === 'live';
     // Somebody who has never chosen has no subscription.
     if (isDue && (app.preferences.peek().notifications || app.preferences.peek().wasAsked)) void update(app);
@@ -68,15 +68,17 @@ export async function hideNames(app: App, on: boolean): Promise<void> {
   await update(app);
 }
 
+/** Makes sure that a subscription which has worked still does. */
+export function checkSubscription(app: App): void {
+  if (reach.peek() === 'on') void update(app);
+}
+
 /** Lets the server send a test to all devices of the user. */
 export async function test(app: App): Promise<Tested[]> {
   await update(app);
   const { devices } = await post<{ devices: Tested[] }>('notifications/test', { user: app.user });
-  // The browser does not always know that its push service has dropped the subscription.
-  if (devices.some(({ device, result }) => device === app.session.device && result === 'gone')) {
-    await (await (await serviceWorker()).pushManager.getSubscription())?.unsubscribe();
-    await update(app);
-  }
+  // The server has removed that subscription, so the browser replaces it.
+  if (devices.some(({ device, result }) => device === app.session.device && result === 'gone')) await update(app);
   return devices;
 }
 

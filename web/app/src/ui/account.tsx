@@ -1,6 +1,6 @@
 /** The pages on which people sign in: with a link for the first time, and later with a passkey or a password. */
 
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { ApiError, post, sentenceOf } from '../model/api.js';
 import { joinWithPasskey, joinWithPassword, signInWithPasskey, signInWithPassword } from '../model/credentials.js';
 import { dropAccountLink, isKeyDamaged, readLink, type LinkOwner } from '../model/link.js';
@@ -26,7 +26,8 @@ export function useOrganisation(): string | null {
 /** `user` is filled in if it is known who was here. */
 export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: string }) {
   const attempts = useAttempts();
-  const withPasskey = () => signInWithPasskey(profile).then(signedIn);
+  const userField = useRef<HTMLInputElement>(null);
+  const withPasskey = () => signInWithPasskey(profile, userField.current?.value.trim() ?? '').then(signedIn);
   return (
     <Form
       class="screen-form"
@@ -40,7 +41,7 @@ export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: st
       )}
       <label>
         User name
-        <input class="field" name="user" required autocomplete="username" autocapitalize="off" spellcheck={false} defaultValue={user} />
+        <input ref={userField} class="field" name="user" required autocomplete="username" autocapitalize="off" spellcheck={false} defaultValue={user} />
       </label>
       <label>
         Password
@@ -118,7 +119,7 @@ function EarlierMessages({ owner, profile, signedIn }: Props & { owner: LinkOwne
       </p>
       {ways.includes('passkey') && hasPasskeys() && (
         <>
-          <button type="button" class="button button-quiet" onClick={() => attempt(() => signInWithPasskey(profile).then(signedIn))}>
+          <button type="button" class="button button-quiet" onClick={() => attempt(() => signInWithPasskey(profile, owner.user).then(signedIn))}>
             I still have my passkey: keep my messages
           </button>
           <Problem text={problem} />

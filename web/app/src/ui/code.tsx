@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type SignInCode, signInWithCode, signInWithTypedCode } from '../model/code.js';
+import { dropCodeLink, type SignInCode, signInWithCode, signInWithTypedCode } from '../model/code.js';
 import type { Profile, Session } from '../model/profile.js';
 import { Form, useAttempts } from './forms.js';
 import { Logo } from './icons.js';
@@ -15,17 +15,22 @@ interface Props {
 /** The page behind a QR code. It asks first, because anybody can send a link that signs in to the sender's account. */
 export function ScannedCode({ scanned, profile, signedIn }: Props & { scanned: SignInCode }): JSX.Element {
   const attempts = useAttempts();
+  const submit = async (): Promise<void> => {
+    const session = await signInWithCode(profile, scanned);
+    dropCodeLink();
+    await signedIn(session);
+  };
   return (
     <main class="screen" aria-label="Sign in with a code">
       <Logo size={64} />
       <h1>Sign in as {scanned.user}?</h1>
       <p>Go on only if you are {scanned.user}, and this code comes from a device of your own.</p>
-      <Form class="screen-form" attempts={attempts} submit={() => signInWithCode(profile, scanned).then(signedIn)}>
+      <Form class="screen-form" attempts={attempts} submit={submit}>
         <button type="submit" class="button">
           Sign in on this device
         </button>
       </Form>
-      <a class="link" href="/">
+      <a class="link" href="/" onClick={dropCodeLink}>
         Cancel
       </a>
     </main>

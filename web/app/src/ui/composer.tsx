@@ -1,9 +1,9 @@
 /** Where one writes: grows with the text, keeps a draft per chat, offers emoji. */
 
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { EMOJI } from './emoji.js';
+import { EmojiPicker } from './emoji-picker.js';
 import { Icon } from './icons.js';
 
 /** Bytes of a message, as the protocol says. */
@@ -50,6 +50,7 @@ export function Composer({ app, chat }: { app: App; chat: Chat }) {
     saysTyping(false);
     setShowsEmoji(false);
     void app.send(chat, text);
+    document.dispatchEvent(new Event('iris:end'));
     field.current?.focus();
   };
 
@@ -69,23 +70,26 @@ export function Composer({ app, chat }: { app: App; chat: Chat }) {
       event.preventDefault();
       send();
     }
-    if (event.key === 'Escape' && showsEmoji) {
-      event.stopPropagation();
-      setShowsEmoji(false);
-    }
   };
 
+  const closeEmoji = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape' || !showsEmoji) return;
+    event.stopPropagation();
+    setShowsEmoji(false);
+    field.current?.focus();
+  };
+
+  // The picker is outside the form, where no key of its own can send the message.
   return (
-    <form
-      class="composer"
-      onSubmit={(event) => {
-        event.preventDefault();
-        send();
-      }}
-      onKeyDown={keyDown}
-    >
+    <div class="composer" onKeyDown={closeEmoji}>
       {showsEmoji && <EmojiPicker pick={insert} close={() => setShowsEmoji(false)} />}
-      <div class="composer-box">
+      <form
+        class="composer-box"
+        onSubmit={(event) => {
+          event.preventDefault();
+          send();
+        }}
+      >
         <button
           type="button"
           class="icon-button"
@@ -103,6 +107,7 @@ export function Composer({ app, chat }: { app: App; chat: Chat }) {
           placeholder="Message"
           aria-label={`Message to ${chat.name.value}`}
           value={text}
+          onKeyDown={keyDown}
           onInput={(event) => {
             app.setDraft(chat, event.currentTarget.value);
             saysTyping(event.currentTarget.value !== '');
@@ -114,55 +119,7 @@ export function Composer({ app, chat }: { app: App; chat: Chat }) {
         <button type="submit" class="send" aria-label="Send" title="Send" disabled={isEmpty || isTooLong}>
           <Icon name="send" />
         </button>
-      </div>
-    </form>
-  );
-}
-
-function EmojiPicker({ pick, close }: { pick: (emoji: string) => void; close: () => void }) {
-  const [wanted, setWanted] = useState('');
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const outside = (event: PointerEvent) => {
-      if (!(event.target as Element).closest('.composer')) close();
-    };
-    document.addEventListener('pointerdown', outside);
-    return () => document.removeEventListener('pointerdown', outside);
-  }, []);
-  const words = wanted.trim().toLowerCase();
-  const move = (event: KeyboardEvent) => {
-    const step = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: 8, ArrowUp: -8 }[event.key];
-    if (step === undefined || event.target instanceof HTMLInputElement) return;
-    const all = [...(box.current?.querySelectorAll<HTMLElement>('.emoji') ?? [])];
-    all[all.indexOf(document.activeElement as HTMLElement) + step]?.focus();
-    event.preventDefault();
-  };
-  return (
-    <div class="emoji-picker" role="dialog" aria-label="Emoji" ref={box} onKeyDown={move}>
-      <input
-        type="search"
-        placeholder="Search emoji"
-        aria-label="Search emoji"
-        value={wanted}
-        onInput={(event) => setWanted(event.currentTarget.value)}
-      />
-      <div class="emoji-scroll">
-        {EMOJI.map(([kind, emoji]) => {
-          const shown = emoji.filter(([, names]) => names.includes(words));
-          return shown.length === 0 ? null : (
-            <section key={kind} aria-label={kind}>
-              <h3>{kind}</h3>
-              <div class="emoji-grid">
-                {shown.map(([character, names]) => (
-                  <button key={character} type="button" class="emoji" aria-label={names} title={names} onClick={() => pick(character)}>
-                    {character}
-                  </button>
-                ))}
-              </div>
-            </section>
-          );
-        })}
-      </div>
+      </form>
     </div>
   );
 }

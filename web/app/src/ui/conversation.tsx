@@ -3,11 +3,12 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { displayName } from '../model/directory.js';
+import { displayName, isSuspended, refreshProfile } from '../model/directory.js';
 import { textOf } from '../model/entry.js';
 import { lastSeen } from '../model/format.js';
 import { fold } from '../model/names.js';
 import { Composer } from './composer.js';
+import { Confirm } from './forms.js';
 import { Icon, Logo } from './icons.js';
 import { Lock } from './lock.js';
 import { Avatar, IconButton } from './parts.js';
@@ -22,6 +23,7 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
     setTyped('');
     app.tool.value = on ? 'find' : 'none';
   };
+  useFacts(app, chat);
   return (
     <section class="conversation" aria-label={`Chat with ${chat.name.value}`}>
       <header class="bar">
@@ -45,10 +47,23 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
   );
 }
 
+/** Reads what no event brings: the size and policies of a group, and the name and state of a person. */
+function useFacts(app: App, chat: Chat): void {
+  const isLive = app.state.value.status === 'live';
+  useEffect(() => {
+    if (!isLive || chat.group === undefined || chat.standing.value === 'gone') return;
+    // After a failure the next change or connection tries again.
+    app.iris.groups.get(chat.group).then((about) => (chat.about.value = about), () => undefined);
+  }, [chat, isLive, chat.standing.value, chat.lastChange.value]);
+  // A suspension closes the person's connections.
+  useEffect(() => void (chat.user !== undefined && refreshProfile(chat.user)), [chat, chat.online.value]);
+}
+
 /** Where one writes, or why one cannot. */
 function Foot({ app, chat }: { app: App; chat: Chat }) {
   const group = chat.group ?? '';
   const answer = (work: () => Promise<void>) => void app.run(work).then(() => app.refresh());
+  const [isDeclining, setDeclining] = useState(false);
   if (chat.standing.value === 'invited') {
     return (
       <div class="composer-note">
@@ -56,9 +71,18 @@ function Foot({ app, chat }: { app: App; chat: Chat }) {
         <button type="button" class="button" onClick={() => answer(() => app.iris.groups.accept(group))}>
           Join
         </button>
-        <button type="button" class="link" onClick={() => answer(() => app.iris.groups.leave(group))}>
+        <button type="button" class="link" onClick={() => setDeclining(true)}>
           Decline
         </button>
+        {isDeclining && (
+          <Confirm
+            title="Decline the invitation?"
+            text={`To join “${chat.name.value}” later, you need a new invitation.`}
+            verb="Decline it"
+            work={() => app.iris.groups.leave(group).then(() => app.refresh())}
+            close={() => setDeclining(false)}
+          />
+        )}
       </div>
     );
   }
@@ -73,6 +97,8 @@ function Foot({ app, chat }: { app: App; chat: Chat }) {
       </p>
     );
   }
+  const about = chat.about.value;
+  if (about?.role === 'member' && about.policy.includes('only_admins_write')) return <p class="composer-note">Only admins write in this group.</p>;
   return <Composer app={app} chat={chat} />;
 }
 
@@ -81,10 +107,11 @@ function Presence({ chat }: { chat: Chat }) {
     return <span class="bar-status is-typing">{chat.isGroup ? `${[...chat.typing.value].map(displayName).join(', ')} typing…` : 'typing…'}</span>;
   }
   if (chat.isGroup) {
-    const { value } = chat.size;
+    const value = chat.standing.value === 'gone' ? undefined : chat.about.value?.members;
     return value === undefined ? null : <span class="bar-status">{value === 1 ? '1 member' : `${value} members`}</span>;
   }
   if (chat.online.value) return <span class="bar-status is-online">online</span>;
+  if (isSuspended(chat.user ?? '')) return <span class="bar-status">account suspended</span>;
   if (chat.lastSeen.value !== null) return <span class="bar-status">{lastSeen(chat.lastSeen.value)}</span>;
   return null;
 }

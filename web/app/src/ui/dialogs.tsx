@@ -7,6 +7,7 @@ import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
 import { AddDevice } from './adding.js';
 import { Approve } from './approval.js';
+import { Picks, useColleagues } from './colleagues.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar, Dialog, IconButton, Switch } from './parts.js';
@@ -43,7 +44,7 @@ export function Dialogs({ app }: { app: App }) {
 
 function NewChat({ app, close }: { app: App; close: () => void }) {
   const [name, setName] = useState('');
-  const others = people(app.chats.value.values()).filter((user) => user !== app.user);
+  const others = useColleagues(app.user, people(app.chats.value.values())).users;
   const { typed, matches } = usePerson(name, [...others, app.user]);
   const offered = matches.filter((user) => user !== app.user);
   const chosen = nameOf(typed);
@@ -113,13 +114,19 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
   const [isBusy, setBusy] = useState(false);
   const [isAdding, setAdding] = useState(true);
   const [isOpen, setOpen] = useState(false);
-  const others = people(app.chats.value.values()).filter((user) => user !== app.user);
+  const { users: others, everybody } = useColleagues(app.user, people(app.chats.value.values()));
   const { typed, matches } = usePerson(person, others);
   const chosen = nameOf(typed);
   const add = (user: string) => {
     if (user !== app.user && !members.includes(user)) setMembers([...members, user]);
     setPerson('');
   };
+  const addEverybody = () =>
+    void app.run(async () => {
+      const users = await everybody();
+      setMembers((before) => [...new Set([...before, ...users])]);
+    });
+  const offered = matches.filter((user) => user !== app.user && !members.includes(user));
   const create = async () => {
     setBusy(true);
     let group = '';
@@ -145,10 +152,19 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
           autofocus
           placeholder="Name of the group"
           aria-label="Name of the group"
-          maxLength={64}
+          dir="auto"
+          maxLength={100}
           value={name}
           onInput={(event) => setName(event.currentTarget.value)}
         />
+        {members.length > 1 && (
+          <p class="hint chips-count">
+            {members.length + 1} members, with you
+            <button type="button" class="link" onClick={() => setMembers([])}>
+              Clear
+            </button>
+          </p>
+        )}
         <div class="chips">
           {members.map((user) => (
             <span key={user} class="chip">
@@ -167,22 +183,24 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
           value={person}
           onInput={(event) => setPerson(event.currentTarget.value)}
           onKeyDown={(event) => {
-            if (event.key !== 'Enter' || typed.is === 'nothing') return;
+            // Enter in this field never creates the group.
+            if (event.key !== 'Enter') return;
             event.preventDefault();
             if (chosen !== undefined) add(chosen);
           }}
         />
         <NameHint typed={typed} />
-        <div class="pick-list">
-          {matches
-            .filter((user) => user !== app.user && !members.includes(user))
-            .map((user) => (
-              <button key={user} type="button" class="pick" onClick={() => add(user)}>
-                <Avatar name={displayName(user)} />
-                <PersonName user={user} />
-                <Icon name="plus" size={18} />
-              </button>
-            ))}
+        <div class="pick-list pick-list-short">
+          {typed.is === 'nothing' && offered.length > 1 && (
+            <button type="button" class="pick" onClick={addEverybody}>
+              <span class="avatar avatar-s avatar-icon">
+                <Icon name="people" />
+              </span>
+              Everybody
+              <Icon name="plus" size={18} />
+            </button>
+          )}
+          <Picks users={offered} add={add} />
         </div>
         <Switch label="Add people without asking them" hint="Off: they are invited." on={isAdding} set={setAdding} />
         <Switch label="New members see older messages" on={isOpen} set={setOpen} />

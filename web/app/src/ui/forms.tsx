@@ -68,6 +68,44 @@ export function FormDialog(props: { title: string; close: () => void; isKept?: b
   return <Dialog {...props} />;
 }
 
+export interface Confirmation {
+  title: string;
+  /** The consequences, in sentences. */
+  text: string;
+  /** The words on the button. */
+  verb: string;
+  isHarmless?: boolean;
+  /** A word that has to be typed, for what cannot be undone. */
+  word?: string;
+  work: () => Promise<unknown>;
+}
+
+export function Confirm({ title, text, verb, isHarmless, word, work, close }: Confirmation & { close: () => void }) {
+  return (
+    <FormDialog title={title} close={close}>
+      <Form attempts={useAttempts()} submit={() => work().then(close)}>
+        <p>{text}</p>
+        {word !== undefined && (
+          <label>
+            <span>
+              Type <strong>{word}</strong> to confirm
+            </span>
+            <input class="field" name="word" required autofocus autocomplete="off" autocapitalize="off" pattern={word.replace(/[.+]/g, '\\$&')} />
+          </label>
+        )}
+        <div class="dialog-buttons">
+          <button type="button" class="button button-quiet" onClick={close}>
+            Cancel
+          </button>
+          <button type="submit" class={isHarmless ? 'button' : 'button button-danger'}>
+            {verb}
+          </button>
+        </div>
+      </Form>
+    </FormDialog>
+  );
+}
+
 function focus(element: Element | null): void {
   const target = element?.isConnected && element !== document.body ? element : document.querySelector('h1');
   if (target instanceof HTMLElement) target.focus();

@@ -1,11 +1,15 @@
 /** Members of a group and their administration. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { Group, Policy, Role, RosterItem } from '@iris/sdk';
+import type { Policy, Role, RosterItem } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
+import { say } from '../model/voice.js';
+import { Picks, useColleagues } from './colleagues.js';
+import { Confirm, type Confirmation } from './forms.js';
+import { GroupSettings } from './group-settings.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar } from './parts.js';
@@ -15,11 +19,8 @@ const ROSTER_PAGE = 100;
 
 export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   const [next, setNext] = useState<string | null>(null);
-  const [about, setGroup] = useState<Group>();
-  const [title, setTitle] = useState(chat.name.value);
-  const [person, setPerson] = useState('');
-  const { typed } = usePerson(person, people(app.chats.value.values()));
-  const chosen = nameOf(typed);
+  const [confirmation, confirm] = useState<Confirmation>();
+  const about = chat.about.value;
   const name = chat.group ?? '';
   const members = chat.members.value;
   const load = (after?: string) =>
@@ -27,72 +28,39 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
       const page = await app.iris.groups.roster(name, ROSTER_PAGE, after);
       chat.members.value = after === undefined ? page.items : [...(chat.members.value ?? []), ...page.items];
       setNext(page.next);
-      const group = await app.iris.groups.get(name);
-      setGroup(group);
-      chat.size.value = group.members;
+      chat.about.value = await app.iris.groups.get(name);
       // The client compares the roster with the readers, and names those whom it lacks.
       await app.keys.readConversation(chat);
     });
-  useEffect(() => void load(), [name, chat.lastSeq.value]);
-  const mine = members?.find(({ user }) => user === app.user)?.role;
+  const isGone = chat.standing.value === 'gone';
+  useEffect(() => void (isGone || load()), [name, chat.lastSeq.value]);
+  const mine = about?.role;
   const leads = mine === 'owner' || mine === 'admin';
   const allows = (policy: Policy) => about?.policy.includes(policy) ?? false;
   const mayAdd = (leads && allows('admins_add')) || allows('members_add');
-  const mayInvite = leads || allows('members_invite') || mayAdd;
-  const bring = (user: string) => (mayAdd ? app.iris.groups.add(name, user) : app.iris.groups.invite(name, user));
+  const mayInvite = mine !== 'invited' && (leads || allows('members_invite') || mayAdd);
   const isListed = (user: string) => members?.some((member) => member.user === user);
   const unlisted = members && next === null ? (chat.encryption.value?.unconfirmed.filter((user) => !isListed(user)) ?? []) : [];
-  if (chat.standing.value === 'gone') return null;
+  if (isGone) return null;
   const act = (work: () => Promise<unknown>, done: string) => void app.run(work, done).then(() => load());
+  const bring = (user: string) =>
+    act(() => (mayAdd ? app.iris.groups.add(name, user) : app.iris.groups.invite(name, user)), `${mayAdd ? 'Added' : 'Invited'} ${displayName(user)}`);
+  const leave = () =>
+    confirm({
+      title: 'Leave this group?',
+      text: `You get no further messages from “${chat.name.value}”, and only a member can bring you back.${aboutSuccessor(mine, about?.members)}`,
+      verb: 'Leave',
+      work: () => app.iris.groups.leave(name).then(() => say('You left the group')),
+    });
   return (
     <>
-      {leads && (
-        <form
-          class="inline-form"
-          onSubmit={(event) => {
-            event.preventDefault();
-            act(async () => {
-              await app.iris.groups.rename(name, title.trim());
-            }, 'Renamed');
-          }}
-        >
-          <input class="field" aria-label="Name of the group" maxLength={100} value={title} onInput={(event) => setTitle(event.currentTarget.value)} />
-          <button type="submit" class="button" disabled={title.trim() === '' || title.trim() === chat.name.value}>
-            Rename
-          </button>
-        </form>
-      )}
-      {about?.description && <p class="hint">{about.description}</p>}
-      {mayInvite && (
-        <form
-          class="inline-form"
-          onSubmit={(event) => {
-            event.preventDefault();
-            if (chosen === undefined) return;
-            setPerson('');
-            act(() => bring(chosen), `${mayAdd ? 'Added' : 'Invited'} ${displayName(chosen)}`);
-          }}
-        >
-          <input
-            class="field"
-            placeholder="Name of a person"
-            aria-label="Name of a person to bring in"
-            autocapitalize="off"
-            spellcheck={false}
-            value={person}
-            onInput={(event) => setPerson(event.currentTarget.value)}
-          />
-          <button type="submit" class="button" disabled={chosen === undefined}>
-            {mayAdd ? 'Add' : 'Invite'}
-          </button>
-        </form>
-      )}
-      {mayInvite && typed.is !== 'nothing' && <NameHint typed={typed} />}
+      {about && <GroupSettings app={app} about={about} reload={load} />}
+      {mayInvite && <Newcomer app={app} verb={mayAdd ? 'Add' : 'Invite'} isListed={isListed} bring={bring} />}
       <section aria-label="Members">
-        <h3>{members ? `${members.length + unlisted.length}${next === null ? '' : '+'} members` : 'Members'}</h3>
+        <h3>{members && about ? aboutSize(next === null ? members.length + unlisted.length : about.members + about.invited) : 'Members'}</h3>
         <ul class="member-list">
           {members?.map((member) => (
-            <MemberLine key={member.user} app={app} group={name} member={member} note={noteOf(chat, member.user)} mine={mine} act={act} />
+            <MemberLine key={member.user} app={app} group={name} member={member} note={noteOf(chat, member.user)} mine={mine} act={act} confirm={confirm} />
           ))}
           {unlisted.map((user) => (
             <li key={user} class="member">
@@ -110,9 +78,62 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
           </button>
         )}
       </section>
-      <button type="button" class="row-button is-danger" onClick={() => act(() => app.iris.groups.leave(name), 'You left the group')}>
+      <button type="button" class="row-button is-danger" onClick={leave}>
         <Icon name="leave" /> Leave group
       </button>
+      {confirmation && <Confirm {...confirmation} close={() => confirm(undefined)} />}
+    </>
+  );
+}
+
+function aboutSize(count: number): string {
+  return count === 1 ? '1 member' : `${count} members`;
+}
+
+function aboutSuccessor(role: RosterItem['role'] | undefined, members = 0): string {
+  if (members === 1 && role !== 'invited') return ' You are the last one, so nobody can.';
+  return role === 'owner' ? ' Another member becomes the owner. To choose who, make that person the owner first.' : '';
+}
+
+/** The field that brings a person into the group, with the colleagues who are not in it. */
+function Newcomer({ app, verb, isListed, bring }: { app: App; verb: string; isListed: (user: string) => boolean | undefined; bring: (user: string) => void }) {
+  const [person, setPerson] = useState('');
+  const [isListShown, setListShown] = useState(false);
+  const { typed, matches } = usePerson(person, useColleagues(app.user, people(app.chats.value.values())).users);
+  const chosen = nameOf(typed);
+  const add = (user: string) => {
+    setPerson('');
+    bring(user);
+  };
+  return (
+    <>
+      <form
+        class="inline-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (chosen !== undefined) add(chosen);
+        }}
+      >
+        <input
+          class="field"
+          placeholder="Name of a person"
+          aria-label="Name of a person to bring in"
+          autocapitalize="off"
+          spellcheck={false}
+          value={person}
+          onFocus={() => setListShown(true)}
+          onInput={(event) => setPerson(event.currentTarget.value)}
+        />
+        <button type="submit" class="button" disabled={chosen === undefined}>
+          {verb}
+        </button>
+      </form>
+      {typed.is !== 'nothing' && <NameHint typed={typed} />}
+      {isListShown && (
+        <div class="pick-list pick-list-short">
+          <Picks users={matches.filter((user) => !isListed(user))} add={add} />
+        </div>
+      )}
     </>
   );
 }
@@ -133,14 +154,22 @@ interface LineProps {
   note: string | undefined;
   mine: RosterItem['role'] | undefined;
   act: (work: () => Promise<unknown>, done: string) => void;
+  confirm: (confirmation: Confirmation) => void;
 }
 
-function MemberLine({ app, group, member, note, mine, act }: LineProps) {
+function MemberLine({ app, group, member, note, mine, act, confirm }: LineProps) {
   const { user, role } = member;
   const mayRemove = user !== app.user && (mine === 'owner' || (mine === 'admin' && (role === 'member' || role === 'invited')));
-  const choose = (wanted: string) => {
-    if (wanted === 'remove') act(() => app.iris.groups.remove(group, user), `Removed ${displayName(user)}`);
-    else act(() => app.iris.groups.role(group, user, wanted as Role), 'Changed');
+  const name = displayName(user);
+  const remove = () => app.iris.groups.remove(group, user);
+  const give = (wanted: Role) => app.iris.groups.role(group, user, wanted);
+  const choose = (select: HTMLSelectElement) => {
+    const wanted = select.value;
+    if (wanted === 'member' || wanted === 'admin') return act(() => give(wanted), 'Changed');
+    // The choice shows only once it is made.
+    select.value = role ?? '';
+    if (wanted === 'remove') confirm({ title: `Remove ${name}?`, text: `${name} gets no further messages from this group.`, verb: 'Remove', work: remove });
+    else confirm({ title: `Make ${name} the owner?`, text: `You become an admin, and only ${name} can undo that.`, verb: 'Hand over', work: () => give('owner') });
   };
   return (
     <li class="member">
@@ -152,11 +181,11 @@ function MemberLine({ app, group, member, note, mine, act }: LineProps) {
         {note && <small class="member-note">{note}</small>}
       </span>
       {mayRemove && role === 'invited' ? (
-        <button type="button" class="link" onClick={() => choose('remove')}>
+        <button type="button" class="link" onClick={() => act(remove, `Removed ${name}`)}>
           Withdraw
         </button>
       ) : mayRemove ? (
-        <select class="field field-small" aria-label={`Role of ${user}`} value={role} onChange={(event) => choose(event.currentTarget.value)}>
+        <select class="field field-small" aria-label={`Role of ${user}`} value={role} onChange={(event) => choose(event.currentTarget)}>
           <option value="member">Member</option>
           {(mine === 'owner' || role === 'admin') && <option value="admin">Admin</option>}
           {(mine === 'owner' || role === 'owner') && <option value="owner">Owner</option>}

@@ -40,7 +40,7 @@ export function PersonName({ user }: { user: string }) {
   const name = displayName(user);
   return (
     <span>
-      {name}
+      <bdi>{name}</bdi>
       {name !== user && <small class="hint"> {user}</small>}
     </span>
   );

@@ -1,11 +1,11 @@
 /** The offer of notifications after the first message, and their settings. */
 
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { ApiError } from '../model/api.js';
 import { explain } from '../model/errors.js';
 import { hasReceived, needsHomeScreen, permission } from '../model/notify.js';
-import { hideNames, reach, switchNotifications, test, type Reach } from '../model/subscription.js';
+import { checkSubscription, hideNames, reach, switchNotifications, test, type Reach } from '../model/subscription.js';
 import { Switch } from './parts.js';
 
 const HOME_SCREEN = 'Tap Share, then “Add to Home Screen”. Open Iris from there, sign in, and switch notifications on.';
@@ -25,7 +25,7 @@ const REACHES: Record<Reach, string> = {
 const RESULTS: Record<string, string> = {
   sent: 'Sent. If nothing appears, look at the notification settings of that device.',
   not_subscribed: 'Not sent. Notifications are not set up there.',
-  gone: 'Its push service has ended the subscription. Send a test from that device to renew it.',
+  gone: 'Its push service has ended the subscription. That device renews it when Iris is open there.',
   refused: 'Its push service has refused the notification.',
   unreachable: 'The server cannot reach its push service. Tell whoever runs this server.',
   not_allowed: 'The server may not contact its push service. Tell whoever runs this server.',
@@ -60,6 +60,7 @@ export function NotificationOffer({ app }: { app: App }) {
 export function NotificationSettings({ app }: { app: App }) {
   const [preferences, allowed] = [app.preferences.value, permission()];
   const isOn = preferences.notifications && allowed === 'granted';
+  useEffect(() => checkSubscription(app), [app]);
   const unsupported = needsHomeScreen() ? HOME_SCREEN : 'Not supported by this browser.';
   const usual = REACHES[isOn || reach.value === 'noAnswer' ? reach.value : 'unknown'];
   return (

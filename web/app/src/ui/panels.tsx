@@ -3,7 +3,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Settings as UserSettings } from '@iris/sdk';
 import type { App } from '../model/app.js';
-import { displayName } from '../model/directory.js';
+import { displayName, renameMe } from '../model/directory.js';
+import { say } from '../model/voice.js';
 import { Credentials } from './credentials.js';
 import { recoveryKeyLabel } from './recovery-key.js';
 import { Devices } from './devices.js';
@@ -13,6 +14,7 @@ import { EncryptionPanel } from './lock.js';
 import { PersonName } from './names.js';
 import { NotificationSettings } from './notifications.js';
 import { Avatar, SidePanel, Switch } from './parts.js';
+import { RenameDialog } from './rename.js';
 import { setTheme, theme, type Theme } from './theme.js';
 
 export function Panels({ app }: { app: App }) {
@@ -52,6 +54,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
             <PersonName user={app.user} />
           </strong>
           <small>{app.session.device}</small>
+          {app.session.isAccount && <OwnName user={app.user} />}
         </div>
       </div>
       <section aria-label="Appearance">
@@ -136,6 +139,19 @@ function Settings({ app, close }: { app: App; close: () => void }) {
   );
 }
 
+function OwnName({ user }: { user: string }) {
+  const [isOpen, setOpen] = useState(false);
+  const save = (name: string) => renameMe(name).then(() => say('Your name is changed'));
+  return (
+    <>
+      <button type="button" class="link" onClick={() => setOpen(true)}>
+        Change your name
+      </button>
+      {isOpen && <RenameDialog title="Change your name" user={user} name={displayName(user)} save={save} close={() => setOpen(false)} />}
+    </>
+  );
+}
+
 function StrictChecks({ app }: { app: App }) {
   const [isOn, setOn] = useState<boolean>();
   const { encryption } = app.iris;
@@ -184,7 +200,7 @@ function Info({ app, close }: { app: App; close: () => void }) {
           <Switch label="Archive" on={chat.archived.value} set={(on) => flag({ archive: on })} />
         </section>
       )}
-      {chat.isGroup && <GroupInfo app={app} chat={chat} />}
+      {chat.isGroup && <GroupInfo key={chat.key} app={app} chat={chat} />}
       {!chat.isGroup && chat.user !== app.user && (
         <button type="button" class="row-button is-danger" onClick={() => block(!chat.blocked.value)}>
           <Icon name="block" /> {chat.blocked.value ? 'Unblock' : 'Block'} {chat.name.value}

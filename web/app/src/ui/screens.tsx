@@ -1,6 +1,7 @@
 /** What is shown in place of the chats: signing in, and why it cannot go on. */
 
-import { useEffect } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
+import { post } from '../model/api.js';
 import type { App } from '../model/app.js';
 import { explainCode } from '../model/errors.js';
 import type { Profile, Session } from '../model/profile.js';
@@ -50,11 +51,16 @@ export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
 /** The session of an account has ended. Its messages are kept for the next sign-in. */
 export function SignedOut({ session, profile, signedIn }: { session: Session } & Pick<SignInProps, 'profile' | 'signedIn'>) {
   const forget = () => profile.signOut(session).then(() => location.reload(), console.error);
+  const { user, device } = session;
+  const [isSuspended, setSuspended] = useState<boolean>();
+  // Without an answer, an attempt to sign in tells of a suspension.
+  useEffect(() => void post<{ suspended: boolean }>('suspension', { user, device }).then(({ suspended }) => setSuspended(suspended), () => setSuspended(false)), []);
   return (
     <main class="screen" aria-live="assertive">
       <Logo size={64} />
-      <h1>You were signed out</h1>
-      <p>Sign in again to go on. Your messages are kept.</p>
+      <h1>{isSuspended ? 'Your account is suspended' : 'You were signed out'}</h1>
+      {isSuspended && <p>Signing in works again only when an administrator has lifted that. Ask whoever runs this server.</p>}
+      {isSuspended === false && <p>Sign in again to go on. Your messages are kept.</p>}
       <OrWithCode profile={profile} user={session.user} signedIn={signedIn}>
         <SignInForm profile={profile} user={session.user} signedIn={signedIn} />
       </OrWithCode>

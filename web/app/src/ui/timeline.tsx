@@ -153,12 +153,22 @@ export function Timeline({ app, chat, query }: { app: App; chat: Chat; query: st
 
   const toEnd = async () => {
     app.unreadLine.value = 0;
-    if (!timeline.atEnd) await app.pages.load(chat, 0);
+    if (!timeline.atEnd) {
+      await app.pages.load(chat, 0);
+      // A message that was sent meanwhile may be missing from that page.
+      if (timeline.last < chat.lastSeq.value) await app.pages.newer(chat);
+    }
     wish.current = 'end';
     setEnd(Number.POSITIVE_INFINITY);
     setAtEnd(true);
     chat.touch();
   };
+
+  useLayoutEffect(() => {
+    const show = () => void toEnd();
+    document.addEventListener('iris:end', show);
+    return () => document.removeEventListener('iris:end', show);
+  }, [chat]);
 
   useRetries(app, chat, entries.some(isUndecrypted));
 

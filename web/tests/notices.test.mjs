@@ -1,0 +1,59 @@
+// Notifications and subscriptions in browsers that differ from Chromium.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { model } from './model.mjs';
+
+const { showInstead, subscribe } = await model('notices');
+
+test('a browser that ignores tags shows one notification for each chat, and a quiet one makes no second sound', async () => {
+  let shown = [];
+  const worker = {
+    getNotifications: async () => shown,
+    showNotification: async (_, options) => {
+      const notification = { ...options, close: () => (shown = shown.filter((other) => other !== notification)) };
+      shown = [...shown, notification];
+    },
+  };
+  const show = (conversation, body, quiet) => showInstead(worker, 'Ben', body, { user: 'anna', conversation }, quiet);
+  for (const [conversation, body, quiet] of [['a', 'one'], ['b', 'two'], ['a', 'three'], ['b', 'four', true]]) await show(conversation, body, quiet);
+  assert.deepEqual(shown.map(({ body, silent }) => [body, silent]), [['three', undefined], ['four', true]]);
+  worker.getNotifications = () => Promise.reject(new Error('refused'));
+  await show('a', 'five');
+  assert.equal(shown.at(-1).body, 'five');
+});
+
+test('a subscription that the server has lost is replaced for all users of the browser, and never registered again', async () => {
+  const stored = new Map();
+  const registered = [];
+  globalThis.fetch = async (url, { body }) => {
+    const { user, endpoint } = JSON.parse(body);
+    if (url.endsWith('/subscribe')) {
+      stored.set(user, endpoint);
+      registered.push(endpoint);
+    }
+    return Response.json({ key: 'AQID', found: stored.get(user) === endpoint });
+  };
+  const request = (result) => Object.defineProperty({ result }, 'onsuccess', { set: (done) => done() });
+  const store = { getAllKeys: () => request(['anna', 'ben', 'carl']), getAll: () => request([{ notifications: true }, { notifications: true }, {}]) };
+  globalThis.indexedDB = { open: () => request({ transaction: () => ({ objectStore: () => store }), close: () => undefined }) };
+  let current = null;
+  let made = 0;
+  const pushManager = {
+    getSubscription: async () => current,
+    subscribe: async (options) => {
+      made += 1;
+      const endpoint = `https://push.example.org/${made}`;
+      current = { options, endpoint, toJSON: () => ({ endpoint }), unsubscribe: async () => (current = null) };
+      return current;
+    },
+  };
+  for (const user of ['anna', 'ben', 'anna']) await subscribe({ pushManager }, user, false);
+  assert.equal(made, 1);
+
+  // The push service has answered 410 for a message to anna.
+  stored.delete('anna');
+  registered.length = 0;
+  for (const user of ['anna', 'ben', 'anna']) await subscribe({ pushManager }, user, false);
+  assert.deepEqual([...new Set(registered)], ['https://push.example.org/2']);
+  assert.deepEqual([...stored.keys()].sort(), ['anna', 'ben']);
+});
