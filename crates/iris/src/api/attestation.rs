@@ -47,7 +47,9 @@ pub(super) const fn algorithm(number: i128) -> Option<PasskeyAlgorithm> {
 pub(super) fn public_key(bytes: &[u8]) -> Option<(PasskeyAlgorithm, Vec<u8>)> {
     let key = map(bytes)?;
     let part = |label| bytes_at(&key, &Value::Integer(label));
-    let Value::Integer(number) = value_at(&key, &Value::Integer(ALGORITHM))? else { return None };
+    let Value::Integer(number) = value_at(&key, &Value::Integer(ALGORITHM))? else {
+        return None; // The key is malformed.
+    };
     let algorithm = algorithm(*number)?;
     let encoded = match algorithm {
         PasskeyAlgorithm::Es256 => {

@@ -115,7 +115,7 @@ fn user_handle_hides_the_name_and_finds_the_account_after_a_restart() {
         let passkey = browser.passkey("webauthn.get");
         browser.post("passkey-user", json!({"user_handle": handle, "passkey": passkey}))
     };
-    let of_release_0_2 = BASE64.encode("anna.schmidt").into();
+    let of_release_0_2: Value = BASE64.encode("anna.schmidt").into();
     for handle in [&handle, &of_release_0_2] {
         assert_eq!(find(&mut browser, handle), json!({"user": "anna.schmidt"}));
     }
