@@ -15,6 +15,8 @@ use crate::listener::{Listeners, listen};
 pub struct WebListener {
     pub address: WebAddress,
     pub assets: Arc<Assets>,
+    /// `true` on a development server: every page on the browser's own machine may open WebSockets.
+    pub allows_local_pages: bool,
 }
 
 /// Address of a listener for browsers, and whether it uses TLS.
@@ -66,7 +68,8 @@ impl WebListener {
         proxies: &Arc<Proxies>,
     ) -> io::Result<(SocketAddr, Vec<Endpoint>)> {
         let Listeners { sockets, address } = listen(self.address.socket_address(), event_loops)?;
-        let site = |allowed_origins| {
+        let site = |origins: AllowedOrigins| {
+            let allowed_origins = origins.with_local_pages(self.allows_local_pages);
             Arc::new(Site { assets: Arc::clone(&self.assets), allowed_origins, proxies: Arc::clone(proxies) })
         };
         match &self.address {

@@ -104,7 +104,7 @@ pub(crate) struct Web {
     /// Address at which browsers are served. If it is `None`, [`Config::web_address`] computes it.
     pub(crate) listen: Option<SocketAddr>,
     /// Further origins whose pages may open WebSockets to the server. Each has the form `https://host`, with the port
-    /// if it is not 443.
+    /// if it is not 443. One on the browser's own machine may have `http`.
     #[serde(default)]
     pub(crate) origins: Vec<String>,
 }
@@ -380,7 +380,10 @@ impl Config {
         }
         let origins = self.web.iter().flat_map(|web| &web.origins);
         if let Some(origin) = origins.into_iter().find(|origin| !is_origin(origin)) {
-            return Err(("origins", format!("`{origin}` is not https://HOST or https://HOST:PORT")));
+            return Err((
+                "origins",
+                format!("`{origin}` is not https://HOST, https://HOST:PORT or http://localhost:PORT"),
+            ));
         }
         match &self.cluster {
             Some(cluster) => cluster.check()?,
@@ -427,7 +430,9 @@ impl Config {
 /// Origins are compared as text.
 fn is_origin(text: &str) -> bool {
     let is_of_host = |byte: u8| byte.is_ascii_alphanumeric() || b".-_:[]".contains(&byte);
-    text.strip_prefix("https://").is_some_and(|host| !host.is_empty() && host.bytes().all(is_of_host))
+    let is_secure =
+        text.strip_prefix("https://").is_some_and(|host| !host.is_empty() && host.bytes().all(is_of_host));
+    is_secure || iris_protocol::http::AllowedOrigins::is_local(text)
 }
 
 fn line_of(text: &str, at: usize) -> usize {

@@ -55,8 +55,8 @@ impl Overrides {
     }
 }
 
-/// Permission to serve the web client without TLS to browsers on this machine. Only `iris dev` can create it, because
-/// the field is private.
+/// Permission to serve the web client without TLS to browsers on this machine, and WebSockets to all of its pages. Only
+/// `iris dev` can create it, because the field is private.
 pub(crate) struct PlainWeb {
     port: u16,
 }
@@ -213,6 +213,7 @@ fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> 
     print_line!(
         "Iris is ready at {address} (TLS 1.3); health at http://{}/readyz\n\
          Web client at http://{web_address}/ on this machine, and at https://{web_https_address}/\n\
+         Your own app on localhost connects to ws://{web_address}/ws\n\
          Limits: {limits}\n\n\
          Open two of these links in a browser; each is logged in for 24 hours:\n\n\
          {shown}\n\

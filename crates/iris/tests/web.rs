@@ -157,6 +157,33 @@ fn a_link_of_a_development_server_logs_in() {
     assert!(stats.contains("\"websockets\":2"), "{stats}");
 }
 
+#[test]
+fn development_server_opens_websockets_for_apps_on_this_machine() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let ready = server.ready();
+    let http = ready["web_address"].as_str().unwrap();
+    let https = ready["web_https_address"].as_str().unwrap();
+    let authority = server.directory().join("ca.pem");
+    for (origin, is_local) in [
+        ("http://localhost:5173", true),
+        ("https://127.0.0.1:3000", true),
+        ("http://localhost.evil.example:5173", false),
+        ("null", false),
+    ] {
+        assert_eq!(opens_websocket(plain(http), http, origin), is_local, "{origin}");
+        assert_eq!(opens_websocket(tls(https, &authority), https, origin), is_local, "{origin}");
+        let call = get(&mut plain(http), http, "/api/v1/token", &format!("Origin: {origin}\r\n"));
+        assert!(call.starts_with("HTTP/1.1 403 "), "{origin}: {call}");
+    }
+}
+
+fn opens_websocket(stream: impl Read + Write, host: &str, origin: &str) -> bool {
+    let mut request = format!("ws://{host}/ws").into_client_request().unwrap();
+    request.headers_mut().insert("Origin", HeaderValue::from_str(origin).unwrap());
+    tungstenite::client(request, stream).is_ok()
+}
+
 /// A restarted server listens at the same address, so that open pages can reconnect.
 #[test]
 fn a_restarted_server_is_where_its_pages_look_for_it() {

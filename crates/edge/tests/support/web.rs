@@ -41,7 +41,7 @@ pub fn listeners() -> Vec<WebListener> {
     let assets = Arc::new(Assets::new([page, file("assets/large.wasm", large())]));
     let tls = WebAddress::Tls { address: ([127, 0, 0, 1], 0).into(), origins: vec![OTHER_ORIGIN.to_owned()] };
     [tls, WebAddress::Loopback { port: 0 }]
-        .map(|address| WebListener { address, assets: Arc::clone(&assets) })
+        .map(|address| WebListener { address, assets: Arc::clone(&assets), allows_local_pages: false })
         .to_vec()
 }
 

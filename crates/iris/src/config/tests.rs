@@ -51,11 +51,14 @@ fn browsers_are_served_over_https_alone() {
     let (parse, printed) = (|text: &str| Config::parse(text, Path::new("iris.toml")), DEFAULT);
     let with = |origin: &str| printed.replace("origins = []", &format!("origins = [\"{origin}\"]"));
     assert!(parse(&with("https://chat.example.org:8443")).is_ok());
+    assert!(parse(&with("http://localhost:5173")).is_ok());
     for wrong in
         ["chat.example.org", "http://chat.example.org", "https://", "https://a/", "https://a/b", "*", "null"]
     {
         let line = printed.lines().position(|line| line.starts_with("origins")).unwrap() + 1;
-        let told = format!("iris.toml:{line}: origins: `{wrong}` is not https://HOST or https://HOST:PORT");
+        let told = format!(
+            "iris.toml:{line}: origins: `{wrong}` is not https://HOST, https://HOST:PORT or http://localhost:PORT"
+        );
         assert_eq!(error(&with(wrong)), told);
     }
     for key in ["http_port = 8080", "plain = true", "tls = false"] {

@@ -54,7 +54,10 @@ fn web_listeners(config: &Config, plain: Option<&PlainWeb>) -> Vec<WebListener> 
     let origins = config.web.iter().flat_map(|web| web.origins.clone()).collect();
     let https = config.web_address().map(|address| WebAddress::Tls { address, origins });
     let addresses = https.into_iter().chain(plain.map(PlainWeb::address));
-    addresses.map(|address| WebListener { address, assets: Arc::clone(&assets) }).collect()
+    let allows_local_pages = plain.is_some();
+    addresses
+        .map(|address| WebListener { address, assets: Arc::clone(&assets), allows_local_pages })
+        .collect()
 }
 
 pub(super) fn start(

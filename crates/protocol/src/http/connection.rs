@@ -248,7 +248,7 @@ impl HttpConnection {
         if head.is_for_api() {
             let origin =
                 head.single("origin")?.map(str::from_utf8).transpose().map_err(|_| UpgradeError::Origin)?;
-            if !site.allowed_origins.allows_websocket(host, origin) {
+            if !site.allowed_origins.allows_api(host, origin) {
                 return Err(UpgradeError::Forbidden);
             }
             let body = BodyReader::new(head.framing());
