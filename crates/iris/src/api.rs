@@ -7,6 +7,7 @@
 mod account;
 mod admin;
 mod attestation;
+mod body;
 mod calls;
 mod directory;
 mod notifications;

@@ -141,7 +141,7 @@ pub(super) async fn add_passkey(service: &Service, request: &Request) -> Result<
 pub(super) async fn remove_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let caller = fresh_caller(service, request).await?;
     let id = BASE64.decode(request.body::<PasskeyIdBody>()?.id);
-    let id = id.map_err(|_| Problem::BadRequest("The id of a passkey is in base64url."))?;
+    let id = id.map_err(|_| Problem::field("id", "The id of a passkey is in base64url."))?;
     change(service, caller, CredentialChange::RemovePasskey(id.into()), "removed a passkey").await
 }
 

@@ -54,6 +54,7 @@ pub(super) async fn respond(
 
 async fn read_audit(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let filter: Filter = admin.request.body()?;
-    let before = filter.position().map_err(|_| Problem::BadRequest("`before` is the `next` of a page."))?;
+    let before =
+        filter.position().map_err(|_| Problem::field("before", "`before` is the `next` of a page."))?;
     Ok(ok(&serde_json::to_value(filter.search(admin, before).await?).map_err(Problem::internal)?))
 }

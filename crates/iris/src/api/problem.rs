@@ -8,8 +8,8 @@ use iris_types::{ErrorCode, Refusal};
 use iris_worker::account::AccountRefusal;
 use serde_json::json;
 
-/// Reason why a request is refused. The texts never repeat anything of the request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+/// Reason why a request is refused. The texts never repeat a value of the request.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum Problem {
     #[error("The API has no such request.")]
     NotFound,
@@ -19,6 +19,9 @@ pub(super) enum Problem {
     MediaType,
     #[error("{0}")]
     BadRequest(&'static str),
+    /// A field of the body is missing or wrong. `field` is its path, like `people[2].name`.
+    #[error("{detail}")]
+    WrongField { field: String, detail: String },
     #[error("{0}")]
     WeakPassword(&'static str),
     #[error("The user name or the password is wrong.")]
@@ -87,6 +90,11 @@ pub(super) enum Problem {
 }
 
 impl Problem {
+    /// Returns the problem of a field whose value breaks `rule`, which is a sentence for people.
+    pub(super) fn field(field: impl Into<String>, rule: impl Into<String>) -> Self {
+        Self::WrongField { field: field.into(), detail: rule.into() }
+    }
+
     pub(super) const fn busy() -> Self {
         Self::Refused(Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS))
     }
@@ -118,12 +126,12 @@ impl Problem {
         }
     }
 
-    pub(super) const fn code(self) -> &'static str {
+    pub(super) const fn code(&self) -> &'static str {
         self.status_and_code().1
     }
 
     /// Returns the status of the response, and the stable name of the problem.
-    const fn status_and_code(self) -> ((u16, &'static str), &'static str) {
+    const fn status_and_code(&self) -> ((u16, &'static str), &'static str) {
         const BAD_REQUEST: (u16, &str) = (400, "Bad Request");
         // 401 would require a scheme of HTTP authentication.
         const FORBIDDEN: (u16, &str) = (403, "Forbidden");
@@ -133,7 +141,7 @@ impl Problem {
             Self::NotFound => (NOT_FOUND, "not_found"),
             Self::Method => ((405, "Method Not Allowed"), "bad_request"),
             Self::MediaType => ((415, "Unsupported Media Type"), "bad_request"),
-            Self::BadRequest(_) => (BAD_REQUEST, "bad_request"),
+            Self::BadRequest(_) | Self::WrongField { .. } => (BAD_REQUEST, "bad_request"),
             Self::WeakPassword(_) => (BAD_REQUEST, "weak_password"),
             Self::WrongPassword => (FORBIDDEN, "wrong_password"),
             Self::OldPassword(_) => (CONFLICT, "old_password"),
@@ -185,7 +193,7 @@ impl From<AccountRefusal> for Problem {
             AccountRefusal::StaleCredentials | AccountRefusal::NoAccount => Self::WrongPassword,
             AccountRefusal::Suspended => Self::Suspended,
             AccountRefusal::Exists => Self::Exists,
-            AccountRefusal::CapitalLetters => Self::BadRequest("A new user name has no capital letters."),
+            AccountRefusal::CapitalLetters => Self::field("user", "A new user name has no capital letters."),
             AccountRefusal::NotFresh => Self::NotFresh,
             AccountRefusal::OwnersOnly => Self::OwnersOnly,
             AccountRefusal::Erased => Self::Erased,
@@ -211,6 +219,7 @@ impl From<Problem> for ApiResponse {
                 body["retry_after_ms"] = wait_ms.into();
                 headers.push(("Retry-After", wait_ms.div_ceil(1_000).to_string()));
             }
+            Problem::WrongField { field, .. } => body["field"] = field.into(),
             Problem::OldPassword(proof) => body["old_hash_proof"] = BASE64.encode(proof).into(),
             Problem::TooEarly(at) => body["erasable_at"] = at.0.into(),
             Problem::Method => headers.push(("Allow", "POST".to_owned())),

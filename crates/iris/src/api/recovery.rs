@@ -49,7 +49,7 @@ pub(super) async fn change(service: &Service, request: &Request) -> Result<ApiRe
     let caller = sessions::caller(service, request).await?;
     let ChangeBody { version, wraps, written, refuses_password } = request.body()?;
     if wraps.len() > PASSKEYS_MAX + 1 {
-        return Err(Problem::BadRequest("There are more wraps than an account has credentials."));
+        return Err(Problem::field("wraps", "There are more wraps than an account has credentials."));
     }
     let before = read(service, &caller.user).await?.ok_or(Problem::Upgrading)?;
     let wraps = wraps.iter().map(|body| wrap(service, &before, &body.credential, body.wrap.as_deref()));

@@ -7,6 +7,7 @@ use iris_worker::account::DisplayName;
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::body;
 use super::problem::Problem;
 use crate::organisation::about_name;
 
@@ -54,16 +55,19 @@ impl Request {
         cookies.filter_map(|cookie| str::from_utf8(cookie).ok()?.trim().split_once('='))
     }
 
-    /// Parses the body. The parser's message is not passed on, because it may quote a password.
     pub(super) fn body<'a, T: Deserialize<'a>>(&'a self) -> Result<T, Problem> {
-        serde_json::from_slice(&self.inner.body).map_err(|_| {
-            Problem::BadRequest("The body is not JSON, or a field is missing or has the wrong type.")
-        })
+        body::parse(&self.inner.body)
     }
 }
 
 pub(super) fn user(name: &str) -> Result<UserId, Problem> {
-    UserId::new(name).map_err(|_| Problem::BadRequest("A user name has 1 to 64 letters, digits or . _ @ + -"))
+    user_in("user", name)
+}
+
+/// Reads a user name that stands in another field than `user`.
+pub(super) fn user_in(field: &str, name: &str) -> Result<UserId, Problem> {
+    UserId::new(name)
+        .map_err(|_| Problem::field(field, "A user name has 1 to 64 letters, digits or . _ @ + -"))
 }
 
 /// Reads a display name, without the spaces that people leave around it.
@@ -73,7 +77,7 @@ pub(super) fn display_name(text: &str) -> Result<DisplayName, Problem> {
 
 pub(super) fn device(name: &str) -> Result<DeviceId, Problem> {
     DeviceId::new(name)
-        .map_err(|_| Problem::BadRequest("A device name has 1 to 64 letters, digits or . _ @ + -"))
+        .map_err(|_| Problem::field("device", "A device name has 1 to 64 letters, digits or . _ @ + -"))
 }
 
 /// Returns a successful response.

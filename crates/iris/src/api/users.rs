@@ -52,7 +52,7 @@ pub(super) async fn list(service: &Service, request: &Request) -> Result<ApiResp
 pub(super) async fn search(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let SearchBody { user, text } = request.body()?;
     if text.len() > DISPLAY_NAME_BYTES_MAX {
-        return Err(Problem::BadRequest("The text is longer than any name."));
+        return Err(Problem::field("text", "The text is longer than any name."));
     }
     sessions::check(service, request, &request::user(&user)?).await?;
     let mut found = {
@@ -73,10 +73,10 @@ pub(super) async fn search(service: &Service, request: &Request) -> Result<ApiRe
 pub(super) async fn profiles(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let ProfilesBody { user, users } = request.body()?;
     if users.len() > PROFILES_MAX {
-        return Err(Problem::BadRequest("A request names at most 50 users."));
+        return Err(Problem::field("users", "A request names at most 50 users."));
     }
     sessions::check(service, request, &request::user(&user)?).await?;
-    let users = users.iter().map(|name| request::user(name)).collect::<Result<_, _>>()?;
+    let users = users.iter().map(|name| request::user_in("users", name)).collect::<Result<_, _>>()?;
     Ok(ok(&json!({"users": read(service, users).await?})))
 }
 

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
 mod console;
+mod fields;
 mod matrix;
 mod months;
 mod names;

@@ -24,7 +24,7 @@ struct GroupBody {
 pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let from = match admin.request.body::<PageBody>()?.after {
         Some(text) => {
-            ownerless::cursor(&text).ok_or(Problem::BadRequest("`after` is the `next` of a page."))?
+            ownerless::cursor(&text).ok_or(Problem::field("after", "`after` is the `next` of a page."))?
         }
         None => Default::default(),
     };
@@ -32,7 +32,13 @@ pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
 }
 
 pub(super) async fn members(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let after = admin.request.body::<PageBody>()?.after.as_deref().map(request::user).transpose()?;
+    let after = admin
+        .request
+        .body::<PageBody>()?
+        .after
+        .as_deref()
+        .map(|name| request::user_in("after", name))
+        .transpose()?;
     Ok(ok(&json!(ownerless::members(admin, group(admin)?, after).await?)))
 }
 
@@ -45,7 +51,7 @@ pub(super) async fn set_owner(admin: &Admin<'_>) -> Result<ApiResponse, Problem>
 
 fn group(admin: &Admin<'_>) -> Result<ConversationId, Problem> {
     ConversationId::parse(&admin.request.body::<GroupBody>()?.group)
-        .map_err(|_| Problem::BadRequest("A group has 32 hexadecimal digits."))
+        .map_err(|_| Problem::field("group", "A group has 32 hexadecimal digits."))
 }
 
 impl From<GroupRefusal> for Problem {

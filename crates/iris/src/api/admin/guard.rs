@@ -51,7 +51,7 @@ impl<'a> Admin<'a> {
 
     /// Returns the user in the field `target` of the body.
     pub(super) fn target(&self) -> Result<UserId, Problem> {
-        request::user(&self.request.body::<TargetBody>()?.target)
+        request::user_in("target", &self.request.body::<TargetBody>()?.target)
     }
 
     /// Makes any call about `target`. Its vnode refuses a change of an owner unless the caller is one.
@@ -115,5 +115,5 @@ impl Operator for Admin<'_> {
 
 /// Returns the role with this name.
 pub(super) fn role(name: &str) -> Result<Role, Problem> {
-    name.parse().map_err(|_| Problem::BadRequest("A role is owner, administrator or standard."))
+    name.parse().map_err(|_| Problem::field("role", "A role is owner, administrator or standard."))
 }

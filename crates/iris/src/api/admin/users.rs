@@ -24,7 +24,7 @@ struct ListBody {
 
 pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let ListBody { text, after } = admin.request.body()?;
-    let after = after.as_deref().map(request::user).transpose()?;
+    let after = after.as_deref().map(|name| request::user_in("after", name)).transpose()?;
     let mut names = match text.as_deref().map(str::trim).filter(|text| !text.is_empty()) {
         Some(text) => search(admin, text, after.as_ref()).await?,
         None => management::read_directory(admin, after).await?.into_iter().map(|entry| entry.user).collect(),
@@ -76,7 +76,7 @@ async fn summary(admin: &Admin<'_>, user: &UserId) -> Result<Summary, Problem> {
 /// is among them, because a user without an account is not in the directory.
 async fn search(admin: &Admin<'_>, text: &str, after: Option<&UserId>) -> Result<Vec<UserId>, Problem> {
     if text.len() > DISPLAY_NAME_BYTES_MAX {
-        return Err(Problem::BadRequest("The text is longer than any name."));
+        return Err(Problem::field("text", "The text is longer than any name."));
     }
     let mut directory = admin.service.directory.lock().await;
     directory.refresh(&admin.service.calls, admin.service.clock.now().monotonic).await?;
