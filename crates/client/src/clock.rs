@@ -14,13 +14,13 @@ pub(crate) struct Clock {
 
 impl Clock {
     pub(crate) fn start() -> Self {
-        Self { start: since_boot() }
+        Self { start: since_origin() }
     }
 
     #[allow(clippy::disallowed_methods, reason = "this is where the SDK reads its clocks")]
     pub(crate) fn now(&self) -> Now {
         let wall_ms = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis());
-        let elapsed = since_boot().saturating_sub(self.start);
+        let elapsed = since_origin().saturating_sub(self.start);
         Now {
             wall: Timestamp(u64::try_from(wall_ms).unwrap_or(u64::MAX)),
             monotonic: Monotonic(elapsed.as_millis().try_into().unwrap_or(u64::MAX)),
@@ -39,16 +39,31 @@ impl Clock {
 
     /// Converts a time of the monotonic clock into one for tokio's timers, which stop while the device sleeps.
     pub(crate) fn instant(&self, at: Monotonic) -> Instant {
-        let left = (self.start + Duration::from_millis(at.0)).saturating_sub(since_boot());
+        let left = (self.start + Duration::from_millis(at.0)).saturating_sub(since_origin());
         Self::instant_after(left)
     }
 }
 
-/// Returns the time since the device was started, including the time in which it slept.
-fn since_boot() -> Duration {
-    let time = rustix::time::clock_gettime(rustix::time::ClockId::Boottime);
+/// Returns the time since a fixed moment in the past, including the time in which the device slept. `Instant` leaves that
+/// time out on Linux and macOS.
+#[cfg(unix)]
+fn since_origin() -> Duration {
+    #[cfg(any(target_os = "linux", target_os = "android"))]
+    let clock = rustix::time::ClockId::Boottime;
+    // On macOS this clock goes on during sleep.
+    #[cfg(not(any(target_os = "linux", target_os = "android")))]
+    let clock = rustix::time::ClockId::Monotonic;
+    let time = rustix::time::clock_gettime(clock);
     let (seconds, nanos) = (u64::try_from(time.tv_sec), u32::try_from(time.tv_nsec));
     Duration::new(seconds.unwrap_or_default(), nanos.unwrap_or_default())
+}
+
+/// Returns the time since the first call. On Windows, `Instant` includes the time in which the device slept.
+#[cfg(not(unix))]
+#[allow(clippy::disallowed_methods, reason = "this is where the SDK reads its clocks")]
+fn since_origin() -> Duration {
+    static ORIGIN: std::sync::OnceLock<Instant> = std::sync::OnceLock::new();
+    ORIGIN.get_or_init(Instant::now).elapsed()
 }
 
 #[allow(clippy::disallowed_methods, reason = "the one place where the SDK takes randomness from the system")]

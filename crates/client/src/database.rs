@@ -191,16 +191,22 @@ pub fn delete_database(state_dir: &Path) -> Result<(), DatabaseError> {
 }
 
 /// Creates the state directory and the database file, if they are missing. Only their owner gets access, because the
-/// database contains messages and keys.
+/// database contains messages and keys. On Windows they inherit the rights of the directory above.
 fn prepare(state_dir: &Path, path: &Path) -> Result<(), DatabaseError> {
-    use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
     let failed = |path: &Path| {
         let path: PathBuf = path.to_owned();
         move |error| DatabaseError::Directory { path, error }
     };
-    fs::DirBuilder::new().recursive(true).mode(0o700).create(state_dir).map_err(failed(state_dir))?;
-    let file = fs::OpenOptions::new().create(true).append(true).mode(0o600).open(path);
-    file.map(drop).map_err(failed(path))
+    let mut directory = fs::DirBuilder::new();
+    let mut file = fs::OpenOptions::new();
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
+        directory.mode(0o700);
+        file.mode(0o600);
+    }
+    directory.recursive(true).create(state_dir).map_err(failed(state_dir))?;
+    file.create(true).append(true).open(path).map(drop).map_err(failed(path))
 }
 
 /// Records user, device and layout version in a new database. Fails if an existing database has different ones. Returns

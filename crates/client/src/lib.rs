@@ -109,7 +109,8 @@
 //! The client never falls back to plain text by itself. [`ClientEvent::is_old_server`] tells that the server cannot encrypt,
 //! and [`Notice::CannotRead`], from [`Events::next_update`], that the clients of some members cannot.
 //!
-//! `examples/hello.rs` connects to a running server.
+//! `examples/hello.rs` connects to a running server. The SDK is tested on Linux. For macOS and Windows its types are
+//! checked, but it is not run there.
 
 mod ask;
 mod ask_encryption;

@@ -1,5 +1,6 @@
 //! Options of a client.
 
+use std::io;
 use std::path::PathBuf;
 
 use iris_client_core::EncryptionConfig;
@@ -21,7 +22,7 @@ pub struct Options {
     pub user: UserId,
     pub device: DeviceId,
     /// Directory of the local database. It is created if it is missing. Each device needs its own directory, and only
-    /// one process can use it.
+    /// one process can use it. On Windows, choose one that only the user can read, for example below `%LOCALAPPDATA%`.
     pub state_dir: PathBuf,
     /// Protocol versions that the client offers to the server.
     pub versions: Versions,
@@ -91,4 +92,23 @@ pub enum Trust {
     /// Root certificates from a PEM file.
     File(PathBuf),
     Roots(rustls::RootCertStore),
+}
+
+impl Trust {
+    /// Returns the root certificates of the operating system, which fit a server with a certificate from a public
+    /// authority. The variables `SSL_CERT_FILE` and `SSL_CERT_DIR` name others in their place. Blocks.
+    ///
+    /// # Errors
+    /// [`io::ErrorKind::NotFound`] if the system has no usable root certificate, as in a minimal container.
+    pub fn system() -> io::Result<Self> {
+        let found = rustls_native_certs::load_native_certs();
+        let mut roots = rustls::RootCertStore::empty();
+        roots.add_parsable_certificates(found.certs);
+        if roots.is_empty() {
+            let cause = found.errors.first().map(|error| format!(" ({error})")).unwrap_or_default();
+            let text = format!("this system has no root certificates{cause}");
+            return Err(io::Error::new(io::ErrorKind::NotFound, text));
+        }
+        Ok(Self::Roots(roots))
+    }
 }
