@@ -7,25 +7,27 @@ mod local_time;
 mod losses;
 mod names;
 mod sign_out;
+mod tally;
 mod terminal;
 #[cfg(feature = "tui")]
 mod tui;
 
 use std::io::IsTerminal;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_client::{
-    Client, ClientEvent, Closed, Encryption, EncryptionConfig, EncryptionMode, Event, Events, Options,
-    Refusal, TokenSource, Trust, Update, Versions,
+    Client, Closed, Encryption, EncryptionConfig, EncryptionMode, Events, Options, Refusal, TokenSource,
+    Trust, Update, Versions,
 };
 use iris_console::print_error;
 use iris_server_files::{DevFiles, Ready};
 use iris_types::{DeviceId, ErrorCode};
 
+use self::tally::Tally;
 use crate::cli::Chat;
 use crate::recovery_file;
 use crate::sign_in::Session;
@@ -49,42 +51,64 @@ const TOKEN_RULES: &str = "a token has to be signed with this server's secret, a
 struct Ended {
     /// Messages that are still in the outbox. They are sent after the next start.
     closed: Closed,
-    /// Refusal with which the server has rejected the device for good. `None` if the chat ended for another reason.
-    refusal: Option<Refusal>,
+    tally: Tally,
 }
 
-/// Runs `iris chat`. The exit code is 0 if the chat ended normally and all messages were sent. It is 1 after an error,
-/// if messages are unsent, or if the server has refused the device for good.
+/// Runs `iris chat`. The exit code is 1 after an error, if the server has refused the device for good, or if a message or
+/// a command got no answer. With `--fail` it is also 1 if one of them was refused.
 pub(crate) fn run(arguments: &Chat) -> ExitCode {
     match converse(arguments) {
-        Ok(Ended { closed: Closed { unsettled: 0, .. }, refusal: None }) => return ExitCode::SUCCESS,
-        Ok(Ended { closed: Closed { unsettled, wait_reasons }, refusal }) => {
-            if let Some(refusal) = refusal {
-                print_error!("iris: the server says {refusal}: this device does not connect again by itself");
-                if refusal.code == ErrorCode::BadToken && arguments.token_file.is_some() {
-                    print_error!("iris: {TOKEN_RULES}");
-                }
-            }
-            if unsettled > 0 {
-                print_error!("iris: {unsettled} messages wait for the next start of this device");
-            }
-            for reason in wait_reasons {
-                if reason.is_old_server(&arguments.user) {
-                    print_error!("iris: {}", encryption::old_server_for_scripts());
-                } else {
-                    print_error!("iris: {reason}");
-                }
-            }
+        Ok(ended) => conclude(arguments, &ended),
+        Err(error) => {
+            print_error!("iris: {error:#}");
+            ExitCode::FAILURE
         }
-        Err(error) => print_error!("iris: {error:#}"),
     }
-    ExitCode::FAILURE
+}
+
+/// Says on standard error what the chat has not done, and returns the exit code.
+fn conclude(arguments: &Chat, Ended { closed, tally }: &Ended) -> ExitCode {
+    if let Some(refusal) = tally.refusal {
+        print_error!("iris: the server says {refusal}: this device does not connect again by itself");
+        if refusal.code == ErrorCode::BadToken && arguments.token_file.is_some() {
+            print_error!("iris: {TOKEN_RULES}");
+        }
+    }
+    if tally.unanswered() > 0 {
+        print_error!(
+            "iris: commands without an answer, which may not have been carried out: {}",
+            tally.unanswered()
+        );
+    }
+    if closed.unsettled > 0 {
+        print_error!("iris: {} messages wait for the next start of this device", closed.unsettled);
+    }
+    let is_unfinished = tally.refusal.is_some() || tally.unanswered() > 0 || closed.unsettled > 0;
+    for reason in closed.wait_reasons.iter().filter(|_| is_unfinished) {
+        if reason.is_old_server(&arguments.user) {
+            print_error!("iris: {}", encryption::old_server_for_scripts());
+        } else {
+            print_error!("iris: {reason}");
+        }
+    }
+    let refused = tally.failed_messages + tally.refused_commands;
+    let fails = arguments.fail && refused > 0;
+    if fails {
+        print_error!("iris: refused messages and commands: {refused}");
+    } else if tally.failed_messages > 0 && !std::io::stdin().is_terminal() {
+        print_error!(
+            "iris: refused messages: {}; with --fail, they make the exit code 1",
+            tally.failed_messages
+        );
+    }
+    if is_unfinished || fails { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
 
 /// Returns `true` if the chat draws on the whole terminal. Then nothing else may be printed.
 pub(crate) fn is_full_screen(arguments: &Chat) -> bool {
     let is_terminal = std::io::stdin().is_terminal() && std::io::stdout().is_terminal();
-    cfg!(feature = "tui") && !arguments.json && !arguments.lines && !arguments.sign_out && is_terminal
+    let is_by_lines = arguments.json || arguments.lines || arguments.fail || arguments.sign_out;
+    cfg!(feature = "tui") && !is_by_lines && is_terminal
 }
 
 /// Runs the chat until its user ends it, or the server refuses the device for good.
@@ -125,15 +149,6 @@ fn converse(arguments: &Chat) -> Result<Ended> {
     // A read of the terminal may still be waiting. The program ends without waiting for it.
     runtime.shutdown_background();
     ended
-}
-
-/// Returns the refusal if `update` reports that the client does not try to connect again.
-const fn final_refusal(update: &Update) -> Option<Refusal> {
-    if let Update::Event(Event::Machine(ClientEvent::Stopped(refusal))) = update {
-        Some(*refusal)
-    } else {
-        None
-    }
 }
 
 /// Returns the reason for a refusal as it is shown to people.
@@ -183,7 +198,6 @@ fn options(arguments: &Chat) -> Result<Options> {
         None => bail!("give --state DIR: where this device keeps its messages"),
     };
     if let Some(server) = &arguments.server {
-        let ca = arguments.ca.clone().context("give --ca FILE")?;
         let state_dir = state(None)?;
         let (token, device) = match &arguments.token_file {
             Some(file) => (TokenSource::File(file.clone()), device),
@@ -191,7 +205,7 @@ fn options(arguments: &Chat) -> Result<Options> {
         };
         return Ok(Options {
             server: server.clone(),
-            trust: Trust::File(ca),
+            trust: trust(arguments.ca.as_deref())?,
             token,
             state_dir,
             user,
@@ -215,6 +229,14 @@ fn options(arguments: &Chat) -> Result<Options> {
         device,
         versions,
     })
+}
+
+/// Returns the certificates to trust: those in the file `ca`, or else those of the system.
+pub(crate) fn trust(ca: Option<&Path>) -> Result<Trust> {
+    match ca {
+        Some(file) => Ok(Trust::File(file.to_owned())),
+        None => Trust::system().context("give --ca FILE, or install the package ca-certificates"),
+    }
 }
 
 /// Returns `true` if a file has the recovery key, so that the user need not make one.

@@ -185,9 +185,9 @@ pub(crate) struct Chat {
     #[arg(long, default_value = "iris-dev", conflicts_with = "server")]
     pub(crate) dir: PathBuf,
     /// Address of a server that was not started with `iris dev`, as HOST:PORT. Several are separated by commas
-    #[arg(long, requires = "ca")]
+    #[arg(long)]
     pub(crate) server: Option<String>,
-    /// PEM file with the certificates to trust
+    /// PEM file with the certificates to trust. Without it, those of the system are trusted
     #[arg(long)]
     pub(crate) ca: Option<PathBuf>,
     /// File with your token. It is read at each connect. Without it, the session of `iris sign-in` in --state is used
@@ -205,6 +205,9 @@ pub(crate) struct Chat {
     /// With --json: repeat each event at the next start until the script has confirmed it with `handled`
     #[arg(long, requires = "json")]
     pub(crate) confirm: bool,
+    /// End with exit code 1 if a message or a command was refused; for scripts. Without --json it implies --lines
+    #[arg(long, conflicts_with = "sign_out")]
+    pub(crate) fail: bool,
     /// Do not encrypt end to end: the server can read your messages, and encrypted conversations are closed to you
     #[arg(long)]
     pub(crate) plain: bool,

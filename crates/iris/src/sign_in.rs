@@ -9,8 +9,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
+use iris_client::Trust;
 use iris_console::{print_error, print_line};
-use iris_server_files::{read_private, write_private};
+use iris_server_files::{read_pem, read_private, write_private};
 use iris_types::limits::{API_CALL_MS_MAX, API_RESPONSE_BYTES_MAX, HTTP_HEAD_MS_MAX};
 use rustls_pki_types::pem::PemObject as _;
 use rustls_pki_types::{CertificateDer, ServerName};
@@ -28,8 +29,8 @@ const FILE: &str = "session.json";
 pub(crate) struct Session {
     /// Host and port of the web client.
     host: String,
-    /// File with the certificates to trust.
-    ca: PathBuf,
+    /// File with the certificates to trust. `None` trusts those of the system.
+    ca: Option<PathBuf>,
     pub(crate) user: String,
     pub(crate) device: String,
     /// Secret from which `device` is derived. With it, the terminal can sign in again under that name.
@@ -40,7 +41,8 @@ pub(crate) struct Session {
 
 pub(crate) fn run(SignIn { user, url, ca, state }: &SignIn) -> Result<()> {
     let host = url.strip_prefix("https://").context("--url begins with https://")?.trim_end_matches('/');
-    let ca = std::fs::canonicalize(ca).with_context(|| format!("cannot read {}", ca.display()))?;
+    let absolute = |ca: &Path| ca.canonicalize().with_context(|| format!("cannot read {}", ca.display()));
+    let ca = ca.as_deref().map(absolute).transpose()?;
     // The directory will hold the messages, too.
     let created = DirBuilder::new().recursive(true).mode(0o700).create(state);
     created.with_context(|| format!("cannot create {}", state.display()))?;
@@ -148,12 +150,18 @@ impl Session {
     }
 
     fn tls(&self) -> Result<Arc<rustls::ClientConfig>> {
-        let mut roots = rustls::RootCertStore::empty();
-        let certificates =
-            CertificateDer::pem_file_iter(&self.ca).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-        roots.add_parsable_certificates(
-            certificates.with_context(|| format!("cannot read {}", self.ca.display()))?,
-        );
+        let roots = match crate::chat::trust(self.ca.as_deref())? {
+            Trust::Roots(roots) => roots,
+            Trust::File(file) => {
+                let unreadable = || format!("cannot read {}", file.display());
+                let text = read_pem(&file).with_context(unreadable)?;
+                let certificates: Result<Vec<_>, _> =
+                    CertificateDer::pem_slice_iter(text.as_bytes()).collect();
+                let mut roots = rustls::RootCertStore::empty();
+                roots.add_parsable_certificates(certificates.with_context(unreadable)?);
+                roots
+            }
+        };
         let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
         let builder = rustls::ClientConfig::builder_with_provider(provider)
             .with_protocol_versions(&[&rustls::version::TLS13])?;

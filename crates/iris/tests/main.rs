@@ -19,6 +19,7 @@ mod doctor_database;
 mod documented_clusters;
 mod edges_apart;
 mod encryption;
+mod exit_codes;
 mod groups;
 mod health;
 mod interface;

@@ -9,18 +9,19 @@ use std::time::Duration;
 
 use anyhow::Result;
 use iris_client::{
-    Client, ClientError, ClientEvent, Closed, ConversationId, ErrorCode, Event, Events, NewMessage,
-    PresenceTarget, Query, QueryError, QueryNumber, Refusal, Target, Update, UserId,
+    Client, ClientError, ClientEvent, Closed, ConversationId, DeviceId, ErrorCode, Event, Events, NewMessage,
+    PresenceTarget, Query, QueryError, QueryNumber, Target, Update, UserId,
 };
 use iris_client_json::{About, BadCommand, Command, Line, Place, reference_bytes};
 use iris_console::print_error;
 use iris_types::limits::QUERIES_MAX;
 use iris_types::request::Request;
 use serde_json::Value;
+use tokio::time::{Instant, timeout_at};
 
 use self::output::Output;
 use self::writer::Writer;
-use super::{Ended, QUIT_TIME_LIMIT, encryption, final_refusal, input};
+use super::{Ended, QUIT_TIME_LIMIT, encryption, input, tally};
 use crate::cli::Chat;
 
 /// Maximum time that `iris chat --json` waits for its script to read the remaining events, before it ends.
@@ -38,15 +39,26 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
     let output = Output::new(arguments.confirm);
     let mut script = Script {
         client,
+        device: arguments.device.clone(),
         writer: Writer::new(arguments.user.clone(), arguments.device.clone(), output),
         held: VecDeque::new(),
         list_query: None,
         watched: BTreeSet::new(),
     };
-    let refusal = script.run(&mut events).await;
+    let mut ran = script.run(&mut events).await;
+    let was_cut_off = script.writer.tally.refusal.is_some();
+    let deadline = Instant::now() + QUIT_TIME_LIMIT;
+    if ran.is_ok() {
+        ran = script.release_held(&mut events, deadline).await;
+    }
     let Script { client, mut writer, held, .. } = script;
-    let closed = close(client, events, &mut writer, held).await;
-    Ok(Ended { refusal: refusal?, closed: closed? })
+    let closed = close(client, events, &mut writer, held, deadline).await;
+    ran?;
+    let mut tally = writer.tally;
+    if !was_cut_off {
+        tally.accept_own_revocation();
+    }
+    Ok(Ended { closed: closed?, tally })
 }
 
 /// Closes the client, writes the events that still arrive, and gives the script time to read them. The commands in
@@ -56,10 +68,12 @@ async fn close(
     mut events: Events,
     writer: &mut Writer,
     held: VecDeque<HeldCommand>,
+    deadline: Instant,
 ) -> Result<Closed> {
+    writer.tally.abandon(held.len());
     let busy = |held: &HeldCommand| writer.error(ErrorCode::Busy, held.reference.as_ref());
     let mut written = held.iter().try_for_each(busy);
-    let closing = client.close(QUIT_TIME_LIMIT);
+    let closing = client.close(deadline.saturating_duration_since(Instant::now()));
     tokio::pin!(closing);
     let mut closed = None;
     loop {
@@ -93,6 +107,7 @@ async fn close(
 /// events to standard output.
 struct Script {
     client: Client,
+    device: DeviceId,
     writer: Writer,
     /// Commands that name a conversation by an id whose target this device does not know. They are executed once the
     /// conversation list has been read.
@@ -112,25 +127,17 @@ struct HeldCommand {
 }
 
 impl Script {
-    /// Reads commands and writes events. Returns the refusal if the chat ended because the server refused the device
-    /// for good.
-    async fn run(&mut self, events: &mut Events) -> Result<Option<Refusal>> {
+    /// Reads commands and writes events, until the script is done or the server refuses the device for good.
+    async fn run(&mut self, events: &mut Events) -> Result<()> {
         let mut lines = input::lines();
-        loop {
+        while self.writer.tally.refusal.is_none() {
             self.writer.output.take_handled().into_iter().for_each(|mark| events.handled(mark));
             let is_being_read = self.writer.output.is_being_read();
             let line = tokio::select! {
                 biased;
                 update = events.next_update_kept() => {
-                    let Some(update) = update else { return Ok(None) };
-                    let refusal = final_refusal(&update);
-                    match update {
-                        Update::Event(event) => self.event(event).await?,
-                        update => self.writer.update(update)?,
-                    }
-                    if refusal.is_some() {
-                        return Ok(refusal);
-                    }
+                    let Some(update) = update else { break }; // The client has stopped.
+                    self.update(update).await?;
                     continue;
                 }
                 line = lines.recv() => line,
@@ -142,11 +149,30 @@ impl Script {
                 Some(input::Line::Unreadable { why, rest }) => {
                     Line::bad(BadCommand::NotAnObject(why.to_owned()), &rest)
                 }
-                None => return Ok(None),
+                None => break,
             };
             if self.line(line).await? {
-                return Ok(None);
+                break;
             }
+        }
+        Ok(())
+    }
+
+    /// Waits for the list of conversations and executes the commands in `held`, because a closing client takes none.
+    async fn release_held(&mut self, events: &mut Events, deadline: Instant) -> Result<()> {
+        while !self.held.is_empty()
+            && self.writer.tally.refusal.is_none()
+            && let Ok(Some(update)) = timeout_at(deadline, events.next_update_kept()).await
+        {
+            self.update(update).await?;
+        }
+        Ok(())
+    }
+
+    async fn update(&mut self, update: Update) -> Result<()> {
+        match update {
+            Update::Event(event) => self.event(event).await,
+            update => self.writer.update(update),
         }
     }
 
@@ -202,8 +228,15 @@ impl Script {
     }
 
     async fn ask(&mut self, question: impl Into<Query>, reference: Option<Value>) -> Result<()> {
-        match self.client.ask(question).await {
-            Ok(number) => self.writer.expect(number, reference),
+        let query: Query = question.into();
+        let revokes_itself = tally::revoked_device(&query) == Some(&self.device);
+        match self.client.ask(query).await {
+            Ok(number) => {
+                if revokes_itself {
+                    self.writer.tally.revokes_itself(number);
+                }
+                self.writer.expect(number, reference);
+            }
             Err(error) => self.refused(error, reference)?,
         }
         Ok(())

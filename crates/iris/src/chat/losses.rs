@@ -32,9 +32,10 @@ pub(super) fn print(notice: &Notice) {
     }
 }
 
-/// Sends all lost messages again, or with `discards` forgets them.
-pub(super) async fn settle_all(client: &Client, discards: bool) -> Result<()> {
+/// Sends all lost messages again, or with `discards` forgets them. Returns the number of messages that the client has refused.
+pub(super) async fn settle_all(client: &Client, discards: bool) -> Result<usize> {
     let mut count = 0;
+    let mut refused = 0;
     for notice in client.losses().await? {
         let Notice::Lost(lost) = notice else { continue }; // Only messages can be sent.
         if discards {
@@ -43,10 +44,13 @@ pub(super) async fn settle_all(client: &Client, discards: bool) -> Result<()> {
         }
         match client.send_again(lost.number, None).await {
             Ok(number) => count += usize::from(number.is_some()),
-            Err(ClientError::Send(error)) => print_line!("! not sent: {error}"),
+            Err(ClientError::Send(error)) => {
+                refused += 1;
+                print_line!("! not sent: {error}");
+            }
             Err(error) => return Err(error.into()),
         }
     }
     print_line!("* lost messages {}: {count}", if discards { "forgotten" } else { "sent again" });
-    Ok(())
+    Ok(refused)
 }

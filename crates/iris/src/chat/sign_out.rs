@@ -7,6 +7,7 @@ use anyhow::{Context, Result, bail};
 use iris_client::{Client, ClientEvent, Closed, DeviceId, EncryptionEvent, ErrorCode, Event, Events};
 use iris_console::{print_error, print_line};
 
+use super::tally::Tally;
 use super::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT};
 use crate::sign_in::Session;
 
@@ -27,7 +28,7 @@ pub(super) async fn run(
     if unsettled > 0 {
         print_line!("{unsettled} messages were never sent.");
     }
-    Ok(Ended { closed: Closed { unsettled: 0, wait_reasons: Vec::new() }, refusal: None })
+    Ok(Ended { closed: Closed { unsettled: 0, wait_reasons: Vec::new() }, tally: Tally::default() })
 }
 
 async fn revoke(device: &DeviceId, client: &Client, events: &mut Events) -> Result<()> {

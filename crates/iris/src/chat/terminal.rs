@@ -1,6 +1,7 @@
 //! The line mode of `iris chat`: sends typed lines, and prints messages when they arrive.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
 use std::num::NonZeroU64;
 
 use anyhow::Result;
@@ -14,7 +15,8 @@ use iris_types::Timestamp;
 
 use super::local_time::LocalTime;
 use super::names::similar_user;
-use super::{CLIENT_PANICKED, Ended, encryption, final_refusal, input, losses, reason};
+use super::tally::Tally;
+use super::{CLIENT_PANICKED, Ended, encryption, input, losses, reason};
 use crate::cli::Chat;
 
 const HELP: &str = concat!(
@@ -48,20 +50,19 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
         has_recovery_file: super::has_recovery_file(arguments),
         status: None,
         contact: None,
+        tally: Tally::default(),
     };
     screen.welcome();
     if let Some(news) = encryption::kept_plain(client.encryption_mode()) {
         print_line!("* {news}");
     }
     client.losses().await?.iter().for_each(losses::print);
-    let mut refusal = None;
     let mut lines = input::lines();
-    while refusal.is_none() {
+    while screen.tally.refusal.is_none() {
         tokio::select! {
             biased;
             update = events.next_update() => match update {
                 Some(update) => {
-                    refusal = final_refusal(&update);
                     if matches!(update, Update::Event(Event::Machine(ClientEvent::Synced))) {
                         screen.asked = Some(client.conversations().await?);
                     }
@@ -75,13 +76,17 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
                         break;
                     }
                 }
-                Some(input::Line::Unreadable { why, .. }) => print_line!("! {why}"),
+                Some(input::Line::Unreadable { why, .. }) => screen.refuse(why),
                 None => break,
             },
         }
     }
+    let was_cut_off = screen.tally.refusal.is_some();
     let closed = super::close(client, events, |update| screen.update(update)).await?;
-    Ok(Ended { closed, refusal })
+    if !was_cut_off {
+        screen.tally.accept_own_revocation();
+    }
+    Ok(Ended { closed, tally: screen.tally })
 }
 
 struct Screen {
@@ -105,6 +110,7 @@ struct Screen {
     status: Option<EncryptionStatus>,
     /// The contact whose safety number was shown last.
     contact: Option<Contact>,
+    tally: Tally,
 }
 
 impl Screen {
@@ -125,9 +131,9 @@ impl Screen {
         if let Some(command) = text.strip_prefix('/').and_then(encryption::parse) {
             let open = self.to.as_ref().map(Target::from);
             match command.and_then(|command| command.action(self.encrypts, open, self.contact.as_ref())) {
-                Ok(encryption::Action::Ask(query)) => drop(client.ask(query).await?),
-                Ok(encryption::Action::SetStrict(is_on)) => drop(client.set_strict(is_on).await?),
-                Err(why) => print_line!("! {why}"),
+                Ok(encryption::Action::Ask(query)) => self.tally.asked(client.ask(query).await?),
+                Ok(encryption::Action::SetStrict(is_on)) => self.tally.asked(client.set_strict(is_on).await?),
+                Err(why) => self.refuse(why),
             }
             return Ok(false);
         }
@@ -143,31 +149,43 @@ impl Screen {
             }
             (Some("/to"), Some(name)) => match UserId::new(name) {
                 Ok(user) => self.write_to(user),
-                Err(error) => print_line!("! {error}"),
+                Err(error) => self.refuse(error),
             },
-            (Some("/list"), _) => {
-                client.conversations().await?;
-            }
+            (Some("/list"), _) => self.tally.asked(client.conversations().await?),
             (Some(word @ ("/resend" | "/discard")), _) => {
-                losses::settle_all(client, word == "/discard").await?
+                self.tally.refused_commands += losses::settle_all(client, word == "/discard").await?;
             }
             (Some("/history"), count) => self.history(client, count).await?,
-            (Some("/devices"), _) if self.encrypts => drop(client.ask(EncryptionQuery::Devices).await?),
-            (Some("/devices"), _) => {
-                client.devices().await?;
+            (Some("/devices"), _) if self.encrypts => {
+                self.tally.asked(client.ask(EncryptionQuery::Devices).await?)
             }
-            (Some("/rename"), name) => rename(client, name, &words.collect::<Vec<_>>().join(" ")).await?,
+            (Some("/devices"), _) => self.tally.asked(client.devices().await?),
+            (Some("/rename"), name) => {
+                self.rename(client, name, &words.collect::<Vec<_>>().join(" ")).await?
+            }
             (Some("/revoke"), name) => match name.map(DeviceId::new) {
                 Some(Ok(device)) => {
-                    client.revoke_device(&device).await?;
+                    let query = client.revoke_device(&device).await?;
+                    self.tally.asked(query);
+                    if device == self.device {
+                        self.tally.revokes_itself(query);
+                    }
                 }
-                Some(Err(error)) => print_line!("! {error}"),
-                None => print_line!("! /revoke takes a device"),
+                Some(Err(error)) => self.refuse(error),
+                None => self.refuse("/revoke takes a device"),
             },
-            (Some(word), _) if word.starts_with('/') => print_line!("! {word} is not a command.\n{HELP}"),
+            (Some(word), _) if word.starts_with('/') => {
+                self.refuse(format!("{word} is not a command.\n{HELP}"))
+            }
             _ => self.send(client, text).await?,
         }
         Ok(false)
+    }
+
+    /// Says why a typed line is not carried out.
+    fn refuse(&mut self, why: impl Display) {
+        self.tally.refused_commands += 1;
+        print_line!("! {why}");
     }
 
     /// Sets the user to whom typed lines are sent. If a known name differs only in letter case, uses the known name,
@@ -189,35 +207,45 @@ impl Screen {
         }
     }
 
-    async fn history(&self, client: &Client, count: Option<&str>) -> Result<()> {
+    async fn history(&mut self, client: &Client, count: Option<&str>) -> Result<()> {
         let limit = match count.map(str::parse) {
             None => HISTORY,
             Some(Ok(limit)) => limit,
             Some(Err(_)) => {
-                print_line!("! /history takes a number");
+                self.refuse("/history takes a number");
                 return Ok(());
             }
         };
         match &self.to {
             Some(with) => {
                 let question = HistoryQuery { with: with.into(), from: HistoryFrom::Latest, limit };
-                client.history(question).await?;
+                self.tally.asked(client.history(question).await?);
             }
-            None => print_line!("! choose whom with /to USER first"),
+            None => self.refuse("choose whom with /to USER first"),
         }
         Ok(())
     }
 
-    async fn send(&self, client: &Client, text: &str) -> Result<()> {
+    async fn rename(&mut self, client: &Client, name: Option<&str>, label: &str) -> Result<()> {
+        match (name.map(DeviceId::new), DeviceLabel::new(label)) {
+            (Some(Ok(device)), Ok(label)) => self.tally.asked(client.rename_device(&device, label).await?),
+            (None, _) => self.refuse("/rename takes a device and a label"),
+            (Some(Err(error)), _) => self.refuse(error),
+            (_, Err(error)) => self.refuse(error),
+        }
+        Ok(())
+    }
+
+    async fn send(&mut self, client: &Client, text: &str) -> Result<()> {
         match &self.to {
             Some(to) => {
                 if let Err(error) = client.send_text(to, text).await {
-                    print_line!("! not sent: {error}");
+                    self.refuse(format!("not sent: {error}"));
                 } else if !self.connected {
                     print_line!("  (kept; it goes out when the server is back)");
                 }
             }
-            None => print_line!("! choose whom with /to USER first"),
+            None => self.refuse("choose whom with /to USER first"),
         }
         Ok(())
     }
@@ -240,6 +268,7 @@ impl Screen {
     }
 
     fn event(&mut self, event: Event) -> Result<()> {
+        self.tally.observe(&event);
         match event {
             Event::Machine(event) => self.machine(event),
             Event::ConnectFailed(error) => print_line!("! not connected: {error}; trying again"),
@@ -369,18 +398,6 @@ impl Screen {
             None => print_line!("{clock} {}", encryption::without_text(peer, body.kind(), self.encrypts)),
         }
     }
-}
-
-async fn rename(client: &Client, name: Option<&str>, label: &str) -> Result<()> {
-    match (name.map(DeviceId::new), DeviceLabel::new(label)) {
-        (Some(Ok(device)), Ok(label)) => {
-            client.rename_device(&device, label).await?;
-        }
-        (None, _) => print_line!("! /rename takes a device and a label"),
-        (Some(Err(error)), _) => print_line!("! {error}"),
-        (_, Err(error)) => print_line!("! {error}"),
-    }
-    Ok(())
 }
 
 fn show_device(item: &DeviceSummary) {

@@ -20,7 +20,7 @@ use std::io::{self, Write};
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
-use iris_client::{Client, ClientError, Event, Events, NewMessage, Refusal, Update};
+use iris_client::{Client, ClientError, ClientEvent, Event, Events, NewMessage, Refusal, Update};
 use iris_console::print_line;
 use iris_types::limits::SCREEN_DRAW_MS;
 use ratatui::DefaultTerminal;
@@ -34,8 +34,9 @@ use tokio::sync::mpsc;
 use self::app::App;
 use self::calendar::Calendar;
 use self::effect::Effect;
+use super::tally::Tally;
 use super::terminal::printable;
-use super::{CLIENT_PANICKED, Ended, final_refusal};
+use super::{CLIENT_PANICKED, Ended};
 use crate::cli::Chat;
 use crate::clock::wall;
 
@@ -65,7 +66,16 @@ pub(super) async fn run(arguments: &Chat, client: Client, events: Events) -> Res
     if refusal.is_some() && !app.compose.is_empty() {
         print_line!("You were writing: {}", printable(app.compose.text()));
     }
-    Ok(Ended { closed, refusal })
+    Ok(Ended { closed, tally: Tally::ended_by(refusal) })
+}
+
+/// Returns the refusal if `update` reports that the client does not try to connect again.
+const fn final_refusal(update: &Update) -> Option<Refusal> {
+    if let Update::Event(Event::Machine(ClientEvent::Stopped(refusal))) = update {
+        Some(*refusal)
+    } else {
+        None
+    }
 }
 
 /// Fails if `update` says that the client has stopped because of its database or a defect.

@@ -115,9 +115,9 @@ pub(crate) struct SignIn {
     /// Address of the web client, like https://chat.example.org
     #[arg(long)]
     pub(crate) url: String,
-    /// PEM file with the certificates to trust
+    /// PEM file with the certificates to trust. Without it, those of the system are trusted
     #[arg(long)]
-    pub(crate) ca: PathBuf,
+    pub(crate) ca: Option<PathBuf>,
     /// Directory for the session and the messages of this device
     #[arg(long)]
     pub(crate) state: PathBuf,

@@ -10,6 +10,7 @@ use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec};
 use iris_console::print_error;
 use serde_json::Value;
 
+use super::super::tally::Tally;
 use super::super::{CLIENT_PANICKED, encryption};
 use super::output::Output;
 
@@ -17,6 +18,7 @@ use super::output::Output;
 pub(super) struct Writer {
     codec: EventCodec,
     pub(super) output: Output,
+    pub(super) tally: Tally,
     /// Value of the field `number` for the event being written, with which the script confirms it. `None` without
     /// `--confirm`, and for events that need no confirmation.
     number: Option<u64>,
@@ -28,13 +30,21 @@ pub(super) struct Writer {
 }
 
 impl Writer {
-    pub(super) const fn new(user: UserId, device: DeviceId, output: Output) -> Self {
+    pub(super) fn new(user: UserId, device: DeviceId, output: Output) -> Self {
         let codec = EventCodec::new(user, device);
-        Self { codec, output, number: None, references: BTreeMap::new(), ignored: BTreeSet::new() }
+        Self {
+            codec,
+            output,
+            tally: Tally::default(),
+            number: None,
+            references: BTreeMap::new(),
+            ignored: BTreeSet::new(),
+        }
     }
 
     /// Remembers the field `ref` of the command that has caused this query, so that the answer can repeat it.
     pub(super) fn expect(&mut self, query: QueryNumber, reference: Option<Value>) {
+        self.tally.asked(query);
         if let Some(reference) = reference {
             self.references.insert(query, reference);
         }
@@ -42,6 +52,7 @@ impl Writer {
 
     /// Remembers that the answer to this query is not to be written, unless it is an error.
     pub(super) fn ignore(&mut self, query: QueryNumber) {
+        self.tally.asked(query);
         self.ignored.insert(query);
     }
 
@@ -64,6 +75,7 @@ impl Writer {
     }
 
     pub(super) fn event(&mut self, event: Event) -> Result<()> {
+        self.tally.observe(&event);
         match event {
             Event::Machine(event) => {
                 let mark = event.mark();
@@ -92,7 +104,9 @@ impl Writer {
         self.line(&JsonEvent::Done {}, reference)
     }
 
+    /// Answers a command that is not carried out.
     pub(super) fn error(&mut self, error: impl Into<ErrorEvent>, reference: Option<&Value>) -> Result<()> {
+        self.tally.refused_commands += 1;
         self.line(&JsonEvent::Error(error.into()), reference)
     }
 
