@@ -87,17 +87,18 @@ class Expansion {
 
   #object(path, type) {
     this.#add(path, 'object');
-    for (const signature of type.getCallSignatures()) this.#signature(path, signature);
+    // An overload is added in front of the released signature. Its parameters oblige no program, but its result may reach one.
+    for (const [at, signature] of type.getCallSignatures().toReversed().entries()) this.#signature(path, signature, at > 0 ? `${path}#${at}` : path);
     for (const field of type.getProperties()) {
       this.#add(`${path}.${field.name}`, field.flags & ts.SymbolFlags.Optional ? 'optional' : 'required');
       this.#type(`${path}.${field.name}`, this.#checker.getTypeOfSymbol(field));
     }
   }
 
-  #signature(path, signature) {
+  #signature(path, signature, overload = path) {
     for (const [at, parameter] of signature.parameters.entries()) {
-      this.#add(`${path}(${at})`, this.#checker.isOptionalParameter(parameter.valueDeclaration) ? 'optional' : 'required');
-      this.#type(`${path}(${at})`, this.#checker.getTypeOfSymbol(parameter));
+      this.#add(`${overload}(${at})`, this.#checker.isOptionalParameter(parameter.valueDeclaration) ? 'optional' : 'required');
+      this.#type(`${overload}(${at})`, this.#checker.getTypeOfSymbol(parameter));
     }
     this.#type(`${path}()`, signature.getReturnType());
   }

@@ -16,6 +16,7 @@ mod fuzz;
 mod interface;
 mod lints;
 mod outcome;
+mod outsiders;
 mod package;
 mod prerequisites;
 mod process;

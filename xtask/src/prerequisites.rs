@@ -14,6 +14,7 @@ use crate::tools;
 /// package that contains it.
 const PROGRAMS: &[(&str, &str, &str)] = &[
     ("make", "--version", "make"),
+    ("git", "--version", "git"),
     ("strace", "--version", "strace"),
     // `iris doctor` advises this program.
     ("ss", "--version", "iproute2"),
@@ -49,7 +50,7 @@ pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 /// Installs the missing programs. If that is not allowed, returns the command that installs them.
 pub(crate) fn install(root: &Path, tier: Tier) -> Result<Outcome> {
     let programs = install_programs(&[PROGRAMS, tier.choose(&[], FULL_PROGRAMS)].concat());
-    Ok(programs.and(install_wasm_target(root)).and(tools::install(root)?))
+    Ok(programs.and(install_target(root, WASM_TARGET)).and(tools::install(root)?))
 }
 
 /// Installs those programs of a list like [`PROGRAMS`] that are missing.
@@ -83,11 +84,12 @@ fn is_root() -> bool {
     answer.is_ok_and(|output| output.stdout.trim_ascii() == b"0")
 }
 
-fn install_wasm_target(root: &Path) -> Outcome {
-    let status = Command::new("rustup").current_dir(root).args(["target", "add", WASM_TARGET]).status();
+/// Installs the standard library for a compilation target, unless it is there.
+pub(crate) fn install_target(root: &Path, target: &str) -> Outcome {
+    let status = Command::new("rustup").current_dir(root).args(["target", "add", target]).status();
     if status.is_ok_and(|status| status.success()) {
         Outcome::PASSED
     } else {
-        Outcome::Skipped(format!("rustup target add {WASM_TARGET}"))
+        Outcome::Skipped(format!("rustup target add {target}"))
     }
 }

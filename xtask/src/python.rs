@@ -33,13 +33,18 @@ struct Ready {
 }
 
 pub(crate) fn run(root: &Path) -> Result<Outcome> {
+    run_against(root, &build::program(root, "iris")?)
+}
+
+/// Runs the test with the server in `binary`.
+pub(crate) fn run_against(root: &Path, binary: &Path) -> Result<Outcome> {
     if !process::is_present("python3", "--version") {
         return Ok(Outcome::Skipped("sudo apt-get install --yes python3".to_owned()));
     }
     let mut reading = client(root);
     reading.args(["vectors", VECTORS]);
     let vectors = process::run(reading, SCENARIO_LIMIT)?;
-    let mut server = Server::start(root)?;
+    let mut server = Server::start(binary)?;
     let ready = server.ready()?;
     let first = scenario(root, &server, &ready, "1")?;
     Ok(vectors.and(first).and(scenario(root, &server, &ready, "2")?))
@@ -64,16 +69,15 @@ fn client(root: &Path) -> Command {
 }
 
 impl Server {
-    fn start(root: &Path) -> Result<Self> {
+    fn start(binary: &Path) -> Result<Self> {
         let directory = std::env::temp_dir().join(format!("iris-python-{}", std::process::id()));
-        let binary = build::program(root, "iris")?;
-        let child = Command::new(&binary)
+        let child = Command::new(binary)
             .args(["dev", "--listen", "127.0.0.1:0", "--dir"])
             .arg(&directory)
             .stdout(Stdio::null())
             .spawn()
             .context("cannot start iris dev")?;
-        Ok(Self { binary, directory, child })
+        Ok(Self { binary: binary.to_owned(), directory, child })
     }
 
     #[allow(

@@ -254,7 +254,7 @@ export class Driver {
         },
         closed: () => {
           this.#transport = undefined;
-          if (this.#connecting === connecting) this.#connectFailed('the server cannot be reached');
+          if (this.#connecting === connecting) this.#connectFailed(unreachable(this.#options.url));
           else this.#lost();
         },
       });
@@ -280,6 +280,13 @@ export class Driver {
     this.#transport?.close();
     this.#transport = undefined;
   }
+}
+
+/** Returns the reason for a connection that did not open. Browsers do not tell a page that the server has refused its origin. */
+function unreachable(url: string): string {
+  const page = globalThis.location;
+  if (page === undefined || new URL(url, page.href).host === page.host) return 'the server cannot be reached';
+  return `the server cannot be reached, or refuses this page's origin: ${page.origin} has to be in \`origins\` of its section [web]`;
 }
 
 /** Reads both clocks, in whole milliseconds. */

@@ -2,6 +2,7 @@
 
 import { Database, deleteDatabase, devicesOf } from './database.js';
 import * as old from './deprecated.js';
+import { forgetDeviceName, ownDeviceName } from './device-name.js';
 import { Emitter, type Handler } from './emitter.js';
 import { Encryption, type EncryptionOptions } from './encryption.js';
 import { IrisError } from './error.js';
@@ -69,6 +70,14 @@ export interface Options {
   indexedDB?: IDBFactory;
   locks?: LockManager | null;
   openSocket?: OpenSocket;
+}
+
+/** {@link Options} that may leave the name of the device to the SDK. */
+export interface ConnectOptions extends Omit<Options, 'device' | 'token'> {
+  /** Name of this installation. Without it, the SDK makes one for this user and browser profile, and keeps it. */
+  device?: string | undefined;
+  /** Returns a token that is valid now for this device. Called before each connection. */
+  token: (device: string) => string | Promise<string>;
 }
 
 /** A send in the outbox. */
@@ -161,9 +170,16 @@ export class Iris {
    *
    * The database of an earlier release is converted. One of a newer version is left as it is, and the error is `unsupported`.
    */
-  static async connect(options: Options): Promise<Iris> {
-    await loadMachine(options.wasm);
-    const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options));
+  static connect(options: ConnectOptions): Promise<Iris>;
+  static connect(options: Options): Promise<Iris>;
+  static async connect(given: ConnectOptions): Promise<Iris> {
+    await loadMachine(given.wasm);
+    const factory = given.indexedDB ?? indexedDB;
+    const device = given.device ?? (await ownDeviceName(factory, given.user));
+    // A function like `(seconds = 60) => …` fits `Options`, and must keep its default. Its `length` is 0.
+    const token = given.device === undefined || given.token.length > 0 ? () => given.token(device) : (given as Options).token;
+    const options: Options = { ...given, device, token };
+    const database = await Database.open(factory, options.user, device, locksOf(options));
     if (options.encryption) await database.endPlain();
     return new Iris(options.user, options.device, options, database);
   }
@@ -175,6 +191,7 @@ export class Iris {
   static async forget(user: string, device: string, factory: IDBFactory = indexedDB): Promise<void> {
     const devices = new Set([device, ...(await devicesOf(factory, user))]);
     await Promise.all([...devices].map((name) => deleteDatabase(factory, user, name)));
+    await forgetDeviceName(factory, user);
   }
 
   /**

@@ -1,0 +1,50 @@
+//! Checks what `docs/develop/rust.md` promises to developers outside this repository.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use std::time::Duration;
+
+use anyhow::{Result, ensure};
+
+use crate::outcome::Outcome;
+use crate::{prerequisites, process, python, tools};
+
+const DOCUMENT: &str = "docs/develop/rust.md";
+/// The document's command that installs the program.
+const INSTALL: &str = r#"cargo install --locked --git "$REPOSITORY" iris"#;
+/// Targets for which the Rust SDK has to compile. Each has a section in [`SETTINGS`].
+const OTHER_SYSTEMS: [&str; 2] = ["aarch64-apple-darwin", "x86_64-pc-windows-msvc"];
+const SETTINGS: &str = ".config/other-systems.toml";
+const LIMIT: Duration = Duration::from_secs(1_800);
+
+/// Checks the types of the Rust SDK for macOS and Windows.
+pub(crate) fn other_systems(root: &Path) -> Result<Outcome> {
+    let mut command = tools::cargo(root);
+    command.args(["check", "--quiet", "--locked", "--package", "iris-client", "--config", SETTINGS]);
+    for target in OTHER_SYSTEMS {
+        if let skipped @ Outcome::Skipped(_) = prerequisites::install_target(root, target) {
+            return Ok(skipped);
+        }
+        command.args(["--target", target]);
+    }
+    process::run(command, LIMIT)
+}
+
+/// Installs the program from the last commit with the document's command, and lets the client in Python chat through it.
+/// The build is not optimised, and takes those libraries from the debug build that have the same features there.
+pub(crate) fn install_from_git(root: &Path) -> Result<Outcome> {
+    ensure!(fs::read_to_string(root.join(DOCUMENT))?.contains(INSTALL), "{DOCUMENT} lacks `{INSTALL}`");
+    let target = process::target_directory(root);
+    let place = target.join("installed");
+    let mut command = Command::new("sh");
+    command.args(["-c", &format!("{INSTALL} --debug --force --quiet")]).current_dir(root);
+    command.env("REPOSITORY", format!("file://{}", root.display())).env("CARGO_INSTALL_ROOT", &place);
+    command.env("CARGO_TARGET_DIR", place.join("target")).env("CARGO_BUILD_BUILD_DIR", &target);
+    command.env("CARGO_INCREMENTAL", "0");
+    let installed = process::run(command, LIMIT)?;
+    if installed.is_failed() {
+        return Ok(installed);
+    }
+    Ok(installed.and(python::run_against(root, &place.join("bin/iris"))?))
+}
