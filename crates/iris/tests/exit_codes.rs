@@ -88,7 +88,7 @@ fn refused_command_fails_only_with_the_flag() {
     for refused in [
         &refused_send,
         &json!({"group_leave": {"group": UNKNOWN_GROUP}}),
-        &json!({"history": {"conversation": UNKNOWN_GROUP, "limit": 1}}),
+        &json!({"flag": {"conversation": UNKNOWN_GROUP, "pin": true}}),
         &json!({"device_approve": {"code": "1234"}}),
         &json!({"sned": {}}),
     ] {
@@ -155,7 +155,7 @@ mod long {
         server.stop();
         for (mode, input) in [
             ("--json", json!({"group_create": {"name": "Builds", "members": []}}).to_string()),
-            ("--json", json!({"history": {"conversation": UNKNOWN_GROUP, "limit": 1}}).to_string()),
+            ("--json", json!({"flag": {"conversation": UNKNOWN_GROUP, "pin": true}}).to_string()),
             ("--lines", "/revoke phone".to_owned()),
         ] {
             let ended = pipe(&mut chat(&server, mode), &input);
