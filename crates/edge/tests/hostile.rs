@@ -9,8 +9,8 @@ use iris_protocol::client::ClientEvent;
 use iris_protocol::server::ServerConfig;
 use iris_types::ErrorCode;
 use iris_types::limits::{
-    HANDSHAKE_MS_MAX, HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, IDLE_MS_MAX, LINGER_MS_MAX, LOGIN_MS_MAX,
-    PARTIAL_FRAME_MS_MAX,
+    HANDSHAKE_MS_MAX, HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, IDLE_MS_MAX, LINGER_MS_MAX,
+    LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, PARTIAL_FRAME_MS_MAX,
 };
 use rustls::crypto::aws_lc_rs::default_provider;
 
@@ -238,7 +238,7 @@ fn login_without_an_answer_of_the_core_is_closed_and_detached() {
     world.core.is_silent.store(true, std::sync::atomic::Ordering::SeqCst);
     let mut client = Client::begin(&world, "alice", Versions::ALL);
     world.wait_for("attached", |statistics| statistics.submitted == 1);
-    world.advance(LOGIN_MS_MAX + 1_000);
+    world.advance(LOGIN_ANSWER_MS_MAX + 1_000);
     assert_eq!(client.closed_with(), Some(ErrorCode::TimedOut));
     world.core.wait_for_detach("alice");
 }

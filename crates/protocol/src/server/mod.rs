@@ -8,7 +8,9 @@ mod receive;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_types::limits::{LOGIN_MS_MAX, NONCE_BYTES, OUTPUT_BYTES_MAX, PARTIAL_FRAME_MS_MAX};
+use iris_types::limits::{
+    LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, NONCE_BYTES, OUTPUT_BYTES_MAX, PARTIAL_FRAME_MS_MAX,
+};
 use iris_types::request::{Answer, Attached, Cost, Request, RequestId};
 use iris_types::{DeviceId, ErrorCode, InboxEntry, Monotonic, Offset, Presence, Refusal, Timestamp, Typing};
 
@@ -261,13 +263,15 @@ impl ServerConnection {
             return None;
         }
         let idle = self.last_received_at.plus_millis(u64::from(self.config.limits.idle_ms_max));
-        let login = (self.stage != Stage::Ready).then(|| self.opened_at.plus_millis(LOGIN_MS_MAX));
+        // A client that has sent its login waits for the core, whose commits may be slow.
+        let login_ms = if self.stage == Stage::LoggingIn { LOGIN_ANSWER_MS_MAX } else { LOGIN_MS_MAX };
+        let login = (self.stage != Stage::Ready).then(|| self.opened_at.plus_millis(login_ms));
         let partial = self.partial.begun_at().map(|begun| begun.plus_millis(PARTIAL_FRAME_MS_MAX));
         [Some(idle), login, partial].into_iter().flatten().min()
     }
 
-    /// Closes the connection with `timed_out` if the client takes too long for its login or for the rest of a frame, or
-    /// has sent nothing for too long.
+    /// Closes the connection with `timed_out` if the login or the rest of a frame takes too long, or if the client has
+    /// sent nothing for too long.
     pub fn handle_deadline(&mut self, now: Monotonic) {
         if self.deadline().is_some_and(|deadline| deadline <= now) {
             self.close(ErrorCode::TimedOut);

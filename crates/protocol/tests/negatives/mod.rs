@@ -14,7 +14,8 @@ use iris_protocol::refusal::Refused;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST, ServerConfig, ServerConnection, ServerEvent};
 use iris_protocol::{Capabilities, ClientFrame, DecodeError, ServerFrame, Versions, opcode};
 use iris_types::limits::{
-    LOGIN_MS_MAX, LOGIN_PAYLOAD_BYTES_MAX, OUTPUT_BYTES_MAX, PARTIAL_FRAME_MS_MAX, SOCKET_READ_BYTES,
+    LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, LOGIN_PAYLOAD_BYTES_MAX, OUTPUT_BYTES_MAX, PARTIAL_FRAME_MS_MAX,
+    SOCKET_READ_BYTES,
 };
 use iris_types::request::{
     CursorCheck, HistoryFrom, ListConversations, ReadHistory, RenameDevice, Request, RequestId, RevokeDevice,
@@ -392,14 +393,18 @@ fn long_frame_before_the_login_closes_the_connection() {
 
 #[test]
 fn slow_client_times_out_in_every_state() {
-    for state in [State::Opened, State::Greeted, State::LoggingIn] {
+    for (state, limit_ms) in [
+        (State::Opened, LOGIN_MS_MAX),
+        (State::Greeted, LOGIN_MS_MAX),
+        (State::LoggingIn, LOGIN_ANSWER_MS_MAX),
+    ] {
         let mut server = server_in(state, Versions::ALL);
         // Single bytes do not extend the time for the login.
-        server.receive(&[opcode::PING], NOW.plus_millis(LOGIN_MS_MAX - 1), &mut Vec::new());
-        assert_eq!(server.deadline(), Some(NOW.plus_millis(LOGIN_MS_MAX)));
-        server.handle_deadline(NOW.plus_millis(LOGIN_MS_MAX - 1));
+        server.receive(&[opcode::PING], NOW.plus_millis(limit_ms - 1), &mut Vec::new());
+        assert_eq!(server.deadline(), Some(NOW.plus_millis(limit_ms)));
+        server.handle_deadline(NOW.plus_millis(limit_ms - 1));
         assert!(!server.is_closing());
-        server.handle_deadline(NOW.plus_millis(LOGIN_MS_MAX));
+        server.handle_deadline(NOW.plus_millis(limit_ms));
         assert_eq!(server.closed_with(), Some(ErrorCode::TimedOut));
     }
     let mut server = server_in(State::Ready, Versions::ALL);
