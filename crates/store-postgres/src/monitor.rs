@@ -72,9 +72,9 @@ impl Monitor {
             let is_ahead = |report: &Report| match (&own, &report.history) {
                 (_, None) => false,
                 (Some(own), Some(other)) => own.is_before(other),
-                (None, Some(_)) => report.asked_at > began,
+                (None, Some(_)) => true,
             };
-            if now() - began >= LONG_WAIT && monitor.reports().any(|report| is_ahead(&report)) {
+            if now() - began >= LONG_WAIT && monitor.reports_since(began).any(|report| is_ahead(&report)) {
                 return Err(Failure::InDoubt("no answer, and another server takes writes".to_owned()));
             }
             Ok(None)
@@ -87,7 +87,7 @@ impl Monitor {
         Box::new(move |awaited, began| {
             monitor.ask_all_if_long(began);
             let is_newer = |report: &Report| report.history.as_ref().is_some_and(|it| history.is_before(it));
-            if monitor.reports().any(|report| is_newer(&report)) {
+            if monitor.reports_since(began).any(|report| is_newer(&report)) {
                 return Err(Failure::InDoubt(TAKEN_OVER.to_owned()));
             }
             // No statement is under way in any other wait.
@@ -117,6 +117,12 @@ impl Monitor {
 
     fn reports(&self) -> impl Iterator<Item = Arc<Report>> {
         (0..self.servers.len()).filter_map(|server| self.report(server))
+    }
+
+    /// Returns the reports that were asked for after `began`. An older one may be from a server that was promoted by
+    /// mistake and has been stopped since, and would end every wait before it is renewed.
+    fn reports_since(&self, began: Instant) -> impl Iterator<Item = Arc<Report>> {
+        self.reports().filter(move |report| report.asked_at > began)
     }
 
     fn ask_all_if_long(self: &Arc<Self>, began: Instant) {
@@ -152,7 +158,7 @@ impl Monitor {
         });
         let mut monitored = lock(monitored);
         monitored.is_being_asked = false;
-        // Silence is no reason to give up a statement, so a failure leaves no report.
+        // Silence is no reason to give up a statement, so a failure adds no report.
         if let Ok((report, connection)) = answer {
             monitored.report = Some(Arc::new(report));
             monitored.connection = Some(connection);

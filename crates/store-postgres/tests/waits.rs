@@ -107,6 +107,27 @@ fn wait_ends_when_another_server_has_taken_over() {
 }
 
 #[test]
+fn standby_that_was_promoted_and_then_stopped_ends_no_later_wait() {
+    let primary = PostgresServer::start("");
+    let mut standby = primary.standby("second");
+    let engine = open(config(&[&primary, &standby])).engine();
+    engine.logs.create(LOG).unwrap();
+    primary.query(
+        "CREATE FUNCTION dawdle() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.5); RETURN NEW; END';
+         CREATE TRIGGER dawdle BEFORE INSERT ON iris.chunk FOR EACH ROW EXECUTE FUNCTION dawdle()",
+    );
+    primary.set_standby_names("second");
+    primary.wait_until("SELECT sync_state FROM pg_stat_replication", "sync");
+    assert_eq!(standby.query("SELECT pg_promote()"), "t");
+    let error = engine.logs.resolve(LOG, Position(1), chunk(1)).unwrap_err().to_string();
+    assert!(error.contains("a standby has taken over"), "{error}");
+    standby.kill();
+    primary.set_standby_names("");
+    primary.wait_until(WAITING, "0");
+    assert_eq!(append(&engine, 1), Appended::Committed);
+}
+
+#[test]
 fn reads_and_writes_share_the_only_connection() {
     let server = PostgresServer::start("");
     server.query("CREATE ROLE iris LOGIN; GRANT CREATE ON DATABASE postgres TO iris");
