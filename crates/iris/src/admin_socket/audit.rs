@@ -1,5 +1,6 @@
 //! Entries of the audit log for the commands of `iris admin`.
 
+use std::pin::pin;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
@@ -31,7 +32,7 @@ pub(super) fn refused(refusal: AccountRefusal, text: String) -> anyhow::Error {
 }
 
 /// Runs `command`, which carries out `request`, after its entry is committed. Only urgent commands run without an entry
-/// if none can be written. The others wait longer for it by `allowance`.
+/// if none can be written in time. The others wait longer for it by `allowance`.
 pub(super) async fn run(
     core: &impl Operator,
     request: &AdminRequest,
@@ -40,20 +41,20 @@ pub(super) async fn run(
     command: impl Future<Output = Result<String>>,
 ) -> Result<String> {
     let Some(action) = action(request) else { return command.await };
-    let begun = action.begin(core, None, from);
-    let entry = if is_urgent(request) {
-        tokio::time::timeout(URGENT_ENTRY_TIME_LIMIT, begun).await.ok().and_then(Result::ok)
+    let mut begun = pin!(action.begin(core, None, from));
+    let mut answer = if is_urgent(request) {
+        tokio::time::timeout(URGENT_ENTRY_TIME_LIMIT, begun.as_mut()).await.ok()
     } else {
         let unchanged = "nothing is changed, because the audit log cannot be written";
-        Some(
-            tokio::time::timeout(ENTRY_TIME_LIMIT + allowance, begun)
-                .await
-                .context(unchanged)?
-                .context(unchanged)?,
-        )
+        let answer = tokio::time::timeout(ENTRY_TIME_LIMIT + allowance, begun.as_mut()).await;
+        Some(Ok(answer.context(unchanged)?.context(unchanged)?))
     };
     let result = command.await;
-    let Some(entry) = entry else {
+    if answer.is_none() {
+        // A slow database may still commit the entry. The rest of the allowance was for the command.
+        answer = tokio::time::timeout(allowance / 4, begun).await.ok();
+    }
+    let Some(Ok(entry)) = answer else {
         return result.map(|text| format!("{text}\nwarning: this may be missing from the audit log"));
     };
     let outcome = match &result {
@@ -151,8 +152,11 @@ fn subject(token: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::atomic::{AtomicUsize, Ordering};
+
     use iris_types::{ErrorCode, Refusal, UserId};
     use iris_worker::account::{AccountAnswer, AccountCall};
+    use tokio::sync::Semaphore;
 
     use super::*;
 
@@ -163,6 +167,30 @@ mod tests {
         async fn ask(&self, _: &UserId, _: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
             Err(Refusal::new(ErrorCode::DataCorrupt).into())
         }
+    }
+
+    /// A core that answers only after its semaphore is closed, and counts its answers.
+    struct Slow(Semaphore, AtomicUsize);
+
+    impl Operator for Slow {
+        async fn ask(&self, _: &UserId, _: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+            assert!(self.0.acquire().await.is_err());
+            self.1.fetch_add(1, Ordering::Relaxed);
+            Ok(AccountAnswer::Done { was_known: true })
+        }
+    }
+
+    #[tokio::test]
+    async fn urgent_command_runs_before_its_slow_entry_which_still_gets_the_outcome() {
+        let core = Slow(Semaphore::new(0), AtomicUsize::new(0));
+        let request = AdminRequest::RevokeUser { user: "anna".to_owned() };
+        let command = async {
+            core.0.close();
+            Ok("done".to_owned())
+        };
+        let reply = run(&core, &request, "root", Duration::from_secs(40), command).await.ok();
+        assert_eq!(reply.as_deref(), Some("done"));
+        assert_eq!(core.1.load(Ordering::Relaxed), 2);
     }
 
     #[tokio::test]
@@ -177,7 +205,8 @@ mod tests {
             (of_anna(AccountChange::Resume), false),
             (of_anna(AccountChange::Recover { link: [1; 32] }), false),
         ] {
-            let reply = run(&Damaged, &request, "root", async { Ok("done".to_owned()) }).await.ok();
+            let reply =
+                run(&Damaged, &request, "root", Duration::ZERO, async { Ok("done".to_owned()) }).await.ok();
             let expected = goes_on.then_some("done\nwarning: this may be missing from the audit log");
             assert_eq!(reply.as_deref(), expected);
         }
