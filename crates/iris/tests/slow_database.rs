@@ -38,10 +38,11 @@ mod long {
     use std::time::{Duration, Instant};
 
     use iris_testkit::relay::Relay;
-    use iris_types::limits::DATABASE_CONNECTIONS_MAX;
+    use iris_types::limits::{ANSWER_MS_MAX, DATABASE_CONNECTIONS_MAX, RETRY_CAP_MS};
     use serde_json::json;
 
     use super::*;
+    use crate::support::PATIENCE;
 
     fn admin(node: &Node, words: &str) {
         let (code, _, errors) =
@@ -60,6 +61,9 @@ mod long {
         let mut alice = guide.chat(&nodes[0], "alice", &[]);
         let mut bob = guide.chat(&nodes[1], "bob", &[]);
         alice.ask("send", json!({"to": "bob", "text": "first"}), "sent");
+        // A message to another core waits for several commits in a row. Clients give a request up after this time.
+        alice.patience = Duration::from_millis(ANSWER_MS_MAX);
+        bob.patience = alice.patience;
         let mut expected = vec!["first".to_owned()];
         // The last step is a sudden one.
         for (round, delay_ms) in [500, 1_500, 0, 5_000].into_iter().enumerate() {
@@ -110,6 +114,9 @@ mod long {
         }
         advice(&doctor(&node).1, "database", "start a standby");
         guide.standby.restart();
+        // The clients have backed off meanwhile.
+        alice.patience = Duration::from_millis(RETRY_CAP_MS) + PATIENCE;
+        bob.patience = alice.patience;
         alice.wait_until("sent", |sent| sent["ref"] == "held");
         bob.wait_for_text("meanwhile");
         assert_eq!(bob.texts(), ["before", "meanwhile"]);
