@@ -34,19 +34,30 @@ pub(crate) struct Credentials {
     secrets: RwLock<Secrets>,
 }
 
-/// The token secret, and its untrimmed form if there is one: see [`read_untrimmed_token_secret`].
+/// The token secret in both forms that a file with a byte order mark or stray spaces has.
 #[derive(Clone)]
 struct Secrets {
+    /// All bytes of the file. Nodes of release 0.2 know only this form, and share tokens and challenges with this node.
     signing: Arc<TokenSecret>,
-    untrimmed: Option<Arc<TokenSecret>>,
+    /// The form that a clean copy of the file has, if that differs.
+    trimmed: Option<Arc<TokenSecret>>,
 }
+
+/// Fault of a token secret for which [`read_untrimmed_token_secret`] finds a second form.
+pub(crate) const UNTRIMMED_SECRET: &str = "has a byte order mark, stray spaces or typographic dashes";
 
 impl Secrets {
     fn read(file: &Path) -> Result<Self> {
-        Ok(Self {
-            signing: Arc::new(read_token_secret(file)?),
-            untrimmed: read_untrimmed_token_secret(file).map(Arc::new),
-        })
+        let trimmed = Arc::new(read_token_secret(file)?);
+        let Some(untrimmed) = read_untrimmed_token_secret(file) else {
+            return Ok(Self { signing: trimmed, trimmed: None });
+        };
+        tracing::warn!(
+            "the token secret {} {UNTRIMMED_SECRET}, so nodes with a clean copy refuse the tokens that this one signs\n  \
+             give all nodes the same file",
+            file.display()
+        );
+        Ok(Self { signing: Arc::new(untrimmed), trimmed: Some(trimmed) })
     }
 }
 
@@ -191,15 +202,15 @@ impl Credentials {
         Arc::clone(&self.secrets.read().unwrap_or_else(PoisonError::into_inner).signing)
     }
 
-    /// Calls `check` with the secret, and with its untrimmed form if the token is not signed with the first.
+    /// Calls `check` with the secret, and with its trimmed form if the token is not signed with the first.
     pub(crate) fn check_token<T>(
         &self,
         check: impl Fn(&TokenSecret) -> Result<T, TokenError>,
     ) -> Result<T, TokenError> {
-        let Secrets { signing, untrimmed } =
+        let Secrets { signing, trimmed } =
             self.secrets.read().unwrap_or_else(PoisonError::into_inner).clone();
-        match (check(&signing), untrimmed) {
-            (Err(TokenError::Signature), Some(untrimmed)) => check(&untrimmed),
+        match (check(&signing), trimmed) {
+            (Err(TokenError::Signature), Some(trimmed)) => check(&trimmed),
             (checked, _) => checked,
         }
     }
@@ -366,4 +377,22 @@ pub(crate) fn read_identity(cluster: &Cluster, roles: &[NodeRole]) -> Result<(Id
         );
     }
     Ok((identity, Validity::of_pem(chain.as_bytes())))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use super::*;
+
+    #[test]
+    fn server_signs_with_the_secret_as_earlier_releases_read_it() {
+        const SAVED: &str = "0123456789abcdefghijklmnopqrstuv ";
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("secret");
+        iris_server_files::write_private(&file, SAVED.as_bytes()).unwrap();
+        let secrets = Secrets::read(&file).unwrap();
+        let key_of = |text: &str| *TokenSecret::new(text.as_bytes()).unwrap().web_push_key();
+        assert_eq!(*secrets.signing.web_push_key(), key_of(SAVED));
+        assert_eq!(*secrets.trimmed.unwrap().web_push_key(), key_of(SAVED.trim()));
+    }
 }

@@ -3,12 +3,14 @@
 use std::path::Path;
 
 use anyhow::{Result, bail};
-use iris_server_files::{DevFiles, hexadecimal, random, read_token_secret};
+use iris_console::print_error;
+use iris_server_files::{DevFiles, hexadecimal, random, read_token_secret, read_untrimmed_token_secret};
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 use iris_types::{DeviceId, UserId};
 
 use crate::cli::Token;
 use crate::clock::wall;
+use crate::credentials::UNTRIMMED_SECRET;
 
 pub(crate) fn run(arguments: &Token) -> Result<()> {
     if !(1..=TOKEN_LIFETIME_S_MAX).contains(&arguments.seconds) {
@@ -19,6 +21,13 @@ pub(crate) fn run(arguments: &Token) -> Result<()> {
         None => DevFiles::new(&arguments.dir)?.secret(),
     };
     let token = mint(&file, &arguments.user, arguments.device.as_ref(), arguments.seconds)?;
+    if read_untrimmed_token_secret(&file).is_some() {
+        print_error!(
+            "iris: warning: {} {UNTRIMMED_SECRET}. The token is signed without them, which a server of release 0.2 with \
+             this file refuses",
+            file.display()
+        );
+    }
     Ok(iris_console::print(format_args!("{token}\n"))?)
 }
 

@@ -213,6 +213,8 @@ fn keys_certificates_and_tokens_work_however_they_were_saved() {
         assert_eq!((readiness(&server), server.doctor().0), ("ready\n".to_owned(), Some(0)));
     }
 
+    server.wait_for_log("has a byte order mark, stray spaces", 3);
+
     // A login service that signs with all bytes of the file, as earlier releases did, stays accepted.
     let whole = iris_edge::TokenSecret::new(&fs::read(path("tokens.secret")).unwrap()).unwrap();
     let now = iris_edge::Clock::now(&iris_edge::SystemClock::new()).wall;
