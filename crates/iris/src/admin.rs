@@ -16,7 +16,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::DevFiles;
-use iris_types::{DeviceId, UserId};
+use iris_types::{DeviceId, UserId, pasted};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::accounts::invite_first_owner;
@@ -161,7 +161,9 @@ fn revocation(user: Option<&UserId>, device: Option<&DeviceId>, token: Option<&s
             AdminRequest::RevokeDevice { user: user.to_string(), device: device.to_string() }
         }
         (Some(user), None, _) => AdminRequest::RevokeUser { user: user.to_string() },
-        (None, _, Some(token)) => AdminRequest::RevokeToken { token: token.to_owned() },
+        (None, _, Some(token)) => {
+            AdminRequest::RevokeToken { token: pasted::word(token.as_bytes())?.as_str().to_owned() }
+        }
         (None, _, None) => bail!("give --user or --token"),
     })
 }

@@ -223,4 +223,9 @@ fn keys_certificates_and_tokens_work_however_they_were_saved() {
     fs::write(path("token"), iris_edge::token::mint(&whole, &user, Some(&device), now, 60, "x").unwrap())
         .unwrap();
     log_in(&server);
+
+    let pasted = format!("\u{feff}{} \r", fs::read_to_string(path("token")).unwrap());
+    let (code, _, errors) =
+        run(iris().args(["admin", "revoke", "--token", &pasted, "--config", &path("iris.toml")]));
+    assert_eq!(code, Some(0), "{errors}");
 }
