@@ -144,6 +144,23 @@ fn server_without_a_name_warns_of_a_certificate_with_other_names() {
 }
 
 #[test]
+fn certificate_of_a_new_intermediate_authority_is_reported_until_the_file_has_the_chain() {
+    let folder = tempfile::tempdir().unwrap();
+    let (mut server, root, intermediate) = named(&folder);
+    install(&server, &root.issue(|_| {}));
+    server.start();
+    install(&server, &intermediate.issue(|_| {}));
+    server.signal(Signal::HUP);
+    server.wait_for_log("the certificate is now signed by CN=intermediate", 1);
+    assert!(server.first_page().is_none() && readiness(&server).contains("put the whole chain"));
+    install(&server, &intermediate.issue_chain(|_| {}));
+    server.signal(Signal::HUP);
+    server.wait_for_log("new connections get the certificate", 2);
+    assert!(server.first_page().is_some());
+    assert_eq!(readiness(&server), "ready\n");
+}
+
+#[test]
 fn key_and_chain_may_be_in_one_file_in_any_order_but_need_no_passphrase() {
     let folder = tempfile::tempdir().unwrap();
     let (mut server, root, intermediate) = named(&folder);

@@ -69,7 +69,7 @@ impl Chain {
 
     pub(crate) fn to_pem(&self) -> String {
         let mut text = String::new();
-        for der in [&self.own].into_iter().chain(&self.issuer).chain(&self.others) {
+        for der in self.all() {
             let body = BASE64_STANDARD.encode(der);
             // Writing to a string cannot fail.
             let _ = writeln!(text, "-----BEGIN CERTIFICATE-----\n{body}\n-----END CERTIFICATE-----");
@@ -156,11 +156,36 @@ impl Chain {
         })
     }
 
+    /// Warns if the chain leads to none of the authorities that `former` names, and to no public one. Either an
+    /// intermediate certificate is missing, or clients have to trust a new authority.
+    pub(crate) fn unknown_signer(&self, former: &Self) -> Option<Problem> {
+        let known = former.signers();
+        if self.signers().iter().any(|signer| known.contains(signer)) || self.is_trusted_by_system() {
+            return None; // Clients that trusted the former chain probably trust this one.
+        }
+        let text = format!(
+            "the certificate is now signed by {}, so clients that trust only the former authority refuse it",
+            parse(&self.own)?.issuer()
+        );
+        let remedy = "put the whole chain into the file, then send the server SIGHUP. If the change is meant, restart \
+                      the server";
+        Some(Problem::warning(Subject::Certificate, &text, remedy))
+    }
+
     /// Returns a problem if the intermediate certificate is not valid, or ends soon and before the server's own.
     pub(crate) fn intermediate_problem(&self, now: Timestamp) -> Option<Problem> {
         let validity = Validity::of_der(self.intermediate()?.as_raw())?;
         let is_limiting = now < validity.begins_at || validity.ends_at < self.validity()?.ends_at;
         validity.as_problem("the intermediate certificate", COMPLETE, now).filter(|_| is_limiting)
+    }
+
+    fn all(&self) -> impl Iterator<Item = &CertificateDer<'static>> {
+        [&self.own].into_iter().chain(&self.issuer).chain(&self.others)
+    }
+
+    /// Returns the encoded name of the signer of each certificate.
+    fn signers(&self) -> Vec<Vec<u8>> {
+        self.all().filter_map(|der| Some(parse(der)?.issuer().as_raw().to_vec())).collect()
     }
 
     /// Returns the issuer, unless it is a root. Clients use their own copy of that.
@@ -178,7 +203,7 @@ impl Chain {
     fn refusal(&self) -> Option<String> {
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(self.issuer.clone());
-        match self.verify(&roots).err()? {
+        match self.verify(&roots, &[]).err()? {
             Error::InvalidCertificate(CertificateError::UnknownIssuer) => None,
             Error::InvalidCertificate(
                 CertificateError::InvalidPurpose | CertificateError::InvalidPurposeContext { .. },
@@ -193,18 +218,19 @@ impl Chain {
     fn is_trusted_by_system(&self) -> bool {
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
-        self.verify(&roots).is_ok()
+        let intermediates: Vec<_> = self.all().skip(1).cloned().collect();
+        self.verify(&roots, &intermediates).is_ok()
     }
 
     /// Verifies the certificate at the beginning of its validity, because dates are checked apart.
-    fn verify(&self, roots: &RootCertStore) -> Result<(), Error> {
+    fn verify(&self, roots: &RootCertStore, intermediates: &[CertificateDer<'_>]) -> Result<(), Error> {
         let at = Duration::from_millis(self.validity().map_or(0, |validity| validity.begins_at.0));
         let algorithms = rustls::crypto::aws_lc_rs::default_provider().signature_verification_algorithms;
         let own = ParsedCertificate::try_from(&self.own)?;
         verify_server_cert_signed_by_trust_anchor(
             &own,
             roots,
-            &[],
+            intermediates,
             UnixTime::since_unix_epoch(at),
             algorithms.all,
         )

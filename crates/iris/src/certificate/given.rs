@@ -14,8 +14,8 @@ pub(crate) struct GivenCertificate {
     chain: Chain,
     /// The name for which clients ask, if it is known.
     name: Option<String>,
-    /// Names of the certificate with which the server has started.
-    first_names: Vec<String>,
+    /// The chain with which the server has started.
+    first: Chain,
     defect: Option<Problem>,
 }
 
@@ -27,7 +27,7 @@ pub(crate) fn expected_name(config: &Config) -> Option<String> {
 
 impl GivenCertificate {
     pub(crate) fn new(chain: Chain, name: Option<String>) -> Self {
-        Self { defect: chain.defect(name.as_deref()), first_names: chain.names(), chain, name }
+        Self { defect: chain.defect(name.as_deref()), first: chain.clone(), chain, name }
     }
 
     /// Returns the state with the certificate `chain` in the place of this one.
@@ -37,9 +37,9 @@ impl GivenCertificate {
     pub(crate) fn replaced_by(&self, chain: Chain, now: Timestamp) -> Result<Self, Problem> {
         let defect = chain.defect(self.name.as_deref());
         let lost = chain.lost_intermediate(&self.chain);
-        let defect =
-            [lost, defect, self.lost_names(&chain)].into_iter().flatten().min_by_key(|one| one.severity);
-        let next = Self { chain, name: self.name.clone(), first_names: self.first_names.clone(), defect };
+        let found = [lost, defect, self.lost_names(&chain), chain.unknown_signer(&self.first)];
+        let defect = found.into_iter().flatten().min_by_key(|one| one.severity);
+        let next = Self { chain, name: self.name.clone(), first: self.first.clone(), defect };
         match next.refusal(now) {
             Some(refusal) if self.refusal(now).is_none() => Err(refusal),
             _ => Ok(next),
@@ -63,12 +63,13 @@ impl GivenCertificate {
     /// Warns if a server without a name gets the certificate of other names. That is a mistake unless the server moves.
     fn lost_names(&self, chain: &Chain) -> Option<Problem> {
         let names = chain.names();
-        let keeps_one = self.first_names.iter().any(|name| names.contains(name) || chain.has_name(name));
-        (self.name.is_none() && !self.first_names.is_empty() && !keeps_one).then(|| {
+        let first_names = self.first.names();
+        let keeps_one = first_names.iter().any(|name| names.contains(name) || chain.has_name(name));
+        (self.name.is_none() && !first_names.is_empty() && !keeps_one).then(|| {
             let text = format!(
                 "the certificate is now for {}, so clients that use the name {} refuse it",
                 names.join(", "),
-                self.first_names.join(" or ")
+                first_names.join(" or ")
             );
             let remedy = "put the right one back, then send the server SIGHUP. If the change is meant, restart the server";
             Problem::warning(Subject::Certificate, &text, remedy)
