@@ -162,6 +162,8 @@ mod long {
         eu.wait_until_ready();
         spare.wait_for_log("the copy follows its region", 1);
         let [in_eu, in_us] = [&eu, &us].map(|node| *node.addresses.last().unwrap());
+        spare.signal(Signal::HUP);
+        spare.wait_for_log("new connections get the node certificate", 1);
         let of_spare = pages_in(&spare.log());
         assert_eq!(wait_for_readiness(of_spare, |text| text.starts_with("standing by")), 503);
         wait_for_readiness(in_us, |text| text == "ready\n");

@@ -10,6 +10,7 @@ use iris_peer::{CoreSender, Node, Versions};
 use iris_server_files::random;
 use iris_store_postgres::{StandbyServer, StandbyState};
 use iris_types::limits::{COPY_BEHIND_MS_MAX, STANDBY_LOOK_MS};
+use tokio::signal::unix::{SignalKind, signal};
 
 use super::cluster::node_in;
 use super::{clock_of_the_core, operators, systemd};
@@ -22,7 +23,7 @@ use crate::storage::database;
 use crate::version::THIS_BUILD;
 
 /// Returns when this process may serve. If it is configured to take its region over, that is after the loss of the region,
-/// or after an operator has promoted the copy. Nothing is written before, so a signal may end the process.
+/// or after an operator has promoted the copy. Nothing is written before, so SIGINT and SIGTERM may end the process.
 pub(super) fn wait_for_loss(config: &Config) -> Result<()> {
     let Some(postgres) = config.storage.postgres.as_ref().filter(|_| config.role.has_core()) else {
         return Ok(()); // There is no database.
@@ -30,6 +31,8 @@ pub(super) fn wait_for_loss(config: &Config) -> Result<()> {
     let Some(seconds) = postgres.take_over_after_seconds else { return Ok(()) }; // This is an ordinary core.
     let mut standby = Standby::start(config, database::standby(postgres)?, seconds)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let credentials = Arc::clone(&standby.health.credentials);
+    let mut hang_up = runtime.block_on(async { signal(SignalKind::hangup()) })?;
     match runtime.block_on(operators::serve_pages(&standby.health)) {
         Ok(address) => tracing::info!("health of this standby core at http://{address}/readyz"),
         // The address may be free by the time of the loss.
@@ -41,13 +44,21 @@ pub(super) fn wait_for_loss(config: &Config) -> Result<()> {
         clippy::disallowed_methods,
         reason = "the looks wait for the database, and the pages must answer meanwhile"
     )]
-    let looks = runtime.spawn_blocking(move || {
+    let mut looks = runtime.spawn_blocking(move || {
         while !standby.look()? {
             std::thread::park_timeout(Duration::from_millis(STANDBY_LOOK_MS));
         }
         anyhow::Ok(())
     });
-    let ended = runtime.block_on(looks);
+    let ended = runtime.block_on(async {
+        loop {
+            tokio::select! {
+                biased;
+                ended = &mut looks => break ended,
+                _ = hang_up.recv() => credentials.reload(),
+            }
+        }
+    });
     // This frees the address of the pages. A name lookup cannot be cancelled, and must not delay the takeover.
     runtime.shutdown_background();
     ended??;
