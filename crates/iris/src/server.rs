@@ -12,7 +12,7 @@ mod standby;
 mod systemd;
 
 use std::net::SocketAddr;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Result, bail};
@@ -35,6 +35,7 @@ use crate::credentials::Credentials;
 use crate::data_turn::DataTurn;
 use crate::dev::PlainWeb;
 use crate::health::Health;
+use crate::notifications::Outcomes;
 use crate::renewal::Renewal;
 use crate::status::{Phase, Status};
 use crate::storage::{Storage, witness};
@@ -125,18 +126,8 @@ async fn serve(
     let mut links =
         node.map(|node| node.link(config, own, inboxes.queues())).transpose()?.unwrap_or_default();
 
-    let (edge, data) = (Arc::new(OnceLock::<Edge>::new()), core.zip(storage.as_ref()));
-    let health = Arc::new(Health {
-        config: Arc::new(config.clone()),
-        node: links.node.clone(),
-        status: Arc::clone(&status),
-        credentials: Arc::clone(&credentials),
-        links: links.edge.clone(),
-        cores: parts.to_vec(),
-        edge: Arc::clone(&edge),
-        notifications,
-        files: storage.as_ref().and_then(Storage::local).cloned(),
-    });
+    let data = core.zip(storage.as_ref());
+    let health = health_of(config, &status, &credentials, &links, parts, storage.as_ref(), notifications);
     let admin_address = operators::serve(config, &health, own.zip(storage.as_ref()), &recorder).await?;
     drop(turn);
     if !is_ready((core.is_some(), &links), &mut reported, &mut signals, &credentials).await? {
@@ -145,7 +136,7 @@ async fn serve(
     let store = storage.as_ref();
     let start = |to| edge::start(config, plain, store, (&health, connections_max), inboxes, (to, on_failure));
     let started = link_to_cores(core, &links).filter(|_| config.role.has_edge()).map(start).transpose()?;
-    let (edge, api) = started.map(|(started, api)| (edge.get_or_init(|| started), api)).unzip();
+    let (edge, api) = started.map(|(started, api)| (health.edge.get_or_init(|| started), api)).unzip();
     let addresses = Serving::of(config, edge, &links, admin_address);
     // This comes before the start of the maintenance thread, which may change to read-only mode at once.
     status.enter(Phase::Serving);
@@ -167,6 +158,29 @@ async fn serve(
     edge.into_iter().for_each(edge::log_refusals);
     tracing::info!("stopped");
     Ok(())
+}
+
+/// Returns the sources of the pages for operators. The edge is added once it has started.
+fn health_of(
+    config: &Config,
+    status: &Arc<Status>,
+    credentials: &Arc<Credentials>,
+    links: &Links,
+    parts: &[Arc<Core>],
+    storage: Option<&Storage>,
+    notifications: Option<Arc<Outcomes>>,
+) -> Arc<Health> {
+    Arc::new(Health {
+        config: Arc::new(config.clone()),
+        node: links.node.clone(),
+        status: Arc::clone(status),
+        credentials: Arc::clone(credentials),
+        links: links.edge.clone(),
+        cores: parts.to_vec(),
+        edge: Arc::default(),
+        notifications,
+        files: storage.and_then(Storage::local).cloned(),
+    })
 }
 
 /// Returns the way from this process's edge to the cores: the links of a cluster, or else its own core.

@@ -4,6 +4,14 @@
 use std::fmt;
 use std::path::PathBuf;
 
+use crate::certificate::RENEW;
+
+const SEE_SCHEDULE: &str =
+    "a running server does this by itself; if it fails, its log says why and what helps";
+const SEE_RENEWAL: &str = "a running server gets one by itself; if that fails, its log says why: remove the cause, then send it SIGHUP";
+const KEEP_FORMER_ADDRESS: &str = "keep the former address working, and ask them to open it, to follow its steps to the \
+                                   new one, and then to sign out there";
+
 /// An action that removes the cause of a finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Advice {
@@ -171,13 +179,11 @@ impl fmt::Display for Advice {
             }
             Self::SetMasterKey { variable } => write!(f, "set {variable} to the master key from your copy"),
             Self::MendFile => f.write_str("mend the file or its permissions"),
-            Self::RenewCertificate => f.write_str("renew it, then send the server SIGHUP"),
+            Self::RenewCertificate => f.write_str(RENEW),
             Self::Reload => f.write_str("send the server SIGHUP, so that it reads the file"),
             Self::MakeBackupDirectory => f.write_str("mount its disk, or make it for the user of the server"),
-            Self::SeeSchedule => f.write_str(
-                "a running server does this by itself; if it fails, its log says why and what helps",
-            ),
-            Self::SeeRenewal => f.write_str("a running server gets one by itself; if that fails, its log says why: remove the cause, then send it SIGHUP"),
+            Self::SeeSchedule => f.write_str(SEE_SCHEDULE),
+            Self::SeeRenewal => f.write_str(SEE_RENEWAL),
             Self::RenewNodeCertificate { file } => write!(
                 f,
                 "run `iris admin certs renew`, copy the new certificate to {}, then send the server SIGHUP",
@@ -195,10 +201,7 @@ impl fmt::Display for Advice {
             Self::VerifyDatabase => {
                 f.write_str("run `pg_amcheck --install-missing` on the database as its superuser")
             }
-            Self::KeepFormerAddress => f.write_str(
-                "keep the former address working, and ask them to open it, to follow its steps to the new one, and \
-                 then to sign out there",
-            ),
+            Self::KeepFormerAddress => f.write_str(KEEP_FORMER_ADDRESS),
             Self::StopServer => f.write_str("stop the server to verify its data"),
             Self::StartServer => f.write_str("start the server: it repairs this by itself"),
             Self::RepairRuns(server) => f.write_str(&server.repair_runs()),
