@@ -164,6 +164,15 @@ describe('notifications', { concurrency: true }, () => {
     assert.deepEqual([out.received.length, refused.received.map(({ content }) => content.unread)], [1, [1, 2]]);
   });
 
+  test('go by the status of an answer whose body is cut short', LIMIT, async () => {
+    const sessions = await world.join('lena', 'taken', 'gone');
+    const [taken, gone] = await Promise.all(sessions.map((session) => world.subscribe(session)));
+    const headers = { 'Content-Length': '9', Connection: 'close' };
+    Object.assign(taken, { status: 201, headers });
+    Object.assign(gone, { status: 410, headers });
+    assert.deepEqual(await world.results(sessions[0]), { taken: 'sent', gone: 'gone' });
+  });
+
   test('reach a service with TLS 1.2 through a proxy, with the configured contact', LIMIT, async (t) => {
     const tunnels = [];
     const proxy = createServer().on('connect', ({ url }, near) => {

@@ -9,7 +9,7 @@ use std::time::UNIX_EPOCH;
 
 use anyhow::{Context, Result, anyhow};
 use bytes::Bytes;
-use http_body_util::{BodyExt as _, Limited};
+use http_body_util::{BodyExt as _, Collected, Limited};
 use hyper::body::Body;
 use hyper::header::{DATE, HOST, HeaderMap, HeaderValue, RETRY_AFTER};
 use hyper::{Request, Response, Uri};
@@ -54,14 +54,14 @@ pub(crate) fn connector(authorities: Authorities) -> Option<TlsConnector> {
     Some(Arc::new(config).into())
 }
 
-/// Sends a request with an absolute URL over `socket`, and returns the answer if its body has at most `bytes_max` bytes.
-/// The caller has to limit the time. Errors name the host, but not the path.
+/// Sends a request with an absolute URL over `socket`, and returns the answer. Its body is an error if it is cut short or
+/// has more than `bytes_max` bytes. The caller has to limit the time. Errors name the host, but not the path.
 pub(crate) async fn exchange(
     tls: &TlsConnector,
     socket: impl Stream,
     mut request: Request<impl Body<Data: Send, Error: std::error::Error + Send + Sync> + 'static>,
     bytes_max: usize,
-) -> Result<Response<Bytes>> {
+) -> Result<Response<Result<Bytes>>> {
     let url = request.uri().clone();
     let authority = url.authority().context("the URL has no host")?;
     let stream = secure(tls, socket, &url).await?;
@@ -70,8 +70,8 @@ pub(crate) async fn exchange(
     let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await?;
     let mut answer = pin!(async {
         let (parts, body) = sender.send_request(request).await?.into_parts();
-        let body = Limited::new(body, bytes_max).collect().await.map_err(|error| anyhow!(error))?;
-        Ok(Response::from_parts(parts, body.to_bytes()))
+        let body = Limited::new(body, bytes_max).collect().await.map_err(|error| anyhow!(error));
+        Ok(Response::from_parts(parts, body.map(Collected::to_bytes)))
     });
     tokio::select! {
         answer = &mut answer => answer,

@@ -160,7 +160,8 @@ impl Sender {
         let request = Box::pin(self.request(notification, &endpoint, Arc::new(turn)));
         let answer = timeout(Duration::from_millis(WEB_PUSH_REQUEST_MS_MAX), request).await;
         match answer.unwrap_or_else(|_| Err(anyhow!("no answer in time"))) {
-            Ok(Some(answer)) => Report::of_answer(&answer, &endpoint),
+            // The body only explains the status, which counts without it, too.
+            Ok(Some(answer)) => Report::of_answer(&answer.map(Result::unwrap_or_default), &endpoint),
             Ok(None) => {
                 let reason = "a private address or a port other than 443, and not in `own_services`";
                 failed(Outcome::NotAllowed, reason, Retry::Never)
@@ -191,7 +192,7 @@ impl Sender {
         notification: &Notification,
         endpoint: &Endpoint,
         turn: Arc<Turn>,
-    ) -> Result<Option<Response<Bytes>>> {
+    ) -> Result<Option<Response<Result<Bytes>>>> {
         let is_own = self.config.own_services.iter().any(|service| endpoint.is_at(service));
         if !is_own && !endpoint.has_usual_port() {
             return Ok(None);

@@ -51,7 +51,8 @@ impl Https {
         {
             self.asked_pause_ms.fetch_max(pause_ms, Ordering::Relaxed);
         }
-        Ok(answer)
+        let (parts, body) = answer.into_parts();
+        Ok(Response::from_parts(parts, body?))
     }
 }
 
@@ -70,7 +71,10 @@ impl HttpClient for Https {
     }
 }
 
-async fn exchange(tls: &TlsConnector, request: Request<BodyWrapper<Bytes>>) -> Result<Response<Bytes>> {
+async fn exchange(
+    tls: &TlsConnector,
+    request: Request<BodyWrapper<Bytes>>,
+) -> Result<Response<Result<Bytes>>> {
     let url = request.uri().clone();
     ensure!(url.scheme_str() == Some("https"), "{url} is no address of HTTPS");
     if let Some(proxy) = Proxy::for_target(&url)? {
