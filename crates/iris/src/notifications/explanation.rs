@@ -19,15 +19,19 @@ pub(super) fn of_refusal(answer: &Response<Bytes>, endpoint: &Uri) -> String {
     let printable: String =
         bytes.iter().map(|byte| if byte.is_ascii_graphic() { char::from(*byte) } else { ' ' }).collect();
     let path = endpoint.path_and_query().map_or("", |path| path.as_str());
+    let line = printable.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut text = String::new();
-    for piece in printable.split_inclusive(is_separator) {
+    for piece in line.split_inclusive(is_separator) {
+        // Each word is compared with the whole path, which would take long for all of a large body.
+        if text.len() >= WEB_PUSH_REASON_CHARACTERS_MAX {
+            break;
+        }
         let word = piece.trim_end_matches(is_separator);
         let is_secret = word.len() >= SECRET_LENGTH
             || word.len() >= PATH_WORD_LENGTH && path.split(is_separator).any(|part| part == word);
         text += if is_secret { "..." } else { word };
         text += &piece[word.len()..];
     }
-    let mut text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     text.truncate(WEB_PUSH_REASON_CHARACTERS_MAX);
     let colon = if text.is_empty() { "" } else { ": " };
     format!("status {}{colon}{text}", answer.status())
