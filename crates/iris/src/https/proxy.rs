@@ -42,6 +42,11 @@ impl Proxy {
             found.filter(|found| matches!(found.uri().scheme_str(), Some("http" | "https"))).context(
                 "HTTPS_PROXY has to be http://HOST:PORT or https://HOST:PORT, optionally with USER:PASSWORD@",
             )?;
+        // Such a character ends the password early, and the parser then takes a part of it for the proxy's address.
+        ensure!(
+            proxy.matches('@').count() == usize::from(found.basic_auth().is_some()),
+            "in the user and password of HTTPS_PROXY, write # as %23, / as %2F, ? as %3F and @ as %40"
+        );
         Ok(Some(Self { url: found.uri().clone(), authorization: found.basic_auth().cloned() }))
     }
 
@@ -136,7 +141,13 @@ mod tests {
         let proxy = choose("http://anna:a%40b@proxy:3128/").unwrap().unwrap();
         assert_eq!(proxy.url, "http://proxy:3128/");
         assert_eq!(proxy.authorization.unwrap(), "Basic YW5uYTphQGI=");
-        for wrong in ["socks5://anna:secret@proxy:1080", "http://anna:secret word@proxy"] {
+        for wrong in [
+            "socks5://anna:secret@proxy:1080",
+            "http://anna:secret word@proxy",
+            "http://anna:secret#1@proxy",
+            "http://anna:12/secret@proxy",
+            "http://anna:a@secret@proxy",
+        ] {
             let error = format!("{:#}", choose(wrong).err().unwrap());
             assert!(error.contains("HTTPS_PROXY") && !error.contains("secret"), "{error}");
         }
