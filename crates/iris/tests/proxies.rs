@@ -97,7 +97,11 @@ fn is_let_in(server: &Configured, from: Ipv4Addr, to: SocketAddr) -> bool {
 
 fn get(server: &Configured, from: Ipv4Addr, to: SocketAddr, host: &str) -> String {
     let mut stream = secure(server, connect(from, to)).unwrap();
-    write!(stream, "GET / HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n").unwrap();
+    // Other sites of a domain may set this many bytes of cookies.
+    let cookie = "a".repeat(12_000);
+    let request =
+        format!("GET / HTTP/1.1\r\nHost: {host}\r\nCookie: other={cookie}\r\nConnection: close\r\n\r\n");
+    stream.write_all(request.as_bytes()).unwrap();
     let mut bytes = Vec::new();
     // A proxy may close the connection without the final message of TLS.
     let _ = stream.read_to_end(&mut bytes);
