@@ -148,7 +148,7 @@ describe('notifications', { concurrency: true }, () => {
   test('are repeated when a busy service asks for it, unless the device has signed out', LIMIT, async () => {
     const sessions = await world.join('jana', 'busy', 'out', 'refused', 'failing');
     const [busy, out, refused, failing] = await Promise.all(sessions.map((session) => world.subscribe(session)));
-    Object.assign(busy, { status: 429, headers: { 'Retry-After': '8' } });
+    Object.assign(busy, { status: 429, headers: { 'Retry-After': '12' } });
     Object.assign(out, { status: 503, headers: { 'Retry-After': '6' } });
     refused.status = 400;
     failing.status = 502;
@@ -160,7 +160,7 @@ describe('notifications', { concurrency: true }, () => {
     busy.status = 201;
     await send(sender, { to: 'jana' });
     const second = await busy.next();
-    assert.deepEqual([second.content.unread, second.at - first.at >= 8_000], [2, true]);
+    assert.deepEqual([second.content.unread, second.at - first.at >= 12_000], [2, true]);
     assert.deepEqual([out.received.length, refused.received.map(({ content }) => content.unread)], [1, [1, 2]]);
   });
 
@@ -181,7 +181,7 @@ describe('notifications', { concurrency: true }, () => {
       pipeline(near, connectTo(own.service.port, '127.0.0.1'), near, () => undefined);
     });
     await once(proxy.listen(0, '127.0.0.1'), 'listening');
-    const environment = { https_proxy: '', HTTPS_PROXY: `127.0.0.1:${proxy.address().port}`, no_proxy: 'example.org' };
+    const environment = { HTTPS_PROXY: `127.0.0.1:${proxy.address().port}`, no_proxy: 'example.org' };
     const own = await World.start({ environment, maxVersion: 'TLSv1.2', settings: 'contact = "mailto:it@example.org"' });
     t.after(() => own.stop().then(() => proxy.close()));
     const [phone, local] = await own.join('karl', 'phone', 'local');

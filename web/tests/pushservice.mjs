@@ -33,7 +33,8 @@ export class PushService {
     const own = `own_services = ["127.0.0.1:${this.port}"]\nca_file = "${file('ca.pem')}"`;
     writeFileSync(file('overrides.toml'), `[notifications]\n${own}\n${settings}\n`);
     server.more = ['--overrides', file('overrides.toml'), '--no-accounts', ...more];
-    server.environment = environment;
+    // The proxy of the developer's network cannot reach this service.
+    server.environment = { https_proxy: '', HTTPS_PROXY: '', ...environment };
     await server.start();
     this.#listener.setSecureContext({ cert: readFileSync(file('server.pem')), key: readFileSync(file('server.key')), maxVersion });
     return server;

@@ -152,6 +152,8 @@ impl Configured {
         self.write_configuration(&self.configuration);
         let log = std::fs::OpenOptions::new().create(true).append(true).open(self.file("log")).unwrap();
         let mut command = std::process::Command::new(&self.program);
+        // The proxy of the developer's network cannot reach the authorities of the tests.
+        command.env_remove("https_proxy").env_remove("HTTPS_PROXY");
         command.args(["serve", "--config"]).arg(self.file("iris.toml")).envs(self.environment.clone());
         let mut child = command.stdout(Stdio::piped()).stderr(log).spawn().unwrap();
         let lines = lines_of(child.stdout.take().unwrap());
