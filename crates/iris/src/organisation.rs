@@ -114,6 +114,15 @@ pub(crate) struct Change {
     pub(crate) password_recovery: Option<bool>,
 }
 
+/// Reason why a [`Change`] is refused.
+#[derive(Debug)]
+pub(crate) struct InvalidChange {
+    /// Path of the wrong field, like `limits.group_members`.
+    pub(crate) field: String,
+    /// The rule that it breaks, as a sentence for people.
+    pub(crate) rule: &'static str,
+}
+
 impl Settings {
     pub(crate) async fn read(operator: &impl Operator) -> Result<Self, AccountRefusal> {
         let AccountAnswer::Settings(list) = operator.ask_directory(AccountCall::ReadSettings).await? else {
@@ -181,15 +190,17 @@ impl Settings {
 }
 
 impl Change {
-    /// Returns the call that makes the whole change, or a sentence that says what is wrong.
-    pub(crate) fn call(&self) -> Result<AccountCall, &'static str> {
+    /// Returns the call that makes the whole change.
+    pub(crate) fn call(&self) -> Result<AccountCall, InvalidChange> {
+        let invalid = |field: &str, rule: &'static str| InvalidChange { field: field.to_owned(), rule };
         if let Some(Some(name)) = &self.name {
-            name.parse::<DisplayName>().map_err(about_name)?;
+            name.parse::<DisplayName>().map_err(|error| invalid(NAME, about_name(error)))?;
         }
         for (key, value) in &self.limits {
-            let limit = LIMITS.iter().find(|limit| limit.key == key).ok_or("There is no such limit.")?;
+            let limit = LIMITS.iter().find(|limit| limit.key == key);
+            let limit = limit.ok_or_else(|| invalid("limits", "There is no such limit."))?;
             if value.is_some_and(|value| !limit.range.contains(&value)) {
-                return Err("A limit is outside of its range.");
+                return Err(invalid(&format!("limits.{key}"), "A limit is outside of its range."));
             }
         }
         let setting = |(name, value): (&str, Option<String>)| Setting {

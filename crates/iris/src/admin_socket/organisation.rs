@@ -9,7 +9,7 @@ use crate::admin::OrganisationRequest;
 use crate::audit::Action;
 use crate::config::Limits;
 use crate::management::Operator as _;
-use crate::organisation::Settings;
+use crate::organisation::{InvalidChange, Settings};
 use crate::ownerless::{self, GroupRefusal};
 
 /// Carries out a request. `configured` are the limits of this server's configuration file.
@@ -19,8 +19,9 @@ pub(super) async fn act(core: &Core, configured: Limits, request: OrganisationRe
             serde_json::to_string(&Settings::read(core).await?.report(configured))?
         }
         OrganisationRequest::ChangeSettings(change) => {
-            let advice =
-                |problem| Unchanged(format!("{problem}\n  `iris admin settings` shows all keys and ranges"));
+            let advice = |InvalidChange { rule, .. }| {
+                Unchanged(format!("{rule}\n  `iris admin settings` shows all keys and ranges"))
+            };
             core.ask_directory(change.call().map_err(advice)?).await?;
             "the settings are changed".to_owned()
         }

@@ -51,17 +51,19 @@ pub(super) fn key(service: &Service) -> Result<ApiResponse, Problem> {
 
 pub(super) async fn subscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let Subscribe { endpoint, keys: device, key, hide_names } = request.body()?;
-    let (signing_key, _) = keys(service)?
-        .filter(|(_, public)| *public == key)
-        .ok_or(Problem::BadRequest("This is not the server's key for notifications. Ask for it again."))?;
-    Endpoint::parse(&endpoint)
-        .ok_or(Problem::BadRequest("The endpoint has to be a URL with https, of at most 1,024 bytes."))?;
+    let (signing_key, _) = keys(service)?.filter(|(_, public)| *public == key).ok_or_else(|| {
+        Problem::field("key", "This is not the server's key for notifications. Ask for it again.")
+    })?;
+    Endpoint::parse(&endpoint).ok_or_else(|| {
+        Problem::field("endpoint", "The endpoint has to be a URL with https, of at most 1,024 bytes.")
+    })?;
     let decode = |text: &str| BASE64.decode(text.trim_end_matches('=')).ok();
-    let device_key = decode(&device.p256dh).filter(|key| encryption::is_device_key(key));
-    let (device_key, auth) =
-        device_key.zip(decode(&device.auth).and_then(|auth| auth.try_into().ok())).ok_or(
-            Problem::BadRequest("`p256dh` has to be a point on P-256, and `auth` 16 bytes, in base64url."),
-        )?;
+    let device_key = decode(&device.p256dh)
+        .filter(|key| encryption::is_device_key(key))
+        .ok_or_else(|| Problem::field("keys.p256dh", "`p256dh` has to be a point on P-256, in base64url."))?;
+    let auth = decode(&device.auth)
+        .and_then(|auth| <[u8; 16]>::try_from(auth).ok())
+        .ok_or_else(|| Problem::field("keys.auth", "`auth` has to be 16 bytes, in base64url."))?;
     let subscription = Subscription {
         endpoint,
         device_key: device_key.into(),

@@ -70,9 +70,9 @@ pub(super) fn user_in(field: &str, name: &str) -> Result<UserId, Problem> {
         .map_err(|_| Problem::field(field, "A user name has 1 to 64 letters, digits or . _ @ + -"))
 }
 
-/// Reads a display name, without the spaces that people leave around it.
+/// Reads the display name in the field `name`, without the spaces that people leave around it.
 pub(super) fn display_name(text: &str) -> Result<DisplayName, Problem> {
-    text.trim().parse().map_err(|error| Problem::BadRequest(about_name(error)))
+    text.trim().parse().map_err(|error| Problem::field("name", about_name(error)))
 }
 
 pub(super) fn device(name: &str) -> Result<DeviceId, Problem> {

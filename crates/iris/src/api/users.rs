@@ -37,7 +37,7 @@ struct ListBody {
 pub(super) async fn list(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let ListBody { user, after } = request.body()?;
     sessions::check(service, request, &request::user(&user)?).await?;
-    let after = after.as_deref().map(request::user).transpose()?;
+    let after = after.as_deref().map(|name| request::user_in("after", name)).transpose()?;
     let entries = management::read_directory(service, after).await?;
     let has_more = entries.len() > PROFILES_MAX;
     let page: Vec<UserId> = entries.into_iter().take(PROFILES_MAX).map(|entry| entry.user).collect();

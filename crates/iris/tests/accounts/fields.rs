@@ -1,7 +1,8 @@
 //! A refusal of the HTTP API names the field that is wrong.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
+use super::admin;
 use crate::support::DevServer;
 use crate::support::api::Api;
 
@@ -31,4 +32,45 @@ fn refusal_names_the_wrong_field_but_not_its_value() {
         assert_eq!([&problem["code"], &problem["field"]], ["bad_request", field], "{body}: {problem}");
         assert!(!problem.to_string().contains("Secret"), "{problem}");
     }
+}
+
+#[test]
+fn refusal_of_a_name_a_setting_an_invitation_or_a_subscription_names_the_field() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let api = Api::of(&server);
+    let owner = api.join(&admin(&server, "invite --user owner --role owner"), "phone");
+    let secret = owner["secret"].as_str().unwrap();
+    let headers = format!("Content-Type: application/json\r\nAuthorization: Bearer {secret}\r\n");
+    let ask = |path: &str, mut body: Value| {
+        body["user"] = "owner".into();
+        api.exchange(path, &headers, &body).1
+    };
+    let key = ask("notifications/key", json!({}))["key"].clone();
+    // The server's own key is a point on the curve, too.
+    let subscription = |key: &Value, endpoint: &str, p256dh: &Value| json!({"key": key, "endpoint": endpoint, "keys": {"p256dh": p256dh, "auth": "AAAA"}});
+    let endpoint = "https://push.example.org/1";
+    for (path, body, field) in [
+        ("account/name", json!({"name": ""}), "name"),
+        ("users/list", json!({"after": "a b"}), "after"),
+        ("admin/rename", json!({"target": "owner", "name": "\u{202e}"}), "name"),
+        ("admin/invite", json!({"people": []}), "people"),
+        ("admin/invite/replace", json!({"target": "owner", "invitation": "?"}), "invitation"),
+        ("admin/settings/change", json!({"name": ""}), "name"),
+        ("admin/settings/change", json!({"limits": {"other": 1}}), "limits"),
+        ("admin/settings/change", json!({"limits": {"group_members": 1}}), "limits.group_members"),
+        ("notifications/subscribe", subscription(&json!("AAAA"), endpoint, &key), "key"),
+        ("notifications/subscribe", subscription(&key, "nowhere", &key), "endpoint"),
+        ("notifications/subscribe", subscription(&key, endpoint, &json!("AAAA")), "keys.p256dh"),
+        ("notifications/subscribe", subscription(&key, endpoint, &key), "keys.auth"),
+    ] {
+        let problem = ask(path, body);
+        assert_eq!([&problem["code"], &problem["field"]], ["bad_request", field], "{path}: {problem}");
+    }
+    let people = json!([{"name": ""}, {"name": "…"}, {"name": "Ben", "invitation": "?"}]);
+    let invited = ask("admin/invite", json!({"people": people}));
+    assert_eq!(
+        [0, 1, 2].map(|index| &invited["people"][index]["field"]),
+        ["people[0].name", "people[1].user", "people[2].invitation"]
+    );
 }

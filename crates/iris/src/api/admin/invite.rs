@@ -52,7 +52,11 @@ impl Body {
     fn read(admin: &Admin<'_>) -> Result<Self, Problem> {
         let body: Self = admin.request.body()?;
         let is_within_limit = (1..=CONSOLE_USERS_MAX).contains(&body.people.len());
-        if is_within_limit { Ok(body) } else { Err(Problem::BadRequest("A request invites 1 to 50 people.")) }
+        if is_within_limit {
+            Ok(body)
+        } else {
+            Err(Problem::field("people", "A request invites 1 to 50 people."))
+        }
     }
 }
 
@@ -62,20 +66,32 @@ impl Person {
         self.user.as_deref().map_or_else(|| user_name(&self.name), request::user)
     }
 
-    /// Returns both names, with the fields of the object in `outcome` or the reason why there is none.
-    fn result(&self, outcome: Result<Value, Problem>) -> Value {
-        let refusal = |problem: Problem| json!({"code": problem.code(), "detail": problem.to_string()});
-        let mut result = outcome.unwrap_or_else(refusal);
+    /// Returns both names, with the fields of the object in `outcome` or the reason why there is none. `index` is the
+    /// person's place in the request.
+    fn result(&self, index: usize, outcome: Result<Value, Problem>) -> Value {
+        let mut result = outcome.unwrap_or_else(|problem| refusal(index, &problem));
         result["name"] = self.name.trim().into();
         result["user"] = self.user().ok().as_ref().map(UserId::as_str).into();
         result
     }
 }
 
+/// Returns the reason why the person at `index` of a request is refused.
+fn refusal(index: usize, problem: &Problem) -> Value {
+    let mut refusal = json!({"code": problem.code(), "detail": problem.to_string()});
+    if let Problem::WrongField { field, .. } = problem {
+        refusal["field"] = format!("people[{index}].{field}").into();
+    }
+    refusal
+}
+
 /// Tells which user names an invitation of these people would make, and whom it would refuse. Changes nothing.
 pub(super) async fn preview(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let Body { people, .. } = Body::read(admin)?;
-    let results = people.iter().map(|person| async move { person.result(check(admin, person).await) });
+    let results = people
+        .iter()
+        .enumerate()
+        .map(|(index, person)| async move { person.result(index, check(admin, person).await) });
     Ok(ok(&json!({"people": join_all(results).await})))
 }
 
@@ -98,7 +114,10 @@ pub(super) async fn invite(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     if role == Role::Owner {
         admin.require_owner()?;
     }
-    let results = people.iter().map(|person| async move { person.result(create(admin, person, role).await) });
+    let results = people
+        .iter()
+        .enumerate()
+        .map(|(index, person)| async move { person.result(index, create(admin, person, role).await) });
     let people = join_all(results).await;
     admin.service.directory.lock().await.expire();
     Ok(ok(&json!({"people": people, "expires_in_s": INVITATION_LINK_MS / 1_000})))
@@ -151,7 +170,10 @@ pub(super) async fn replace(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
 
 fn public_key(text: &str) -> Result<Vec<u8>, Problem> {
     let key = BASE64_STANDARD.decode(text).ok().filter(|key| (1..=USER_KEY_BYTES_MAX).contains(&key.len()));
-    key.ok_or(Problem::BadRequest("`invitation` is the public half of an invitation key, in Base64."))
+    key.ok_or(Problem::field(
+        "invitation",
+        "`invitation` is the public half of an invitation key, in Base64.",
+    ))
 }
 
 /// Derives a user name from a display name: `anna.schmidt` from `Anna Schmidt`, and `ivan.petrov` from `Иван Петров`.
@@ -167,7 +189,8 @@ fn user_name(name: &str) -> Result<UserId, Problem> {
     let mut joined = latin.split_whitespace().collect::<Vec<_>>().join(".");
     joined.truncate(NAME_BYTES_MAX);
     UserId::new(joined.trim_end_matches('.')).map_err(|_| {
-        Problem::BadRequest(
+        Problem::field(
+            "user",
             "No user name follows from this name. Choose one of small letters a to z, digits and dots.",
         )
     })

@@ -15,7 +15,7 @@ pub(super) async fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
 
 pub(super) async fn change(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let change: Change = admin.request.body()?;
-    let call = change.call().map_err(Problem::BadRequest)?;
+    let call = change.call().map_err(|invalid| Problem::field(invalid.field, invalid.rule))?;
     admin.audited(change.action(), async { Ok(admin.ask_directory(call).await?) }).await?;
     read(admin).await
 }
