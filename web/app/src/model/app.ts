@@ -1,7 +1,7 @@
 /** The state of the page and what can be done: between the SDK and the components. */
 
 import { batch, computed, signal } from '@preact/signals';
-import { Iris, IrisError, type Events, type Options, type Outgoing, type State, type Target } from '@iris/sdk';
+import { Iris, IrisError, type Options, type State } from '@iris/sdk';
 import { Tokens } from './account.js';
 import { post } from './api.js';
 import { Arrivals } from './arrivals.js';
@@ -15,6 +15,7 @@ import { followLosses } from './losses.js';
 import { Memory } from './memory.js';
 import { followHistory } from './navigation.js';
 import { withdraw } from './notify.js';
+import { followOutbox } from './outbox.js';
 import { Pages } from './pages.js';
 import { Previews } from './previews.js';
 import { UnknownLayout, type Change, type ChatMarks, type Preferences, type Profile, type Session } from './profile.js';
@@ -136,13 +137,6 @@ export class App {
     iris.on('member', (change) => arrivals.take(change));
     iris.on('decrypted', (message) => arrivals.replace(message));
     iris.onNotice('repeated', (repeated) => void arrivals.takeAgain(repeated).catch((error: unknown) => this.#failed(error)));
-    iris.on('stored', (outgoing) => this.#waits(outgoing));
-    iris.on('queued', ({ number }) => this.chats.value.forEach((chat) => chat.markQueued(number)));
-    // This page sends no best-effort messages, but another program of the same origin may.
-    iris.on('accepted', ({ number }) => this.chats.value.forEach((chat) => chat.dropWaiting(number)));
-    iris.on('sent', (sent) => this.#sent(sent));
-    iris.on('error', (error) => this.#notSent(error));
-    iris.on('discarded', ({ number }) => this.chats.value.forEach((chat) => chat.dropWaiting(number)));
     iris.on('receipt', ({ conversation, delivered, read }) => this.#marks(conversation, delivered, read));
     iris.on('group_receipt', ({ group, everybody }) => this.#marks(group, everybody.delivered, everybody.read));
     iris.on('conversation', ({ conversation, read, unread, ...flags }) => {
@@ -173,8 +167,7 @@ export class App {
       chat.typing.value = typing;
     });
     followLosses(this);
-    const waiting = await iris.outbox();
-    batch(() => waiting.forEach((outgoing) => this.#waits(outgoing)));
+    await followOutbox(this);
     this.#stateIs(iris.state);
   }
 
@@ -322,41 +315,6 @@ export class App {
   watchAnew(): void {
     this.#watched = undefined;
     void this.watch();
-  }
-
-  #of(target: Target): Chat {
-    return 'to' in target ? this.chatWith(target.to) : this.chatIn(target.group);
-  }
-
-  #waits(outgoing: Outgoing): void {
-    const chat = this.#of(outgoing);
-    const others = chat.waiting.value.filter(({ number }) => number !== outgoing.number);
-    chat.waiting.value = [...others, outgoing].sort((one, other) => one.number - other.number);
-    chat.touch();
-  }
-
-  #sent(sent: Events['sent']): void {
-    const chat = this.#of(sent);
-    const { id, conversation, seq, sent_at } = sent;
-    const outgoing = chat.waiting.value.find(({ number }) => number === sent.number);
-    batch(() => {
-      chat.waiting.value = chat.waiting.value.filter(({ number }) => number !== sent.number);
-      chat.conversation = conversation;
-      if (outgoing) {
-        const { number: _, ref: __, failed: ___, queued: ____, ...message } = outgoing;
-        chat.add({ ...message, id, conversation, seq, sent_at, from: this.user }, true);
-        this.remember(chat);
-      }
-      chat.touch();
-    });
-    this.pages.mendHoles(chat);
-  }
-
-  #notSent(error: Events['error']): void {
-    const chat = this.#of(error);
-    const outgoing = chat.waiting.value.find(({ number }) => number === error.number);
-    if (outgoing) this.#waits({ ...outgoing, failed: error });
-    announce(`A message to ${chat.name.value} could not be sent`);
   }
 
   openChat(chat: Chat | undefined): void {
