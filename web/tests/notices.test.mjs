@@ -25,8 +25,10 @@ test('a browser that ignores tags shows one notification for each chat, and a qu
 test('a subscription that the server has lost is replaced for all users of the browser, and never registered again', async () => {
   const stored = new Map();
   const registered = [];
+  let refusal;
   globalThis.fetch = async (url, { body }) => {
     const { user, endpoint } = JSON.parse(body);
+    if (refusal && url.endsWith('/find')) return Response.json({ code: refusal }, { status: 503 });
     if (url.endsWith('/subscribe')) {
       stored.set(user, endpoint);
       registered.push(endpoint);
@@ -53,7 +55,13 @@ test('a subscription that the server has lost is replaced for all users of the b
   // The push service has answered 410 for a message to anna.
   stored.delete('anna');
   registered.length = 0;
+  refusal = 'busy';
+  await assert.rejects(subscribe({ pushManager }, 'anna', false), { code: 'busy' });
+  refusal = undefined;
   for (const user of ['anna', 'ben', 'anna']) await subscribe({ pushManager }, user, false);
   assert.deepEqual([...new Set(registered)], ['https://push.example.org/2']);
   assert.deepEqual([...stored.keys()].sort(), ['anna', 'ben']);
+  refusal = 'upgrading';
+  assert.ok(await subscribe({ pushManager }, 'anna', false));
+  assert.equal(made, 2);
 });

@@ -1,6 +1,6 @@
 /** Notifications as the page and the service worker both make them. Nothing here needs a window. */
 
-import { post } from './api.js';
+import { ApiError, post } from './api.js';
 import { decode } from './base64url.js';
 
 /** The data of a notification: the user whom it is for, and the conversation that a click opens. */
@@ -81,9 +81,13 @@ export async function renew(worker: ServiceWorkerRegistration): Promise<void> {
  */
 async function isUsable({ options, endpoint }: PushSubscription, user: string, key: string): Promise<boolean> {
   if (new Uint8Array(options.applicationServerKey ?? new ArrayBuffer(0)).join() !== decode(key).join()) return false;
-  // A server that is being upgraded cannot tell.
-  const { found } = await post<{ found: boolean }>('notifications/find', { user, endpoint }).catch(() => ({ found: true }));
-  return found;
+  try {
+    return (await post<{ found: boolean }>('notifications/find', { user, endpoint })).found;
+  } catch (error) {
+    // A server that is being upgraded cannot tell. After any other failure a dead subscription must not pass for a live one.
+    if (error instanceof ApiError && ['upgrading', 'not_found'].includes(error.code)) return true;
+    throw error;
+  }
 }
 
 async function register(subscription: PushSubscription, key: string, user: string, hideNames: boolean): Promise<void> {
