@@ -137,7 +137,7 @@ test('a lost device, a role, a recovery and a leaver, and the audit log has them
   await signInAgain(paul);
   await page.keyboard.press('Escape');
   await confirm(page, 'Suspend', 'Suspend', 'Paul Lenz is suspended');
-  await paul.waitForSelector('text=You were signed out');
+  await paul.waitForSelector('text=Your account is suspended');
   await enter(page, button('Erase'));
   await enter(page, '[name=word]', 'paul');
   await page.waitForSelector('dialog [role=alert]:has-text("30 days")');
