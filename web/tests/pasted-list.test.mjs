@@ -44,6 +44,20 @@ test('lists of mail programs, spreadsheets and documents give the same two peopl
     'Staff\n\nNr.;Name;Vorname;E-Mail\n1;Schmidt;Anna;a@example.org\n;;;\n2;Weber;Ben;',
     'sep=,\n"Last name","First name","Notes"\n"Schmidt","Anna","says ""hi"",\ntwice"\n"Weber","Ben",""',
     'Фамилия\tИмя\nSchmidt\tAnna\nФамилия\tИмя\nWeber\tBen',
+    'Anna Schmidt\tStaff\nBen Weber\tManager',
+    'Anna,Schmidt,Member\nBen,Weber,Member',
+    'Anna Schmidt, Sales\nBen Weber, Human Resources',
+    'ID\tEmployee\tTeam\n1\tAnna Schmidt\tSales\n2\tBen Weber\tSales',
+    'Name of participant;E-mail\nAnna Schmidt;a@example.org\nBen Weber;b@example.org',
+    'User name\tE-mail\nAnna Schmidt\ta@example.org\nBen Weber\tb@example.org',
+    'Name\nAnna Schmidt\n\nName\nBen Weber',
+    'anna.schmidt@example.org\tben.weber@example.org',
+    'a@example.org (Anna Schmidt), b@example.org (Weber, Ben)',
+    'Anna Schmidt, a@example.org (work)\nBen Weber, b@example.org (home)',
+    'a@example.org Anna Schmidt\nb@example.org - Ben Weber',
+    'Anna Schmidt <安娜@例子.example>, Ben Weber ＜b＠example.org＞',
+    'From: Anna Schmidt <a@example.org>\nSent: Monday, 3 March\nTo: Ben Weber <b@example.org>\nSubject: Lunch',
+    'To: Anna Schmidt <a@example.org>, Ben\r\n Weber <b@example.org>',
     '| Team | Full name |\n|---|---|\n| Sales | Anna Schmidt |\n| Sales | Ben Weber |',
   ];
   for (const list of lists) assert.deepEqual(names(list), ['Anna Schmidt', 'Ben Weber'], list);
@@ -55,6 +69,17 @@ test('names keep their script, their joiners and their suffixes', () => {
   assert.deepEqual(names('李明、王芳，张伟'), ['李明', '王芳', '张伟']);
   assert.deepEqual(names('姓\t名\n山田\t太郎'), ['山田太郎']);
   assert.deepEqual(names('Anna, Ben, Carla'), ['Anna', 'Ben', 'Carla']);
+});
+
+test('nobody is lost as a header or as the second name of a line', () => {
+  assert.deepEqual(names('Person 1\nPerson 2'), ['Person 1', 'Person 2']);
+  assert.deepEqual(names('Anna Schmidt, Ben Weber\nCarla Rossi, Dora Klein'), ['Anna Schmidt', 'Ben Weber', 'Carla Rossi', 'Dora Klein']);
+});
+
+test('names in the source of a mail are decoded', () => {
+  const source = '=?iso-8859-1?Q?M=FCller=2C_Jos=E9?= <j@example.org>, =?utf-8?B?5p2O?=\r\n =?utf-8?B?5piO?= <l@example.org>';
+  assert.deepEqual(names(source), ['José Müller', '李明']);
+  assert.deepEqual(names('=?none?Q?A?=\n=?utf-8?B?A?='), ['=?none?Q?A?=', '=?utf-8?B?A?=']);
 });
 
 test('a list chooses user names, and says which lines it leaves out', () => {
@@ -94,7 +119,7 @@ test('seeded lists are read back in every layout', () => {
 });
 
 test('no text gives a name that is empty, long, an address or not plain text', () => {
-  const PIECES = [...'\t\n\r,;|"\'<>()[]\\@. :\0\ud83d\u202e\u200b李', 'Anna', 'Name', 'E-mail', 'a@b.org', 'mailto:', 'x'.repeat(70)];
+  const PIECES = [...'\t\n\r,;|"\'<>()[]\\@. :\0\ud83d\u202e\u200b李', 'Anna', 'Name', 'E-mail', 'a@b.org', 'mailto:', '=?utf-8?q?=00', '?=', 'x'.repeat(70)];
   for (let seed = 1; seed <= 1_500; seed += 1) {
     const below = numbers(seed);
     const text = Array.from({ length: below(40) }, () => PIECES[below(PIECES.length)]).join('');
@@ -109,7 +134,7 @@ test('a list is read up to its limits, whatever it repeats, and is refused beyon
   assert.equal(names('Anna Schmidt\n'.repeat(PEOPLE_MAX)).length, PEOPLE_MAX);
   assert.equal(readPastedList('Anna Schmidt\n'.repeat(PEOPLE_MAX + 1)), undefined);
   assert.equal(readPastedList(' '.repeat(LIST_CHARACTERS_MAX + 1)), undefined);
-  for (const piece of ['a', '"', '",', ' ;', '(', 'a@', 'a\n<', 'a@b.org ']) {
+  for (const piece of ['a', '"', '",', ' ;', '(', 'a@', 'a\n<', 'a@b.org ', '=?utf-8?q?a?= ']) {
     const list = readPastedList(piece.repeat(Math.floor(LIST_CHARACTERS_MAX / piece.length)));
     assert.ok(list === undefined || list.people.length <= PEOPLE_MAX, piece);
   }

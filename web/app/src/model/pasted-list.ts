@@ -5,6 +5,7 @@
  */
 
 import { splitRows } from './pasted-list/cells.js';
+import { decodeWords } from './pasted-list/encoded-words.js';
 import { findHeader, readRow } from './pasted-list/header.js';
 import { readLines } from './pasted-list/lines.js';
 import type { Person, Reading } from './pasted-list/person.js';
@@ -27,7 +28,7 @@ export function readPastedList(pasted: string): PastedList | undefined {
   if (pasted.length > LIST_CHARACTERS_MAX) return undefined;
   const list: PastedList = { people: [], leftOut: [] };
   const seen = new Set<string>();
-  for (const { line, people } of readingsOf(normalise(pasted))) {
+  for (const { line, people } of readingsOf(normalise(decodeWords(pasted)))) {
     if (people.length === 0 && /[\p{L}\p{N}]/u.test(line)) list.leftOut.push(line.trim());
     for (const person of people) {
       // Two people may have one name, but a mail often has one recipient twice.
@@ -42,6 +43,7 @@ export function readPastedList(pasted: string): PastedList | undefined {
 function normalise(text: string): string {
   return text
     .normalize('NFC')
+    .replace(/[＜＞＠]/g, (wide) => wide.normalize('NFKC'))
     .replace(/\r\n?|[\v\f\u0085\u2028\u2029]/g, '\n')
     .replace(/[\u00ad\ufeff]|[^\P{Cc}\t\n]/gu, '')
     .replace(/\p{Cs}/gu, '\ufffd')
@@ -54,7 +56,8 @@ function readingsOf(text: string): Reading[] {
   const lines = text.split('\n');
   const above = lines.slice(0, header.line + 1).map((line) => ({ line, people: [] }));
   const below = lines.slice(header.line + 1);
-  if (header.columns.length === 1) return [...above, ...readLines(below)];
+  // Columns that were pasted one after the other repeat the header.
+  if (header.columns.length === 1) return [...above, ...readLines(below.filter((line) => line.trim() !== lines[header.line]?.trim()))];
   const rows = splitRows(below.join('\n'), header.separator);
   return [...above, ...rows.map((cells) => ({ line: cells.join(' '), people: readRow(header, cells) }))];
 }

@@ -5,34 +5,61 @@ import { ADDRESS, addressIn, isSuffix, type Person, personOf, type Reading, UNSP
 
 /** The field of a mail, or the bullet or number of a list. */
 const LEAD = /^(?:(?:to|cc|bcc|from|an|von|kopie|à|de|para|aan|кому|копия|收件人|抄送|宛先) ?[:：]|[-*•·–>] |\d{1,4}[.)] )/i;
+/** The fields of a mail that name nobody. */
+const OTHER_FIELD = /^(?:subject|date|sent|importance|attachments|betreff|datum|gesendet|objet|envoyé|asunto|fecha|тема|дата|主题|日期|件名) ?[:：]/i;
+/** A name behind its address: in brackets, or as the rest of the line. */
+const NAMES_BEHIND = [
+  new RegExp(`(^|[,;] ?)(${ADDRESS.source}) ?\\(([^()@]{1,120})\\)`, 'g'),
+  new RegExp(`^()(${ADDRESS.source})(?: {1,8}[-–—]|:)? {1,8}(\\p{L}[^@,;|\\t]{0,120})$`, 'u'),
+];
 /** The end of the text before an address in brackets, or before one that has only a label. */
 const OPENING = /(?:[<[(](?:mailto:)?|mailto:| [-–—] |:) ?$/i;
+/** A further address in brackets, directly behind an address. */
+const REPEATED = /^["']? ?[<[(][^\s<>@]{1,72}@/;
 /** The link that Outlook puts behind an address in a quoted mail. */
 const LINK = /(@[^\s<>@]{1,255})<mailto:[^<>]{1,320}>/g;
 /** Commas and semicolons of other scripts. */
 const COMMAS = /[，、،]/g;
 const SEMICOLONS = /[；؛]/g;
 
+/** The form of a whole list, by which a single line is understood. */
+interface Layout {
+  /** The first cell with words has a whole name, not a part of one. */
+  hasWholeNames: boolean;
+  /** The second one is not always a whole name, and so is no further person. */
+  hasNotes: boolean;
+  isOnlyLine: boolean;
+}
+
 export function readLines(lines: readonly string[]): Reading[] {
   const filled = unfold(lines.filter((line) => line.trim() !== ''));
   const rows = filled.map((line) => {
-    const text = line.trim().replace(LEAD, '').replace(LINK, '$1').replace(COMMAS, ', ').replace(SEMICOLONS, ';');
+    const text = plainText(line.trim());
     return { line, text, cells: cellsOf(text) };
   });
   // One column has whole names, or two have their parts. Most rows tell which.
   const tables = rows.map(({ cells }) => cells.filter(isWords)).filter((cells) => cells.length > 1);
   const hasWholeNames = 2 * tables.filter(([first = '']) => isWholeName(first)).length > tables.length;
-  return rows.map(({ line, text, cells }) => {
-    const people = isRecipients(text, cells) ? readRecipients(text) : readCells(text, cells, hasWholeNames, rows.length === 1);
-    return { line, people };
-  });
+  const hasNotes = tables.some(([, second = '']) => !isWholeName(second) && !isSuffix(second));
+  const layout = { hasWholeNames, hasNotes, isOnlyLine: rows.length === 1 };
+  return rows.map(({ line, text, cells }) => ({ line, people: isRecipients(text, cells) ? readRecipients(text) : readCells(text, cells, layout) }));
 }
 
-/** Joins the lines that a mail program has broken between a name and its address. */
+/** Returns the people of a line with Latin separators, and with each name before its address. */
+function plainText(line: string): string {
+  if (OTHER_FIELD.test(line)) return '';
+  const text = line.replace(LEAD, '').trim().replace(LINK, '$1').replace(COMMAS, ', ').replace(SEMICOLONS, ';');
+  if (text.search(ADDRESS) !== 0) return text;
+  return NAMES_BEHIND.reduce((before, pattern) => before.replace(pattern, '$1$3 <$2>'), text);
+}
+
+/** Joins the lines that a mail program has broken inside a name, or between a name and its address. */
 function unfold(lines: readonly string[]): string[] {
   const joined: string[] = [];
   for (const [at, line] of lines.entries()) {
-    const isContinued = line.trimStart().startsWith('<') && !/[>,;]$/.test(lines[at - 1]?.trimEnd() ?? '>');
+    const before = lines[at - 1]?.trimEnd() ?? '>';
+    const isIndented = /^\s/.test(line) && line.includes('<') && />[,;] /.test(before);
+    const isContinued = (isIndented || line.trimStart().startsWith('<')) && !/[>,;]$/.test(before);
     joined.push(isContinued ? `${joined.pop()} ${line}` : line);
   }
   return joined;
@@ -46,7 +73,8 @@ function cellsOf(text: string): string[] {
 /** Returns `true` if the addresses in a line follow their names, instead of having a cell of their own. */
 function isRecipients(text: string, cells: readonly string[]): boolean {
   const [first, second] = text.match(ADDRESS) ?? [];
-  return first !== undefined && (!cells.includes(first) || (second !== undefined && !text.includes('\t')));
+  const isRow = text.includes('\t') && cells.some(isWords);
+  return first !== undefined && (!cells.includes(first) || (second !== undefined && !isRow));
 }
 
 function readRecipients(text: string): Person[] {
@@ -55,7 +83,7 @@ function readRecipients(text: string): Person[] {
   for (const { 0: address, index } of text.matchAll(ADDRESS)) {
     const before = text.slice(end, index).replace(/^[>\])]/, '').replace(OPENING, '');
     // Outlook repeats the address in place of a missing name.
-    if (/^["']? ?[<[(]/.test(text.slice(index + address.length, index + address.length + 3))) continue;
+    if (REPEATED.test(text.slice(index + address.length))) continue;
     end = index + address.length;
     const names = splitLine(before.replace(/^[\s,;]+/, ''), ';');
     const name = names.pop() ?? '';
@@ -68,7 +96,7 @@ function readRecipients(text: string): Person[] {
   return [...people, ...behind.flatMap((name) => personOf(name))];
 }
 
-function readCells(text: string, cells: readonly string[], hasWholeNames: boolean, isOnlyLine: boolean): Person[] {
+function readCells(text: string, cells: readonly string[], { hasWholeNames, hasNotes, isOnlyLine }: Layout): Person[] {
   const address = addressIn(text);
   if (cells.length === 1) return personOf(cells[0] ?? '', address);
   const words = cells.filter(isWords);
@@ -79,7 +107,8 @@ function readCells(text: string, cells: readonly string[], hasWholeNames: boolea
   if (address === undefined && !isSuffix(second) && words.length === cells.length) {
     const areNames = words.every((cell) => isWholeName(cell) || (isOnlyLine && UNSPACED.test(cell) && !isTabbed));
     const isEnumeration = isOnlyLine && !isTabbed && words.length > 2 && /[,;] /.test(text);
-    if (isEnumeration || (areNames && (isOnlyLine || (!isTabbed && !isPair)))) return words.flatMap((cell) => personOf(cell));
+    const isOnePerson = isTabbed || (isPair && (!hasWholeNames || hasNotes));
+    if (isEnumeration || (areNames && (isOnlyLine || !isOnePerson))) return words.flatMap((cell) => personOf(cell));
   }
   if (isPair && (!hasWholeNames || isSuffix(second))) return personOf(`${first}, ${second}`, address);
   return personOf(hasWholeNames ? first : `${first} ${second}`, address);

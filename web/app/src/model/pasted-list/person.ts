@@ -16,8 +16,9 @@ export interface Reading {
 
 /** Characters from which on a text is no name. Up to there, the server says if a name is too long. */
 export const NAME_CHARACTERS_MAX = 120;
-/** A mail address, with the lengths of RFC 5321. */
-export const ADDRESS = /[\w\u00c0-\u052f][\w\u00c0-\u052f.%+'-]{0,63}@[\w\u00c0-\u052f-]{1,63}(?:\.[\w\u00c0-\u052f-]{1,63}){1,8}/g;
+/** A mail address, with the lengths of RFC 5321. In angle brackets it may have any script, because there its ends are clear. */
+export const ADDRESS =
+  /(?<=<)[^\s<>@:,;"']{1,64}@[^\s<>@:,;"']{1,255}(?=>)|[\w\u00c0-\u052f][\w\u00c0-\u052f.%+'-]{0,63}@[\w\u00c0-\u052f-]{1,63}(?:\.[\w\u00c0-\u052f-]{1,63}){1,8}/g;
 /** The scripts that put no space between the parts of a name. */
 export const UNSPACED = /^[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}\p{sc=Katakana}ー]+$/u;
 
