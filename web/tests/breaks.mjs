@@ -87,18 +87,17 @@ class Expansion {
 
   #object(path, type) {
     this.#add(path, 'object');
-    // An overload is added in front of the released signature. Its parameters oblige no program, but its result may reach one.
-    for (const [at, signature] of type.getCallSignatures().toReversed().entries()) this.#signature(path, signature, at > 0 ? `${path}#${at}` : path);
+    for (const signature of type.getCallSignatures()) this.#signature(path, signature);
     for (const field of type.getProperties()) {
       this.#add(`${path}.${field.name}`, field.flags & ts.SymbolFlags.Optional ? 'optional' : 'required');
       this.#type(`${path}.${field.name}`, this.#checker.getTypeOfSymbol(field));
     }
   }
 
-  #signature(path, signature, overload = path) {
+  #signature(path, signature) {
     for (const [at, parameter] of signature.parameters.entries()) {
-      this.#add(`${overload}(${at})`, this.#checker.isOptionalParameter(parameter.valueDeclaration) ? 'optional' : 'required');
-      this.#type(`${overload}(${at})`, this.#checker.getTypeOfSymbol(parameter));
+      this.#add(`${path}(${at})`, this.#checker.isOptionalParameter(parameter.valueDeclaration) ? 'optional' : 'required');
+      this.#type(`${path}(${at})`, this.#checker.getTypeOfSymbol(parameter));
     }
     this.#type(`${path}()`, signature.getReturnType());
   }

@@ -38,9 +38,10 @@ test('a browser keeps the device name that the SDK has made, until it is forgott
   await closeAll();
 });
 
-test('a token function gets a given device name, unless its parameter has a default', LIMIT, async () => {
-  await live(await connect(server, 'ben', 'one', { token: (device) => server.deviceToken('ben', device) }));
-  await live(await connect(server, 'ben', 'two', { token: (user = 'ben') => server.deviceToken(user, 'two') }));
+test('the token function of a named device gets no argument, as in all releases', LIMIT, async () => {
+  const token = (user) => server.deviceToken(user ?? 'ben', 'one');
+  const state = await reach(await connect(server, 'ben', 'one', { token }), ({ status, reason }) => status === 'live' || reason);
+  assert.equal(state.reason, null);
 });
 
 test('with a new recovery key, a second browser works at once', LIMIT, async () => {

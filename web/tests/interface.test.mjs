@@ -17,11 +17,9 @@ const EDITS = [
   ['text: string', 'text: any', 'Note.text: any'],
   ['at?: number', 'at: number', 'Pad.add(1): required'],
   ['add(', 'append(', 'Pad.add: object'],
-  ['add(', 'add(text: string): number; add(', 'Pad.add(): number'],
   ['export interface', 'interface', 'Note: object'],
   ['tag?: string;', 'tag?: string; size?: number;', undefined],
   ['at?: number', 'at?: number, quietly?: boolean', undefined],
-  ['add(', 'add(text: string): Promise<Note[]>; add(', undefined],
   ['Pad {', 'Pad { clear(all: boolean): void;', undefined],
 ];
 

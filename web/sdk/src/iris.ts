@@ -72,10 +72,8 @@ export interface Options {
   openSocket?: OpenSocket;
 }
 
-/** {@link Options} that may leave the name of the device to the SDK. */
-export interface ConnectOptions extends Omit<Options, 'device' | 'token'> {
-  /** Name of this installation. Without it, the SDK makes one for this user and browser profile, and keeps it. */
-  device?: string | undefined;
+/** Options of {@link Iris.connectUnnamed}. */
+export interface UnnamedOptions extends Omit<Options, 'device' | 'token'> {
   /** Returns a token that is valid now for this device. Called before each connection. */
   token: (device: string) => string | Promise<string>;
 }
@@ -170,18 +168,22 @@ export class Iris {
    *
    * The database of an earlier release is converted. One of a newer version is left as it is, and the error is `unsupported`.
    */
-  static connect(options: ConnectOptions): Promise<Iris>;
-  static connect(options: Options): Promise<Iris>;
-  static async connect(given: ConnectOptions): Promise<Iris> {
-    await loadMachine(given.wasm);
-    const factory = given.indexedDB ?? indexedDB;
-    const device = given.device ?? (await ownDeviceName(factory, given.user));
-    // A function like `(seconds = 60) => …` fits `Options`, and must keep its default. Its `length` is 0.
-    const token = given.device === undefined || given.token.length > 0 ? () => given.token(device) : (given as Options).token;
-    const options: Options = { ...given, device, token };
-    const database = await Database.open(factory, options.user, device, locksOf(options));
+  static async connect(options: Options): Promise<Iris> {
+    // Only JavaScript can leave the name out: `Options` requires it, because released programs read it from there.
+    if (options.device === undefined) return Iris.connectUnnamed(options);
+    await loadMachine(options.wasm);
+    const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options));
     if (options.encryption) await database.endPlain();
     return new Iris(options.user, options.device, options, database);
+  }
+
+  /**
+   * Connects like {@link Iris.connect}, but the SDK names the device. It makes one name for each user and browser profile, keeps
+   * it until {@link Iris.forget}, and passes it to `token`.
+   */
+  static async connectUnnamed(options: UnnamedOptions): Promise<Iris> {
+    const device = await ownDeviceName(options.indexedDB ?? indexedDB, options.user);
+    return Iris.connect({ ...options, device, token: () => options.token(device) });
   }
 
   /**
