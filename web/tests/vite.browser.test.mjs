@@ -1,7 +1,7 @@
 // Follows docs/develop/browser.md in an empty folder: a Vite app installs the SDK from git, and chats through `iris dev`.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
@@ -38,6 +38,8 @@ test('a fresh Vite app chats, in development and built', { timeout: 300_000 }, a
   });
   const { folder, shell } = emptyApp(t);
   shell(block('npm install'));
+  const installed = readdirSync(join(folder, 'node_modules/@iris/sdk')).sort();
+  assert.deepEqual(installed, ['LICENSE-APACHE', 'LICENSE-MIT', 'README.md', 'package.json', 'web'], 'no other part of the repository');
   writeFileSync(join(folder, 'index.html'), block('<!doctype html>'));
   writeFileSync(join(folder, 'main.js'), block('Iris.connect').replace('ws://127.0.0.1:7445/ws', server.socket));
   shell('npx vite build');
@@ -50,10 +52,8 @@ test('a fresh Vite app chats, in development and built', { timeout: 300_000 }, a
     const page = await browser.newPage();
     const errors = [];
     page.on('pageerror', (error) => errors.push(error.message));
-    const worker = page.waitForEvent('worker');
     await page.goto(`http://localhost:${port}/${hash}`);
-    // The SDK starts the worker for its timers once it is loaded, and the app is ready before that.
-    await worker;
+    await page.waitForFunction(() => document.forms[0].onsubmit !== null);
     const received = next(bob, 'message', ({ text }) => text === `from ${command}`);
     await page.getByLabel('Message to bob').fill(`from ${command}`);
     await page.getByRole('button', { name: 'Send' }).click();
