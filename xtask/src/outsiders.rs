@@ -42,6 +42,9 @@ pub(crate) fn install_from_git(root: &Path) -> Result<Outcome> {
     command.env("REPOSITORY", format!("file://{}", root.display())).env("CARGO_INSTALL_ROOT", &place);
     command.env("CARGO_TARGET_DIR", place.join("target")).env("CARGO_BUILD_BUILD_DIR", &target);
     command.env("CARGO_INCREMENTAL", "0");
+    // Cargo names a crate's files alike in every checkout, unless this wrapper differs. Without one, the crates of the last
+    // commit could replace those of the working tree.
+    command.env("RUSTC_WORKSPACE_WRAPPER", "/usr/bin/env");
     let installed = process::run(command, LIMIT)?;
     if installed.is_failed() {
         return Ok(installed);
