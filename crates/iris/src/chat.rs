@@ -199,13 +199,18 @@ fn options(arguments: &Chat) -> Result<Options> {
     };
     if let Some(server) = &arguments.server {
         let state_dir = state(None)?;
+        let mut ca = arguments.ca.clone();
         let (token, device) = match &arguments.token_file {
             Some(file) => (TokenSource::File(file.clone()), device),
-            None => from_session(Session::read(&state_dir)?, arguments)?,
+            None => {
+                let session = Session::read(&state_dir)?;
+                ca = ca.or_else(|| session.ca.clone());
+                from_session(session, arguments)?
+            }
         };
         return Ok(Options {
             server: server.clone(),
-            trust: trust(arguments.ca.as_deref())?,
+            trust: trust(ca.as_deref())?,
             token,
             state_dir,
             user,

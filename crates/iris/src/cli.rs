@@ -187,7 +187,7 @@ pub(crate) struct Chat {
     /// Address of a server that was not started with `iris dev`, as HOST:PORT. Several are separated by commas
     #[arg(long)]
     pub(crate) server: Option<String>,
-    /// PEM file with the certificates to trust. Without it, those of the system are trusted
+    /// PEM file with the certificates to trust. Without it, those of `iris sign-in` in --state, or else the system's
     #[arg(long)]
     pub(crate) ca: Option<PathBuf>,
     /// File with your token. It is read at each connect. Without it, the session of `iris sign-in` in --state is used

@@ -30,7 +30,7 @@ pub(crate) struct Session {
     /// Host and port of the web client.
     host: String,
     /// File with the certificates to trust. `None` trusts those of the system.
-    ca: Option<PathBuf>,
+    pub(crate) ca: Option<PathBuf>,
     pub(crate) user: String,
     pub(crate) device: String,
     /// Secret from which `device` is derived. With it, the terminal can sign in again under that name.

@@ -305,8 +305,9 @@ fn terminal_signs_in_once_with_a_code_and_renews_its_tokens() {
     let mode = |path: &Path| std::fs::metadata(path).unwrap().permissions().mode() & 0o777;
     assert_eq!((mode(&state), mode(&state.join("session.json"))), (0o700, 0o600));
     assert!(sign_in().2.contains("This code is wrong, used or expired"));
-    for _ in 0..2 {
-        let mut chat = Chat::with(&[&common[..], &["--server", address]].concat());
+    let without_ca = ["--as", "anna", "--state", state.to_str().unwrap()];
+    for flags in [&common[..], &without_ca[..]] {
+        let mut chat = Chat::with(&[flags, &["--server", address]].concat());
         chat.ask("send", json!({"to": "bob", "text": "hello"}), "sent");
         assert_eq!(chat.quit().1, Some(0));
     }
