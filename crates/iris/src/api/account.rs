@@ -122,7 +122,7 @@ pub(super) async fn set_password(service: &Service, request: &Request) -> Result
     let caller = fresh_caller(service, request).await?;
     let PasswordBody { wrap } = request.body()?;
     let before = recovery::read(service, &caller.user).await?.unwrap_or_default();
-    let wrap = recovery::wrap(service, &before, "", wrap.as_deref())?.bytes;
+    let wrap = recovery::wrap(service, &before, "", "", wrap.as_deref())?.bytes;
     let set = match password_check::credential(service, &caller.user, Given::required(request)?).await? {
         Credential::DerivedPassword(hash) => CredentialChange::SetDerivedPassword { hash, wrap },
         Credential::Password(hash) => CredentialChange::SetPassword(hash),

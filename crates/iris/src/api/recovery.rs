@@ -52,7 +52,9 @@ pub(super) async fn change(service: &Service, request: &Request) -> Result<ApiRe
         return Err(Problem::field("wraps", "There are more wraps than an account has credentials."));
     }
     let before = read(service, &caller.user).await?.ok_or(Problem::Upgrading)?;
-    let wraps = wraps.iter().map(|body| wrap(service, &before, &body.credential, body.wrap.as_deref()));
+    let wraps = wraps.iter().enumerate().map(|(at, body)| {
+        wrap(service, &before, &format!("wraps[{at}]."), &body.credential, body.wrap.as_deref())
+    });
     let key = written.map(|is_written| match is_written {
         true => RecoveryKeyState::Written,
         false => RecoveryKeyState::Unwritten,
@@ -67,22 +69,26 @@ pub(super) async fn change(service: &Service, request: &Request) -> Result<ApiRe
     }
 }
 
-/// Reads a wrap that a user with the wraps `before` wants to store, or without `text` to remove.
+/// Reads a wrap that a user with the wraps `before` wants to store, or without `text` to remove. In a refusal, `path`
+/// stands before the name of the wrong field.
 pub(super) fn wrap(
     service: &Service,
     before: &Recovery,
+    path: &str,
     credential: &str,
     text: Option<&str>,
 ) -> Result<Wrap, Problem> {
-    const MALFORMED: Problem = Problem::BadRequest(
-        "A wrap has at most 256 bytes. It and the id of its credential are in base64url.",
-    );
-    let decode = |text: &str| BASE64.decode(text).map(Bytes::from).map_err(|_| MALFORMED);
-    let wrap = Wrap { credential: decode(credential)?, bytes: decode(text.unwrap_or_default())? };
+    const RULE: &str = "A wrap has at most 256 bytes. It and the id of its credential are in base64url.";
+    let malformed = |field: &str| Problem::field(format!("{path}{field}"), RULE);
+    let decode = |field: &str, text: &str| BASE64.decode(text).map(Bytes::from).map_err(|_| malformed(field));
+    let wrap = Wrap {
+        credential: decode("credential", credential)?,
+        bytes: decode("wrap", text.unwrap_or_default())?,
+    };
     // A wrap from before the setting may be renewed, because it can be the only copy of the key.
     let is_new = wrap.credential == PASSWORD && !wrap.bytes.is_empty() && before.wrap_of(PASSWORD).is_none();
     if wrap.bytes.len() > WRAP_BYTES_MAX {
-        Err(MALFORMED)
+        Err(malformed("wrap"))
     } else if is_new && !allows_password(service) {
         Err(Problem::PasswordRecoveryOff)
     } else {

@@ -32,6 +32,11 @@ fn refusal_names_the_wrong_field_but_not_its_value() {
         assert_eq!([&problem["code"], &problem["field"]], ["bad_request", field], "{body}: {problem}");
         assert!(!problem.to_string().contains("Secret"), "{problem}");
     }
+    let session = api.join(&super::admin(&server, "invite --user anna"), "web");
+    let secret = session["secret"].as_str().unwrap();
+    let headers = format!("Content-Type: application/json\r\nAuthorization: Bearer {secret}\r\n");
+    let body = json!({"user": "anna", "version": 0, "wraps": [{"credential": "", "wrap": "?"}]});
+    assert_eq!(api.exchange("account/recovery", &headers, &body).1["field"], "wraps[0].wrap");
 }
 
 #[test]
