@@ -133,6 +133,7 @@ test('a token that is refused stops the client and says why', LIMIT, async () =>
   const alice = await device('a7', 'phone', new IDBFactory(), { token: () => 'nonsense' });
   const { reason } = await next(alice, 'state', ({ status }) => status === 'stopped');
   assert.equal(reason.code, 'bad_token');
+  assert.match(reason.message, /name its device/);
   await alice.close();
 });
 

@@ -61,6 +61,7 @@ fn refused_token_fails_whatever_the_command() {
         let ended = pipe(&mut remote_chat(&server, &[b'x'; 40], mode), input);
         assert_eq!(ended.code, Some(1), "{input}: {ended:?}");
         assert!(ended.output.contains("bad_token") && ended.errors.contains("bad_token"), "{ended:?}");
+        assert!(mode != "--json" || ended.output.contains("name its device"), "{ended:?}");
     }
 }
 
