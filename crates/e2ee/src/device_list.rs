@@ -232,6 +232,12 @@ impl DeviceList {
         self.key_backups.first().map(|(id, _)| *id)
     }
 
+    /// Returns `true` if the entry `number` or an earlier one has added the device's key.
+    #[must_use]
+    pub fn was_added_by(&self, member: &Member, number: u32) -> bool {
+        self.keys.iter().any(|listed| listed.member == *member && listed.since <= number)
+    }
+
     /// Returns `true` if the entry `number` or an earlier one has withdrawn the device's key.
     #[must_use]
     pub fn was_withdrawn_by(&self, member: &Member, number: u32) -> bool {

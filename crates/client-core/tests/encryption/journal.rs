@@ -12,6 +12,7 @@ use crate::world::{World, message, user};
 const ALICE: usize = 0;
 const BOB: usize = 1;
 const CAROL: usize = 2;
+const DAVE: usize = 3;
 
 fn lost(world: &World, at: usize) -> Vec<LostMessage> {
     let message = |notice| if let Notice::Lost(lost) = notice { Some(lost) } else { None };
@@ -369,9 +370,11 @@ fn return_that_a_restore_has_lost_with_its_removal_causes_no_question() {
 }
 
 #[test]
-fn text_of_a_member_whom_a_restore_has_brought_back_is_marked() {
-    let mut world = world_of(&["alice", "bob", "carol"]);
-    let group = group_of_three(&mut world);
+fn texts_of_a_member_whom_a_restore_has_brought_back_and_of_their_guest_are_not_marked() {
+    let mut world = world_of(&["alice", "bob", "carol", "dave"]);
+    let (group, target) = create_group(&mut world, ALICE, Policy::MEMBERS_ADD, &["bob", "carol"]);
+    say(&mut world, ALICE, &target, "kept");
+    world.calm();
     let backup = world.server.clone();
     world.turn_off(CAROL);
     change(&mut world, ALICE, group, GroupChange::Remove(user("carol")));
@@ -379,6 +382,31 @@ fn text_of_a_member_whom_a_restore_has_brought_back_is_marked() {
     world.restore_server(backup);
     world.restart(CAROL);
     world.calm();
-    say(&mut world, CAROL, &group.into(), "I am back");
-    assert_eq!(read(&world, BOB, group).last().unwrap(), "(doubtful) I am back");
+    say(&mut world, CAROL, &target, "I am back");
+    change(&mut world, CAROL, group, GroupChange::Add(user("dave")));
+    say(&mut world, DAVE, &target, "I am new");
+    assert_eq!(read(&world, BOB, group), ["kept", "I am back", "I am new"]);
+    assert_eq!(brought_back(&world, BOB), ["carol"]);
+}
+
+#[test]
+fn member_who_is_added_again_after_a_restore_trusts_those_added_meanwhile() {
+    let mut world = world_of(&["alice", "bob", "carol", "dave", "erin"]);
+    let (group, target) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &[]);
+    say(&mut world, ALICE, &target, "alone");
+    let backup = world.server.clone();
+    for name in ["erin", "carol", "bob"] {
+        change(&mut world, ALICE, group, GroupChange::Add(user(name)));
+        say(&mut world, ALICE, &target, name);
+    }
+    world.turn_off(BOB);
+    world.restore_server(backup);
+    world.calm();
+    change(&mut world, ALICE, group, GroupChange::Add(user("dave")));
+    change(&mut world, ALICE, group, GroupChange::Add(user("bob")));
+    world.restart(BOB);
+    world.calm();
+    say(&mut world, BOB, &target, "hello");
+    assert_eq!(read(&world, DAVE, group).last().unwrap(), "hello");
+    assert_quiet(&world);
 }

@@ -278,6 +278,7 @@ impl Conversation {
             w.cx.report_cut_list(user);
         }
         self.carry_identities(w, &admissions);
+        self.carry_known_users(w, header.signer(), &admissions);
         self.carry_departures(w, header.signer(), &admissions);
         self.carry_trust(w, event.number, header.signer(), &admissions);
         self.carry_signed(event, &admissions);

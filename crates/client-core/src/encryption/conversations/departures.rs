@@ -33,6 +33,7 @@ impl Conversation {
         self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
         self.change().removed.remove(&user);
         self.removal_logged(&user, event.seq);
+        self.known_users.departure_logged(&user);
         self.depart(user);
     }
 
@@ -42,6 +43,7 @@ impl Conversation {
         let is_admitted =
             self.admissions.as_ref().is_some_and(|admissions| admissions.users.contains_key(&user));
         if is_admitted && matches!(self.target, Target::Group(_)) {
+            self.note_members();
             self.admission_ended(&user);
             self.change().departed.insert(user);
         }
@@ -77,16 +79,22 @@ impl Conversation {
         // A device withdraws the admission for an addition that has failed. That user has not left, and may be added later.
         let members = before.users.iter().filter(|(_, terms)| terms.since.is_some()).map(|(user, _)| user);
         let dropped = Vec::from_iter(members.filter(|user| !next.users.contains_key(*user)).cloned());
+        let is_later = number > self.known_roots.trusted_up_to || names_own_device(w, next);
+        // A device that began in the lost history has never seen the members from before its own admission.
+        let is_first_sight = names_own_device(w, next) && !before.users.contains_key(w.me);
         let unchecked = self.trusted.as_mut().filter(|it| !it.is_applied && !it.awaits_first_admissions());
-        if let Some(trusted) = unchecked.filter(|_| number > self.known_roots.trusted_up_to)
+        if let Some(trusted) = unchecked.filter(|_| is_later)
             && let Some(list) = w.users.lists().get(&signer.user).filter(|list| list.has(signer))
             && let Some(terms) = trusted.admissions.users.get(&signer.user)
             // As without a restore, a new identity admits others unless it waits for acceptance.
             && !(terms.has_other_identity(Some(ListMark::of(list))) && w.users.blocks_sending(&signer.user))
         {
             for (user, admission) in &next.users {
-                let is_new = !before.users.contains_key(user) && !self.readers.may_have_left(user);
-                if is_new && trusted.admissions.users.len() < Admissions::USERS_MAX {
+                let is_new = is_first_sight || !before.users.contains_key(user);
+                if is_new
+                    && !self.readers.may_have_left(user)
+                    && trusted.admissions.users.len() < Admissions::USERS_MAX
+                {
                     let terms = Admission { since: None, ..*admission };
                     trusted.admissions.users.entry(user.clone()).or_insert(terms);
                 }
@@ -135,4 +143,13 @@ impl Conversation {
         });
         (self.record.newer_lists, self.unsaved.record) = (newer.collect_tree(), true);
     }
+}
+
+/// Returns `true` if the admissions name an entry of the own device list that has this device. They are then not from before
+/// it began.
+fn names_own_device(w: &Work<'_>, admissions: &Admissions) -> bool {
+    let mark = admissions.users.get(w.me).and_then(|admission| admission.list);
+    mark.zip(w.users.own()).is_some_and(|(mark, own)| {
+        mark.names(own.list) && own.list.was_added_by(own.key.member(), mark.entry)
+    })
 }

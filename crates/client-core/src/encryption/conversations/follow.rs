@@ -245,6 +245,7 @@ impl Conversation {
         self.drop_secrets(w);
         self.check.has_lost = true;
         self.forget_box_search(w);
+        self.expect_returns();
         w.users.forget_root_keys_of(self.id, &mut w.cx);
         let last = self.last().max(self.trusted.as_ref().map(|trusted| trusted.last).unwrap_or_default());
         let is_checked = self.trusted.as_ref().is_none_or(|trusted| trusted.is_applied);

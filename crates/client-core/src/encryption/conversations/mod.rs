@@ -6,9 +6,8 @@
 //! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
 //! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`, `earlier.rs`: the key log is read, and its key events are checked.
 //! - `readers.rs`: the admitted users, compared with those whom the application shows.
-//! - `marks.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
-//! - `old_clients.rs`: members whose clients do not encrypt.
-//! - `re_key.rs`, `groups.rs`, `put.rs`: this device changes the MLS group.
+//! - `marks.rs`, `returned.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
+//! - `re_key.rs`, `groups.rs`, `put.rs`, `old_clients.rs`: this device changes the MLS group.
 //! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
 //! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`, `kept.rs`: messages.
 //! - `repeats.rs`: the part of encryption in the repair of a restore.
@@ -36,6 +35,7 @@ mod readers;
 mod receive;
 mod repeats;
 mod resets;
+mod returned;
 mod send;
 mod share;
 mod state;

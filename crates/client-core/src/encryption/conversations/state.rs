@@ -23,6 +23,7 @@ use super::re_key::Planning;
 use super::readers::Readers;
 use super::repeats::Journaled;
 use super::resets::Resets;
+use super::returned::KnownUsers;
 use super::stored::Unsaved;
 use super::waiting::WaitingMessages;
 use super::{Asked, Tag};
@@ -212,6 +213,8 @@ pub(super) struct Conversation {
     pub(super) readers: Readers,
     /// Likewise.
     pub(super) boxes: Boxes,
+    /// Likewise.
+    pub(super) known_users: KnownUsers,
     pub(super) resets: Resets,
     /// `None` while this device is outside the current key epoch.
     pub(super) group: Option<MlsGroup>,
@@ -267,6 +270,7 @@ impl Conversation {
             trusted: None,
             known_roots: KnownRoots::default(),
             readers: Readers::default(),
+            known_users: KnownUsers::default(),
             boxes: Boxes::default(),
             resets: Resets::default(),
             group: None,

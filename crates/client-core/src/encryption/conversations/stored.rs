@@ -5,7 +5,7 @@
 //! | `/record` | the target and the [`Record`] |
 //! | `/admissions`, `/trusted`, `/known`, `/readers` | the current admissions, [`Trusted`], [`KnownRoots`] and [`Readers`] |
 //! | `/boxes` | the boxes of the current key epoch, and the members whom messages have not reached |
-//! | `/resets` | [`Resets`] |
+//! | `/resets`, `/users` | [`Resets`] and [`KnownUsers`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
 //! | `/waiting/SEQ` | a message that is not decrypted yet |
@@ -29,6 +29,7 @@ use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
 use super::readers::{Readers, Removal};
 use super::resets::Resets;
+use super::returned::KnownUsers;
 use super::send::Ciphertext;
 use super::state::{Conversation, OpenRequest, Record, Trusted};
 use crate::encryption::Context;
@@ -113,6 +114,7 @@ impl Conversation {
             store(self.name("boxes"), Some(encode(|w| self.boxes.put(w))));
             store(self.name("known"), Some(encode(|w| self.known_roots.put(w))));
             store(self.name("readers"), Some(encode(|w| self.readers.put(w))));
+            store(self.name("users"), Some(encode(|w| self.known_users.put(w))));
         }
         if unsaved.resets {
             store(self.name("resets"), Some(encode(|w| self.resets.put(w))));
@@ -141,6 +143,7 @@ impl Conversation {
         }
         this.known_roots = take(values, "known", decode).unwrap_or_default();
         this.readers = take(values, "readers", decode).unwrap_or_default();
+        this.known_users = take(values, "users", decode).unwrap_or_default();
         this.boxes = take(values, "boxes", decode).unwrap_or_default();
         this.own_event = take(values, "own", OwnKeyEvent::from_stored);
         let numbers = |values: &BTreeMap<String, SecretBytes>, prefix| -> Vec<u64> {
@@ -242,6 +245,7 @@ structs! {
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }
+    KnownUsers { may_be_back }
     Resets { ended, oldest; unstored: Default::default() }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
