@@ -116,7 +116,7 @@ groups:
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }}: more than 10 % of the attempts to send a notification fail; the log says why"
+          summary: "{{ $labels.instance }}: more than 10 % of the notifications are not sent; the log says why"
       - alert: IrisVnodesWithoutOwner
         expr: iris_problems{subject="cluster"} > 0
         for: 2m

@@ -157,10 +157,11 @@ impl Dispatcher {
         if report.outcome == Outcome::Sent {
             self.topics.record(attempt.recipient, attempt.arrival.conversation, self.now());
         } else if let Retry::Later { asked_ms } = report.retry
-            && !self.retries.postpone(attempt, asked_ms, self.now())
+            && self.retries.postpone(attempt, asked_ms, self.now())
         {
-            self.notifier.outcomes.count(Outcome::Dropped);
+            return self.notifier.outcomes.note_retry();
         }
+        self.notifier.outcomes.count(report.outcome);
     }
 
     fn now(&self) -> Monotonic {

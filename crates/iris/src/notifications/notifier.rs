@@ -62,10 +62,9 @@ impl Notifier {
         for Subscriber { device, subscription } in subscribed {
             let (notifier, test) = (Arc::clone(&self), notification(&user, subscription, &content));
             tests.spawn(async move {
-                TestResult {
-                    device,
-                    outcome: Some(notifier.send(test, WEB_PUSH_TEST_WAIT_MS_MAX).await.outcome),
-                }
+                let outcome = notifier.send(test, WEB_PUSH_TEST_WAIT_MS_MAX).await.outcome;
+                notifier.outcomes.count(outcome);
+                TestResult { device, outcome: Some(outcome) }
             });
         }
         let mut results = tests.join_all().await;
@@ -74,7 +73,7 @@ impl Notifier {
         reply.send(&AccountAnswer::Tested { results });
     }
 
-    /// Makes one attempt to send a notification, and counts it. Removes the subscription if its service has ended it.
+    /// Makes one attempt to send a notification. Removes the subscription if its service has ended it.
     pub(super) async fn send(&self, notification: Notification, wait_ms: u64) -> Report {
         let report = self.sender.send(&notification, Duration::from_millis(wait_ms)).await;
         if let Some(reason) = &report.reason {
@@ -85,7 +84,6 @@ impl Notifier {
             let forget = NotificationCall::Forget { subscription: notification.subscription };
             self.call(&notification.user, AccountCall::Notifications(forget), API_CALL_MS_MAX).await;
         }
-        self.outcomes.count(report.outcome);
         report
     }
 

@@ -6,7 +6,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use iris_types::limits::WEB_PUSH_REASONS_MAX;
 use iris_worker::account::NotificationOutcome as Outcome;
 
-/// Numbers of attempts to send a notification, by their outcome.
+/// Numbers of notifications, by the outcome of their last attempt.
 #[derive(Default)]
 pub(crate) struct Outcomes(Mutex<Counts>);
 
@@ -14,7 +14,7 @@ pub(crate) struct Outcomes(Mutex<Counts>);
 struct Counts {
     /// One number for each of [`Outcome::ALL`].
     all: [u64; Outcome::ALL.len()],
-    /// Number of failures since the last line in the log.
+    /// Number of failed attempts since the last line in the log.
     failures: u64,
     /// Reason for the last of those failures at each push service. It names neither a user nor the path of an endpoint.
     reasons: BTreeMap<String, String>,
@@ -30,6 +30,11 @@ impl Outcomes {
         let mut counts = self.lock();
         counts.all[outcome as usize] += 1;
         counts.failures += u64::from(!matches!(outcome, Outcome::Sent | Outcome::Gone));
+    }
+
+    /// Records a failed attempt that another one will follow. Only the log shows it.
+    pub(super) fn note_retry(&self) {
+        self.lock().failures += 1;
     }
 
     /// Keeps the reason for a failure at `service` for the log, unless too many other services have failed.
