@@ -3,26 +3,28 @@
 use iris_types::Monotonic;
 use iris_types::limits::PARTIAL_FRAME_MS_MAX;
 
-/// Received bytes of an incomplete TLS record, and the time by which the rest of the record has to arrive. It uses no
-/// memory on the heap if it has no bytes.
-pub(crate) struct PartialRecord {
+/// The incomplete TLS record of a connection, if it has one. Most have none, and then need no room for it.
+pub(crate) struct PartialRecord(Option<Box<Beginning>>);
+
+struct Beginning {
     bytes: Vec<u8>,
+    /// Time by which the rest of the record has to arrive.
     until: Monotonic,
 }
 
 impl PartialRecord {
     pub(crate) const fn new() -> Self {
-        Self { bytes: Vec::new(), until: Monotonic(u64::MAX) }
+        Self(None)
     }
 
     pub(crate) fn bytes(&self) -> &[u8] {
-        &self.bytes
+        self.0.as_ref().map_or(&[], |beginning| &beginning.bytes)
     }
 
     /// Returns the time by which the rest of the record has to arrive. If no record is incomplete, returns the greatest
     /// possible time.
-    pub(crate) const fn deadline(&self) -> Monotonic {
-        self.until
+    pub(crate) fn deadline(&self) -> Monotonic {
+        self.0.as_ref().map_or(Monotonic(u64::MAX), |beginning| beginning.until)
     }
 
     /// Buffers `rest`, the incomplete TLS record at the end of an input of `length` bytes, in place of the previous
@@ -31,14 +33,16 @@ impl PartialRecord {
         if rest.is_empty() {
             return self.clear();
         }
-        if self.bytes.is_empty() || rest.len() < length {
-            self.until = now.plus_millis(PARTIAL_FRAME_MS_MAX);
+        let until = now.plus_millis(PARTIAL_FRAME_MS_MAX);
+        let beginning = self.0.get_or_insert_with(|| Box::new(Beginning { bytes: Vec::new(), until }));
+        if rest.len() < length {
+            beginning.until = until;
         }
-        self.bytes.clear();
-        self.bytes.extend_from_slice(rest);
+        beginning.bytes.clear();
+        beginning.bytes.extend_from_slice(rest);
     }
 
     pub(crate) fn clear(&mut self) {
-        *self = Self::new();
+        self.0 = None;
     }
 }

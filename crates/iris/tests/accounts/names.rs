@@ -65,6 +65,9 @@ fn preview_makes_nothing_and_the_list_of_colleagues_has_all_who_are_not_suspende
 
     let people: Vec<Value> = (10..60).map(|number| json!({"name": format!("P{number}")})).collect();
     post(&api, &owner, "admin/invite", json!({"people": people})).unwrap();
+    for user in ["alice", "bob", "carol"] {
+        admin(&server, &format!("invite --user {user}"));
+    }
     admin(&server, "suspend --user p10");
     let first = post(&api, &owner, "users/list", json!({})).unwrap();
     let second = post(&api, &owner, "users/list", json!({"after": first["next"]})).unwrap();
