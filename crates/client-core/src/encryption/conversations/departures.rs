@@ -33,7 +33,7 @@ impl Conversation {
         self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
         self.change().removed.remove(&user);
         self.removal_logged(&user, event.seq);
-        self.known_users.departure_logged(&user);
+        self.known_users.departed(&user);
         self.depart(user);
     }
 
@@ -67,7 +67,8 @@ impl Conversation {
     }
 
     /// Trusts the users whom a trusted member admits in a key log that has replaced a lost one. That excludes users whom
-    /// this device has seen leave, and key events from before it began, because a server can replay those without the removals.
+    /// this device has seen leave. A server can replay key events from before the device began, without the removals, so
+    /// their users count only once a trusted member admits them together with this device.
     pub(super) fn carry_trust(
         &mut self,
         w: &Work<'_>,
@@ -79,24 +80,29 @@ impl Conversation {
         // A device withdraws the admission for an addition that has failed. That user has not left, and may be added later.
         let members = before.users.iter().filter(|(_, terms)| terms.since.is_some()).map(|(user, _)| user);
         let dropped = Vec::from_iter(members.filter(|user| !next.users.contains_key(*user)).cloned());
-        let is_later = number > self.known_roots.trusted_up_to || names_own_device(w, next);
-        // A device that began in the lost history has never seen the members from before its own admission.
-        let is_first_sight = names_own_device(w, next) && !before.users.contains_key(w.me);
+        let early = &mut self.reading.early_users;
+        early.retain(|user| next.users.contains_key(user));
         let unchecked = self.trusted.as_mut().filter(|it| !it.is_applied && !it.awaits_first_admissions());
-        if let Some(trusted) = unchecked.filter(|_| is_later)
+        if let Some(trusted) = unchecked
             && let Some(list) = w.users.lists().get(&signer.user).filter(|list| list.has(signer))
             && let Some(terms) = trusted.admissions.users.get(&signer.user)
             // As without a restore, a new identity admits others unless it waits for acceptance.
             && !(terms.has_other_identity(Some(ListMark::of(list))) && w.users.blocks_sending(&signer.user))
         {
+            let has_own_device = names_own_device(w, next);
             for (user, admission) in &next.users {
-                let is_new = is_first_sight || !before.users.contains_key(user);
-                if is_new
-                    && !self.readers.may_have_left(user)
-                    && trusted.admissions.users.len() < Admissions::USERS_MAX
-                {
-                    let terms = Admission { since: None, ..*admission };
-                    trusted.admissions.users.entry(user.clone()).or_insert(terms);
+                let is_new = !before.users.contains_key(user);
+                if is_new && number <= self.known_roots.trusted_up_to {
+                    early.insert(user.clone());
+                }
+                let is_early = early.contains(user);
+                let counts = if is_early { has_own_device } else { is_new };
+                let is_unknown =
+                    !trusted.admissions.users.contains_key(user) && !self.readers.may_have_left(user);
+                if counts && is_unknown && trusted.admissions.users.len() < Admissions::USERS_MAX {
+                    trusted.admissions.users.insert(user.clone(), Admission { since: None, ..*admission });
+                    // A strict device shows its user the members again.
+                    self.readers.is_confirmed &= !is_early;
                 }
             }
         }
@@ -145,8 +151,7 @@ impl Conversation {
     }
 }
 
-/// Returns `true` if the admissions name an entry of the own device list that has this device. They are then not from before
-/// it began.
+/// Returns `true` if the admissions name an entry of the own device list that has this device.
 fn names_own_device(w: &Work<'_>, admissions: &Admissions) -> bool {
     let mark = admissions.users.get(w.me).and_then(|admission| admission.list);
     mark.zip(w.users.own()).is_some_and(|(mark, own)| {

@@ -1,6 +1,6 @@
 //! Reads the key log: finds the place where this device begins, then gets pages and ranges of large key events.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
 use bytes::Bytes;
@@ -38,6 +38,8 @@ pub(super) struct Reading {
     pub(super) ranges: BTreeMap<(KeyEventNumber, u32, u16), Bytes>,
     /// The users of the admissions at which the device has begun. The answer to a group's creation can come after them.
     pub(super) first_users: Option<Vec<UserId>>,
+    /// Users whom a trusted member admits in a replaced key log, by key events that can be from before the device began.
+    pub(super) early_users: BTreeSet<UserId>,
     pub(super) grants: Option<GrantCheck>,
     pub(super) earlier: EarlierEvents,
     /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.

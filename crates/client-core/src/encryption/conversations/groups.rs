@@ -300,6 +300,7 @@ impl Conversation {
                 }
                 self.change().removed.insert(user.clone());
                 self.removal_shown(&user, seq.unwrap_or_default());
+                self.known_users.departed(&user);
                 self.depart(user);
             }
             Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),

@@ -45,7 +45,9 @@ impl Conversation {
         let is_former = w.users.is_former(user, verified.identity);
         let is_new = source != Source::History;
         if *withdrawn == Some(Withdrawal::Lost) && !is_planted(Bug::LostDeviceUnmarked)
-            || is_new && self.is_dropping(user, message.seq) && !self.known_users.may_be_back(user)
+            || is_new
+                && self.is_dropping(user, message.seq)
+                && !self.known_users.may_be_back(user, verified.identity)
             || (is_new || !is_former) && w.users.blocks_sending(user)
             || is_former && w.users.doubts_former(user, verified.identity)
         {

@@ -422,6 +422,7 @@ impl Conversation {
                 self.forget_waiting(w);
                 self.roster.forget();
                 self.readers.forget_places();
+                self.expect_returns();
                 self.unsaved.admissions = true;
                 self.epochs.values_mut().for_each(epoch::Epoch::forget_messages);
                 self.unsaved.epochs.extend(self.epochs.keys());

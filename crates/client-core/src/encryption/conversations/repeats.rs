@@ -142,7 +142,6 @@ impl ClientCore {
     pub(crate) fn keep_keys_from(&mut self, group: ConversationId, user: &UserId) {
         let Some(keys) = self.conversation_keys() else { return }; // The client does not encrypt.
         let conversation = keys.conversation(group, &Target::Group(group));
-        conversation.expect_return(user);
         conversation.change().removed.insert(user.clone());
         // Its numbers are those of the lost history. The next admission of the user is a new one in any case.
         conversation.readers.removals.entry(user.clone()).and_modify(|it| *it = Removal::default());

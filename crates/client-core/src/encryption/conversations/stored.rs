@@ -29,7 +29,7 @@ use super::known_roots::KnownRoots;
 use super::put::OwnKeyEvent;
 use super::readers::{Readers, Removal};
 use super::resets::Resets;
-use super::returned::KnownUsers;
+use super::returned::{KnownUser, KnownUsers};
 use super::send::Ciphertext;
 use super::state::{Conversation, OpenRequest, Record, Trusted};
 use crate::encryption::Context;
@@ -245,7 +245,8 @@ structs! {
     OpenRequest { device, wishes, shared }
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }
-    KnownUsers { may_be_back }
+    KnownUsers { users }
+    KnownUser { identity, may_be_back }
     Resets { ended, oldest; unstored: Default::default() }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }
