@@ -47,7 +47,7 @@ impl Conversation {
         if *withdrawn == Some(Withdrawal::Lost) && !is_planted(Bug::LostDeviceUnmarked)
             || is_new
                 && self.is_dropping(user, message.seq)
-                && !self.known_users.may_be_back(user, verified.identity)
+                && !self.known_users.may_be_back(w.users, user, verified.identity)
             || (is_new || !is_former) && w.users.blocks_sending(user)
             || is_former && w.users.doubts_former(user, verified.identity)
         {

@@ -157,6 +157,8 @@ impl Conversation {
     pub(super) fn removal_shown(&mut self, user: &UserId, seq: Seq) {
         let removal = self.removal(user);
         removal.shown = removal.shown.max(seq).max(Seq(1));
+        // A wait that has begun earlier has not read the key log behind this removal.
+        self.readers.unstored.patient_until = None;
     }
 
     /// Records that the key log has a user outside the group at `seq`.

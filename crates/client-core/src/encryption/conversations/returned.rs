@@ -1,7 +1,8 @@
 //! The users whom a restore of the server can have brought into a group against what this device knows.
 //!
 //! The device gives them no keys. But they have done nothing wrong, and their texts are their own, so those are not marked.
-//! Each was admitted with that identity, or is in admissions that one of them has signed. So the server cannot invent one.
+//! Each was admitted once, or is in admissions that one of them has signed. So the server cannot invent one, except by a
+//! false reset of a member's identity.
 
 use std::collections::BTreeMap;
 
@@ -10,6 +11,7 @@ use iris_types::{Target, UserId};
 
 use super::resets::Identity;
 use super::state::{Conversation, Work};
+use crate::encryption::users::Users;
 
 /// Number of users that a group remembers. Beyond it, those who are no longer admitted are forgotten.
 const KNOWN_USERS_MAX: usize = 2 * Admissions::USERS_MAX;
@@ -29,9 +31,13 @@ pub(super) struct KnownUser {
 }
 
 impl KnownUsers {
-    /// Returns `true` if a restore explains that a user is in the group with this identity.
-    pub(super) fn may_be_back(&self, user: &UserId, identity: IdentityHash) -> bool {
-        self.users.get(user).is_some_and(|known| known.may_be_back && identity.0.starts_with(&known.identity))
+    /// Returns `true` if a restore explains that a user is in the group with this identity. As without a restore, an identity
+    /// that has replaced the known one counts unless it waits for acceptance.
+    pub(super) fn may_be_back(&self, users: &Users, user: &UserId, identity: IdentityHash) -> bool {
+        let Some(known) = self.users.get(user).filter(|known| known.may_be_back) else { return false }; // No restore.
+        let is_known = |identity: IdentityHash| identity.0.starts_with(&known.identity);
+        let is_replaced = users.former_lists(user).iter().any(|list| is_known(list.identity()));
+        is_known(identity) || is_replaced && !users.is_former(user, identity) && !users.blocks_sending(user)
     }
 
     /// Records a departure that no restore has lost so far.
@@ -68,7 +74,7 @@ impl Conversation {
     pub(super) fn carry_known_users(&mut self, w: &Work<'_>, signer: &Member, next: &Admissions) {
         self.note_members();
         let list = w.users.lists().get(&signer.user).filter(|list| list.has(signer));
-        if list.is_some_and(|list| self.known_users.may_be_back(&signer.user, list.identity())) {
+        if list.is_some_and(|list| self.known_users.may_be_back(w.users, &signer.user, list.identity())) {
             for (user, mark) in marks(next).filter(|(user, _)| !self.record.departed.contains(*user)) {
                 let known = KnownUser { identity: mark.identity, may_be_back: true };
                 self.known_users.users.insert(user.clone(), known);
