@@ -372,20 +372,23 @@ fn return_that_a_restore_has_lost_with_its_removal_causes_no_question() {
 #[test]
 fn texts_of_a_member_whom_a_restore_has_brought_back_and_of_their_guest_are_not_marked() {
     let mut world = world_of(&["alice", "bob", "carol", "dave"]);
-    let (group, target) = create_group(&mut world, ALICE, Policy::MEMBERS_ADD, &["bob", "carol"]);
+    let (group, target) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob", "carol"]);
     say(&mut world, ALICE, &target, "kept");
     world.calm();
     let backup = world.server.clone();
     world.turn_off(CAROL);
     change(&mut world, ALICE, group, GroupChange::Remove(user("carol")));
     world.turn_off(ALICE);
+    world.turn_off(BOB);
     world.restore_server(backup);
     world.restart(CAROL);
     world.calm();
     say(&mut world, CAROL, &target, "I am back");
     change(&mut world, CAROL, group, GroupChange::Add(user("dave")));
     say(&mut world, DAVE, &target, "I am new");
-    assert_eq!(read(&world, BOB, group), ["kept", "I am back", "I am new"]);
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(read(&world, BOB, group), ["I am back", "I am new"]);
     assert_eq!(brought_back(&world, BOB), ["carol"]);
 }
 

@@ -33,7 +33,7 @@ impl Conversation {
         self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
         self.change().removed.remove(&user);
         self.removal_logged(&user, event.seq);
-        self.known_users.departed(&user);
+        self.known_users.set_may_be_back(&user, false);
         self.depart(user);
     }
 
@@ -91,14 +91,13 @@ impl Conversation {
         {
             let has_own_device = names_own_device(w, next);
             for (user, admission) in &next.users {
-                let is_new = !before.users.contains_key(user);
+                let is_new = !before.users.contains_key(user) && !self.readers.may_have_left(user);
                 if is_new && number <= self.known_roots.trusted_up_to {
                     early.insert(user.clone());
                 }
                 let is_early = early.contains(user);
                 let counts = if is_early { has_own_device } else { is_new };
-                let is_unknown =
-                    !trusted.admissions.users.contains_key(user) && !self.readers.may_have_left(user);
+                let is_unknown = !trusted.admissions.users.contains_key(user);
                 if counts && is_unknown && trusted.admissions.users.len() < Admissions::USERS_MAX {
                     trusted.admissions.users.insert(user.clone(), Admission { since: None, ..*admission });
                     // A strict device shows its user the members again.

@@ -258,7 +258,6 @@ impl Conversation {
         }
         let old = std::mem::take(self.change());
         self.record = Record {
-            entered: old.entered,
             encrypted_after: old.encrypted_after,
             allows_plain_text: old.allows_plain_text,
             unplaced: old.seen,

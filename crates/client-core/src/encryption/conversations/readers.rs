@@ -154,11 +154,21 @@ impl Conversation {
     }
 
     /// Records that the application shows a user as removed.
-    pub(super) fn removal_shown(&mut self, user: &UserId, seq: Seq) {
+    fn removal_shown(&mut self, user: &UserId, seq: Seq) {
         let removal = self.removal(user);
         removal.shown = removal.shown.max(seq).max(Seq(1));
         // A wait that has begun earlier has not read the key log behind this removal.
         self.readers.unstored.patient_until = None;
+        self.known_users.set_may_be_back(user, false);
+    }
+
+    /// Records the answer to this user's removal of `user`. If a restore loses the removal before the inbox has it, nothing
+    /// tells the device of that restore.
+    pub(super) fn own_removal_done(&mut self, user: &UserId, seq: Seq) {
+        let is_in_inbox = self.removal(user).shown >= seq;
+        self.removal_shown(user, seq);
+        self.note_members();
+        self.known_users.set_may_be_back(user, !is_in_inbox);
     }
 
     /// Records that the key log has a user outside the group at `seq`.

@@ -26,7 +26,7 @@ pub(super) struct KnownUsers {
 pub(super) struct KnownUser {
     /// The identity that the user's last admission has named.
     pub(super) identity: Identity,
-    /// `true` from a restore until the user's next departure.
+    /// `true` from a restore until the inbox or the key log shows the user's next departure.
     pub(super) may_be_back: bool,
 }
 
@@ -40,10 +40,9 @@ impl KnownUsers {
         is_known(identity) || is_replaced && !users.is_former(user, identity) && !users.blocks_sending(user)
     }
 
-    /// Records a departure that no restore has lost so far.
-    pub(super) fn departed(&mut self, user: &UserId) {
+    pub(super) fn set_may_be_back(&mut self, user: &UserId, may_be_back: bool) {
         if let Some(known) = self.users.get_mut(user) {
-            known.may_be_back = false;
+            known.may_be_back = may_be_back;
         }
     }
 }
