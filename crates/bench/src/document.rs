@@ -1,13 +1,18 @@
-//! `iris bench document`: writes `docs/performance.md` from the results of benchmarks.
+//! `iris bench document`: writes a report in Markdown from the results of benchmarks.
 
 use std::fmt::Write as _;
 use std::path::Path;
 
 use anyhow::{Context, Result};
+use iris_console::print_error;
 use serde_json::{Map, Value};
 
 use crate::options::Document;
 use crate::report::{plain, rows};
+
+/// First line of a page that is never overwritten. The default of `--to` names such a page in this repository, and
+/// cannot change because it is released.
+const KEPT_BY_HAND: &str = "<!-- Kept by hand. -->";
 
 const INTRODUCTION: &str = "\
 # Performance
@@ -25,7 +30,7 @@ How to read the figures:
   durable, since the server's start.
 - `server_cpu_us_per_message` is the processor time of the server's process per acknowledged message, its delivery
   and flushing included.
-- Pages of `fill` are slower without the permission for [idle priority](adr/0085-idle-priority.md), which these runs had.
+- Pages of `fill` are slower without the permission for idle priority: `CAP_SYS_NICE`, or an `RLIMIT_NICE` of 20.
 - In `fill`, `cold_page_ms` is measured by users who only read, on a thread of their own. The figure
   `cold_page_ms_through_the_busy_generator` includes the wait for the thread that also sends 10,000 messages a second.
   `cached_page_ms` is for the same pages a second later, from the server's memory: the floor of a cold page under that load.
@@ -37,7 +42,7 @@ How to read the figures:
   its own counters in `/sys/block` show.
 ";
 
-/// Writes `docs/performance.md`, or the file that the options name.
+/// Writes the report to the file that the options name, or prints it if that file is kept by hand.
 ///
 /// # Errors
 /// A result cannot be read, or the document cannot be written.
@@ -46,7 +51,16 @@ pub fn write(arguments: &Document) -> Result<()> {
     for path in &arguments.results {
         section(&mut text, &read(path)?)?;
     }
+    if is_kept_by_hand(&arguments.to) {
+        print_error!("{} is kept by hand, so the report is printed instead", arguments.to.display());
+        return iris_console::print(format_args!("{text}")).context("cannot print the report");
+    }
     std::fs::write(&arguments.to, text).with_context(|| format!("cannot write {}", arguments.to.display()))
+}
+
+fn is_kept_by_hand(path: &Path) -> bool {
+    // Reading a terminal or a pipe, such as `/dev/stdout`, would block.
+    path.is_file() && std::fs::read_to_string(path).is_ok_and(|page| page.starts_with(KEPT_BY_HAND))
 }
 
 fn read(path: &Path) -> Result<Map<String, Value>> {

@@ -40,6 +40,16 @@ fn fill_reports_and_document_reads_the_report() {
     document.current_dir(&directory).args(["bench", "document", "report.json", "--to", "page.md"]);
     assert!(document.status().unwrap().success());
     assert!(std::fs::read_to_string(directory.path().join("page.md")).unwrap().contains("| acked | 20 |"));
+
+    // The default destination is the manual's page, which has to stay as it is.
+    let manual = include_str!("../../../docs/performance.md");
+    let page = directory.path().join("docs/performance.md");
+    std::fs::create_dir(directory.path().join("docs")).unwrap();
+    std::fs::write(&page, manual).unwrap();
+    let output = iris().current_dir(&directory).args(["bench", "document", "report.json"]).output().unwrap();
+    assert!(output.status.success());
+    assert!(String::from_utf8_lossy(&output.stdout).contains("| acked | 20 |"));
+    assert_eq!(std::fs::read_to_string(&page).unwrap(), manual);
 }
 
 /// The step "kills under load" runs the same scenario with kills.
