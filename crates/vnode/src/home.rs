@@ -1,5 +1,5 @@
 //! The home of a user who has moved or is moving, as one cell knows it
-//! ([ADR 73](../../../docs/adr/0073-homes-move-behind-their-entries.md)).
+//! (see `docs/design/cluster.md`).
 //!
 //! Layout of a [`Home`]: cell 2, version 2. Of a [`HomeRow`]: home, number of departures, each a home; then the
 //! transfer: 0 for none; 1, cell 2; 2; 3; or 4, cell 2, version 2, attempt 8, ready 1.

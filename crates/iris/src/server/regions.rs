@@ -1,5 +1,5 @@
 //! The connections of a core to the cores of other regions, and its end when its region has gone on elsewhere
-//! ([ADR 74](../../../../docs/adr/0074-other-regions-see-only-what-the-recovery-copy-has.md)).
+//! (see `docs/design/cluster.md`).
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};

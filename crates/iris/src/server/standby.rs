@@ -1,5 +1,5 @@
 //! A core that stands by beside the recovery copy of its region, and takes the region over when it is lost
-//! ([ADR 75](../../../../docs/adr/0075-a-standby-core-declares-a-loss.md)).
+//! (see `docs/design/cluster.md`).
 
 use std::sync::Arc;
 use std::time::Duration;
