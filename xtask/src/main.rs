@@ -89,7 +89,8 @@ enum Task {
     Advisories,
     /// Test the crate `iris-e2ee` against OpenMLS, and its known answers against a program in Python.
     Differential,
-    /// Test the crate `iris-e2ee` with the vectors of RFC 9180 and RFC 9420. `docs/e2ee.md` describes the files.
+    /// Test the crate `iris-e2ee` with the vectors of RFC 9180 and RFC 9420. `docs/development/testing.md` describes the
+    /// files.
     Vectors {
         /// Folder with `rfc9180.json` and `rfc9420.json`.
         directory: PathBuf,

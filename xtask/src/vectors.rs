@@ -15,7 +15,7 @@ const LIMIT: Duration = Duration::from_secs(900);
 pub(crate) fn run(root: &Path, directory: &Path) -> Result<Outcome> {
     if let Some(file) = FILES.iter().find(|file| !directory.join(file).is_file()) {
         bail!(
-            "{} has no file {file}: docs/e2ee.md says where the vectors are published",
+            "{} has no file {file}: docs/development/testing.md says where the vectors are published",
             directory.display()
         );
     }

@@ -1,14 +1,14 @@
 //! Checks that each requirement is tested (TST-1).
 //!
-//! The table in `docs/requirements.md` has a row for each requirement. Its last column names existing tests as
-//! `path::test_name`, or steps of `cargo xtask test` as `step: name`.
+//! The table in `docs/development/requirements.md` has a row for each requirement. Its last column names existing
+//! tests as `path::test_name`, or steps of `cargo xtask test` as `step: name`.
 
 use super::Finding;
 use super::tree::Tree;
 use crate::steps;
 
-const DOCUMENT: &str = "docs/requirements.md";
-/// Requirements that must be in the table of `docs/requirements.md`.
+const DOCUMENT: &str = "docs/development/requirements.md";
+/// Requirements that must be in the table of `docs/development/requirements.md`.
 const STAGE: &[&str] = &[
     "MSG-1", "MSG-2", "MSG-3", "MSG-4", "MSG-5", "MSG-6", "MSG-7", "MSG-8", "MSG-9", "MSG-10", "MSG-11",
     "MSG-12", "MSG-13", "PRE-1", "PRE-2", "PRE-3", "PRE-4", "SEC-1", "SEC-2", "SEC-3", "SEC-5", "SEC-6",
@@ -102,21 +102,27 @@ mod tests {
     #[test]
     fn a_proof_has_to_exist() {
         assert_eq!(found("`crates/a/tests/b.rs::works`, `step: tidy`"), [""; 0]);
-        assert_eq!(found(""), ["docs/requirements.md:1: MSG-1 names no test"]);
-        assert_eq!(found("`step: nothing`"), ["docs/requirements.md:1: no step is called nothing"]);
+        assert_eq!(found(""), ["docs/development/requirements.md:1: MSG-1 names no test"]);
+        assert_eq!(
+            found("`step: nothing`"),
+            ["docs/development/requirements.md:1: no step is called nothing"]
+        );
         assert_eq!(found("`command: figures`"), [""; 0]);
-        assert_eq!(found("`command: nothing`"), ["docs/requirements.md:1: no command is called nothing"]);
+        assert_eq!(
+            found("`command: nothing`"),
+            ["docs/development/requirements.md:1: no command is called nothing"]
+        );
         assert_eq!(
             found("`crates/a/tests/c.rs::works`"),
-            ["docs/requirements.md:1: crates/a/tests/c.rs does not exist"]
+            ["docs/development/requirements.md:1: crates/a/tests/c.rs does not exist"]
         );
         assert_eq!(
             found("`crates/a/tests/b.rs::helps`"),
-            ["docs/requirements.md:1: crates/a/tests/b.rs has no test helps"]
+            ["docs/development/requirements.md:1: crates/a/tests/b.rs has no test helps"]
         );
         assert_eq!(
             found("`works`"),
-            ["docs/requirements.md:1: works is neither `path::test` nor `step: name`"]
+            ["docs/development/requirements.md:1: works is neither `path::test` nor `step: name`"]
         );
     }
 

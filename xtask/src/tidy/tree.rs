@@ -113,9 +113,9 @@ mod tests {
 
     #[test]
     fn directories_are_those_of_the_files() {
-        let tree = Tree::of(&[("docs/adr/one.md", "")]);
-        assert!(tree.exists("docs") && tree.exists("docs/adr/") && tree.exists("docs/adr/one.md"));
-        assert!(!tree.exists("docs/ad") && !tree.exists("one.md"));
+        let tree = Tree::of(&[("docs/sub/one.md", "")]);
+        assert!(tree.exists("docs") && tree.exists("docs/sub/") && tree.exists("docs/sub/one.md"));
+        assert!(!tree.exists("docs/su") && !tree.exists("one.md"));
     }
 
     #[test]
