@@ -231,7 +231,7 @@ fn backup_as_documented_is_served_again() {
     let paths = [
         ("/etc/iris/iris.toml", server.file("iris.toml")),
         ("/var/lib/iris", folder.path().join("etc")),
-        ("/backup/iris", folder.path().join("backups")),
+        ("/var/backups/iris", folder.path().join("backups")),
     ];
     for command in commands(include_str!("../../../docs/how-to/back-up.md")) {
         match command {
