@@ -299,7 +299,7 @@ impl Conversation {
                     self.change().admitting.remove(&user);
                 }
                 self.change().removed.insert(user.clone());
-                self.own_removal_done(&user, seq.unwrap_or_default());
+                self.own_removal_done(&user, seq);
                 self.depart(user);
             }
             Some(GroupQuery::Policy { is_open }) => self.change().opens_history = is_done.then_some(is_open),

@@ -163,10 +163,11 @@ impl Conversation {
     }
 
     /// Records the answer to this user's removal of `user`. If a restore loses the removal before the inbox has it, nothing
-    /// tells the device of that restore.
-    pub(super) fn own_removal_done(&mut self, user: &UserId, seq: Seq) {
-        let is_in_inbox = self.removal(user).shown >= seq;
-        self.removal_shown(user, seq);
+    /// tells the device of that restore. One without a `seq` has found the user outside, and may have crossed an addition.
+    pub(super) fn own_removal_done(&mut self, user: &UserId, seq: Option<Seq>) {
+        let shown = self.removal(user).shown;
+        let is_in_inbox = seq.is_some_and(|seq| seq <= shown);
+        self.removal_shown(user, seq.unwrap_or_default());
         self.note_members();
         self.known_users.set_may_be_back(user, !is_in_inbox);
     }

@@ -26,7 +26,7 @@ pub(super) struct KnownUsers {
 pub(super) struct KnownUser {
     /// The identity that the user's last admission has named.
     pub(super) identity: Identity,
-    /// `true` from a restore until the inbox or the key log shows the user's next departure.
+    /// `true` from a restore, or from a removal by this user, until the inbox or the key log shows the user's next departure.
     pub(super) may_be_back: bool,
 }
 
@@ -40,9 +40,10 @@ impl KnownUsers {
         is_known(identity) || is_replaced && !users.is_former(user, identity) && !users.blocks_sending(user)
     }
 
+    /// Sets the flag of a user. One who is not known yet gets an identity with the next admission that the device accepts.
     pub(super) fn set_may_be_back(&mut self, user: &UserId, may_be_back: bool) {
-        if let Some(known) = self.users.get_mut(user) {
-            known.may_be_back = may_be_back;
+        if may_be_back || self.users.contains_key(user) {
+            self.users.entry(user.clone()).or_default().may_be_back = may_be_back;
         }
     }
 }
