@@ -221,7 +221,7 @@ export class Driver {
                 closed: () => {
                     this.#transport = undefined;
                     if (this.#connecting === connecting)
-                        this.#connectFailed('the server cannot be reached');
+                        this.#connectFailed(unreachable(this.#options.url));
                     else
                         this.#lost();
                 },
@@ -247,6 +247,13 @@ export class Driver {
         this.#transport?.close();
         this.#transport = undefined;
     }
+}
+/** Returns the reason for a connection that did not open. Browsers do not tell a page that the server has refused its origin. */
+function unreachable(url) {
+    const page = globalThis.location;
+    if (page === undefined || new URL(url, page.href).host === page.host)
+        return 'the server cannot be reached';
+    return `the server cannot be reached, or refuses this page's origin: ${page.origin} has to be in \`origins\` of its section [web]`;
 }
 /** Reads both clocks, in whole milliseconds. */
 export function now() {

@@ -2,7 +2,7 @@
  * Iris for TypeScript.
  *
  * ```ts
- * const iris = await Iris.connect({ url: 'wss://chat.example/ws', user: 'alice', device: 'browser-1', token });
+ * const iris = await Iris.connectUnnamed({ url: 'wss://chat.example/ws', user: 'alice', token });
  * iris.on('message', (message) => console.log(message.from, message.text));
  * const { done } = await iris.send({ to: 'bob', text: 'hello' });
  * await done;
@@ -30,9 +30,10 @@ export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';
 export type { Groups, NewGroup, Presence } from './features.js';
 export { createInvitation, type Invitation } from './invitation.js';
-export { Iris, type Options, type Sending } from './iris.js';
+export { Iris, type Options, type Sending, type UnnamedOptions } from './iris.js';
 export type { BroughtBack, LossEnded, Losses, Lost, Repeated } from './losses.js';
 export { loadMachine } from './machine.js';
 export type { CannotRead, KeyChange, KeysChanged, NoticeTypes } from './notices.js';
+export { newRecoveryKey } from './recovery-key.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';

@@ -2,7 +2,7 @@
  * Iris for TypeScript.
  *
  * ```ts
- * const iris = await Iris.connect({ url: 'wss://chat.example/ws', user: 'alice', device: 'browser-1', token });
+ * const iris = await Iris.connectUnnamed({ url: 'wss://chat.example/ws', user: 'alice', token });
  * iris.on('message', (message) => console.log(message.from, message.text));
  * const { done } = await iris.send({ to: 'bob', text: 'hello' });
  * await done;
@@ -30,3 +30,4 @@ export { IrisError } from './error.js';
 export { createInvitation } from './invitation.js';
 export { Iris } from './iris.js';
 export { loadMachine } from './machine.js';
+export { newRecoveryKey } from './recovery-key.js';

@@ -42,6 +42,11 @@ export interface Options {
     locks?: LockManager | null;
     openSocket?: OpenSocket;
 }
+/** Options of {@link Iris.connectUnnamed}. */
+export interface UnnamedOptions extends Omit<Options, 'device' | 'token'> {
+    /** Returns a token that is valid now for this device. Called before each connection. */
+    token: (device: string) => string | Promise<string>;
+}
 /** A send in the outbox. */
 export interface Sending {
     number: number;
@@ -73,6 +78,11 @@ export declare class Iris {
      * The database of an earlier release is converted. One of a newer version is left as it is, and the error is `unsupported`.
      */
     static connect(options: Options): Promise<Iris>;
+    /**
+     * Connects like {@link Iris.connect}, but the SDK names the device. It makes one name for each user and browser profile, keeps
+     * it until {@link Iris.forget}, and passes it to `token`.
+     */
+    static connectUnnamed(options: UnnamedOptions): Promise<Iris>;
     /**
      * Deletes everything that this browser has stored of a user's devices. Open clients lose their database and stop, so
      * close them before.

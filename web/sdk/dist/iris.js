@@ -1,6 +1,7 @@
 /** The client of an application. */
 import { Database, deleteDatabase, devicesOf } from './database.js';
 import * as old from './deprecated.js';
+import { forgetDeviceName, ownDeviceName } from './device-name.js';
 import { Emitter } from './emitter.js';
 import { Encryption } from './encryption.js';
 import { IrisError } from './error.js';
@@ -80,11 +81,22 @@ export class Iris {
      * The database of an earlier release is converted. One of a newer version is left as it is, and the error is `unsupported`.
      */
     static async connect(options) {
+        // Only JavaScript can leave the name out: `Options` requires it, because released programs read it from there.
+        if (options.device === undefined)
+            return Iris.connectUnnamed(options);
         await loadMachine(options.wasm);
         const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options));
         if (options.encryption)
             await database.endPlain();
         return new Iris(options.user, options.device, options, database);
+    }
+    /**
+     * Connects like {@link Iris.connect}, but the SDK names the device. It makes one name for each user and browser profile, keeps
+     * it until {@link Iris.forget}, and passes it to `token`.
+     */
+    static async connectUnnamed(options) {
+        const device = await ownDeviceName(options.indexedDB ?? indexedDB, options.user);
+        return Iris.connect({ ...options, device, token: () => options.token(device) });
     }
     /**
      * Deletes everything that this browser has stored of a user's devices. Open clients lose their database and stop, so
@@ -93,6 +105,7 @@ export class Iris {
     static async forget(user, device, factory = indexedDB) {
         const devices = new Set([device, ...(await devicesOf(factory, user))]);
         await Promise.all([...devices].map((name) => deleteDatabase(factory, user, name)));
+        await forgetDeviceName(factory, user);
     }
     /**
      * Sends what other devices of this user in this browser have not sent, and deletes their databases. For a browser that
