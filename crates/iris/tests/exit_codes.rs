@@ -58,7 +58,10 @@ fn refused_token_fails_whatever_the_command() {
         ("--json", r#"{"send": {"to": "bob", "text": "hello"}}"#),
         ("--lines", "/list"),
     ] {
-        let ended = pipe(&mut remote_chat(&server, b"a secret that is strong, but not that of this server", mode), input);
+        let ended = pipe(
+            &mut remote_chat(&server, b"a secret that is strong, but not that of this server", mode),
+            input,
+        );
         assert_eq!(ended.code, Some(1), "{input}: {ended:?}");
         assert!(ended.output.contains("bad_token") && ended.errors.contains("bad_token"), "{ended:?}");
         assert!(mode != "--json" || ended.output.contains("name its device"), "{ended:?}");
