@@ -50,10 +50,14 @@ pub(crate) fn list(root: &Path) -> Result<Outcome> {
 pub(crate) fn run(root: &Path, tier: Tier) -> Result<Outcome> {
     let left_out = match tier {
         Tier::Quick => &[DAMAGED_DISKS, PREVIOUS_RELEASE, LONG, END_TO_END][..],
-        Tier::Standard => &[DAMAGED_DISKS, PREVIOUS_RELEASE, LONG],
-        Tier::Full => &[DAMAGED_DISKS, PREVIOUS_RELEASE],
+        Tier::Standard | Tier::Full => &[DAMAGED_DISKS, PREVIOUS_RELEASE, LONG],
     };
     process::run(nextest(root, &format!("not ({})", left_out.join(" | ")))?, LIMIT)
+}
+
+/// Runs the tests in modules `long`.
+pub(crate) fn long(root: &Path) -> Result<Outcome> {
+    process::run(nextest(root, &format!("{LONG} & not ({DAMAGED_DISKS} | {PREVIOUS_RELEASE})"))?, LIMIT)
 }
 
 /// Runs the tests that upgrade the latest release to this tree.

@@ -67,6 +67,7 @@ const PHASES: &[Phase] = &[
             Step { name: "kills under load", from: Standard, work: Scaled(soak::kills) },
             Step { name: "typescript client", from: Standard, work: Fixed(web_tests::sdk) },
             Step { name: "browser", from: Standard, work: Scaled(web_tests::browser) },
+            Step { name: "long tests", from: Full, work: Fixed(rust_tests::long) },
             Step { name: "a week in browsers", from: Full, work: Fixed(web_tests::week) },
             Step { name: "firefox", from: Full, work: Fixed(web_tests::firefox) },
             Step { name: "cuts between regions", from: Full, work: Fixed(soak::cuts) },

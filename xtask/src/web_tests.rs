@@ -54,9 +54,10 @@ pub(crate) fn browser(root: &Path, tier: Tier) -> Result<Outcome> {
     if tier == Tier::Full {
         all = all.and(web::module(root, &["--features", "vectors"], &root.join("target/web/vectors"))?);
         all = all.and(run(root, tier, &[VECTORS.to_owned()], ".")?);
-        let mut files = files_ending(root, BROWSER_TEST)?;
-        files.retain(|file| file != WEEK);
-        return Ok(all.and(run(root, tier, &files, ".")?));
+        for file in files_ending(root, BROWSER_TEST)?.into_iter().filter(|file| file != WEEK) {
+            all = all.and(run(root, tier, &[file], ".")?);
+        }
+        return Ok(all);
     }
     for (file, pattern) in STANDARD {
         all = all.and(run(root, tier, &[(*file).to_owned()], pattern)?);
