@@ -421,7 +421,7 @@ impl Conversation {
             Change::ServerRestored => {
                 self.forget_waiting(w);
                 self.roster.forget();
-                self.readers.forget_places();
+                self.readers.forget_places(self.admissions.as_ref());
                 self.expect_returns();
                 self.unsaved.admissions = true;
                 self.epochs.values_mut().for_each(epoch::Epoch::forget_messages);

@@ -67,11 +67,17 @@ impl Readers {
     }
 
     /// Forgets the places of the removals that the key log has not had, because a restored server gives them again. Any
-    /// removal in the key log then counts for them.
-    pub(super) fn forget_places(&mut self) {
+    /// removal in the key log then counts for them. So does the entry of a user who is no reader yet, which the device can
+    /// have read before it has learnt of the restore.
+    pub(super) fn forget_places(&mut self, admissions: Option<&Admissions>) {
         let began_after = self.began_after;
-        for removal in self.removals.values_mut().filter(|it| it.logged.max(began_after) < it.shown) {
-            *removal = Removal { shown: Seq(began_after.0.saturating_add(1)), logged: Seq::ZERO };
+        let shown = Seq(began_after.0.saturating_add(1));
+        for (user, removal) in
+            self.removals.iter_mut().filter(|(_, it)| it.logged.max(began_after) < it.shown)
+        {
+            let admission = admissions.and_then(|admissions| admissions.users.get(user));
+            let has_entered = admission.is_some_and(|it| it.since.is_none()) && removal.logged > Seq::ZERO;
+            *removal = Removal { shown, logged: if has_entered { shown } else { Seq::ZERO } };
         }
     }
 
