@@ -163,9 +163,12 @@ impl Conversation {
     fn removal_shown(&mut self, user: &UserId, seq: Seq) {
         let removal = self.removal(user);
         removal.shown = removal.shown.max(seq).max(Seq(1));
+        // A key log that is ahead of the inbox may have the user's return, too.
+        if removal.logged < seq {
+            self.known_users.set_may_be_back(user, false);
+        }
         // A wait that has begun earlier has not read the key log behind this removal.
         self.readers.unstored.patient_until = None;
-        self.known_users.set_may_be_back(user, false);
     }
 
     /// Records the answer to this user's removal of `user`. If a restore loses the removal before the inbox has it, nothing
@@ -174,8 +177,10 @@ impl Conversation {
         let shown = self.removal(user).shown;
         let is_in_inbox = seq.is_some_and(|seq| seq <= shown);
         self.removal_shown(user, seq.unwrap_or_default());
-        self.note_members();
-        self.known_users.set_may_be_back(user, !is_in_inbox);
+        if !is_in_inbox {
+            self.note_members();
+            self.known_users.set_may_be_back(user, true);
+        }
     }
 
     /// Records that the key log has a user outside the group at `seq`.
