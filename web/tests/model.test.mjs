@@ -105,3 +105,10 @@ test('half an emoji becomes a replacement character, whole ones stay', () => {
   assert.equal(wellFormed('\ud83d\ud83d\ude00\ude00'), '\uFFFD😀\uFFFD');
   assert.equal(wellFormed('👩‍👩‍👧 fine'), '👩‍👩‍👧 fine');
 });
+
+test('an unread message is news, also if the list of chats has named it first', async () => {
+  const { Chat } = await model('chat');
+  const chat = new Chat('bob', undefined);
+  chat.take({ conversation: 'c', with: 'bob', seq: 3, read: 1, unread: 2, last: { from: 'bob', text: 'third' } });
+  assert.deepEqual([1, 2, 3, 4].map((seq) => chat.isNews(seq)), [false, true, true, true]);
+});

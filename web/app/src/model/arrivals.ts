@@ -86,7 +86,7 @@ export class Arrivals {
     if (entry.group_name !== undefined) chat.name.value = harmless(entry.group_name);
     if (chat.isGroup && (isNew || (isChange && entry.change !== 'renamed'))) void app.refresh();
     const own = author === app.user;
-    const isNews = entry.seq > chat.lastSeq.value;
+    const isNews = chat.isNews(entry.seq);
     chat.add(entry, own);
     chat.typing.value = new Set([...chat.typing.value].filter((user) => user !== author));
     if (own) app.remember(chat);

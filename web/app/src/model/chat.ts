@@ -181,6 +181,11 @@ export class Chat {
     return this.delivered.value > wasDelivered || this.readByOthers.value > wasRead;
   }
 
+  /** Returns `true` if an arriving message is new to the person. The server's list can name it before the inbox brings it. */
+  isNews(seq: number): boolean {
+    return seq > Math.min(this.lastSeq.value, this.read.value);
+  }
+
   /** A message that came or was sent. */
   add(entry: Entry, own: boolean): void {
     if (entry.seq > this.lastSeq.value) {
