@@ -34,6 +34,6 @@ export { Iris, type Options, type Sending, type UnnamedOptions } from './iris.js
 export type { BroughtBack, LossEnded, Losses, Lost, Repeated } from './losses.js';
 export { loadMachine } from './machine.js';
 export type { CannotRead, KeyChange, KeysChanged, NoticeTypes } from './notices.js';
-export { newRecoveryKey } from './recovery-key.js';
+export { newRecoveryKey } from './recovery.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';

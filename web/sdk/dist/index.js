@@ -30,4 +30,4 @@ export { IrisError } from './error.js';
 export { createInvitation } from './invitation.js';
 export { Iris } from './iris.js';
 export { loadMachine } from './machine.js';
-export { newRecoveryKey } from './recovery-key.js';
+export { newRecoveryKey } from './recovery.js';
