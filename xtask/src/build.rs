@@ -70,7 +70,7 @@ fn previous(root: &Path) -> Result<Outcome> {
     process::run(command, LIMIT)
 }
 
-/// Builds the release binary, and the scenarios of `soak/` that measure it.
+/// Builds the release binary, and the scenarios of `testing/scenarios/` that measure it.
 fn shipped(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
     command.args([
@@ -81,7 +81,7 @@ fn shipped(root: &Path) -> Result<Outcome> {
         "--package",
         "iris",
         "--package",
-        "iris-soak",
+        "iris-scenarios",
     ]);
     process::run(command, LIMIT)
 }
@@ -90,7 +90,7 @@ fn shipped(root: &Path) -> Result<Outcome> {
 /// be selected, because instrumented code links only with libFuzzer.
 fn fuzz_targets(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
-    command.env("RUSTC_WORKSPACE_WRAPPER", root.join("fuzz/instrument.sh"));
+    command.env("RUSTC_WORKSPACE_WRAPPER", root.join("testing/fuzz/instrument.sh"));
     command.args(["build", "--quiet", "--locked", "--config", OPTIMISED_PROFILE]);
     command.args(["--package", "iris-fuzz", "--bin", "iris-fuzz", "--features", "libfuzzer"]);
     process::run(command, LIMIT)

@@ -1,4 +1,4 @@
-//! Installs what the scenario `chaos` of `soak/` needs, and runs it.
+//! Installs what the scenario `chaos` of `testing/scenarios/` needs, and runs it.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -64,7 +64,7 @@ fn prepared(root: &Path, work: impl FnOnce(Command) -> Result<Outcome>) -> Resul
     let Some(patroni) = install_patroni(root)? else {
         return Ok(Outcome::Skipped(format!("Patroni {PATRONI} from PyPI, which pip could not install")));
     };
-    let mut command = Command::new(build::program(root, "iris-soak")?);
+    let mut command = Command::new(build::program(root, "iris-scenarios")?);
     command.current_dir(root).args(["chaos", "--patroni"]).arg(patroni);
     work(command)
 }

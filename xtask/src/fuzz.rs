@@ -11,7 +11,7 @@ use crate::outcome::Outcome;
 use crate::{build, process};
 
 /// Folder with the inputs of the fuzz targets. It has a subfolder for each target.
-const CORPUS: &str = "fuzz/corpus";
+const CORPUS: &str = "testing/fuzz/corpus";
 /// Arguments of libFuzzer for the tests. With them every run on a machine tries the same inputs. Two functions that
 /// would depend on memory addresses or on the clock are switched off.
 const BRIEFLY: [&str; 4] = ["-runs=5000", "-seed=1", "-use_cmp=0", "-reload=0"];
@@ -28,7 +28,7 @@ const LIMIT: Duration = Duration::from_secs(120);
 
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
-    /// Run only this target: a folder in `fuzz/corpus/`.
+    /// Run only this target: a folder in `testing/fuzz/corpus/`.
     #[arg(long)]
     target: Option<String>,
     /// Number of seconds for each target.
@@ -37,7 +37,7 @@ pub(crate) struct Arguments {
     /// Run a single input again that has failed.
     #[arg(long, requires = "target", value_name = "FILE")]
     replay: Option<PathBuf>,
-    /// Add inputs to `fuzz/corpus/` that reach more code than the valid ones.
+    /// Add inputs to `testing/fuzz/corpus/` that reach more code than the valid ones.
     #[arg(long)]
     keep: bool,
 }
@@ -97,7 +97,7 @@ fn search(root: &Path, program: &Path, target: &str, arguments: &[&str], limit: 
     command.env("FUZZ_SEEDS", &found).args(arguments).args([found, root.join(CORPUS).join(target)]);
     let outcome = process::run(command, limit)?;
     if outcome.is_failed() {
-        println!("again: cargo xtask fuzz --target {target} --replay fuzz/artifacts/{target}");
+        println!("again: cargo xtask fuzz --target {target} --replay testing/fuzz/artifacts/{target}");
     }
     Ok(outcome)
 }
@@ -129,7 +129,7 @@ fn empty(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder).with_context(|| folder.display().to_string())
 }
 
-/// Returns the command that runs a fuzz target. If an input fails, it is written to `fuzz/artifacts/`.
+/// Returns the command that runs a fuzz target. If an input fails, it is written to `testing/fuzz/artifacts/`.
 fn libfuzzer(root: &Path, program: &Path, target: &str) -> Command {
     let mut command = Command::new(program);
     command.current_dir(root).env("FUZZ_TARGET", target);
@@ -142,7 +142,7 @@ fn libfuzzer(root: &Path, program: &Path, target: &str) -> Command {
         "-timeout=20",
         "-create_missing_dirs=1",
     ]);
-    command.arg(format!("-exact_artifact_path=fuzz/artifacts/{target}"));
+    command.arg(format!("-exact_artifact_path=testing/fuzz/artifacts/{target}"));
     command
 }
 

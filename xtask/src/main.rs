@@ -178,7 +178,7 @@ fn bench(root: &Path, arguments: &[String]) -> anyhow::Result<Outcome> {
         return web::large_group(root, rest);
     }
     if arguments.first().is_some_and(|scenario| soak::SCENARIOS.contains(&scenario.as_str())) {
-        return run_program(&build::shipped_program(root, "iris-soak")?, root, arguments);
+        return run_program(&build::shipped_program(root, "iris-scenarios")?, root, arguments);
     }
     let own = std::iter::once("bench".to_owned()).chain(arguments.iter().cloned());
     run_program(&build::shipped_program(root, "iris")?, root, &own.collect::<Vec<_>>())

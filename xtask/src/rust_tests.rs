@@ -18,7 +18,7 @@ use crate::{process, tools};
 
 /// Tests that damage a disk in many ways and start a server on each result. They run in [`many_worlds`], with
 /// optimisation.
-const DAMAGED_DISKS: &str = "(binary_id(iris-core::rot) & not test(/^formats/))";
+const DAMAGED_DISKS: &str = "(binary_id(iris-core-runtime::rot) & not test(/^formats/))";
 const LONG: &str = "test(/(^|::)long::/)";
 const PREVIOUS_RELEASE: &str = "test(/(^|::)previous_release::/)";
 const END_TO_END: &str = "binary_id(iris::end_to_end)";

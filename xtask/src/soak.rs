@@ -1,4 +1,4 @@
-//! Runs the scenarios of `soak/`, which use the real binary.
+//! Runs the scenarios of `testing/scenarios/`, which use the real binary.
 
 use std::path::Path;
 use std::process::Command;
@@ -18,14 +18,14 @@ const LIMIT: Duration = Duration::from_secs(300);
 
 /// Kills a server several times, under load and while it starts, and checks that no message is lost.
 pub(crate) fn kills(root: &Path, tier: Tier) -> Result<Outcome> {
-    let mut command = Command::new(build::program(root, "iris-soak")?);
+    let mut command = Command::new(build::program(root, "iris-scenarios")?);
     command.current_dir(root).args(["crash", "--kills", tier.choose("5", "20")]);
     process::run(command, LIMIT)
 }
 
 /// Cuts the links between three regions under load, and checks that no message is lost.
 pub(crate) fn cuts(root: &Path) -> Result<Outcome> {
-    let mut command = Command::new(build::program(root, "iris-soak")?);
+    let mut command = Command::new(build::program(root, "iris-scenarios")?);
     let arguments = "regions --connections 30 --rate 100 --seconds 1 --cut-seconds 6 --short-cuts 3";
     command.current_dir(root).args(arguments.split(' '));
     process::run(command, LIMIT)
@@ -33,7 +33,7 @@ pub(crate) fn cuts(root: &Path) -> Result<Outcome> {
 
 /// Moves the homes of users between three regions while they chat, and checks that no send fails.
 pub(crate) fn moves(root: &Path) -> Result<Outcome> {
-    let mut command = Command::new(build::program(root, "iris-soak")?);
+    let mut command = Command::new(build::program(root, "iris-scenarios")?);
     command.current_dir(root).args("moves --connections 100 --rate 100 --seconds 2".split(' '));
     process::run(command, LIMIT)
 }

@@ -2,7 +2,7 @@
 
 use anyhow::{Result, bail};
 use iris_client_core::{ClientCore, Restored};
-use iris_console::print_error;
+use iris_stdio::print_error;
 use iris_types::{DeviceId, UserId};
 
 use crate::clock::Stopwatch;

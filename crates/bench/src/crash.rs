@@ -1,16 +1,16 @@
 //! `iris bench crash`: kills a server again and again under load, even while it starts.
 //!
 //! Clients are killed, too. All received frames are recorded before the clients remove duplicates. At the end new
-//! devices read every inbox from the start and all histories. Then the checkers of `iris-history` verify the recording.
+//! devices read every inbox from the start and all histories. Then `iris-checkers` verifies the recording.
 
 use std::collections::BTreeMap;
 use std::fs;
 
 use anyhow::{Context, Result, bail};
+use iris_checkers::{Invariant, Message, Observation, ServerFact, Violation};
 use iris_client_core::{ClientCore, Restored};
-use iris_console::print_error;
-use iris_history::{Invariant, Message, Observation, ServerFact, Violation};
 use iris_server_files::Ready;
+use iris_stdio::print_error;
 use iris_types::{Body, BodyKind, DeviceId, UserId};
 use serde_json::Value;
 
@@ -395,7 +395,7 @@ impl Run {
             let folder = self.server.keep();
             let path = folder.join("history.jsonl");
             let mut file = std::io::BufWriter::new(fs::File::create(&path)?);
-            iris_history::json::write(&self.recorder.history, &mut file)?;
+            iris_checkers::json::write(&self.recorder.history, &mut file)?;
             print_error!("kept: {} and the server's files beside it", path.display());
         }
         Ok(())
@@ -404,7 +404,7 @@ impl Run {
     fn report(mut self, load: &Load) -> Result<Report> {
         let seconds = self.clock.seconds();
         print_error!("checking {} records", self.recorder.history.records.len());
-        let violations = iris_history::check_all(&self.recorder.history);
+        let violations = iris_checkers::check_all(&self.recorder.history);
         self.show(&violations)?;
         let (counters, tally) = (self.counters, self.recorder.tally);
         let of = |which: &[Invariant]| count(&violations, which);

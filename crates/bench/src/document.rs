@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use anyhow::{Context, Result};
-use iris_console::print_error;
+use iris_stdio::print_error;
 use serde_json::{Map, Value};
 
 use crate::options::Document;
@@ -53,7 +53,7 @@ pub fn write(arguments: &Document) -> Result<()> {
     }
     if is_kept_by_hand(&arguments.to) {
         print_error!("{} is kept by hand, so the report is printed instead", arguments.to.display());
-        return iris_console::print(format_args!("{text}")).context("cannot print the report");
+        return iris_stdio::print(format_args!("{text}")).context("cannot print the report");
     }
     std::fs::write(&arguments.to, text).with_context(|| format!("cannot write {}", arguments.to.display()))
 }

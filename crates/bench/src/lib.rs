@@ -4,7 +4,7 @@
 //! The scenarios are in [`load`] (throughput, latency), `connections`, `group`, `presence`, [`crash`] and [`fill`].
 //! The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
 //!
-//! The long-running tests in `soak/` use this crate's public modules, too.
+//! The long-running tests in `testing/scenarios/` use this crate's public modules, too.
 
 mod client_pool;
 pub mod clock;

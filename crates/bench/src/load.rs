@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use iris_client_core::ClientCore;
-use iris_console::print_error;
+use iris_stdio::print_error;
 use serde_json::{Value, json};
 
 use crate::client_pool::ClientPool;

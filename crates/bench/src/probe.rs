@@ -5,8 +5,8 @@ use std::collections::VecDeque;
 
 use anyhow::{Result, bail};
 use iris_client_core::{ClientEvent, Query, QueryNumber, Restored};
-use iris_console::print_error;
 use iris_protocol::ServerFrame;
+use iris_stdio::print_error;
 use iris_types::UserId;
 
 use crate::client_pool::add_users;

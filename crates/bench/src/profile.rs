@@ -37,11 +37,11 @@ const GROUPS: &[(&str, &[&str])] = &[
             "ghash",
         ],
     ),
-    ("edge", &["iris_edge", "iris_cluster"]),
+    ("edge", &["iris_edge", "iris_link"]),
     ("protocol", &["iris_protocol"]),
     ("tables", &["iris_tables"]),
     ("log and files", &["iris_store", "crc32c", "crc_"]),
-    ("worker and domain", &["iris_worker", "iris_vnode", "iris_core", "iris_types", "sha2::"]),
+    ("worker and domain", &["iris_worker", "iris_vnode", "iris_core_runtime", "iris_types", "sha2::"]),
     (
         "allocator",
         &[

@@ -1,6 +1,6 @@
 //! Prints the progress of a benchmark on standard error, one line per second.
 
-use iris_console::print_error;
+use iris_stdio::print_error;
 
 use crate::clock::Stopwatch;
 use crate::tally::Tally;

@@ -1,21 +1,21 @@
 //! The behaviour of the users in `crash`. Records everything that devices send and receive, for the checkers of
-//! `iris-history`. Frames are recorded before the client core removes duplicates.
+//! `iris-checkers`. Frames are recorded before the client core removes duplicates.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::num::NonZeroU64;
 
+use iris_checkers::{
+    Device, Fact, HistoryFact, LoginFact, Message, Notification, Observation, Recording, RepeatFact, Seen,
+    SendFact, ServerFact,
+};
 use iris_client_core::{
     ClientCore, ClientEvent, HistoryQuery, MemoryDatabase, MessageNumber, NewMessage, Now, Outcome,
     QueryNumber, SettledMessage, StoreOperation,
 };
-use iris_console::print_error;
-use iris_history::{
-    Device, Fact, HistoryFact, LoginFact, Message, Notification, Observation, Recording, RepeatFact, Seen,
-    SendFact, ServerFact,
-};
 use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
 use iris_protocol::{ClientFrame, ServerFrame};
+use iris_stdio::print_error;
 use iris_types::request::{Answer, HistoryFrom, Request};
 use iris_types::{Body, ConversationId, DeviceId, Durability, InboxEntry, InboxItem, MessageId, Seq, UserId};
 
@@ -478,5 +478,5 @@ impl Application for Recorder {
 }
 
 fn hash_of(body: &Body) -> u64 {
-    iris_history::recording::body_hash(body.kind().0, body.bytes())
+    iris_checkers::recording::body_hash(body.kind().0, body.bytes())
 }

@@ -74,7 +74,7 @@ impl Report {
     /// # Errors
     /// The file cannot be written, or a message was lost, duplicated, out of order or not answered.
     pub fn publish(&self, json: Option<&Path>) -> Result<()> {
-        iris_console::print(format_args!("{}", self.table()))?;
+        iris_stdio::print(format_args!("{}", self.table()))?;
         if let Some(path) = json {
             let map: Map<_, _> = self.0.iter().cloned().collect();
             let text = serde_json::to_string_pretty(&map)? + "\n";

@@ -1,8 +1,8 @@
 //! The seed for all random choices of a benchmark, and a unique part for its user names.
 
 use anyhow::Result;
-use iris_console::print_error;
 use iris_server_files::{hexadecimal, random};
+use iris_stdio::print_error;
 
 /// Returns the seed for a benchmark's random choices, and prints it. The seed is taken from the environment variable
 /// `TEST_SEED`, with which an earlier benchmark can be repeated. If the variable is not set, the seed is random.

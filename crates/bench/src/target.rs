@@ -8,9 +8,9 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_error;
 use iris_protocol::Versions;
 use iris_server_files::{DevFiles, Ready, hexadecimal, random, read_token_secret};
+use iris_stdio::print_error;
 use serde_json::Value;
 
 use crate::clock::Stopwatch;

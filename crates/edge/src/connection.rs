@@ -6,7 +6,7 @@ mod output;
 use std::net::IpAddr;
 use std::os::fd::{AsFd, BorrowedFd, OwnedFd};
 
-use iris_cluster::ToEdge;
+use iris_link::ToEdge;
 use iris_protocol::DrainHint;
 use iris_types::limits::{DEFERRABLE_REQUESTS_MIN, LINGER_MS_MAX};
 use iris_types::request::{Answer, ConnectionId};

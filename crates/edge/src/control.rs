@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use iris_cluster::ToEdge;
+use iris_link::ToEdge;
 use iris_protocol::DrainHint;
 use iris_types::ErrorCode;
 use iris_types::request::Answer;

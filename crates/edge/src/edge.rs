@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::Duration;
 
-use iris_cluster::CoreLink;
+use iris_link::CoreLink;
 use iris_protocol::DrainHint;
 
 use crate::admission::Admission;

@@ -6,7 +6,7 @@ use std::io;
 use std::os::fd::OwnedFd;
 use std::sync::Arc;
 
-use iris_cluster::{CoreLink, RestartedVnodes, ToCore, ToEdge};
+use iris_link::{CoreLink, RestartedVnodes, ToCore, ToEdge};
 use iris_types::limits::LINK_ITEMS_MAX;
 use iris_types::request::ConnectionId;
 use iris_types::{CellId, ErrorCode, Monotonic};

@@ -51,7 +51,7 @@ pub use clock::{Clock, Now, SystemClock};
 pub use config::{EdgeConfig, FailureHandler};
 pub use edge::{Edge, StartError, Statistics};
 pub use inbox::EdgeInbox;
-pub use iris_cluster::{CoreLink, EdgeLink};
+pub use iris_link::{CoreLink, EdgeLink};
 pub use machine::{CoreBatch, EdgeMachine, TokenCheck, TokenResult};
 pub use refusals::{ProxyFault, RefusalReason};
 pub use tls::{TlsConfig, TlsMaterialError};

@@ -8,7 +8,7 @@
 
 use std::sync::Arc;
 
-use iris_cluster::{RestartedVnodes, ToCore, ToEdge};
+use iris_link::{RestartedVnodes, ToCore, ToEdge};
 use iris_protocol::DrainHint;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, ServerConfig, ServerConnection, ServerEvent};
 use iris_types::limits::{BUSY_RETRY_AFTER_MS, HOME_REDIRECTS_MAX};

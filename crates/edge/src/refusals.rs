@@ -6,7 +6,7 @@ use std::fmt;
 use std::net::IpAddr;
 use std::sync::{Mutex, PoisonError};
 
-use iris_cluster::ToEdge;
+use iris_link::ToEdge;
 use iris_protocol::proxy::{ForwardedError, ProxyHeaderError};
 use iris_types::ErrorCode;
 use iris_types::limits::REFUSAL_REASONS_MAX;

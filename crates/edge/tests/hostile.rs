@@ -350,7 +350,7 @@ fn client_that_does_not_read_is_disconnected_in_time() {
     let mut replaced = Client::login(&world, "bob", Versions::ALL);
     replaced.ask_until_read_no_further(&world);
     let session = world.core.session_of("bob").unwrap();
-    world.core.deliver(iris_cluster::ToEdge::Close { session, code: ErrorCode::Replaced });
+    world.core.deliver(iris_link::ToEdge::Close { session, code: ErrorCode::Replaced });
     world.advance_and_look(0);
     world.advance(LINGER_MS_MAX + 1_000);
     world.core.wait_for_detach("bob");

@@ -8,7 +8,7 @@ use std::cell::Cell;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 
-use iris_cluster::{CoreLink, ToCore};
+use iris_link::{CoreLink, ToCore};
 use iris_protocol::Versions;
 use iris_protocol::client::ClientEvent;
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use iris_cluster::{CoreLink, ToCore};
+use iris_link::{CoreLink, ToCore};
 use iris_protocol::client::{ClientEvent, Entry};
 use iris_protocol::server::ServerConfig;
 use iris_protocol::{DrainHint, Versions};

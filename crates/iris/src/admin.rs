@@ -176,7 +176,7 @@ pub(crate) fn create_account(server: &ServerSelection, user: &str, name: &str) -
 
 /// Sends a request to the server and prints the reply.
 pub(crate) fn run_request(server: &ServerSelection, request: &AdminRequest) -> Result<()> {
-    Ok(iris_console::print(format_args!("{}\n", ask(&server.socket()?, request)?))?)
+    Ok(iris_stdio::print(format_args!("{}\n", ask(&server.socket()?, request)?))?)
 }
 
 /// Sends a request to the administration socket at `path`, and returns the text of the reply. A refusal is an error.

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
-use iris_core::{AdminReply, IsolationReply};
+use iris_core_runtime::{AdminReply, IsolationReply};
 use iris_store::Engine;
 use iris_types::limits::{ACCEPT_PAUSE_MS, TOKEN_AHEAD_MS_MAX};
 use iris_types::{ConversationId, DeviceId, DeviceSummary, Timestamp, UserId};
@@ -55,7 +55,7 @@ const NO_ANSWER: &str = "no answer in time: a core or a region may be out of rea
 pub(crate) struct AdminSocket {
     pub(crate) health: Health,
     pub(crate) credentials: Arc<Credentials>,
-    pub(crate) core: Arc<iris_core::Core>,
+    pub(crate) core: Arc<iris_core_runtime::Core>,
     pub(crate) status: Arc<Status>,
     pub(crate) engine: Engine,
     /// The store that backups and repairs work on. `None` if the data are in a database, which has its own tools.
@@ -293,7 +293,7 @@ const fn time_limit(request: &AdminRequest) -> Duration {
 
 /// Repairs the running server's run files from the backups in `from`. Then reapplies revocations that were waiting for
 /// the repaired data, because the affected users can log in again at once. Returns a summary for the operator.
-fn repair(source: &backup::Source, core: &iris_core::Core, from: &Path) -> Result<String> {
+fn repair(source: &backup::Source, core: &iris_core_runtime::Core, from: &Path) -> Result<String> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
     match source.repair(from) {
         Ok(text) => runtime.block_on(repeat_left_revocations(source, core, text)),
@@ -306,7 +306,7 @@ fn repair(source: &backup::Source, core: &iris_core::Core, from: &Path) -> Resul
 /// isolated. Returns `text`, the reply for the operator, with a warning appended if some still fail.
 async fn repeat_left_revocations(
     source: &backup::Source,
-    core: &iris_core::Core,
+    core: &iris_core_runtime::Core,
     text: String,
 ) -> Result<String> {
     backup::repeat_revocations(&source.encrypted, core).await.with_context(|| text.clone())?;

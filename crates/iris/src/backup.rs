@@ -18,8 +18,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_console::{print_error, print_line};
 use iris_edge::{Clock, SystemClock};
+use iris_stdio::{print_error, print_line};
 use iris_store::Engine;
 use iris_store::keys::DataKey;
 use iris_store_local::{BackupFile, BackupTarget, LocalEngine, RealDisk};

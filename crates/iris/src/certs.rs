@@ -12,9 +12,9 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_line;
-use iris_peer::{NodeNames, NodeRole};
+use iris_link_tls::{NodeNames, NodeRole};
 use iris_server_files::{hexadecimal, random, read_pem, read_private_pem, write_new, write_private};
+use iris_stdio::print_line;
 use iris_types::Timestamp;
 use iris_types::limits::AUTHORITY_DAYS;
 use rcgen::{

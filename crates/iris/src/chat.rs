@@ -23,8 +23,8 @@ use iris_client::{
     Client, Closed, Encryption, EncryptionConfig, EncryptionMode, Events, Options, Refusal, TokenSource,
     Trust, Update, Versions,
 };
-use iris_console::print_error;
 use iris_server_files::{DevFiles, Ready};
+use iris_stdio::print_error;
 use iris_types::{DeviceId, ErrorCode};
 
 use self::tally::Tally;

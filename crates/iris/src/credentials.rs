@@ -6,7 +6,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use anyhow::{Context, Result, anyhow, bail};
 use iris_edge::{TlsConfig, TlsMaterialError, TokenError, TokenSecret};
-use iris_peer::{Identity, NodeRole};
+use iris_link_tls::{Identity, NodeRole};
 use iris_server_files::{read_pem, read_private_pem, read_token_secret, read_untrimmed_token_secret};
 use iris_types::Timestamp;
 use iris_types::limits::CERTIFICATE_NOTICE_MS;

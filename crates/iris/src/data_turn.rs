@@ -7,7 +7,7 @@
 use std::fs::{File, TryLockError};
 use std::path::Path;
 
-use iris_console::print_line;
+use iris_stdio::print_line;
 
 /// A lock on the data directory for which a starting server and commands such as `iris backup` wait, so that they open
 /// the store one after the other. It is released when this value is dropped.

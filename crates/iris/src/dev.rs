@@ -13,9 +13,9 @@ use std::net::SocketAddr;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_line;
 use iris_edge::WebAddress;
 use iris_server_files::{DevFiles, Ready};
+use iris_stdio::print_line;
 use iris_types::UserId;
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 use serde::Deserialize;

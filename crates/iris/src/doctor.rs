@@ -212,7 +212,7 @@ pub(crate) fn run(arguments: &Doctor) -> Result<()> {
     }
     running::add_problems(&mut findings, &arguments.server.configuration()?, places.is_running);
     for finding in &findings {
-        iris_console::print(format_args!("{finding}\n"))?;
+        iris_stdio::print(format_args!("{finding}\n"))?;
     }
     let bad = findings.iter().filter(|finding| finding.verdict == Verdict::Bad).count();
     if bad > 0 {

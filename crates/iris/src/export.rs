@@ -10,7 +10,7 @@ use std::fs::{self, File};
 use std::path::Path;
 
 use anyhow::{Context, Result, bail, ensure};
-use iris_console::print_line;
+use iris_stdio::print_line;
 use iris_store::NewRun;
 use iris_store::keys::MasterKey;
 use iris_types::RunName;

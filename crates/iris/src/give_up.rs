@@ -4,8 +4,8 @@ use std::fmt::{Display, Write as _};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_line;
 use iris_server_files::random;
+use iris_stdio::print_line;
 use iris_types::Timestamp;
 use iris_worker::{Cell, CellError, GiveUp, Loss, named_runs};
 

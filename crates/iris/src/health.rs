@@ -16,9 +16,9 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::get;
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_edge::Edge;
-use iris_peer::{EdgeLinks, Node};
+use iris_link_tls::{EdgeLinks, Node};
 use iris_store_local::LocalEngine;
 
 pub(crate) use self::checks::of_configuration;

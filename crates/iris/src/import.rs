@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_line;
+use iris_stdio::print_line;
 use iris_store::{Change, Compared, Engine, NewRun, RunInfo};
 use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{BlockRef, RunName};

@@ -46,6 +46,6 @@ pub(crate) fn last_error(reason: &str) {
     if IS_JSON.load(Ordering::Relaxed) {
         tracing::error!("{reason}");
     } else {
-        iris_console::print_error!("iris: {reason}");
+        iris_stdio::print_error!("iris: {reason}");
     }
 }

@@ -1,5 +1,5 @@
 //! The `iris` binary: parses the command line, starts logging, runs one command and returns its exit code.
-// These macros panic if the output is closed. `iris_console` does not.
+// These macros panic if the output is closed. `iris_stdio` does not.
 #![cfg_attr(not(test), deny(clippy::print_stdout, clippy::print_stderr))]
 
 mod address;

@@ -1,7 +1,7 @@
 //! Changes of users that take several calls. `iris admin` and the console share them.
 
 use futures_util::future::join_all;
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_server_files::random;
 use iris_types::{ErrorCode, MessageId, Refusal, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DIRECTORY_HOME, DirectoryEntry};

@@ -22,7 +22,7 @@ pub(crate) mod vapid;
 use std::sync::Arc;
 
 use anyhow::{Context, Result};
-use iris_core::{Core, NotificationWork};
+use iris_core_runtime::{Core, NotificationWork};
 use iris_edge::FailureHandler;
 use iris_types::limits::ARRIVALS_MAX;
 use iris_types::{ErrorCode, Refusal};

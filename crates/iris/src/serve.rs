@@ -8,7 +8,7 @@ use crate::server;
 
 pub(crate) fn run(arguments: &Serve) -> Result<()> {
     if arguments.print_config {
-        return Ok(iris_console::print(format_args!("{DEFAULT}"))?);
+        return Ok(iris_stdio::print(format_args!("{DEFAULT}"))?);
     }
     let Some(file) = &arguments.config else {
         bail!("give --config FILE; `iris serve --print-config` prints one")
@@ -19,7 +19,7 @@ pub(crate) fn run(arguments: &Serve) -> Result<()> {
         let nodes =
             serving.cluster_address.as_ref().map(|address| format!("; edges and cores connect to {address}"));
         let places: String = [clients, web, nodes].into_iter().flatten().collect();
-        iris_console::print_line!("Iris is ready{places}; health at http://{}/readyz", serving.admin_address);
+        iris_stdio::print_line!("Iris is ready{places}; health at http://{}/readyz", serving.admin_address);
         Ok(())
     })
 }

@@ -18,7 +18,7 @@ use std::time::Duration;
 use anyhow::{Result, bail};
 use futures_util::FutureExt as _;
 use futures_util::future::join;
-use iris_core::{Core, CoreConfig, CoreEvent};
+use iris_core_runtime::{Core, CoreConfig, CoreEvent};
 use iris_edge::{Clock, CoreLink, Edge, EdgeLink, FailureHandler, SystemClock};
 use iris_server_files::random;
 use iris_types::limits::MEMBER_LOG_TAIL_BYTES_MAX;
@@ -397,7 +397,7 @@ fn start_core(
         // The channel cannot be full, because the core sends at most two events and each worker one.
         let _ = reports.try_send(event);
     });
-    let start = |member: Option<iris_core::Member>| {
+    let start = |member: Option<iris_core_runtime::Member>| {
         let (name, report) = (member.as_ref().map(|member| member.config.name.clone()), Arc::clone(&report));
         anyhow::Ok(Core::start(CoreConfig {
             format: cell.format,
@@ -467,7 +467,7 @@ fn log_restart(member: Option<&str>, worker: u16, reason: &StopReason, restarted
     }
 }
 
-fn clock_of_the_core() -> iris_core::CoreClock {
+fn clock_of_the_core() -> iris_core_runtime::CoreClock {
     let clock = SystemClock::new();
     Arc::new(move || {
         let now = clock.now();

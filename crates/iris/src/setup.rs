@@ -11,7 +11,7 @@ use std::net::{IpAddr, ToSocketAddrs as _, UdpSocket};
 use std::path::Path;
 
 use anyhow::{Result, bail};
-use iris_console::print_line;
+use iris_stdio::print_line;
 
 use crate::cli::Setup;
 use crate::clock::date;

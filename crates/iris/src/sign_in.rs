@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
 use iris_client::Trust;
-use iris_console::{print_error, print_line};
 use iris_server_files::{read_pem, read_private, write_private};
+use iris_stdio::{print_error, print_line};
 use iris_types::limits::{API_CALL_MS_MAX, API_RESPONSE_BYTES_MAX, HTTP_HEAD_MS_MAX};
 use rustls_pki_types::pem::PemObject as _;
 use rustls_pki_types::{CertificateDer, ServerName};

@@ -1,6 +1,6 @@
 //! The server's counters, which the page `/stats` shows.
 
-use iris_peer::LinkStatus;
+use iris_link_tls::LinkStatus;
 use iris_store_local::LocalEngine;
 use iris_worker::{Histogram, Statistics};
 use serde_json::{Value, json};

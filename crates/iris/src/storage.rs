@@ -15,7 +15,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::JoinHandle;
 
 use anyhow::{Context, Result, bail};
-use iris_core::{Core, CoreClock};
+use iris_core_runtime::{Core, CoreClock};
 use iris_server_files::{random, read_private};
 use iris_store::Engine;
 use iris_store::keys::{DataKey, MasterKey};

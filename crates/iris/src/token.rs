@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use anyhow::{Result, bail};
-use iris_console::print_error;
 use iris_server_files::{DevFiles, hexadecimal, random, read_token_secret, read_untrimmed_token_secret};
+use iris_stdio::print_error;
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 use iris_types::{DeviceId, UserId};
 
@@ -28,7 +28,7 @@ pub(crate) fn run(arguments: &Token) -> Result<()> {
             file.display()
         );
     }
-    Ok(iris_console::print(format_args!("{token}\n"))?)
+    Ok(iris_stdio::print(format_args!("{token}\n"))?)
 }
 
 /// Creates a token with the secret in `file`, valid for `seconds`. If `device` is `None`, any device can use it.

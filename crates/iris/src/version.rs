@@ -5,7 +5,7 @@ use std::io::{self, Read as _};
 use std::sync::LazyLock;
 
 use aws_lc_rs::digest::{SHA256, digest};
-use iris_cluster::frame::hello::Build;
+use iris_link::frame::hello::Build;
 
 /// Bytes at the start of a program that have its ELF headers, and the hash of the whole program that the linker has made.
 const HEADER_BYTES: u64 = 4_096; // layout

@@ -6,7 +6,7 @@ use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
-use iris_peer::{ALPN_OF_CORES, ALPN_OF_EDGES, NodeNames, NodeRole};
+use iris_link_tls::{ALPN_OF_CORES, ALPN_OF_EDGES, NodeNames, NodeRole};
 use rcgen::{CertificateParams, DnType, Issuer, KeyPair};
 use rustix::process::Signal;
 use rustls_pki_types::pem::PemObject;

@@ -1,7 +1,7 @@
 //! The worker: a state machine that holds vnodes and the one commit log that they share. It has no clock, randomness,
 //! threads, input or output of its own.
 //!
-//! A driver (the threads of `iris-core`, or the simulator) passes [`Input`]s and the time to it, carries out its
+//! A driver (the threads of `iris-core-runtime`, or the simulator) passes [`Input`]s and the time to it, carries out its
 //! [`Worker::outputs`], and answers each [`Output::Call`] with an [`Input::Done`]. The rules of the domain and the
 //! layout of rows are in `iris-vnode`. This crate knows no sockets, frames or files.
 //!

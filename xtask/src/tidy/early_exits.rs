@@ -13,20 +13,20 @@ const CHECKED: &[&str] = &[
     "crates/client-json/",
     "crates/client-web/",
     "crates/client/",
-    "crates/cluster/",
-    "crates/core/",
+    "crates/link/",
+    "crates/core-runtime/",
     "crates/e2ee/",
     "crates/edge/",
     "crates/iris/",
-    "crates/peer/",
+    "crates/link-tls/",
     "crates/protocol/",
     "crates/store-local/",
     "crates/store/",
     "crates/tables/",
     "crates/vnode/",
     "crates/worker/",
-    "history/",
-    "sim/",
+    "testing/checkers/",
+    "testing/sim/",
 ];
 const EXITS: &[&str] = &["return", "return false", "return Ok(())", "continue", "break"];
 /// Maximum number of lines between a `let` and its `else`.
@@ -69,7 +69,7 @@ mod tests {
     use crate::tidy::errors;
 
     fn found(line: &str) -> usize {
-        errors(check, &[("sim/src/a.rs", line)]).len()
+        errors(check, &[("testing/sim/src/a.rs", line)]).len()
     }
 
     #[test]

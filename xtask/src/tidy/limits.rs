@@ -15,7 +15,7 @@ const LAYOUT_BYTES_UNDER: u64 = 4_096;
 const HOME: &str = "crates/types/src/limits.rs";
 const FOLDER: &str = "crates/types/src/limits/";
 /// Crates with tools, whose settings are not limits of the product.
-const TOOLS: &[&str] = &["crates/testkit/", "crates/bench/"];
+const TOOLS: &[&str] = &["crates/bench/"];
 const MARK: &str = "// layout";
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {

@@ -4,19 +4,7 @@ use super::Finding;
 use super::tree::Tree;
 
 /// Folders of the repository. A text in a document that begins with one of them is taken for the name of a file.
-const ROOTS: &[&str] = &[
-    "crates/",
-    "history/",
-    "sim/",
-    "soak/",
-    "xtask/",
-    "fuzz/",
-    "docs/",
-    "deploy/",
-    "examples/",
-    ".ci/",
-    ".cargo/",
-];
+const ROOTS: &[&str] = &["crates/", "testing/", "xtask/", "docs/", "deploy/", "examples/", ".ci/", ".cargo/"];
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {
     let documents = tree.ending(".md").filter(|(path, _)| *path != "CHANGELOG.md");

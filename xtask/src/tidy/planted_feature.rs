@@ -5,7 +5,7 @@ use super::tree::Tree;
 
 const FEATURE: &str = "planted-bugs";
 const DEFINED_IN: &str = "crates/types/Cargo.toml";
-const ENABLED_IN: &str = "sim/Cargo.toml";
+const ENABLED_IN: &str = "testing/sim/Cargo.toml";
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {
     let manifests = tree.ending("Cargo.toml").filter(|(path, _)| *path != DEFINED_IN && *path != ENABLED_IN);
@@ -46,7 +46,7 @@ mod tests {
         let product = "# planted-bugs\niris-types = { workspace = true, features = [\"planted-bugs\"] }";
         assert_eq!(
             errors(check, &[SIM, ("crates/iris/Cargo.toml", product)]),
-            ["crates/iris/Cargo.toml:2: only sim/Cargo.toml may enable planted-bugs"]
+            ["crates/iris/Cargo.toml:2: only testing/sim/Cargo.toml may enable planted-bugs"]
         );
         assert_eq!(errors(check, &[]).len(), 1);
     }

@@ -16,9 +16,9 @@ pub(super) const PURE: &[&str] = &[
     "crates/worker",
     "crates/client-core",
     "crates/client-json",
-    "crates/cluster",
+    "crates/link",
     "crates/e2ee",
-    "history",
+    "testing/checkers",
 ];
 /// Names that must not occur in the pure crates, except in tests.
 const NAMES: &[&str] = &[

@@ -53,7 +53,7 @@ mod tests {
 
     #[test]
     fn unbounded_queues_are_found() {
-        let found = |text| errors(check, &[("crates/core/src/a.rs", text)]).len();
+        let found = |text| errors(check, &[("crates/core-runtime/src/a.rs", text)]).len();
         assert_eq!(found("let (a, b) = mpsc::channel();"), 1);
         assert_eq!(found("let (a, b) = mpsc::channel::<u8>();"), 1);
         assert_eq!(found("let (a, b) = mpsc::unbounded_channel();"), 1);
@@ -63,9 +63,12 @@ mod tests {
 
     #[test]
     fn sleeping_tests_are_found() {
-        let found = |text| errors(check, &[("crates/core/tests/a.rs", text)]).len();
+        let found = |text| errors(check, &[("crates/core-runtime/tests/a.rs", text)]).len();
         assert_eq!(found("std::thread::sleep(second);"), 1);
         assert_eq!(found("// poll: another process writes the file\nstd::thread::sleep(second);"), 0);
-        assert_eq!(errors(check, &[("crates/core/src/a.rs", "std::thread::sleep(second);")]), [""; 0]);
+        assert_eq!(
+            errors(check, &[("crates/core-runtime/src/a.rs", "std::thread::sleep(second);")]),
+            [""; 0]
+        );
     }
 }

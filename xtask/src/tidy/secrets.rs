@@ -20,7 +20,7 @@ const MARKS: &[(&str, &str)] = &[
 /// The encoded beginnings of a token's header, which are `{"alg":` and `{"typ":`.
 const TOKENS: &[&str] = &[concat!("eyJhb", "Gci"), concat!("eyJ0e", "XAi")];
 /// Places with tokens that were made with a published test secret, so that they are harmless.
-const PUBLISHED: &[&str] = &["docs/protocol", "crates/protocol/tests/", "fuzz/corpus/"];
+const PUBLISHED: &[&str] = &["docs/protocol", "crates/protocol/tests/", "testing/fuzz/corpus/"];
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {
     tree.files().flat_map(|(path, text)| found(path, text)).collect()

@@ -81,7 +81,7 @@ pub(crate) fn is_test_file(path: &str) -> bool {
         || in_folder("benches")
         || path.ends_with("/tests.rs")
         || path.ends_with("_tests.rs")
-        || path.starts_with("crates/testkit/")
+        || path.starts_with("testing/testkit/")
 }
 
 /// Returns the lines of a Rust file. Tests are at the end of a file, so everything after the first module with

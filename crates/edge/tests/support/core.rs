@@ -2,8 +2,8 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Condvar, Mutex};
 
-use iris_cluster::{CoreLink, EdgeLink, ToCore, ToEdge};
 use iris_edge::EdgeInbox;
+use iris_link::{CoreLink, EdgeLink, ToCore, ToEdge};
 use iris_types::request::{
     Answer, Attached, ConnectionId, InboxPage, Login, Request, RequestId, SendMessage, Sent,
 };

@@ -72,8 +72,8 @@ fn print_link(new: &NewLink, change: impl FnOnce([u8; 32]) -> AccountChange) -> 
     let is_invitation = matches!(change, AccountChange::Invite { .. });
     let said = ask(&server.socket()?, &request(user, change))?;
     let key = if is_invitation { add_key(server, user, &secret)? } else { String::new() };
-    iris_console::print_error!("{said}");
-    Ok(iris_console::print(format_args!("{}{key}\n", address_of_link(&url, user, &secret)))?)
+    iris_stdio::print_error!("{said}");
+    Ok(iris_stdio::print(format_args!("{}{key}\n", address_of_link(&url, user, &secret)))?)
 }
 
 /// Makes an invitation key for a new link. Returns the end of the link, which has the key's secret.
@@ -89,7 +89,7 @@ fn add_key(server: &ServerSelection, user: &UserId, link: &Secret) -> Result<Str
         Err(error) if !error.to_string().starts_with(NOT_A_REQUEST) => {
             return Err(error.context("cannot give the link its key: repeat the command"));
         }
-        _ => iris_console::print_error!("{WITHOUT_KEY}"),
+        _ => iris_stdio::print_error!("{WITHOUT_KEY}"),
     }
     Ok(String::new())
 }

@@ -17,7 +17,7 @@ pub(super) fn run(arguments: &Audit) -> Result<()> {
         let page: Page = serde_json::from_str(&ask(&socket, &AdminRequest::Audit(filter.clone()))?)?;
         for line in page.entries.iter().take(left) {
             let text = if *json { serde_json::to_string(line)? } else { text_of(line) };
-            iris_console::print(format_args!("{text}\n"))?;
+            iris_stdio::print(format_args!("{text}\n"))?;
         }
         (left, filter.before) = (left.saturating_sub(page.entries.len()), page.next);
         if left == 0 || filter.before.is_none() {

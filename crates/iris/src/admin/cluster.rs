@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_line;
-use iris_core::Core;
+use iris_core_runtime::Core;
+use iris_stdio::print_line;
 use iris_store::Engine;
 use iris_store_postgres::Replication;
 use iris_types::VnodeId;

@@ -39,7 +39,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
             crate::import::run(from, master_key_file.as_deref(), server)
         }
         Admin::Certs(command) => crate::certs::run(command),
-        Admin::Schema => Ok(iris_console::print(format_args!("{}", iris_store_postgres::whole_schema()))?),
+        Admin::Schema => Ok(iris_stdio::print(format_args!("{}", iris_store_postgres::whole_schema()))?),
         Admin::Quarantine { file, accept_loss, server } => {
             crate::storage::check_converted(&server.configuration()?.storage)?;
             crate::doctor::quarantine(&server.data()?, file, *accept_loss)

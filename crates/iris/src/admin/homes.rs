@@ -5,7 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_console::{print_error, print_line};
+use iris_stdio::{print_error, print_line};
 use iris_types::UserId;
 use iris_types::limits::{HOME_PATIENCE_MS, HOME_REQUEST_USERS_MAX};
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! `iris admin settings`, `ownerless` and `set-owner`.
 
 use anyhow::{Context, Result};
-use iris_console::print_line;
+use iris_stdio::print_line;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 

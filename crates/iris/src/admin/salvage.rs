@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-use iris_console::print_line;
+use iris_stdio::print_line;
 use iris_types::limits::{SALVAGE_PATIENCE_MS, SALVAGE_REQUEST_BYTES, SALVAGE_REQUEST_MESSAGES_MAX};
 use iris_types::{BodyKind, ConversationId, Target, Timestamp};
 use iris_worker::{FoundMessage, Generation};

@@ -1,7 +1,7 @@
 //! The server's side of the commands of `iris admin` that manage accounts.
 
 use anyhow::{Context, Result, bail};
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
 use iris_worker::account::{
     AccountAnswer, AccountCall, AccountRefusal, DisplayName, Role, SecretHash, Summary,

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Result, bail};
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_types::limits::{HOME_ANSWER_MS_MAX, HOME_MOVES_MAX, HOME_REQUEST_USERS_MAX};
 use iris_types::{CellId, ErrorCode, UserId};
 use iris_worker::{AdminAnswer, HomeStatus, MoveOrder};

@@ -1,7 +1,7 @@
 //! The server's side of the commands of `iris admin` about the whole organisation.
 
 use anyhow::{Context, Result};
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_types::{ConversationId, UserId};
 
 use super::audit::{Unchanged, refused};

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::{Result, bail};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_store::Engine;
 use iris_types::limits::SALVAGE_ANSWER_MS_MAX;
 use iris_types::request::SendMessage;

@@ -1,7 +1,7 @@
 //! Finds the users whose keys are in a browser at a former address of the server.
 
 use futures_util::future::join_all;
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_types::UserId;
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DeviceDetails, RecoveryKeyState};
 

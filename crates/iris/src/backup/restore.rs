@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_console::{print_error, print_line};
 use iris_server_files::write_private;
+use iris_stdio::{print_error, print_line};
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
 use iris_store_postgres::Lease;
 use iris_types::Timestamp;

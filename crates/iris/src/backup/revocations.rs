@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
-use iris_core::{Core, REVOCATIONS_TO_REPEAT};
+use iris_core_runtime::{Core, REVOCATIONS_TO_REPEAT};
 use iris_store::keys::DataKey;
 use iris_store::{Change, Compared, Engine};
 use iris_types::limits::{

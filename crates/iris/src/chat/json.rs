@@ -13,7 +13,7 @@ use iris_client::{
     PresenceTarget, Query, QueryError, QueryNumber, Target, Update, UserId,
 };
 use iris_client_json::{About, BadCommand, Command, Line, Place, reference_bytes};
-use iris_console::print_error;
+use iris_stdio::print_error;
 use iris_types::limits::QUERIES_MAX;
 use iris_types::request::Request;
 use serde_json::Value;

@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use iris_client::{Client, ClientError, LostMessage, Notice, Target};
-use iris_console::print_line;
+use iris_stdio::print_line;
 
 use super::terminal::indented;
 

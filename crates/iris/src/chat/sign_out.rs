@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_client::{Client, ClientEvent, Closed, DeviceId, EncryptionEvent, ErrorCode, Event, Events};
-use iris_console::{print_error, print_line};
+use iris_stdio::{print_error, print_line};
 
 use super::tally::Tally;
 use super::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT};

@@ -10,7 +10,7 @@ use iris_client::{
     EncryptionEvent, EncryptionQuery, EncryptionStatus, Event, Events, HistoryFrom, HistoryQuery,
     InboxMessage, Outcome, QueryNumber, SettledMessage, Target, Update, UserId,
 };
-use iris_console::print_line;
+use iris_stdio::print_line;
 use iris_types::Timestamp;
 
 use super::local_time::LocalTime;

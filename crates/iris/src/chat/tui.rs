@@ -21,7 +21,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 use iris_client::{Client, ClientError, ClientEvent, Event, Events, NewMessage, Refusal, Update};
-use iris_console::print_line;
+use iris_stdio::print_line;
 use iris_types::limits::SCREEN_DRAW_MS;
 use ratatui::DefaultTerminal;
 use ratatui::crossterm::event::{

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use anyhow::{Result, bail};
-use iris_peer::{NodeNames, NodeRole};
+use iris_link_tls::{NodeNames, NodeRole};
 use iris_store_postgres::Lease;
 use iris_types::limits::{CORES_MAX, DATABASE_COPY_WATCHERS_MAX, DATABASE_WRITERS_MAX, MEMBER_WEIGHT_MAX};
 use serde::Deserialize;

@@ -1,6 +1,6 @@
 //! The sections `[[regions]]`: the cells of a deployment, and where their cores are.
 
-use iris_peer::NodeNames;
+use iris_link_tls::NodeNames;
 use iris_types::CellId;
 use iris_types::limits::{CELLS_MAX, CORES_MAX};
 use iris_types::placement::{Cells, VnodeCount, name_hash};

@@ -16,8 +16,8 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use iris_console::print_line;
 use iris_server_files::DevFiles;
+use iris_stdio::print_line;
 use toml::{Table, toml};
 
 use super::databases;

@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_console::print_line;
+use iris_stdio::print_line;
 use iris_store_local::{Config, OpenError, RealDisk, Reason, Report};
 
 use super::{Advice, Finding, Server};

@@ -1,6 +1,6 @@
 //! The one list of problems. It is made from the server's state whenever somebody asks, and waits for nothing.
 
-use iris_peer::LinkStatus;
+use iris_link_tls::LinkStatus;
 use iris_store_local::FreeSpace;
 use iris_types::Timestamp;
 use iris_types::limits::{DISK_WARNING_RESERVES, HEALTH_PROBLEMS_MAX};

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use anyhow::{Context, Result, ensure};
-use iris_peer::{Node, NodeRole, ReportHandler};
+use iris_link_tls::{Node, NodeRole, ReportHandler};
 use iris_types::Timestamp;
 use iris_worker::MemberState;
 
@@ -82,7 +82,7 @@ impl Health {
         let own = self.status.reports().own.clone();
         let role = if self.config.role.has_core() { NodeRole::Core } else { NodeRole::Edge };
         let (before, _) = (node.clock)();
-        let reply = iris_peer::exchange_reports(node, role, address, &serde_json::to_vec(&own)?).await?;
+        let reply = iris_link_tls::exchange_reports(node, role, address, &serde_json::to_vec(&own)?).await?;
         let (after, now) = (node.clock)();
         let Some(answer) = reply.answer.filter(|_| reply.name != own.node.name) else {
             return Ok(Outcome::NothingToReport);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Result;
-use iris_core::NotificationWork;
+use iris_core_runtime::NotificationWork;
 use iris_edge::{Clock as _, SystemClock};
 use iris_types::Monotonic;
 use iris_types::limits::{SUBSCRIPTION_READS_MAX, WEB_PUSH_WAIT_MS_MAX};

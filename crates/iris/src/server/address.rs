@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_types::limits::SETTINGS_READ_MS;
 use iris_worker::account::AccountRefusal;
 

@@ -7,10 +7,10 @@ use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, OnceLock, Weak};
 
 use anyhow::{Context, Result};
-use iris_cluster::Generations;
-use iris_core::{Core, CoreClock, Member};
+use iris_core_runtime::{Core, CoreClock, Member};
 use iris_edge::{CoreLink, EdgeLink, FailureHandler};
-use iris_peer::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node, Versions};
+use iris_link::Generations;
+use iris_link_tls::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node, Versions};
 use iris_server_files::random;
 use iris_types::CellId;
 use iris_types::limits::HEARTBEAT_MS;

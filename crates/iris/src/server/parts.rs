@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use iris_core::{Core, CoreEvent, EventHandler};
+use iris_core_runtime::{Core, CoreEvent, EventHandler};
 
 use super::regions::Regions;
 use crate::storage::Maintenance;

@@ -7,9 +7,9 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use anyhow::Result;
-use iris_cluster::{CopyProgress, Generations, HeldPackets};
-use iris_core::{CellSender, CoreClock};
-use iris_peer::{CoreSender, Node};
+use iris_core_runtime::{CellSender, CoreClock};
+use iris_link::{CopyProgress, Generations, HeldPackets};
+use iris_link_tls::{CoreSender, Node};
 use iris_store::Engine;
 use iris_store_postgres::RecoveryCopy;
 use iris_types::limits::{COPY_POLL_MS, GENERATIONS_INTERVAL_MS, HELD_PACKET_MS_MAX};

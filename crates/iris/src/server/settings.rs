@@ -4,7 +4,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
-use iris_core::Core;
+use iris_core_runtime::Core;
 use iris_edge::Edge;
 use iris_types::limits::SETTINGS_READ_MS;
 use tokio::time::MissedTickBehavior;

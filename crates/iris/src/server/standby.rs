@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_cluster::{LossDetector, Observation, Verdict};
-use iris_peer::{CoreSender, Node, Versions};
+use iris_link::{LossDetector, Observation, Verdict};
+use iris_link_tls::{CoreSender, Node, Versions};
 use iris_server_files::random;
 use iris_store_postgres::{StandbyServer, StandbyState};
 use iris_types::limits::{COPY_BEHIND_MS_MAX, STANDBY_LOOK_MS};

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::Result;
-use iris_console::print_line;
+use iris_stdio::print_line;
 use iris_types::UserId;
 
 use crate::admin::invite_first_owner;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use iris_core::CoreClock;
+use iris_core_runtime::CoreClock;
 use iris_server_files::{random, read_pem, read_private};
 use iris_store::Engine;
 use iris_store::keys::DataKey;

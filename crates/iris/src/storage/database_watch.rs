@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use anyhow::Result;
-use iris_core::CoreClock;
+use iris_core_runtime::CoreClock;
 use iris_store_postgres::{Commits, Lease, PostgresEngine, Replication};
 use iris_types::Monotonic;
 use iris_types::limits::{CUT_OFF_HEARTBEATS, HEARTBEAT_MS};

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use iris_core::{Core, CoreClock};
+use iris_core_runtime::{Core, CoreClock};
 use iris_server_files::random;
 use iris_store::Engine;
 use iris_store::keys::DataKey;

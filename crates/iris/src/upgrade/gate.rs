@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
-use iris_core::Core;
-use iris_peer::{Node, QuestionHandler};
+use iris_core_runtime::Core;
+use iris_link_tls::{Node, QuestionHandler};
 use iris_store::Engine;
 use iris_store_postgres::{Migration, PostgresEngine};
 use iris_types::Format;

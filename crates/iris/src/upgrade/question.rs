@@ -2,8 +2,8 @@
 //!
 //! Cores of different versions exchange these values. So readers ignore unknown fields, and a new field needs a default.
 
-use iris_cluster::frame::hello::Build;
-use iris_peer::LinkedNode;
+use iris_link::frame::hello::Build;
+use iris_link_tls::LinkedNode;
 use serde::{Deserialize, Serialize};
 
 /// Version of a node that names none. Only this release does so.

@@ -152,7 +152,7 @@ impl Deployment {
 
     async fn ask(&self, address: &str, question: &Question) -> Result<Reached> {
         let node = self.gate.node.as_ref().context("this server is no node of a cluster")?;
-        let reply = iris_peer::ask(node, address, &serde_json::to_vec(question)?).await?;
+        let reply = iris_link_tls::ask(node, address, &serde_json::to_vec(question)?).await?;
         let Some(answer) = reply.answer else {
             return Ok(Reached::Old(Process::unnamed_core(reply.name, address.to_owned())));
         };

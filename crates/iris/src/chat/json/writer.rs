@@ -7,7 +7,7 @@ use iris_client::{
     ClientEvent, DeviceId, EncryptionEvent, Event, HandledUpTo, Notice, QueryNumber, Update, UserId,
 };
 use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec};
-use iris_console::print_error;
+use iris_stdio::print_error;
 use serde_json::Value;
 
 use super::super::tally::Tally;

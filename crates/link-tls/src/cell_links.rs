@@ -1,0 +1,38 @@
+//! The links of an edge to the cores of all cells. A client may connect to any edge, and reaches the cell of its user.
+
+use std::sync::Arc;
+
+use iris_link::{CoreLink, ToCore, submit_to_cells};
+use iris_types::CellId;
+use iris_types::placement::Cells;
+
+use crate::EdgeLinks;
+
+/// The links of an edge in a deployment with several cells. The event loops use it as their [`CoreLink`].
+pub struct CellLinks {
+    pub cells: Cells,
+    /// Links to each cell, in the order of their numbers.
+    pub links: Vec<Arc<EdgeLinks>>,
+}
+
+impl CoreLink for CellLinks {
+    fn submit(&self, batch: &mut Vec<ToCore>) {
+        submit_to_cells(self.cells, batch, |cell, work| {
+            if let Some(links) = self.links.get(usize::from(cell.0)) {
+                links.with_routes(work);
+            }
+        });
+    }
+
+    fn submit_to(&self, cell: CellId, batch: &mut Vec<ToCore>) {
+        if let Some(links) = self.links.get(usize::from(cell.0)) {
+            links.submit(batch);
+        }
+    }
+
+    fn register(&self, event_loop: u16, cell: CellId, sessions: Vec<ToCore>) {
+        if let Some(links) = self.links.get(usize::from(cell.0)) {
+            links.register(event_loop, cell, sessions);
+        }
+    }
+}

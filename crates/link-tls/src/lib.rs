@@ -1,0 +1,34 @@
+//! Connections between the nodes of a cluster: TCP, mutual TLS 1.3, and threads around the state machines of
+//! `iris-link`. This crate decides nothing about messages or owners.
+//!
+//! - [`Node`]: this process, with the [`Identity`] that its certificate proves. [`NodeNames`]: the names in it.
+//! - [`EdgeLinks`]: the links of an edge to all cores of a cell. [`CellLinks`]: those to all cells.
+//! - [`CoreListener`]: accepts the connections of edges and of other cores.
+//! - [`CoreSender`]: sends messages from one core to others.
+//! - [`ask`]: puts one question to another core. [`exchange_reports`]: the same for health reports, from any node.
+//! - [`Versions`]: the versions of this node and of the connected ones.
+//!
+//! Links, listener and sender each have one thread, which ends when the value is dropped.
+
+mod cell_links;
+mod connection;
+mod core_listener;
+mod core_sender;
+mod edge_links;
+mod handshakes;
+mod identity;
+mod names;
+mod node;
+mod question;
+mod versions;
+mod write_pace;
+
+pub use cell_links::CellLinks;
+pub use core_listener::{CoreListener, CoreListenerConfig};
+pub use core_sender::CoreSender;
+pub use edge_links::{EdgeLinks, LinkStatus};
+pub use identity::{ALPN_OF_CORES, ALPN_OF_EDGES, Identity, IdentityError};
+pub use names::{NodeNames, NodeRole};
+pub use node::Node;
+pub use question::{QuestionHandler, Reply, ReportHandler, ask, exchange_reports};
+pub use versions::{LinkedNode, Versions};
