@@ -78,6 +78,14 @@ impl ReplicationWatch {
     /// # Errors
     /// No primary answers.
     pub fn read(&mut self) -> Result<Replication, StoreError> {
+        self.read_at(now())
+    }
+
+    /// Does the same as [`Self::read`], with `now` as the time by which standbys count as stalled.
+    ///
+    /// # Errors
+    /// No primary answers.
+    pub fn read_at(&mut self, now: Instant) -> Result<Replication, StoreError> {
         let primary = match self.servers.take() {
             Err(OpenError::Unsafe { server, problem }) => {
                 return Ok(Replication {
@@ -91,12 +99,12 @@ impl ReplicationWatch {
             taken => taken.map_err(Failure::from)?,
         };
         let replication =
-            self.ask(&primary).inspect_err(|failure| self.servers.note_failure(&primary, failure))?;
+            self.ask(&primary, now).inspect_err(|failure| self.servers.note_failure(&primary, failure))?;
         self.servers.give_back(primary);
         Ok(replication)
     }
 
-    fn ask(&mut self, primary: &Primary) -> Result<Replication, Failure> {
+    fn ask(&mut self, primary: &Primary, now: Instant) -> Result<Replication, Failure> {
         let config = self.servers.config();
         let before = (config.clock)();
         let rows = primary.session().query(PRIMARY, &[], 0)?;
@@ -114,9 +122,9 @@ impl ReplicationWatch {
                 standbys.push(value(&row, 1)?);
                 let stands = value::<Option<i64>>(&row, 2)?.map(|position| {
                     let known = self.behind.get(&name).filter(|(known, _)| *known == position);
-                    known.copied().unwrap_or((position, now()))
+                    known.copied().unwrap_or((position, now))
                 });
-                if stands.is_none_or(|(_, since)| now() - since < STALL_TIME) {
+                if stands.is_none_or(|(_, since)| now - since < STALL_TIME) {
                     missing.retain(|named| !named.eq_ignore_ascii_case(&name));
                 }
                 behind.extend(stands.map(|stands| (name, stands)));

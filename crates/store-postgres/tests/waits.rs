@@ -1,7 +1,7 @@
 //! A database that is slow, hangs, or is short of connections.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use iris_store::{Appended, Copies, Doubt, NewRun, Resolved};
 use iris_store_postgres::{Config, Lease, OpenError, PostgresEngine, ServerAddress};
@@ -151,17 +151,22 @@ fn reads_and_writes_share_the_only_connection() {
 mod long {
     use super::*;
 
+    const CAUGHT_UP: &str =
+        "SELECT count(*) FROM pg_stat_replication WHERE flush_lsn >= pg_current_wal_flush_lsn()";
+
     #[test]
     fn standbys_that_are_absent_or_frozen_are_reported_as_missing() {
         let (primary, [_first, second]) = quorum();
         let opened = open(Config { recovery_standby: Some("copy".to_owned()), ..safe(&[&primary]) });
         let mut watch = opened.replication_watch();
-        assert_eq!(watch.read().unwrap().missing, ["copy"]);
+        let start = Instant::now();
+        assert_eq!(watch.read_at(start).unwrap().missing, ["copy"]);
         second.freeze();
         opened.check_commits().unwrap();
-        assert_eq!(watch.read().unwrap().missing, ["copy"]);
-        primary.query("SELECT pg_sleep(10)");
-        let found = watch.read().unwrap();
+        assert_eq!(watch.read_at(start).unwrap().missing, ["copy"]);
+        // Standbys that stay behind count as stalled, so the one that runs must have caught up.
+        primary.wait_until(CAUGHT_UP, "1");
+        let found = watch.read_at(start + Duration::from_secs(10)).unwrap();
         assert_eq!(found.missing, ["standby1", "copy"]);
         assert_eq!((found.standbys.len(), found.clock_difference_ms), (2, 0));
     }
