@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use iris_types::CellId;
 use iris_worker::WorkerMessage;
-use iris_worker::messages::packet::PacketWriter;
+use iris_worker::peer_messages::packet::PacketWriter;
 
 /// Function that sends a packet to any core of another cell, which passes it to [`crate::Core::receive_packet`]. It must not
 /// block, and may lose packets.

@@ -8,14 +8,14 @@ use iris_vnode::ChunkNumber;
 use iris_vnode::conversation::Conversation;
 
 use crate::admin::AdminAnswer;
-use crate::cells::state::{TwinStream, is_stand_in};
 use crate::commands::{Caller, UserCommand};
 use crate::config::WorkerIndex;
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::memory::vnodes::Vnodes;
-use crate::messages::WorkerMessage;
 use crate::output::Output;
+use crate::peer_messages::WorkerMessage;
+use crate::regions::cells::state::{TwinStream, is_stand_in};
 use crate::tasks::{Effect, Task};
 
 pub(crate) fn refuse_attach(

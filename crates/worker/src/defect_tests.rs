@@ -20,13 +20,13 @@ use iris_vnode::rows::PendingWork;
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, Forward, Recipient, Side, StoredMessage};
 
 use crate::WorkerMessage;
+use crate::calls::call::{Outcome, ReadWhat, Work};
 use crate::commands::{Caller, UserCommand, Waiter};
 use crate::context::CallPurpose;
 use crate::delivery::group::deliver_group_message;
 use crate::delivery::inbox::{append_entry, append_group_entries};
 use crate::delivery::streams::{forward_committed, queue_forward};
 use crate::dispatch::run_user_command;
-use crate::engine::call::{Outcome, ReadWhat, Work};
 use crate::loading::reads::push_read;
 use crate::loading::state::LoadPurpose;
 use crate::loading::user_conversations::{change_user_conversation, wait_for_user_conversation};

@@ -9,8 +9,8 @@ use iris_types::limits::{
 use iris_types::{ConversationId, Monotonic, Position, VnodeId};
 
 use crate::admin::AdminCommand;
+use crate::calls::isolation::{ADMIN, Isolation, RequestIdentity};
 use crate::commands::{QueuedCommand, UserCommand};
-use crate::engine::isolation::{ADMIN, Isolation, RequestIdentity};
 
 /// Work that the worker was deciding when a defect stopped it.
 #[derive(Clone, Debug, PartialEq, Eq)]

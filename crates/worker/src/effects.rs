@@ -9,13 +9,13 @@ use iris_vnode::deliver::NewEntry;
 
 use crate::context::Context;
 use crate::delivery::streams::forward_committed;
-use crate::homes::departure::close_connections;
 use crate::memory::eviction::count_sessions;
 use crate::memory::refs::UserRef;
 use crate::memory::users::Session;
 use crate::memory::vnodes::Vnodes;
 use crate::output::Output;
 use crate::presence::watch::reevaluate_presence;
+use crate::regions::homes::departure::close_connections;
 use crate::requests::acknowledge::note_pushed;
 use crate::requests::attach::{add_session, connection_count_changed};
 use crate::requests::revoke_device::end_device;

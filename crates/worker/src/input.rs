@@ -4,10 +4,10 @@ use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId}
 use iris_types::{DeviceId, Format, UserId};
 
 use crate::admin::{AdminCommand, AdminId};
+use crate::calls::call::{CallId, CallResult};
+use crate::calls::isolation::Isolation;
 use crate::config::WorkerIndex;
-use crate::engine::call::{CallId, CallResult};
-use crate::engine::isolation::Isolation;
-use crate::messages::WorkerMessage;
+use crate::peer_messages::WorkerMessage;
 
 /// An input for a worker.
 #[derive(Debug)]

@@ -10,17 +10,17 @@ use iris_types::{
 use iris_vnode::revocation::Revocation;
 
 use crate::admin::{AdminAnswer, AdminId};
+use crate::calls::call::{Call, CallId};
+use crate::calls::members::ServedVnodes;
+use crate::cluster::membership::status::ClusterStatus;
 use crate::config::WorkerIndex;
-use crate::engine::call::{Call, CallId};
-use crate::engine::members::ServedVnodes;
-use crate::members::status::ClusterStatus;
-use crate::messages::WorkerMessage;
+use crate::peer_messages::WorkerMessage;
 
 /// An output of a worker. The driver carries outputs out in order. Calls run on other threads and may finish in any
 /// order.
 #[derive(Debug)]
 pub enum Output {
-    /// Work for the engine. Run it with [`crate::engine::execute::execute()`], and return the result with
+    /// Work for the engine. Run it with [`crate::calls::execute::execute()`], and return the result with
     /// [`crate::input::Input::Done`].
     Call {
         id: CallId,

@@ -4,9 +4,9 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, RunName, Timestamp};
 use iris_vnode::StoredMessage;
 
+use crate::calls::call::{CallId, Outcome, Trimmed};
 use crate::config::WorkerConfig;
 use crate::context::Context;
-use crate::engine::call::{CallId, Outcome, Trimmed};
 use crate::output::StopReason;
 use crate::relays::state::Relays;
 use crate::statistics::Statistics;
@@ -24,7 +24,7 @@ impl Worker {
     /// restart after a defect, unless there were too many in a short time. A member of a cluster can also restart after
     /// it has lost its vnodes. In all other cases, returns `None`, and the process has to exit.
     ///
-    /// No call of the queues [`crate::engine::call::CallQueue::Log`] and [`crate::engine::call::CallQueue::Write`] may
+    /// No call of the queues [`crate::calls::call::CallQueue::Log`] and [`crate::calls::call::CallQueue::Write`] may
     /// be under way, because it would compete with the takeover. Results of other calls may still arrive.
     pub fn restart(&mut self, reason: &StopReason, now: Timestamp, mono: Monotonic) -> Option<Restarted> {
         let may_restart = match reason {

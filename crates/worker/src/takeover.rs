@@ -11,13 +11,13 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{Epoch, LogId, Position, RunName, Timestamp, VnodeId};
 use iris_vnode::stream_ends::{StreamEnds, StreamProgress};
 
-use crate::context::{CallPurpose, Context, Phase};
-use crate::delivery::pending;
-use crate::engine::call::{
+use crate::calls::call::{
     LogTail, Outcome, PendingRows, Recover, Recovered, Repair, RepairVnode, Survey, VnodeTail, Work,
 };
-use crate::engine::directory;
-use crate::engine::directory::{Entry, Owner};
+use crate::calls::directory;
+use crate::calls::directory::{Entry, Owner};
+use crate::context::{CallPurpose, Context, Phase};
+use crate::delivery::pending;
 use crate::loading::warm_up::warm_up_next;
 use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;

@@ -12,13 +12,13 @@ use iris_vnode::revocation::Revocation;
 
 use crate::admin::AdminAnswer;
 use crate::admin::AdminId;
-use crate::cells::state::{RefusedMessage, TwinStream};
 use crate::commands::Waiter;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::log::guarantees::GuaranteedSend;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
-use crate::messages::{Confirm, MessageAnswer, MessageQuery};
 use crate::output::Arrival;
+use crate::peer_messages::{Confirm, MessageAnswer, MessageQuery};
+use crate::regions::cells::state::{RefusedMessage, TwinStream};
 
 #[derive(Debug)]
 pub(crate) enum Effect {

@@ -9,13 +9,13 @@ use iris_types::limits::{FREE_MEMORY_DIVISOR, LONG_QUEUE_COMMANDS, WAITING_BYTES
 use iris_vnode::EntryBody;
 use iris_vnode::events::ENTRY_ROWS_BYTES;
 
-use crate::cells::state::TwinStream;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
 use crate::key_log::state::UploadId;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
+use crate::regions::cells::state::TwinStream;
 
 /// Returns `true` if the memory tables and the open chunk have room for the rows that the next command of a conversation
 /// creates. If not, the command waits for a flush or for a later chunk.

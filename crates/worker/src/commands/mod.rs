@@ -19,10 +19,10 @@ use iris_vnode::Author;
 use iris_vnode::message_ids::IdUse;
 
 use crate::admin::{AdminCommand, AdminId};
-use crate::cells::state::TwinStream;
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, ReplyTo, WatchPresence};
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
+use crate::regions::cells::state::TwinStream;
 
 /// A user's request for the presence of the user `watched`. The asking user's vnode checks the request, and then passes
 /// it to the vnode of `watched`. `lookup` identifies a one-time query, and is `None` for a watch.

@@ -3,9 +3,6 @@
 use iris_types::{Position, UserId, VnodeId};
 use iris_vnode::{Event, Forward};
 
-use crate::cells::arrivals::{missing_for_twin, spread};
-use crate::cells::queued::begin_decision;
-use crate::cells::state::TwinStream;
 use crate::commands::Waiter;
 use crate::context::Context;
 use crate::defects::Decision;
@@ -16,6 +13,9 @@ use crate::loading::user_conversations::wait_for_user_conversation;
 use crate::loading::users::wait_for_user;
 use crate::log::commit::commit;
 use crate::memory::vnodes::Vnodes;
+use crate::regions::cells::arrivals::{missing_for_twin, spread};
+use crate::regions::cells::queued::begin_decision;
+use crate::regions::cells::state::TwinStream;
 
 /// Applies the forwards of a stream in order, up to the first whose state is not loaded.
 pub(crate) fn apply_ready_forwards(

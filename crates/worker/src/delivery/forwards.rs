@@ -5,8 +5,6 @@ use iris_vnode::{ChunkNumber, Event, Forward, Recipient};
 
 use crate::context::Context;
 use crate::delivery::inbox::{append_entry, append_group_entries};
-use crate::homes::arrival::{apply_step, must_wait};
-use crate::homes::entries::{answer_probe, must_wait_to_pass_on, pass_on};
 use crate::loading::conversations::conversation_of;
 use crate::loading::user_conversations::missing_user_conversation;
 use crate::loading::users::ensure_user;
@@ -14,6 +12,8 @@ use crate::log::commit::commit;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::markers::apply_receipt;
+use crate::regions::homes::arrival::{apply_step, must_wait};
+use crate::regions::homes::entries::{answer_probe, must_wait_to_pass_on, pass_on};
 use crate::requests::block_user::take_block;
 
 /// Text of the defect that is reported if a forward is applied before its state is loaded.

@@ -10,12 +10,12 @@ use crate::commands::Waiter;
 use crate::context::Context;
 use crate::delivery::forwards::{MissingState, act_on_forward, missing};
 use crate::delivery::parked_forwards::ParkedForward;
-use crate::homes::row::send_step;
 use crate::loading::user_conversations::wait_for_user_conversation;
 use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
 use crate::memory::refs::{ConversationKey, NeededRows};
 use crate::memory::vnodes::Vnodes;
+use crate::regions::homes::row::send_step;
 use crate::tasks::Task;
 
 /// Parks a forward for those of its recipients whose rows cannot be read. Returns the forward for the remaining

@@ -6,9 +6,9 @@ use iris_vnode::codec::Malformed;
 use iris_vnode::rows::PendingWork;
 use iris_vnode::streams::{Incoming, Outgoing};
 
+use crate::calls::call::PendingRows;
 use crate::context::Context;
 use crate::delivery::streams::schedule_stream;
-use crate::engine::call::PendingRows;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::schedule::restore_unsent_receipts;

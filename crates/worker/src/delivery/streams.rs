@@ -7,7 +7,6 @@ use iris_types::{CellId, Monotonic, Position, Target, UserId, VnodeId};
 use iris_vnode::streams::{Arrival, Incoming, Outgoing};
 use iris_vnode::{ChunkNumber, Event, Forward, QueuedForward};
 
-use crate::cells::state::TwinStream;
 use crate::commands::QueuedCommand;
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
@@ -16,8 +15,9 @@ use crate::memory::conversations::Participants;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
-use crate::messages::{Addressee, Confirm, StreamFrame, WorkerMessage};
 use crate::output::Output;
+use crate::peer_messages::{Addressee, Confirm, StreamFrame, WorkerMessage};
+use crate::regions::cells::state::TwinStream;
 use crate::tasks::{Effect, Task};
 
 /// Greatest number of forwards in one frame.

@@ -8,10 +8,10 @@ use iris_vnode::page::Row;
 use iris_vnode::rows::StoredHomes;
 use iris_vnode::{ChunkNumber, Conversation, Malformed, receipts, rows};
 
+use crate::calls::call::{ReadResult, ReadWhat};
 use crate::commands::Waiter;
 use crate::commands::queue::refuse_queue;
 use crate::context::Context;
-use crate::engine::call::{ReadResult, ReadWhat};
 use crate::ephemeral::Ephemeral;
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;

@@ -6,9 +6,9 @@ use iris_types::request::HistoryFrom;
 use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::page::Row;
 
+use crate::calls::call::{Read, ReadWhat, ReadsFor, Work};
 use crate::commands::ConversationCommand;
 use crate::context::{CallPurpose, Context};
-use crate::engine::call::{Read, ReadWhat, ReadsFor, Work};
 use crate::loading::state::LoadPurpose;
 use crate::memory::vnodes::Vnodes;
 

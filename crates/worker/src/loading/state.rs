@@ -11,8 +11,8 @@ use iris_vnode::page::{MessageKey, Row, number_of};
 use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
 
 use crate::admin::AdminId;
+use crate::calls::call::Read;
 use crate::commands::Caller;
-use crate::engine::call::Read;
 use crate::memory::key_queues::KeyRead;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::references::state::Asker;

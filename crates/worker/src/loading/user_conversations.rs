@@ -9,10 +9,10 @@ use iris_vnode::page::Row;
 use iris_vnode::{ChunkNumber, Event, UserConversation, rows};
 
 use crate::answers::refuse_user_command;
+use crate::calls::call::{ReadResult, ReadWhat};
 use crate::commands::{UserCommand, Waiter};
 use crate::context::Context;
 use crate::delivery::unreadable::user_conversation_readable;
-use crate::engine::call::{ReadResult, ReadWhat};
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
 use crate::log::commit::commit;

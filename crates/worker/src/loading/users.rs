@@ -5,10 +5,10 @@ use iris_types::{ErrorCode, UserId};
 use iris_vnode::page::Row;
 use iris_vnode::{ChunkNumber, UserState, rows};
 
+use crate::calls::call::{ReadResult, ReadWhat};
 use crate::commands::Waiter;
 use crate::context::Context;
 use crate::delivery::unreadable::user_readable;
-use crate::engine::call::{ReadResult, ReadWhat};
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
 use crate::memory::refs::{NeededRows, UserRef};

@@ -6,8 +6,8 @@ use iris_tables::Table;
 use iris_types::VnodeId;
 use iris_types::limits::INDEX_BLOCK_BYTES;
 
+use crate::calls::call::Work;
 use crate::context::{CallPurpose, Context, Phase};
-use crate::engine::call::Work;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 

@@ -5,9 +5,9 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, VnodeId};
 use iris_vnode::{ChunkNumber, Event};
 
+use crate::calls::call::Work;
+use crate::calls::cell::without_generation;
 use crate::context::{CallPurpose, Context};
-use crate::engine::call::Work;
-use crate::engine::cell::without_generation;
 use crate::log::state::{Chunk, CommittedPosition, InDoubt, InFlight};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;

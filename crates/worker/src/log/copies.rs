@@ -6,8 +6,8 @@ use iris_types::request::{Answer, Sent};
 use iris_types::{Durability, ErrorCode, Refusal};
 use iris_vnode::ChunkNumber;
 
+use crate::calls::call::Work;
 use crate::context::{CallPurpose, Context};
-use crate::engine::call::Work;
 use crate::log::guarantees::GuaranteedSend;
 
 impl Context {

@@ -15,7 +15,7 @@ use iris_vnode::stream_ends::StreamEnds;
 use iris_vnode::streams::{Incoming, Outgoing};
 use iris_vnode::{Event, Map};
 
-use crate::engine::blocks::SharedCache;
+use crate::calls::blocks::SharedCache;
 use crate::memory::refs::UserRef;
 use crate::receipts::owed::OwedReceipts;
 

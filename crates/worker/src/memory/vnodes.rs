@@ -8,7 +8,7 @@ use iris_types::request::ConnectionId;
 use iris_types::{DeviceId, Fingerprint, Monotonic, Offset, Position, UserId, VnodeId};
 use iris_vnode::{Map, Nonces, UserState, rows};
 
-use crate::engine::members::ServedVnodes;
+use crate::calls::members::ServedVnodes;
 use crate::memory::conversations::CachedConversation;
 use crate::memory::direct_ids::DirectIds;
 use crate::memory::key_queues::KeyQueue;

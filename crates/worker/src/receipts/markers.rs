@@ -9,11 +9,10 @@ use iris_vnode::page::{Row, number_of, take_dense};
 use iris_vnode::receipts::{DeliveredUpTo, ReceiptAudience, ReceiptUpdate};
 use iris_vnode::{ChunkNumber, Forward, receipts, rows};
 
-use crate::cells::arrivals::pass_on_markers;
+use crate::calls::call::{ReadResult, ReadWhat};
 use crate::context::Context;
 use crate::delivery::inbox::deliver;
 use crate::delivery::streams::{has_room_for_mark, is_direct, queue_forward};
-use crate::engine::call::{ReadResult, ReadWhat};
 use crate::loading::conversations::conversation_of;
 use crate::loading::reads::push_read;
 use crate::loading::state::LoadPurpose;
@@ -23,6 +22,7 @@ use crate::memory::users::CachedUser;
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::schedule::{schedule_ack, schedule_ack_soon, schedule_group_receipts};
 use crate::receipts::state::MarksByConversation;
+use crate::regions::cells::arrivals::pass_on_markers;
 use crate::requests::mark_read::apply_read_markers;
 
 impl CachedUser {

@@ -10,8 +10,8 @@ use iris_vnode::rows::MessageRow;
 use iris_vnode::{EntryBody, StoredMessage};
 
 use crate::context::Context;
-use crate::messages::{MessageAnswer, MessagePart, MessageQuery, WorkerMessage};
 use crate::output::Output;
+use crate::peer_messages::{MessageAnswer, MessagePart, MessageQuery, WorkerMessage};
 use crate::references::state::Fetch;
 use crate::tasks::Task;
 

@@ -12,13 +12,13 @@ use iris_vnode::page::MessageKey;
 use iris_vnode::rows;
 use iris_vnode::rows::MessageRow;
 
+use crate::calls::call::{ReadResult, ReadWhat};
 use crate::context::Context;
-use crate::engine::call::{ReadResult, ReadWhat};
 use crate::loading::reads::push_read;
 use crate::loading::state::LoadPurpose;
 use crate::memory::vnodes::Vnodes;
-use crate::messages::{MessageAnswer, MessagePart, MessageQuery, WorkerMessage};
 use crate::output::Output;
+use crate::peer_messages::{MessageAnswer, MessagePart, MessageQuery, WorkerMessage};
 use crate::references::state::{Asker, HeldQuery};
 use crate::tasks::Task;
 

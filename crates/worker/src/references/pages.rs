@@ -15,7 +15,7 @@ use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
 use crate::memory::vnodes::Vnodes;
-use crate::messages::{MessageAnswer, MessagePart};
+use crate::peer_messages::{MessageAnswer, MessagePart};
 use crate::references::state::{Draft, ReferringPage};
 
 /// Answers a request with a page: immediately, or when the messages to which the page refers are read.

@@ -12,7 +12,7 @@ use iris_vnode::rows::MessageRow;
 
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
-use crate::messages::MessagePart;
+use crate::peer_messages::MessagePart;
 
 /// Pages of inboxes and conversation lists that wait for the messages to which their rows refer, and the reads of such
 /// messages that this worker does for any worker.

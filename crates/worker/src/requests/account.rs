@@ -13,9 +13,9 @@ use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
+use crate::requests::admin::{revoke_device, run_admin};
 use crate::requests::directory::{Listing, read_listing, write_row};
 use crate::requests::notifications::select_audience;
-use crate::requests::revoke::{revoke_device, run_admin};
 use crate::requests::user_keys::{erase_keys, remove_prekeys};
 use crate::tasks::Effect;
 

@@ -11,8 +11,8 @@ use iris_vnode::page::Row;
 use iris_vnode::{Event, Malformed};
 
 use crate::admin::{AdminAnswer, AdminId};
+use crate::calls::call::{ReadResult, ReadWhat};
 use crate::context::Context;
-use crate::engine::call::{ReadResult, ReadWhat};
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
 use crate::log::commit::commit;

@@ -2,6 +2,7 @@
 
 pub(crate) mod account;
 pub(crate) mod acknowledge;
+pub(crate) mod admin;
 pub(crate) mod attach;
 pub(crate) mod block_user;
 pub(crate) mod change_group;
@@ -20,7 +21,6 @@ pub(crate) mod read_receipts;
 pub(crate) mod read_roster;
 pub(crate) mod register;
 pub(crate) mod rename_device;
-pub(crate) mod revoke;
 pub(crate) mod revoke_device;
 pub(crate) mod send_message;
 pub(crate) mod set_flags;

@@ -10,9 +10,9 @@ use iris_vnode::page::Row;
 use iris_vnode::read_key_log::ByteRange;
 use iris_vnode::{ChunkNumber, read_history, read_inbox};
 
+use crate::calls::call::{ReadResult, ReadWhat, end_in_runs, page_limit};
 use crate::commands::Caller;
 use crate::context::Context;
-use crate::engine::call::{ReadResult, ReadWhat, end_in_runs, page_limit};
 use crate::loading::reads::{push_read, refusal_of};
 use crate::loading::state::{KeyLogRead, LoadPurpose, Page, PageKind, RowRange};
 use crate::memory::vnodes::Vnodes;

@@ -8,9 +8,6 @@ use iris_vnode::send_message::{Decision, DedupLookup, decide, free_id_key};
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, StoredMessage};
 
 use crate::admission::send_quota::consume_quota;
-use crate::cells::locations::record_home;
-use crate::cells::queued::{end_decision, store_refusal};
-use crate::cells::state::{RefusedMessage, TwinStream, is_stand_in};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -22,6 +19,9 @@ use crate::log::state::CommittedPosition;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
+use crate::regions::cells::locations::record_home;
+use crate::regions::cells::queued::{end_decision, store_refusal};
+use crate::regions::cells::state::{RefusedMessage, TwinStream, is_stand_in};
 use crate::tasks::Effect;
 
 pub(crate) fn send_message(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, send: SendMessage) {

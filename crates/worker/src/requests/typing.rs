@@ -8,7 +8,6 @@ use iris_types::limits::TYPING_INTERVAL_MS;
 use iris_types::{CellId, ConversationId, Flags, Target, Typing, UserId};
 use iris_vnode::Members;
 
-use crate::cells::locations::send_to_home;
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
@@ -19,6 +18,7 @@ use crate::memory::refs::UserRef;
 use crate::memory::users::{CachedUser, Session};
 use crate::memory::vnodes::Vnodes;
 use crate::output::Output;
+use crate::regions::cells::locations::send_to_home;
 
 pub(crate) fn typing(
     vnodes: &mut Vnodes,

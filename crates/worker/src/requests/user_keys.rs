@@ -14,11 +14,11 @@ use iris_vnode::{ChunkNumber, UserState};
 
 use crate::admin::{AdminAnswer, AdminId};
 use crate::admission::overload::BUSY_RETRY_MS;
+use crate::calls::call::{ReadResult, ReadWhat};
+use crate::calls::cell::Generation;
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::delivery::inbox::append_entry;
-use crate::engine::call::{ReadResult, ReadWhat};
-use crate::engine::cell::Generation;
 use crate::loading::reads::{push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
 use crate::log::commit::commit;

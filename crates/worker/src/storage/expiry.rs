@@ -7,8 +7,8 @@ use iris_tables::{RunMeta, Table, TableError, Window, WrittenRun, expired};
 use iris_types::limits::{DEDUP_WINDOW_MS, EXPIRY_START_CAUTION_MS, INBOX_TTL_MS, MERGE_BATCH_BYTES};
 use iris_types::{Monotonic, Offset, Timestamp, UserId, VnodeId};
 
+use crate::calls::call::{Expire, ExpireVnode, ExpiredRuns, Trimmed, Work};
 use crate::context::{CallPurpose, Context};
-use crate::engine::call::{Expire, ExpireVnode, ExpiredRuns, Trimmed, Work};
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 use crate::storage::Storage;

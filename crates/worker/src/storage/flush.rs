@@ -9,8 +9,8 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, Offset, Position, UserId, VnodeId};
 use iris_vnode::rows;
 
+use crate::calls::call::{Flush, FlushVnode, Work};
 use crate::context::{CallPurpose, Context};
-use crate::engine::call::{Flush, FlushVnode, Work};
 use crate::memory::eviction::forget_conversations;
 use crate::memory::refs::{UserKind, UserRef};
 use crate::memory::slab::Slab;

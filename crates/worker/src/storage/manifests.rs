@@ -9,9 +9,9 @@ use iris_tables::{Manifest, MergePlan, WrittenRun};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, Offset, Position, RunName, Timestamp, UserId, VnodeId};
 
+use crate::calls::call::{CallId, Work};
+use crate::calls::directory::{self, Entry, Owner};
 use crate::context::{CallPurpose, Context};
-use crate::engine::call::{CallId, Work};
-use crate::engine::directory::{self, Entry, Owner};
 use crate::loading::reads::issue_loads;
 use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
@@ -454,7 +454,7 @@ mod tests {
     fn asked(worker: &mut Worker) -> Vec<String> {
         worker.storage.publish(&mut worker.vnodes, &mut worker.cx);
         let keys = |output| match output {
-            Output::Call { call: crate::engine::call::Call(Work::CompareAndSet(changes)), .. } => changes,
+            Output::Call { call: crate::calls::call::Call(Work::CompareAndSet(changes)), .. } => changes,
             _ => Vec::new(),
         };
         worker.cx.outputs.drain(..).flat_map(keys).map(|change: iris_store::Change| change.key).collect()
@@ -491,7 +491,7 @@ mod tests {
         worker.storage.merging.look_at(VnodeId(0));
         worker.storage.maintain_runs(&mut worker.vnodes, &mut worker.cx);
         let merges = worker.cx.outputs.drain(..).find_map(|output| match output {
-            Output::Call { call: crate::engine::call::Call(Work::Merge { merges, .. }), .. } => Some(merges),
+            Output::Call { call: crate::calls::call::Call(Work::Merge { merges, .. }), .. } => Some(merges),
             _ => None,
         });
         let merges = merges.unwrap();

@@ -13,8 +13,8 @@ use iris_types::limits::{
 };
 use iris_types::{Monotonic, VnodeId};
 
+use crate::calls::call::{Merge, Merged, Work};
 use crate::context::{CallPurpose, Context};
-use crate::engine::call::{Merge, Merged, Work};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::pacing::{Backlog, Progress};

@@ -1,5 +1,5 @@
-//! Explicit-state model of the ownership of one vnode in a cluster. It tries all orders of the steps in `moves/`,
-//! `storage/manifests.rs` and `engine/ownership.rs`, and looks for a [`Fault`] in each state. It shares no code with them,
+//! Explicit-state model of the ownership of one vnode in a cluster. It tries all orders of the steps in `vnode_moves/`,
+//! `storage/manifests.rs` and `calls/ownership.rs`, and looks for a [`Fault`] in each state. It shares no code with them,
 //! so a change of the protocol has to be made here as well.
 //!
 //! - Each worker has one log. A worker that has crashed or stopped takes no more steps, and its successor is another worker.

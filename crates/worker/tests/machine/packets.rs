@@ -4,7 +4,7 @@ use bytes::Bytes;
 use iris_types::limits::WORKER_PACKET_BYTES;
 use iris_types::{Position, VnodeId};
 use iris_vnode::QueuedForward;
-use iris_worker::messages::packet::{PacketWriter, read_packet};
+use iris_worker::peer_messages::packet::{PacketWriter, read_packet};
 use iris_worker::{Confirm, StreamFrame, WorkerMessage};
 
 use crate::world::body;

@@ -2,7 +2,7 @@
 //! read can be written and read again.
 
 use bytes::Bytes;
-use iris_worker::messages::packet::{PacketWriter, read_packet};
+use iris_worker::peer_messages::packet::{PacketWriter, read_packet};
 
 pub(crate) fn run(input: &[u8]) {
     let Ok(messages) = read_packet(Bytes::copy_from_slice(input)) else { return };

@@ -2,7 +2,7 @@
 
 use iris_types::placement::Cells;
 use iris_types::{CellId, Timestamp};
-use iris_worker::messages::packet::{PacketWriter, read_packet};
+use iris_worker::peer_messages::packet::{PacketWriter, read_packet};
 use iris_worker::{Input, WorkerMessage};
 
 use super::{Process, Server};

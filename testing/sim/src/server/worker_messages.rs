@@ -1,6 +1,6 @@
 //! Delivers messages between workers. With some seeds, messages are delayed, repeated, reordered or lost.
 
-use iris_worker::messages::packet::{PacketWriter, read_packet};
+use iris_worker::peer_messages::packet::{PacketWriter, read_packet};
 use iris_worker::{Input, WorkerIndex, WorkerMessage};
 
 use crate::world::{Event, World};

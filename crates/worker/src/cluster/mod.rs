@@ -1,0 +1,4 @@
+//! Work of a worker that is a member of a cluster: its membership, and the moves of vnodes between members.
+
+pub(crate) mod membership;
+pub(crate) mod vnode_moves;

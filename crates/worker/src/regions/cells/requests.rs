@@ -1,0 +1,166 @@
+//! Passes requests on to the cell that decides them. Messages are queued. Everything else is a relay, which is refused with
+//! `unavailable` if that cell does not answer.
+
+use iris_types::keys::{KeyRequest, KeySubject};
+use iris_types::limits::{CELL_RELAYS_MAX, LARGE_RELAY_BYTES, LARGE_RELAYS_MAX};
+use iris_types::request::{Request, SendMessage};
+use iris_types::{
+    CellId, ChangeGroup, Durability, ErrorCode, GroupChange, Refusal, Target, Timestamp, VnodeId,
+};
+use iris_vnode::ChunkNumber;
+use iris_vnode::send_message::{DedupLookup, check_id};
+
+use crate::admin::{AdminCommand, GroupCommand};
+use crate::admission::overload::BUSY_RETRY_MS;
+use crate::admission::send_quota::consume_quota;
+use crate::commands::{Caller, ConversationCommand, QueuedCommand};
+use crate::context::Context;
+use crate::ephemeral::{Ephemeral, RemoteCaller, ReplyTo};
+use crate::memory::refs::ConversationRef;
+use crate::memory::vnodes::Vnodes;
+use crate::regions::cells::arrivals::target_of;
+use crate::regions::cells::locations::send_to_home;
+use crate::regions::cells::queued::{queue_again, queue_message};
+use crate::regions::cells::state::TwinStream;
+use crate::relays::state::Origin;
+
+/// Returns `true` if a message for another cell is queued. A guaranteed one is relayed instead, because only the cell of
+/// its conversation can say that all copies have it. So is one whose id is too old or in the future. The client may
+/// give it a new id after the refusal, and only that cell knows that it has no copy of the message, and will accept none.
+pub(crate) fn is_queued(send: &SendMessage, now: Timestamp) -> bool {
+    send.durability != Durability::Guaranteed && check_id(send.id, now, &DedupLookup::default()).is_ok()
+}
+
+/// Passes a command for the conversation in `slot` on to its `home`.
+#[cold]
+pub(crate) fn pass_to_home(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    home: CellId,
+    pending: QueuedCommand,
+) {
+    let QueuedCommand { caller, command, .. } = pending;
+    let Some(state) = vnodes.conversations.get(slot) else {
+        return cx.defect("a command without its conversation");
+    };
+    let (vnode, target) = (state.vnode, target_of(&state.participants, state.id, &caller.user));
+    if let Some(reply_to) = ReplyTo::behind(caller.session) {
+        // The worker that has relayed the command repeats it, and gets the answer straight from the home.
+        return match relayed_again(reply_to, &caller, command, target.clone()) {
+            Some(message) if caller.is_passed_on() => cx.send_ephemeral_in(Some(home), vnode, message),
+            Some(message) => send_to_home(cx, state, &caller.user, &target, message),
+            None => cx.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default()),
+        };
+    }
+    match command {
+        ConversationCommand::Send(send) if let Some(stream) = TwinStream::behind(caller.session) => {
+            queue_again(vnodes, cx, (stream, home), caller, send)
+        }
+        ConversationCommand::Send(send) if is_queued(&send, cx.now) => {
+            queue_message(vnodes, cx, (vnode, home), &caller, send)
+        }
+        command => {
+            if command.id().is_some() {
+                consume_quota(vnodes, cx, &caller.user, 0);
+            }
+            match request_of(command, &target) {
+                Some(request) => cx.relay_request(caller, (Some(home), vnode), request),
+                None => cx.defect("a command of a client that no request makes"),
+            }
+        }
+    }
+}
+
+/// Returns the request of a client that has become `command`. `None` for commands that are relayed from the start.
+fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> {
+    Some(match (command, target) {
+        (ConversationCommand::Send(send), _) => Request::SendMessage(send),
+        (ConversationCommand::Create(create), _) => Request::CreateGroup(create),
+        (ConversationCommand::Change(change), _) => Request::ChangeGroup(change),
+        (ConversationCommand::ReadHistory(read), _) => Request::ReadHistory(read),
+        (ConversationCommand::ReadGroup, Target::Group(group)) => Request::ReadGroup { group: *group },
+        (ConversationCommand::ReadRoster(read), _) => Request::ReadRoster(read),
+        (ConversationCommand::Block(block), _) => Request::BlockUser(block),
+        (ConversationCommand::PutKeyEvent(put), _) => KeyRequest::PutKeyEvent(*put).into(),
+        (ConversationCommand::PutKeyEventPart(put), _) => KeyRequest::PutKeyEventPart(*put).into(),
+        (ConversationCommand::ReadKeyLog(read), _) => KeyRequest::ReadKeyLog(read).into(),
+        (ConversationCommand::ReadKeyEvent(read), _) => KeyRequest::ReadKeyEvent(read).into(),
+        (
+            ConversationCommand::ReadGroup
+            | ConversationCommand::ReadReceipts(..)
+            | ConversationCommand::MarkSuspended
+            | ConversationCommand::ReadOverview(_)
+            | ConversationCommand::HandOver(..),
+            _,
+        ) => return None,
+    })
+}
+
+/// Returns the message with which a worker has relayed `command`.
+fn relayed_again(
+    reply_to: ReplyTo,
+    caller: &Caller,
+    command: ConversationCommand,
+    target: Target,
+) -> Option<Ephemeral> {
+    let user = caller.user.clone();
+    let command = match (command, target) {
+        (command, target) if caller.id == ReplyTo::CLIENT_REQUEST => {
+            let asker = RemoteCaller { reply_to, user, device: caller.device.clone() };
+            return Some(Ephemeral::Request { asker, request: Box::new(request_of(command, &target)?) });
+        }
+        (ConversationCommand::ReadReceipts(read, shows_reads), _) => {
+            let asker = RemoteCaller { reply_to, user, device: caller.device.clone() };
+            return Some(Ephemeral::Receipts { asker, read, shows_reads });
+        }
+        (ConversationCommand::Change(ChangeGroup { id, group, change: GroupChange::Leave }), _) => {
+            GroupCommand::Leave { group, id }
+        }
+        (ConversationCommand::ReadOverview(after), Target::Group(group)) => {
+            GroupCommand::Read { group, after }
+        }
+        (ConversationCommand::HandOver(id, successor), Target::Group(group)) => {
+            GroupCommand::HandOver { group, id, successor }
+        }
+        (ConversationCommand::MarkSuspended, Target::User(other)) => GroupCommand::MarkSuspended { other },
+        (ConversationCommand::Send(send), _) => GroupCommand::Send(Box::new(send)),
+        _ => return None,
+    };
+    Some(Ephemeral::Admin { reply_to, command: AdminCommand::Groups { user, command } })
+}
+
+impl Context {
+    /// Relays the request of a client from `vnode` to its twin in `cell`. Without a cell it goes to the home of the
+    /// user whose keys it is about.
+    #[cold]
+    pub(crate) fn relay_request(
+        &mut self,
+        caller: Caller,
+        (cell, vnode): (Option<CellId>, VnodeId),
+        request: Request,
+    ) {
+        let most = if request.heap_bytes() >= LARGE_RELAY_BYTES { LARGE_RELAYS_MAX } else { CELL_RELAYS_MAX };
+        if self.relays.count() >= most {
+            return self.refuse(
+                &caller,
+                Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS),
+                ChunkNumber::default(),
+            );
+        }
+        let Caller { session, id, user, device, .. } = caller;
+        let owner = match &request {
+            Request::Keys(keys) if let KeySubject::User(owner) = keys.subject(&user) => Some(owner.clone()),
+            _ => None,
+        };
+        let origin = Origin::Request { session, id, home: vnode };
+        let message = |reply_to| Ephemeral::Request {
+            asker: RemoteCaller { reply_to, user, device },
+            request: Box::new(request),
+        };
+        match owner {
+            Some(owner) => self.relay_to_user(origin, &owner, message),
+            None => self.relay_in(origin, cell, vnode, message),
+        }
+    }
+}
