@@ -55,6 +55,13 @@ pub struct WorkerConfig {
     pub seed: [u8; 32],
 }
 
+impl WorkerConfig {
+    /// Returns `true` if `placement` gives the vnode to this worker.
+    pub(crate) fn holds(&self, vnode: VnodeId) -> bool {
+        self.placement.worker_of(vnode) == self.index
+    }
+}
+
 /// Configuration of a worker as a member of a cluster. [`WorkerConfig::index`] is then the number that
 /// [`crate::calls::members::member_index`] returns for its name, and [`WorkerConfig::placement`] is not used.
 #[derive(Clone, Debug)]

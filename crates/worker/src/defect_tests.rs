@@ -19,13 +19,13 @@ use iris_vnode::message_ids::{IdKey, MessageName};
 use iris_vnode::rows::PendingWork;
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, Forward, Recipient, Side, StoredMessage};
 
-use crate::WorkerMessage;
+use crate::answers::answer_caller;
 use crate::calls::call::{Outcome, ReadWhat, Work};
 use crate::commands::{Caller, UserCommand, Waiter};
-use crate::context::CallPurpose;
 use crate::delivery::group::deliver_group_message;
 use crate::delivery::inbox::{append_entry, append_group_entries};
 use crate::delivery::streams::{forward_committed, queue_forward};
+use crate::delivery::unreadable::{restore_parked, rows_failed};
 use crate::dispatch::run_user_command;
 use crate::loading::reads::push_read;
 use crate::loading::state::LoadPurpose;
@@ -35,6 +35,7 @@ use crate::log::commit::commit;
 use crate::memory::conversations::Participants;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows, UserRef};
 use crate::memory::slab::Ref;
+use crate::pending_calls::CallPurpose;
 use crate::receipts::markers::apply_receipt;
 use crate::receipts::schedule::schedule_ack_soon;
 use crate::requests::block_user::take_block;
@@ -44,7 +45,7 @@ use crate::tasks::Task;
 use crate::worker::Worker;
 use crate::{
     Call, CallId, CallResult, Input, Output, Placement, Restarted, SharedCache, StopReason, StreamFrame,
-    WorkerConfig, WorkerIndex, WorkerLimits, execute,
+    WorkerConfig, WorkerIndex, WorkerLimits, WorkerMessage, execute,
 };
 
 const NOW: Timestamp = Timestamp(20_500 * 86_400_000);
@@ -233,8 +234,8 @@ fn impossible_state_stops_the_worker_before_the_answer() {
         let worker = &mut harness.worker;
         let chunk = worker.cx.log.open_chunk(&worker.cx.config.limits);
         step(worker, chunk);
-        worker.cx.answer(&caller(), Answer::Done, chunk);
-        worker.cx.answer(&caller(), Answer::Done, ChunkNumber::default());
+        answer_caller(&mut worker.cx, &caller(), Answer::Done, chunk);
+        answer_caller(&mut worker.cx, &caller(), Answer::Done, ChunkNumber::default());
         let outputs = harness.run();
         assert!(
             matches!(outputs[..], [Output::Stop { reason: StopReason::Defect(_) }]),
@@ -289,8 +290,8 @@ fn parked_forward_whose_rows_fail_again_stays_parked() {
     let forward = Forward::Entry { version: 0, to: carol.clone(), item };
     let pending = PendingWork::Parked { user: carol.clone(), source: VnodeId(0), position: Position(1) };
     let cx = &mut harness.worker.cx;
-    cx.restore_parked(pending, forward.encode()).unwrap();
-    assert!(cx.rows_failed(&NeededRows::User(carol.clone()), ErrorCode::DataCorrupt));
+    restore_parked(cx, pending, forward.encode()).unwrap();
+    assert!(rows_failed(cx, &NeededRows::User(carol.clone()), ErrorCode::DataCorrupt));
     cx.tasks.push_back(Task::DeliverParked(NeededRows::User(carol)));
     harness.worker.handle(Input::Tick, NOW, MONO);
     assert!(harness.run().is_empty(), "the worker goes on");
@@ -354,7 +355,7 @@ fn request_that_stops_the_worker_twice_is_refused_and_all_others_are_served() {
 #[test]
 fn result_for_the_worker_before_changes_nothing_and_its_runs_are_dropped() {
     let mut harness = Harness::new();
-    let call = harness.worker.cx.next_call();
+    let call = harness.worker.cx.calls.next_id();
     harness.worker.cx.call(Work::Merge { merges: Vec::new(), is_overdue: false }, CallPurpose::Merge);
     let reason = stop(&mut harness);
     restart(&mut harness, &reason);

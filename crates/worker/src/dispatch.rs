@@ -5,21 +5,23 @@ use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId}
 use iris_types::{ErrorCode, Refusal, UserId};
 use iris_vnode::ChunkNumber;
 
-use crate::admin::AdminAnswer;
-use crate::admin::{AdminCommand, AdminId, GroupCommand};
+use crate::admin::{AdminAnswer, AdminCommand, AdminId, GroupCommand};
+use crate::admission::overload::has_room_to_wait;
 use crate::admission::send_quota::{grant_permits, permits_granted};
-use crate::answers::{drop_user_command, refuse_user_command};
+use crate::answers::{drop_user_command, refuse, refuse_session, refuse_user_command};
 use crate::calls::call::{Loaded, ReadResult};
 use crate::calls::isolation::RequestIdentity;
 use crate::commands::ids::dedup_read;
 use crate::commands::recipients::answer_check;
 use crate::commands::run::{member_failed, run_ready_commands};
 use crate::commands::{Caller, UserCommand, Waiter};
-use crate::context::{Context, Phase};
+use crate::context::Context;
 use crate::defects::Decision;
 use crate::delivery::arrivals::apply_ready_forwards;
 use crate::delivery::parked::deliver_parked;
+use crate::delivery::unreadable::rows_failed;
 use crate::ephemeral::{Ephemeral, ReplyTo};
+use crate::lifecycle::Phase;
 use crate::loading::conversations::conversation_read;
 use crate::loading::state::LoadPurpose;
 use crate::loading::user_conversations::user_conversation_read;
@@ -34,6 +36,9 @@ use crate::references::find::message_read;
 use crate::regions::cells::locations::{answer_about_group, chosen};
 use crate::regions::cells::members::{member_found, member_left};
 use crate::regions::homes::requests::{answer_location, keep_if_at_home};
+use crate::relays::send::{
+    admin_answered, home_located, receipts_answered, relay_in, relay_to_user, request_answered,
+};
 use crate::relays::state::Origin;
 use crate::requests::acknowledge::acknowledge;
 use crate::requests::admin::run_admin;
@@ -60,16 +65,18 @@ use crate::requests::set_flags::set_flags;
 use crate::requests::settings::{change_settings, read_settings};
 use crate::requests::typing::{show_typing, spread_typing, typing, typing_in};
 use crate::requests::user_keys::{key_rows_read, user_key_request};
+use crate::routing::take_for_user;
 
 /// Handles a login that an edge has verified: loads the user if necessary, then decides the login. Refuses it at once
 /// if the worker is starting, draining or busy.
 pub(crate) fn attach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionId, login: Login) {
-    if !matches!(cx.phase, Phase::Serving) {
-        let code = if cx.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
-        return cx.refuse_session(session, RequestId(0), Refusal::new(code), ChunkNumber::default());
+    if !matches!(cx.lifecycle.phase, Phase::Serving) {
+        let code = if cx.lifecycle.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
+        return refuse_session(cx, session, RequestId(0), Refusal::new(code), ChunkNumber::default());
     }
     if cx.log.is_full(&cx.config.limits) {
-        return cx.refuse_session(
+        return refuse_session(
+            cx,
             session,
             RequestId(0),
             Refusal::new(ErrorCode::Busy),
@@ -89,8 +96,8 @@ pub(crate) fn register(
     session: ConnectionId,
     registration: Registration,
 ) {
-    if !matches!(cx.phase, Phase::Serving) {
-        let code = if cx.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
+    if !matches!(cx.lifecycle.phase, Phase::Serving) {
+        let code = if cx.lifecycle.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
         return cx.push_output(Output::Close { session, code });
     }
     vnodes.attaching.insert(session, true);
@@ -101,7 +108,7 @@ pub(crate) fn register(
 /// Runs an admin command once its user is loaded. If another worker owns the user's vnode, passes the command on to
 /// that worker.
 pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command: AdminCommand) {
-    if !matches!(cx.phase, Phase::Serving) {
+    if !matches!(cx.lifecycle.phase, Phase::Serving) {
         let answer = AdminAnswer::Refused(Refusal::new(ErrorCode::Unavailable));
         return cx.push_output(Output::Admin { id, answer });
     }
@@ -126,16 +133,16 @@ pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command:
     };
     let message = |reply_to| Ephemeral::Admin { reply_to, command };
     match cell {
-        Some(cell) => cx.relay_in(Origin::Admin(id), cell, home, message),
-        None => cx.relay_to_user(Origin::Admin(id), &user, message),
+        Some(cell) => relay_in(cx, Origin::Admin(id), cell, home, message),
+        None => relay_to_user(cx, Origin::Admin(id), &user, message),
     }
 }
 
 /// Hands a request to the conversation or to the user that decides it.
 #[inline]
 pub(crate) fn take_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, request: Request) {
-    if !matches!(cx.phase, Phase::Serving) {
-        let code = if cx.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
+    if !matches!(cx.lifecycle.phase, Phase::Serving) {
+        let code = if cx.lifecycle.is_serving() { ErrorCode::Draining } else { ErrorCode::Unavailable };
         return refuse_user_command(vnodes, cx, UserCommand::Request { caller, request }, code);
     }
     match request {
@@ -161,37 +168,37 @@ pub(crate) fn take_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller
 
 /// Processes an ephemeral message from another vnode. Drops the message if the worker is still starting or has stopped.
 pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: Ephemeral) {
-    if !cx.is_serving() {
+    if !cx.lifecycle.is_serving() {
         return;
     }
     match ephemeral {
         Ephemeral::Receipts { asker, read, shows_reads } => {
-            ask_receipts(vnodes, cx, asker.into_caller(RequestId(0), cx.mono), read, shows_reads);
+            ask_receipts(vnodes, cx, asker.into_caller(RequestId(0), cx.clocks.mono), read, shows_reads);
         }
         // If the vnode has left, the sender repeats the request or refuses it.
         Ephemeral::Request { asker, request }
             if !vnodes.accepts(request.home(&asker.user, cx.config.vnodes)) => {}
         Ephemeral::Request { asker, request } => {
-            take_request(vnodes, cx, asker.into_caller(ReplyTo::CLIENT_REQUEST, cx.mono), *request);
+            take_request(vnodes, cx, asker.into_caller(ReplyTo::CLIENT_REQUEST, cx.clocks.mono), *request);
         }
-        Ephemeral::Answer { number, answer } => cx.request_answered(number, *answer),
+        Ephemeral::Answer { number, answer } => request_answered(cx, number, *answer),
         Ephemeral::SpreadTyping { to, typing } => spread_typing(cx, to, &typing),
-        Ephemeral::ReceiptsAnswer { number, answer } => cx.receipts_answered(number, answer),
+        Ephemeral::ReceiptsAnswer { number, answer } => receipts_answered(cx, number, answer),
         // If the vnode has left, the sender passes the command on to the next owner.
         Ephemeral::Admin { command, .. } if !vnodes.accepts(command.home(cx.config.vnodes)) => {}
         Ephemeral::Admin { reply_to, command: AdminCommand::Groups { user, command } } => {
             // A worker that drains takes no new requests.
-            if matches!(cx.phase, Phase::Serving) {
+            if matches!(cx.lifecycle.phase, Phase::Serving) {
                 run_group_command(vnodes, cx, reply_to, user, command);
             }
         }
         Ephemeral::Admin { reply_to, command } => {
             let user = command.user().clone();
-            if let Some(id) = cx.run_for(reply_to) {
+            if let Some(id) = cx.relays.run_for(reply_to) {
                 user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
             }
         }
-        Ephemeral::AdminAnswer { number, answer } => cx.admin_answered(number, answer),
+        Ephemeral::AdminAnswer { number, answer } => admin_answered(cx, number, answer),
         Ephemeral::Watch(watch) => {
             let user = watch.user.clone();
             user_command(vnodes, cx, &user, UserCommand::ShowPresence(watch));
@@ -215,7 +222,7 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
             user_command(vnodes, cx, &user, UserCommand::PassOn { hops, message })
         }
         Ephemeral::LocateGroup { reply_to, group } => answer_about_group(vnodes, cx, reply_to, group),
-        Ephemeral::Located { number, home } => cx.located(number, home),
+        Ephemeral::Located { number, home } => home_located(cx, number, home),
         Ephemeral::MemberLeft { user, target, version } => member_left(vnodes, cx, user, target, version),
         Ephemeral::Chosen { user, target } => chosen(vnodes, cx, &user, &target),
         Ephemeral::MemberFound { user, target, number, home } => {
@@ -240,7 +247,7 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
 pub(crate) fn user_command(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, command: UserCommand) {
     let is_loaded = vnodes.user_index.get(user).is_some_and(|slot| vnodes.is_user_loaded(*slot));
     let asker = command.permits_for();
-    if !is_loaded && asker.is_none() && !cx.has_room_to_wait() {
+    if !is_loaded && asker.is_none() && !has_room_to_wait(cx) {
         return refuse_user_command(vnodes, cx, command, ErrorCode::Busy);
     }
     let Some(slot) = ensure_user(vnodes, cx, user) else {
@@ -290,7 +297,7 @@ pub(crate) fn run_user_command(vnodes: &mut Vnodes, cx: &mut Context, slot: User
         UserCommand::Permits { reply_to } => grant_permits(vnodes, cx, slot, reply_to),
         UserCommand::CheckRecipient { reply_to } => answer_check(vnodes, cx, slot, reply_to),
         UserCommand::Locate { reply_to } => answer_location(vnodes, cx, slot, reply_to),
-        UserCommand::PassOn { message, .. } => cx.take_for_user(message),
+        UserCommand::PassOn { message, .. } => take_for_user(cx, message),
     }
 }
 
@@ -302,7 +309,7 @@ fn run_user_request(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller
     if let Err(code) = state.check_device(&caller.device) {
         let seen = state.devices_last_change;
         if !matches!(request, Request::Typing { .. }) {
-            cx.refuse(&caller, code, seen);
+            refuse(cx, &caller, code, seen);
         }
         return;
     }
@@ -330,7 +337,7 @@ fn run_user_request(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller
         | Request::ReadRoster(_)
         | Request::BlockUser(_)
         | Request::Keys(_) => {
-            cx.refuse(&caller, ErrorCode::WrongState, ChunkNumber::default());
+            refuse(cx, &caller, ErrorCode::WrongState, ChunkNumber::default());
         }
     }
 }
@@ -362,9 +369,9 @@ pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPur
             }
             LoadPurpose::Keys { slot, read } => key_rows_read(vnodes, cx, slot, read, result),
             LoadPurpose::Move { user, number, .. } => match result {
-                Ok(ReadResult::Rows(rows)) => cx.home_moves.page_read(&user, number, Ok(rows)),
+                Ok(ReadResult::Rows(rows)) => cx.regions.home_moves.page_read(&user, number, Ok(rows)),
                 Ok(ReadResult::Keys(_)) => cx.defect("single rows in the place of a range"),
-                Err(error) => cx.home_moves.page_read(&user, number, Err(error)),
+                Err(error) => cx.regions.home_moves.page_read(&user, number, Err(error)),
             },
             LoadPurpose::Page(page) => page_read(vnodes, cx, *page, result),
         }
@@ -404,14 +411,14 @@ pub(crate) fn refuse_waiter(
         Waiter::Conversation(id) => member_failed(vnodes, cx, id, code, needed),
         // The source sends its forwards again until the rows count as unreadable.
         Waiter::Stream { source, destination } => {
-            if cx.rows_failed(needed, code) {
+            if rows_failed(cx, needed, code) {
                 apply_ready_forwards(vnodes, cx, source, destination);
             }
         }
         // Parked messages are delivered without the user conversation that cannot be read. Then the user's own messages
         // are not counted as own ones.
         Waiter::Parked(parked) => {
-            cx.rows_failed(needed, ErrorCode::DataCorrupt);
+            rows_failed(cx, needed, ErrorCode::DataCorrupt);
             deliver_parked(vnodes, cx, &parked);
         }
         Waiter::Command(command) => {

@@ -7,8 +7,10 @@ use iris_types::request::{Answer, Attached, ConnectionId, RequestId};
 use iris_types::{ErrorCode, Offset, UserId};
 use iris_vnode::deliver::NewEntry;
 
+use crate::answers::{answer_admin, send_answer};
 use crate::context::Context;
 use crate::delivery::streams::forward_committed;
+use crate::log::copies::await_copies;
 use crate::memory::eviction::count_sessions;
 use crate::memory::refs::UserRef;
 use crate::memory::users::Session;
@@ -20,14 +22,15 @@ use crate::requests::acknowledge::note_pushed;
 use crate::requests::attach::{add_session, connection_count_changed};
 use crate::requests::revoke_device::end_device;
 use crate::requests::user_keys::resume_key_requests;
+use crate::routing::{send_ephemeral_in, send_reply};
 use crate::tasks::{Effect, Task};
 
 pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) {
     match effect {
-        Effect::Answer { session, id, answer } => cx.send_answer(session, id, answer),
-        Effect::AwaitCopies(send) => cx.await_copies(*send),
+        Effect::Answer { session, id, answer } => send_answer(cx, session, id, answer),
+        Effect::AwaitCopies(send) => await_copies(cx, *send),
         Effect::Attach { user, session, device, token, cursor } => {
-            let session = Session { id: session, device, token, logged_in_at: cx.now };
+            let session = Session { id: session, device, token, logged_in_at: cx.clocks.now };
             register(vnodes, cx, &user, session, cursor);
         }
         Effect::Push { slot, entry, except } => push_to_connections(vnodes, cx, slot, &entry, except),
@@ -37,7 +40,7 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
         Effect::Revoked(revocation) => cx.push_output(Output::Revoked(*revocation)),
         Effect::Close { session, code } => cx.push_output(Output::Close { session, code }),
         Effect::CloseDeviceConnection { user, device } => end_device(vnodes, cx, &user, &device),
-        Effect::Admin { id, answer } => cx.answer_admin(id, answer),
+        Effect::Admin { id, answer } => answer_admin(cx, id, answer),
         Effect::ResumeKeyRequests(slot) => resume_key_requests(vnodes, cx, slot),
         Effect::Forwarded { source, destination, position } => {
             forward_committed(vnodes, cx, source, destination, position);
@@ -46,10 +49,10 @@ pub(crate) fn run_effect(vnodes: &mut Vnodes, cx: &mut Context, effect: Effect) 
         Effect::ResumeCommands(key) => {
             cx.tasks.extend(vnodes.conversation_index.get(&key).copied().map(Task::RunCommands))
         }
-        Effect::Send { cell, vnode, message } => cx.send_ephemeral_in(cell, vnode, *message),
-        Effect::Reply(reply_to, answer) => cx.reply(reply_to, *answer),
-        Effect::Confirm(confirm) => cx.confirm(confirm),
-        Effect::RefusalStored(message) => cx.cell_streams.refusal_committed(&message),
+        Effect::Send { cell, vnode, message } => send_ephemeral_in(cx, cell, vnode, *message),
+        Effect::Reply(reply_to, answer) => send_reply(cx, reply_to, *answer),
+        Effect::Confirm(confirm) => cx.delivery.streams.confirm(confirm),
+        Effect::RefusalStored(message) => cx.regions.streams.refusal_committed(&message),
     }
 }
 
@@ -58,7 +61,7 @@ fn register(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, session: Sessi
     if vnodes.attaching.remove(&session.id) != Some(true) {
         return;
     }
-    let server_time = cx.now;
+    let server_time = cx.clocks.now;
     let Some(slot) = vnodes.user_slot_mut(user) else {
         return cx.defect("a login of a user who is not in memory");
     };

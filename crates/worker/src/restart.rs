@@ -1,15 +1,14 @@
 //! Restart of a worker after a defect, or after it has lost its vnodes to other members: in the same process, on a new log.
 
-use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, RunName, Timestamp};
-use iris_vnode::StoredMessage;
 
-use crate::calls::call::{CallId, Outcome, Trimmed};
+use crate::calls::call::{Outcome, Trimmed};
 use crate::config::WorkerConfig;
 use crate::context::Context;
 use crate::output::StopReason;
 use crate::relays::state::Relays;
 use crate::statistics::Statistics;
+use crate::storage::manifests::drop_runs;
 use crate::worker::Worker;
 
 /// Result of [`Worker::restart`].
@@ -39,12 +38,14 @@ impl Worker {
         }
         let config = WorkerConfig { seed: self.cx.names.seed(), ..self.cx.config.clone() };
         let old = std::mem::replace(self, Self::unstarted(config, now, mono));
-        (self.cx.last_call, self.cx.last_call_before) = (old.cx.last_call, CallId(old.cx.last_call));
+        self.cx.calls = old.cx.calls.restarted();
         // State that is not in the log: used logins, revoked sessions, and the inputs of the driver.
-        (self.vnodes.nonces, self.cx.started, self.cx.set_back) =
-            (old.vnodes.nonces, old.cx.started, old.cx.set_back);
+        self.vnodes.nonces = old.vnodes.nonces;
+        self.cx.clocks.started = old.cx.clocks.started;
+        self.cx.clocks.set_back = old.cx.clocks.set_back;
         self.vnodes.revoked_connections = old.vnodes.revoked_connections;
-        (self.cx.read_only, self.cx.drain_requested) = (old.cx.read_only, old.cx.drain_requested);
+        self.cx.admission.read_only = old.cx.admission.read_only;
+        self.cx.lifecycle.drain_requested = old.cx.lifecycle.drain_requested;
         self.cx.format = old.cx.format;
         self.cx.presence_queries = old.cx.presence_queries.emptied();
         self.cx.referring_pages = old.cx.referring_pages.emptied();
@@ -66,34 +67,20 @@ impl Worker {
     }
 }
 
-impl Context {
-    /// Simulates a defect in the delivery of one message in sixteen, if such a bug is planted; otherwise returns
-    /// `false`. Returns `true` if the caller must treat the recipient's inbox as not loaded. [`Bug::DecisionPanics`]
-    /// panics instead; this bug and [`Bug::ImpossibleState`] act only before the first restart.
-    pub(crate) fn misses_inbox(&self, message: &StoredMessage) -> bool {
-        let is_chosen = || message.origin.is_none() && message.id.to_bytes()[15].is_multiple_of(16);
-        let is_first = self.statistics.restarts == 0;
-        if is_planted(Bug::DecisionPanics) && is_first && is_chosen() {
-            std::panic::panic_any("a planted panic");
+/// Handles the result of a merge or an expiry that began before the worker restarted: deletes the runs that it
+/// wrote, because no manifest names them.
+pub(crate) fn forget_result(cx: &mut Context, outcome: Outcome) {
+    let names: Vec<RunName> = match outcome {
+        Outcome::Merged(Ok(merged)) => {
+            merged.into_iter().flatten().flatten().map(|run| run.meta().name).collect()
         }
-        (is_planted(Bug::DefectIgnored) || is_planted(Bug::ImpossibleState) && is_first) && is_chosen()
-    }
-
-    /// Handles the result of a merge or an expiry that began before the worker restarted: deletes the runs that it
-    /// wrote, because no manifest names them.
-    pub(crate) fn forget_result(&mut self, outcome: Outcome) {
-        let names: Vec<RunName> = match outcome {
-            Outcome::Merged(Ok(merged)) => {
-                merged.into_iter().flatten().flatten().map(|run| run.meta().name).collect()
-            }
-            Outcome::Expired(Ok(trimmed)) => {
-                let built = trimmed.into_iter().flat_map(|Trimmed { built, .. }| built);
-                built.map(|run| run.meta.name).collect()
-            }
-            _ => return,
-        };
-        if !names.is_empty() {
-            self.drop_runs(names);
+        Outcome::Expired(Ok(trimmed)) => {
+            let built = trimmed.into_iter().flat_map(|Trimmed { built, .. }| built);
+            built.map(|run| run.meta.name).collect()
         }
+        _ => return,
+    };
+    if !names.is_empty() {
+        drop_runs(cx, names);
     }
 }

@@ -16,13 +16,15 @@ use crate::calls::call::{
 };
 use crate::calls::directory;
 use crate::calls::directory::{Entry, Owner};
-use crate::context::{CallPurpose, Context, Phase};
+use crate::context::Context;
 use crate::delivery::pending;
+use crate::lifecycle::Phase;
 use crate::loading::warm_up::warm_up_next;
 use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
 use crate::output::{Output, StopReason};
-use crate::storage::manifests::log_tail_bytes;
+use crate::pending_calls::CallPurpose;
+use crate::storage::manifests::{drop_runs, log_tail_bytes};
 use crate::worker::Worker;
 
 /// Greatest number of bytes of rows in memory while the tails of logs are replayed.
@@ -154,9 +156,9 @@ impl Worker {
         }
         let next = self.takeover_step(&mut takeover, outcome);
         match next {
-            Ok(true) => self.cx.phase = Phase::Serving,
+            Ok(true) => self.cx.lifecycle.phase = Phase::Serving,
             Ok(false) => self.takeover = Some(Box::new(takeover)),
-            Err(why) if self.cx.has_log => {
+            Err(why) if self.cx.lifecycle.has_log => {
                 (takeover.step, takeover.refused) = (Step::GivingUp, Some(why));
                 self.takeover = Some(Box::new(takeover));
                 self.cx.call(Work::Seal(vec![self.cx.log.id]), CallPurpose::Takeover);
@@ -190,8 +192,8 @@ impl Worker {
             (Step::Creating, Outcome::Done(result)) => {
                 result.map_err(|error| text(&error))?;
                 takeover.step = Step::Proving;
-                self.cx.has_log = true;
-                self.cx.log.force(self.cx.mono);
+                self.cx.lifecycle.has_log = true;
+                self.cx.log.force(self.cx.clocks.mono);
             }
             (Step::Surveying, Outcome::Survey(result)) => {
                 self.surveyed(takeover, result.map_err(|error| text(&error))?)?;
@@ -236,7 +238,7 @@ impl Worker {
             if u32::from(vnode.0) >= self.cx.config.vnodes.get() {
                 return Err(wrong_count(total, self.cx.config.vnodes.get()));
             }
-            if self.cx.holds(vnode) {
+            if self.cx.config.holds(vnode) {
                 takeover.entries.insert(vnode, (value.version, entry));
             } else {
                 takeover.foreign.insert(entry.owner.log);
@@ -248,7 +250,7 @@ impl Worker {
             ));
         }
         // A first start that ended early has claimed all vnodes of a worker, or none.
-        let held = self.cx.config.vnodes.all().filter(|vnode| self.cx.holds(*vnode)).count();
+        let held = self.cx.config.vnodes.all().filter(|vnode| self.cx.config.holds(*vnode)).count();
         if !takeover.entries.is_empty() && takeover.entries.len() != held && !takeover.had_members {
             return Err(wrong_count(total, self.cx.config.vnodes.get()));
         }
@@ -276,7 +278,8 @@ impl Worker {
             .flat_map(|(_, entry)| entry.manifest.runs())
             .map(|run| run.name)
             .collect();
-        let strays = survey.runs.iter().filter(|run| self.cx.holds(run.vnode) && !kept.contains(&run.name));
+        let strays =
+            survey.runs.iter().filter(|run| self.cx.config.holds(run.vnode) && !kept.contains(&run.name));
         takeover.garbage = strays.map(|run| run.name).collect();
         takeover.step = Step::Sealing;
         let logs = takeover.to_seal.iter().map(|info| info.log).collect();
@@ -353,7 +356,7 @@ impl Worker {
         let Recovered { runs, stream_ends } = recovered;
         self.cx.statistics.runs += runs.len() as u64;
         self.cx.statistics.run_bytes += runs.iter().map(|(_, run)| run.bytes).sum::<u64>();
-        for vnode in self.cx.config.vnodes.all().filter(|vnode| self.cx.holds(*vnode)) {
+        for vnode in self.cx.config.vnodes.all().filter(|vnode| self.cx.config.holds(*vnode)) {
             let contents = takeover.contents.entry(vnode).or_insert_with(|| {
                 takeover.entries.get(&vnode).map_or_else(Contents::default, |(_, entry)| Contents {
                     manifest: entry.manifest.clone(),
@@ -444,7 +447,7 @@ impl Worker {
         }
         if !takeover.garbage.is_empty() {
             let names = std::mem::take(&mut takeover.garbage);
-            self.cx.drop_runs(names);
+            drop_runs(&mut self.cx, names);
         }
         Ok(())
     }
@@ -472,11 +475,5 @@ fn join_streams(takeover: &mut Takeover) {
         if let Some(contents) = takeover.contents.get_mut(&vnode) {
             contents.stream_ends.record(progress);
         }
-    }
-}
-
-impl Context {
-    pub(crate) fn holds(&self, vnode: VnodeId) -> bool {
-        self.config.placement.worker_of(vnode) == self.config.index
     }
 }

@@ -10,6 +10,8 @@ use std::vec::Drain;
 use iris_store::StoreError;
 use iris_types::{Epoch, Format, Monotonic, Timestamp, VnodeId};
 
+use crate::admission::overload::{held_bytes, is_overloaded};
+use crate::admission::send_quota::ask_permits_again;
 use crate::calls::blocks::SharedCache;
 use crate::calls::call::{CallId, CallResult, Outcome};
 use crate::calls::isolation::Isolation;
@@ -21,33 +23,40 @@ use crate::commands::run::{
     run_commands_that_waited_for_a_chunk, run_commands_that_waited_for_room, run_ready_commands,
 };
 use crate::config::{MemberConfig, WorkerConfig};
-use crate::context::{CallPurpose, Context, Phase};
+use crate::context::Context;
 use crate::delivery::arrivals::{apply_ready_forwards, apply_waiting_forwards};
 use crate::delivery::parked::{deliver_parked, deliver_readable};
 use crate::delivery::streams::{confirmed, send_confirms, send_frames, take_frame};
 use crate::dispatch::{admin, attach, loaded, refuse_waiter, register, take_ephemeral, take_request, wake};
 use crate::effects::run_effect;
 use crate::input::Input;
+use crate::lifecycle::Phase;
 use crate::loading::reads::issue_loads;
 use crate::loading::warm_up::warmed_up;
-use crate::log::commit::{appended, resolved};
+use crate::log::commit::{appended, resolved, retry_doubt, set_read_only, start_chunk};
+use crate::log::copies::{ask_for_copies, copies_awaited};
 use crate::memory::eviction::evict;
 use crate::memory::vnodes::Vnodes;
 use crate::output::{Output, StopReason};
 use crate::owners::Owners;
 use crate::peer_messages::WorkerMessage;
+use crate::pending_calls::CallPurpose;
 use crate::presence::state::PresenceQueries;
 use crate::presence::watch::maintain_presence;
 use crate::receipts::cursors::run_due_acks;
 use crate::receipts::groups::{load_unsent_receipts, resume_receipts, send_group_receipts};
+use crate::references::fetches::repeat_fetches;
 use crate::references::find::{find_messages, read_held_messages};
 use crate::references::pages::{answer_late_pages, messages_found};
 use crate::references::state::ReferringPages;
+use crate::regions::cells::links::unwrap_message;
 use crate::regions::cells::locations::location_answered;
 use crate::regions::cells::queued::refused_undecided;
 use crate::regions::homes::departure::continue_moves;
+use crate::relays::send::relay_again;
 use crate::relays::state::Relays;
 use crate::requests::attach::detach;
+use crate::restart::forget_result;
 use crate::statistics::Statistics;
 use crate::storage::Storage;
 use crate::takeover::{Takeover, log_is_proven};
@@ -114,7 +123,8 @@ impl Worker {
 
     pub(crate) fn become_member(&mut self, membership: Membership) {
         (self.takeover, self.membership) = (None, Some(Box::new(membership)));
-        (self.cx.is_member, self.cx.owners) = (true, Owners::none(self.cx.config.vnodes));
+        self.cx.lifecycle.is_member = true;
+        self.cx.owners = Owners::none(self.cx.config.vnodes);
     }
 
     pub(crate) fn unstarted(config: WorkerConfig, now: Timestamp, mono: Monotonic) -> Self {
@@ -132,7 +142,7 @@ impl Worker {
     /// Processes one input. `now` and `mono` are the current wall-clock and monotonic times. Pass all available inputs
     /// before asking for the outputs, so that their events are committed together.
     pub fn handle(&mut self, input: Input, now: Timestamp, mono: Monotonic) {
-        self.cx.read_clocks(now, mono);
+        self.cx.clocks.set(now, mono);
         self.cx.deciding = None;
         let Self { vnodes, membership, cx, .. } = self;
         match input {
@@ -143,21 +153,21 @@ impl Worker {
                 (cx.config.limits.messages, cx.config.limits.group_members_max) =
                     (messages, group_members_max);
             }
-            Input::ReadOnly(on) if cx.is_stopped() => cx.read_only = on,
-            Input::Drain if cx.is_stopped() => cx.drain_requested = true,
-            _ if cx.is_stopped() => {}
+            Input::ReadOnly(on) if cx.lifecycle.is_stopped() => cx.admission.read_only = on,
+            Input::Drain if cx.lifecycle.is_stopped() => cx.lifecycle.drain_requested = true,
+            _ if cx.lifecycle.is_stopped() => {}
             Input::Done { call, result } => self.done(call, result),
             Input::Attach { session, login } => attach(vnodes, cx, session, login),
             Input::Register { session, registration } => register(vnodes, cx, session, registration),
             Input::Detach { session, user } => detach(vnodes, cx, session, &user),
             Input::Request { session, user, device, id, request } => {
-                let caller = Caller { session, id, user, device, arrived: cx.mono };
+                let caller = Caller { session, id, user, device, arrived: cx.clocks.mono };
                 take_request(vnodes, cx, caller, request);
             }
             Input::FromWorker(message) => take_message(vnodes, cx, membership.as_deref_mut(), message),
             Input::Unreachable(member) => membership.iter_mut().for_each(|own| own.refused_by(member)),
             Input::Admin { id, command } => admin(vnodes, cx, id, command),
-            Input::ReadOnly(on) => cx.set_read_only(on),
+            Input::ReadOnly(on) => set_read_only(cx, on),
             Input::Drain => drain(cx, membership.as_deref_mut()),
             Input::Tick => {}
         }
@@ -173,10 +183,10 @@ impl Worker {
     /// Ends a turn without returning its outputs: runs the work whose deadline has passed, and starts to append the
     /// next chunk if none is in flight.
     pub fn end_turn(&mut self) {
-        if !self.cx.is_stopped() {
+        if !self.cx.lifecycle.is_stopped() {
             self.turn();
         }
-        if self.cx.is_stopped() {
+        if self.cx.lifecycle.is_stopped() {
             // Outputs that were added after the stop are dropped.
             self.cx.outputs.retain(|output| matches!(output, Output::Stop { .. }));
         }
@@ -191,29 +201,29 @@ impl Worker {
     /// input. Returns `None` if the worker has no timer running.
     #[must_use]
     pub fn deadline(&self) -> Option<Monotonic> {
-        let deadlines = [
-            self.cx.chunk_deadline(),
-            self.cx.guarantees.deadline(),
-            // When the log is full, acknowledgements wait for the next commit, which begins a turn.
-            self.cx.due_acks.deadline().filter(|_| !self.cx.log.is_full(&self.cx.config.limits)),
-            self.cx
-                .group_receipts
-                .deadline()
-                .filter(|_| self.cx.is_serving() && !self.cx.log.is_full(&self.cx.config.limits)),
-            self.cx.presence_queries.deadline().filter(|_| self.cx.is_serving()),
-            self.cx.referring_pages.deadline().filter(|_| self.cx.is_serving()),
-            self.cx.send_quotas.deadline().filter(|_| self.cx.is_serving()),
-            self.cx.uploads.deadline(),
-            self.cx.stream_deadline(),
-            self.storage.flush_deadline(&self.cx),
-            self.storage.merging.deadline().filter(|_| self.cx.is_serving()),
-            self.storage.publishing.deadline(),
-            self.moves.deadline(),
-            self.cx.home_moves.deadline().filter(|_| self.cx.is_serving()),
-            self.cx.relays.deadline().filter(|_| self.cx.is_serving()),
-            self.membership.as_ref().and_then(|membership| membership.deadline()),
-        ];
-        if self.cx.is_stopped() { None } else { deadlines.into_iter().flatten().min() }
+        let deadlines =
+            [
+                self.cx.log.deadline(&self.cx.config.limits),
+                self.cx.log.guarantees.deadline(),
+                // When the log is full, acknowledgements wait for the next commit, which begins a turn.
+                self.cx.delivery.due_acks.deadline().filter(|_| !self.cx.log.is_full(&self.cx.config.limits)),
+                self.cx.delivery.group_receipts.deadline().filter(|_| {
+                    self.cx.lifecycle.is_serving() && !self.cx.log.is_full(&self.cx.config.limits)
+                }),
+                self.cx.presence_queries.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+                self.cx.referring_pages.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+                self.cx.admission.send_quotas.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+                self.cx.uploads.deadline(),
+                self.cx.delivery.streams.deadline(self.cx.clocks.mono),
+                self.storage.flush_deadline(&self.cx),
+                self.storage.merging.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+                self.storage.publishing.deadline(),
+                self.moves.deadline(),
+                self.cx.regions.home_moves.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+                self.cx.relays.deadline().filter(|_| self.cx.lifecycle.is_serving()),
+                self.membership.as_ref().and_then(|membership| membership.deadline()),
+            ];
+        if self.cx.lifecycle.is_stopped() { None } else { deadlines.into_iter().flatten().min() }
     }
 
     /// Returns the current counters and gauges.
@@ -224,18 +234,18 @@ impl Worker {
 
     fn turn(&mut self) {
         self.cx.deciding = None;
-        if std::mem::take(&mut self.cx.drain_requested) {
+        if std::mem::take(&mut self.cx.lifecycle.drain_requested) {
             drain(&mut self.cx, self.membership.as_deref_mut());
         }
         self.follow_owners();
         let Self { vnodes, storage, moves, cx, .. } = self;
-        cx.retry_doubt();
-        cx.uploads.expire(cx.mono);
-        if cx.is_serving() {
+        retry_doubt(cx);
+        cx.uploads.expire(cx.clocks.mono);
+        if cx.lifecycle.is_serving() {
             apply_waiting_forwards(vnodes, cx);
         }
         run_due_acks(vnodes, cx);
-        if cx.is_serving() {
+        if cx.lifecycle.is_serving() {
             deliver_readable(vnodes, cx);
             resume_receipts(vnodes, cx);
             load_unsent_receipts(vnodes, cx);
@@ -243,12 +253,12 @@ impl Worker {
             maintain_presence(vnodes, cx);
             answer_late_pages(vnodes, cx);
             read_held_messages(vnodes, cx);
-            cx.ask_permits_again();
-            cx.relay_again();
+            ask_permits_again(cx);
+            relay_again(cx);
             if cx.config.cells.count() > 1 {
-                cx.repeat_fetches();
+                repeat_fetches(cx);
                 continue_moves(vnodes, cx);
-                cx.statistics.homes_moving = cx.home_moves.count() as u64;
+                cx.statistics.homes_moving = cx.regions.home_moves.count() as u64;
             }
         }
         run_commands_that_waited_for_room(vnodes, cx);
@@ -257,18 +267,18 @@ impl Worker {
         send_frames(vnodes, cx);
         run_tasks(vnodes, cx);
         send_confirms(vnodes, cx);
-        cx.start_chunk();
-        cx.ask_for_copies();
+        start_chunk(cx);
+        ask_for_copies(cx);
         issue_loads(vnodes, cx);
-        if cx.is_serving() {
+        if cx.lifecycle.is_serving() {
             evict(vnodes, cx);
             moves.proceed(vnodes, cx, storage);
             storage.maintain_flush(vnodes, cx);
             storage.maintain_runs(vnodes, cx);
             storage.publish(vnodes, cx);
         }
-        cx.statistics.dirty_bytes = cx.dirty_bytes as u64;
-        cx.statistics.cell_queue_bytes = cx.cell_streams.all_queued_bytes() as u64;
+        cx.statistics.dirty_bytes = cx.admission.dirty_bytes as u64;
+        cx.statistics.cell_queue_bytes = cx.regions.streams.all_queued_bytes() as u64;
         if vnodes.has_changed() {
             self.announce_vnodes();
         }
@@ -292,7 +302,7 @@ impl Worker {
     /// Tells the edges and the other members which vnodes this worker serves now.
     fn announce_vnodes(&mut self) {
         let Self { vnodes, moves, membership, cx, .. } = self;
-        if !cx.is_serving() {
+        if !cx.lifecycle.is_serving() {
             return;
         }
         let served = vnodes.take_served();
@@ -309,7 +319,7 @@ impl Worker {
     pub fn serves(&self, vnode: VnodeId, epoch: Epoch) -> bool {
         let is_cut_off = self.membership.as_ref().is_some_and(|membership| membership.is_cut_off());
         let has_epoch = self.vnodes.get(vnode).is_some_and(|hosted| hosted.epoch == epoch);
-        has_epoch && self.vnodes.accepts(vnode) && self.cx.is_serving() && !is_cut_off
+        has_epoch && self.vnodes.accepts(vnode) && self.cx.lifecycle.is_serving() && !is_cut_off
     }
 
     /// Stops the worker because of a panic or another impossible state. See [`StopReason::Defect`].
@@ -330,7 +340,7 @@ impl Worker {
     /// a flush or a merge.
     #[must_use]
     pub fn is_overloaded(&self) -> bool {
-        self.cx.is_overloaded()
+        is_overloaded(&self.cx)
     }
 
     /// Returns `true` if flushes and merges must not wait for spare processor time: the worker is starting or stopping, has
@@ -338,35 +348,34 @@ impl Worker {
     #[must_use]
     pub fn has_urgent_storage_work(&self) -> bool {
         let cx = &self.cx;
-        let is_nearly_full = cx.held_bytes() >= cx.config.limits.dirty_bytes_max / 8 * 7;
-        let holds_back = !cx.room.waiting.is_empty() || cx.row_allowance.is_some();
-        !matches!(cx.phase, Phase::Serving) || is_nearly_full || holds_back
+        let is_nearly_full = held_bytes(cx) >= cx.config.limits.dirty_bytes_max / 8 * 7;
+        let holds_back = !cx.admission.room.waiting.is_empty() || cx.admission.row_allowance.is_some();
+        !matches!(cx.lifecycle.phase, Phase::Serving) || is_nearly_full || holds_back
     }
 
     /// Returns `true` during the takeover. Requests are refused with `unavailable` until [`Output::Ready`].
     #[must_use]
     pub const fn is_starting(&self) -> bool {
-        matches!(self.cx.phase, Phase::Starting)
+        matches!(self.cx.lifecycle.phase, Phase::Starting)
     }
 
     fn finish_drain(&mut self) {
-        if matches!(self.cx.phase, Phase::Draining)
-            && self.cx.due_acks.is_empty()
+        if matches!(self.cx.lifecycle.phase, Phase::Draining)
+            && self.cx.delivery.due_acks.is_empty()
             && self.cx.log.is_idle()
-            && self.cx.guarantees.is_empty()
+            && self.cx.log.guarantees.is_empty()
             && self.storage.is_clean(&self.vnodes, &self.cx)
         {
-            self.cx.phase = Phase::Drained;
+            self.cx.lifecycle.phase = Phase::Drained;
             self.cx.push_output(Output::Drained);
         }
     }
 
     fn done(&mut self, call: CallId, CallResult(outcome): CallResult) {
         let Self { takeover, vnodes, storage, cx, .. } = self;
-        cx.readers.remove(&call);
-        let Some(context) = cx.calls.remove(&call) else {
-            if call <= cx.last_call_before {
-                return cx.forget_result(outcome);
+        let Some(context) = cx.calls.finish(call) else {
+            if cx.calls.is_before_restart(call) {
+                return forget_result(cx, outcome);
             }
             return cx.defect("a result for an unknown call");
         };
@@ -383,7 +392,7 @@ impl Worker {
         match (context, outcome) {
             (CallPurpose::Append, Outcome::Appended(outcome)) => appended(vnodes, cx, outcome),
             (CallPurpose::Resolve, Outcome::Resolved(outcome)) => resolved(vnodes, cx, outcome),
-            (CallPurpose::AwaitCopies, Outcome::Copies(result)) => cx.copies_awaited(result),
+            (CallPurpose::AwaitCopies, Outcome::Copies(result)) => copies_awaited(cx, result),
             (CallPurpose::Load(targets), Outcome::Loaded(read)) => loaded(vnodes, cx, targets, read),
             (CallPurpose::Flush, Outcome::Flushed(result)) => storage.flushed(cx, result),
             (CallPurpose::Merge, Outcome::Merged(result)) => storage.merged(cx, result),
@@ -405,9 +414,9 @@ impl Worker {
             }
         }
         if cx.log.position > position {
-            let mut released = std::mem::take(&mut cx.released);
+            let mut released = std::mem::take(&mut cx.log.released);
             released.drain(..).for_each(|effect| run_effect(vnodes, cx, effect));
-            cx.released = released;
+            cx.log.released = released;
             log_is_proven(takeover.as_deref_mut(), vnodes, cx);
         }
     }
@@ -435,7 +444,7 @@ impl Worker {
 fn drain(cx: &mut Context, membership: Option<&mut Membership>) {
     match membership {
         Some(membership) => membership.leave(),
-        None => cx.drain(),
+        None => cx.lifecycle.drain(),
     }
 }
 
@@ -453,7 +462,7 @@ fn take_message(
         WorkerMessage::MessageQuery(query) => find_messages(vnodes, cx, query),
         WorkerMessage::MessageAnswer(answer) => messages_found(vnodes, cx, answer),
         WorkerMessage::Cell(message) => {
-            if let Some(message) = cx.unwrap_message(*message) {
+            if let Some(message) = unwrap_message(cx, *message) {
                 take_message(vnodes, cx, membership, message);
             }
         }
@@ -468,7 +477,7 @@ fn take_message(
 /// Runs the queued tasks, and the tasks that they add, until none is left. Ends early if the worker stops, because its
 /// state may be inconsistent after a defect.
 fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
-    while !cx.is_stopped()
+    while !cx.lifecycle.is_stopped()
         && let Some(task) = cx.tasks.pop_front()
     {
         cx.deciding = None;

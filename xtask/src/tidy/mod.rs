@@ -23,6 +23,7 @@ mod test_modules;
 mod tree;
 mod tried_advice;
 mod web_client;
+mod worker_context;
 
 use std::path::Path;
 
@@ -66,6 +67,7 @@ const CHECKS: &[(&str, Check)] = &[
     ("early exits give a reason", early_exits::check),
     ("queues are bounded, tests do not sleep", queues_and_sleeps::check),
     ("a request has one name in every layer", layers::check),
+    ("the worker's context has its methods in one file", worker_context::check),
     ("links lead somewhere", links::check),
     ("files named in documents exist", named_files::check),
     ("each requirement names a test", requirements::check),

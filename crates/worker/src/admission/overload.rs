@@ -10,49 +10,43 @@ pub(crate) const BUSY_RETRY_MS: u32 = iris_types::limits::BUSY_RETRY_AFTER_MS;
 
 const STORAGE_FULL_RETRY_MS: u32 = iris_types::limits::STORAGE_FULL_RETRY_AFTER_MS;
 
-impl Context {
-    pub(crate) fn has_room_to_wait(&self) -> bool {
-        self.loading.waiting < self.config.limits.waiting_max
-            && self.loading.waiting_bytes < WAITING_BYTES_MAX
-    }
+pub(crate) fn has_room_to_wait(cx: &Context) -> bool {
+    cx.loading.waiting < cx.config.limits.waiting_max && cx.loading.waiting_bytes < WAITING_BYTES_MAX
+}
 
-    /// Returns the reason to refuse a change of a user's devices, settings, flags or read markers: the disk is full, or
-    /// too many events wait for their commit. `None` if the change is accepted.
-    pub(crate) fn change_refusal(&self) -> Option<Refusal> {
-        if self.is_full {
-            return Some(Refusal::after(
-                ErrorCode::StorageFull,
-                iris_types::limits::STORAGE_FULL_RETRY_AFTER_MS,
-            ));
-        }
-        let is_busy = self.log.is_full(&self.config.limits);
-        is_busy.then_some(Refusal::after(ErrorCode::Busy, iris_types::limits::BUSY_RETRY_AFTER_MS))
+/// Returns the reason to refuse a change of a user's devices, settings, flags or read markers: the disk is full, or
+/// too many events wait for their commit. `None` if the change is accepted.
+pub(crate) fn change_refusal(cx: &Context) -> Option<Refusal> {
+    if cx.admission.is_disk_full {
+        return Some(Refusal::after(ErrorCode::StorageFull, iris_types::limits::STORAGE_FULL_RETRY_AFTER_MS));
     }
+    let is_busy = cx.log.is_full(&cx.config.limits);
+    is_busy.then_some(Refusal::after(ErrorCode::Busy, iris_types::limits::BUSY_RETRY_AFTER_MS))
+}
 
-    /// Returns the reason to refuse a message before it is queued: the disk is full, too much data is in memory, or too
-    /// many requests wait. Returns `None` if the worker is not overloaded.
-    pub(crate) fn overload_refusal(&self) -> Option<Refusal> {
-        if self.read_only || self.is_full {
-            return Some(Refusal::after(ErrorCode::StorageFull, STORAGE_FULL_RETRY_MS));
-        }
-        let is_busy = self.is_overloaded() || !self.has_room_to_wait();
-        is_busy.then_some(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS))
+/// Returns the reason to refuse a message before it is queued: the disk is full, too much data is in memory, or too
+/// many requests wait. Returns `None` if the worker is not overloaded.
+pub(crate) fn overload_refusal(cx: &Context) -> Option<Refusal> {
+    if cx.admission.is_short_of_disk() {
+        return Some(Refusal::after(ErrorCode::StorageFull, STORAGE_FULL_RETRY_MS));
     }
+    let is_busy = is_overloaded(cx) || !has_room_to_wait(cx);
+    is_busy.then_some(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS))
+}
 
-    /// Returns `true` if messages are refused with `busy`, because too many changes wait for a commit, a flush or a
-    /// merge. The driver may hold requests back until this returns `false`. Returns `false` while the disk is full,
-    /// because waiting would not help then.
-    #[must_use]
-    pub(crate) fn is_overloaded(&self) -> bool {
-        let limits = &self.config.limits;
-        let is_full = self.held_bytes() >= limits.dirty_bytes_max
-            || self.log.is_full(limits)
-            || self.row_allowance == Some(0);
-        is_full && !self.read_only && !self.is_full
-    }
+/// Returns `true` if messages are refused with `busy`, because too many changes wait for a commit, a flush or a
+/// merge. The driver may hold requests back until this returns `false`. Returns `false` while the disk is full,
+/// because waiting would not help then.
+#[must_use]
+pub(crate) fn is_overloaded(cx: &Context) -> bool {
+    let limits = &cx.config.limits;
+    let is_full = held_bytes(cx) >= limits.dirty_bytes_max
+        || cx.log.is_full(limits)
+        || cx.admission.row_allowance == Some(0);
+    is_full && !cx.admission.is_short_of_disk()
+}
 
-    /// Returns the size in bytes of all decided changes that are in memory and not yet in runs.
-    pub(crate) fn held_bytes(&self) -> usize {
-        self.dirty_bytes + self.log.row_bytes + self.stream_transport.queued_bytes
-    }
+/// Returns the size in bytes of all decided changes that are in memory and not yet in runs.
+pub(crate) fn held_bytes(cx: &Context) -> usize {
+    cx.admission.dirty_bytes + cx.log.row_bytes + cx.delivery.streams.queued_bytes
 }

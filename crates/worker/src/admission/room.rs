@@ -9,6 +9,7 @@ use iris_types::limits::{FREE_MEMORY_DIVISOR, LONG_QUEUE_COMMANDS, WAITING_BYTES
 use iris_vnode::EntryBody;
 use iris_vnode::events::ENTRY_ROWS_BYTES;
 
+use crate::admission::overload::held_bytes;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
@@ -21,13 +22,13 @@ use crate::regions::cells::state::TwinStream;
 /// creates. If not, the command waits for a flush or for a later chunk.
 pub(crate) fn has_room(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> bool {
     let bytes = row_bytes_of_next(vnodes, cx, slot);
-    if cx.has_room_for(bytes) {
-        return cx.is_small_decision(bytes) || admit_to_chunk(vnodes, cx, slot, bytes);
+    if has_room_for(cx, bytes) {
+        return is_small_decision(cx, bytes) || admit_to_chunk(vnodes, cx, slot, bytes);
     }
     if let Some(state) = vnodes.conversations.get_mut(slot)
         && !std::mem::replace(&mut state.awaits_room, true)
     {
-        cx.room.waiting.push_back(state.key);
+        cx.admission.room.waiting.push_back(state.key);
     }
     false
 }
@@ -39,13 +40,14 @@ fn admit_to_chunk(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, 
         cx.defect("a large decision without its conversation");
         return false;
     };
-    let has_turn = cx.room.awaiting_chunk.is_empty() || cx.room.resumed == Some(state.key);
-    if has_turn && cx.chunk_takes_large_decisions() {
-        cx.room.admitted_bytes = bytes;
+    let has_turn =
+        cx.admission.room.awaiting_chunk.is_empty() || cx.admission.room.resumed == Some(state.key);
+    if has_turn && chunk_takes_large_decisions(cx) {
+        cx.admission.room.admitted_bytes = bytes;
         return true;
     }
     if !std::mem::replace(&mut state.awaits_chunk, true) {
-        cx.room.awaiting_chunk.push_back(state.key);
+        cx.admission.room.awaiting_chunk.push_back(state.key);
     }
     false
 }
@@ -86,40 +88,37 @@ pub(crate) fn may_queue(vnodes: &Vnodes, cx: &Context, slot: ConversationRef, ca
             && cx.loading.waiting < cx.config.limits.waiting_max / 2)
 }
 
-impl Context {
-    fn is_small_decision(&self, bytes: usize) -> bool {
-        bytes < self.config.limits.pacing.large_decision_bytes
-    }
+fn is_small_decision(cx: &Context, bytes: usize) -> bool {
+    bytes < cx.config.limits.pacing.large_decision_bytes
+}
 
-    /// Returns `false` if large decisions have to wait for a later chunk. An append is then due, and its result begins the turn
-    /// that resumes them.
-    pub(crate) fn chunk_takes_large_decisions(&self) -> bool {
-        // A waiting command would hold up a whole stream from another cell or, on a full disk, the reads of its conversation.
-        let may_wait = self.config.cells.count() == 1 && !self.is_full && self.log.has_next();
-        let limit = self.config.limits.pacing.large_rows_per_chunk_bytes.filter(|_| may_wait);
-        limit.is_none_or(|limit| self.large_row_bytes() < limit)
-    }
+/// Returns `false` if large decisions have to wait for a later chunk. An append is then due, and its result begins the turn
+/// that resumes them.
+pub(crate) fn chunk_takes_large_decisions(cx: &Context) -> bool {
+    // A waiting command would hold up a whole stream from another cell or, on a full disk, the reads of its conversation.
+    let may_wait = cx.config.cells.count() == 1 && !cx.admission.is_disk_full && cx.log.has_next();
+    let limit = cx.config.limits.pacing.large_rows_per_chunk_bytes.filter(|_| may_wait);
+    limit.is_none_or(|limit| large_row_bytes(cx) < limit)
+}
 
-    /// Counts a large decision with `bytes` of rows for the open chunk.
-    pub(crate) fn count_large_decision(&mut self, bytes: usize) {
-        self.room.decided = (self.log.open_chunk_number(), self.large_row_bytes() + bytes);
-    }
+/// Counts a large decision with `bytes` of rows for the open chunk.
+pub(crate) fn count_large_decision(cx: &mut Context, bytes: usize) {
+    cx.admission.room.decided = (cx.log.open_chunk_number(), large_row_bytes(cx) + bytes);
+}
 
-    /// Returns the estimated bytes of the rows of large decisions that wait for their append. Full chunks count, too, because
-    /// key events fill one before they reach the limit.
-    fn large_row_bytes(&self) -> usize {
-        let (chunk, bytes) = self.room.decided;
-        let last_appended = self.log.in_flight.as_ref().map_or(self.log.committed, |chunk| chunk.number);
-        if chunk > last_appended { bytes } else { 0 }
-    }
+/// Returns the estimated bytes of the rows of large decisions that wait for their append. Full chunks count, too, because
+/// key events fill one before they reach the limit.
+fn large_row_bytes(cx: &Context) -> usize {
+    let (chunk, bytes) = cx.admission.room.decided;
+    let last_appended = cx.log.in_flight.as_ref().map_or(cx.log.committed, |chunk| chunk.number);
+    if chunk > last_appended { bytes } else { 0 }
+}
 
-    /// Returns `true` if the memory tables have room for a decision that creates `bytes` of rows. Small decisions
-    /// always pass. Larger ones need a multiple of their size to be free, so that the largest wait first. The required
-    /// amount is capped, so that even the largest decision passes after a flush.
-    pub(crate) fn has_room_for(&self, bytes: usize) -> bool {
-        let max = self.config.limits.dirty_bytes_max;
-        let free = max.saturating_sub(self.held_bytes());
-        self.is_small_decision(bytes)
-            || bytes.min(max / (2 * FREE_MEMORY_DIVISOR)) <= free / FREE_MEMORY_DIVISOR
-    }
+/// Returns `true` if the memory tables have room for a decision that creates `bytes` of rows. Small decisions
+/// always pass. Larger ones need a multiple of their size to be free, so that the largest wait first. The required
+/// amount is capped, so that even the largest decision passes after a flush.
+pub(crate) fn has_room_for(cx: &Context, bytes: usize) -> bool {
+    let max = cx.config.limits.dirty_bytes_max;
+    let free = max.saturating_sub(held_bytes(cx));
+    is_small_decision(cx, bytes) || bytes.min(max / (2 * FREE_MEMORY_DIVISOR)) <= free / FREE_MEMORY_DIVISOR
 }

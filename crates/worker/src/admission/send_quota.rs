@@ -11,6 +11,7 @@ use crate::context::Context;
 use crate::ephemeral::Ephemeral;
 use crate::memory::refs::{ConversationKey, UserRef};
 use crate::memory::vnodes::Vnodes;
+use crate::routing::{send_ephemeral, send_ephemeral_to};
 use crate::tasks::Task;
 
 /// Greatest number of other workers' users for whom this worker keeps permits. At the limit, it forgets all such users
@@ -38,9 +39,10 @@ pub(crate) fn permit(
 ) -> QuotaDecision {
     let home = cx.config.vnodes.of_user(user);
     if vnodes.get(home).is_none() {
-        return cx.remote_permit(user, home, key);
+        return remote_permit(cx, user, home, key);
     }
-    let (rate, mono) = (cx.config.limits.messages, cx.mono);
+    let rate = cx.config.limits.messages;
+    let mono = cx.clocks.mono;
     // If `waits_for_recipient` is `false`, the author may not be in memory, and then no quota applies.
     let Some(state) = vnodes.user_slot_mut(user) else { return QuotaDecision::Granted };
     let retry_after_ms = state.send_quota.retry_after_ms(rate, mono);
@@ -56,10 +58,11 @@ pub(crate) fn permit(
 /// refilled.
 pub(crate) fn consume_quota(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, bytes: usize) {
     let count = u32::try_from(bytes.div_ceil(SEND_QUOTA_UNIT_BYTES).max(1)).unwrap_or(u32::MAX);
-    let (rate, mono) = (cx.config.limits.messages, cx.mono);
+    let rate = cx.config.limits.messages;
+    let mono = cx.clocks.mono;
     if let Some(state) = vnodes.user_slot_mut(user) {
         state.send_quota.overdraw(count, rate, mono);
-    } else if let Some(lease) = cx.send_quotas.leases.get_mut(user) {
+    } else if let Some(lease) = cx.admission.send_quotas.leases.get_mut(user) {
         lease.owed += count.saturating_sub(lease.left.max(1));
         lease.left = lease.left.saturating_sub(count);
     }
@@ -73,14 +76,15 @@ pub(crate) fn grant_permits(
     slot: UserRef,
     reply_to: crate::config::WorkerIndex,
 ) {
-    let (rate, mono) = (cx.config.limits.messages, cx.mono);
+    let rate = cx.config.limits.messages;
+    let mono = cx.clocks.mono;
     let Some(state) = vnodes.users.get_mut(slot) else {
         return cx.defect("permits of a user who is not in memory");
     };
     let user = state.user.clone();
     let granted = state.send_quota.take(SEND_QUOTA_AHEAD, rate, mono);
     let retry_after_ms = if granted > 0 { 0 } else { state.send_quota.retry_after_ms(rate, mono) };
-    cx.send_ephemeral_to(reply_to, Ephemeral::Permits { user, granted, retry_after_ms });
+    send_ephemeral_to(cx, reply_to, Ephemeral::Permits { user, granted, retry_after_ms });
 }
 
 /// Handles the answer to a request for permits: adds `granted` permits for `user`, and resumes the conversations that
@@ -92,9 +96,9 @@ pub(crate) fn permits_granted(
     granted: u32,
     retry_after_ms: u32,
 ) {
-    let mono = cx.mono;
+    let mono = cx.clocks.mono;
     // The worker has restarted, or nobody waited and the permits were dropped.
-    let Some(lease) = cx.send_quotas.leases.get_mut(user) else { return };
+    let Some(lease) = cx.admission.send_quotas.leases.get_mut(user) else { return };
     lease.asked = None;
     lease.left += granted.saturating_sub(lease.owed);
     lease.owed = lease.owed.saturating_sub(granted);
@@ -108,64 +112,67 @@ pub(crate) fn permits_granted(
 
 /// Repeats the unanswered requests for permits that were sent to the vnodes in `moved`, which have new owners now.
 pub(crate) fn ask_new_owners(cx: &mut Context, moved: &BTreeSet<VnodeId>) {
-    let is_open =
-        |(at, user): &&(_, UserId)| cx.send_quotas.leases.get(user).is_some_and(|one| one.asked == Some(*at));
+    let is_open = |(at, user): &&(_, UserId)| {
+        cx.admission.send_quotas.leases.get(user).is_some_and(|one| one.asked == Some(*at))
+    };
     let users = cx
+        .admission
         .send_quotas
         .asked
         .iter()
         .filter(is_open)
         .map(|(_, user)| (cx.config.vnodes.of_user(user), user.clone()));
     for (home, user) in users.filter(|(home, _)| moved.contains(home)).collect::<Vec<_>>() {
-        cx.send_ephemeral(home, Ephemeral::AskPermits { user, reply_to: cx.config.index });
+        send_ephemeral(cx, home, Ephemeral::AskPermits { user, reply_to: cx.config.index });
     }
 }
 
-impl Context {
-    fn remote_permit(&mut self, user: &UserId, home: VnodeId, key: ConversationKey) -> QuotaDecision {
-        let mono = self.mono;
-        if self.send_quotas.leases.len() >= LEASES_MAX && !self.send_quotas.leases.contains_key(user) {
-            self.send_quotas.leases.retain(|_, lease| !lease.waiting.is_empty());
-        }
-        let lease = self.send_quotas.leases.entry(user.clone()).or_default();
-        if lease.left > 0 {
-            return QuotaDecision::Granted;
-        }
-        if lease.refused_until > mono {
-            let wait = u32::try_from(lease.refused_until.millis_since(mono)).unwrap_or(u32::MAX);
-            self.statistics.rate_limited += 1;
-            return QuotaDecision::Refused(Refusal::after(ErrorCode::RateLimited, wait));
-        }
-        if !lease.waiting.contains(&key) {
-            lease.waiting.push(key);
-        }
-        if lease.asked.is_none() {
-            self.ask_permits(user, home);
-        }
-        QuotaDecision::Waiting
+fn remote_permit(cx: &mut Context, user: &UserId, home: VnodeId, key: ConversationKey) -> QuotaDecision {
+    let mono = cx.clocks.mono;
+    if cx.admission.send_quotas.leases.len() >= LEASES_MAX
+        && !cx.admission.send_quotas.leases.contains_key(user)
+    {
+        cx.admission.send_quotas.leases.retain(|_, lease| !lease.waiting.is_empty());
     }
-
-    fn ask_permits(&mut self, user: &UserId, home: VnodeId) {
-        let (mono, reply_to) = (self.mono, self.config.index);
-        if let Some(lease) = self.send_quotas.leases.get_mut(user) {
-            lease.asked = Some(mono);
-            self.send_quotas.asked.push_back((mono, user.clone()));
-            self.send_ephemeral(home, Ephemeral::AskPermits { user: user.clone(), reply_to });
-        }
+    let lease = cx.admission.send_quotas.leases.entry(user.clone()).or_default();
+    if lease.left > 0 {
+        return QuotaDecision::Granted;
     }
+    if lease.refused_until > mono {
+        let wait = u32::try_from(lease.refused_until.millis_since(mono)).unwrap_or(u32::MAX);
+        cx.statistics.rate_limited += 1;
+        return QuotaDecision::Refused(Refusal::after(ErrorCode::RateLimited, wait));
+    }
+    if !lease.waiting.contains(&key) {
+        lease.waiting.push(key);
+    }
+    if lease.asked.is_none() {
+        ask_permits(cx, user, home);
+    }
+    QuotaDecision::Waiting
+}
 
-    /// Repeats the requests for permits that got no answer in time, if messages still wait for those permits.
-    pub(crate) fn ask_permits_again(&mut self) {
-        while self.send_quotas.deadline().is_some_and(|at| at <= self.mono)
-            && let Some((at, user)) = self.send_quotas.asked.pop_front()
-        {
-            let lease = self.send_quotas.leases.get_mut(&user).filter(|lease| lease.asked == Some(at));
-            let Some(lease) = lease else { continue }; // The answer has arrived.
-            lease.asked = None;
-            if !lease.waiting.is_empty() {
-                let home = self.config.vnodes.of_user(&user);
-                self.ask_permits(&user, home);
-            }
+fn ask_permits(cx: &mut Context, user: &UserId, home: VnodeId) {
+    let mono = cx.clocks.mono;
+    let reply_to = cx.config.index;
+    if let Some(lease) = cx.admission.send_quotas.leases.get_mut(user) {
+        lease.asked = Some(mono);
+        cx.admission.send_quotas.asked.push_back((mono, user.clone()));
+        send_ephemeral(cx, home, Ephemeral::AskPermits { user: user.clone(), reply_to });
+    }
+}
+
+/// Repeats the requests for permits that got no answer in time, if messages still wait for those permits.
+pub(crate) fn ask_permits_again(cx: &mut Context) {
+    while cx.admission.send_quotas.deadline().is_some_and(|at| at <= cx.clocks.mono)
+        && let Some((at, user)) = cx.admission.send_quotas.asked.pop_front()
+    {
+        let lease = cx.admission.send_quotas.leases.get_mut(&user).filter(|lease| lease.asked == Some(at));
+        let Some(lease) = lease else { continue }; // The answer has arrived.
+        lease.asked = None;
+        if !lease.waiting.is_empty() {
+            let home = cx.config.vnodes.of_user(&user);
+            ask_permits(cx, &user, home);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! State of admission: commands that wait for memory or for a chunk, and permits from other workers.
+//! State of admission: memory and disk, commands that wait for memory or for a chunk, and permits from other workers.
 
 use std::collections::VecDeque;
 
@@ -6,7 +6,32 @@ use iris_types::limits::SEND_QUOTA_RETRY_MS;
 use iris_types::{Monotonic, UserId};
 use iris_vnode::{ChunkNumber, Map};
 
+use crate::key_log::state::KeyEventQuotas;
 use crate::memory::refs::ConversationKey;
+
+/// Quotas, and the state of memory and disk, which decide if the worker accepts more work.
+#[derive(Debug, Default)]
+pub(crate) struct Admission {
+    pub(crate) room: Room,
+    pub(crate) send_quotas: SendQuotas,
+    pub(crate) key_event_quotas: KeyEventQuotas,
+    /// Bytes of the rows in the memory tables of all vnodes.
+    pub(crate) dirty_bytes: usize,
+    /// Bytes of rows that may still be decided before the running merges end. `None`, which means no limit, unless merges
+    /// are so far behind that messages have to be slowed down.
+    pub(crate) row_allowance: Option<usize>,
+    /// `true` while the driver reports that the disk is nearly full. New messages are refused meanwhile.
+    pub(crate) read_only: bool,
+    /// `true` if the last append to the log failed because the disk was full. The next commit resets it.
+    pub(crate) is_disk_full: bool,
+}
+
+impl Admission {
+    /// Returns `true` if the disk is full or nearly full, so that new messages are refused.
+    pub(crate) const fn is_short_of_disk(&self) -> bool {
+        self.read_only || self.is_disk_full
+    }
+}
 
 /// Conversations whose next command creates many rows, and has to wait. In each queue, the one that has waited longest is first.
 #[derive(Debug, Default)]

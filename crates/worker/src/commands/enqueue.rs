@@ -5,11 +5,13 @@ use std::collections::VecDeque;
 use iris_types::{ErrorCode, Refusal, Target};
 use iris_vnode::{Author, ChunkNumber, Side};
 
-use crate::admission::overload::BUSY_RETRY_MS;
+use crate::admission::overload::{BUSY_RETRY_MS, has_room_to_wait, overload_refusal};
 use crate::admission::room::may_queue;
+use crate::answers::refuse;
 use crate::commands::ids::find_own_id;
 use crate::commands::{Caller, ConversationCommand, LookupState, QueuedCommand, Waiter};
 use crate::context::Context;
+use crate::delivery::unreadable::is_unreadable;
 use crate::loading::conversations::{ensure_direct, ensure_group};
 use crate::loading::user_conversations::{
     add_empty_user_conversation, missing_user_conversation, wait_for_user_conversation,
@@ -34,8 +36,8 @@ pub(crate) fn conversation_command(
     command: ConversationCommand,
 ) {
     // Refused here, so that the command does not start a load.
-    if !cx.has_room_to_wait() {
-        return cx.refuse(&caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
+    if !has_room_to_wait(cx) {
+        return refuse(cx, &caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
     }
     let (slot, author) = match target {
         Target::User(other) => {
@@ -50,10 +52,10 @@ pub(crate) fn conversation_command(
             || vnodes.conversations.get(*slot).is_some_and(|state| vnodes.accepts(state.vnode))
     };
     let Some(slot) = slot.filter(is_here) else {
-        return cx.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default());
+        return refuse(cx, &caller, ErrorCode::Unavailable, ChunkNumber::default());
     };
     if !may_queue(vnodes, cx, slot, &caller) {
-        return cx.refuse(&caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
+        return refuse(cx, &caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
     }
     enqueue(vnodes, cx, slot, caller, author, command);
     cx.tasks.push_back(Task::RunCommands(slot));
@@ -134,7 +136,10 @@ pub(crate) fn load_members(
     let mut all = true;
     for member in members.iter().flatten() {
         // A message to a user whose rows cannot be read waits in the stream.
-        if !cx.parked.is_empty() && *member != author && cx.is_unreadable(&NeededRows::User(member.clone())) {
+        if !cx.delivery.parked.is_empty()
+            && *member != author
+            && is_unreadable(cx, &NeededRows::User(member.clone()))
+        {
             continue;
         }
         // A user of another worker receives the message through the stream.
@@ -163,8 +168,8 @@ pub(crate) fn conversation_change(
     target: &Target,
     command: ConversationCommand,
 ) {
-    match cx.overload_refusal() {
-        Some(refusal) => cx.refuse(&caller, refusal, ChunkNumber::default()),
+    match overload_refusal(cx) {
+        Some(refusal) => refuse(cx, &caller, refusal, ChunkNumber::default()),
         None => conversation_command(vnodes, cx, caller, target, command),
     }
 }

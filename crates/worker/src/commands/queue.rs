@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::ChunkNumber;
 
+use crate::answers::refuse;
 use crate::commands::QueuedCommand;
 use crate::context::Context;
 use crate::memory::refs::{ConversationRef, UserRef};
@@ -13,7 +14,7 @@ use crate::memory::vnodes::Vnodes;
 /// Refuses all queued commands of a conversation.
 pub(crate) fn refuse_queue(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, code: ErrorCode) {
     while let Some(pending) = take_front(vnodes, cx, slot) {
-        cx.refuse(&pending.caller, code, ChunkNumber::default());
+        refuse(cx, &pending.caller, code, ChunkNumber::default());
     }
 }
 

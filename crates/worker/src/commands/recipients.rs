@@ -14,12 +14,14 @@ use iris_types::request::{Answer, RequestId};
 use iris_types::{ChangeGroup, ErrorCode, GroupChange, Refusal, UserId};
 use iris_vnode::{Author, Conversation, Side, recipients};
 
+use crate::answers::{after_commit, answer_caller, prove_ownership};
 use crate::commands::{Caller, ConversationCommand, LookupResult, QueuedCommand, RecipientCheck};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::log::commit::commit;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
+use crate::relays::send::relay_to_user;
 use crate::relays::state::Origin;
 use crate::tasks::{Effect, Task};
 
@@ -80,7 +82,7 @@ fn continue_check(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
         for user in users.iter().skip(check.asked).take(RECIPIENT_CHECKS_MAX) {
             (check.asked, check.unanswered) = (check.asked + 1, check.unanswered + 1);
             check.first_later_command = cx.loading.next_pending;
-            cx.relay_to_user(Origin::Command { conversation, number: front.number }, user, |reply_to| {
+            relay_to_user(cx, Origin::Command { conversation, number: front.number }, user, |reply_to| {
                 Ephemeral::CheckRecipient { reply_to, user: user.clone() }
             });
         }
@@ -109,16 +111,16 @@ pub(crate) fn answer_check(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef,
     let (answer, after) = if recipients::is_reachable(state) {
         // This answer removes the mark of a suspension, which a new owner of the vnode may have decided. A full disk would
         // commit no proof.
-        let needs_proof = cx.is_member && !cx.is_full;
-        (Answer::Done, if needs_proof { cx.prove_ownership() } else { state.devices_last_change })
+        let needs_proof = cx.lifecycle.is_member && !cx.admission.is_disk_full;
+        (Answer::Done, if needs_proof { prove_ownership(cx) } else { state.devices_last_change })
     } else {
         // The refusal is final, so it must not come from a worker that has lost the vnode without noticing.
         (
-            Answer::Refused { refusal: ErrorCode::UnknownUser.into(), server_time: cx.now },
-            cx.prove_ownership(),
+            Answer::Refused { refusal: ErrorCode::UnknownUser.into(), server_time: cx.clocks.now },
+            prove_ownership(cx),
         )
     };
-    cx.after_commit(after, Effect::Answer { session: reply_to.stand_in(), id: RequestId(0), answer });
+    after_commit(cx, after, Effect::Answer { session: reply_to.stand_in(), id: RequestId(0), answer });
 }
 
 /// Stores the answer of a recipient's vnode in the queued command with `number`, and resumes the conversation's queue.
@@ -177,8 +179,8 @@ pub(super) fn mark_suspended(
 ) {
     let Author::Side(side) = author else { return cx.defect("the mark of a suspension in a group") };
     commit_mark(vnodes, cx, slot, *side, true);
-    let chunk = cx.prove_ownership();
-    cx.answer(caller, Answer::Done, chunk);
+    let chunk = prove_ownership(cx);
+    answer_caller(cx, caller, Answer::Done, chunk);
 }
 
 fn commit_mark(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, member: Side, on: bool) {

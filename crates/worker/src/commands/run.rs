@@ -8,8 +8,11 @@ use iris_vnode::message_ids::IdUse;
 use iris_vnode::send_message::DedupLookup;
 
 use crate::admission::overload::BUSY_RETRY_MS;
-use crate::admission::room::{has_room, row_bytes_of_next};
+use crate::admission::room::{
+    chunk_takes_large_decisions, count_large_decision, has_room, has_room_for, row_bytes_of_next,
+};
 use crate::admission::send_quota::{QuotaDecision, consume_quota, permit};
+use crate::answers::{is_critical, refuse};
 use crate::calls::isolation::RequestIdentity;
 use crate::commands::enqueue::load_members;
 use crate::commands::ids::{find_own_id, find_previous};
@@ -19,6 +22,7 @@ use crate::commands::{ConversationCommand, LookupResult, QueuedCommand};
 use crate::context::Context;
 use crate::defects::Decision;
 use crate::delivery::streams::has_stream_capacity;
+use crate::delivery::unreadable::rows_failed;
 use crate::ephemeral::ReplyTo;
 use crate::key_log::put::{decide_key_event, decide_part};
 use crate::key_log::read::{run_read_key_event, run_read_key_log};
@@ -84,13 +88,13 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
                 prepare_key_event(vnodes, cx, slot, has_notices)
             }
             _ if cx.log.critical_reads >= CRITICAL_READS_MAX
-                && state.conversation.as_ref().is_some_and(|conversation| cx.is_critical(conversation)) =>
+                && state.conversation.as_ref().is_some_and(|conversation| is_critical(cx, conversation)) =>
             {
                 Readiness::Refused(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS))
             }
             _ => Readiness::Ready(DedupLookup::default()),
         };
-        let large_bytes = std::mem::take(&mut cx.room.admitted_bytes);
+        let large_bytes = std::mem::take(&mut cx.admission.room.admitted_bytes);
         if matches!(readiness, Readiness::Waiting) {
             return vnodes.pin_needed_users(slot);
         }
@@ -100,7 +104,7 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
         let rows_before = cx.log.row_bytes;
         finish_command(vnodes, cx, slot, pending, readiness);
         if large_bytes > 0 && cx.log.row_bytes > rows_before {
-            cx.count_large_decision(large_bytes);
+            count_large_decision(cx, large_bytes);
         }
     }
 }
@@ -121,7 +125,7 @@ fn finish_command(
     match readiness {
         Readiness::Ready(lookups) => run_conversation_command(vnodes, cx, slot, pending, lookups),
         Readiness::Remote(home) => pass_to_home(vnodes, cx, slot, home, pending),
-        Readiness::Refused(refusal) => refuse(vnodes, cx, &pending, refusal),
+        Readiness::Refused(refusal) => refuse_command(vnodes, cx, &pending, refusal),
         Readiness::Waiting => return cx.defect("a waiting command outside its queue"),
     }
     // Questions about users load them and hold up the queue, so they count even if no message comes of them.
@@ -132,12 +136,13 @@ fn finish_command(
     }
 }
 
-fn refuse(vnodes: &mut Vnodes, cx: &mut Context, pending: &QueuedCommand, refusal: Refusal) {
+fn refuse_command(vnodes: &mut Vnodes, cx: &mut Context, pending: &QueuedCommand, refusal: Refusal) {
     let is_unanswered = pending.recipient_check().is_some_and(|check| check.refusal.is_some());
-    match TwinStream::behind(pending.caller.session).filter(|stream| cx.cell_streams.is_deciding(*stream)) {
+    match TwinStream::behind(pending.caller.session).filter(|stream| cx.regions.streams.is_deciding(*stream))
+    {
         // A stream must not wait for a recipient, whose hand-over may be behind the message in the same stream.
         Some(stream) if is_unanswered => refuse_to_sender(vnodes, cx, stream, ErrorCode::Busy),
-        _ => cx.refuse(&pending.caller, refusal, ChunkNumber::default()),
+        _ => refuse(cx, &pending.caller, refusal, ChunkNumber::default()),
     }
 }
 
@@ -194,7 +199,7 @@ pub(crate) fn member_failed(
         && let Some(place) = state.queue.iter().position(is_refused)
         && let Some(pending) = take_queued(vnodes, cx, slot, place)
     {
-        cx.refuse(&pending.caller, code, ChunkNumber::default());
+        refuse(cx, &pending.caller, code, ChunkNumber::default());
     }
     let state = vnodes.conversations.get(slot);
     let is_recipient = matches!(needed, NeededRows::User(_))
@@ -202,7 +207,7 @@ pub(crate) fn member_failed(
             matches!(&state.participants, Participants::Direct { names, .. } if names.contains(user))
                 && !state.queue.is_empty()
         });
-    if is_recipient && !cx.rows_failed(needed, code) {
+    if is_recipient && !rows_failed(cx, needed, code) {
         return refuse_queue(vnodes, cx, slot, code);
     }
     run_ready_commands(vnodes, cx, slot);
@@ -275,7 +280,7 @@ fn is_id_refused_to_another(vnodes: &Vnodes, cx: &Context, slot: ConversationRef
             front
                 .command
                 .id()
-                .is_some_and(|id| cx.cell_streams.is_refusing_another(state.id, id, &front.author))
+                .is_some_and(|id| cx.regions.streams.is_refusing_another(state.id, id, &front.author))
         })
 }
 
@@ -287,7 +292,8 @@ fn prepare_remote(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, 
         return Readiness::Waiting;
     };
     if front.caller.is_passed_on() {
-        let is_full = TwinStream::behind(front.caller.session).is_some() && !cx.has_room_for_queued(home);
+        let is_full = TwinStream::behind(front.caller.session).is_some()
+            && !cx.regions.has_room_for_queued(home, &cx.config.limits);
         return if is_full { Readiness::Refused(ErrorCode::Busy.into()) } else { Readiness::Remote(home) };
     }
     let is_counted = front.command.id().is_some();
@@ -296,8 +302,8 @@ fn prepare_remote(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, 
         let code = if is_counted { ErrorCode::Unavailable } else { ErrorCode::DeviceRevoked };
         return Readiness::Refused(code.into());
     }
-    if matches!(&front.command, ConversationCommand::Send(send) if is_queued(send, cx.now))
-        && !cx.has_room_for_new(home)
+    if matches!(&front.command, ConversationCommand::Send(send) if is_queued(send, cx.clocks.now))
+        && !cx.regions.has_room_for_new(home, &cx.config.limits)
     {
         return Readiness::Refused(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS));
     }
@@ -371,15 +377,15 @@ fn check_quota(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> 
 /// the first one for which there is still no room. They come before those that wait for a chunk, which would otherwise use
 /// up the freed memory again.
 pub(crate) fn run_commands_that_waited_for_room(vnodes: &mut Vnodes, cx: &mut Context) {
-    while let Some(key) = cx.room.waiting.front().copied()
-        && cx.chunk_takes_large_decisions()
+    while let Some(key) = cx.admission.room.waiting.front().copied()
+        && chunk_takes_large_decisions(cx)
     {
         let slot = vnodes.conversation_index.get(&key).copied();
         let bytes = slot.map_or(0, |slot| row_bytes_of_next(vnodes, cx, slot));
-        if !cx.has_room_for(bytes) {
+        if !has_room_for(cx, bytes) {
             return;
         }
-        cx.room.waiting.pop_front();
+        cx.admission.room.waiting.pop_front();
         if let Some(slot) = slot {
             if let Some(state) = vnodes.conversations.get_mut(slot) {
                 state.awaits_room = false;
@@ -391,10 +397,10 @@ pub(crate) fn run_commands_that_waited_for_room(vnodes: &mut Vnodes, cx: &mut Co
 
 /// Resumes the conversations that waited for a chunk, longest waiting first, until the open chunk has enough large decisions.
 pub(crate) fn run_commands_that_waited_for_a_chunk(vnodes: &mut Vnodes, cx: &mut Context) {
-    while let Some(key) = cx.room.awaiting_chunk.front().copied()
-        && cx.chunk_takes_large_decisions()
+    while let Some(key) = cx.admission.room.awaiting_chunk.front().copied()
+        && chunk_takes_large_decisions(cx)
     {
-        cx.room.awaiting_chunk.pop_front();
+        cx.admission.room.awaiting_chunk.pop_front();
         if let Some(slot) = vnodes.conversation_index.get(&key).copied()
             && let Some(state) = vnodes.conversations.get_mut(slot)
         {
@@ -406,9 +412,9 @@ pub(crate) fn run_commands_that_waited_for_a_chunk(vnodes: &mut Vnodes, cx: &mut
 
 /// Decides the commands of a conversation that has waited, ahead of the conversations that still wait for a chunk.
 fn give_turn(vnodes: &mut Vnodes, cx: &mut Context, key: ConversationKey, slot: ConversationRef) {
-    cx.room.resumed = Some(key);
+    cx.admission.room.resumed = Some(key);
     run_ready_commands(vnodes, cx, slot);
-    cx.room.resumed = None;
+    cx.admission.room.resumed = None;
 }
 
 impl Vnodes {

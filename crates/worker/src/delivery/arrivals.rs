@@ -25,7 +25,7 @@ pub(crate) fn apply_ready_forwards(
     destination: VnodeId,
 ) {
     let twin = cx.config.cells.behind(source).map(|from| TwinStream { from, vnode: destination });
-    if twin.is_some_and(|stream| cx.cell_streams.is_deciding(stream)) {
+    if twin.is_some_and(|stream| cx.regions.streams.is_deciding(stream)) {
         return;
     }
     loop {
@@ -53,7 +53,7 @@ pub(crate) fn apply_ready_forwards(
             return cx.stop(crate::output::StopReason::Defect(format!("{what} is malformed")));
         };
         if cx.log.is_full(&cx.config.limits) {
-            cx.forwards.awaiting_log.insert((source, destination));
+            cx.delivery.forwards.awaiting_log.insert((source, destination));
             return;
         }
         let missing = match twin {
@@ -91,7 +91,7 @@ fn wait_for(
 ) {
     match missing {
         MissingState::Nothing | MissingState::Room => {
-            _ = cx.forwards.awaiting_log.insert((source, destination))
+            _ = cx.delivery.forwards.awaiting_log.insert((source, destination))
         }
         MissingState::Conversation(slot) => {
             let state = vnodes.conversations.get_mut(slot);
@@ -120,10 +120,10 @@ fn wait_for(
 /// Resumes the streams that were paused because too many events were waiting to be committed. Does nothing if there are
 /// still too many.
 pub(crate) fn apply_waiting_forwards(vnodes: &mut Vnodes, cx: &mut Context) {
-    if cx.forwards.awaiting_log.is_empty() || cx.log.is_full(&cx.config.limits) {
+    if cx.delivery.forwards.awaiting_log.is_empty() || cx.log.is_full(&cx.config.limits) {
         return;
     }
-    for (source, destination) in std::mem::take(&mut cx.forwards.awaiting_log) {
+    for (source, destination) in std::mem::take(&mut cx.delivery.forwards.awaiting_log) {
         apply_ready_forwards(vnodes, cx, source, destination);
     }
 }
@@ -136,7 +136,7 @@ fn pin_recipients(
     destination: VnodeId,
     forward: &Forward,
 ) {
-    if cx.forwards.pinned.contains_key(&(source, destination)) {
+    if cx.delivery.forwards.pinned.contains_key(&(source, destination)) {
         return;
     }
     let users: Vec<UserId> = forward.users_to_load().cloned().collect();
@@ -145,11 +145,11 @@ fn pin_recipients(
             user.pins += 1;
         }
     }
-    cx.forwards.pinned.insert((source, destination), users);
+    cx.delivery.forwards.pinned.insert((source, destination), users);
 }
 
 fn unpin_recipients(vnodes: &mut Vnodes, cx: &mut Context, source: VnodeId, destination: VnodeId) {
-    for user in cx.forwards.pinned.remove(&(source, destination)).unwrap_or_default() {
+    for user in cx.delivery.forwards.pinned.remove(&(source, destination)).unwrap_or_default() {
         if let Some(user) = vnodes.user_slot_mut(&user) {
             user.pins = user.pins.saturating_sub(1);
         }

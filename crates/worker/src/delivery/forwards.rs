@@ -4,7 +4,8 @@ use iris_types::{ConversationId, ErrorCode, InboxItem, Position, Target, UserId,
 use iris_vnode::{ChunkNumber, Event, Forward, Recipient};
 
 use crate::context::Context;
-use crate::delivery::inbox::{append_entry, append_group_entries};
+use crate::delivery::inbox::{append_entry, append_group_entries, push_entry};
+use crate::delivery::unreadable::{is_given_up, rows_failed};
 use crate::loading::conversations::conversation_of;
 use crate::loading::user_conversations::missing_user_conversation;
 use crate::loading::users::ensure_user;
@@ -37,7 +38,7 @@ pub(crate) enum MissingState {
 pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) -> MissingState {
     let mut missing = MissingState::Nothing;
     for user in forward.users_to_load() {
-        if cx.is_given_up(|| NeededRows::User(user.clone())) {
+        if is_given_up(cx, || NeededRows::User(user.clone())) {
             continue;
         }
         match ensure_user(vnodes, cx, user) {
@@ -47,7 +48,7 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
                 return MissingState::NotHere;
             }
             // The user's rows are in memory and damaged.
-            None => drop(cx.rows_failed(&NeededRows::User(user.clone()), ErrorCode::DataCorrupt)),
+            None => drop(rows_failed(cx, &NeededRows::User(user.clone()), ErrorCode::DataCorrupt)),
         }
     }
     let own = match forward {
@@ -72,7 +73,7 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
     if let Some((user, conversation)) = own
         && let Some(slot) = vnodes.user_index.get(user).copied()
         && vnodes.is_user_loaded(slot)
-        && !cx.is_given_up(|| NeededRows::UserConversation(user.clone(), conversation))
+        && !is_given_up(cx, || NeededRows::UserConversation(user.clone(), conversation))
         && let Some(conversation) = missing_user_conversation(vnodes, cx, slot, &[conversation])
     {
         missing = MissingState::UserConversation(slot, conversation);
@@ -95,7 +96,7 @@ pub(crate) fn missing_conversation(
     target: &Target,
 ) -> MissingState {
     let needed = || NeededRows::Conversation(ConversationKey::of(user, target));
-    if cx.is_given_up(needed) {
+    if is_given_up(cx, needed) {
         return MissingState::Nothing;
     }
     match conversation_of(vnodes, cx, user, target) {
@@ -103,7 +104,7 @@ pub(crate) fn missing_conversation(
         Some(slot) => MissingState::Conversation(slot),
         None if vnodes.get(cx.config.vnodes.of_target(user, target)).is_none() => MissingState::NotHere,
         None => {
-            cx.rows_failed(&needed(), ErrorCode::DataCorrupt);
+            rows_failed(cx, &needed(), ErrorCode::DataCorrupt);
             MissingState::Nothing
         }
     }
@@ -168,6 +169,6 @@ pub(crate) fn act_on_forward(
         }
     };
     for delivered in delivered {
-        cx.push_entry(delivered, None, chunk);
+        push_entry(cx, delivered, None, chunk);
     }
 }

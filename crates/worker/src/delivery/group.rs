@@ -16,6 +16,7 @@ use crate::log::state::CommittedPosition;
 use crate::memory::conversations::Address;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
+use crate::regions::addresses::address_of;
 
 /// Commits a message of a group and delivers it to `recipients`, or to all members if that is `None`. Returns the inbox
 /// entries that were appended at once, without a forward. `caller` is the device that sent the message, or `None` for a
@@ -32,7 +33,7 @@ pub(crate) fn deliver_group_message(
     let homes = match recipients {
         Some(recipients) => {
             let homes = vnodes.conversations.get(slot).and_then(|state| state.homes.as_deref());
-            by_home(recipients, |one| cx.address_of(homes, &one.user))
+            by_home(recipients, |one| address_of(cx, homes, &one.user))
         }
         None => members_by_home(vnodes, cx, slot, caller),
     };
@@ -87,14 +88,14 @@ fn members_by_home(
     homes.iter().map(|(home, users)| (*home, users.iter().map(recipient).collect())).collect()
 }
 
-/// Gives each recipient the version of the address that `address_of` returns, and lists the recipients by its vnode.
+/// Gives each recipient the version of the address that `address` returns, and lists the recipients by its vnode.
 pub(crate) fn by_home(
     recipients: Vec<Recipient>,
-    address_of: impl Fn(&Recipient) -> Address,
+    address: impl Fn(&Recipient) -> Address,
 ) -> Vec<(VnodeId, Vec<Recipient>)> {
     let mut homes: BTreeMap<VnodeId, Vec<Recipient>> = BTreeMap::new();
     for recipient in recipients {
-        let Address { vnode, version } = address_of(&recipient);
+        let Address { vnode, version } = address(&recipient);
         homes.entry(vnode).or_default().push(Recipient { version, ..recipient });
     }
     homes.into_iter().collect()

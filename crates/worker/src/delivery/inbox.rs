@@ -11,6 +11,7 @@ use iris_vnode::deliver::NewEntry;
 use iris_vnode::events::{EntryEvent, GroupEntriesEvent, GroupEntry};
 use iris_vnode::{ChunkNumber, Event, Forward, Recipient, StoredItem, StoredMessage, deliver};
 
+use crate::answers::after_commit;
 use crate::context::Context;
 use crate::delivery::notifications::note_arrival;
 use crate::delivery::streams::{is_direct, queue_forward};
@@ -82,7 +83,7 @@ pub(crate) fn append_entry(
     from: Option<(VnodeId, Position)>,
     chunk: ChunkNumber,
 ) -> Option<DeliveredEntry> {
-    let is_missed = matches!(&item, InboxItem::Message(message) if cx.misses_inbox(message));
+    let is_missed = matches!(&item, InboxItem::Message(message) if misses_inbox(cx, message));
     let Some(user) = vnodes.users.get_mut(slot) else {
         cx.defect("an entry for a user who is not in memory");
         return None;
@@ -125,7 +126,7 @@ pub(crate) fn append_entry(
         && other.is_some()
     {
         // Both users have written now, so they may be allowed to see each other's presence.
-        cx.after_commit(chunk, Effect::ReevaluatePresence { slot, about: other });
+        after_commit(cx, chunk, Effect::ReevaluatePresence { slot, about: other });
     }
     Some(DeliveredEntry { slot, entry })
 }
@@ -207,7 +208,7 @@ pub(crate) fn deliver_conversation_state(
     conversation: ConversationId,
     chunk: ChunkNumber,
 ) {
-    let at = cx.now;
+    let at = cx.clocks.now;
     let loaded = vnodes.users.get(slot).and_then(|user| {
         let known = user.conversations.get(&conversation)?;
         Some((user.vnode, known))
@@ -219,22 +220,20 @@ pub(crate) fn deliver_conversation_state(
     let (read, unread, flags) = (known.state.read, known.state.unread(last), known.state.flags);
     let item = InboxItem::State(ConversationState { conversation, read, unread, flags, at });
     if let Some(delivered) = append_entry(vnodes, cx, vnode, slot, item, None, chunk) {
-        cx.push_entry(delivered, None, chunk);
+        push_entry(cx, delivered, None, chunk);
     }
 }
 
-impl Context {
-    /// Pushes an entry to the user's connections, except to the session `except`, once the chunk is committed.
-    pub(crate) fn push_entry(
-        &mut self,
-        delivered: DeliveredEntry,
-        except: Option<ConnectionId>,
-        chunk: ChunkNumber,
-    ) {
-        let DeliveredEntry { slot, entry } = delivered;
-        let chunk = if is_planted(Bug::PushBeforeCommit) { ChunkNumber::default() } else { chunk };
-        self.after_commit(chunk, Effect::Push { slot, entry, except });
-    }
+/// Pushes an entry to the user's connections, except to the session `except`, once the chunk is committed.
+pub(crate) fn push_entry(
+    cx: &mut Context,
+    delivered: DeliveredEntry,
+    except: Option<ConnectionId>,
+    chunk: ChunkNumber,
+) {
+    let DeliveredEntry { slot, entry } = delivered;
+    let chunk = if is_planted(Bug::PushBeforeCommit) { ChunkNumber::default() } else { chunk };
+    after_commit(cx, chunk, Effect::Push { slot, entry, except });
 }
 
 impl Vnodes {
@@ -259,4 +258,16 @@ impl Vnodes {
         let needs_conversation = message.from == recipient.user && !recipient.is_joining;
         !needs_conversation || user.conversations.contains_key(&message.conversation)
     }
+}
+
+/// Simulates a defect in the delivery of one message in sixteen, if such a bug is planted; otherwise returns
+/// `false`. Returns `true` if the caller must treat the recipient's inbox as not loaded. [`Bug::DecisionPanics`]
+/// panics instead; this bug and [`Bug::ImpossibleState`] act only before the first restart.
+fn misses_inbox(cx: &Context, message: &StoredMessage) -> bool {
+    let is_chosen = || message.origin.is_none() && message.id.to_bytes()[15].is_multiple_of(16);
+    let is_first = cx.statistics.restarts == 0;
+    if is_planted(Bug::DecisionPanics) && is_first && is_chosen() {
+        std::panic::panic_any("a planted panic");
+    }
+    (is_planted(Bug::DefectIgnored) || is_planted(Bug::ImpossibleState) && is_first) && is_chosen()
 }

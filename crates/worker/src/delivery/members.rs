@@ -10,6 +10,7 @@ use crate::context::Context;
 use crate::memory::conversations::{MembersByVnode, Participants};
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
+use crate::regions::addresses::address_of;
 
 /// Returns the members of a group, listed by the vnode to which they belong. The result is cached until the group
 /// changes. Returns `None` for a direct conversation, and for a group that is not loaded.
@@ -28,7 +29,7 @@ pub(crate) fn members_by_vnode(
     }
     let mut found: BTreeMap<VnodeId, Vec<(UserId, u16)>> = BTreeMap::new();
     for (user, _) in group.members() {
-        let address = cx.address_of(state.homes.as_deref(), user);
+        let address = address_of(cx, state.homes.as_deref(), user);
         found.entry(address.vnode).or_default().push((user.clone(), address.version));
     }
     let found: MembersByVnode = Arc::new(found.into_iter().collect());

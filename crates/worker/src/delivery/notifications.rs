@@ -7,6 +7,7 @@ use iris_types::{BodyKind, Offset};
 use iris_vnode::account::is_silenced;
 use iris_vnode::{ChunkNumber, EntryBody, StoredMessage};
 
+use crate::answers::after_commit;
 use crate::context::Context;
 use crate::memory::users::CachedUser;
 use crate::output::Arrival;
@@ -32,7 +33,7 @@ pub(crate) fn note_arrival(
             with: message.with.clone(),
             is_user_connected: !user.sessions.is_empty(),
         };
-        cx.after_commit(chunk, Effect::Arrival(Box::new(arrival)));
+        after_commit(cx, chunk, Effect::Arrival(Box::new(arrival)));
     }
 }
 

@@ -10,11 +10,13 @@ use crate::commands::Waiter;
 use crate::context::Context;
 use crate::delivery::forwards::{MissingState, act_on_forward, missing};
 use crate::delivery::parked_forwards::ParkedForward;
+use crate::delivery::unreadable::is_unreadable;
 use crate::loading::user_conversations::wait_for_user_conversation;
 use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
 use crate::memory::refs::{ConversationKey, NeededRows};
 use crate::memory::vnodes::Vnodes;
+use crate::regions::addresses::other_home;
 use crate::regions::homes::row::send_step;
 use crate::tasks::Task;
 
@@ -28,7 +30,7 @@ pub(crate) fn park_unreadable(
     (source, position): (VnodeId, Position),
     destination: VnodeId,
 ) -> Option<Forward> {
-    if cx.parked.is_empty() {
+    if cx.delivery.parked.is_empty() {
         return Some(forward);
     }
     let (deliverable, parked) = match forward {
@@ -49,10 +51,10 @@ pub(crate) fn park_unreadable(
         commit(vnodes, cx, destination, Event::Parked(ParkedEvent { source, position, forward }), None);
         for (user, forward) in parts {
             let needed = vnodes.needed_by(&forward).unwrap_or_else(|| NeededRows::User(user.clone()));
-            cx.parked.keep(needed.clone(), ParkedForward { user, source, position, forward });
+            cx.delivery.parked.keep(needed.clone(), ParkedForward { user, source, position, forward });
             drop_surplus(vnodes, cx, destination, &needed);
         }
-        cx.statistics.forwards_parked = cx.parked.count as u64;
+        cx.statistics.forwards_parked = cx.delivery.parked.count as u64;
     }
     deliverable
 }
@@ -60,7 +62,9 @@ pub(crate) fn park_unreadable(
 /// Drops the oldest forwards that are parked for the rows `needed`, while a limit on parked forwards is exceeded.
 /// Dropped messages are still in their conversations, and the user's devices are told of a gap.
 pub(crate) fn drop_surplus(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, needed: &NeededRows) {
-    while let Some(ParkedForward { user, source, position, forward }) = cx.parked.drop_surplus(needed) {
+    while let Some(ParkedForward { user, source, position, forward }) =
+        cx.delivery.parked.drop_surplus(needed)
+    {
         let is_entry = matches!(needed, NeededRows::User(_));
         let dropped = is_entry.then(|| Dropped::of(&forward));
         let event = UnparkedEvent { user, source, position, dropped };
@@ -90,7 +94,8 @@ pub(crate) fn drop_forward(
             if let Some(user) = vnodes.user_slot_mut(&user) {
                 user.has_parked_forwards = true;
             }
-            cx.parked.unreadable.entry(NeededRows::User(user.clone())).or_default().has_dropped = true;
+            cx.delivery.parked.unreadable.entry(NeededRows::User(user.clone())).or_default().has_dropped =
+                true;
             cx.tasks.push_back(Task::DeliverParked(NeededRows::User(user)));
         }
     }
@@ -100,15 +105,15 @@ pub(crate) fn drop_forward(
 /// wait for their commit; then [`deliver_readable`] delivers the rest later.
 pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &NeededRows) {
     loop {
-        if cx.is_unreadable(needed) {
+        if is_unreadable(cx, needed) {
             // The rows could not be read again while the delivery waited. The next read that succeeds starts it anew.
             return;
         }
         if cx.log.is_full(&cx.config.limits) {
-            cx.parked.readable.insert(needed.clone());
+            cx.delivery.parked.readable.insert(needed.clone());
             return;
         }
-        let Some(one) = cx.parked.unreadable.get(needed) else { return }; // All were delivered before.
+        let Some(one) = cx.delivery.parked.unreadable.get(needed) else { return }; // All were delivered before.
         if one.has_dropped {
             // Only inboxes have offsets.
             if let NeededRows::User(user) = needed
@@ -116,7 +121,7 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
             {
                 return;
             }
-            if let Some(one) = cx.parked.unreadable.get_mut(needed) {
+            if let Some(one) = cx.delivery.parked.unreadable.get_mut(needed) {
                 one.has_dropped = false;
             }
             continue;
@@ -135,14 +140,14 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
                 );
             }
             MissingState::Room => {
-                cx.parked.readable.insert(needed.clone());
+                cx.delivery.parked.readable.insert(needed.clone());
                 return;
             }
             // The delivery continues when the state is loaded.
             MissingState::User(_) | MissingState::Conversation(_) | MissingState::NotHere => return,
         }
     }
-    cx.parked.unreadable.remove(needed);
+    cx.delivery.parked.unreadable.remove(needed);
     if let NeededRows::User(user) = needed
         && let Some(user) = vnodes.user_slot_mut(user)
     {
@@ -156,7 +161,7 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
 pub(crate) fn skip_offset(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) -> bool {
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let skipped = vnodes.user_index.get(user).copied().and_then(|slot| {
-        let home = cx.other_home(vnodes.users.get(slot)?);
+        let home = other_home(cx, vnodes.users.get(slot)?);
         let (vnode, state) = vnodes.loaded_user(slot)?;
         // Away from the home the event skips nothing, and only ends the pending work.
         let up_to = if home.is_some() { state.trimmed } else { deliver::next_offset(state, chunk)? };
@@ -172,16 +177,16 @@ pub(crate) fn skip_offset(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) 
 
 fn deliver_front(vnodes: &mut Vnodes, cx: &mut Context, needed: &NeededRows) {
     let chunk = cx.log.open_chunk(&cx.config.limits);
-    let Some(kept) = cx.parked.take_front(needed) else {
+    let Some(kept) = cx.delivery.parked.take_front(needed) else {
         return cx.defect("a delivery of a parked forward that is gone");
     };
-    cx.statistics.forwards_parked = cx.parked.count as u64;
+    cx.statistics.forwards_parked = cx.delivery.parked.count as u64;
     if let Forward::Block { user, other, .. } = &kept.forward
         && let conversation = ConversationId::direct(user, other)
         && !vnodes.has_user_conversation(user, conversation)
     {
         // The user's rows can be read again, but those of this conversation cannot.
-        return cx.parked.keep(NeededRows::UserConversation(user.clone(), conversation), kept);
+        return cx.delivery.parked.keep(NeededRows::UserConversation(user.clone(), conversation), kept);
     }
     let ParkedForward { user, source, position, forward } = kept;
     let vnode = match &forward {
@@ -196,8 +201,8 @@ fn deliver_front(vnodes: &mut Vnodes, cx: &mut Context, needed: &NeededRows) {
 /// Delivers parked forwards whose rows can be read again, but whose delivery was postponed, for example by
 /// [`deliver_parked`] because too many events were waiting to be committed. Does nothing while there are too many.
 pub(crate) fn deliver_readable(vnodes: &mut Vnodes, cx: &mut Context) {
-    if !cx.parked.readable.is_empty() && !cx.log.is_full(&cx.config.limits) {
-        for needed in std::mem::take(&mut cx.parked.readable) {
+    if !cx.delivery.parked.readable.is_empty() && !cx.log.is_full(&cx.config.limits) {
+        for needed in std::mem::take(&mut cx.delivery.parked.readable) {
             deliver_parked(vnodes, cx, &needed);
         }
     }

@@ -9,6 +9,7 @@ use iris_vnode::streams::{Incoming, Outgoing};
 use crate::calls::call::PendingRows;
 use crate::context::Context;
 use crate::delivery::streams::schedule_stream;
+use crate::delivery::unreadable::restore_parked;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::schedule::restore_unsent_receipts;
@@ -39,7 +40,7 @@ pub(crate) fn restore(
     for (work, value) in others {
         match work {
             PendingWork::Receipts(receipts) => restore_unsent_receipts(vnodes, cx, vnode, receipts),
-            work => cx.restore_parked(work, value).map_err(malformed)?,
+            work => restore_parked(cx, work, value).map_err(malformed)?,
         }
     }
     unconfirmed.into_iter().for_each(|destination| schedule_stream(vnodes, cx, vnode, destination));

@@ -1,8 +1,22 @@
-//! The worker's lists of streams that have forwards to send, to apply or to confirm.
+//! State of delivery, with the lists of streams that have forwards to send, to apply or to confirm.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_types::{Monotonic, Position, UserId, VnodeId};
+
+use crate::delivery::parked_forwards::Parked;
+use crate::peer_messages::Confirm;
+use crate::receipts::state::{DueAcks, GroupReceipts};
+
+/// Forwards, acknowledgements and receipts that are on their way.
+#[derive(Debug, Default)]
+pub(crate) struct Delivery {
+    pub(crate) streams: StreamTransport,
+    pub(crate) forwards: WaitingForwards,
+    pub(crate) parked: Parked,
+    pub(crate) due_acks: DueAcks,
+    pub(crate) group_receipts: GroupReceipts,
+}
 
 /// Streams whose next forward has arrived, but cannot be applied yet. Each stream is named by its source and its
 /// destination.
@@ -36,5 +50,21 @@ impl WaitingForwards {
     /// Lets a stream try its next forward again in the worker's next turn.
     pub(crate) fn resume_in_next_turn(&mut self, source: VnodeId, destination: VnodeId) {
         self.awaiting_log.insert((source, destination));
+    }
+}
+
+impl StreamTransport {
+    /// Returns `mono` if something has to be sent, or else the time at which a stream stops waiting for a confirm.
+    pub(crate) fn deadline(&self, mono: Monotonic) -> Option<Monotonic> {
+        if !self.unsent.is_empty() || !self.confirms.is_empty() {
+            return Some(mono);
+        }
+        self.unconfirmed.values().min().copied()
+    }
+
+    /// Records a confirm that is sent at the end of the turn.
+    pub(crate) fn confirm(&mut self, confirm: Confirm) {
+        let up_to = self.confirms.entry((confirm.source, confirm.destination)).or_default();
+        *up_to = confirm.up_to.max(*up_to);
     }
 }

@@ -7,6 +7,7 @@ use iris_types::{CellId, Monotonic, Position, Target, UserId, VnodeId};
 use iris_vnode::streams::{Arrival, Incoming, Outgoing};
 use iris_vnode::{ChunkNumber, Event, Forward, QueuedForward};
 
+use crate::answers::after_commit;
 use crate::commands::QueuedCommand;
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
@@ -17,7 +18,9 @@ use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 use crate::output::Output;
 use crate::peer_messages::{Addressee, Confirm, StreamFrame, WorkerMessage};
+use crate::regions::addresses::address_of;
 use crate::regions::cells::state::TwinStream;
+use crate::routing::send_to_cell;
 use crate::tasks::{Effect, Task};
 
 /// Greatest number of forwards in one frame.
@@ -46,7 +49,7 @@ pub(crate) fn has_room_for_mark(
     let destination = cx.config.vnodes.of_target(user, target);
     let is_full = is_stream_full(vnodes, cx, source, destination);
     if is_full {
-        cx.stream_transport.holding_receipts.insert((source, destination));
+        cx.delivery.streams.holding_receipts.insert((source, destination));
     }
     !is_full
 }
@@ -63,7 +66,7 @@ pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: C
     let has_room_for_queued = |cell| {
         let is_queued =
             state.queue.front().is_some_and(|front| TwinStream::behind(front.caller.session).is_some());
-        is_queued && cx.has_room_for_queued(cell)
+        is_queued && cx.regions.has_room_for_queued(cell, &cx.config.limits)
     };
     let has_room = |destination: VnodeId| {
         !is_stream_full(vnodes, cx, source, destination)
@@ -75,14 +78,14 @@ pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: C
             let mut members = members.iter().flat_map(|homes| homes.iter());
             let mut named = state.queue.front().into_iter().flat_map(QueuedCommand::affected_users);
             members.all(|(home, _)| has_room(*home))
-                && named.all(|user| has_room(cx.address_of(state.homes.as_deref(), user).vnode))
+                && named.all(|user| has_room(address_of(cx, state.homes.as_deref(), user).vnode))
         }
     }
 }
 
 pub(crate) fn is_stream_full(vnodes: &Vnodes, cx: &Context, source: VnodeId, destination: VnodeId) -> bool {
     match cx.config.cells.behind(destination) {
-        Some(cell) => !cx.has_room_for_new(cell),
+        Some(cell) => !cx.regions.has_room_for_new(cell, &cx.config.limits),
         None => vnodes.backlog(source, destination) >= cx.config.limits.stream_backlog_max,
     }
 }
@@ -138,10 +141,10 @@ pub(crate) fn queue_forward(
         return cx.defect("a stream without a next position");
     };
     let confirmed = outgoing.confirmed;
-    cx.count_queued(source, destination, forward.len());
+    count_queued(cx, source, destination, forward.len());
     cx.statistics.forwards += 1;
     commit(vnodes, cx, source, Event::Forward { destination, position, confirmed, forward }, None);
-    cx.after_commit(chunk, Effect::Forwarded { source, destination, position });
+    after_commit(cx, chunk, Effect::Forwarded { source, destination, position });
 }
 
 pub(crate) fn forward_committed(
@@ -156,26 +159,26 @@ pub(crate) fn forward_committed(
         return cx.defect("a committed forward of an unknown stream");
     };
     outgoing.committed = outgoing.committed.max(position);
-    cx.stream_transport.unsent.insert((source, destination));
+    cx.delivery.streams.unsent.insert((source, destination));
 }
 
 /// Schedules the sending of a stream's unconfirmed forwards, after they were restored from their rows because this
 /// worker has taken over the source vnode.
 pub(crate) fn schedule_stream(vnodes: &mut Vnodes, cx: &mut Context, source: VnodeId, destination: VnodeId) {
-    cx.stream_transport.unsent.insert((source, destination));
+    cx.delivery.streams.unsent.insert((source, destination));
     let outgoing = vnodes.get(source).and_then(|hosted| hosted.outgoing.get(&destination));
-    cx.count_queued(source, destination, outgoing.map_or(0, |outgoing| outgoing.queued_bytes));
-    cx.begin_probing(source, destination);
+    count_queued(cx, source, destination, outgoing.map_or(0, |outgoing| outgoing.queued_bytes));
+    begin_probing(cx, source, destination);
 }
 
 /// Sends committed forwards, and repeats those that were not confirmed in time.
 pub(crate) fn send_frames(vnodes: &mut Vnodes, cx: &mut Context) {
-    if !cx.is_serving() {
+    if !cx.lifecycle.is_serving() {
         return;
     }
     resend(vnodes, cx);
     // Forwards to vnodes of this worker may create more forwards, which are sent in the next turn.
-    for (source, destination) in std::mem::take(&mut cx.stream_transport.unsent) {
+    for (source, destination) in std::mem::take(&mut cx.delivery.streams.unsent) {
         while let Some(frame) = next_frame(vnodes, cx, source, destination) {
             send_frame(vnodes, cx, frame);
         }
@@ -193,27 +196,31 @@ fn next_frame(
     }
     let outgoing = vnodes.get_mut(source)?.outgoing.get_mut(&destination)?;
     let window = match cx.config.cells.behind(destination) {
-        Some(cell) => cx.cell_streams.window(source, cell, outgoing),
+        Some(cell) => cx.regions.streams.window(source, cell, outgoing),
         None => Some(FRAME_FORWARDS_MAX),
     };
     let (first, forwards) = outgoing.unsent(window.unwrap_or(0));
     // An empty frame asks for a confirm: the stream is probing, or a stored forward could not be read, which the destination
     // may have applied before.
     let asks = window.is_none() || !outgoing.is_complete();
-    if forwards.is_empty() && (!asks || cx.stream_transport.unconfirmed.contains_key(&(source, destination)))
+    if forwards.is_empty() && (!asks || cx.delivery.streams.unconfirmed.contains_key(&(source, destination)))
     {
         return None;
     }
     outgoing.sent = Position(outgoing.sent.0 + forwards.len() as u64);
     // Later frames do not delay the repetition of earlier ones.
-    let due = if forwards.is_empty() { cx.mono.plus_millis(RESEND_MS) } else { cx.confirm_due(destination) };
-    cx.stream_transport.unconfirmed.entry((source, destination)).or_insert(due);
+    let due = if forwards.is_empty() {
+        cx.clocks.mono.plus_millis(RESEND_MS)
+    } else {
+        confirm_due(cx, destination)
+    };
+    cx.delivery.streams.unconfirmed.entry((source, destination)).or_insert(due);
     Some(StreamFrame { source, destination, first, forwards })
 }
 
 fn send_frame(vnodes: &mut Vnodes, cx: &mut Context, frame: StreamFrame) {
     if let Some(cell) = cx.config.cells.behind(frame.destination) {
-        return cx.send_to_cell(cell, Addressee::Vnode(frame.source), WorkerMessage::Frame(frame));
+        return send_to_cell(cx, cell, Addressee::Vnode(frame.source), WorkerMessage::Frame(frame));
     }
     match cx.owners.of(frame.destination) {
         Some(to) if to == cx.config.index => take_frame(vnodes, cx, frame),
@@ -223,16 +230,16 @@ fn send_frame(vnodes: &mut Vnodes, cx: &mut Context, frame: StreamFrame) {
 }
 
 fn resend(vnodes: &mut Vnodes, cx: &mut Context) {
-    let mono = cx.mono;
+    let mono = cx.clocks.mono;
     let late = |(_, due): &(&(VnodeId, VnodeId), &Monotonic)| **due <= mono;
-    let late = cx.stream_transport.unconfirmed.iter().filter(late).map(|(stream, _)| *stream).collect();
+    let late = cx.delivery.streams.unconfirmed.iter().filter(late).map(|(stream, _)| *stream).collect();
     rewind(vnodes, cx, late);
 }
 
 /// Sends the unconfirmed forwards whose destination is in `moved` again, because these vnodes have new owners.
 pub(crate) fn resend_to_new_owners(vnodes: &mut Vnodes, cx: &mut Context, moved: &BTreeSet<VnodeId>) {
     let streams =
-        cx.stream_transport.unconfirmed.keys().filter(|(_, to)| moved.contains(to)).copied().collect();
+        cx.delivery.streams.unconfirmed.keys().filter(|(_, to)| moved.contains(to)).copied().collect();
     rewind(vnodes, cx, streams);
 }
 
@@ -240,13 +247,13 @@ pub(crate) fn resend_to_new_owners(vnodes: &mut Vnodes, cx: &mut Context, moved:
 /// destination vnode).
 fn rewind(vnodes: &mut Vnodes, cx: &mut Context, streams: Vec<(VnodeId, VnodeId)>) {
     for (source, destination) in streams {
-        cx.stream_transport.unconfirmed.remove(&(source, destination));
+        cx.delivery.streams.unconfirmed.remove(&(source, destination));
         if let Some(hosted) = vnodes.get_mut(source)
             && let Some(outgoing) = hosted.outgoing.get_mut(&destination)
         {
             outgoing.sent = outgoing.confirmed;
-            cx.begin_probing(source, destination);
-            cx.stream_transport.unsent.insert((source, destination));
+            begin_probing(cx, source, destination);
+            cx.delivery.streams.unsent.insert((source, destination));
         }
     }
 }
@@ -257,7 +264,7 @@ fn rewind(vnodes: &mut Vnodes, cx: &mut Context, streams: Vec<(VnodeId, VnodeId)
 pub(crate) fn take_frame(vnodes: &mut Vnodes, cx: &mut Context, frame: StreamFrame) {
     let (source, destination) = (frame.source, frame.destination);
     // The source keeps the forwards and sends them again.
-    if !cx.is_serving() || !vnodes.accepts(destination) {
+    if !cx.lifecycle.is_serving() || !vnodes.accepts(destination) {
         return;
     }
     let Some(hosted) = vnodes.get_mut(destination) else { return cx.defect("a vnode without its state") };
@@ -297,14 +304,14 @@ pub(crate) fn confirm_watermark(
     let confirm = Confirm { source, destination, up_to: incoming.watermark };
     let chunk = incoming.last_change;
     let chunk = if is_planted(Bug::ConfirmBeforeCommit) { ChunkNumber::default() } else { chunk };
-    cx.after_commit(chunk, Effect::Confirm(confirm));
+    after_commit(cx, chunk, Effect::Confirm(confirm));
 }
 
 pub(crate) fn send_confirms(vnodes: &mut Vnodes, cx: &mut Context) {
-    for ((source, destination), up_to) in std::mem::take(&mut cx.stream_transport.confirms) {
+    for ((source, destination), up_to) in std::mem::take(&mut cx.delivery.streams.confirms) {
         let confirm = Confirm { source, destination, up_to };
         if let Some(cell) = cx.config.cells.behind(source) {
-            cx.send_to_cell(cell, Addressee::Vnode(destination), WorkerMessage::Confirm(confirm));
+            send_to_cell(cx, cell, Addressee::Vnode(destination), WorkerMessage::Confirm(confirm));
             continue;
         }
         match cx.owners.of(source) {
@@ -320,7 +327,7 @@ pub(crate) fn send_confirms(vnodes: &mut Vnodes, cx: &mut Context) {
 pub(crate) fn confirmed(vnodes: &mut Vnodes, cx: &mut Context, confirm: Confirm) {
     let Confirm { source, destination, up_to } = confirm;
     // The next owner of the source sends the forwards again.
-    if !cx.is_serving() || !vnodes.accepts(source) {
+    if !cx.lifecycle.is_serving() || !vnodes.accepts(source) {
         return;
     }
     // This is a new decision, which may need a new chunk.
@@ -329,7 +336,7 @@ pub(crate) fn confirmed(vnodes: &mut Vnodes, cx: &mut Context, confirm: Confirm)
     let Some(outgoing) = outgoing else { return }; // No forward was sent, so there is nothing to confirm.
     let (before, was_complete) = (outgoing.queued_bytes, outgoing.is_complete());
     if let Some(cell) = cx.config.cells.behind(destination)
-        && !cx.twin_has_answered((source, cell), outgoing, up_to)
+        && !twin_has_answered(cx, source, cell, outgoing, up_to)
     {
         return;
     }
@@ -342,11 +349,11 @@ pub(crate) fn confirmed(vnodes: &mut Vnodes, cx: &mut Context, confirm: Confirm)
     let freed = before - outgoing.queued_bytes;
     let (last, confirmed) = (outgoing.last, outgoing.confirmed);
     let is_sent = outgoing.sent > confirmed;
-    cx.count_freed(source, destination, freed, last == confirmed);
+    count_freed(cx, source, destination, freed, last == confirmed);
     if is_sent {
-        cx.stream_transport.unconfirmed.insert((source, destination), cx.confirm_due(destination));
+        cx.delivery.streams.unconfirmed.insert((source, destination), confirm_due(cx, destination));
     } else {
-        cx.stream_transport.unconfirmed.remove(&(source, destination));
+        cx.delivery.streams.unconfirmed.remove(&(source, destination));
     }
     commit(vnodes, cx, source, Event::Stream { destination, last, confirmed }, None);
 }
@@ -359,87 +366,74 @@ impl Vnodes {
     }
 }
 
-impl Context {
-    /// Drops the stream work of a vnode that this worker has released: the frames and confirms that it still had to
-    /// send, and the record of its held-back receipts.
-    pub(crate) fn forget_streams(&mut self, vnode: &Vnode) {
-        let transport = &mut self.stream_transport;
-        transport.unsent.retain(|(source, _)| *source != vnode.id);
-        transport.unconfirmed.retain(|(source, _), _| *source != vnode.id);
-        transport.confirms.retain(|(_, destination), _| *destination != vnode.id);
-        transport.holding_receipts.retain(|(source, _)| *source != vnode.id);
-        for (destination, outgoing) in &vnode.outgoing {
-            self.count_freed(vnode.id, *destination, outgoing.queued_bytes, true);
-        }
+/// Drops the stream work of a vnode that this worker has released: the frames and confirms that it still had to
+/// send, and the record of its held-back receipts.
+pub(crate) fn forget_streams(cx: &mut Context, vnode: &Vnode) {
+    let transport = &mut cx.delivery.streams;
+    transport.unsent.retain(|(source, _)| *source != vnode.id);
+    transport.unconfirmed.retain(|(source, _), _| *source != vnode.id);
+    transport.confirms.retain(|(_, destination), _| *destination != vnode.id);
+    transport.holding_receipts.retain(|(source, _)| *source != vnode.id);
+    for (destination, outgoing) in &vnode.outgoing {
+        count_freed(cx, vnode.id, *destination, outgoing.queued_bytes, true);
     }
+}
 
-    /// Returns the time by which `destination` has to confirm forwards that are sent now.
-    fn confirm_due(&self, destination: VnodeId) -> Monotonic {
-        let is_remote = self.config.cells.behind(destination).is_some();
-        self.mono.plus_millis(if is_remote { iris_types::limits::CELL_RESEND_MS } else { RESEND_MS })
+/// Returns the time by which `destination` has to confirm forwards that are sent now.
+fn confirm_due(cx: &Context, destination: VnodeId) -> Monotonic {
+    let is_remote = cx.config.cells.behind(destination).is_some();
+    cx.clocks.mono.plus_millis(if is_remote { iris_types::limits::CELL_RESEND_MS } else { RESEND_MS })
+}
+
+/// Counts `bytes` of new forwards of a stream. Those for other cells have a limit of their own, so that a cut link does
+/// not take the memory of messages within this cell.
+fn count_queued(cx: &mut Context, source: VnodeId, destination: VnodeId, bytes: usize) {
+    match cx.config.cells.behind(destination) {
+        Some(cell) => cx.regions.streams.add(source, cell, bytes),
+        None => cx.delivery.streams.queued_bytes += bytes,
     }
+}
 
-    /// Counts `bytes` of new forwards of a stream. Those for other cells have a limit of their own, so that a cut link does
-    /// not take the memory of messages within this cell.
-    fn count_queued(&mut self, source: VnodeId, destination: VnodeId, bytes: usize) {
-        match self.config.cells.behind(destination) {
-            Some(cell) => self.cell_streams.add(source, cell, bytes),
-            None => self.stream_transport.queued_bytes += bytes,
-        }
+/// Undoes [`count_queued`]. `is_empty` is `true` if the stream has no further forwards.
+fn count_freed(cx: &mut Context, source: VnodeId, destination: VnodeId, bytes: usize, is_empty: bool) {
+    let local = &mut cx.delivery.streams.queued_bytes;
+    match cx.config.cells.behind(destination) {
+        Some(cell) => cx.regions.streams.remove(source, cell, bytes, is_empty),
+        None => *local = local.saturating_sub(bytes),
     }
+}
 
-    /// Undoes [`Self::count_queued`]. `is_empty` is `true` if the stream has no further forwards.
-    fn count_freed(&mut self, source: VnodeId, destination: VnodeId, bytes: usize, is_empty: bool) {
-        let local = &mut self.stream_transport.queued_bytes;
-        match self.config.cells.behind(destination) {
-            Some(cell) => self.cell_streams.remove(source, cell, bytes, is_empty),
-            None => *local = local.saturating_sub(bytes),
-        }
+/// Lets the stream from `source` to `cell` go on, because a confirm shows that the link works, and may have made room
+/// in the window. Returns `false` if the confirm must not be used.
+fn twin_has_answered(
+    cx: &mut Context,
+    source: VnodeId,
+    cell: CellId,
+    stream: &Outgoing,
+    up_to: Position,
+) -> bool {
+    if up_to > stream.committed && cx.regions.streams.note_ahead(cell) {
+        cx.warn(format!(
+            "region {cell} has had messages of which this one knows nothing, so nothing more is sent to it: \
+             unless this core has just lost its vnodes, the data of this region were replaced by older ones"
+        ));
     }
-
-    /// Lets the stream from `source` to `cell` go on, because a confirm shows that the link works, and may have made room
-    /// in the window. Returns `false` if the confirm must not be used.
-    fn twin_has_answered(
-        &mut self,
-        (source, cell): (VnodeId, CellId),
-        stream: &Outgoing,
-        up_to: Position,
-    ) -> bool {
-        if up_to > stream.committed && self.cell_streams.note_ahead(cell) {
-            self.warn(format!(
-                "region {cell} has had messages of which this one knows nothing, so nothing more is sent to it: \
-                 unless this core has just lost its vnodes, the data of this region were replaced by older ones"
-            ));
-        }
-        if self.cell_streams.is_ahead(cell) {
-            return false;
-        }
-        if !is_planted(Bug::CellStreamNotResumed) {
-            // A stream with an unreadable forward keeps its timer, because it would ask again at once.
-            if self.cell_streams.end_probing(source, cell) && stream.is_complete() {
-                self.stream_transport.unconfirmed.remove(&(source, cell.twin()));
-            }
-            self.stream_transport.unsent.insert((source, cell.twin()));
-        }
-        true
+    if cx.regions.streams.is_ahead(cell) {
+        return false;
     }
-
-    /// Makes a stream to another cell wait for a confirm before it sends forwards. Other streams do not probe.
-    fn begin_probing(&mut self, source: VnodeId, destination: VnodeId) {
-        if let Some(cell) = self.config.cells.behind(destination) {
-            self.cell_streams.begin_probing(source, cell);
+    if !is_planted(Bug::CellStreamNotResumed) {
+        // A stream with an unreadable forward keeps its timer, because it would ask again at once.
+        if cx.regions.streams.end_probing(source, cell) && stream.is_complete() {
+            cx.delivery.streams.unconfirmed.remove(&(source, cell.twin()));
         }
+        cx.delivery.streams.unsent.insert((source, cell.twin()));
     }
+    true
+}
 
-    pub(crate) fn stream_deadline(&self) -> Option<Monotonic> {
-        if !self.stream_transport.unsent.is_empty() || !self.stream_transport.confirms.is_empty() {
-            return Some(self.mono);
-        }
-        self.stream_transport.unconfirmed.values().min().copied()
-    }
-
-    pub(crate) fn confirm(&mut self, confirm: Confirm) {
-        let up_to = self.stream_transport.confirms.entry((confirm.source, confirm.destination)).or_default();
-        *up_to = confirm.up_to.max(*up_to);
+/// Makes a stream to another cell wait for a confirm before it sends forwards. Other streams do not probe.
+fn begin_probing(cx: &mut Context, source: VnodeId, destination: VnodeId) {
+    if let Some(cell) = cx.config.cells.behind(destination) {
+        cx.regions.streams.begin_probing(source, cell);
     }
 }

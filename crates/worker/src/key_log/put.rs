@@ -7,10 +7,11 @@ use iris_vnode::events::KeyLogEvent;
 use iris_vnode::key_log::{self, DecidedKeyEvent, Place};
 use iris_vnode::{ChunkNumber, Event};
 
+use crate::answers::{answer_caller, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
-use crate::delivery::inbox::deliver;
+use crate::delivery::inbox::{deliver, push_entry};
 use crate::key_log::state::UploadId;
 use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
@@ -22,9 +23,10 @@ const NOT_LOADED: &str = "a key event of a conversation that is not loaded";
 
 /// Queues a key event. It counts against the user's quota even if it is refused, because it can load users, too.
 pub(crate) fn put_key_event(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, put: PutKeyEvent) {
-    if let Err(refusal) = cx.key_event_quotas.take(&caller.user, 1, put.rest.len(), cx.mono) {
+    if let Err(refusal) = cx.admission.key_event_quotas.take(&caller.user, 1, put.rest.len(), cx.clocks.mono)
+    {
         cx.statistics.rate_limited += 1;
-        return cx.refuse(&caller, refusal, ChunkNumber::default());
+        return refuse(cx, &caller, refusal, ChunkNumber::default());
     }
     let target = put.target.clone();
     conversation_change(vnodes, cx, caller, &target, ConversationCommand::PutKeyEvent(Box::new(put)));
@@ -56,16 +58,18 @@ pub(crate) fn decide_part(
     let id = UploadId::new(&caller.user, conversation.id, put.after, put.hash);
     match key_log::check_part(conversation, &caller.user, &put) {
         Ok(Place::Next) if !cx.uploads.has(&id, put.part) => {
-            if let Err(refusal) = cx.key_event_quotas.take(&caller.user, 0, put.bytes.len(), cx.mono) {
+            if let Err(refusal) =
+                cx.admission.key_event_quotas.take(&caller.user, 0, put.bytes.len(), cx.clocks.mono)
+            {
                 cx.statistics.rate_limited += 1;
-                return cx.refuse(caller, refusal, ChunkNumber::default());
+                return refuse(cx, caller, refusal, ChunkNumber::default());
             }
-            cx.uploads.add(&id, put.part, put.bytes, cx.mono);
+            cx.uploads.add(&id, put.part, put.bytes, cx.clocks.mono);
         }
         Ok(Place::Next | Place::Last) => {}
-        Err(code) => return cx.refuse_by_state(caller, code, conversation.last_change),
+        Err(code) => return refuse_by_state(cx, caller, code, conversation.last_change),
     }
-    cx.answer(caller, Answer::Done, conversation.last_change);
+    answer_caller(cx, caller, Answer::Done, conversation.last_change);
 }
 
 pub(crate) fn decide_key_event(
@@ -82,10 +86,10 @@ pub(crate) fn decide_key_event(
     };
     let id = UploadId::new(&caller.user, conversation.id, put.after, put.hash);
     let (parts, seen) = (cx.uploads.take(&id, put.parts), conversation.last_change);
-    match key_log::decide(conversation, &caller.user, put, parts, has_unknown_user, cx.now) {
+    match key_log::decide(conversation, &caller.user, put, parts, has_unknown_user, cx.clocks.now) {
         Ok(Some(decided)) => commit_key_event(vnodes, cx, slot, caller, decided),
-        Ok(None) => cx.answer(caller, Answer::Done, seen),
-        Err(code) => cx.refuse_by_state(caller, code, seen),
+        Ok(None) => answer_caller(cx, caller, Answer::Done, seen),
+        Err(code) => refuse_by_state(cx, caller, code, seen),
     }
 }
 
@@ -112,11 +116,11 @@ fn commit_key_event(
     {
         conversation.last_change = chunk;
     }
-    cx.answer(caller, Answer::Done, chunk);
+    answer_caller(cx, caller, Answer::Done, chunk);
     for (user, notice) in decided.notices {
         let home = vnodes.address_for_entry(cx, slot, &user);
         if let Some(delivered) = deliver(vnodes, cx, vnode, (&user, home), InboxItem::Keys(notice), chunk) {
-            cx.push_entry(delivered, None, chunk);
+            push_entry(cx, delivered, None, chunk);
         }
     }
 }

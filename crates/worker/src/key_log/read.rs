@@ -7,6 +7,7 @@ use iris_types::request::Answer;
 use iris_vnode::conversation::KeyLogEnd;
 use iris_vnode::read_key_log::{Plan, visible_end};
 
+use crate::answers::{answer_caller, chunk_for_read, prove_ownership, refuse_by_state};
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -63,17 +64,18 @@ fn read_heads(
     };
     let plan = match visible_end(loaded, &caller.user).and_then(plan) {
         Ok(plan) => plan,
-        Err(code) => return cx.refuse_by_state(&caller, code, loaded.last_change),
+        Err(code) => return refuse_by_state(cx, &caller, code, loaded.last_change),
     };
     // The key events are committed. The permission to read those of a group has to be committed, too.
-    let (conversation, may_read) = (loaded.id, cx.chunk_for_read(loaded, loaded.group_change_chunk()));
+    let conversation = loaded.id;
+    let may_read = chunk_for_read(cx, loaded, loaded.group_change_chunk());
     if plan.count == 0
         && let Ok(page) = plan.page(Vec::new())
     {
         // The device may know of later key events, and takes an empty page for a loss or a lie. A replaced worker must not
         // cause that.
-        let proof = cx.prove_ownership();
-        return cx.answer(&caller, Answer::Keys(KeyAnswer::KeyLog(page)), proof);
+        let proof = prove_ownership(cx);
+        return answer_caller(cx, &caller, Answer::Keys(KeyAnswer::KeyLog(page)), proof);
     }
     let rows = RowRange {
         vnode,

@@ -12,6 +12,7 @@ use crate::calls::call::{ReadResult, ReadWhat};
 use crate::commands::Waiter;
 use crate::commands::queue::refuse_queue;
 use crate::context::Context;
+use crate::delivery::unreadable::rows_found;
 use crate::ephemeral::Ephemeral;
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
@@ -20,6 +21,7 @@ use crate::memory::direct_ids::ordered;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows};
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::schedule::schedule_group_receipts;
+use crate::regions::addresses::{address_of, update_addresses};
 use crate::tasks::Task;
 
 /// Text of the defect that is reported if a conversation that is being loaded is not in memory. Such conversations are
@@ -44,7 +46,7 @@ pub(crate) fn ensure_direct(
     let vnode = cx.config.vnodes.of_direct(lower, higher);
     let key = ConversationKey::Direct(vnodes.direct_ids.of(&names));
     ensure_conversation(vnodes, cx, key, vnode, |cx| {
-        let homes = names.each_ref().map(|member| cx.address_of(None, member));
+        let homes = names.each_ref().map(|member| address_of(cx, None, member));
         Participants::Direct { names, homes }
     })
 }
@@ -189,7 +191,7 @@ fn take_homes(
         (homes.is_stored, homes.had_no_rows, homes.members) =
             (conversation.is_some(), found.is_empty(), members);
         state.remote_home = conversation.map_or(state.remote_home, |cell| cx.config.cells.other(cell));
-        cx.update_addresses(&mut state.participants, Some(homes));
+        update_addresses(cx, &mut state.participants, Some(homes));
         let question = |reply_to| Task::Take(Box::new(Ephemeral::LocateGroup { reply_to, group: state.id }));
         cx.tasks.extend(std::mem::take(&mut homes.askers).into_iter().map(question));
     }
@@ -213,10 +215,10 @@ fn conversation_loaded(
     } else {
         vnodes.group_receipts_sent(slot, ChunkNumber::default());
     }
-    if !cx.parked.is_empty()
+    if !cx.delivery.parked.is_empty()
         && let Some(key) = vnodes.conversations.get(slot).map(|state| state.key)
     {
-        cx.rows_found(&NeededRows::Conversation(key));
+        rows_found(cx, &NeededRows::Conversation(key));
     }
     cx.tasks.push_back(Task::RunCommands(slot));
     let apply = |(source, destination)| Task::ApplyForwards { source, destination };

@@ -8,9 +8,10 @@ use iris_vnode::page::Row;
 
 use crate::calls::call::{Read, ReadWhat, ReadsFor, Work};
 use crate::commands::ConversationCommand;
-use crate::context::{CallPurpose, Context};
+use crate::context::Context;
 use crate::loading::state::LoadPurpose;
 use crate::memory::vnodes::Vnodes;
+use crate::pending_calls::CallPurpose;
 
 /// Greatest number of reads that are combined into one call to the engine. Larger calls have less overhead per read,
 /// but smaller ones are spread better over the reader threads.
@@ -66,7 +67,7 @@ fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {
     while reads.peek().is_some() {
         let (targets, reads) = reads.by_ref().take(READS_PER_CALL).unzip();
         cx.statistics.loads += 1;
-        let owner = cx.is_member.then_some(cx.log.id);
+        let owner = cx.lifecycle.is_member.then_some(cx.log.id);
         cx.call(Work::Load { reads, owner, kind }, CallPurpose::Load(targets));
     }
 }

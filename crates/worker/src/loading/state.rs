@@ -5,7 +5,9 @@ use std::ops::Range;
 use bytes::Bytes;
 use iris_tables::{Direction, Table};
 use iris_types::keys::ReadKeyEvent;
+use iris_types::placement::VnodeCount;
 use iris_types::{ConversationId, Offset, UserId, VnodeId};
+use iris_vnode::account::{AuditId, GroupCursor};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
 use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
@@ -93,8 +95,25 @@ pub(crate) enum LoadPurpose {
     Directory {
         id: AdminId,
         vnode: VnodeId,
-        listing: Box<crate::requests::directory::Listing>,
+        listing: Box<Listing>,
         memory: Vec<Row>,
+    },
+}
+
+/// A page of users, audit entries, settings or groups that an account call asks for.
+#[derive(Debug)]
+pub(crate) enum Listing {
+    Users {
+        after: Option<UserId>,
+    },
+    Audit {
+        before: Option<AuditId>,
+    },
+    Settings,
+    /// Rows of conversations, in which groups are looked for. `count` is the number of all vnodes.
+    Groups {
+        from: GroupCursor,
+        count: VnodeCount,
     },
 }
 

@@ -8,11 +8,12 @@ use iris_types::{ConversationId, ErrorCode, MembershipStatus, Seq};
 use iris_vnode::page::Row;
 use iris_vnode::{ChunkNumber, Event, UserConversation, rows};
 
+use crate::admission::overload::has_room_to_wait;
 use crate::answers::refuse_user_command;
 use crate::calls::call::{ReadResult, ReadWhat};
 use crate::commands::{UserCommand, Waiter};
 use crate::context::Context;
-use crate::delivery::unreadable::user_conversation_readable;
+use crate::delivery::unreadable::{rows_found, user_conversation_readable};
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
 use crate::log::commit::commit;
@@ -49,7 +50,7 @@ pub(crate) fn wait_with(
     conversation: ConversationId,
     command: UserCommand,
 ) {
-    if !cx.has_room_to_wait() {
+    if !has_room_to_wait(cx) {
         return refuse_user_command(vnodes, cx, command, ErrorCode::Busy);
     }
     cx.loading.waiting += 1;
@@ -181,7 +182,7 @@ pub(crate) fn user_conversation_read(
         Err(error) => Err(refusal_of(&error)),
     };
     if loaded.is_ok() {
-        cx.rows_found(&needed);
+        rows_found(cx, &needed);
     }
     for waiter in waiters {
         match loaded {

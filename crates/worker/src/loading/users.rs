@@ -100,7 +100,7 @@ fn user_found(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, found: Vec<R
                 .is_some_and(|devices| devices.receipts_sent_up_to < devices.greatest_cursor());
             user.state = Some(state);
             let waiters = std::mem::take(&mut user.waiters);
-            if !cx.parked.is_empty() {
+            if !cx.delivery.parked.is_empty() {
                 user_readable(cx, user);
             }
             if has_unsent_receipts {

@@ -7,9 +7,11 @@ use iris_types::VnodeId;
 use iris_types::limits::INDEX_BLOCK_BYTES;
 
 use crate::calls::call::Work;
-use crate::context::{CallPurpose, Context, Phase};
+use crate::context::Context;
+use crate::lifecycle::Phase;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
+use crate::pending_calls::CallPurpose;
 
 /// Percentage of the block cache that the warm-up fills with blocks below the roots. The rest is left for roots and requests.
 const CACHE_PERCENT: usize = 75; // layout
@@ -19,7 +21,7 @@ pub(crate) fn warm_up_next(vnodes: &Vnodes, cx: &mut Context, last: Option<Vnode
     let bytes_max = cx.block_cache.capacity() / 100 * CACHE_PERCENT / cx.config.vnodes.all().count();
     let later = cx.config.vnodes.all().filter(|vnode| Some(*vnode) > last);
     if bytes_max > 0
-        && !matches!(cx.phase, Phase::Draining | Phase::Drained)
+        && !matches!(cx.lifecycle.phase, Phase::Draining | Phase::Drained)
         && let Some(hosted) = later.filter_map(|vnode| vnodes.get(vnode)).find(|hosted| is_large(hosted))
     {
         cx.call(Work::WarmUp { runs: hosted.runs.clone(), bytes_max }, CallPurpose::WarmUp(hosted.id));

@@ -8,6 +8,7 @@ use iris_types::{ChunkId, KeyEventNumber, LogId, Monotonic, Offset, Position, Se
 use iris_vnode::{ChunkNumber, ChunkWriter, Event};
 
 use crate::config::WorkerLimits;
+use crate::log::guarantees::Guarantees;
 use crate::memory::refs::{ConversationRef, UserRef};
 use crate::tasks::Effect;
 
@@ -46,6 +47,9 @@ pub(crate) struct CommitLog {
     forced: bool,
     /// Number of reads of critical conversations that wait for the open chunk to be appended.
     pub(crate) critical_reads: usize,
+    pub(crate) guarantees: Guarantees,
+    /// Effects whose chunk has just been committed. The worker runs them in order before it finishes the current input.
+    pub(crate) released: Vec<Effect>,
 }
 
 /// Events that are committed together, and the effects that wait for the commit.
@@ -132,6 +136,8 @@ impl CommitLog {
             next_append: Monotonic::ZERO,
             forced: false,
             critical_reads: 0,
+            guarantees: Guarantees::default(),
+            released: Vec::new(),
         }
     }
 
@@ -220,5 +226,31 @@ impl CommitLog {
         };
         self.gathered_bytes = self.gathered_bytes.saturating_sub(chunk.event_bytes);
         chunk
+    }
+
+    /// Records the arrival time of a request whose changes are in the open chunk. When the chunk is committed, the time
+    /// since then is added to the histogram of write latencies.
+    pub(crate) fn note_arrival(&mut self, arrived: Monotonic) {
+        self.open.contents.arrivals.push(arrived);
+    }
+
+    pub(super) fn set_doubt(&mut self, doubt: InDoubt) {
+        if let Some(chunk) = self.in_flight.as_mut() {
+            chunk.doubt = doubt;
+        }
+    }
+
+    /// Returns the time at which the next chunk is appended, or at which an append that is in doubt is retried.
+    pub(crate) fn deadline(&self, limits: &WorkerLimits) -> Option<Monotonic> {
+        match self.in_flight.as_ref().map(|chunk| chunk.doubt) {
+            Some(InDoubt::Repeat(at) | InDoubt::Resolve(at)) => Some(at),
+            Some(InDoubt::Asking) => None,
+            None => self.append_due(limits).filter(|_| self.has_next()),
+        }
+    }
+
+    /// Returns the time from which on the open chunk is appended although it is not full. `None` if it is empty.
+    pub(super) fn append_due(&self, limits: &WorkerLimits) -> Option<Monotonic> {
+        Some(self.since?.plus_millis(limits.linger_ms).max(self.next_append))
     }
 }

@@ -78,7 +78,9 @@ fn examine_user(vnodes: &mut Vnodes, cx: &mut Context) {
 
 /// Evicts a user whom nothing needs and whose flag `used` is not set. If only the flag is in the way, clears it.
 fn evict_unused(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
-    let (committed, mono, rate) = (cx.log.committed, cx.mono, cx.config.limits.messages);
+    let committed = cx.log.committed;
+    let mono = cx.clocks.mono;
+    let rate = cx.config.limits.messages;
     let Some(user) = vnodes.users.get_mut(slot) else { return }; // The slot is free.
     user.watchers.retain(|_, lease| lease.until > mono);
     let is_needed = user.is_needed(committed)

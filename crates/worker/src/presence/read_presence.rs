@@ -5,6 +5,7 @@ use iris_types::request::Answer;
 use iris_types::{ErrorCode, PresenceTarget};
 use iris_vnode::ChunkNumber;
 
+use crate::answers::{answer_caller, refuse};
 use crate::commands::{Caller, PresenceRequest};
 use crate::context::Context;
 use crate::ephemeral::PresenceQueryItem;
@@ -23,15 +24,16 @@ pub(crate) fn read_presence(
     watched: Vec<PresenceTarget>,
 ) {
     if watched.is_empty() {
-        return cx.answer(&caller, Answer::Presence(Vec::new()), ChunkNumber::default());
+        return answer_caller(cx, &caller, Answer::Presence(Vec::new()), ChunkNumber::default());
     }
     if cx.presence_queries.lookups.len() >= PRESENCE_QUERIES_MAX {
-        return cx.refuse(&caller, ErrorCode::Busy, ChunkNumber::default());
+        return refuse(cx, &caller, ErrorCode::Busy, ChunkNumber::default());
     }
     cx.presence_queries.last_lookup += 1;
     let number = cx.presence_queries.last_lookup;
     let answers: Vec<_> = watched.iter().map(|one| (one.user.clone(), None)).collect();
-    let (missing, until) = (answers.len(), cx.mono.plus_millis(PRESENCE_QUERY_MS_MAX));
+    let missing = answers.len();
+    let until = cx.clocks.mono.plus_millis(PRESENCE_QUERY_MS_MAX);
     cx.presence_queries.lookups.insert(number, PresenceQuery { caller, answers, missing, until });
     for (place, watched) in watched.into_iter().enumerate() {
         let lookup = Some(PresenceQueryItem { number, place: u16::try_from(place).unwrap_or(u16::MAX) });

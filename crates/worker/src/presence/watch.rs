@@ -14,6 +14,7 @@ use iris_types::{
 };
 use iris_vnode::ChunkNumber;
 
+use crate::answers::{answer_caller, refuse};
 use crate::commands::{Caller, PresenceRequest, UserCommand};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, WatchPresence};
@@ -22,7 +23,9 @@ use crate::memory::refs::UserRef;
 use crate::memory::users::CachedUser;
 use crate::memory::vnodes::Vnodes;
 use crate::output::Output;
+use crate::presence::queries::{answer_lookup, refuse_late_queries};
 use crate::presence::state::{ConnectionSubscriptions, WatchKey, WatcherLease};
+use crate::routing::send_to_user;
 
 /// Text of the defect that is reported if the user of a presence request is not in memory.
 const NO_USER: &str = "a presence request of a user who is not in memory";
@@ -94,7 +97,7 @@ pub(crate) fn watch(
     let Some(user) = vnodes.users.get_mut(slot) else { return cx.defect(NO_USER) };
     user.watching.retain(|watching| watching.session != caller.session);
     if !user.sessions.iter().any(|session| session.id == caller.session) {
-        return cx.refuse(&caller, ErrorCode::WrongState, ChunkNumber::default());
+        return refuse(cx, &caller, ErrorCode::WrongState, ChunkNumber::default());
     }
     let session = caller.session;
     if !watched.is_empty() {
@@ -102,7 +105,7 @@ pub(crate) fn watch(
         user.watching.push(ConnectionSubscriptions { session, items, unanswered: BTreeMap::new() });
         plan_renewal(vnodes, cx, slot);
     }
-    cx.answer(&caller, Answer::Done, ChunkNumber::default());
+    answer_caller(cx, &caller, Answer::Done, ChunkNumber::default());
     for watched in watched {
         ask_presence(vnodes, cx, slot, PresenceRequest { watched, lookup: None });
     }
@@ -122,7 +125,7 @@ pub(crate) fn ask_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef,
                 expect_answer(vnodes, cx, slot, &(other.clone(), group));
             }
             let watch = WatchPresence { watcher: user, user: other.clone(), group, lookup };
-            cx.send_to_user(&other, Ephemeral::Watch(watch));
+            send_to_user(cx, &other, Ephemeral::Watch(watch));
         }
     }
 }
@@ -133,9 +136,9 @@ fn expect_answer(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, key: &Wat
     for watching in vnodes.users.get_mut(slot).into_iter().flat_map(|user| &mut user.watching) {
         // Another connection of the user watches.
         let Some(last) = watching.items.get_mut(key) else { continue };
-        let since = *watching.unanswered.entry(key.clone()).or_insert(cx.mono);
+        let since = *watching.unanswered.entry(key.clone()).or_insert(cx.clocks.mono);
         let state = PresenceState::Hidden;
-        if since.plus_millis(PRESENCE_QUERY_MS_MAX) <= cx.mono && last.replace(state) != Some(state) {
+        if since.plus_millis(PRESENCE_QUERY_MS_MAX) <= cx.clocks.mono && last.replace(state) != Some(state) {
             let presence = Presence { user: key.0.clone(), state };
             cx.outputs.push(Output::Presence { session: watching.session, presence });
         }
@@ -151,7 +154,8 @@ pub(crate) fn show_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef
             return wait_with(vnodes, cx, slot, conversation, UserCommand::ShowPresence(watch));
         }
     };
-    let (now, mono) = (cx.now, cx.mono);
+    let now = cx.clocks.now;
+    let mono = cx.clocks.mono;
     let until = mono.plus_millis(WATCH_LEASE_MS);
     let Some(user) = vnodes.users.get_mut(slot) else { return cx.defect(NO_USER) };
     let state = if shows { user.presence(now) } else { PresenceState::Hidden };
@@ -159,7 +163,7 @@ pub(crate) fn show_presence(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef
     if lookup.is_none() {
         user.lease((watcher.clone(), group), WatcherLease { until, shows }, mono);
     }
-    cx.send_to_user(&watcher.clone(), Ephemeral::Presence { to: watcher, of, group, state, lookup });
+    send_to_user(cx, &watcher.clone(), Ephemeral::Presence { to: watcher, of, group, state, lookup });
 }
 
 /// Returns `true` if `other` may see the presence of the user in `slot`. `group` is the common group that makes them
@@ -211,7 +215,7 @@ pub(crate) fn presence_received(
     lookup: Option<PresenceQueryItem>,
 ) {
     if let Some(lookup) = lookup {
-        return cx.answer_lookup(lookup, state);
+        return answer_lookup(cx, lookup, state);
     }
     let Some(slot) = vnodes.user_index.get(to).copied() else { return }; // The watcher has gone offline.
     // The other user's vnode may not know the latest settings of the watcher.
@@ -233,14 +237,15 @@ pub(crate) fn presence_received(
 
 /// Sends the current presence of the user in `slot` to all watchers who may see it.
 pub(crate) fn notify_watchers(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
-    let (now, mono) = (cx.now, cx.mono);
+    let now = cx.clocks.now;
+    let mono = cx.clocks.mono;
     let Some(user) = vnodes.users.get_mut(slot) else { return }; // Users who are watched are in memory.
     user.watchers.retain(|_, lease| lease.until > mono);
     let (of, state) = (user.user.clone(), user.presence(now));
     let may_know = |(key, lease): (&WatchKey, &WatcherLease)| lease.shows.then(|| key.clone());
     let watchers: Vec<_> = user.watchers.iter().filter_map(may_know).collect();
     for (to, group) in watchers {
-        cx.send_to_user(&to.clone(), Ephemeral::Presence { to, of: of.clone(), group, state, lookup: None });
+        send_to_user(cx, &to.clone(), Ephemeral::Presence { to, of: of.clone(), group, state, lookup: None });
     }
 }
 
@@ -252,7 +257,7 @@ pub(crate) fn reevaluate_presence(
     slot: UserRef,
     about: Option<&UserId>,
 ) {
-    let mono = cx.mono;
+    let mono = cx.clocks.mono;
     // Users who are watched, or have connections that watch, are in memory.
     let Some(user) = vnodes.users.get_mut(slot) else { return };
     let concerned = |other: &UserId| about.is_none_or(|about| about == other);
@@ -279,7 +284,7 @@ pub(crate) fn reevaluate_presence(
 /// Renews watches that are due, and refuses queries that got no answer in time.
 pub(crate) fn maintain_presence(vnodes: &mut Vnodes, cx: &mut Context) {
     while let Some((at, slot)) = cx.presence_queries.renewals.first().copied()
-        && at <= cx.mono
+        && at <= cx.clocks.mono
     {
         cx.presence_queries.renewals.pop_first();
         if let Some(user) = vnodes.users.get_mut(slot) {
@@ -288,7 +293,7 @@ pub(crate) fn maintain_presence(vnodes: &mut Vnodes, cx: &mut Context) {
             renew_watches(vnodes, cx, slot, watched);
         }
     }
-    cx.refuse_late_queries();
+    refuse_late_queries(cx);
 }
 
 fn renew_watches(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, all: Vec<PresenceTarget>) {
@@ -326,7 +331,7 @@ fn plan_renewal(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
 /// Schedules a renewal of the watches of a user's connections in `delay_ms` milliseconds, unless one is scheduled
 /// already. This keeps it at one timer per user, however often the watches change.
 fn plan_renewal_in(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, delay_ms: u64) {
-    let at = cx.mono.plus_millis(delay_ms);
+    let at = cx.clocks.mono.plus_millis(delay_ms);
     if let Some(user) = vnodes.users.get_mut(slot)
         && !std::mem::replace(&mut user.is_renewal_scheduled, true)
     {

@@ -9,7 +9,7 @@ use iris_vnode::receipts;
 use iris_vnode::rows::UnsentReceipts;
 
 use crate::context::Context;
-use crate::delivery::inbox::deliver;
+use crate::delivery::inbox::{deliver, push_entry};
 use crate::loading::conversations::ensure_group;
 use crate::loading::users::ensure_user;
 use crate::log::commit::commit;
@@ -19,17 +19,17 @@ use crate::receipts::schedule::schedule_ack_soon;
 
 /// Resumes receipts that were held back because a stream was full, if the stream has room again.
 pub(crate) fn resume_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
-    if cx.stream_transport.holding_receipts.is_empty() {
+    if cx.delivery.streams.holding_receipts.is_empty() {
         return;
     }
     let max = cx.config.limits.stream_backlog_max / 2;
-    let holding = std::mem::take(&mut cx.stream_transport.holding_receipts);
+    let holding = std::mem::take(&mut cx.delivery.streams.holding_receipts);
     let (full, free): (BTreeSet<_>, BTreeSet<_>) =
         holding.into_iter().partition(|(source, destination)| vnodes.backlog(*source, *destination) > max);
-    cx.stream_transport.holding_receipts = full;
+    cx.delivery.streams.holding_receipts = full;
     for source in free.into_iter().map(|(source, _)| source).collect::<BTreeSet<VnodeId>>() {
         if let Some(hosted) = vnodes.get(source) {
-            cx.group_receipts.to_load.extend(hosted.owed_receipts.by_users());
+            cx.delivery.group_receipts.to_load.extend(hosted.owed_receipts.by_users());
         }
     }
 }
@@ -37,12 +37,13 @@ pub(crate) fn resume_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
 /// Loads the next batch of users and groups that have unsent receipts, unless the last batch was too recent. Loading a
 /// user or group makes the worker send its receipts.
 pub(crate) fn load_unsent_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
-    if cx.group_receipts.to_load.is_empty() || cx.group_receipts.next_load > cx.mono {
+    if cx.delivery.group_receipts.to_load.is_empty() || cx.delivery.group_receipts.next_load > cx.clocks.mono
+    {
         return;
     }
-    cx.group_receipts.next_load = cx.mono.plus_millis(UNSENT_RECEIPT_LOADS_MS);
+    cx.delivery.group_receipts.next_load = cx.clocks.mono.plus_millis(UNSENT_RECEIPT_LOADS_MS);
     for _ in 0..UNSENT_RECEIPT_LOADS_MAX {
-        match cx.group_receipts.to_load.pop_first() {
+        match cx.delivery.group_receipts.to_load.pop_first() {
             Some(UnsentReceipts::InGroup(group)) => drop(ensure_group(vnodes, cx, group)),
             Some(UnsentReceipts::ByUser(user)) => {
                 if let Some(slot) = ensure_user(vnodes, cx, &user) {
@@ -66,12 +67,13 @@ fn retry_held_receipts(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
 }
 
 pub(crate) fn send_group_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
-    while let Some((at, slot)) = cx.group_receipts.due.first().copied()
-        && at <= cx.mono
+    while let Some((at, slot)) = cx.delivery.group_receipts.due.first().copied()
+        && at <= cx.clocks.mono
         && !cx.log.is_full(&cx.config.limits)
     {
-        cx.group_receipts.due.pop_first();
-        let (now, chunk) = (cx.now, cx.log.open_chunk(&cx.config.limits));
+        cx.delivery.group_receipts.due.pop_first();
+        let now = cx.clocks.now;
+        let chunk = cx.log.open_chunk(&cx.config.limits);
         let loaded = vnodes.conversations.get_mut(slot).and_then(|state| {
             state.has_receipts_scheduled = false;
             Some((state.vnode, state.conversation.as_mut()?))
@@ -85,7 +87,7 @@ pub(crate) fn send_group_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
             if let Some(delivered) =
                 deliver(vnodes, cx, vnode, (&author, home), InboxItem::GroupReceipt(receipt), chunk)
             {
-                cx.push_entry(delivered, None, chunk);
+                push_entry(cx, delivered, None, chunk);
             }
         }
         vnodes.group_receipts_sent(slot, chunk);

@@ -11,7 +11,7 @@ use iris_vnode::{ChunkNumber, Forward, receipts, rows};
 
 use crate::calls::call::{ReadResult, ReadWhat};
 use crate::context::Context;
-use crate::delivery::inbox::deliver;
+use crate::delivery::inbox::{deliver, push_entry};
 use crate::delivery::streams::{has_room_for_mark, is_direct, queue_forward};
 use crate::loading::conversations::conversation_of;
 use crate::loading::reads::push_read;
@@ -264,7 +264,7 @@ pub(crate) fn apply_receipt(
     {
         return pass_on_markers(vnodes, cx, slot, user, marks, chunk);
     }
-    let at = cx.now;
+    let at = cx.clocks.now;
     let loaded = vnodes.conversations.get_mut(slot).and_then(|state| {
         let loaded = state.conversation.as_mut()?;
         Some((state.vnode, state.id, loaded))
@@ -282,7 +282,7 @@ pub(crate) fn apply_receipt(
             let home = vnodes.address_for_entry(cx, slot, &other);
             let item = InboxItem::Receipt(Receipt { conversation, user: user.clone(), marks, at });
             if let Some(delivered) = deliver(vnodes, cx, vnode, (&other, home), item, chunk) {
-                cx.push_entry(delivered, None, chunk);
+                push_entry(cx, delivered, None, chunk);
             }
         }
         ReceiptAudience::Authors => schedule_group_receipts(vnodes, cx, slot),

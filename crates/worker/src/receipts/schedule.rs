@@ -13,11 +13,11 @@ use crate::receipts::state::AckTimer;
 /// Schedules receipts for the authors of messages in a group, [`GROUP_RECEIPT_INTERVAL_MS`] from now, unless they are
 /// scheduled already. All receipt markers that arrive until then are reported together.
 pub(crate) fn schedule_group_receipts(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) {
-    let at = cx.mono.plus_millis(GROUP_RECEIPT_INTERVAL_MS);
+    let at = cx.clocks.mono.plus_millis(GROUP_RECEIPT_INTERVAL_MS);
     if let Some(state) = vnodes.conversations.get_mut(slot)
         && !std::mem::replace(&mut state.has_receipts_scheduled, true)
     {
-        cx.group_receipts.due.insert((at, slot));
+        cx.delivery.group_receipts.due.insert((at, slot));
         let (vnode, group) = (state.vnode, state.id);
         if let Some(hosted) = vnodes.get_mut(vnode) {
             hosted.owed_receipts.add(UnsentReceipts::InGroup(group));
@@ -35,31 +35,32 @@ pub(crate) fn restore_unsent_receipts(
 ) {
     if let Some(hosted) = vnodes.get_mut(vnode) {
         hosted.owed_receipts.restore(receipts.clone());
-        cx.group_receipts.to_load.insert(receipts);
+        cx.delivery.group_receipts.to_load.insert(receipts);
     }
 }
 
 /// Sets the user's ack timer, which commits the collected acknowledgements. It fires one interval after it last fired,
 /// but not sooner than `acknowledge_interval_ms` from now. A timer that is set to an earlier time is not changed.
 pub(crate) fn schedule_ack(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
-    let (mono, least_ms) = (cx.mono, cx.config.limits.acknowledge_interval_ms);
+    let mono = cx.clocks.mono;
+    let least_ms = cx.config.limits.acknowledge_interval_ms;
     // In a cluster, a burst of receipts delays all messages, because each receipt needs commits on several cores. On a
     // single server it saves writes, because the receipts for one connection leave together.
-    let spread_by = cx.is_member.then_some(slot);
+    let spread_by = cx.lifecycle.is_member.then_some(slot);
     schedule_ack_by(vnodes, cx, slot, |timer| timer.next(spread_by, mono, least_ms));
 }
 
 /// Sets the user's ack timer to fire at most `acknowledge_interval_ms` from now, even if the timer's interval has grown
 /// longer. Used if the commit is urgent, for example because a request waits for it.
 pub(crate) fn schedule_ack_soon(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
-    let due = cx.mono.plus_millis(cx.config.limits.acknowledge_interval_ms);
+    let due = cx.clocks.mono.plus_millis(cx.config.limits.acknowledge_interval_ms);
     schedule_ack_by(vnodes, cx, slot, |_| due);
 }
 
 /// Makes the user's ack timer fire now if it is running, so that the collected acknowledgements are committed without
 /// further delay.
 pub(crate) fn hurry_acks(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
-    let now = cx.mono;
+    let now = cx.clocks.mono;
     if vnodes.users.get(slot).is_some_and(|user| user.ack_timer.is_due()) {
         schedule_ack_by(vnodes, cx, slot, |_| now);
     }
@@ -68,7 +69,8 @@ pub(crate) fn hurry_acks(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
 /// Moves the timers of the receipts that are scheduled for `groups` to now, so that they are sent without further
 /// delay.
 pub(crate) fn hurry_group_receipts(cx: &mut Context, groups: &[ConversationRef]) {
-    let (now, due) = (cx.mono, &mut cx.group_receipts.due);
+    let now = cx.clocks.mono;
+    let due = &mut cx.delivery.group_receipts.due;
     let hurried: Vec<_> = due.extract_if(.., |(at, slot)| *at > now && groups.contains(slot)).collect();
     due.extend(hurried.into_iter().map(|(_, slot)| (now, slot)));
 }
@@ -85,9 +87,9 @@ fn schedule_ack_by(
     let due = due(&user.ack_timer);
     if user.ack_timer.due.is_none_or(|planned| due < planned) {
         if let Some(planned) = user.ack_timer.due.replace(due) {
-            cx.due_acks.0.remove(&(planned, slot));
+            cx.delivery.due_acks.0.remove(&(planned, slot));
         }
-        cx.due_acks.0.insert((due, slot));
+        cx.delivery.due_acks.0.insert((due, slot));
     }
 }
 

@@ -30,11 +30,11 @@ const HELD_QUERIES_MAX: usize = iris_types::limits::HELD_QUERIES_MAX;
 /// worker at once. The others are read from runs, as soon as fewer than `message_reads_max` reads are under way, and
 /// sent then.
 pub(crate) fn find_messages(vnodes: &mut Vnodes, cx: &mut Context, query: MessageQuery) {
-    if !cx.is_serving() {
+    if !cx.lifecycle.is_serving() {
         return; // The rows are not loaded yet.
     }
     let MessageQuery { asker: worker, page, wait_ms, part, messages } = query;
-    let until = cx.mono.plus_millis(wait_ms.min(REFERENCES_WAIT_MS_MAX));
+    let until = cx.clocks.mono.plus_millis(wait_ms.min(REFERENCES_WAIT_MS_MAX));
     let (mut found, mut stored) = (Vec::new(), VecDeque::new());
     for (vnode, message) in messages {
         let hosted = vnodes.get(vnode).filter(|_| vnodes.accepts(vnode));
@@ -46,7 +46,7 @@ pub(crate) fn find_messages(vnodes: &mut Vnodes, cx: &mut Context, query: Messag
         }
     }
     if !found.is_empty() {
-        cx.send_messages(Asker { worker, page, part }, found, Vec::new());
+        send_messages(cx, Asker { worker, page, part }, found, Vec::new());
     }
     // If the query is dropped here, the page requests its messages again.
     if !stored.is_empty() && cx.referring_pages.held.len() < HELD_QUERIES_MAX {
@@ -59,7 +59,7 @@ pub(crate) fn find_messages(vnodes: &mut Vnodes, cx: &mut Context, query: Messag
 /// calls this in each turn, because reads may have ended.
 pub(crate) fn read_held_messages(vnodes: &mut Vnodes, cx: &mut Context) {
     let reads_max = cx.config.limits.message_reads_max;
-    while let Some((asker, vnode, message)) = cx.referring_pages.next_held(cx.mono, reads_max) {
+    while let Some((asker, vnode, message)) = cx.referring_pages.next_held(cx.clocks.mono, reads_max) {
         // If the vnode has left since, its new owner has the message. A repeated query starts no second read.
         if vnodes.accepts(vnode) && cx.referring_pages.reads.insert((asker.worker, asker.page, message)) {
             let purpose = LoadPurpose::Message { asker, vnode, message };
@@ -81,10 +81,10 @@ pub(crate) fn message_read(
             values.into_iter().next().flatten().and_then(|row| asker.part.of(row))
         }
         Ok(ReadResult::Rows(_)) => return cx.defect("a range of rows in the place of a message"),
-        Err(TableError::Io { run, .. }) => return cx.send_messages(asker, Vec::new(), vec![(message, run)]),
+        Err(TableError::Io { run, .. }) => return send_messages(cx, asker, Vec::new(), vec![(message, run)]),
         Err(TableError::Corrupt { .. } | TableError::Missing { .. }) => None,
     };
-    cx.send_messages(asker, vec![(message, found)], Vec::new());
+    send_messages(cx, asker, vec![(message, found)], Vec::new());
 }
 
 impl MessagePart {
@@ -98,21 +98,16 @@ impl MessagePart {
     }
 }
 
-impl Context {
-    fn send_messages(
-        &mut self,
-        asker: Asker,
-        messages: Vec<(MessageKey, Option<MessageRow>)>,
-        unreadable: Vec<(MessageKey, RunName)>,
-    ) {
-        let answer = MessageAnswer { page: asker.page, messages, unreadable };
-        if asker.worker == self.config.index {
-            self.tasks.push_back(Task::AddMessages(answer));
-        } else {
-            self.push_output(Output::ToWorker {
-                to: asker.worker,
-                message: WorkerMessage::MessageAnswer(answer),
-            });
-        }
+fn send_messages(
+    cx: &mut Context,
+    asker: Asker,
+    messages: Vec<(MessageKey, Option<MessageRow>)>,
+    unreadable: Vec<(MessageKey, RunName)>,
+) {
+    let answer = MessageAnswer { page: asker.page, messages, unreadable };
+    if asker.worker == cx.config.index {
+        cx.tasks.push_back(Task::AddMessages(answer));
+    } else {
+        cx.push_output(Output::ToWorker { to: asker.worker, message: WorkerMessage::MessageAnswer(answer) });
     }
 }

@@ -11,17 +11,20 @@ use iris_types::{ErrorCode, RunName, Target, UserId, VnodeId};
 use iris_vnode::ChunkNumber;
 use iris_vnode::page::{FoundMessages, MessageKey};
 
+use crate::answers::{answer_caller, refuse};
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
 use crate::memory::vnodes::Vnodes;
 use crate::peer_messages::{MessageAnswer, MessagePart};
+use crate::references::fetches::{message_fetched, query_messages};
 use crate::references::state::{Draft, ReferringPage};
 
 /// Answers a request with a page: immediately, or when the messages to which the page refers are read.
 pub(crate) fn answer_page(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, draft: Draft) {
     let (found, wanted) = (FoundMessages::default(), draft.missing().len());
-    let (unreadable, until) = (BTreeMap::new(), cx.mono);
+    let unreadable = BTreeMap::new();
+    let until = cx.clocks.mono;
     let page = ReferringPage { caller, draft, found, unreadable, wanted, until, attempts: 0 };
     cx.referring_pages.last += 1;
     let waits = !is_planted(Bug::EntryWithoutBody) && !is_planted(Bug::PageWithHoles);
@@ -48,7 +51,7 @@ fn request_messages(cx: &mut Context, number: u64, mut page: ReferringPage) {
             }
         }
     }
-    let until = cx.mono.plus_millis(REFERENCES_WAIT_MS_MAX);
+    let until = cx.clocks.mono.plus_millis(REFERENCES_WAIT_MS_MAX);
     page.until = until;
     page.attempts += 1;
     page.unreadable.clear();
@@ -56,16 +59,16 @@ fn request_messages(cx: &mut Context, number: u64, mut page: ReferringPage) {
     cx.referring_pages.deadlines.insert((until, number));
     cx.referring_pages.waiting.insert(number, page);
     for (to, messages) in by_worker {
-        cx.query_messages(to, number, part, messages);
+        query_messages(cx, to, number, part, messages);
     }
 }
 
 /// Adds messages to the page that waits for them. Sends the page if it has all of its messages.
 pub(crate) fn messages_found(vnodes: &mut Vnodes, cx: &mut Context, answer: MessageAnswer) {
     if !cx.referring_pages.waiting.contains_key(&answer.page) && !cx.referring_pages.fetches.is_empty() {
-        return cx.message_fetched(answer);
+        return message_fetched(cx, answer);
     }
-    let now = cx.mono;
+    let now = cx.clocks.mono;
     let (lost, unreadable): (Vec<_>, Vec<_>) =
         answer.unreadable.into_iter().partition(|(_, run)| cx.referring_pages.is_given_up(*run, now));
     lost.iter().for_each(|(_, run)| cx.referring_pages.give_up(*run, now));
@@ -83,7 +86,7 @@ pub(crate) fn messages_found(vnodes: &mut Vnodes, cx: &mut Context, answer: Mess
 /// its first missing message. If a page cannot be sent, its messages are requested again, up to a limit of attempts.
 pub(crate) fn answer_late_pages(vnodes: &mut Vnodes, cx: &mut Context) {
     while let Some((until, number)) = cx.referring_pages.deadlines.first().copied()
-        && until <= cx.mono
+        && until <= cx.clocks.mono
     {
         end_waiting(vnodes, cx, number);
     }
@@ -105,7 +108,7 @@ fn send_page(vnodes: &mut Vnodes, cx: &mut Context, number: u64, page: Referring
     let is_last_attempt = page.attempts >= REFERENCES_ATTEMPTS_MAX;
     let ReferringPage { caller, draft, mut found, unreadable, .. } = page;
     if is_last_attempt {
-        unreadable.values().for_each(|run| cx.referring_pages.give_up(*run, cx.mono));
+        unreadable.values().for_each(|run| cx.referring_pages.give_up(*run, cx.clocks.mono));
         draft.give_up(&mut found, &unreadable);
     }
     match draft.complete(&caller.user, &found) {
@@ -113,12 +116,12 @@ fn send_page(vnodes: &mut Vnodes, cx: &mut Context, number: u64, page: Referring
             if let Answer::InboxPage(_) = answer {
                 vnodes.note_synced(&caller.user, &caller.device);
             }
-            cx.answer(&caller, answer, ChunkNumber::default());
+            answer_caller(cx, &caller, answer, ChunkNumber::default());
         }
         Err(draft) if !is_last_attempt => {
             request_messages(cx, number, ReferringPage { caller, draft, found, unreadable, ..page });
         }
-        Err(_) => cx.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default()),
+        Err(_) => refuse(cx, &caller, ErrorCode::Unavailable, ChunkNumber::default()),
     }
 }
 

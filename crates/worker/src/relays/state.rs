@@ -109,6 +109,20 @@ impl Relays {
     pub(crate) fn deadline(&self) -> Option<Monotonic> {
         self.resends.first().map(|(at, _)| *at)
     }
+
+    /// Registers an admin command that another worker has passed on, so that its answer is sent to `reply_to`. Returns
+    /// the id under which it runs here, or `None` if it is a repetition of a command that is still running.
+    pub(crate) fn run_for(&mut self, reply_to: ReplyTo) -> Option<AdminId> {
+        // Members begin to count at random numbers, which are far from the ids that drivers give.
+        let id = AdminId(reply_to.number);
+        self.running.insert(id, reply_to).is_none().then_some(id)
+    }
+
+    /// Ends an admin command that [`Self::run_for`] has registered, and returns the address for its answer. `None` if
+    /// no other worker has passed the command on.
+    pub(crate) fn finish(&mut self, id: AdminId) -> Option<ReplyTo> {
+        self.running.remove(&id)
+    }
 }
 
 impl RemoteCaller {

@@ -8,13 +8,16 @@ use iris_vnode::account::{
 use iris_vnode::{ChunkNumber, Event};
 
 use crate::admin::{AdminAnswer, AdminCommand, AdminId};
+use crate::admission::overload::change_refusal;
+use crate::answers::{after_commit, answer_admin, prove_ownership};
 use crate::context::Context;
+use crate::loading::state::Listing;
 use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::admin::{revoke_device, run_admin};
-use crate::requests::directory::{Listing, read_listing, write_row};
+use crate::requests::directory::{read_listing, write_row};
 use crate::requests::notifications::select_audience;
 use crate::requests::user_keys::{erase_keys, remove_prekeys};
 use crate::tasks::Effect;
@@ -32,7 +35,7 @@ pub(crate) fn run_account_call(
     let loaded =
         vnodes.users.get(slot).and_then(|user| Some((user.vnode, user.user.clone(), user.state.as_ref()?)));
     let Some((vnode, user, state)) = loaded else { return cx.defect(NOT_LOADED) };
-    let permitted = account::permit(state, call).and_then(|call| match cx.change_refusal() {
+    let permitted = account::permit(state, call).and_then(|call| match change_refusal(cx) {
         Some(refusal) if call.adds_right() => Err(refusal.into()),
         // The worker that has passed the call on has learnt of the new format first.
         _ if call.format() > cx.format => Err(Refusal::new(ErrorCode::Unavailable).into()),
@@ -41,7 +44,7 @@ pub(crate) fn run_account_call(
     let call = match permitted {
         Ok(call) => call,
         Err(refusal) => {
-            return cx.answer_admin(id, AdminAnswer::Account(Box::new(AccountAnswer::Refused(refusal))));
+            return answer_admin(cx, id, AdminAnswer::Account(Box::new(AccountAnswer::Refused(refusal))));
         }
     };
     match call {
@@ -57,9 +60,9 @@ pub(crate) fn run_account_call(
         }
         AccountCall::ChangeSettings { changes } => {
             // This also holds the answer back if there are no changes.
-            let chunk = cx.prove_ownership();
+            let chunk = prove_ownership(cx);
             commit_events(vnodes, cx, (vnode, slot), changes.into_iter().map(Event::Setting).collect());
-            cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
+            after_commit(cx, chunk, Effect::Admin { id, answer: AdminAnswer::Done });
         }
         AccountCall::AddHandleKey { key } => {
             write_row(vnodes, cx, vnode, id, Event::Setting(key.to_setting()))
@@ -83,13 +86,20 @@ pub(crate) fn run_account_call(
 
 /// Decides a call about the account of the user in `slot`.
 fn decide_call(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, id: AdminId, call: AccountCall) {
-    let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
+    let times = cx.clocks.times();
+    let chunk = cx.log.open_chunk(&cx.config.limits);
     let user = vnodes.users.get_mut(slot);
     let loaded =
         user.and_then(|user| Some((user.vnode, user.user.clone(), &user.sessions, user.state.as_mut()?)));
     let Some((vnode, user, connections, state)) = loaded else { return cx.defect(NOT_LOADED) };
     let is_connected = |device: &_| connections.iter().any(|connection| connection.device == *device);
-    let situation = Situation { user: &user, times, chunk, is_full: cx.is_full, is_connected: &is_connected };
+    let situation = Situation {
+        user: &user,
+        times,
+        chunk,
+        is_full: cx.admission.is_disk_full,
+        is_connected: &is_connected,
+    };
     let is_erasure = matches!(call, AccountCall::Erase { .. });
     let Decision { answer, changes, removed } = account::decide(state, call, situation);
     // A member that has lost the vnode without noticing must not grant a token, confirm a role or a sign-out, or end a session
@@ -100,24 +110,24 @@ fn decide_call(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, id: AdminId
     );
     let after = match answer {
         _ if !changes.events.is_empty() => chunk,
-        AccountAnswer::Done { .. } if cx.is_member => cx.prove_ownership(),
-        _ if !cx.is_member || cx.is_full => state.devices_last_change,
-        AccountAnswer::Granted { .. } | AccountAnswer::Rights { .. } => cx.prove_ownership(),
-        _ if is_final => cx.prove_ownership(),
+        AccountAnswer::Done { .. } if cx.lifecycle.is_member => prove_ownership(cx),
+        _ if !cx.lifecycle.is_member || cx.admission.is_disk_full => state.devices_last_change,
+        AccountAnswer::Granted { .. } | AccountAnswer::Rights { .. } => prove_ownership(cx),
+        _ if is_final => prove_ownership(cx),
         _ => state.devices_last_change,
     };
     commit_changes(vnodes, cx, slot, changes, chunk);
     if let Some(device) = removed {
         remove_prekeys(vnodes, cx, slot, &device, chunk);
         vnodes.look_at_cursors(vnode, slot);
-        cx.after_commit(chunk, Effect::CloseDeviceConnection { user, device });
+        after_commit(cx, chunk, Effect::CloseDeviceConnection { user, device });
     }
     let has_erased = is_erasure && matches!(answer, AccountAnswer::Done { .. });
     let answer = AdminAnswer::Account(Box::new(answer));
     if has_erased {
         return erase_keys(vnodes, cx, slot, id, answer);
     }
-    cx.after_commit(after, Effect::Admin { id, answer });
+    after_commit(cx, after, Effect::Admin { id, answer });
 }
 
 /// Ends the sessions that `ends` selects among those of the user in `slot`. `chunk` is the open chunk.
@@ -130,7 +140,7 @@ pub(crate) fn end_sessions(
 ) {
     let loaded = vnodes.users.get_mut(slot).and_then(|user| Some((&user.user, user.state.as_mut()?)));
     let Some((user, state)) = loaded else { return cx.defect("a session of a user who is not loaded") };
-    let changes = account::end_sessions(state, user, (cx.now, chunk), ends);
+    let changes = account::end_sessions(state, user, (cx.clocks.now, chunk), ends);
     commit_changes(vnodes, cx, slot, changes, chunk);
 }
 
@@ -149,9 +159,9 @@ fn commit_changes(
     commit_events(vnodes, cx, (vnode, slot), changes.events);
     if !changes.revocations.is_empty() {
         for revocation in changes.revocations {
-            cx.after_commit(chunk, Effect::Revoked(Box::new(revocation)));
+            after_commit(cx, chunk, Effect::Revoked(Box::new(revocation)));
         }
-        cx.after_commit(chunk, Effect::Revoke { user, except: None });
+        after_commit(cx, chunk, Effect::Revoke { user, except: None });
     }
 }
 

@@ -4,6 +4,7 @@
 use iris_types::{ErrorCode, Offset, Refusal};
 use iris_vnode::{ChunkNumber, acknowledge};
 
+use crate::answers::{refuse, refuse_after_ownership_check};
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::memory::refs::UserRef;
@@ -28,9 +29,9 @@ pub(crate) fn acknowledge(
         Ok(true) => schedule_ack(vnodes, cx, slot),
         Ok(false) => {}
         Err(ErrorCode::CursorAhead) => {
-            cx.refuse_after_ownership_check(caller, Refusal::new(ErrorCode::CursorAhead))
+            refuse_after_ownership_check(cx, caller, Refusal::new(ErrorCode::CursorAhead))
         }
-        Err(code) => cx.refuse(caller, code, ChunkNumber::default()),
+        Err(code) => refuse(cx, caller, code, ChunkNumber::default()),
     }
 }
 

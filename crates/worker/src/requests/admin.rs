@@ -5,8 +5,8 @@ use iris_types::{DeviceId, UserId};
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::{ChunkNumber, revoke_tokens};
 
-use crate::admin::AdminAnswer;
-use crate::admin::{AdminCommand, AdminId};
+use crate::admin::{AdminAnswer, AdminCommand, AdminId};
+use crate::answers::{after_commit, prove_ownership};
 use crate::context::Context;
 use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
@@ -25,7 +25,8 @@ pub(crate) fn run_admin(
     id: AdminId,
     command: AdminCommand,
 ) {
-    let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
+    let times = cx.clocks.times();
+    let chunk = cx.log.open_chunk(&cx.config.limits);
     let user = vnodes.users.get_mut(slot);
     let loaded = user.and_then(|user| Some((user.vnode, &user.sessions, user.state.as_mut()?)));
     let Some((vnode, sessions, state)) = loaded else {
@@ -42,7 +43,7 @@ pub(crate) fn run_admin(
         }
         AdminCommand::ListDevices { .. } => {
             let (items, seen) = devices_of(state, sessions);
-            return cx.after_commit(seen, Effect::Admin { id, answer: AdminAnswer::Devices(items) });
+            return after_commit(cx, seen, Effect::Admin { id, answer: AdminAnswer::Devices(items) });
         }
         AdminCommand::RevokeDevice { user, device } => {
             return revoke_device(vnodes, cx, slot, id, &user, &device, RevocationCause::Lost);
@@ -58,23 +59,23 @@ pub(crate) fn run_admin(
                 remove_prekeys(vnodes, cx, slot, device, chunk);
                 end_revoked(cx, &revocation.user, device, None, chunk);
             } else {
-                cx.after_commit(chunk, Effect::Revoke { user: revocation.user.clone(), except: None });
+                after_commit(cx, chunk, Effect::Revoke { user: revocation.user.clone(), except: None });
             }
             end_sessions(vnodes, cx, slot, chunk, |session| revocation.ends(session, times.now));
             if revocation.revoked == Revoked::Erased {
                 return erase_keys(vnodes, cx, slot, id, AdminAnswer::Done);
             }
             // The revocation may have added no event.
-            let chunk = cx.prove_ownership();
-            return cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
+            let chunk = prove_ownership(cx);
+            return after_commit(cx, chunk, Effect::Admin { id, answer: AdminAnswer::Done });
         }
     };
     commit(vnodes, cx, vnode, event, None);
     let revocation = Revocation { user: user.clone(), at: times.now, revoked };
     end_sessions(vnodes, cx, slot, chunk, |session| revocation.ends(session, times.now));
-    cx.after_commit(chunk, Effect::Revoked(Box::new(revocation)));
-    cx.after_commit(chunk, Effect::Revoke { user, except: None });
-    cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Done });
+    after_commit(cx, chunk, Effect::Revoked(Box::new(revocation)));
+    after_commit(cx, chunk, Effect::Revoke { user, except: None });
+    after_commit(cx, chunk, Effect::Admin { id, answer: AdminAnswer::Done });
 }
 
 pub(crate) fn revoke_device(
@@ -89,10 +90,11 @@ pub(crate) fn revoke_device(
     match commit_revocation(vnodes, cx, slot, device, cause, Report::Always) {
         Ok(after) => {
             end_revoked(cx, user, device, None, after);
-            cx.after_commit(after, Effect::Admin { id, answer: AdminAnswer::Done });
+            after_commit(cx, after, Effect::Admin { id, answer: AdminAnswer::Done });
         }
         Err(code) => {
-            cx.after_commit(
+            after_commit(
+                cx,
                 ChunkNumber::default(),
                 Effect::Admin { id, answer: AdminAnswer::Refused(code.into()) },
             );

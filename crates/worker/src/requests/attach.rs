@@ -5,7 +5,7 @@ use iris_types::request::{ConnectionId, Login};
 use iris_types::{DeviceId, ErrorCode, UserId};
 use iris_vnode::attach;
 
-use crate::answers::refuse_attach;
+use crate::answers::{after_commit, refuse_attach};
 use crate::context::Context;
 use crate::log::commit::commit;
 use crate::memory::eviction::count_sessions;
@@ -24,7 +24,7 @@ pub(crate) fn detach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionI
         *is_live = false;
     }
     vnodes.revoked_connections.remove(&session);
-    let now = cx.now;
+    let now = cx.clocks.now;
     // Users with connections are in memory. This user is not, so the connection never logged in.
     let Some(slot) = vnodes.user_slot_mut(user) else { return };
     let before = slot.sessions.len();
@@ -90,7 +90,7 @@ pub(crate) fn connection_count_changed(
     if (before == 0) == (after == 0) {
         return;
     }
-    let now = cx.now;
+    let now = cx.clocks.now;
     let Some(slot) = vnodes.user_index.get(user).copied() else {
         return cx.defect("a connection of a user who is not in memory");
     };
@@ -102,7 +102,7 @@ pub(crate) fn connection_count_changed(
         let vnode = offline.vnode;
         let stored = offline.state.as_ref().and_then(|state| state.devices.as_ref()).map(|one| one.last_seen);
         let is_due = stored.is_some_and(|stored| now.0.abs_diff(stored.0) >= LAST_SEEN_INTERVAL_MS);
-        if is_due && !cx.is_full && cx.is_serving() {
+        if is_due && !cx.admission.is_disk_full && cx.lifecycle.is_serving() {
             let chunk = cx.log.open_chunk(&cx.config.limits);
             if let Some(state) = vnodes.users.get_mut(slot).and_then(|user| user.state.as_mut()) {
                 let event = attach::record_last_seen(state, user, now, chunk);
@@ -120,9 +120,9 @@ pub(crate) fn run_attach(
     session: ConnectionId,
     login: Login,
 ) {
-    vnodes.nonces.expire(cx.mono);
-    let claimed_at = vnodes.user_at_home(slot).map_or(cx.started, |(_, hosted)| hosted.claimed_at);
-    let times = cx.times_since(claimed_at.max(vnodes.nonces.arrival(&login.user)));
+    vnodes.nonces.expire(cx.clocks.mono);
+    let claimed_at = vnodes.user_at_home(slot).map_or(cx.clocks.started, |(_, hosted)| hosted.claimed_at);
+    let times = cx.clocks.times_since(claimed_at.max(vnodes.nonces.arrival(&login.user)));
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let user = vnodes.users.get_mut(slot);
     let loaded = user.and_then(|user| Some((user.vnode, &user.sessions, user.state.as_mut()?)));
@@ -130,20 +130,23 @@ pub(crate) fn run_attach(
         return cx.defect("a login of a user who is not loaded");
     };
     let seen = state.devices_last_change;
-    if cx.is_full
-        && let Some(code) = attach::refusal_when_full(state, &login, cx.now)
+    if cx.admission.is_disk_full
+        && let Some(code) = attach::refusal_when_full(state, &login, cx.clocks.now)
     {
         return refuse_attach(vnodes, cx, session, code, seen);
     }
     let is_connected = |device: &DeviceId| sessions.iter().any(|session| session.device == *device);
-    let writes = (!cx.is_full).then_some(chunk);
+    let writes = (!cx.admission.is_disk_full).then_some(chunk);
     match attach::decide(state, &login, &vnodes.nonces, is_connected, times, writes) {
         Ok(accepted) => {
             // A login that changes nothing waits for the chunk with the last change of the devices. In a cluster the
             // nonce is always committed first, because the clock of the vnode's next owner may be behind this one.
-            let after =
-                if accepted.waits_for_commit || cx.is_member && writes.is_some() { chunk } else { seen };
-            vnodes.nonces.remember(&login.user, login.nonce, cx.mono);
+            let after = if accepted.waits_for_commit || cx.lifecycle.is_member && writes.is_some() {
+                chunk
+            } else {
+                seen
+            };
+            vnodes.nonces.remember(&login.user, login.nonce, cx.clocks.mono);
             for event in accepted.events {
                 commit(vnodes, cx, vnode, event, None);
             }
@@ -157,7 +160,7 @@ pub(crate) fn run_attach(
                 cx.push_output(Output::DeviceRemoved { user, removed, added });
             }
             let cursor = accepted.cursor;
-            cx.after_commit(after, Effect::Attach { user, session, device, token, cursor });
+            after_commit(cx, after, Effect::Attach { user, session, device, token, cursor });
         }
         Err(code) => refuse_attach(vnodes, cx, session, code, seen),
     }

@@ -6,6 +6,7 @@ use iris_types::request::{Answer, BlockUser};
 use iris_types::{ConversationId, ErrorCode, Flags, Target, UserId};
 use iris_vnode::{ChunkNumber, Forward, block_user};
 
+use crate::answers::{after_commit, answer_caller, chunk_for_read, refuse};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -20,7 +21,7 @@ use crate::tasks::Effect;
 
 pub(crate) fn block_user(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, block: BlockUser) {
     if block.user == caller.user {
-        return cx.refuse(&caller, ErrorCode::NotAllowed, ChunkNumber::default());
+        return refuse(cx, &caller, ErrorCode::NotAllowed, ChunkNumber::default());
     }
     let target = Target::User(block.user.clone());
     conversation_change(vnodes, cx, caller, &target, ConversationCommand::Block(block));
@@ -50,8 +51,8 @@ pub(crate) fn decide_block(
         send_block(vnodes, cx, vnode, (&caller.user, address), &block.user, block.on, chunk);
     }
     let seen = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref());
-    let seen = seen.map_or(chunk, |conversation| cx.chunk_for_read(conversation, conversation.last_change));
-    cx.answer(caller, Answer::Done, seen);
+    let seen = seen.map_or(chunk, |conversation| chunk_for_read(cx, conversation, conversation.last_change));
+    answer_caller(cx, caller, Answer::Done, seen);
 }
 
 /// Tells the vnode of `user` that the direct conversation with `other` has stored a block or its end.
@@ -106,6 +107,6 @@ pub(crate) fn take_block(
     });
     if has_changed {
         deliver_conversation_state(vnodes, cx, slot, conversation, chunk);
-        cx.after_commit(chunk, Effect::ReevaluatePresence { slot, about: Some(other.clone()) });
+        after_commit(cx, chunk, Effect::ReevaluatePresence { slot, about: Some(other.clone()) });
     }
 }

@@ -8,10 +8,12 @@ use iris_vnode::send_message::DedupLookup;
 use iris_vnode::{Event, change_group, create_group};
 
 use crate::admission::send_quota::consume_quota;
+use crate::answers::{answer_caller, chunk_for_read, refuse_by_state};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::delivery::group::deliver_group_message;
+use crate::delivery::inbox::push_entry;
 use crate::key_log::put::key_log_position;
 use crate::log::commit::commit;
 use crate::memory::refs::ConversationRef;
@@ -35,7 +37,7 @@ pub(crate) fn decide_creation(
     create: &CreateGroup,
     lookups: DedupLookup,
 ) {
-    let times = (cx.now, cx.log.open_chunk(&cx.config.limits));
+    let times = (cx.clocks.now, cx.log.open_chunk(&cx.config.limits));
     let members_max = cx.config.limits.group_members_max;
     let state = vnodes.conversations.get_mut(slot);
     let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
@@ -53,7 +55,7 @@ pub(crate) fn decide_change(
     change: &ChangeGroup,
     lookups: DedupLookup,
 ) {
-    let times = (cx.now, cx.log.open_chunk(&cx.config.limits));
+    let times = (cx.clocks.now, cx.log.open_chunk(&cx.config.limits));
     let members_max = cx.config.limits.group_members_max;
     let state = vnodes.conversations.get_mut(slot);
     let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
@@ -72,7 +74,7 @@ pub(crate) fn decide_hand_over(
     (id, successor): (MessageId, &UserId),
     lookups: DedupLookup,
 ) {
-    let times = (cx.now, cx.log.open_chunk(&cx.config.limits));
+    let times = (cx.clocks.now, cx.log.open_chunk(&cx.config.limits));
     let state = vnodes.conversations.get_mut(slot);
     let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
         return cx.defect("a new owner of a group that is not loaded");
@@ -92,14 +94,14 @@ fn act_on_change(
         Decision::New(changed) => commit_change(vnodes, cx, slot, caller, changed),
         Decision::Duplicate { sent, after } => {
             cx.statistics.duplicates += 1;
-            cx.answer(caller, Answer::Sent(sent), after);
+            answer_caller(cx, caller, Answer::Sent(sent), after);
         }
         Decision::Nothing { after } => {
             let conversation = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref());
-            let after = conversation.map_or(after, |conversation| cx.chunk_for_read(conversation, after));
-            cx.answer(caller, Answer::Done, after);
+            let after = conversation.map_or(after, |conversation| chunk_for_read(cx, conversation, after));
+            answer_caller(cx, caller, Answer::Done, after);
         }
-        Decision::Refused { code, after } => cx.refuse_by_state(caller, code, after),
+        Decision::Refused { code, after } => refuse_by_state(cx, caller, code, after),
     }
 }
 
@@ -116,7 +118,7 @@ fn commit_change(
     let DecidedChange { event, sent, events, recipients } = changed;
     let chunk = cx.log.open_chunk_number();
     cx.statistics.sends += 1;
-    cx.note_arrival(caller.arrived);
+    cx.log.note_arrival(caller.arrived);
     consume_quota(vnodes, cx, &caller.user, 0);
     let delivered = deliver_group_message(vnodes, cx, slot, None, event, Some(recipients), chunk);
     for event in events {
@@ -126,8 +128,8 @@ fn commit_change(
             commit(vnodes, cx, vnode, event, position);
         }
     }
-    cx.answer(caller, Answer::Sent(sent), chunk);
+    answer_caller(cx, caller, Answer::Sent(sent), chunk);
     for delivered in delivered {
-        cx.push_entry(delivered, None, chunk);
+        push_entry(cx, delivered, None, chunk);
     }
 }

@@ -4,37 +4,21 @@ use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{
     AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, GROUP_SCAN_ROWS_MAX, SETTINGS_MAX,
 };
-use iris_types::placement::VnodeCount;
-use iris_types::{ErrorCode, UserId, VnodeId};
-use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry, GroupCursor, Setting};
+use iris_types::{ErrorCode, VnodeId};
+use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry, Setting};
 use iris_vnode::page::Row;
 use iris_vnode::{Event, Malformed};
 
 use crate::admin::{AdminAnswer, AdminId};
+use crate::admission::overload::has_room_to_wait;
+use crate::answers::{after_commit, answer_admin};
 use crate::calls::call::{ReadResult, ReadWhat};
 use crate::context::Context;
 use crate::loading::reads::{newest, push_read, refusal_of};
-use crate::loading::state::LoadPurpose;
+use crate::loading::state::{Listing, LoadPurpose};
 use crate::log::commit::commit;
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Effect;
-
-/// A page of rows that a call asks for.
-#[derive(Debug)]
-pub(crate) enum Listing {
-    Users {
-        after: Option<UserId>,
-    },
-    Audit {
-        before: Option<AuditId>,
-    },
-    Settings,
-    /// Rows of conversations, in which groups are looked for. `count` is the number of all vnodes.
-    Groups {
-        from: GroupCursor,
-        count: VnodeCount,
-    },
-}
 
 impl Listing {
     const fn rows_max(&self) -> usize {
@@ -66,7 +50,7 @@ pub(crate) fn write_row(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, i
     let chunk = cx.log.open_chunk(&cx.config.limits);
     commit(vnodes, cx, vnode, event, None);
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Done { was_known: true }));
-    cx.after_commit(chunk, Effect::Admin { id, answer });
+    after_commit(cx, chunk, Effect::Admin { id, answer });
 }
 
 /// Starts to read a page of committed rows. Memory tables and runs are captured together, so that a flush hides no row.
@@ -77,8 +61,8 @@ pub(crate) fn read_listing(
     id: AdminId,
     listing: Listing,
 ) {
-    if !cx.has_room_to_wait() {
-        return cx.answer_admin(id, AdminAnswer::Refused(ErrorCode::Busy.into()));
+    if !has_room_to_wait(cx) {
+        return answer_admin(cx, id, AdminAnswer::Refused(ErrorCode::Busy.into()));
     }
     let Some(hosted) = vnodes.get(vnode) else { return cx.defect("a directory that is not on this worker") };
     let keys = match &listing {
@@ -137,5 +121,5 @@ pub(crate) fn directory_read(
         Ok(page) => AdminAnswer::Account(Box::new(page)),
         Err(code) => AdminAnswer::Refused(code.into()),
     };
-    cx.answer_admin(id, answer);
+    answer_admin(cx, id, answer);
 }

@@ -4,6 +4,7 @@ use iris_types::ErrorCode;
 use iris_types::keys::KeyRequest;
 use iris_vnode::ChunkNumber;
 
+use crate::answers::refuse;
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::key_log::put::{put_key_event, put_key_event_part};
@@ -18,6 +19,6 @@ pub(crate) fn key_request(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller,
         KeyRequest::ReadKeyLog(read) => read_key_log(vnodes, cx, caller, read),
         KeyRequest::ReadKeyEvent(read) => read_key_event(vnodes, cx, caller, read),
         // The other requests are commands of a user, and do not arrive here.
-        _ => cx.refuse(&caller, ErrorCode::WrongState, ChunkNumber::default()),
+        _ => refuse(cx, &caller, ErrorCode::WrongState, ChunkNumber::default()),
     }
 }

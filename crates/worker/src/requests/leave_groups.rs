@@ -14,9 +14,10 @@ use crate::commands::enqueue::{conversation_change, conversation_command};
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::ephemeral::ReplyTo;
+use crate::loading::state::Listing;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::change_group::change_group;
-use crate::requests::directory::{Listing, read_listing};
+use crate::requests::directory::read_listing;
 use crate::requests::list_conversations::list_conversations;
 use crate::requests::send_message::send_message;
 
@@ -30,7 +31,8 @@ pub(crate) fn run_group_command(
 ) {
     // No request looks at the name of the device.
     let Ok(device) = DeviceId::new("operator") else { return cx.defect("a name that is not valid") };
-    let caller = Caller { session: reply_to.stand_in(), id: RequestId(0), user, device, arrived: cx.mono };
+    let caller =
+        Caller { session: reply_to.stand_in(), id: RequestId(0), user, device, arrived: cx.clocks.mono };
     match command {
         GroupCommand::List { after } => {
             list_conversations(
@@ -44,7 +46,7 @@ pub(crate) fn run_group_command(
             change_group(vnodes, cx, caller, ChangeGroup { id, group, change: GroupChange::Leave });
         }
         GroupCommand::Scan { from } => {
-            if let Some(id) = cx.run_for(reply_to) {
+            if let Some(id) = cx.relays.run_for(reply_to) {
                 let count = cx.config.vnodes;
                 read_listing(vnodes, cx, from.home(count), id, Listing::Groups { from, count });
             }

@@ -4,6 +4,7 @@ use iris_types::DeviceSummary;
 use iris_types::request::Answer;
 use iris_vnode::{ChunkNumber, UserState, list_devices};
 
+use crate::answers::answer_caller;
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::memory::refs::UserRef;
@@ -23,5 +24,5 @@ pub(crate) fn list_devices(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef,
     let Some((items, seen)) = devices else {
         return cx.defect("a list of the devices of a user who is not loaded");
     };
-    cx.answer(caller, Answer::Devices(items), seen);
+    answer_caller(cx, caller, Answer::Devices(items), seen);
 }

@@ -7,7 +7,8 @@ use iris_types::request::{Answer, MarkRead};
 use iris_types::{ErrorCode, ReceiptMarkers, Refusal, Seq};
 use iris_vnode::ChunkNumber;
 
-use crate::admission::overload::BUSY_RETRY_MS;
+use crate::admission::overload::{BUSY_RETRY_MS, change_refusal};
+use crate::answers::{answer_caller, refuse, refuse_by_state};
 use crate::commands::{Caller, UserCommand};
 use crate::context::Context;
 use crate::delivery::inbox::deliver_conversation_state;
@@ -32,8 +33,8 @@ pub(crate) fn mark_read(
     caller: Caller,
     mark: MarkRead,
 ) {
-    if let Some(refusal) = cx.change_refusal() {
-        return cx.refuse(&caller, refusal, ChunkNumber::default());
+    if let Some(refusal) = change_refusal(cx) {
+        return refuse(cx, &caller, refusal, ChunkNumber::default());
     }
     let conversation = mark.target.conversation(&caller.user);
     if let Some(missing) = missing_user_conversation(vnodes, cx, slot, &[conversation]) {
@@ -43,7 +44,7 @@ pub(crate) fn mark_read(
     let Some(user) = vnodes.users.get_mut(slot) else { return cx.defect(NO_USER) };
     let last = user.conversations.get(&conversation).and_then(|known| known.listed).map(|one| one.last);
     if last.is_none_or(|last| mark.up_to > last) {
-        return cx.refuse_by_state(&caller, ErrorCode::UnknownConversation, ChunkNumber::default());
+        return refuse_by_state(cx, &caller, ErrorCode::UnknownConversation, ChunkNumber::default());
     }
     let read = user.pending_read_markers.entry(conversation).or_insert_with(|| PendingReadMarker {
         target: mark.target,
@@ -77,7 +78,7 @@ pub(crate) fn apply_read_markers(
     for (conversation, PendingReadMarker { target, up_to, callers }) in reads {
         if !has_room_for_mark(vnodes, cx, vnode, &name, &target) {
             let refusal = Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS);
-            callers.iter().for_each(|caller| cx.refuse(caller, refusal, ChunkNumber::default()));
+            callers.iter().for_each(|caller| refuse(cx, caller, refusal, ChunkNumber::default()));
             continue;
         }
         let mut has_changed = false;
@@ -94,7 +95,7 @@ pub(crate) fn apply_read_markers(
         }
         let seen = vnodes.users.get(slot).and_then(|user| user.state.as_ref()).map(|state| state.last_change);
         for caller in callers {
-            cx.answer(&caller, Answer::Done, seen.unwrap_or(chunk));
+            answer_caller(cx, &caller, Answer::Done, seen.unwrap_or(chunk));
         }
     }
 }

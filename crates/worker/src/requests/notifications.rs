@@ -4,6 +4,7 @@ use iris_types::{ConversationId, Offset, Seq};
 use iris_vnode::account::{AccountAnswer, AccountCall, Audience, NotificationCall};
 
 use crate::admin::{AdminAnswer, AdminCommand, AdminId};
+use crate::answers::after_commit;
 use crate::commands::UserCommand;
 use crate::context::Context;
 use crate::loading::user_conversations::{ensure_user_conversation, wait_with};
@@ -28,7 +29,7 @@ pub(crate) fn select_audience(
         let command = AdminCommand::Account { user: user.user.clone(), call: Box::new(call) };
         return wait_with(vnodes, cx, slot, conversation, UserCommand::Admin { id, command });
     };
-    let audience = Audience::of_message((state, &user.user), &known.state, (seq, offset), cx.now);
+    let audience = Audience::of_message((state, &user.user), &known.state, (seq, offset), cx.clocks.now);
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Audience(audience)));
-    cx.after_commit(known.last_change.max(state.devices_last_change), Effect::Admin { id, answer });
+    after_commit(cx, known.last_change.max(state.devices_last_change), Effect::Admin { id, answer });
 }

@@ -10,6 +10,8 @@ use iris_vnode::page::Row;
 use iris_vnode::read_key_log::ByteRange;
 use iris_vnode::{ChunkNumber, read_history, read_inbox};
 
+use crate::admission::overload::has_room_to_wait;
+use crate::answers::{answer_caller, refuse, refuse_after_ownership_check};
 use crate::calls::call::{ReadResult, ReadWhat, end_in_runs, page_limit};
 use crate::commands::Caller;
 use crate::context::Context;
@@ -38,8 +40,8 @@ pub(crate) fn read_page(
 /// `None`. If a conversation list or a key event needs more rows, returns the page with its next range of keys, and the
 /// caller must call this function again with it.
 fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> {
-    if !cx.has_room_to_wait() {
-        cx.refuse(&page.caller, ErrorCode::Busy, ChunkNumber::default());
+    if !has_room_to_wait(cx) {
+        refuse(cx, &page.caller, ErrorCode::Busy, ChunkNumber::default());
         return None;
     }
     let rows = &page.rows;
@@ -97,8 +99,8 @@ pub(crate) fn page_read(
                 read_page(vnodes, cx, caller, rows, kind);
             }
         }
-        Ok(ReadResult::Keys(_)) => cx.refuse(&page.caller, ErrorCode::DataCorrupt, ChunkNumber::default()),
-        Err(error) => cx.refuse(&page.caller, refusal_of(&error), ChunkNumber::default()),
+        Ok(ReadResult::Keys(_)) => refuse(cx, &page.caller, ErrorCode::DataCorrupt, ChunkNumber::default()),
+        Err(error) => refuse(cx, &page.caller, refusal_of(&error), ChunkNumber::default()),
     }
 }
 
@@ -124,14 +126,14 @@ fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row
     match kind {
         PageKind::Inbox(plan) => match read_inbox::page(&plan, &caller.user, found) {
             Ok(draft) => answer_page(vnodes, cx, caller, Draft::Inbox(draft)),
-            Err(code @ ErrorCode::CursorInvalid) => cx.refuse_after_ownership_check(&caller, code.into()),
-            Err(code) => cx.refuse(&caller, code, ChunkNumber::default()),
+            Err(code @ ErrorCode::CursorInvalid) => refuse_after_ownership_check(cx, &caller, code.into()),
+            Err(code) => refuse(cx, &caller, code, ChunkNumber::default()),
         },
         PageKind::History { plan, conversation, names, may_read } => {
             let names = names.as_ref().map(|[lower, higher]| [lower, higher]);
             match read_history::page(&plan, conversation, names, found) {
-                Ok(page) => cx.answer(&caller, Answer::HistoryPage(page), may_read),
-                Err(code) => cx.refuse(&caller, code, may_read),
+                Ok(page) => answer_caller(cx, &caller, Answer::HistoryPage(page), may_read),
+                Err(code) => refuse(cx, &caller, code, may_read),
             }
         }
         PageKind::KeyLog { read, may_read } => {
@@ -153,8 +155,8 @@ fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row
                 }
             };
             match answer {
-                Ok(answer) => cx.answer(&caller, Answer::Keys(answer), may_read),
-                Err(code) => cx.refuse(&caller, code, may_read),
+                Ok(answer) => answer_caller(cx, &caller, Answer::Keys(answer), may_read),
+                Err(code) => refuse(cx, &caller, code, may_read),
             }
         }
         PageKind::Conversations(mut builder) => match builder.take(found, rows.count) {
@@ -164,7 +166,7 @@ fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row
                 return Some(Page { caller, rows, memory: Vec::new(), kind });
             }
             Ok(None) => answer_page(vnodes, cx, caller, Draft::Conversations(builder.finish())),
-            Err(code) => cx.refuse(&caller, code, ChunkNumber::default()),
+            Err(code) => refuse(cx, &caller, code, ChunkNumber::default()),
         },
     }
     None

@@ -6,6 +6,7 @@ use iris_vnode::account::{AccountAnswer, GroupOverview};
 use iris_vnode::{ChunkNumber, read_group};
 
 use crate::admin::AdminAnswer;
+use crate::answers::{after_commit, answer_caller, chunk_for_read, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -21,12 +22,12 @@ pub(crate) fn read_group(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, 
 pub(crate) fn run_read_group(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, caller: &Caller) {
     let Some(conversation) = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref())
     else {
-        return cx.refuse(caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
+        return refuse(cx, caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
     };
-    let seen = cx.chunk_for_read(conversation, conversation.group_change_chunk());
+    let seen = chunk_for_read(cx, conversation, conversation.group_change_chunk());
     match read_group::summary(conversation, &caller.user) {
-        Ok(summary) => cx.answer(caller, Answer::Group(summary), seen),
-        Err(code) => cx.refuse_by_state(caller, code, seen),
+        Ok(summary) => answer_caller(cx, caller, Answer::Group(summary), seen),
+        Err(code) => refuse_by_state(cx, caller, code, seen),
     }
 }
 
@@ -43,9 +44,9 @@ pub(crate) fn run_overview(
         return cx.defect("an overview of a group that is not loaded, or for no operator");
     };
     let Some(group) = conversation.group() else {
-        return cx.refuse_by_state(caller, ErrorCode::UnknownConversation, conversation.last_change);
+        return refuse_by_state(cx, caller, ErrorCode::UnknownConversation, conversation.last_change);
     };
-    let Some(id) = cx.run_for(reply_to) else { return }; // The answer to the same command waits for a commit.
+    let Some(id) = cx.relays.run_for(reply_to) else { return }; // The answer to the same command waits for a commit.
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Group(GroupOverview::of(group, after))));
-    cx.after_commit(conversation.group_change_chunk(), Effect::Admin { id, answer });
+    after_commit(cx, conversation.group_change_chunk(), Effect::Admin { id, answer });
 }

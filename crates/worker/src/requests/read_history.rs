@@ -5,6 +5,7 @@ use iris_types::Seq;
 use iris_types::request::{Answer, HistoryPage, ReadHistory};
 use iris_vnode::{read_history, rows};
 
+use crate::answers::{answer_caller, chunk_for_read, refuse_by_state};
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -34,14 +35,14 @@ pub(crate) fn run_history(
     };
     let (id, vnode, seen) = (state.id, state.vnode, conversation.last_change);
     // Pages have committed messages only. The permission to read those of a group has to be committed, too.
-    let may_read = cx.chunk_for_read(conversation, conversation.group_change_chunk());
+    let may_read = chunk_for_read(cx, conversation, conversation.group_change_chunk());
     let plan = match read_history::plan(conversation, &caller.user, read) {
         Ok(Some(plan)) => plan,
         Ok(None) => {
             let page = HistoryPage { conversation: id, entries: Vec::new(), more: false };
-            return cx.answer(&caller, Answer::HistoryPage(page), may_read);
+            return answer_caller(cx, &caller, Answer::HistoryPage(page), may_read);
         }
-        Err(code) => return cx.refuse_by_state(&caller, code, seen),
+        Err(code) => return refuse_by_state(cx, &caller, code, seen),
     };
     let names = match &state.participants {
         Participants::Direct { names, .. } => Some(names.clone()),

@@ -6,6 +6,7 @@ use iris_types::request::{Answer, CursorCheck, InboxPage};
 use iris_types::{Offset, Refusal};
 use iris_vnode::{ChunkNumber, read_inbox, rows};
 
+use crate::answers::{answer_caller, refuse_after_ownership_check};
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::loading::state::{PageKind, RowRange};
@@ -26,13 +27,13 @@ pub(crate) fn read_inbox(
     };
     let plan = match read_inbox::plan(state, &caller.device, after, check) {
         Ok(plan) => plan,
-        Err(code) => return cx.refuse_after_ownership_check(&caller, Refusal::new(code)),
+        Err(code) => return refuse_after_ownership_check(cx, &caller, Refusal::new(code)),
     };
     let reads_from = plan.reads_from();
     if reads_from > plan.last {
         vnodes.note_synced(&caller.user, &caller.device);
         let page = InboxPage { after, gap: plan.gap, entries: Vec::new(), last: plan.last };
-        return cx.answer(&caller, Answer::InboxPage(page), ChunkNumber::default());
+        return answer_caller(cx, &caller, Answer::InboxPage(page), ChunkNumber::default());
     }
     let end = Offset(plan.last.0.saturating_add(1));
     let rows = RowRange {

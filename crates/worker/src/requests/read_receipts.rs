@@ -4,12 +4,14 @@
 use iris_types::request::{Answer, ReadReceipts};
 use iris_vnode::{ChunkNumber, read_receipts};
 
+use crate::answers::{answer_caller, chunk_for_read, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, RemoteCaller};
 use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
+use crate::relays::send::relay_to_vnode;
 use crate::relays::state::Origin;
 
 pub(crate) fn read_receipts(
@@ -25,7 +27,7 @@ pub(crate) fn read_receipts(
     let shows_reads = state.settings.read_receipts;
     let vnode = cx.config.vnodes.of_target(&caller.user, &read.target);
     let Caller { session, id, user, device, .. } = caller;
-    cx.relay(Origin::Request { session, id, home }, vnode, |reply_to| Ephemeral::Receipts {
+    relay_to_vnode(cx, Origin::Request { session, id, home }, vnode, |reply_to| Ephemeral::Receipts {
         asker: RemoteCaller { reply_to, user, device },
         read,
         shows_reads,
@@ -58,11 +60,11 @@ pub(crate) fn run_read_receipts(
 ) {
     let Some(conversation) = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref())
     else {
-        return cx.refuse(caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
+        return refuse(cx, caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
     };
-    let seen = cx.chunk_for_read(conversation, conversation.last_change);
+    let seen = chunk_for_read(cx, conversation, conversation.last_change);
     match read_receipts::page(conversation, &caller.user, read, shows_reads) {
-        Ok(page) => cx.answer(caller, Answer::Receipts(page), seen),
-        Err(code) => cx.refuse_by_state(caller, code, seen),
+        Ok(page) => answer_caller(cx, caller, Answer::Receipts(page), seen),
+        Err(code) => refuse_by_state(cx, caller, code, seen),
     }
 }

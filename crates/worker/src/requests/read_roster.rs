@@ -4,6 +4,7 @@ use iris_types::Target;
 use iris_types::request::{Answer, ReadRoster};
 use iris_vnode::{ChunkNumber, read_roster};
 
+use crate::answers::{answer_caller, chunk_for_read, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
@@ -24,11 +25,11 @@ pub(crate) fn run_read_roster(
 ) {
     let Some(conversation) = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref())
     else {
-        return cx.refuse(caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
+        return refuse(cx, caller, iris_types::ErrorCode::Unavailable, ChunkNumber::default());
     };
-    let seen = cx.chunk_for_read(conversation, conversation.group_change_chunk());
+    let seen = chunk_for_read(cx, conversation, conversation.group_change_chunk());
     match read_roster::page(conversation, &caller.user, read) {
-        Ok(page) => cx.answer(caller, Answer::Roster(page), seen),
-        Err(code) => cx.refuse_by_state(caller, code, seen),
+        Ok(page) => answer_caller(cx, caller, Answer::Roster(page), seen),
+        Err(code) => refuse_by_state(cx, caller, code, seen),
     }
 }

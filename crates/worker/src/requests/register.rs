@@ -5,6 +5,7 @@ use iris_types::request::{ConnectionId, Registration, RequestId};
 use iris_types::{ErrorCode, Offset};
 use iris_vnode::attach::check_revocations;
 
+use crate::answers::after_commit;
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::memory::refs::UserRef;
@@ -38,9 +39,9 @@ pub(crate) fn run_registration(
     let known = if is_known { Ok(()) } else { Err(ErrorCode::Unavailable) };
     if let Err(code) = check_revocations(state, &device, &token).and(known) {
         let seen = state.devices_last_change;
-        return cx.after_commit(seen, Effect::Close { session, code });
+        return after_commit(cx, seen, Effect::Close { session, code });
     }
-    let caller = Caller { session, id: RequestId(0), user, device: device.clone(), arrived: cx.mono };
+    let caller = Caller { session, id: RequestId(0), user, device: device.clone(), arrived: cx.clocks.mono };
     let sessions = vnodes.users.get(slot).map_or(&[][..], |user| &user.sessions);
     if sessions.iter().any(|other| other.device == device && other.logged_in_at > logged_in_at) {
         // The edge has not noticed yet that this connection is dead, because the device has opened a later one.

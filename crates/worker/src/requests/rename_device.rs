@@ -4,6 +4,8 @@ use iris_types::Refusal;
 use iris_types::request::{Answer, RenameDevice};
 use iris_vnode::{ChunkNumber, rename_device};
 
+use crate::admission::overload::change_refusal;
+use crate::answers::{answer_caller, refuse, refuse_after_ownership_check};
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::log::commit::commit;
@@ -17,10 +19,11 @@ pub(crate) fn rename_device(
     caller: &Caller,
     rename: &RenameDevice,
 ) {
-    if let Some(refusal) = cx.change_refusal() {
-        return cx.refuse(caller, refusal, ChunkNumber::default());
+    if let Some(refusal) = change_refusal(cx) {
+        return refuse(cx, caller, refusal, ChunkNumber::default());
     }
-    let (now, chunk) = (cx.now, cx.log.open_chunk(&cx.config.limits));
+    let now = cx.clocks.now;
+    let chunk = cx.log.open_chunk(&cx.config.limits);
     let Some((vnode, state)) = vnodes.loaded_user(slot) else {
         return cx.defect("a new label for a device of a user who is not loaded");
     };
@@ -30,8 +33,8 @@ pub(crate) fn rename_device(
             if let Some(event) = event {
                 commit(vnodes, cx, vnode, event, None);
             }
-            cx.answer(caller, Answer::Done, after);
+            answer_caller(cx, caller, Answer::Done, after);
         }
-        Err(code) => cx.refuse_after_ownership_check(caller, Refusal::new(code)),
+        Err(code) => refuse_after_ownership_check(cx, caller, Refusal::new(code)),
     }
 }

@@ -8,6 +8,8 @@ use iris_types::{DeviceId, ErrorCode, Format, Refusal, UserId};
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::{ChunkNumber, Event, account, revoke_device};
 
+use crate::admission::overload::change_refusal;
+use crate::answers::{after_commit, answer_caller, refuse, refuse_after_ownership_check};
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::log::commit::commit;
@@ -26,24 +28,24 @@ pub(crate) fn revoke_device(
     caller: &Caller,
     revoke: &RevokeDevice,
 ) {
-    if let Some(refusal) = cx.change_refusal() {
-        return cx.refuse(caller, refusal, ChunkNumber::default());
+    if let Some(refusal) = change_refusal(cx) {
+        return refuse(cx, caller, refusal, ChunkNumber::default());
     }
     let cause =
         if revoke.device == caller.device { RevocationCause::Retired } else { RevocationCause::Unknown };
     match commit_revocation(vnodes, cx, slot, &revoke.device, cause, Report::IfNew) {
         Ok(after) => {
             // A device that revokes itself gets this answer before its connection is closed.
-            cx.answer(caller, Answer::Done, after);
+            answer_caller(cx, caller, Answer::Done, after);
             end_revoked(cx, &caller.user, &revoke.device, Some(caller.session), after);
         }
         Err(ErrorCode::UnknownDevice) => {
-            cx.refuse_after_ownership_check(caller, Refusal::new(ErrorCode::UnknownDevice));
+            refuse_after_ownership_check(cx, caller, Refusal::new(ErrorCode::UnknownDevice));
         }
         Err(code) => {
             let state = vnodes.users.get(slot).and_then(|user| user.state.as_ref());
             let seen = state.map_or(ChunkNumber::default(), |state| state.devices_last_change);
-            cx.refuse(caller, code, seen);
+            refuse(cx, caller, code, seen);
         }
     }
 }
@@ -70,7 +72,8 @@ pub(crate) fn commit_revocation(
     report: Report,
 ) -> Result<ChunkNumber, ErrorCode> {
     let cause = if cx.format >= Format::REVOCATION_CAUSES { cause } else { RevocationCause::Unknown };
-    let (times, chunk) = (cx.times(), cx.log.open_chunk(&cx.config.limits));
+    let times = cx.clocks.times();
+    let chunk = cx.log.open_chunk(&cx.config.limits);
     let user = vnodes.users.get_mut(slot).ok_or(ErrorCode::Unavailable)?;
     let (vnode, name) = (user.vnode, user.user.clone());
     let state = user.state.as_mut().ok_or(ErrorCode::Unavailable)?;
@@ -95,7 +98,7 @@ pub(crate) fn commit_revocation(
         remove_prekeys(vnodes, cx, slot, device, chunk);
     }
     if let Some(revocation) = revocation {
-        cx.after_commit(after, Effect::Revoked(revocation));
+        after_commit(cx, after, Effect::Revoked(revocation));
     }
     vnodes.look_at_cursors(vnode, slot);
     Ok(after)
@@ -111,8 +114,8 @@ pub(crate) fn end_revoked(
     except: Option<ConnectionId>,
     after: ChunkNumber,
 ) {
-    cx.after_commit(after, Effect::CloseDeviceConnection { user: user.clone(), device: device.clone() });
-    cx.after_commit(after, Effect::Revoke { user: user.clone(), except });
+    after_commit(cx, after, Effect::CloseDeviceConnection { user: user.clone(), device: device.clone() });
+    after_commit(cx, after, Effect::Revoke { user: user.clone(), except });
 }
 
 /// Closes the connection of a device whose revocation is committed.

@@ -8,11 +8,12 @@ use iris_vnode::send_message::{Decision, DedupLookup, decide, free_id_key};
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, StoredMessage};
 
 use crate::admission::send_quota::consume_quota;
+use crate::answers::{after_commit, answer_caller, is_critical, prove_ownership, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::delivery::group::deliver_group_message;
-use crate::delivery::inbox::{DeliveredEntry, deliver};
+use crate::delivery::inbox::{DeliveredEntry, deliver, push_entry};
 use crate::log::commit::commit;
 use crate::log::guarantees::GuaranteedSend;
 use crate::log::state::CommittedPosition;
@@ -39,13 +40,13 @@ pub(crate) fn decide_send(
     lookups: DedupLookup,
 ) {
     let chunk = cx.log.open_chunk(&cx.config.limits);
-    let now = cx.now;
+    let now = cx.clocks.now;
     let state = vnodes.conversations.get_mut(slot);
     let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
         return cx.defect("a send to a conversation that is not loaded");
     };
     let durability = match send.durability {
-        Durability::BestEffort if cx.is_critical(conversation) => Durability::Quorum,
+        Durability::BestEffort if is_critical(cx, conversation) => Durability::Quorum,
         asked => asked,
     };
     let decision = if cx.config.cells.count() > 1 {
@@ -63,10 +64,10 @@ pub(crate) fn decide_send(
         Decision::Duplicate { sent, after } => {
             cx.statistics.duplicates += 1;
             // The message may be in the log of an earlier owner. A copy that has a new chunk has that log, too.
-            let after = if durability == Durability::Guaranteed { cx.prove_ownership() } else { after };
+            let after = if durability == Durability::Guaranteed { prove_ownership(cx) } else { after };
             answer_send(vnodes, cx, slot, caller, Sent { durability, ..sent }, after);
         }
-        Decision::Refused { code, after } => cx.refuse_by_state(caller, code, after),
+        Decision::Refused { code, after } => refuse_by_state(cx, caller, code, after),
     }
 }
 
@@ -84,9 +85,9 @@ fn decide_among_cells(
     let (stream, chunk) = (TwinStream::behind(caller.session), cx.log.open_chunk_number());
     let state = vnodes.conversations.get_mut(slot)?;
     let (vnode, key, conversation) = (state.vnode, state.key, state.conversation.as_mut()?);
-    if let Some(code) = cx.cell_streams.uncommitted_refusal(conversation.id, send.id, author) {
-        let after = cx.prove_ownership();
-        cx.refuse(caller, code, if stream.is_some() { ChunkNumber::default() } else { after });
+    if let Some(code) = cx.regions.streams.uncommitted_refusal(conversation.id, send.id, author) {
+        let after = prove_ownership(cx);
+        refuse(cx, caller, code, if stream.is_some() { ChunkNumber::default() } else { after });
         return None;
     }
     let id_key = free_id_key(conversation, author, send.id, &lookups);
@@ -95,7 +96,7 @@ fn decide_among_cells(
         id: send.id,
         author: lookups.has_author_ids.then(|| author.clone()),
     };
-    let mut decision = decide(conversation, author, send, lookups, cx.now, chunk);
+    let mut decision = decide(conversation, author, send, lookups, cx.clocks.now, chunk);
     if let Decision::Refused { code, after } = &mut decision
         && let Some(id_key) = id_key
         && !caller.is_operator()
@@ -137,15 +138,22 @@ fn answer_send(
     chunk: ChunkNumber,
 ) {
     match sent.durability {
-        Durability::Quorum => cx.answer(caller, Answer::Sent(sent), chunk),
-        Durability::BestEffort => cx.answer(caller, Answer::Accepted(sent.id), ChunkNumber::default()),
+        Durability::Quorum => answer_caller(cx, caller, Answer::Sent(sent), chunk),
+        Durability::BestEffort => {
+            answer_caller(cx, caller, Answer::Accepted(sent.id), ChunkNumber::default())
+        }
         Durability::Guaranteed => {
             let Some(vnode) = vnodes.conversations.get(slot).map(|state| state.vnode) else {
                 return cx.defect("an answer for a conversation that is not in memory");
             };
-            let send =
-                GuaranteedSend { session: caller.session, id: caller.id, vnode, sent, deadline: cx.mono };
-            cx.after_commit(chunk, Effect::AwaitCopies(Box::new(send)));
+            let send = GuaranteedSend {
+                session: caller.session,
+                id: caller.id,
+                vnode,
+                sent,
+                deadline: cx.clocks.mono,
+            };
+            after_commit(cx, chunk, Effect::AwaitCopies(Box::new(send)));
         }
     }
 }
@@ -160,7 +168,7 @@ fn commit_send(
     chunk: ChunkNumber,
 ) {
     cx.statistics.sends += 1;
-    cx.note_arrival(caller.arrived);
+    cx.log.note_arrival(caller.arrived);
     let recipients = match event.authorship {
         Authorship::Direct { .. } => 2,
         Authorship::Group { .. } => {
@@ -184,7 +192,7 @@ fn commit_send(
     answer_send(vnodes, cx, slot, caller, Sent { offset, ..sent }, after);
     for delivered in delivered {
         let except = (Some(delivered.slot) == own).then_some(caller.session);
-        cx.push_entry(delivered, except, chunk);
+        push_entry(cx, delivered, except, chunk);
     }
 }
 

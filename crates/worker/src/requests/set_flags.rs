@@ -4,6 +4,8 @@ use iris_types::ErrorCode;
 use iris_types::request::{Answer, Request, SetFlags};
 use iris_vnode::ChunkNumber;
 
+use crate::admission::overload::change_refusal;
+use crate::answers::{answer_caller, refuse, refuse_by_state};
 use crate::commands::{Caller, UserCommand};
 use crate::context::Context;
 use crate::delivery::inbox::deliver_conversation_state;
@@ -12,8 +14,8 @@ use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 
 pub(crate) fn set_flags(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller: Caller, set: SetFlags) {
-    if let Some(refusal) = cx.change_refusal() {
-        return cx.refuse(&caller, refusal, ChunkNumber::default());
+    if let Some(refusal) = change_refusal(cx) {
+        return refuse(cx, &caller, refusal, ChunkNumber::default());
     }
     let conversation = set.target.conversation(&caller.user);
     if let Some(missing) = missing_user_conversation(vnodes, cx, slot, &[conversation]) {
@@ -26,7 +28,7 @@ pub(crate) fn set_flags(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, ca
     };
     let is_listed = user.conversations.get(&conversation).is_some_and(|known| known.listed.is_some());
     if !is_listed {
-        return cx.refuse_by_state(&caller, ErrorCode::UnknownConversation, ChunkNumber::default());
+        return refuse_by_state(cx, &caller, ErrorCode::UnknownConversation, ChunkNumber::default());
     }
     let mut has_changed = false;
     change_user_conversation(vnodes, cx, slot, conversation, chunk, |user_conversation| {
@@ -39,5 +41,5 @@ pub(crate) fn set_flags(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, ca
         deliver_conversation_state(vnodes, cx, slot, conversation, chunk);
     }
     let seen = vnodes.users.get(slot).and_then(|user| user.state.as_ref()).map(|state| state.last_change);
-    cx.answer(&caller, Answer::Done, seen.unwrap_or(chunk));
+    answer_caller(cx, &caller, Answer::Done, seen.unwrap_or(chunk));
 }

@@ -4,9 +4,11 @@ use iris_types::request::Answer;
 use iris_types::{InboxItem, SettingsChange};
 use iris_vnode::{ChunkNumber, Event, settings};
 
+use crate::admission::overload::change_refusal;
+use crate::answers::{after_commit, answer_caller, refuse};
 use crate::commands::Caller;
 use crate::context::Context;
-use crate::delivery::inbox::append_entry;
+use crate::delivery::inbox::{append_entry, push_entry};
 use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
@@ -18,7 +20,7 @@ const NOT_LOADED: &str = "settings of a user who is not loaded";
 pub(crate) fn read_settings(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller: &Caller) {
     let Some((_, state)) = vnodes.loaded_user(slot) else { return cx.defect(NOT_LOADED) };
     let (settings, seen) = (state.settings, state.last_change);
-    cx.answer(caller, Answer::Settings(settings), seen);
+    answer_caller(cx, caller, Answer::Settings(settings), seen);
 }
 
 pub(crate) fn change_settings(
@@ -28,10 +30,11 @@ pub(crate) fn change_settings(
     caller: &Caller,
     change: SettingsChange,
 ) {
-    if let Some(refusal) = cx.change_refusal() {
-        return cx.refuse(caller, refusal, ChunkNumber::default());
+    if let Some(refusal) = change_refusal(cx) {
+        return refuse(cx, caller, refusal, ChunkNumber::default());
     }
-    let (now, chunk) = (cx.now, cx.log.open_chunk(&cx.config.limits));
+    let now = cx.clocks.now;
+    let chunk = cx.log.open_chunk(&cx.config.limits);
     let Some((vnode, state)) = vnodes.loaded_user(slot) else { return cx.defect(NOT_LOADED) };
     let changed = change.applied_to(state.settings);
     let is_audience_new = changed.last_seen != state.settings.last_seen;
@@ -42,12 +45,12 @@ pub(crate) fn change_settings(
         commit(vnodes, cx, vnode, event, None);
         let item = InboxItem::Settings(changed, now);
         if let Some(delivered) = append_entry(vnodes, cx, vnode, slot, item, None, chunk) {
-            cx.push_entry(delivered, None, chunk);
+            push_entry(cx, delivered, None, chunk);
         }
     }
     let seen = vnodes.users.get(slot).and_then(|user| user.state.as_ref()).map(|state| state.last_change);
-    cx.answer(caller, Answer::Done, seen.unwrap_or(chunk));
+    answer_caller(cx, caller, Answer::Done, seen.unwrap_or(chunk));
     if is_audience_new {
-        cx.after_commit(chunk, Effect::ReevaluatePresence { slot, about: None });
+        after_commit(cx, chunk, Effect::ReevaluatePresence { slot, about: None });
     }
 }

@@ -8,6 +8,7 @@ use iris_types::limits::TYPING_INTERVAL_MS;
 use iris_types::{CellId, ConversationId, Flags, Target, Typing, UserId};
 use iris_vnode::Members;
 
+use crate::admission::overload::has_room_to_wait;
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
@@ -18,7 +19,9 @@ use crate::memory::refs::UserRef;
 use crate::memory::users::{CachedUser, Session};
 use crate::memory::vnodes::Vnodes;
 use crate::output::Output;
+use crate::regions::addresses::address_of;
 use crate::regions::cells::locations::send_to_home;
+use crate::routing::{send_ephemeral, send_ephemeral_in, send_ephemeral_to};
 
 pub(crate) fn typing(
     vnodes: &mut Vnodes,
@@ -28,7 +31,8 @@ pub(crate) fn typing(
     target: Target,
     on: bool,
 ) {
-    let (mono, conversation) = (cx.mono, target.conversation(&caller.user));
+    let mono = cx.clocks.mono;
+    let conversation = target.conversation(&caller.user);
     let Some(user) = vnodes.users.get_mut(slot) else {
         return cx.defect("a typing notice of a user who is not in memory");
     };
@@ -41,13 +45,13 @@ pub(crate) fn typing(
     }
     user.last_typing = Some((conversation, mono, on));
     let home = cx.config.vnodes.of_target(&caller.user, &target);
-    cx.send_ephemeral(home, Ephemeral::Typing { user: caller.user.clone(), target, on });
+    send_ephemeral(cx, home, Ephemeral::Typing { user: caller.user.clone(), target, on });
 }
 
 /// Handles a typing notice of `user` at the conversation's vnode, by passing it on to the other members. If the
 /// conversation is not in memory, drops the notice and starts to load the conversation for the next one.
 pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, target: &Target, on: bool) {
-    if !cx.has_room_to_wait() {
+    if !has_room_to_wait(cx) {
         return;
     }
     let state = conversation_of(vnodes, cx, user, target).and_then(|slot| vnodes.conversations.get(slot));
@@ -71,12 +75,12 @@ pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, ta
     let typing = Arc::new(Typing { conversation: id, user: user.clone(), on });
     let mut cells: BTreeMap<Option<CellId>, Vec<UserId>> = BTreeMap::new();
     for other in others {
-        let address = cx.address_of(state.and_then(|state| state.homes.as_deref()), &other);
+        let address = address_of(cx, state.and_then(|state| state.homes.as_deref()), &other);
         cells.entry(cx.config.cells.behind(address.vnode)).or_default().push(other);
     }
     spread_typing(cx, cells.remove(&None).unwrap_or_default(), &typing);
     for (cell, to) in cells {
-        cx.send_ephemeral_in(cell, vnode, Ephemeral::SpreadTyping { to, typing: Arc::clone(&typing) });
+        send_ephemeral_in(cx, cell, vnode, Ephemeral::SpreadTyping { to, typing: Arc::clone(&typing) });
     }
 }
 
@@ -90,7 +94,7 @@ pub(crate) fn spread_typing(cx: &mut Context, others: Vec<UserId>, typing: &Arc<
     }
     for (to, others) in workers {
         let typing = Arc::clone(typing);
-        cx.send_ephemeral_to(to, Ephemeral::ShowTyping { to: others, typing });
+        send_ephemeral_to(cx, to, Ephemeral::ShowTyping { to: others, typing });
     }
 }
 

@@ -13,12 +13,13 @@ use iris_vnode::user_keys::{self, FirstKeys, KeyRows, NeededKeyRows, Situation, 
 use iris_vnode::{ChunkNumber, UserState};
 
 use crate::admin::{AdminAnswer, AdminId};
-use crate::admission::overload::BUSY_RETRY_MS;
+use crate::admission::overload::{BUSY_RETRY_MS, change_refusal, has_room_to_wait, overload_refusal};
+use crate::answers::{after_commit, answer_admin, answer_caller, prove_ownership, refuse};
 use crate::calls::call::{ReadResult, ReadWhat};
 use crate::calls::cell::Generation;
 use crate::commands::Caller;
 use crate::context::Context;
-use crate::delivery::inbox::append_entry;
+use crate::delivery::inbox::{append_entry, push_entry};
 use crate::loading::reads::{push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
 use crate::log::commit::commit;
@@ -46,11 +47,11 @@ pub(crate) fn user_key_request(
 ) {
     let is_own = vnodes.users.get(slot).is_some_and(|user| user.user == caller.user);
     let is_busy = vnodes.key_queues.get(&slot).is_some_and(|queue| is_full(queue, &caller.user, is_own));
-    if is_busy || !cx.has_room_to_wait() {
-        return cx.refuse(&caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
+    if is_busy || !has_room_to_wait(cx) {
+        return refuse(cx, &caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
     }
     if vnodes.is_revoked(caller.session) {
-        return cx.refuse(&caller, ErrorCode::DeviceRevoked, ChunkNumber::default());
+        return refuse(cx, &caller, ErrorCode::DeviceRevoked, ChunkNumber::default());
     }
     let deciding = cx.deciding.clone();
     enqueue(vnodes, cx, slot, KeyCommand::Request { caller, request, deciding });
@@ -124,8 +125,8 @@ pub(crate) fn key_rows_read(
         result.map_err(|error| refusal_of(&error)).and_then(|found| add_rows(&mut queue.rows, read, found))
     {
         match take_front(cx, &mut queue) {
-            Some(KeyCommand::Request { caller, .. }) => cx.refuse(&caller, code, ChunkNumber::default()),
-            Some(KeyCommand::Erase { id, .. }) => cx.answer_admin(id, AdminAnswer::Refused(code.into())),
+            Some(KeyCommand::Request { caller, .. }) => refuse(cx, &caller, code, ChunkNumber::default()),
+            Some(KeyCommand::Erase { id, .. }) => answer_admin(cx, id, AdminAnswer::Refused(code.into())),
             None => return cx.defect("a read of keys without its request"),
         }
     }
@@ -138,10 +139,10 @@ fn run(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, mut queue: KeyQueue
     while is_leaving && let Some(command) = take_front(cx, &mut queue) {
         // Edges repeat their requests at the next owner.
         if let KeyCommand::Erase { id, .. } = command {
-            cx.answer_admin(id, AdminAnswer::Refused(ErrorCode::Unavailable.into()));
+            answer_admin(cx, id, AdminAnswer::Refused(ErrorCode::Unavailable.into()));
         }
     }
-    while !cx.is_stopped()
+    while !cx.lifecycle.is_stopped()
         && let Some(command) = queue.commands.front_mut()
     {
         let needed = match command {
@@ -194,20 +195,21 @@ fn decide(
     let chunk = cx.log.open_chunk(&cx.config.limits);
     // A lost device can be removed from the list for as long as it can be revoked.
     let is_urgent = matches!(request, KeyRequest::AppendDeviceList(_));
-    let mut write_refusal = if is_urgent { cx.change_refusal() } else { cx.overload_refusal() };
+    let mut write_refusal = if is_urgent { change_refusal(cx) } else { overload_refusal(cx) };
     let invitation_of = cx.config.limits.first_keys.filter(|_| cx.format >= Format::INVITATION_KEYS);
     let wants_first_key = invitation_of.is_some()
         && matches!(request, KeyRequest::ReadDeviceList(read) if read.wants_first_key);
     let new_secret = wants_first_key.then(|| cx.names.seed());
     if wants_first_key {
         // A first key counts as a key event of the writer, who could store a larger one for any invented name.
-        write_refusal = write_refusal.or(cx.key_event_quotas.take(&caller.user, 0, 0, cx.mono).err());
+        write_refusal =
+            write_refusal.or(cx.admission.key_event_quotas.take(&caller.user, 0, 0, cx.clocks.mono).err());
     }
     let situation = Situation {
         user,
         caller: (&caller.user, &caller.device),
-        now: cx.now,
-        mono: cx.mono,
+        now: cx.clocks.now,
+        mono: cx.clocks.mono,
         generation,
         chunk,
         refuses_unknown: cx.config.limits.refuses_unknown_users,
@@ -224,17 +226,17 @@ fn decide(
     // A member that has lost the vnode without noticing must not hide the removal of a device. A full disk would commit
     // no proof.
     let seen = last_change(state).max(state.devices_last_change);
-    let after = if cx.is_member && !cx.is_full { cx.prove_ownership() } else { seen };
+    let after = if cx.lifecycle.is_member && !cx.admission.is_disk_full { prove_ownership(cx) } else { seen };
     match decided {
         Ok(mut decision) => {
             if wants_first_key && !decision.events.is_empty() {
-                let _ = cx.key_event_quotas.take(&caller.user, 1, 0, cx.mono); // The quota was checked above.
+                let _ = cx.admission.key_event_quotas.take(&caller.user, 1, 0, cx.clocks.mono); // The quota was checked above.
             }
             let answer = decision.answer.take().map_or(Answer::Done, Answer::Keys);
             commit_decision(vnodes, cx, slot, decision, chunk);
-            cx.answer(caller, answer, after);
+            answer_caller(cx, caller, answer, after);
         }
-        Err(refusal) => cx.refuse(caller, refusal, after),
+        Err(refusal) => refuse(cx, caller, refusal, after),
     }
     None
 }
@@ -262,8 +264,8 @@ fn erase(
         commit_decision(vnodes, cx, slot, user_keys::Decision { events, ..Default::default() }, chunk);
         (*after, *rows) = (next, KeyRows::default());
         if after.is_none() {
-            let chunk = cx.prove_ownership();
-            cx.after_commit(chunk, Effect::Admin { id, answer: answer.clone() });
+            let chunk = prove_ownership(cx);
+            after_commit(cx, chunk, Effect::Admin { id, answer: answer.clone() });
             return None;
         }
     }
@@ -280,11 +282,11 @@ fn commit_decision(
     for event in decision.events {
         commit(vnodes, cx, vnode, event, None);
     }
-    let notice = InboxItem::Keys(KeyNotice { key_event: None, at: cx.now });
+    let notice = InboxItem::Keys(KeyNotice { key_event: None, at: cx.clocks.now });
     if decision.notifies
         && let Some(delivered) = append_entry(vnodes, cx, vnode, slot, notice, None, chunk)
     {
-        cx.push_entry(delivered, None, chunk);
+        push_entry(cx, delivered, None, chunk);
     }
 }
 
@@ -305,7 +307,7 @@ fn read_rows(
         return false;
     };
     if last_change(state) > cx.log.committed {
-        cx.after_commit(last_change(state), Effect::ResumeKeyRequests(slot));
+        after_commit(cx, last_change(state), Effect::ResumeKeyRequests(slot));
         return false;
     }
     let (what, read) = match needed {

@@ -8,9 +8,10 @@ use iris_types::limits::{DEDUP_WINDOW_MS, EXPIRY_START_CAUTION_MS, INBOX_TTL_MS,
 use iris_types::{Monotonic, Offset, Timestamp, UserId, VnodeId};
 
 use crate::calls::call::{Expire, ExpireVnode, ExpiredRuns, Trimmed, Work};
-use crate::context::{CallPurpose, Context};
+use crate::context::Context;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
+use crate::pending_calls::CallPurpose;
 use crate::storage::Storage;
 use crate::storage::manifests::{ManifestChange, ManifestEdit};
 
@@ -113,7 +114,7 @@ impl Storage {
     /// Marks all vnodes as due for expiry once a day, unless the wall clock has jumped recently. Starts the expiry of
     /// the next few due vnodes if none is under way.
     pub(crate) fn start_expiry(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
-        let day = Window::of(cx.now);
+        let day = Window::of(cx.clocks.now);
         if self.expiring.day != Some(day) && self.expiring.clock.is_steady(cx.config.limits.expiry_caution_ms)
         {
             self.expiring.day = Some(day);

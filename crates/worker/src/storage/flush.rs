@@ -9,8 +9,9 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, Offset, Position, UserId, VnodeId};
 use iris_vnode::rows;
 
+use crate::admission::overload::held_bytes;
 use crate::calls::call::{Flush, FlushVnode, Work};
-use crate::context::{CallPurpose, Context};
+use crate::context::Context;
 use crate::memory::eviction::forget_conversations;
 use crate::memory::refs::{UserKind, UserRef};
 use crate::memory::slab::Slab;
@@ -19,6 +20,7 @@ use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::pacing::Backlog;
+use crate::pending_calls::CallPurpose;
 use crate::storage::Storage;
 use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 
@@ -84,7 +86,7 @@ fn freeze(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Option<Flush
     for slot in with_new_cursors {
         elided.extend(elide(&vnodes.users, slot, table, committed, &mut mem));
     }
-    cx.dirty_bytes += mem.bytes() - before;
+    cx.admission.dirty_bytes += mem.bytes() - before;
     let mem = Arc::new(mem);
     let hosted = vnodes.get_mut(vnode)?;
     hosted.frozen = Some(Arc::clone(&mem));
@@ -130,7 +132,7 @@ fn elide(
 /// of the log has reached its limit.
 fn is_urgent(vnodes: &Vnodes, cx: &Context) -> bool {
     let tail_max = cx.config.limits.log_tail_bytes_max;
-    cx.is_draining() || !vnodes.leaving.is_empty() || log_tail_bytes(vnodes, cx) >= tail_max
+    cx.lifecycle.is_draining() || !vnodes.leaving.is_empty() || log_tail_bytes(vnodes, cx) >= tail_max
 }
 
 /// Returns the backlog of flushes, measured by the tail of the log. They are overdue at three quarters of its limit, so
@@ -149,7 +151,7 @@ impl Storage {
     pub(crate) fn flush_deadline(&self, cx: &Context) -> Option<Monotonic> {
         match (&self.flush.running, self.flush.retry_at) {
             (Some(_), retry_at) => retry_at,
-            (None, _) if cx.is_serving() => Some(self.next_flush_look(cx)),
+            (None, _) if cx.lifecycle.is_serving() => Some(self.next_flush_look(cx)),
             (None, _) => None,
         }
     }
@@ -158,31 +160,31 @@ impl Storage {
         let quiet_at = cx.log.last_commit.plus_millis(QUIET_MS);
         // Vnodes that an expiry holds back are flushed after it.
         let is_free = !self.expiring.holds_any();
-        let is_worth_it = is_free && cx.log.is_idle() && cx.dirty_bytes >= QUIET_FLUSH_BYTES;
+        let is_worth_it = is_free && cx.log.is_idle() && cx.admission.dirty_bytes >= QUIET_FLUSH_BYTES;
         if is_worth_it { self.flush.next_look.min(quiet_at) } else { self.flush.next_look }
     }
 
     /// Starts a flush when one is due and none is running. Repeats one that failed.
     pub(crate) fn maintain_flush(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         if self.flush.running.is_some() {
-            if self.flush.retry_at.is_some_and(|at| at <= cx.mono) {
+            if self.flush.retry_at.is_some_and(|at| at <= cx.clocks.mono) {
                 self.write_frozen(cx);
             }
             return;
         }
-        let is_pressed = cx.room.is_wanted() || cx.is_short_of_memory();
-        let is_quiet = cx.is_quiet();
-        let is_due = cx.flush_wanted || is_pressed || is_quiet || self.flush.next_look <= cx.mono;
-        if !is_due && !cx.is_draining() {
+        let is_pressed = cx.admission.room.is_wanted() || is_short_of_memory(cx);
+        let is_quiet = is_quiet(cx);
+        let is_due = cx.flush_wanted || is_pressed || is_quiet || self.flush.next_look <= cx.clocks.mono;
+        if !is_due && !cx.lifecycle.is_draining() {
             return;
         }
         let is_pressed = is_pressed || is_quiet;
-        if cx.mono < self.flush.pause_end && !is_pressed && may_pause(vnodes, cx) {
+        if cx.clocks.mono < self.flush.pause_end && !is_pressed && may_pause(vnodes, cx) {
             self.flush.next_look = self.flush.pause_end;
             return;
         }
         cx.flush_wanted = false;
-        self.flush.next_look = cx.mono.plus_millis(look_ms(cx.config.limits.flush_interval_ms));
+        self.flush.next_look = cx.clocks.mono.plus_millis(look_ms(cx.config.limits.flush_interval_ms));
         self.begin_flush(vnodes, cx, is_pressed);
         if is_quiet {
             forget_conversations(vnodes, cx);
@@ -205,8 +207,13 @@ impl Storage {
             return;
         }
         let frozen: Vec<FlushVnode> = due.into_iter().filter_map(|vnode| freeze(vnodes, cx, vnode)).collect();
-        self.flush.running =
-            Some(RunningFlush { vnodes: frozen, position, log_bytes, began: cx.mono, is_publishing: false });
+        self.flush.running = Some(RunningFlush {
+            vnodes: frozen,
+            position,
+            log_bytes,
+            began: cx.clocks.mono,
+            is_publishing: false,
+        });
         if is_planted(Bug::CheckpointMovedEarly) {
             self.publish_flush(cx, Vec::new());
         }
@@ -241,18 +248,18 @@ impl Storage {
         // The next look would come too late for these rows.
         let is_old = hosted
             .oldest
-            .is_some_and(|at| cx.mono.millis_since(at) >= interval.saturating_sub(look_ms(interval)));
+            .is_some_and(|at| cx.clocks.mono.millis_since(at) >= interval.saturating_sub(look_ms(interval)));
         let is_large = hosted.active.bytes() >= limits.flush_bytes / 2;
         let holds_tail = cx.log.bytes - hosted.checkpoint.log_bytes > limits.log_tail_bytes_max / 2;
         let is_free = !self.expiring.holds(hosted.id);
-        is_free && (is_old || is_large || holds_tail || is_pressed || cx.is_draining())
+        is_free && (is_old || is_large || holds_tail || is_pressed || cx.lifecycle.is_draining())
     }
 
     /// Moves the checkpoints of vnodes that have nothing to flush to the end of the log, so that the log can be
     /// trimmed. This is done for checkpoints that are far behind, and for all at the end of a drain.
     fn advance_idle_checkpoints(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         let (start, bytes) = (cx.log.position, cx.log.bytes);
-        let is_last = cx.is_draining() && cx.log.is_idle() && self.publishing.is_idle();
+        let is_last = cx.lifecycle.is_draining() && cx.log.is_idle() && self.publishing.is_idle();
         let tail_max = cx.config.limits.log_tail_bytes_max;
         let is_idle = |vnode: &VnodeId| {
             let hosted = vnodes.get(*vnode);
@@ -296,7 +303,7 @@ impl Storage {
         match result {
             Ok(built) => self.publish_flush(cx, built),
             Err(StoreError::Poisoned(what)) => cx.stop(StopReason::Poisoned(what)),
-            Err(_) => self.flush.retry_at = Some(cx.mono.plus_millis(RETRY_MS)),
+            Err(_) => self.flush.retry_at = Some(cx.clocks.mono.plus_millis(RETRY_MS)),
         }
     }
 
@@ -334,7 +341,7 @@ impl Storage {
         let still = self.flush.running.iter().flat_map(|running| &running.vnodes).any(is_frozen);
         if let Some(running) = self.flush.running.take_if(|_| !still) {
             self.flush.pause_end =
-                cx.config.limits.pacing.pause_end(running.began, cx.mono, backlog(vnodes, cx));
+                cx.config.limits.pacing.pause_end(running.began, cx.clocks.mono, backlog(vnodes, cx));
             let tables = running.vnodes.into_iter().map(|one| one.mem).collect();
             // On another thread, because dropping large tables takes a while.
             cx.call(Work::Discard(tables), CallPurpose::Discard);
@@ -342,22 +349,20 @@ impl Storage {
     }
 }
 
-impl Context {
-    /// Returns `true` if the memory tables take two thirds of their limit. An earlier flush would write smaller runs. The last
-    /// third takes the rows that are committed during the flush.
-    ///
-    /// Forwards count towards the same limit. If it is reached with them, smaller tables are flushed, so that messages wait
-    /// only for that flush.
-    fn is_short_of_memory(&self) -> bool {
-        let max = self.config.limits.dirty_bytes_max;
-        self.dirty_bytes > max / 3 * 2
-            || (self.dirty_bytes > max / SMALL_FLUSH_DIVISOR && self.held_bytes() >= max)
-    }
+/// Returns `true` if the memory tables take two thirds of their limit. An earlier flush would write smaller runs. The last
+/// third takes the rows that are committed during the flush.
+///
+/// Forwards count towards the same limit. If it is reached with them, smaller tables are flushed, so that messages wait
+/// only for that flush.
+fn is_short_of_memory(cx: &Context) -> bool {
+    let max = cx.config.limits.dirty_bytes_max;
+    cx.admission.dirty_bytes > max / 3 * 2
+        || (cx.admission.dirty_bytes > max / SMALL_FLUSH_DIVISOR && held_bytes(cx) >= max)
+}
 
-    /// Returns `true` if the worker is idle and memory holds enough rows to be worth a flush.
-    fn is_quiet(&self) -> bool {
-        self.log.is_idle()
-            && self.mono.millis_since(self.log.last_commit) >= QUIET_MS
-            && self.dirty_bytes >= QUIET_FLUSH_BYTES
-    }
+/// Returns `true` if the worker is idle and memory holds enough rows to be worth a flush.
+fn is_quiet(cx: &Context) -> bool {
+    cx.log.is_idle()
+        && cx.clocks.mono.millis_since(cx.log.last_commit) >= QUIET_MS
+        && cx.admission.dirty_bytes >= QUIET_FLUSH_BYTES
 }

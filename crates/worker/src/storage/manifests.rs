@@ -11,11 +11,13 @@ use iris_types::{Monotonic, Offset, Position, RunName, Timestamp, UserId, VnodeI
 
 use crate::calls::call::{CallId, Work};
 use crate::calls::directory::{self, Entry, Owner};
-use crate::context::{CallPurpose, Context};
+use crate::context::Context;
+use crate::delivery::streams::forget_streams;
 use crate::loading::reads::issue_loads;
 use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
+use crate::pending_calls::CallPurpose;
 use crate::storage::Storage;
 
 /// Milliseconds until the directory is read to find out if a compare-and-set with an unknown result was carried out.
@@ -161,7 +163,7 @@ impl Storage {
     /// Starts a compare-and-set with the queued changes of directory entries, unless one is under way. If the result of
     /// the last one is unknown, reads the directory after `RETRY_MS` to find it out.
     pub(crate) fn publish(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
-        if self.publishing.retry_at.is_some_and(|at| at <= cx.mono) {
+        if self.publishing.retry_at.is_some_and(|at| at <= cx.clocks.mono) {
             self.publishing.retry_at = None;
             return cx.call(Work::ReadDirectory, CallPurpose::PublishInDoubt);
         }
@@ -217,7 +219,7 @@ impl Storage {
             Err(StoreError::Poisoned(what)) => cx.stop(StopReason::Poisoned(what)),
             Err(_) => {
                 self.publishing.is_in_doubt = true;
-                self.publishing.retry_at = Some(cx.mono.plus_millis(RETRY_MS));
+                self.publishing.retry_at = Some(cx.clocks.mono.plus_millis(RETRY_MS));
             }
         }
     }
@@ -235,7 +237,7 @@ impl Storage {
             Ok(values) => values.into_iter().collect(),
             Err(StoreError::Poisoned(what)) => return cx.stop(StopReason::Poisoned(what)),
             Err(_) => {
-                self.publishing.retry_at = Some(cx.mono.plus_millis(RETRY_MS));
+                self.publishing.retry_at = Some(cx.clocks.mono.plus_millis(RETRY_MS));
                 return;
             }
         };
@@ -265,7 +267,7 @@ impl Storage {
         self.publishing.is_in_doubt = false;
         // Reads that are queued until the end of the turn refer to the old runs, so their calls are issued first.
         issue_loads(vnodes, cx);
-        let next_call = cx.next_call();
+        let next_call = cx.calls.next_id();
         for proposal in std::mem::take(&mut self.publishing.proposals) {
             let Proposal { vnode, entry, checkpoint, changes, garbage, .. } = proposal;
             if changes.iter().any(|change| change.merged.is_some()) {
@@ -286,7 +288,7 @@ impl Storage {
             if changes.iter().any(|change| change.unfreezes) {
                 let frozen = hosted.frozen.take();
                 let bytes = frozen.map_or(0, |frozen| frozen.bytes());
-                cx.dirty_bytes = cx.dirty_bytes.saturating_sub(bytes);
+                cx.admission.dirty_bytes = cx.admission.dirty_bytes.saturating_sub(bytes);
             }
             vnodes.set_checkpoint(vnode, checkpoint);
             vnodes.count_indexes(vnode);
@@ -333,8 +335,8 @@ impl Storage {
     /// Removes a vnode from this worker, after its directory entry was marked as released.
     fn remove(&mut self, vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
         let Some(released) = vnodes.remove(vnode) else { return cx.defect(NOT_HERE) };
-        cx.dirty_bytes = cx.dirty_bytes.saturating_sub(released.active.bytes());
-        cx.forget_streams(&released);
+        cx.admission.dirty_bytes = cx.admission.dirty_bytes.saturating_sub(released.active.bytes());
+        forget_streams(cx, &released);
         self.merging.forget(vnode);
         self.expiring.forget(vnode);
     }
@@ -353,19 +355,19 @@ impl Storage {
 
     /// Deletes runs that no manifest names and that no running call can read.
     pub(crate) fn drop_garbage(&mut self, cx: &mut Context) {
-        let is_early = self.publishing.drop_at.is_some_and(|at| at > cx.mono);
+        let is_early = self.publishing.drop_at.is_some_and(|at| at > cx.clocks.mono);
         if self.publishing.garbage.is_empty() || is_early {
             return;
         }
         self.publishing.drop_at = None;
-        let oldest = cx.readers.first().copied();
+        let oldest = cx.calls.oldest_reader();
         let is_held = |first_free: CallId| oldest.is_some_and(|oldest| oldest < first_free);
         let (held, free): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.publishing.garbage).into_iter().partition(|(call, _)| is_held(*call));
         self.publishing.garbage = held;
         let names: Vec<RunName> = free.into_iter().flat_map(|(_, names)| names).collect();
         if !names.is_empty() {
-            cx.drop_runs(names);
+            drop_runs(cx, names);
         }
     }
 
@@ -381,17 +383,15 @@ impl Storage {
             Ok(()) => {}
             Err(StoreError::Poisoned(what)) => cx.stop(StopReason::Poisoned(what)),
             Err(_) => {
-                self.publishing.garbage.push((cx.next_call(), names));
-                self.publishing.drop_at = Some(cx.mono.plus_millis(DROP_RETRY_MS));
+                self.publishing.garbage.push((cx.calls.next_id(), names));
+                self.publishing.drop_at = Some(cx.clocks.mono.plus_millis(DROP_RETRY_MS));
             }
         }
     }
 }
 
-impl Context {
-    pub(crate) fn drop_runs(&mut self, names: Vec<RunName>) {
-        self.call(Work::DropRuns(names.clone()), CallPurpose::DropRuns(names));
-    }
+pub(crate) fn drop_runs(cx: &mut Context, names: Vec<RunName>) {
+    cx.call(Work::DropRuns(names.clone()), CallPurpose::DropRuns(names));
 }
 
 #[cfg(test)]

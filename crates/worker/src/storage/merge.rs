@@ -14,10 +14,11 @@ use iris_types::limits::{
 use iris_types::{Monotonic, VnodeId};
 
 use crate::calls::call::{Merge, Merged, Work};
-use crate::context::{CallPurpose, Context};
+use crate::context::Context;
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::pacing::{Backlog, Progress};
+use crate::pending_calls::CallPurpose;
 use crate::storage::Storage;
 use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 
@@ -116,13 +117,13 @@ impl Storage {
 
     pub(crate) fn maintain_runs(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         self.drop_garbage(cx);
-        self.expiring.look(cx.now, cx.mono);
+        self.expiring.look(cx.clocks.now, cx.clocks.mono);
         cx.statistics.log_tail_bytes = log_tail_bytes(vnodes, cx);
         cx.statistics.vnodes_walked = vnodes.walked();
-        if self.merging.next_look <= cx.mono {
-            self.merging.next_look = cx.mono.plus_millis(LOOK_MS);
+        if self.merging.next_look <= cx.clocks.mono {
+            self.merging.next_look = cx.clocks.mono.plus_millis(LOOK_MS);
         }
-        if self.merging.retry_at.is_some_and(|at| at > cx.mono) || cx.is_draining() {
+        if self.merging.retry_at.is_some_and(|at| at > cx.clocks.mono) || cx.lifecycle.is_draining() {
             return;
         }
         self.merging.retry_at = None;
@@ -134,7 +135,7 @@ impl Storage {
     /// creating and syncing a file costs more than most merges.
     fn start_merge(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         // A merge takes space before it frees any, so none starts while the disk is almost full.
-        if !self.merging.running.is_empty() || cx.read_only || cx.is_full {
+        if !self.merging.running.is_empty() || cx.admission.read_only || cx.admission.is_disk_full {
             return;
         }
         if progress(cx).is_before(self.merging.pause_end) {
@@ -174,7 +175,8 @@ impl Storage {
             self.merging.began = progress(cx);
             if self.merging.backlog.size >= MERGE_RUNS_MAX as u64 {
                 let bytes: u64 = merges.iter().map(|merge| merge.plan.bytes).sum();
-                cx.row_allowance = usize::try_from(bytes.max(MERGE_BATCH_BYTES) / MERGED_PER_NEW_BYTE).ok();
+                cx.admission.row_allowance =
+                    usize::try_from(bytes.max(MERGE_BATCH_BYTES) / MERGED_PER_NEW_BYTE).ok();
             }
             cx.call(Work::Merge { merges, is_overdue }, CallPurpose::Merge);
         }
@@ -182,7 +184,7 @@ impl Storage {
 
     pub(crate) fn merged(&mut self, cx: &mut Context, result: Result<Vec<Merged>, StoreError>) {
         let running = std::mem::take(&mut self.merging.running);
-        cx.row_allowance = None;
+        cx.admission.row_allowance = None;
         let (bytes, began) = (running.iter().map(|(_, plan)| plan.bytes).sum(), self.merging.began);
         self.merging.pause_end =
             cx.config.limits.pacing.merge_pause_end(bytes, began, progress(cx), self.merging.backlog);
@@ -235,12 +237,12 @@ impl Storage {
 
     fn maintain_later(&mut self, cx: &Context, vnodes: &[VnodeId]) {
         self.merging.candidates.extend(vnodes);
-        self.merging.retry_at = Some(cx.mono.plus_millis(RETRY_MS));
+        self.merging.retry_at = Some(cx.clocks.mono.plus_millis(RETRY_MS));
     }
 }
 
 const fn progress(cx: &Context) -> Progress {
-    Progress { time: cx.mono, log_bytes: cx.log.bytes }
+    Progress { time: cx.clocks.mono, log_bytes: cx.log.bytes }
 }
 
 /// Returns the backlog of merges, measured by the most sequences of runs that have piled up for one of `plans`.

@@ -13,28 +13,32 @@ use crate::calls::call::Work;
 use crate::calls::members::{Heartbeat, HeartbeatResult, MemberRecord, MemberState, ServedVnodes};
 use crate::cluster::membership::{Contact, Membership, Round, Stage};
 use crate::config::WorkerIndex;
-use crate::context::{CallPurpose, Context, Phase};
+use crate::context::Context;
+use crate::lifecycle::Phase;
 use crate::memory::vnodes::Vnodes;
 use crate::output::{Output, StopReason};
 use crate::peer_messages::WorkerMessage;
+use crate::pending_calls::CallPurpose;
 
 impl Membership {
     /// Begins the next heartbeat if it is due. Also reports `Ready` once the new log has committed its first chunk, and
     /// stops serving if this member has missed too many of its own heartbeats.
     pub(crate) fn keep_alive(&mut self, cx: &mut Context) {
         if self.stage == Stage::Proving && cx.log.is_idle() {
-            (self.stage, cx.phase, self.is_outdated) = (Stage::Serving, Phase::Serving, true);
+            self.stage = Stage::Serving;
+            cx.lifecycle.phase = Phase::Serving;
+            self.is_outdated = true;
             cx.push_output(Output::Ready);
         }
         self.judge_contact(cx);
-        if !matches!(self.round, Round::Planned(at) if at <= cx.mono) {
+        if !matches!(self.round, Round::Planned(at) if at <= cx.clocks.mono) {
             return;
         }
         if self.is_log_stuck(cx) {
-            self.round = Round::Planned(cx.mono.plus_millis(self.millis(1)));
+            self.round = Round::Planned(cx.clocks.mono.plus_millis(self.millis(1)));
             return;
         }
-        self.round = Round::Running { began: cx.mono, state: self.state, is_repeated: false };
+        self.round = Round::Running { began: cx.clocks.mono, state: self.state, is_repeated: false };
         let heartbeat =
             Heartbeat { index: cx.config.index, record: self.announce(cx), is_first: !self.has_joined };
         cx.call(Work::Heartbeat(Box::new(heartbeat)), CallPurpose::Heartbeat);
@@ -44,7 +48,8 @@ impl Membership {
         let Round::Running { began, state, is_repeated } = self.round else {
             return cx.defect("the result of a heartbeat that is not under way");
         };
-        self.round = Round::Planned(if is_repeated { cx.mono } else { began.plus_millis(self.millis(1)) });
+        self.round =
+            Round::Planned(if is_repeated { cx.clocks.mono } else { began.plus_millis(self.millis(1)) });
         let mut registers = match result {
             Ok(HeartbeatResult::Written(registers)) => registers,
             Ok(HeartbeatResult::Conflict) => return, // The next heartbeat finds out who has written.
@@ -55,12 +60,12 @@ impl Membership {
             Err(error) => return cx.warn(format!("a heartbeat failed: {error}")),
         };
         // Others may have sealed the log meanwhile. The next commit finds that out.
-        let is_late = self.detector.missed_at(REFUSING_HEARTBEATS).is_some_and(|at| at < cx.mono);
+        let is_late = self.detector.missed_at(REFUSING_HEARTBEATS).is_some_and(|at| at < cx.clocks.mono);
         if self.stage == Stage::Serving && (is_late || self.detector.is_slow(1)) {
-            cx.log.force(cx.mono);
+            cx.log.force(cx.clocks.mono);
         }
         registers.records.remove(&cx.config.index);
-        self.detector.heartbeat(registers.records, began, cx.mono);
+        self.detector.heartbeat(registers.records, began, cx.clocks.mono);
         (self.plan, self.has_joined, self.is_outdated) = (registers.plan, true, true);
         if self.stage == Stage::Announcing {
             self.stage = Stage::Creating;
@@ -68,7 +73,7 @@ impl Membership {
         }
         if state == MemberState::Left {
             self.round = Round::Ended;
-            cx.drain();
+            cx.lifecycle.drain();
         }
     }
 
@@ -76,8 +81,9 @@ impl Membership {
         match result {
             // The id is random, so the log exists only if an earlier attempt has created it.
             Ok(()) | Err(StoreError::LogExists(_)) => {
-                (self.stage, cx.has_log) = (Stage::Proving, true);
-                cx.log.force(cx.mono);
+                self.stage = Stage::Proving;
+                cx.lifecycle.has_log = true;
+                cx.log.force(cx.clocks.mono);
             }
             Err(StoreError::Poisoned(what)) => cx.stop(StopReason::Poisoned(what)),
             Err(error) => {
@@ -93,7 +99,7 @@ impl Membership {
         if self.detector.announced(member, record) {
             self.is_outdated = true;
         } else {
-            self.hurry(cx.mono);
+            self.hurry(cx.clocks.mono);
         }
     }
 
@@ -162,18 +168,19 @@ impl Membership {
     fn is_log_stuck(&mut self, cx: &Context) -> bool {
         let chunk = cx.log.in_flight.as_ref().map(|chunk| chunk.number);
         let known = self.in_flight.filter(|(known, _)| Some(*known) == chunk);
-        self.in_flight = known.or(chunk.map(|chunk| (chunk, cx.mono)));
+        self.in_flight = known.or(chunk.map(|chunk| (chunk, cx.clocks.mono)));
         let allowed_ms = self.detector.allowed_ms(SUSPECT_HEARTBEATS);
-        known.is_some_and(|(_, since)| cx.mono.millis_since(since) >= allowed_ms)
+        known.is_some_and(|(_, since)| cx.clocks.mono.millis_since(since) >= allowed_ms)
     }
 
     fn judge_contact(&mut self, cx: &mut Context) {
-        let has_missed = |heartbeats| self.detector.missed_at(heartbeats).is_some_and(|at| at <= cx.mono);
+        let has_missed =
+            |heartbeats| self.detector.missed_at(heartbeats).is_some_and(|at| at <= cx.clocks.mono);
         let contact = match self.contact {
             _ if has_missed(CUT_OFF_HEARTBEATS) => Contact::CutOff,
             // The worker restarts only after a commit, because an engine that has lost commits repairs that in an append.
-            Contact::CutOff if cx.has_log => {
-                cx.log.force(cx.mono);
+            Contact::CutOff if cx.lifecycle.has_log => {
+                cx.log.force(cx.clocks.mono);
                 Contact::Returning(cx.log.open_chunk(&cx.config.limits))
             }
             Contact::CutOff => Contact::Good,

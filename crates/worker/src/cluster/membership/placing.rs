@@ -18,11 +18,13 @@ use crate::cluster::membership::targets::{Candidate, Targets};
 use crate::cluster::membership::{Contact, Membership, Stage};
 use crate::cluster::vnode_moves::Moves;
 use crate::config::WorkerIndex;
-use crate::context::{CallPurpose, Context};
+use crate::context::Context;
 use crate::delivery::streams::resend_to_new_owners;
 use crate::memory::vnodes::Vnodes;
 use crate::output::{Output, StopReason};
 use crate::owners::Owners;
+use crate::pending_calls::CallPurpose;
+use crate::relays::send::relay_to_new_owners;
 
 impl Membership {
     /// Updates the owners and targets of all vnodes if the members have changed, and repeats unanswered messages to new
@@ -47,12 +49,12 @@ impl Membership {
         let has_nothing = self.served.is_empty() && !moves.is_claiming();
         if self.state == MemberState::Leaving && self.stage == Stage::Serving && has_nothing {
             self.state = MemberState::Left;
-            self.hurry(cx.mono);
+            self.hurry(cx.clocks.mono);
         }
     }
 
     pub(crate) fn logs_collected(&mut self, cx: &mut Context, result: Result<(), StoreError>) {
-        self.collect_at = Some(cx.mono.plus_millis(self.millis(COLLECT_HEARTBEATS)));
+        self.collect_at = Some(cx.clocks.mono.plus_millis(self.millis(COLLECT_HEARTBEATS)));
         match result {
             Ok(()) => {}
             Err(StoreError::Poisoned(what)) => cx.stop(StopReason::Poisoned(what)),
@@ -83,17 +85,17 @@ impl Membership {
         }
         // Another member has claimed a vnode of this one, so the log is sealed. The next commit finds that out.
         if self.served.iter().any(|(vnode, _)| owners.of(*vnode) != Some(cx.config.index)) {
-            cx.log.force(cx.mono);
+            cx.log.force(cx.clocks.mono);
         }
         let unowned = cx.config.vnodes.all().filter(|vnode| owners.of(*vnode).is_none());
-        let since = |vnode| (vnode, self.unowned.get(&vnode).copied().unwrap_or(cx.mono));
+        let since = |vnode| (vnode, self.unowned.get(&vnode).copied().unwrap_or(cx.clocks.mono));
         self.unowned = unowned.map(since).collect();
         let moved = owners.newer_than(&cx.owners);
         cx.owners = owners;
         if !moved.is_empty() {
             resend_to_new_owners(vnodes, cx, &moved);
             ask_new_owners(cx, &moved);
-            cx.relay_to_new_owners(&moved);
+            relay_to_new_owners(cx, &moved);
         }
     }
 
@@ -106,7 +108,8 @@ impl Membership {
         let candidates = takers.map(|(index, one)| Candidate::new(*index, &one.name, one.weight)).collect();
         self.targets = Targets { candidates, pins: self.plan.pins.clone() };
         if alive != self.alive {
-            (self.alive, self.stable_since) = (alive, cx.mono);
+            self.alive = alive;
+            self.stable_since = cx.clocks.mono;
         }
     }
 
@@ -116,7 +119,7 @@ impl Membership {
         let is_due = |vnode: VnodeId, since| {
             let rank = self.targets.rank(cx.config.index, vnode);
             let step_ms = self.detector.allowed_ms(RANK_HEARTBEATS);
-            rank.is_some_and(|rank| cx.mono.millis_since(since) >= rank * step_ms)
+            rank.is_some_and(|rank| cx.clocks.mono.millis_since(since) >= rank * step_ms)
         };
         let due = self.unowned.iter().filter(|(vnode, since)| is_due(**vnode, **since));
         moves.claim(cx, due.map(|(vnode, _)| *vnode).collect());
@@ -127,12 +130,13 @@ impl Membership {
     /// pinned the vnode to its target.
     fn release_vnodes(&mut self, cx: &mut Context, moves: &mut Moves) {
         let own = cx.config.index;
-        let is_stable = cx.mono.millis_since(self.stable_since) >= self.millis(STABLE_HEARTBEATS)
+        let is_stable = cx.clocks.mono.millis_since(self.stable_since) >= self.millis(STABLE_HEARTBEATS)
             && !self.detector.is_slow(SLOW_MOVE_HEARTBEATS);
-        let (is_drained, until) =
-            (self.plan.drained.contains(&own), cx.mono.plus_millis(self.millis(OFFER_HEARTBEATS)));
-        self.offers
-            .retain(|vnode, (target, until)| *until > cx.mono && cx.owners.of(*vnode) != Some(*target));
+        let is_drained = self.plan.drained.contains(&own);
+        let until = cx.clocks.mono.plus_millis(self.millis(OFFER_HEARTBEATS));
+        self.offers.retain(|vnode, (target, until)| {
+            *until > cx.clocks.mono && cx.owners.of(*vnode) != Some(*target)
+        });
         for (vnode, _) in self.served.iter() {
             if moves.releasing() >= RELEASES_MAX {
                 return;
@@ -154,7 +158,7 @@ impl Membership {
     /// with the lowest index does this.
     fn collect_logs(&mut self, cx: &mut Context) {
         let is_first = self.alive.keys().next() == Some(&cx.config.index);
-        if is_first && self.collect_at.take_if(|at| *at <= cx.mono).is_some() {
+        if is_first && self.collect_at.take_if(|at| *at <= cx.clocks.mono).is_some() {
             cx.call(Work::CollectLogs { vnodes: cx.config.vnodes.get() }, CallPurpose::CollectLogs);
         }
     }

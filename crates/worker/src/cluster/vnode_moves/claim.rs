@@ -18,12 +18,14 @@ use crate::calls::call::{LogTail, Outcome, PendingRows, Recover, Recovered, Vnod
 use crate::calls::directory::{self, Entry, Owner};
 use crate::calls::ownership::Fenced;
 use crate::cluster::vnode_moves::Moves;
-use crate::context::{CallPurpose, Context};
+use crate::context::Context;
 use crate::delivery::pending;
 use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
+use crate::pending_calls::CallPurpose;
 use crate::storage::Storage;
+use crate::storage::manifests::drop_runs;
 
 /// State of this worker's attempt to become the owner of some vnodes.
 #[derive(Debug)]
@@ -96,7 +98,7 @@ impl Claim {
 
     fn prove(&mut self, cx: &mut Context) {
         self.step = Step::Proving(cx.log.open_chunk(&cx.config.limits));
-        cx.log.force(cx.mono);
+        cx.log.force(cx.clocks.mono);
     }
 
     /// Returns the logs of the last owners of the vnodes, except where the owner has released its vnode.
@@ -157,7 +159,7 @@ impl Moves {
     /// Begins to claim the `wanted` vnodes. Vnodes whose last claim failed recently are skipped, and so are those that
     /// turn out to have a live owner.
     pub(crate) fn claim(&mut self, cx: &mut Context, mut wanted: Vec<VnodeId>) {
-        self.paused.retain(|_, until| *until > cx.mono);
+        self.paused.retain(|_, until| *until > cx.clocks.mono);
         wanted.retain(|vnode| !self.paused.contains_key(vnode));
         if wanted.is_empty() {
             return;
@@ -176,7 +178,7 @@ impl Moves {
     /// Writes the new directory entries once the commit of [`Step::Proving`] is done.
     pub(super) fn continue_claim(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         let Some(claim) = self.claim.as_mut() else { return }; // No claim is under way.
-        if claim.retry_at.take_if(|at| *at <= cx.mono).is_some() {
+        if claim.retry_at.take_if(|at| *at <= cx.clocks.mono).is_some() {
             claim.call(cx);
         } else if matches!(claim.step, Step::Proving(chunk) if chunk <= cx.log.committed) {
             let checkpoint = (cx.log.position, cx.log.bytes);
@@ -233,7 +235,7 @@ impl Moves {
             }
             (Step::Claiming | Step::Verifying, _) if let Some(error) = &error => {
                 cx.warn(format!("the result of a claim of vnodes is unknown: {error}"));
-                claim.retry_at = Some(cx.mono.plus_millis(DIRECTORY_RETRY_MS));
+                claim.retry_at = Some(cx.clocks.mono.plus_millis(DIRECTORY_RETRY_MS));
                 Ok(true)
             }
             (Step::Loading, Outcome::EachPending(found)) => {
@@ -282,7 +284,7 @@ impl Moves {
 
     /// Keeps this worker from claiming the vnode again for `CLAIM_PAUSE_MS`, after a claim of it has failed.
     fn pause(&mut self, cx: &Context, vnode: VnodeId) {
-        self.paused.insert(vnode, cx.mono.plus_millis(CLAIM_PAUSE_MS));
+        self.paused.insert(vnode, cx.clocks.mono.plus_millis(CLAIM_PAUSE_MS));
     }
 
     /// Resolves a conflict of the claim's compare-and-set. Keeps the vnodes whose directory entries name this worker
@@ -311,7 +313,7 @@ impl Moves {
             };
             let checkpoint = Checkpoint { position, log_bytes, stream_ends: entry.stream_ends };
             let opened = Vnode::new(vnode, entry.epoch, version, checkpoint, RunSet::open(entry.manifest));
-            vnodes.insert(Vnode { dedup_horizon: entry.dedup_horizon, claimed_at: cx.mono, ..opened });
+            vnodes.insert(Vnode { dedup_horizon: entry.dedup_horizon, claimed_at: cx.clocks.mono, ..opened });
             let restored = rows
                 .map_err(|error| error.to_string())
                 .and_then(|rows| pending::restore(vnodes, cx, vnode, rows));
@@ -328,7 +330,7 @@ impl Moves {
             cx.statistics.claims += 1;
         }
         if !claim.garbage.is_empty() {
-            cx.drop_runs(claim.garbage);
+            drop_runs(cx, claim.garbage);
         }
     }
 

@@ -10,8 +10,9 @@ use iris_vnode::ChunkNumber;
 
 use crate::cluster::vnode_moves::Moves;
 use crate::commands::queue::take_front;
-use crate::context::{CallPurpose, Context};
+use crate::context::Context;
 use crate::delivery::arrivals::drop_queued_forwards;
+use crate::delivery::unreadable::forget_parked;
 use crate::loading::state::LoadPurpose;
 use crate::memory::eviction::{evict_conversation, evict_user};
 use crate::memory::refs::{ConversationRef, UserRef};
@@ -73,8 +74,8 @@ impl Moves {
             // A vnode cannot be flushed while the disk is full.
             if matches!(release, Release::Preparing)
                 && storage.pause_merges(*vnode)
-                && !cx.read_only
-                && !cx.is_full
+                && !cx.admission.read_only
+                && !cx.admission.is_disk_full
             {
                 *release = stop_serving(vnodes, cx, *vnode);
             }
@@ -90,8 +91,8 @@ impl Moves {
             }
             if let Release::Flushing { last } = release {
                 let is_committed = cx.log.committed >= *last || cx.log.is_idle();
-                if is_committed && !cx.reads_rows_of(*vnode) && storage.release(vnodes, cx, *vnode) {
-                    cx.guarantees.forget(*vnode);
+                if is_committed && !reads_rows_of(cx, *vnode) && storage.release(vnodes, cx, *vnode) {
+                    cx.log.guarantees.forget(*vnode);
                     *release = Release::Publishing;
                 }
             }
@@ -106,10 +107,10 @@ fn stop_serving(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Releas
         vnodes.get(vnode).iter().flat_map(|hosted| hosted.incoming.keys()).copied().collect();
     vnodes.begin_leaving(vnode);
     sources.into_iter().for_each(|source| drop_queued_forwards(vnodes, cx, source, vnode));
-    cx.forget_parked(vnode);
+    forget_parked(cx, vnode);
     cx.relays.forget(vnode);
-    cx.cell_streams.forget_decisions(vnode);
-    cx.home_moves.forget(vnode, cx.config.vnodes);
+    cx.regions.streams.forget_decisions(vnode);
+    cx.regions.home_moves.forget(vnode, cx.config.vnodes);
     cx.presence_queries.forget(vnode, cx.config.vnodes);
     let (users, conversations) = vnodes.loaded_of(vnode);
     for slot in &conversations {
@@ -120,25 +121,19 @@ fn stop_serving(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Releas
     Release::Emptying { users, conversations }
 }
 
-impl Context {
-    /// Returns `true` if a read of a page or a message from the vnode's runs is planned or under way, or if a page for
-    /// one of its users waits for referenced messages. The release has to wait then, because the next owner may delete
-    /// these runs.
-    fn reads_rows_of(&self, vnode: VnodeId) -> bool {
-        if self.referring_pages.concern(vnode, self.config.vnodes) {
-            return true;
-        }
-        let under_way = self.calls.values().filter_map(|call| match call {
-            CallPurpose::Load(purposes) => Some(purposes),
-            _ => None,
-        });
-        let mut purposes = under_way.flatten().chain(self.loading.planned());
-        purposes.any(|purpose| match purpose {
-            LoadPurpose::Page(page) => page.rows.vnode == vnode,
-            LoadPurpose::Message { vnode: home, .. }
-            | LoadPurpose::Directory { vnode: home, .. }
-            | LoadPurpose::Move { vnode: home, .. } => *home == vnode,
-            _ => false,
-        })
+/// Returns `true` if a read of a page or a message from the vnode's runs is planned or under way, or if a page for
+/// one of its users waits for referenced messages. The release has to wait then, because the next owner may delete
+/// these runs.
+fn reads_rows_of(cx: &Context, vnode: VnodeId) -> bool {
+    if cx.referring_pages.concern(vnode, cx.config.vnodes) {
+        return true;
     }
+    let mut purposes = cx.calls.loads().chain(cx.loading.planned());
+    purposes.any(|purpose| match purpose {
+        LoadPurpose::Page(page) => page.rows.vnode == vnode,
+        LoadPurpose::Message { vnode: home, .. }
+        | LoadPurpose::Directory { vnode: home, .. }
+        | LoadPurpose::Move { vnode: home, .. } => *home == vnode,
+        _ => false,
+    })
 }

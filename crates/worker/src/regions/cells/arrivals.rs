@@ -7,10 +7,11 @@ use iris_vnode::events::CellEvent;
 use iris_vnode::rows::MessageRow;
 use iris_vnode::{Author, ChunkNumber, EntryBody, Forward, Side, StoredMessage};
 
+use crate::admission::overload::overload_refusal;
 use crate::context::Context;
 use crate::delivery::forwards::{MissingState, missing_conversation};
 use crate::delivery::group::by_home;
-use crate::delivery::inbox::{deliver, deliver_to_vnode};
+use crate::delivery::inbox::{deliver, deliver_to_vnode, push_entry};
 use crate::delivery::streams::{is_stream_full, queue_forward};
 use crate::log::commit::commit;
 use crate::memory::conversations::{Address, Participants};
@@ -28,7 +29,7 @@ pub(crate) fn missing_for_twin(
     vnode: VnodeId,
 ) -> MissingState {
     let is_full = |user: &UserId| is_stream_full(vnodes, cx, vnode, cx.config.vnodes.of_user(user));
-    let is_overloaded = matches!(forward, Forward::Send { .. }) && cx.overload_refusal().is_some();
+    let is_overloaded = matches!(forward, Forward::Send { .. }) && overload_refusal(cx).is_some();
     if is_overloaded || forward.users_to_load().any(is_full) {
         return MissingState::Room;
     }
@@ -58,7 +59,7 @@ pub(crate) fn spread(
         Forward::Entry { to, version, mut item } => {
             match &mut item {
                 InboxItem::Message(message) => mirror(vnodes, cx, vnode, message, &to, 2),
-                InboxItem::Queued(result) => result.at = cx.now,
+                InboxItem::Queued(result) => result.at = cx.clocks.now,
                 _ => {}
             }
             delivered.extend(deliver(vnodes, cx, vnode, (&to, here(&to, version)), item, chunk));
@@ -90,7 +91,7 @@ pub(crate) fn spread(
             cx.defect("a forward for this vnode among those for others")
         }
     }
-    delivered.into_iter().for_each(|entry| cx.push_entry(entry, None, chunk));
+    delivered.into_iter().for_each(|entry| push_entry(cx, entry, None, chunk));
 }
 
 /// Stores a message whose body is too large for copies in `entries` inboxes, and replaces the body by a reference. So

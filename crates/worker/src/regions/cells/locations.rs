@@ -16,6 +16,8 @@ use iris_vnode::events::CellEvent;
 use iris_vnode::home::Home;
 use iris_vnode::{ChunkNumber, Forward, Members};
 
+use crate::admission::overload::has_room_to_wait;
+use crate::answers::{after_commit, prove_ownership};
 use crate::commands::{ConversationCommand, Location, QueuedCommand};
 use crate::context::Context;
 use crate::delivery::streams::queue_forward;
@@ -26,7 +28,9 @@ use crate::memory::conversations::{CachedConversation, Participants};
 use crate::memory::refs::{ConversationKey, ConversationRef};
 use crate::memory::vnodes::Vnodes;
 use crate::regions::cells::members::set_member_home;
+use crate::relays::send::{relay_in, relay_to_vnode};
 use crate::relays::state::Origin;
+use crate::routing::send_ephemeral_in;
 use crate::tasks::{Effect, Task};
 
 /// Result of looking for the homes that the first command of a conversation needs.
@@ -132,7 +136,10 @@ pub(crate) fn locate(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
         Question::Group => {
             let cells = cx.config.cells;
             for cell in cells.others() {
-                cx.relay_in(origin, Some(cell), vnode, |reply_to| Ephemeral::LocateGroup { reply_to, group });
+                relay_in(cx, origin, Some(cell), vnode, |reply_to| Ephemeral::LocateGroup {
+                    reply_to,
+                    group,
+                });
             }
             cells.others().count()
         }
@@ -146,7 +153,10 @@ pub(crate) fn locate(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
                 users.into_iter().skip(asked.into()).take(RECIPIENT_CHECKS_MAX).collect();
             for user in next.iter().copied() {
                 let vnode = cx.config.vnodes.of_user(user);
-                cx.relay(origin, vnode, |reply_to| Ephemeral::LocateUser { reply_to, user: user.clone() });
+                relay_to_vnode(cx, origin, vnode, |reply_to| Ephemeral::LocateUser {
+                    reply_to,
+                    user: user.clone(),
+                });
             }
             next.len()
         }
@@ -196,7 +206,7 @@ fn choose_home(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, cel
     let chunk = cx.log.open_chunk_number();
     let Some(state) = vnodes.conversations.get_mut(slot) else { return }; // A defect was reported.
     state.homes.iter_mut().for_each(|homes| homes.chosen_in = chunk);
-    cx.after_commit(chunk, Effect::ResumeCommands(state.key));
+    after_commit(cx, chunk, Effect::ResumeCommands(state.key));
     if let (vnode, Participants::Direct { names: [lower, higher], .. }) = (state.vnode, &state.participants) {
         let forward = Forward::ConversationHome { user: lower.clone(), target: higher.into(), cell };
         for twin in cx.config.cells.others() {
@@ -221,14 +231,14 @@ pub(crate) fn send_to_home(
             return;
         }
         let notice = Ephemeral::Chosen { user: user.clone(), target: target.clone() };
-        cx.send_ephemeral_in(state.remote_home, state.vnode, notice);
+        send_ephemeral_in(cx, state.remote_home, state.vnode, notice);
     }
-    cx.send_ephemeral_in(state.remote_home, state.vnode, message);
+    send_ephemeral_in(cx, state.remote_home, state.vnode, message);
 }
 
 /// Handles the notice that this cell is the home of the direct conversation which `user` names as `target`.
 pub(crate) fn chosen(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, target: &Target) {
-    let slot = cx.has_room_to_wait().then(|| conversation_of(vnodes, cx, user, target)).flatten();
+    let slot = has_room_to_wait(cx).then(|| conversation_of(vnodes, cx, user, target)).flatten();
     let is_new = |state: &CachedConversation| {
         vnodes.accepts(state.vnode)
             && state.conversation.is_some()
@@ -276,7 +286,7 @@ pub(crate) fn answer_about_group(
     reply_to: ReplyTo,
     group: ConversationId,
 ) {
-    let is_served = cx.has_room_to_wait() && vnodes.accepts(cx.config.vnodes.of_group(group));
+    let is_served = has_room_to_wait(cx) && vnodes.accepts(cx.config.vnodes.of_group(group));
     let slot = is_served.then(|| ensure_group(vnodes, cx, group)).flatten();
     // The other cell asks again.
     let Some(state) = slot.and_then(|slot| vnodes.conversations.get_mut(slot)) else { return };
@@ -291,8 +301,8 @@ pub(crate) fn answer_about_group(
     let answer =
         Ephemeral::Located { number: reply_to.number, home: cell.map(|cell| Home { cell, version: 0 }) };
     // The group may just have been created, here or by a worker that has taken this one's vnodes.
-    let chunk = cx.prove_ownership();
-    cx.after_commit(chunk, Effect::Reply(reply_to, Box::new(answer)));
+    let chunk = prove_ownership(cx);
+    after_commit(cx, chunk, Effect::Reply(reply_to, Box::new(answer)));
 }
 
 impl Vnodes {

@@ -5,26 +5,28 @@
 
 use iris_types::limits::{GROUP_ROSTER_MAX, HOME_PROBE_MS_MAX};
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{CellId, Target, UserId};
+use iris_types::{Target, UserId};
 use iris_vnode::events::CellEvent;
 use iris_vnode::forward::Probe;
 use iris_vnode::home::Home;
 use iris_vnode::{Forward, Members};
 
+use crate::admission::overload::{has_room_to_wait, overload_refusal};
 use crate::context::Context;
 use crate::delivery::streams::{is_stream_full, queue_forward};
 use crate::ephemeral::Ephemeral;
 use crate::loading::conversations::conversation_of;
 use crate::log::commit::commit;
-use crate::memory::conversations::{Address, Homes, Participants, SentProbe};
+use crate::memory::conversations::{Address, Homes, SentProbe};
 use crate::memory::refs::{ConversationKey, ConversationRef};
 use crate::memory::vnodes::Vnodes;
+use crate::regions::addresses::{address_of, update_addresses};
 use crate::regions::cells::locations::send_to_home;
 
 /// Handles the notice that `user` has left the home with `version`, at a vnode of the conversation `target`. If that is not
 /// loaded, the notice about its next message will do.
 pub(crate) fn member_left(vnodes: &mut Vnodes, cx: &mut Context, user: UserId, target: Target, version: u16) {
-    let slot = cx.has_room_to_wait().then(|| conversation_of(vnodes, cx, &user, &target)).flatten();
+    let slot = has_room_to_wait(cx).then(|| conversation_of(vnodes, cx, &user, &target)).flatten();
     let state =
         slot.and_then(|slot| vnodes.conversations.get(slot)).filter(|state| vnodes.accepts(state.vnode));
     let (Some(slot), Some(state)) = (slot, state) else { return }; // The worker is busy, or the vnode has left.
@@ -37,8 +39,8 @@ pub(crate) fn member_left(vnodes: &mut Vnodes, cx: &mut Context, user: UserId, t
     let is_member = conversation
         .group()
         .map_or(matches!(conversation.members, Members::Direct(_)), |group| group.roster.contains_key(&user));
-    let is_probing = homes.probes.get(&user).is_some_and(|probe| cx.mono < probe.until);
-    if is_member && !is_probing && cx.address_of(Some(homes), &user).version == version {
+    let is_probing = homes.probes.get(&user).is_some_and(|probe| cx.clocks.mono < probe.until);
+    if is_member && !is_probing && address_of(cx, Some(homes), &user).version == version {
         send_probe(vnodes, cx, slot, user, target);
     }
 }
@@ -85,12 +87,13 @@ fn send_probe(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, user
         return cx.defect("a probe without its conversation");
     };
     let (vnode, Address { vnode: destination, version }) =
-        (state.vnode, cx.address_of(state.homes.as_deref(), &user));
+        (state.vnode, address_of(cx, state.homes.as_deref(), &user));
     // Entries go on arriving the longer way.
-    if cx.overload_refusal().is_some() || is_stream_full(vnodes, cx, vnode, destination) {
+    if overload_refusal(cx).is_some() || is_stream_full(vnodes, cx, vnode, destination) {
         return;
     }
-    let (number, until) = (cx.relays.new_number(), cx.mono.plus_millis(HOME_PROBE_MS_MAX));
+    let number = cx.relays.new_number();
+    let until = cx.clocks.mono.plus_millis(HOME_PROBE_MS_MAX);
     if let Some(state) = vnodes.conversations.get_mut(slot)
         && let Some(homes) = &mut state.homes
     {
@@ -114,40 +117,17 @@ pub(super) fn set_member_home(
     let Some(state) = vnodes.conversations.get_mut(slot) else {
         return cx.defect("a member without a conversation");
     };
-    let is_later = home.version > cx.address_of(state.homes.as_deref(), user).version;
+    let is_later = home.version > address_of(cx, state.homes.as_deref(), user).version;
     let has_room =
         |homes: &&mut Box<Homes>| homes.members.len() < GROUP_ROSTER_MAX || homes.members.contains_key(user);
     // Entries go on taking the way that is known.
     let Some(homes) = state.homes.as_mut().filter(has_room).filter(|_| is_later) else { return };
     homes.members.insert(user.clone(), home);
     homes.last_change = cx.log.open_chunk(&cx.config.limits);
-    cx.update_addresses(&mut state.participants, Some(homes));
+    update_addresses(cx, &mut state.participants, Some(homes));
     let (vnode, event) =
         (state.vnode, CellEvent::MemberHome { conversation: state.id, user: user.clone(), home });
     commit(vnodes, cx, vnode, event.into(), None);
-}
-
-impl Context {
-    /// Returns the address to which a conversation with these `homes` sends the entries for `user`.
-    #[inline]
-    pub(crate) fn address_of(&self, homes: Option<&Homes>, user: &UserId) -> Address {
-        let cells = self.config.cells;
-        let (cell, version) = match homes.and_then(|homes| homes.members.get(user)) {
-            Some(home) => (cells.other(home.cell), home.version),
-            None => (cells.other_of_user(user), 0),
-        };
-        Address { vnode: cell.map_or_else(|| self.config.vnodes.of_user(user), CellId::twin), version }
-    }
-
-    /// Replaces the addresses that a conversation keeps for its messages, after its `homes` were loaded or have changed.
-    pub(crate) fn update_addresses(&self, participants: &mut Participants, homes: Option<&Homes>) {
-        match participants {
-            Participants::Direct { names, homes: addresses } => {
-                *addresses = names.each_ref().map(|user| self.address_of(homes, user))
-            }
-            Participants::Group { homes } => *homes = None,
-        }
-    }
 }
 
 impl Vnodes {
@@ -163,6 +143,6 @@ impl Vnodes {
         if let Some(probe) = homes.as_mut().and_then(|homes| homes.probes.get_mut(user)) {
             probe.behind = None;
         }
-        cx.address_of(homes.as_deref(), user)
+        address_of(cx, homes.as_deref(), user)
     }
 }

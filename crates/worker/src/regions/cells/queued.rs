@@ -4,7 +4,7 @@
 //! stream hands one message at a time to the conversation's queue. The decision, the result for the sender and the
 //! stream's new position are in one chunk.
 
-use iris_types::limits::{ID_AHEAD_MS_MAX, PASSED_ON_BYTES_MAX};
+use iris_types::limits::ID_AHEAD_MS_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, RequestId, SendMessage};
 use iris_types::{CellId, DeviceId, ErrorCode, InboxItem, QueuedOutcome, QueuedResult, UserId, VnodeId};
@@ -13,15 +13,17 @@ use iris_vnode::message_ids::IdKey;
 use iris_vnode::{ChunkNumber, Event, Forward};
 
 use crate::admission::send_quota::consume_quota;
+use crate::answers::{after_commit, answer_caller};
 use crate::commands::enqueue::conversation_command;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::delivery::arrivals::drop_queued_forwards;
-use crate::delivery::inbox::deliver;
+use crate::delivery::inbox::{deliver, push_entry};
 use crate::delivery::streams::{confirm_watermark, queue_forward, set_watermark};
 use crate::log::commit::commit;
 use crate::memory::refs::ConversationKey;
 use crate::memory::vnodes::Vnodes;
+use crate::regions::addresses::address_of;
 use crate::regions::cells::state::{RefusedMessage, TwinStream};
 use crate::tasks::{Effect, Task};
 
@@ -40,7 +42,7 @@ pub(super) fn queue_message(
         Forward::Send { user: caller.user.clone(), device: caller.device.clone(), send: Box::new(send) };
     queue_forward(vnodes, cx, vnode, home.twin(), forward, chunk);
     let after = if is_planted(Bug::QueuedBeforeCommit) { ChunkNumber::default() } else { chunk };
-    cx.answer(caller, Answer::Queued(id), after);
+    answer_caller(cx, caller, Answer::Queued(id), after);
 }
 
 /// Passes the queued message at the front of `stream` on to the `home` that this cell has chosen for its conversation.
@@ -65,8 +67,9 @@ pub(crate) fn begin_decision(
     (user, device): (UserId, DeviceId),
     send: SendMessage,
 ) {
-    cx.cell_streams.deciding.insert(stream);
-    let caller = Caller { session: stream.stand_in(), id: RequestId(0), user, device, arrived: cx.mono };
+    cx.regions.streams.deciding.insert(stream);
+    let caller =
+        Caller { session: stream.stand_in(), id: RequestId(0), user, device, arrived: cx.clocks.mono };
     conversation_command(vnodes, cx, caller, &send.to.clone(), ConversationCommand::Send(send));
 }
 
@@ -94,14 +97,14 @@ pub(crate) fn end_decision(
         // The result takes the way of the sender's own entry, and so follows it.
         let address = match vnodes.conversation_index.get(&ConversationKey::of(user, &send.to)).copied() {
             Some(slot) => vnodes.address_for_entry(cx, slot, user),
-            None => cx.address_of(None, user),
+            None => address_of(cx, None, user),
         };
-        let item = InboxItem::Queued(QueuedResult { id: send.id, outcome, at: cx.now });
+        let item = InboxItem::Queued(QueuedResult { id: send.id, outcome, at: cx.clocks.now });
         if let Some(delivered) = deliver(vnodes, cx, vnode, (user, address), item, chunk) {
-            cx.push_entry(delivered, None, chunk);
+            push_entry(cx, delivered, None, chunk);
         }
     }
-    cx.cell_streams.deciding.remove(&stream);
+    cx.regions.streams.deciding.remove(&stream);
     cx.tasks.push_back(Task::ApplyForwards { source, destination: vnode });
 }
 
@@ -124,35 +127,39 @@ pub(crate) fn store_refusal(
         }
         // A queued message keeps its id. A much later date stays in the future for longer than a relay takes, and its row
         // would not expire.
-        ErrorCode::IdInFuture => !is_queued && id.timestamp().millis_since(cx.now) <= 2 * ID_AHEAD_MS_MAX,
+        ErrorCode::IdInFuture => {
+            !is_queued && id.timestamp().millis_since(cx.clocks.now) <= 2 * ID_AHEAD_MS_MAX
+        }
         _ => false,
     };
     if is_stored {
         let event = CellEvent::Refused { conversation, id, author: message.author.clone(), id_key, code };
         commit(vnodes, cx, vnode, event.into(), None);
-        cx.cell_streams.refusals.insert(message.clone(), code);
-        cx.after_commit(cx.log.open_chunk_number(), Effect::RefusalStored(Box::new(message)));
+        cx.regions.streams.refusals.insert(message.clone(), code);
+        after_commit(cx, cx.log.open_chunk_number(), Effect::RefusalStored(Box::new(message)));
     }
     is_stored
 }
 
 /// Handles the refusal of the queued message at the front of `stream` before its conversation has decided it.
 pub(crate) fn refused_undecided(vnodes: &mut Vnodes, cx: &mut Context, stream: TwinStream, code: ErrorCode) {
-    if !cx.cell_streams.is_deciding(stream) {
+    if !cx.regions.streams.is_deciding(stream) {
         return; // The vnode is being released.
     }
     // Waiting for a queue to another cell could close a circle of streams that wait for each other.
     let is_for_sender = match code {
-        ErrorCode::Busy => cx.config.cells.others().any(|cell| !cx.has_room_for_queued(cell)),
+        ErrorCode::Busy => {
+            cx.config.cells.others().any(|cell| !cx.regions.has_room_for_queued(cell, &cx.config.limits))
+        }
         code => !matches!(code, ErrorCode::Unavailable | ErrorCode::StorageFull | ErrorCode::Draining),
     };
     if is_for_sender {
         return refuse_to_sender(vnodes, cx, stream, code);
     }
-    cx.cell_streams.deciding.remove(&stream);
+    cx.regions.streams.deciding.remove(&stream);
     if code == ErrorCode::Busy {
         // The next commit or confirm usually makes room, long before the source would send the message again.
-        cx.forwards.resume_in_next_turn(stream.from.twin(), stream.vnode);
+        cx.delivery.forwards.resume_in_next_turn(stream.from.twin(), stream.vnode);
     } else {
         drop_queued_forwards(vnodes, cx, stream.from.twin(), stream.vnode);
     }
@@ -170,26 +177,4 @@ pub(crate) fn refuse_to_sender(vnodes: &mut Vnodes, cx: &mut Context, stream: Tw
     let code = if code == ErrorCode::IdInFuture { ErrorCode::IdTooOld } else { code };
     cx.log.open_chunk(&cx.config.limits);
     end_decision(vnodes, cx, stream, (&user, &send), Some(QueuedOutcome::Refused(code)));
-}
-
-impl Context {
-    /// Returns `true` if a new message may add forwards for `cell`.
-    pub(crate) fn has_room_for_new(&self, cell: CellId) -> bool {
-        self.cell_streams.queued_bytes(cell) < self.config.limits.cell_queue_bytes_max
-            && !self.cell_streams.is_ahead(cell)
-    }
-
-    /// Returns `true` if a message that another cell has queued may add forwards for `cell`. It gets twice the room of new
-    /// ones, because after a long cut both directions are full.
-    pub(crate) fn has_room_for_queued(&self, cell: CellId) -> bool {
-        self.cell_streams.queued_bytes(cell) / 2 < self.config.limits.cell_queue_bytes_max
-    }
-
-    /// Returns `true` if a forward for a user who has left may be added to the stream from `vnode` to `cell`. Otherwise the
-    /// stream that brings it waits. Such waits could form a circle, so a full queue causes one only while `cell` is silent.
-    pub(crate) fn has_room_to_pass_on(&self, vnode: VnodeId, cell: CellId) -> bool {
-        let is_answering = !self.cell_streams.is_probing(vnode, cell);
-        self.has_room_for_queued(cell)
-            || is_answering && self.cell_streams.queued_bytes(cell) < PASSED_ON_BYTES_MAX
-    }
 }

@@ -13,6 +13,7 @@ use iris_vnode::send_message::{DedupLookup, check_id};
 use crate::admin::{AdminCommand, GroupCommand};
 use crate::admission::overload::BUSY_RETRY_MS;
 use crate::admission::send_quota::consume_quota;
+use crate::answers::refuse;
 use crate::commands::{Caller, ConversationCommand, QueuedCommand};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, RemoteCaller, ReplyTo};
@@ -22,7 +23,9 @@ use crate::regions::cells::arrivals::target_of;
 use crate::regions::cells::locations::send_to_home;
 use crate::regions::cells::queued::{queue_again, queue_message};
 use crate::regions::cells::state::TwinStream;
+use crate::relays::send::{relay_in, relay_to_user};
 use crate::relays::state::Origin;
+use crate::routing::send_ephemeral_in;
 
 /// Returns `true` if a message for another cell is queued. A guaranteed one is relayed instead, because only the cell of
 /// its conversation can say that all copies have it. So is one whose id is too old or in the future. The client may
@@ -48,16 +51,16 @@ pub(crate) fn pass_to_home(
     if let Some(reply_to) = ReplyTo::behind(caller.session) {
         // The worker that has relayed the command repeats it, and gets the answer straight from the home.
         return match relayed_again(reply_to, &caller, command, target.clone()) {
-            Some(message) if caller.is_passed_on() => cx.send_ephemeral_in(Some(home), vnode, message),
+            Some(message) if caller.is_passed_on() => send_ephemeral_in(cx, Some(home), vnode, message),
             Some(message) => send_to_home(cx, state, &caller.user, &target, message),
-            None => cx.refuse(&caller, ErrorCode::Unavailable, ChunkNumber::default()),
+            None => refuse(cx, &caller, ErrorCode::Unavailable, ChunkNumber::default()),
         };
     }
     match command {
         ConversationCommand::Send(send) if let Some(stream) = TwinStream::behind(caller.session) => {
             queue_again(vnodes, cx, (stream, home), caller, send)
         }
-        ConversationCommand::Send(send) if is_queued(&send, cx.now) => {
+        ConversationCommand::Send(send) if is_queued(&send, cx.clocks.now) => {
             queue_message(vnodes, cx, (vnode, home), &caller, send)
         }
         command => {
@@ -65,7 +68,7 @@ pub(crate) fn pass_to_home(
                 consume_quota(vnodes, cx, &caller.user, 0);
             }
             match request_of(command, &target) {
-                Some(request) => cx.relay_request(caller, (Some(home), vnode), request),
+                Some(request) => relay_request(cx, caller, Some(home), vnode, request),
                 None => cx.defect("a command of a client that no request makes"),
             }
         }
@@ -130,37 +133,32 @@ fn relayed_again(
     Some(Ephemeral::Admin { reply_to, command: AdminCommand::Groups { user, command } })
 }
 
-impl Context {
-    /// Relays the request of a client from `vnode` to its twin in `cell`. Without a cell it goes to the home of the
-    /// user whose keys it is about.
-    #[cold]
-    pub(crate) fn relay_request(
-        &mut self,
-        caller: Caller,
-        (cell, vnode): (Option<CellId>, VnodeId),
-        request: Request,
-    ) {
-        let most = if request.heap_bytes() >= LARGE_RELAY_BYTES { LARGE_RELAYS_MAX } else { CELL_RELAYS_MAX };
-        if self.relays.count() >= most {
-            return self.refuse(
-                &caller,
-                Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS),
-                ChunkNumber::default(),
-            );
-        }
-        let Caller { session, id, user, device, .. } = caller;
-        let owner = match &request {
-            Request::Keys(keys) if let KeySubject::User(owner) = keys.subject(&user) => Some(owner.clone()),
-            _ => None,
-        };
-        let origin = Origin::Request { session, id, home: vnode };
-        let message = |reply_to| Ephemeral::Request {
-            asker: RemoteCaller { reply_to, user, device },
-            request: Box::new(request),
-        };
-        match owner {
-            Some(owner) => self.relay_to_user(origin, &owner, message),
-            None => self.relay_in(origin, cell, vnode, message),
-        }
+/// Relays the request of a client from `vnode` to its twin in `cell`. Without a cell it goes to the home of the
+/// user whose keys it is about.
+#[cold]
+pub(crate) fn relay_request(
+    cx: &mut Context,
+    caller: Caller,
+    cell: Option<CellId>,
+    vnode: VnodeId,
+    request: Request,
+) {
+    let most = if request.heap_bytes() >= LARGE_RELAY_BYTES { LARGE_RELAYS_MAX } else { CELL_RELAYS_MAX };
+    if cx.relays.count() >= most {
+        return refuse(cx, &caller, Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS), ChunkNumber::default());
+    }
+    let Caller { session, id, user, device, .. } = caller;
+    let owner = match &request {
+        Request::Keys(keys) if let KeySubject::User(owner) = keys.subject(&user) => Some(owner.clone()),
+        _ => None,
+    };
+    let origin = Origin::Request { session, id, home: vnode };
+    let message = |reply_to| Ephemeral::Request {
+        asker: RemoteCaller { reply_to, user, device },
+        request: Box::new(request),
+    };
+    match owner {
+        Some(owner) => relay_to_user(cx, origin, &owner, message),
+        None => relay_in(cx, origin, cell, vnode, message),
     }
 }

@@ -7,6 +7,7 @@ use iris_vnode::home::{Home, HomeRow, Transfer};
 use iris_vnode::move_step::{Move, MoveStep, MovedRow};
 use iris_vnode::{UserState, attach, rows};
 
+use crate::admission::overload::is_overloaded;
 use crate::context::Context;
 use crate::delivery::parked::skip_offset;
 use crate::log::commit::commit;
@@ -21,7 +22,7 @@ use crate::regions::homes::row::{NOT_LOADED, home_row, send_step, store_home};
 pub(crate) fn must_wait(vnodes: &Vnodes, cx: &Context, Move { user, step, .. }: &Move) -> bool {
     let user = vnodes.user_index.get(user).and_then(|slot| vnodes.users.get(*slot));
     match (step, user.and_then(|user| Some((user, user.state.as_ref()?)))) {
-        (MoveStep::Rows { .. }, _) => cx.is_overloaded(),
+        (MoveStep::Rows { .. }, _) => is_overloaded(cx),
         (MoveStep::HandOver { .. }, Some((user, state))) => {
             state.last_change > cx.log.committed || !user.conversation_reads.is_empty()
         }
@@ -160,7 +161,7 @@ fn begin_serving(
         vnodes.note_unsent_receipts(slot, chunk);
         schedule_ack_soon(vnodes, cx, slot);
     }
-    vnodes.nonces.note_arrival(name, cx.mono);
+    vnodes.nonces.note_arrival(name, cx.clocks.mono);
     for cell in cx.config.cells.others() {
         send_step(vnodes, cx, name, cell, MoveStep::Arrived { version });
     }

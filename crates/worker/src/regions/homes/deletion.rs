@@ -12,7 +12,9 @@ use iris_vnode::home::Transfer;
 use iris_vnode::move_step::{MoveStep, MovedRow};
 use iris_vnode::rows;
 
-use crate::context::{Context, Phase};
+use crate::admission::overload::overload_refusal;
+use crate::context::Context;
+use crate::lifecycle::Phase;
 use crate::log::commit::commit;
 use crate::memory::vnodes::Vnodes;
 use crate::regions::homes::departure::Stop;
@@ -22,26 +24,26 @@ use crate::regions::homes::state::Scan;
 /// Continues all deletions as far as possible.
 pub(super) fn continue_deletions(vnodes: &mut Vnodes, cx: &mut Context) {
     let new = |user: &UserId| Scan::of(user, &[Table::UserKeys, Table::ConversationLists]);
-    let mut users = cx.home_moves.deletions.start(new);
+    let mut users = cx.regions.home_moves.deletions.start(new);
     while let Some(user) = users.pop() {
         // The job has been replaced meanwhile.
-        let Some(mut scan) = cx.home_moves.deletions.running.remove(&user) else { continue };
+        let Some(mut scan) = cx.regions.home_moves.deletions.running.remove(&user) else { continue };
         let stop = loop {
             if let Break(stop) = delete_page(vnodes, cx, &user, &mut scan) {
                 break stop;
             }
         };
         if matches!(stop, Stop::Waiting) {
-            cx.home_moves.deletions.running.insert(user, scan);
+            cx.regions.home_moves.deletions.running.insert(user, scan);
         }
-        if users.is_empty() && cx.home_moves.deletions.has_next() {
-            users = cx.home_moves.deletions.start(new);
+        if users.is_empty() && cx.regions.home_moves.deletions.has_next() {
+            users = cx.regions.home_moves.deletions.start(new);
         }
     }
 }
 
 fn delete_page(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, scan: &mut Scan) -> ControlFlow<Stop> {
-    let slot = cx.may_continue_moves().then(|| scan.loaded_user(vnodes, cx, user)).flatten();
+    let slot = may_continue_moves(cx).then(|| scan.loaded_user(vnodes, cx, user)).flatten();
     // A scan finds only committed rows.
     let committed = cx.log.committed;
     let slot = slot
@@ -84,9 +86,7 @@ fn delete(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, mut rows: Vec<Mo
     }
 }
 
-impl Context {
-    /// Returns `true` if moves may add to the log. Messages go first when the worker is busy.
-    pub(super) fn may_continue_moves(&self) -> bool {
-        self.phase == Phase::Serving && self.overload_refusal().is_none()
-    }
+/// Returns `true` if moves may add to the log. Messages go first when the worker is busy.
+pub(super) fn may_continue_moves(cx: &Context) -> bool {
+    cx.lifecycle.phase == Phase::Serving && overload_refusal(cx).is_none()
 }

@@ -15,11 +15,13 @@ use iris_vnode::page::number_of;
 use iris_vnode::rows::{self, ConversationListRow, LastMessage, ListRowKind};
 use iris_vnode::{EntryBody, item};
 
+use crate::answers::after_commit;
 use crate::context::Context;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::output::Output;
-use crate::regions::homes::deletion::continue_deletions;
+use crate::references::fetches::{fetch_body, fetch_message};
+use crate::regions::homes::deletion::{continue_deletions, may_continue_moves};
 use crate::regions::homes::row::{NOT_LOADED, home_row, send_step, store_home};
 use crate::regions::homes::state::{Changes, Departure, Scan};
 use crate::requests::attach::forget_sessions;
@@ -33,13 +35,15 @@ pub(super) enum Stop {
 
 /// Continues all moves as far as possible. A commit, a confirm or a read ends each wait, and begins a turn.
 pub(crate) fn continue_moves(vnodes: &mut Vnodes, cx: &mut Context) {
-    cx.home_moves.retry_at = None;
+    cx.regions.home_moves.retry_at = None;
     continue_deletions(vnodes, cx);
-    for to in cx.home_moves.departures.keys().copied().collect::<Vec<CellId>>() {
-        let mut users = cx.home_moves.departures.entry(to).or_default().start(|_| Departure::default());
+    for to in cx.regions.home_moves.departures.keys().copied().collect::<Vec<CellId>>() {
+        let mut users =
+            cx.regions.home_moves.departures.entry(to).or_default().start(|_| Departure::default());
         while let Some(user) = users.pop() {
             // The job has been replaced meanwhile.
-            let Some(mut job) = cx.home_moves.departures.entry(to).or_default().running.remove(&user) else {
+            let Some(mut job) = cx.regions.home_moves.departures.entry(to).or_default().running.remove(&user)
+            else {
                 continue;
             };
             let stop = loop {
@@ -47,7 +51,7 @@ pub(crate) fn continue_moves(vnodes: &mut Vnodes, cx: &mut Context) {
                     break stop;
                 }
             };
-            let jobs = cx.home_moves.departures.entry(to).or_default();
+            let jobs = cx.regions.home_moves.departures.entry(to).or_default();
             match stop {
                 Stop::Waiting => drop(jobs.running.insert(user, job)),
                 Stop::Finished => {}
@@ -63,7 +67,7 @@ pub(crate) fn continue_moves(vnodes: &mut Vnodes, cx: &mut Context) {
 pub(super) fn begin_copy(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, (to, attempt): (CellId, u64)) {
     let loaded = vnodes.users.get(slot).and_then(|user| Some((&user.user, user.state.as_ref()?)));
     let Some((user, state)) = loaded else { return cx.defect(NOT_LOADED) };
-    let job = cx.home_moves.departures.get_mut(&to).and_then(|jobs| jobs.running.get_mut(user));
+    let job = cx.regions.home_moves.departures.get_mut(&to).and_then(|jobs| jobs.running.get_mut(user));
     // The move was cancelled, or has begun again.
     let Some(job) = job.filter(|job| job.attempt == Some(attempt) && !job.is_copying) else { return };
     let mut scan = Scan::of(user, &[Table::Users, Table::UserKeys, Table::ConversationLists]);
@@ -78,7 +82,7 @@ pub(super) fn begin_copy(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, (
         trimmed: state.trimmed,
         ..Departure::default()
     };
-    cx.home_moves.changes.insert(user.as_bytes().into(), Changes::default());
+    cx.regions.home_moves.changes.insert(user.as_bytes().into(), Changes::default());
 }
 
 /// Closes the connections of a user whose hand-over is committed. The devices connect again, and reach the new home.
@@ -99,8 +103,8 @@ impl Departure {
         user: &UserId,
         to: CellId,
     ) -> ControlFlow<Stop> {
-        if cx.home_moves.changes.get(user.as_bytes()).is_some_and(Changes::has_overflowed) {
-            cx.home_moves.changes.remove(user.as_bytes());
+        if cx.regions.home_moves.changes.get(user.as_bytes()).is_some_and(Changes::has_overflowed) {
+            cx.regions.home_moves.changes.remove(user.as_bytes());
             *self = Self::default();
         }
         let is_awaiting_ready = self.attempt.is_some() && !self.is_copying;
@@ -215,7 +219,8 @@ impl Departure {
         let Some((slot, generation)) = slot.and_then(|slot| Some((slot, vnodes.generation_of(slot)?))) else {
             return Break(Stop::Waiting);
         };
-        let changes = cx.home_moves.changes.get_mut(user.as_bytes()).map(std::mem::take).unwrap_or_default();
+        let changes =
+            cx.regions.home_moves.changes.get_mut(user.as_bytes()).map(std::mem::take).unwrap_or_default();
         for ((table, key), value) in changes.rows {
             if table == Table::Users || !is_planted(Bug::MoveSkipsChanges) {
                 self.add(user, MovedRow { table, window: Window::default(), key, value });
@@ -242,8 +247,8 @@ impl Departure {
 fn has_room(vnodes: &Vnodes, cx: &Context, user: &UserId, to: CellId) -> bool {
     let stream =
         vnodes.get(cx.config.vnodes.of_user(user)).and_then(|hosted| hosted.outgoing.get(&to.twin()));
-    cx.may_continue_moves()
-        && cx.has_room_for_new(to)
+    may_continue_moves(cx)
+        && cx.regions.has_room_for_new(to, &cx.config.limits)
         && stream.is_none_or(|stream| stream.queued_bytes < HOME_MOVE_WINDOW_BYTES)
 }
 
@@ -268,7 +273,7 @@ fn leave(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, to: CellId) {
     row.transfer = Some(Transfer::Left);
     store_home(vnodes, cx, slot, row);
     cx.statistics.homes_moved += 1;
-    cx.after_commit(cx.log.open_chunk_number(), Effect::Left(name));
+    after_commit(cx, cx.log.open_chunk_number(), Effect::Left(name));
 }
 
 /// Returns `true` if a row has a reference to a message instead of its body or preview.
@@ -293,13 +298,13 @@ fn include_message(cx: &mut Context, user: &UserId, row: &mut MovedRow) -> Poll<
     if let (Table::Inbox, Ok(InboxItem::Message(mut message))) =
         (row.table, item::decode(row.value.clone(), user))
     {
-        std::task::ready!(cx.fetch_body(user, &mut message));
+        std::task::ready!(fetch_body(cx, user, &mut message));
         row.value = item::encode(&InboxItem::Message(message));
     } else if let (Some((_, conversation, _)), Ok(mut listed)) =
         (rows::split_list_key(&row.key_of(user)), ConversationListRow::decode(row.value.clone()))
     {
         let vnode = cx.config.vnodes.of_target(user, &listed.with.target(conversation));
-        let message = std::task::ready!(cx.fetch_message(vnode, (conversation, listed.last)));
+        let message = std::task::ready!(fetch_message(cx, vnode, (conversation, listed.last)));
         let preview = preview_of(user, &listed.with, message.as_ref());
         listed.message = preview.map_or(listed.message, LastMessage::Preview);
         row.value = listed.encode();

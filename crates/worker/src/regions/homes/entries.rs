@@ -8,12 +8,15 @@ use iris_vnode::forward::Probe;
 use iris_vnode::home::Home;
 use iris_vnode::{ChunkNumber, Forward, Recipient};
 
+use crate::answers::after_commit;
 use crate::context::Context;
 use crate::delivery::streams::queue_forward;
 use crate::ephemeral::Ephemeral;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
+use crate::references::fetches::{fetch_body, has_body};
 use crate::regions::homes::row::{NOT_LOADED, home_row};
+use crate::routing::send_ephemeral;
 use crate::tasks::Effect;
 
 /// Returns `true` if a forward whose users are loaded has to wait before it can be passed on: for room in the queue to the
@@ -24,10 +27,12 @@ pub(crate) fn must_wait_to_pass_on(vnodes: &Vnodes, cx: &mut Context, forward: &
         .filter_map(|(user, version)| Some((user, vnodes.next_home(user, version)?)))
         .peekable();
     let Some((user, _)) = moved.peek().copied() else { return false }; // Nothing is passed on.
-    if !moved.all(|(user, next)| cx.has_room_to_pass_on(cx.config.vnodes.of_user(user), next.cell)) {
+    if !moved.all(|(user, next)| {
+        cx.regions.has_room_to_pass_on(cx.config.vnodes.of_user(user), next.cell, &cx.config.limits)
+    }) {
         return true;
     }
-    forward.message().is_some_and(|message| !cx.has_body(user, message))
+    forward.message().is_some_and(|message| !has_body(cx, user, message))
 }
 
 /// Passes a forward on for those of its users who have left the home to which it was sent. Returns it for the others, or `None`
@@ -45,7 +50,7 @@ pub(crate) fn pass_on(
     let mut outgoing = forward.clone();
     if let Some(message) = outgoing.message_mut().filter(|_| !is_planted(Bug::ReferenceLeavesCell)) {
         // The body is at hand, has been read, or is lost.
-        let _ = cx.fetch_body(&user, message);
+        let _ = fetch_body(cx, &user, message);
     }
     let mut parts: BTreeMap<(CellId, u16), Forward> = BTreeMap::new();
     for (user, part) in outgoing.per_user() {
@@ -59,7 +64,8 @@ pub(crate) fn pass_on(
         };
         if let Some(message) = part.message() {
             let target = message.with.target(message.conversation);
-            cx.send_ephemeral(
+            send_ephemeral(
+                cx,
                 cx.config.vnodes.of_target(&user, &target),
                 Ephemeral::MemberLeft { user, target, version },
             );
@@ -93,7 +99,7 @@ pub(crate) fn answer_probe(
     let Probe { user, target, asker, number, .. } = probe;
     let (cell, vnode) = (cx.config.cells.other(asker), cx.config.vnodes.of_target(&user, &target));
     let answer = Ephemeral::MemberFound { user, target, number, home: row.home };
-    cx.after_commit(chunk, Effect::Send { cell, vnode, message: Box::new(answer) });
+    after_commit(cx, chunk, Effect::Send { cell, vnode, message: Box::new(answer) });
 }
 
 impl Vnodes {

@@ -7,6 +7,8 @@ use iris_vnode::home::{HomeRow, Transfer};
 use iris_vnode::move_step::MoveStep;
 
 use crate::admin::{AdminAnswer, AdminId, HomeStatus, MoveOrder};
+use crate::admission::overload::change_refusal;
+use crate::answers::{after_commit, answer_admin, prove_ownership};
 use crate::context::Context;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
@@ -26,9 +28,9 @@ pub(crate) fn run_order(
     let moving_to = order.map_or(before, |order| cx.config.cells.other(order.to));
     if moving_to != before {
         if let Some(refusal) =
-            moving_to.and_then(|to| refusal(cx, &user, &row, to)).or_else(|| cx.change_refusal())
+            moving_to.and_then(|to| refusal(cx, &user, &row, to)).or_else(|| change_refusal(cx))
         {
-            return cx.answer_admin(id, AdminAnswer::Refused(refusal));
+            return answer_admin(cx, id, AdminAnswer::Refused(refusal));
         }
         if let Some(to) = before {
             send_step(vnodes, cx, &user, to, MoveStep::Cancel { version: row.home.version + 1 });
@@ -36,10 +38,10 @@ pub(crate) fn run_order(
         row.transfer = moving_to.map(Transfer::Leaving);
         store_home(vnodes, cx, slot, row.clone());
     }
-    let job = moving_to.and_then(|to| cx.home_moves.departures.get(&to)?.running.get(&user));
+    let job = moving_to.and_then(|to| cx.regions.home_moves.departures.get(&to)?.running.get(&user));
     let status = HomeStatus { home: row.home, moving_to, rows_copied: job.map_or(0, |job| job.rows_sent) };
-    let chunk = cx.prove_ownership();
-    cx.after_commit(chunk, Effect::Admin { id, answer: AdminAnswer::Home(status) });
+    let chunk = prove_ownership(cx);
+    after_commit(cx, chunk, Effect::Admin { id, answer: AdminAnswer::Home(status) });
 }
 
 /// Returns the reason why a user cannot move to the cell `to`, if there is one.
@@ -49,6 +51,6 @@ fn refusal(cx: &Context, user: &UserId, row: &HomeRow, to: CellId) -> Option<Ref
     {
         return Some(ErrorCode::NotAllowed.into());
     }
-    let waiting = cx.home_moves.departures.get(&to).map_or(0, |jobs| jobs.waiting.len());
+    let waiting = cx.regions.home_moves.departures.get(&to).map_or(0, |jobs| jobs.waiting.len());
     (waiting >= HOME_MOVES_WAITING_MAX).then(|| ErrorCode::Busy.into())
 }

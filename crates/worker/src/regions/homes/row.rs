@@ -33,7 +33,7 @@ pub(super) fn store_home(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, r
     state.last_change = cx.log.open_chunk_number();
     let before = state.home.replace(Box::new(row.clone()));
     if before.and_then(|before| before.transfer) != row.transfer {
-        cx.home_moves.set_work(&user, MoveWork::of(&row));
+        cx.regions.home_moves.set_work(&user, MoveWork::of(&row));
     }
     commit(vnodes, cx, vnode, CellEvent::UserHome { user, row }.into(), None);
 }

@@ -45,7 +45,7 @@ impl Scan {
             }
             Some(PageRead { result: Some(Err(error)), .. }) => {
                 cx.warn(format!("the move of {user} waits, because rows cannot be read: {error}"));
-                self.paused_until = cx.mono.plus_millis(HOME_MOVE_RETRY_MS);
+                self.paused_until = cx.clocks.mono.plus_millis(HOME_MOVE_RETRY_MS);
             }
             unfinished => self.read = unfinished,
         }
@@ -79,11 +79,11 @@ impl Scan {
             if self.is_paused(cx) {
                 return None;
             }
-            self.paused_until = cx.mono.plus_millis(HOME_MOVE_RETRY_MS);
+            self.paused_until = cx.clocks.mono.plus_millis(HOME_MOVE_RETRY_MS);
         }
         let slot = ensure_user(vnodes, cx, user).filter(|slot| vnodes.is_user_loaded(*slot));
         match slot {
-            Some(_) => self.paused_until = cx.mono,
+            Some(_) => self.paused_until = cx.clocks.mono,
             None => _ = self.is_paused(cx),
         }
         slot
@@ -91,9 +91,9 @@ impl Scan {
 
     /// Returns `true` during a pause, and makes the worker come back at its end.
     fn is_paused(&self, cx: &mut Context) -> bool {
-        let is_paused = cx.mono < self.paused_until;
+        let is_paused = cx.clocks.mono < self.paused_until;
         if is_paused {
-            cx.home_moves.retry(self.paused_until);
+            cx.regions.home_moves.retry(self.paused_until);
         }
         is_paused
     }

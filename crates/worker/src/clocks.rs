@@ -1,0 +1,52 @@
+//! The worker's view of the wall clock and the monotonic clock, whose times the driver passes with each input.
+
+use iris_types::limits::CLOCK_STEP_MS;
+use iris_types::{Monotonic, Timestamp};
+use iris_vnode::Times;
+
+/// Times of the current input, and the earlier times that decisions compare with them.
+#[derive(Debug)]
+pub(crate) struct Clocks {
+    pub(crate) now: Timestamp,
+    pub(crate) mono: Monotonic,
+    /// Time at which this worker started, not counting restarts after defects. Logins that are dated earlier are
+    /// refused: the worker does not know their nonces, so they may be replays.
+    pub(crate) started: Monotonic,
+    /// Time at which the wall clock was last set back, or at which the worker started if that never happened. A stored
+    /// timestamp that lies in the future must have been written before this time.
+    pub(crate) set_back: Monotonic,
+}
+
+impl Clocks {
+    pub(crate) const fn new(now: Timestamp, mono: Monotonic) -> Self {
+        Self { now, mono, started: mono, set_back: mono }
+    }
+
+    /// Takes the times of the next input, and notices if the wall clock was set back.
+    pub(crate) fn set(&mut self, now: Timestamp, mono: Monotonic) {
+        let expected = self.now.plus_millis(mono.millis_since(self.mono));
+        self.now = now;
+        self.mono = self.mono.max(mono);
+        if now.plus_millis(CLOCK_STEP_MS) < expected {
+            self.set_back = self.mono;
+        }
+    }
+
+    /// Returns the wall-clock times that a decision needs: the current time, the time at which the worker started, and
+    /// the time at which the clock was last set back.
+    pub(crate) fn times(&self) -> Times {
+        self.times_since(self.started)
+    }
+
+    /// Returns the same as `times`, but uses `claimed_at` as the start time if it is later than the worker's start.
+    /// `claimed_at` is the time at which this worker claimed the user's vnode. The worker does not know the nonces of
+    /// earlier logins, so it must refuse them as possible replays.
+    pub(crate) fn times_since(&self, claimed_at: Monotonic) -> Times {
+        let dated = |moment| self.now.minus_millis(self.mono.millis_since(moment));
+        Times {
+            now: self.now,
+            started_at: dated(self.started.max(claimed_at)),
+            set_back_at: dated(self.set_back),
+        }
+    }
+}
