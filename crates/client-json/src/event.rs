@@ -2,6 +2,9 @@
 //!
 //! Times are in milliseconds since 1970 by the server's clock. Fields without a value are left out, unless the document
 //! says that they are `null`.
+//!
+//! `typescript_tests.rs` generates `web/sdk/src/events.ts` from these types, their `ts` attributes and their comments.
+//! It skips the events about encryption and losses, which the TypeScript SDK declares in files of their own.
 
 mod fields;
 
@@ -21,6 +24,7 @@ pub use fields::{
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
 /// deserialised.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
     #[serde(skip_deserializing)]
@@ -63,7 +67,9 @@ pub enum Event {
         seq: u64,
         delivered: u32,
         read: u32,
+        /// Number of members who should have the message, without its author.
         members: u32,
+        #[cfg_attr(test, ts(inline))]
         by: Vec<Reader>,
     },
     /// Answer to the command `group_create`, with only the id of the new group, or to the command `group`, with
@@ -72,6 +78,7 @@ pub enum Event {
     Group {
         group: String,
         #[serde(flatten)]
+        #[cfg_attr(test, ts(skip))]
         details: Option<Group>,
     },
     #[serde(skip_deserializing)]
@@ -104,31 +111,39 @@ pub enum Event {
     #[serde(skip_deserializing)]
     Disconnected {},
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     Encryption(Status),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     ApprovalRequested {
         device: String,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     DevicesChanged {
         added: Vec<String>,
         removed: Vec<String>,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     DeviceKeys {
         items: Vec<DeviceKeys>,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     PrekeysLow {
         left: u16,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     RecoveryKey {
         key: String,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     Contact(Contact),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     ContactChanged {
         user: String,
         added: Vec<String>,
@@ -137,15 +152,19 @@ pub enum Event {
         trust: TrustFields,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     IdentityChanged {
         user: String,
         blocks_sending: bool,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     Alarm(Alarm),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     SendWaits(SendWaits),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     Encrypted {
         conversation: String,
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -155,30 +174,40 @@ pub enum Event {
         seq: u64,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     MembersConfirmed {
         group: String,
         user: String,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     KeysChanged(KeysChanged),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     Strict {
         on: bool,
     },
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     Lost(Lost),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     BroughtBack(BroughtBack),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     LossEnded(Chat),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     Repeated(Repeated),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     Losses(Losses),
     #[serde(skip_deserializing)]
     Decrypted(Message),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     ConversationEncryption(ConversationEncryption),
     #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
     CannotRead(CannotRead),
 }

@@ -32,3 +32,5 @@ pub use values::{from_hexadecimal, hexadecimal, reference_bytes, reference_value
 
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod typescript_tests;

@@ -28,6 +28,7 @@ pub enum InvalidRow {
 
 /// Target of a conversation: the name of the other member, or the id of a group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum With {
     With(String),

@@ -6,9 +6,8 @@
 //!
 //! - [`Machine`] is one device of a user. It also runs natively, for tests.
 //! - `bindings.rs` exports it to JavaScript with wasm-bindgen, only for `wasm32`.
-//! - `output.rs` and `rows.rs` have the JSON types around events. `web/sdk/src/machine.ts` and `web/sdk/src/events.ts`
-//!   declare the same types in TypeScript. `web/tests/samples.ts`, which a test of this crate writes, proves that they
-//!   agree.
+//! - `output.rs` and `rows.rs` have the JSON types around events. `web/sdk/src/machine.ts` declares the same types in
+//!   TypeScript. `web/tests/samples.ts`, which a test of this crate writes, proves that they agree.
 //!
 //! Offsets, `seq` and times in milliseconds are JSON numbers. They are exact up to 2^53 and stay far below.
 

@@ -5,7 +5,7 @@ import { Driver, type DriverOptions } from './driver.js';
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import { IrisError } from './error.js';
 import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
-import { entryEvent } from './events.js';
+import { entryEvent } from './entries.js';
 import type { Losses } from './losses.js';
 import {
   Machine,

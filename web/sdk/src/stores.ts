@@ -1,6 +1,7 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
 
-import { withOf, type Entry, type Failed, type With } from './events.js';
+import { withOf } from './entries.js';
+import type { Entry, Failed, With } from './events.js';
 import { SETTLED_KEYS_MAX } from './limits.js';
 import type { KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
 

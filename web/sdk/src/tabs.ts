@@ -6,7 +6,7 @@
  */
 
 import { asIrisError, IrisError, type PlainError } from './error.js';
-import { entryEvent } from './events.js';
+import { entryEvent } from './entries.js';
 import { Host, rememberOutcome, type Calls, type HostOptions, type Told } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
 import type { StoredEntry } from './stores.js';

@@ -8,8 +8,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::EventCodec;
 
-/// A member who has not signed in yet, and is reached by an invitation key.
+/// A member who has not signed in yet, and is reached by an invitation key. The person who has invited them, or who runs
+/// the server, may be able to read what they get.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct FirstKey {
     pub user: String,
     pub held_by_server: bool,
@@ -17,7 +19,9 @@ pub struct FirstKey {
 
 /// The members whom a message has not reached by a user key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Reach {
+    /// Members who can read the message only on devices that are in use now, or once another member is online.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub without_keys: Vec<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

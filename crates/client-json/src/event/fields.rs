@@ -5,6 +5,7 @@ use serde_json::Value;
 
 /// Result of a sent message: the server has committed it.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 pub struct Sent {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
@@ -16,9 +17,11 @@ pub struct Sent {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
     #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(skip))]
     pub reference: Option<Value>,
     /// `guaranteed` if every copy has the message. Left out if a quorum has it.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "'guaranteed'"))]
     pub durability: Option<String>,
     #[serde(flatten)]
     pub reach: crate::encryption::reach::Reach,
@@ -26,6 +29,7 @@ pub struct Sent {
 
 /// A message that the server has taken, but has not committed in its conversation.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 pub struct Taken {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
@@ -34,13 +38,16 @@ pub struct Taken {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
     #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(skip))]
     pub reference: Option<Value>,
 }
 
 /// A message of a conversation.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 pub struct Message {
     pub id: String,
+    /// Opaque, and the same for all members.
     pub conversation: String,
     pub seq: u64,
     pub from: String,
@@ -59,31 +66,44 @@ pub struct Message {
     pub sent_at: u64,
     /// `true` if the message belongs to the answer of a history command.
     #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
     pub history: bool,
 }
 
 /// Content of a message: `text`, or `kind` and `bytes` (hexadecimal) if it is not text.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 pub struct Content {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// `true` if the text was encrypted end to end.
+    /// `true` if the text was encrypted end to end, and a device of its author has signed it.
     #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
     pub encrypted: bool,
-    /// `true` if the device that signed the text has left its user's device list since.
+    /// `true` if the device that signed the text has left the device list since, or has an identity that was not
+    /// accepted, so that a thief may be the author. Also `true` if the server has shown signs of a false key log, so
+    /// that the author may not belong to the group.
     #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
     pub doubtful: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<u8>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bytes: Option<String>,
-    /// Reason why there is no content: `waiting`, `rejected` or `unsupported`. It follows from `kind`.
+    /// Reason why there is no content. It follows from `kind`.
+    ///
+    /// - `waiting`: its keys have not come. A `decrypted` event follows if they do.
+    /// - `no_key`: the same, but the keys are not expected.
+    /// - `rejected`: it is forged, or is plain text in an encrypted conversation.
+    /// - `unsupported`: this version cannot show it.
     #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "'waiting' | 'no_key' | 'rejected' | 'unsupported'"))]
     pub unreadable: Option<&'static str>,
 }
 
 /// The event `member`: a change of a group, which is also a message in its conversation.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 pub struct Member {
     pub id: String,
     pub conversation: String,
@@ -99,12 +119,15 @@ pub struct Member {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub origin: Option<String>,
     pub sent_at: u64,
+    /// `true` if the change belongs to the answer of a history command.
     #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
     pub history: bool,
 }
 
 /// Description of a group change: its kind, the user whom it concerns, and the new values.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields, rename = "Change"))]
 pub struct ChangeFields {
     pub change: String,
     pub user: String,
@@ -113,16 +136,19 @@ pub struct ChangeFields {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "Role"))]
     pub role: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "Policy[]"))]
     pub policy: Option<Vec<String>>,
     /// New owner of the group, if the previous owner has left.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub owner: Option<String>,
 }
 
-/// A conversation in the list of conversations.
+/// A conversation in the list of conversations. A direct one has `with`, a group has `group` and `name`.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 pub struct Summary {
     pub conversation: String,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -132,9 +158,12 @@ pub struct Summary {
     /// Title of the group. Left out for a direct conversation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    #[cfg_attr(test, ts(type = "'member' | 'invited' | 'gone'"))]
     pub standing: &'static str,
+    /// The last message that the user may see.
     pub seq: u64,
     pub read: u64,
+    /// Number of messages of others after `read`.
     pub unread: u64,
     #[serde(flatten)]
     pub flags: FlagFields,
@@ -142,24 +171,29 @@ pub struct Summary {
 }
 
 /// Preview of the last message of a conversation. `text` is the beginning of a text message. Otherwise it is `null`,
-/// and `change` describes a change of a group, or `kind` is the kind of the body.
+/// and `change` describes a change of a group, or `kind` is the kind of the body. An encrypted message has the kind 2
+/// until this device has its text.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 pub struct Last {
     pub from: String,
     pub sent_at: u64,
     pub text: Option<String>,
-    /// `true` if somebody else than `from` may be the author, as in [`Content`].
+    /// `true` if somebody else than `from` may be the author, as in a message.
     #[serde(skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(optional, type = "true"))]
     pub doubtful: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<u8>,
     #[serde(flatten)]
+    #[cfg_attr(test, ts(skip))]
     pub change: Option<ChangeFields>,
 }
 
 /// The event `conversation`: the user's read marker, unread count and flags for one conversation, as changed at the
 /// time `at`. All devices of the user share this state.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Conversation {
     pub conversation: String,
     pub read: u64,
@@ -171,16 +205,18 @@ pub struct Conversation {
 
 /// Flags of a user for a conversation.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Flags"))]
 pub struct FlagFields {
     pub muted: bool,
     pub pinned: bool,
     pub archived: bool,
+    /// `true` if the user has blocked the other member of a direct conversation.
     pub blocked: bool,
 }
 
-/// Receipt markers: the `seq` of the last message received (`delivered`) and of the last one read. In `GroupReceipt`
-/// they hold for all members, elsewhere for one member.
+/// Receipt markers: the `seq` of the last message received (`delivered`) and of the last one read.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Marks {
     pub delivered: u64,
     pub read: u64,
@@ -188,6 +224,7 @@ pub struct Marks {
 
 /// The event `receipt`: up to which messages `user`, the other member of a direct conversation, has received and read.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Receipt {
     pub conversation: String,
     pub user: String,
@@ -199,6 +236,7 @@ pub struct Receipt {
 /// The event `group_receipt`: how many of a group's `members` have received (`delivered`) and `read` the user's last
 /// message there. `seq` identifies that message.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct GroupReceipt {
     pub conversation: String,
     pub group: String,
@@ -206,12 +244,14 @@ pub struct GroupReceipt {
     pub delivered: u32,
     pub read: u32,
     pub members: u32,
+    /// The last messages that all members have received and read.
     pub everybody: Marks,
     pub at: u64,
 }
 
 /// A member who has received a message, with the member's receipt markers.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Reader {
     pub user: String,
     #[serde(flatten)]
@@ -221,27 +261,34 @@ pub struct Reader {
 /// Details of a group in the event `group`. `members` and `invited` are counts, `role` is the role of the client's
 /// user, and `seq` is that of the group's last message.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Group {
     pub name: String,
     pub description: String,
+    #[cfg_attr(test, ts(type = "Policy[]"))]
     pub policy: Vec<String>,
     pub created_at: u64,
     pub members: u32,
     pub invited: u32,
+    #[cfg_attr(test, ts(type = "Role | 'invited'"))]
     pub role: &'static str,
     pub seq: u64,
 }
 
 /// A member or invited user of a group.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RosterItem {
     pub user: String,
+    #[cfg_attr(test, ts(type = "Role | 'invited'"))]
     pub role: &'static str,
+    /// The message that made the user a member, or invited the user.
     pub since: u64,
 }
 
 /// Presence of a user. `last_seen` is `null` if the user is online, or if the presence is not shown.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PresenceState"))]
 pub struct Presence {
     pub user: String,
     pub online: bool,
@@ -250,8 +297,10 @@ pub struct Presence {
 
 /// Privacy settings of the user.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields, rename = "Settings"))]
 pub struct SettingsFields {
     pub read_receipts: bool,
+    #[cfg_attr(test, ts(type = "'everybody' | 'contacts' | 'nobody'"))]
     pub last_seen: String,
     pub typing: bool,
     /// Time at which the settings were changed. Left out if the event answers a command that only reads them.
@@ -261,11 +310,13 @@ pub struct SettingsFields {
 
 /// One of the user's devices.
 #[derive(Clone, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Device {
     pub device: String,
     pub label: Option<String>,
     pub online: bool,
     pub registered_at: u64,
+    /// Exact to a minute.
     pub last_login: u64,
     /// `true` for the device on which this client runs.
     pub current: bool,
@@ -274,11 +325,14 @@ pub struct Device {
 /// The event `error`: the server or the client has refused a command. `id`, `to` and `group` are set only if sending a
 /// message has failed, and identify that message and its recipient.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
 pub struct ErrorEvent {
     pub code: u16,
     pub name: String,
     pub retryable: bool,
+    /// Minimum time before a retry. 0 if the client chooses.
     pub retry_after_ms: u32,
+    /// A sentence that explains the refusal, if its name does not say enough.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -288,6 +342,7 @@ pub struct ErrorEvent {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub group: Option<String>,
     #[serde(rename = "ref", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(skip))]
     pub reference: Option<Value>,
 }
 
