@@ -7,10 +7,6 @@ use iris_types::{ErrorCode, Refusal};
 use crate::encryption::failure_name;
 use crate::{BadCommand, ErrorEvent};
 
-/// Reason for `bad_token`. The protocol does not say which rule a token breaks.
-const BAD_TOKEN: &str = "bad token: it has to be signed with this server's secret, and to name its device (claim `dev`) \
-    unless the server has `accept_unbound`";
-
 impl From<Refusal> for ErrorEvent {
     fn from(refusal: Refusal) -> Self {
         Self {
@@ -21,8 +17,7 @@ impl From<Refusal> for ErrorEvent {
             reason: match refusal.code {
                 // The requests about keys are the only ones that a released server may not know.
                 ErrorCode::UnknownOpcode => Some(OLD_SERVER.to_owned()),
-                ErrorCode::BadToken => Some(BAD_TOKEN.to_owned()),
-                _ => None,
+                _ => refusal.reason().map(str::to_owned),
             },
             id: None,
             to: None,

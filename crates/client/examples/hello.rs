@@ -42,7 +42,9 @@ async fn next_message(events: &mut Events) -> Result<String, Box<dyn Error>> {
             Event::Machine(ClientEvent::Message { message, .. }) => {
                 return Ok(format!("{}: {}", message.from, message.body.as_text().unwrap_or("(not a text)")));
             }
-            Event::Machine(ClientEvent::Stopped(refusal)) => return Err(refusal.into()),
+            Event::Machine(ClientEvent::Stopped(refusal)) => {
+                return Err(refusal.reason().unwrap_or(refusal.code.name()).into());
+            }
             Event::ConnectFailed(error) => eprintln!("{error}; trying again"),
             _ => {}
         }

@@ -109,6 +109,9 @@
 //! The client never falls back to plain text by itself. [`ClientEvent::is_old_server`] tells that the server cannot encrypt,
 //! and [`Notice::CannotRead`], from [`Events::next_update`], that the clients of some members cannot.
 //!
+//! [`ClientEvent::Stopped`] tells that the server has refused the device for good. [`Refusal::reason`] explains a refused
+//! token.
+//!
 //! `examples/hello.rs` connects to a running server. The SDK is tested on Linux. For macOS and Windows its types are
 //! checked, but it is not run there.
 

@@ -167,6 +167,19 @@ impl Refusal {
     pub const fn after(code: ErrorCode, retry_after_ms: u32) -> Self {
         Self { code, retry_after_ms }
     }
+
+    /// Returns a sentence that explains the refusal to a developer, if the name of its code does not say enough. That is
+    /// the case for `bad_token`. The sentence lists the usual causes, because the protocol does not say which one applies.
+    #[must_use]
+    pub const fn reason(&self) -> Option<&'static str> {
+        match self.code {
+            ErrorCode::BadToken => Some(
+                "bad token: it has to be signed with this server's secret, and to name its device (claim `dev`) \
+                 unless the server has `accept_unbound`",
+            ),
+            _ => None,
+        }
+    }
 }
 
 impl From<ErrorCode> for Refusal {
