@@ -39,6 +39,7 @@ mod receipts;
 mod regions;
 mod released_terminals;
 mod repeats;
+mod rust_page;
 mod scheduled_backups;
 mod screen;
 mod scripts;
