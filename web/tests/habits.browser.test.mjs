@@ -81,6 +81,18 @@ test('a pasted list is corrected before anything is made, survives a reload, and
   const { users } = await post(page, 'users/list', { user: 'olga' });
   await page.click('text=Create group');
   await page.waitForSelector(`.bar-status:text-is("${users.length} members")`);
+
+  // A group that exists offers everybody, too, and asks first.
+  await createGroup(page, 'Latecomers', []);
+  await page.click('[aria-label="Info"]');
+  await page.waitForSelector('[aria-label="Members"] h3:text-is("1 member")');
+  await page.focus('[aria-label="Name of a person to bring in"]');
+  await page.click('.pick:has-text("Everybody")');
+  await page.waitForSelector(`dialog[open] p:has-text("${users.length - 1} people are not in this group")`);
+  assert.equal(await page.locator('.member').count(), 1);
+  await page.click(inDialog('Add everybody'));
+  await page.waitForSelector(`[aria-label="Members"] h3:text-is("${users.length} members")`);
+  await page.waitForSelector('.pick:has-text("Everybody")', { state: 'detached' });
 });
 
 test('description and permissions of a group change, and nothing that cannot be undone takes one click', LIMIT, async (t) => {

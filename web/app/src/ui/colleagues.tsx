@@ -33,6 +33,19 @@ export function useColleagues(me: string, known: readonly string[]): Colleagues 
   };
 }
 
+/** The button that adds all colleagues. */
+export function PickEverybody({ add }: { add: () => void }): JSX.Element {
+  return (
+    <button type="button" class="pick" onClick={add}>
+      <span class="avatar avatar-s avatar-icon">
+        <Icon name="people" />
+      </span>
+      Everybody
+      <Icon name="plus" size={18} />
+    </button>
+  );
+}
+
 /** Buttons that each add one person. */
 export function Picks({ users, add }: { users: readonly string[]; add: (user: string) => void }): JSX.Element {
   const pick = (button: HTMLElement, user: string) => {

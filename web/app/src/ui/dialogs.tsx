@@ -7,7 +7,7 @@ import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
 import { AddDevice } from './adding.js';
 import { Approve } from './approval.js';
-import { Picks, useColleagues } from './colleagues.js';
+import { PickEverybody, Picks, useColleagues } from './colleagues.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, usePerson } from './names.js';
 import { Avatar, Dialog, IconButton, Switch } from './parts.js';
@@ -191,15 +191,7 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
         />
         <NameHint typed={typed} />
         <div class="pick-list pick-list-short">
-          {typed.is === 'nothing' && offered.length > 1 && (
-            <button type="button" class="pick" onClick={addEverybody}>
-              <span class="avatar avatar-s avatar-icon">
-                <Icon name="people" />
-              </span>
-              Everybody
-              <Icon name="plus" size={18} />
-            </button>
-          )}
+          {typed.is === 'nothing' && offered.length > 1 && <PickEverybody add={addEverybody} />}
           <Picks users={offered} add={add} />
         </div>
         <Switch label="Add people without asking them" hint="Off: they are invited." on={isAdding} set={setAdding} />

@@ -7,7 +7,7 @@ import type { Chat } from '../model/chat.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
 import { say } from '../model/voice.js';
-import { Picks, useColleagues } from './colleagues.js';
+import { PickEverybody, Picks, useColleagues } from './colleagues.js';
 import { Confirm, type Confirmation } from './forms.js';
 import { GroupSettings } from './group-settings.js';
 import { Icon } from './icons.js';
@@ -20,6 +20,7 @@ const ROSTER_PAGE = 100;
 export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   const [next, setNext] = useState<string | null>(null);
   const [confirmation, confirm] = useState<Confirmation>();
+  const [outsiders, setOutsiders] = useState<string[]>();
   const about = chat.about.value;
   const name = chat.group ?? '';
   const members = chat.members.value;
@@ -43,8 +44,15 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   const unlisted = members && next === null ? (chat.encryption.value?.unconfirmed.filter((user) => !isListed(user)) ?? []) : [];
   if (isGone) return null;
   const act = (work: () => Promise<unknown>, done: string) => void app.run(work, done).then(() => load());
-  const bring = (user: string) =>
-    act(() => (mayAdd ? app.iris.groups.add(name, user) : app.iris.groups.invite(name, user)), `${mayAdd ? 'Added' : 'Invited'} ${displayName(user)}`);
+  const admit = (user: string) => (mayAdd ? app.iris.groups.add(name, user) : app.iris.groups.invite(name, user));
+  const bring = (user: string) => act(() => admit(user), `${mayAdd ? 'Added' : 'Invited'} ${displayName(user)}`);
+  const verb = mayAdd ? 'Add' : 'Invite';
+  const offerAll = async (colleagues: string[]) => {
+    const listed = await wholeRoster(app, name);
+    const users = colleagues.filter((user) => !listed.has(user));
+    if (users.length === 0) say('Everybody is in this group already');
+    else setOutsiders(users);
+  };
   const leave = () =>
     confirm({
       title: 'Leave this group?',
@@ -55,7 +63,7 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   return (
     <>
       {about && <GroupSettings app={app} about={about} reload={load} />}
-      {mayInvite && <Newcomer app={app} verb={mayAdd ? 'Add' : 'Invite'} isListed={isListed} bring={bring} />}
+      {mayInvite && <Newcomer app={app} verb={verb} isListed={isListed} bring={bring} offerAll={offerAll} />}
       <section aria-label="Members">
         <h3>{members && about ? aboutSize(next === null ? members.length + unlisted.length : about.members + about.invited) : 'Members'}</h3>
         <ul class="member-list">
@@ -82,8 +90,45 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
         <Icon name="leave" /> Leave group
       </button>
       {confirmation && <Confirm {...confirmation} close={() => confirm(undefined)} />}
+      {outsiders && <BringAll users={outsiders} verb={verb} admit={admit} close={() => setOutsiders(undefined)} />}
     </>
   );
+}
+
+/** Returns all members and invited users of a group. The panel may show only the first of them. */
+async function wholeRoster(app: App, group: string): Promise<Set<string>> {
+  const users = new Set<string>();
+  let after: string | undefined;
+  do {
+    const page = await app.iris.groups.roster(group, ROSTER_PAGE, after);
+    for (const { user } of page.items) users.add(user);
+    after = page.next ?? undefined;
+  } while (after !== undefined);
+  return users;
+}
+
+interface BringAllProps {
+  users: string[];
+  verb: string;
+  admit: (user: string) => Promise<void>;
+  close: () => void;
+}
+
+/** Asks, and then brings people in one by one. Closing the dialog stops that. After a failure, the button goes on with the rest. */
+function BringAll({ users, verb, admit, close }: BringAllProps) {
+  const [waiting] = useState(() => new Set(users));
+  const [done, setDone] = useState(0);
+  useEffect(() => () => waiting.clear(), []);
+  const work = async () => {
+    for (const user of waiting) {
+      await admit(user);
+      waiting.delete(user);
+      setDone((before) => before + 1);
+    }
+  };
+  const question = users.length === 1 ? '1 person is not in this group yet.' : `${users.length} people are not in this group yet.`;
+  const text = done === 0 ? `${question} They can only be removed one by one.` : `${done} of ${users.length} done.`;
+  return <Confirm title={`${verb} everybody?`} text={text} verb={`${verb} everybody`} isHarmless work={work} close={close} />;
 }
 
 function aboutSize(count: number): string {
@@ -95,11 +140,22 @@ function aboutSuccessor(role: RosterItem['role'] | undefined, members = 0): stri
   return role === 'owner' ? ' Another member becomes the owner. To choose who, make that person the owner first.' : '';
 }
 
+interface NewcomerProps {
+  app: App;
+  verb: string;
+  isListed: (user: string) => boolean | undefined;
+  bring: (user: string) => void;
+  /** Asks if those of the colleagues who are not in the group should be brought in. */
+  offerAll: (colleagues: string[]) => Promise<void>;
+}
+
 /** The field that brings a person into the group, with the colleagues who are not in it. */
-function Newcomer({ app, verb, isListed, bring }: { app: App; verb: string; isListed: (user: string) => boolean | undefined; bring: (user: string) => void }) {
+function Newcomer({ app, verb, isListed, bring, offerAll }: NewcomerProps) {
   const [person, setPerson] = useState('');
   const [isListShown, setListShown] = useState(false);
-  const { typed, matches } = usePerson(person, useColleagues(app.user, people(app.chats.value.values())).users);
+  const { users, everybody } = useColleagues(app.user, people(app.chats.value.values()));
+  const { typed, matches } = usePerson(person, users);
+  const offered = matches.filter((user) => !isListed(user));
   const chosen = nameOf(typed);
   const add = (user: string) => {
     setPerson('');
@@ -131,7 +187,8 @@ function Newcomer({ app, verb, isListed, bring }: { app: App; verb: string; isLi
       {typed.is !== 'nothing' && <NameHint typed={typed} />}
       {isListShown && (
         <div class="pick-list pick-list-short">
-          <Picks users={matches.filter((user) => !isListed(user))} add={add} />
+          {typed.is === 'nothing' && offered.length > 1 && <PickEverybody add={() => void app.run(() => everybody().then(offerAll))} />}
+          <Picks users={offered} add={add} />
         </div>
       )}
     </>
