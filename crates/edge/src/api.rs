@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use iris_protocol::http::{ApiRequest, ApiResponse};
+use iris_http::{ApiRequest, ApiResponse};
 use iris_types::limits::{KNOWN_ADDRESS_MS, RATE_VISITS_FACTOR, WRONG_PASSWORDS_FACTOR};
 use iris_types::request::ConnectionId;
 use iris_types::{Monotonic, Refusal, UserId};

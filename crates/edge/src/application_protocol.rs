@@ -3,9 +3,9 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use iris_http::websocket::{CloseReason, WebSocket};
+use iris_http::{HttpConnection, Site};
 use iris_protocol::DrainHint;
-use iris_protocol::http::{HttpConnection, Site};
-use iris_protocol::websocket::{CloseReason, WebSocket};
 use iris_types::limits::{HTTP_WRITE_BYTES, OUTPUT_BYTES_MAX};
 use iris_types::request::ConnectionId;
 use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal};

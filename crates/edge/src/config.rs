@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use iris_protocol::proxy::Proxies;
+use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
 
 use crate::admission::AdmissionLimits;

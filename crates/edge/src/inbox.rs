@@ -4,8 +4,8 @@ use std::os::fd::{AsFd, BorrowedFd, OwnedFd};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use iris_http::ApiResponse;
 use iris_link::{EdgeLink, EdgeQueue, ToEdge};
-use iris_protocol::http::ApiResponse;
 use iris_types::request::{Answer, ConnectionId};
 use rustix::event::{EventfdFlags, eventfd};
 

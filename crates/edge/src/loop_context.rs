@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use iris_protocol::proxy::Proxies;
+use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
 use iris_types::ErrorCode;
 

@@ -3,8 +3,8 @@
 use std::net::IpAddr;
 use std::os::fd::BorrowedFd;
 
-use iris_protocol::proxy::{Proxies, ProxyHeader};
-use iris_protocol::websocket::UpgradeError;
+use iris_http::proxy::{Proxies, ProxyHeader};
+use iris_http::websocket::UpgradeError;
 
 use crate::admission::{AddressKey, Reservation};
 use crate::loop_context::LoopContext;

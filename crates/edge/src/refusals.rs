@@ -6,8 +6,8 @@ use std::fmt;
 use std::net::IpAddr;
 use std::sync::{Mutex, PoisonError};
 
+use iris_http::proxy::{ForwardedError, ProxyHeaderError};
 use iris_link::ToEdge;
-use iris_protocol::proxy::{ForwardedError, ProxyHeaderError};
 use iris_types::ErrorCode;
 use iris_types::limits::REFUSAL_REASONS_MAX;
 use iris_types::request::Answer;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use iris_protocol::http::Site;
+use iris_http::Site;
 use iris_types::Monotonic;
 use iris_types::limits::HANDSHAKE_MS_MAX;
 use rustix::event::epoll::EventFlags;
@@ -36,7 +36,7 @@ pub(crate) enum Stage {
         /// handshake unless the client asks for Iris frames. `None` if it came in on the listener for Iris frames.
         site: Option<Arc<Site>>,
         /// Trusted proxy from which the connection comes. `None` if there is none, or once its
-        /// [`iris_protocol::proxy::ProxyHeader`], which precedes the handshake, has been read.
+        /// [`iris_http::proxy::ProxyHeader`], which precedes the handshake, has been read.
         proxy: Option<Proxy>,
     },
     Open {

@@ -5,8 +5,8 @@ use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::os::fd::OwnedFd;
 use std::sync::Arc;
 
-use iris_protocol::http::{AllowedOrigins, Assets, Site};
-use iris_protocol::proxy::Proxies;
+use iris_http::proxy::Proxies;
+use iris_http::{AllowedOrigins, Assets, Site};
 
 use crate::listener::{Listeners, listen};
 

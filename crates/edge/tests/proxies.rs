@@ -5,8 +5,8 @@ use std::io::Write;
 use std::net::{IpAddr, Ipv4Addr, TcpStream};
 
 use iris_edge::{AdmissionLimits, ProxyFault, RefusalReason};
+use iris_http::proxy::{Proxies, ProxyHeaderError};
 use iris_protocol::Versions;
-use iris_protocol::proxy::{Proxies, ProxyHeaderError};
 use iris_types::ErrorCode;
 use iris_types::limits::RATE_TRIALS_FACTOR;
 use rustls::crypto::aws_lc_rs;

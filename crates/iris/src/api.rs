@@ -34,7 +34,7 @@ use anyhow::{Context, Result};
 use iris_edge::{
     AddressKey, ApiHandler, ApiLimits, ApiReply, Clock as _, CoreLink, FailureHandler, SystemClock,
 };
-use iris_protocol::http::{ApiRequest, ApiResponse};
+use iris_http::{ApiRequest, ApiResponse};
 use iris_types::limits::{API_REQUESTS_MAX, OVERVIEW_SAMPLE_MS};
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;

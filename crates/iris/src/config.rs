@@ -11,7 +11,7 @@ mod storage;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
-use iris_protocol::proxy::Network;
+use iris_http::proxy::Network;
 use iris_worker::Rate;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
@@ -269,7 +269,7 @@ impl Default for Worker {
     }
 }
 
-impl From<Proxies> for iris_protocol::proxy::Proxies {
+impl From<Proxies> for iris_http::proxy::Proxies {
     fn from(Proxies { proxy_protocol, x_forwarded_for, forwarded }: Proxies) -> Self {
         Self { proxy_protocol, x_forwarded_for, forwarded }
     }
@@ -432,7 +432,7 @@ fn is_origin(text: &str) -> bool {
     let is_of_host = |byte: u8| byte.is_ascii_alphanumeric() || b".-_:[]".contains(&byte);
     let is_secure =
         text.strip_prefix("https://").is_some_and(|host| !host.is_empty() && host.bytes().all(is_of_host));
-    is_secure || iris_protocol::http::AllowedOrigins::is_local(text)
+    is_secure || iris_http::AllowedOrigins::is_local(text)
 }
 
 fn line_of(text: &str, at: usize) -> usize {

@@ -17,7 +17,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Result, bail};
-use iris_protocol::proxy::Proxies;
+use iris_http::proxy::Proxies;
 use iris_server_files::{DevFiles, Ready};
 use iris_types::limits::LINK_CONNECT_MS_MAX;
 

@@ -1,7 +1,7 @@
 //! The files of the web client. They are part of this binary.
 
 use bytes::Bytes;
-use iris_protocol::http::{Asset, Assets};
+use iris_http::{Asset, Assets};
 
 /// A file of the web client: its path, its contents, and these compressed with gzip and with Brotli, if they are.
 type File = (&'static str, &'static [u8], Option<&'static [u8]>, Option<&'static [u8]>);

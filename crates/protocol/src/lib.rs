@@ -2,12 +2,11 @@
 //!
 //! The crate uses no sockets, TLS or clocks: callers pass in bytes and the time, and get back events, bytes and
 //! deadlines. Requests are decided in `iris-vnode`. A client's retries and stored state are in `iris-client-core`.
+//! The server's end of HTTP and of WebSockets is in `iris-http`.
 //! `docs/protocol.md` describes the protocol for people who write a client in another language.
 //!
 //! - [`server::ServerConnection`]: the server's end of a connection.
 //! - [`client::ClientConnection`]: the client's end.
-//! - [`websocket`]: carries the same frames to and from browsers. [`http`]: serves the web client and opens WebSockets.
-//!   [`proxy`]: reads the client's address from proxies in between.
 //! - [`ClientFrame`], [`ServerFrame`]: encode and decode every frame of both protocol versions. Each request has a
 //!   module of its own, which documents the byte layouts of its frames.
 
@@ -23,7 +22,6 @@ pub mod entry;
 pub mod frame;
 mod framing;
 pub mod hello;
-pub mod http;
 pub mod keys;
 pub mod list_conversations;
 pub mod list_devices;
@@ -33,7 +31,6 @@ mod output;
 mod payload;
 pub mod ping;
 pub mod presence;
-pub mod proxy;
 pub mod queued;
 pub mod read_group;
 pub mod read_history;
@@ -49,7 +46,6 @@ pub mod server;
 pub mod set_flags;
 pub mod settings;
 pub mod typing;
-pub mod websocket;
 pub mod wire;
 
 pub use frame::{ClientFrame, FrameTooLong, ServerFrame, opcode};

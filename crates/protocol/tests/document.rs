@@ -1,4 +1,4 @@
-//! Compares `docs/protocol.md` with the code: opcodes, errors, limits, close codes, and the sessions byte by byte.
+//! Compares `docs/protocol.md` with the code: opcodes, errors, limits, and the sessions byte by byte.
 //!
 //! `UPDATE_SESSION=1` writes the sessions into the document.
 
@@ -8,9 +8,7 @@ use std::fmt::Write as _;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use iris_protocol::http::{HeadError, NOT_FOUND};
 use iris_protocol::server::ServerConfig;
-use iris_protocol::websocket::{CloseCode, UpgradeError};
 use iris_protocol::{ClientFrame, DrainHint, Versions, frame};
 use iris_types::limits as l;
 use iris_types::request::{
@@ -166,32 +164,6 @@ fn documented_policies_and_changes_are_those_of_the_code() {
     });
     let told = rows(&document, "\n**ChangeGroup**");
     assert_eq!(told.into_iter().map(|row| [row[0].clone(), row[1].clone()]).collect::<Vec<_>>(), known);
-}
-
-#[test]
-fn documented_close_codes_are_those_of_the_code() {
-    let told: Vec<_> =
-        rows(&document(), "\n### WebSocket").into_iter().map(|row| row[..2].to_vec()).collect();
-    let known = CloseCode::ALL.map(|code| vec![(code as u16).to_string(), format!("{code:?}")]);
-    assert_eq!(told, known);
-}
-
-#[test]
-fn documented_upgrade_responses_are_those_of_the_code() {
-    let document = document();
-    let section = document.split("\n### WebSocket").nth(1).unwrap().split("\n## ").next().unwrap();
-    let told = section.lines().find(|line| line.starts_with("- The request for a WebSocket is")).unwrap();
-    let errors = [
-        UpgradeError::Key,
-        UpgradeError::Forbidden,
-        UpgradeError::Method,
-        UpgradeError::NotAnUpgrade,
-        HeadError::TooLong.into(),
-    ];
-    let mut known: Vec<u16> = errors.iter().map(|error| error.status().0).chain([NOT_FOUND.0]).collect();
-    known.sort_unstable();
-    let numbers: Vec<_> = told.split_whitespace().filter_map(|word| word.parse::<u16>().ok()).collect();
-    assert_eq!(numbers, known);
 }
 
 #[test]

@@ -19,6 +19,8 @@ pub(crate) fn routes(source: &Path) -> Result<Facts> {
     }
     for (file, before) in [
         ("crates/iris/src/health.rs", ".route(\""),
+        ("crates/http/src/lib.rs", "pub const WEBSOCKET_PATH: &str = \""),
+        // Its place in releases up to 0.2.
         ("crates/protocol/src/http/mod.rs", "pub const WEBSOCKET_PATH: &str = \""),
     ] {
         let text = read_if_present(&source.join(file))?;

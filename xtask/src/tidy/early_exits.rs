@@ -17,6 +17,7 @@ const CHECKED: &[&str] = &[
     "crates/core-runtime/",
     "crates/e2ee/",
     "crates/edge/",
+    "crates/http/",
     "crates/iris/",
     "crates/link-tls/",
     "crates/protocol/",

@@ -11,6 +11,7 @@ use super::tree::{Tree, code, is_test_file, rust_lines};
 pub(super) const PURE: &[&str] = &[
     "crates/types",
     "crates/protocol",
+    "crates/http",
     "crates/tables",
     "crates/vnode",
     "crates/worker",

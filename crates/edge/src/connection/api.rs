@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 
 use super::Connection;
 use crate::admission::AddressKey;

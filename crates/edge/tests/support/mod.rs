@@ -13,7 +13,7 @@ use iris_edge::{
     AdmissionLimits, Clock, CoreLink, Edge, EdgeConfig, EdgeInbox, Now, Statistics, TlsConfig, TokenSecret,
     WebListener, token,
 };
-use iris_protocol::proxy::Proxies;
+use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
 use iris_types::limits::RATE_MAX;
 use iris_types::{Monotonic, Timestamp, UserId};

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_edge::{WebAddress, WebListener};
+use iris_http::{Asset, Assets};
 use iris_protocol::Versions;
-use iris_protocol::http::{Asset, Assets};
 use rustls::crypto::aws_lc_rs;
 use tungstenite::Message;
 use tungstenite::client::IntoClientRequest as _;

@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::DeviceId;
 use iris_worker::account::{AccountAnswer, AccountCall, Credential, CredentialChange, DirectoryEntry};
 use serde::Deserialize;

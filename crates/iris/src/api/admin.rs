@@ -10,7 +10,7 @@ mod overview;
 mod settings;
 mod users;
 
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 
 use self::guard::Admin;
 use super::problem::Problem;

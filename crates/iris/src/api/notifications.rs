@@ -3,7 +3,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use iris_edge::Clock as _;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
 use iris_worker::account::{
     AccountAnswer, AccountCall, NotificationCall, NotificationOutcome as Outcome, SecretHash, Subscription,

@@ -3,7 +3,7 @@
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, PoisonError};
 
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
 use serde_json::json;

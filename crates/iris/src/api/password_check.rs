@@ -9,7 +9,7 @@ use aws_lc_rs::hmac;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_edge::Clock as _;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::{Timestamp, UserId};
 use iris_worker::account::{AccountCall, Credential, PasswordHash};
 use serde::Deserialize;

@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
-use iris_protocol::http::{ApiResponse, NOT_FOUND};
+use iris_http::{ApiResponse, NOT_FOUND};
 use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 use iris_worker::account::AccountRefusal;

@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use bytes::Bytes;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::limits::{PASSKEYS_MAX, WRAP_BYTES_MAX};
 use iris_types::{ErrorCode, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall, Recovery, RecoveryChange, RecoveryKeyState, Wrap};

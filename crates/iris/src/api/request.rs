@@ -1,7 +1,7 @@
 //! A request to the HTTP API that cannot be forged by another site, and the response to it.
 
 use iris_edge::AddressKey;
-use iris_protocol::http::{ApiRequest, ApiResponse};
+use iris_http::{ApiRequest, ApiResponse};
 use iris_types::{DeviceId, UserId};
 use iris_worker::account::DisplayName;
 use serde::Deserialize;

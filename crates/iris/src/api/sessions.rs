@@ -4,7 +4,7 @@
 //! body, and send it as `Authorization: Bearer SECRET`.
 
 use iris_edge::Clock as _;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_server_files::hexadecimal;
 use iris_types::limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
 use iris_types::{Timestamp, UserId};

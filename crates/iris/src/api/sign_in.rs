@@ -1,7 +1,7 @@
 //! Signing in with a link, a password, a passkey or a code. The edge checks the proof, and the user's vnode decides.
 
 use iris_edge::Clock as _;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::{DeviceId, Timestamp, UserId};
 use iris_worker::account::{
     AccountAnswer, AccountCall, Credential, DisplayName, LinkMaker, NewSession, Role, SecretHash,

@@ -14,7 +14,7 @@ use std::sync::{Mutex, PoisonError};
 use aws_lc_rs::key_wrap::{AES_256, AesKek, KeyWrap as _};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_server_files::random;
 use iris_types::UserId;
 use iris_types::limits::NAME_BYTES_MAX;

@@ -2,7 +2,7 @@
 
 use futures_util::future::join_all;
 use iris_edge::Clock as _;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_types::limits::{DISPLAY_NAME_BYTES_MAX, PROFILES_MAX, USERS_FOUND_MAX};
 use iris_worker::account::{AccountAnswer, AccountCall};

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_protocol::http::{AllowedOrigins, ApiResponse, Asset, Assets, HttpConnection, Site};
+use iris_http::{AllowedOrigins, ApiResponse, Asset, Assets, HttpConnection, Site};
 use iris_types::limits::{
     API_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX,
 };

@@ -3,8 +3,8 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use iris_protocol::http::HeadReader;
-use iris_protocol::proxy::{Forwarded, ForwardedError, Proxies, ProxyHeader};
+use iris_http::HeadReader;
+use iris_http::proxy::{Forwarded, ForwardedError, Proxies, ProxyHeader};
 use iris_types::Monotonic;
 use iris_types::limits::PROXY_HEADER_BYTES_MAX;
 

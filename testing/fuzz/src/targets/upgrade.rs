@@ -1,8 +1,8 @@
 //! Tests the HTTP request that opens a WebSocket. Reading it needs limited memory, and the result does not depend on
 //! how the input is divided. Only valid requests are accepted.
 
-use iris_protocol::http::{HeadError, HeadReader, RequestHead};
-use iris_protocol::websocket::{Upgrade, UpgradeError};
+use iris_http::websocket::{Upgrade, UpgradeError};
+use iris_http::{HeadError, HeadReader, RequestHead};
 use iris_types::Monotonic;
 use iris_types::limits::{HTTP_HEAD_BYTES_MAX, HTTP_HEADERS_MAX};
 

@@ -3,8 +3,8 @@
 //! An input consists of steps. Each step is a byte that chooses an action, followed by the arguments of the action. Two
 //! connections get the same bytes, one of them in small pieces, and must behave in the same way.
 
+use iris_http::websocket::WebSocket;
 use iris_protocol::frame;
-use iris_protocol::websocket::WebSocket;
 use iris_types::Monotonic;
 use iris_types::limits::{FRAME_PAYLOAD_BYTES_MAX, WEBSOCKET_PONG_BYTES_MAX};
 

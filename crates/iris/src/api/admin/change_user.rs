@@ -1,6 +1,6 @@
 //! Changes of one user: display name, recovery link, role, suspension, devices and sessions.
 
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::limits::RECOVERY_LINK_MS;
 use iris_worker::account::AccountCall;
 use serde::Deserialize;

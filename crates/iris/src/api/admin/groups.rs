@@ -1,6 +1,6 @@
 //! Groups without an owner.
 
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::ConversationId;
 use serde::Deserialize;
 use serde_json::json;

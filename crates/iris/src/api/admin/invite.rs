@@ -6,7 +6,7 @@
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use futures_util::future::join_all;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_types::limits::{
     CONSOLE_USERS_MAX, INVITATION_LINK_MS, NAME_BYTES_MAX, RECOVERY_LINK_MS, USER_KEY_BYTES_MAX,

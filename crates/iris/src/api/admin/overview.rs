@@ -1,6 +1,6 @@
 //! The state of the server, and backups on request.
 
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use serde_json::json;
 
 use super::guard::Admin;

@@ -1,6 +1,6 @@
 //! Shows and changes the organisation's settings.
 
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use serde_json::json;
 
 use super::guard::Admin;

@@ -2,7 +2,7 @@
 
 use futures_util::future::join_all;
 use iris_edge::Clock as _;
-use iris_protocol::http::ApiResponse;
+use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_types::limits::{CONSOLE_USERS_MAX, DISPLAY_NAME_BYTES_MAX};
 use iris_worker::account::{DeviceDetails, Summary};

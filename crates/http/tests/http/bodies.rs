@@ -1,7 +1,7 @@
 //! Chunked bodies, and clients that wait before they send a body.
 
-use iris_protocol::http::{BodyError, HeadError, HttpConnection};
-use iris_protocol::websocket::UpgradeError;
+use iris_http::websocket::UpgradeError;
+use iris_http::{BodyError, HeadError, HttpConnection};
 use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX};
 
 use super::{NOW, WALL, answered, site};

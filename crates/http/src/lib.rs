@@ -1,5 +1,8 @@
 //! The server's end of HTTP/1.1, for the files of the web client, the API and WebSockets.
 //!
+//! The crate uses no sockets, TLS or clocks: callers pass in bytes and the time, and get back requests, bytes and
+//! deadlines. It has no HTTP client, and does not know the routes of the API.
+//!
 //! - [`HttpConnection`]: a connection from its first byte to its end, or until it becomes a WebSocket. It answers
 //!   requests in their order, and its memory is bounded.
 //! - [`HeadReader`], [`RequestHead`]: the head of a request. Only requests to the API have a body, with a length
@@ -7,6 +10,8 @@
 //! - [`ApiRequest`], [`ApiResponse`]: a request to the HTTP API, and its response.
 //! - [`Assets`]: the files of the web client, in memory, and the responses to requests for them.
 //! - [`Site`]: the assets and the [`AllowedOrigins`] of a listener.
+//! - [`websocket`]: carries the frames of `iris-protocol` to and from browsers.
+//! - [`proxy`]: reads the client's address from proxies in between.
 
 mod allowed_origins;
 mod api;
@@ -15,13 +20,14 @@ mod body;
 mod connection;
 mod encodings;
 mod head;
+pub mod proxy;
+pub mod websocket;
 
 pub use self::allowed_origins::AllowedOrigins;
 pub use self::api::{ApiRequest, ApiResponse};
 pub use self::assets::{Asset, Assets};
 pub use self::body::BodyError;
 pub use self::connection::{HttpConnection, HttpProgress};
-pub(crate) use self::head::is_host;
 pub use self::head::{HeadError, HeadProgress, HeadReader, RequestHead};
 
 /// Path of the URL at which browsers open WebSockets.

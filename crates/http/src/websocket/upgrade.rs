@@ -5,8 +5,8 @@ use base64::prelude::BASE64_STANDARD;
 use iris_types::limits::HTTP_HEAD_MS_MAX;
 use sha1::{Digest as _, Sha1};
 
-use crate::http::{BodyError, HeadError, RequestHead};
 use crate::proxy::ForwardedError;
+use crate::{BodyError, HeadError, RequestHead};
 
 /// Text that the server appends to the client's key before it computes the hash for the response (RFC 6455 section
 /// 1.3). The hash proves that the server knows the WebSocket protocol.

@@ -1,7 +1,7 @@
 //! Requests that open a WebSocket, and responses to wrong ones.
 
-use iris_protocol::http::{HeadError as H, HeadReader, RequestHead};
-use iris_protocol::websocket::{Upgrade, UpgradeError as U};
+use iris_http::websocket::{Upgrade, UpgradeError as U};
+use iris_http::{HeadError as H, HeadReader, RequestHead};
 use iris_types::limits::{HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
 
 use super::NOW;

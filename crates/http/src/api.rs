@@ -5,7 +5,7 @@ use std::fmt;
 
 use bytes::Bytes;
 
-use super::RequestHead;
+use crate::RequestHead;
 
 /// A complete request to the HTTP API.
 pub struct ApiRequest {

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use iris_types::Timestamp;
 use sha1::{Digest as _, Sha1};
 
-use super::{AllowedOrigins, ApiResponse, NOT_FOUND, RequestHead, encodings};
+use crate::{AllowedOrigins, ApiResponse, NOT_FOUND, RequestHead, encodings};
 
 const OK: (u16, &str) = (200, "OK");
 const NO_CONTENT: (u16, &str) = (204, "No Content");
@@ -59,9 +59,9 @@ struct Variant {
 }
 
 /// An HTTP response: the status line and headers (`head`), and the body.
-pub(super) struct Response {
-    pub(super) head: String,
-    pub(super) body: Bytes,
+pub(crate) struct Response {
+    pub(crate) head: String,
+    pub(crate) body: Bytes,
 }
 
 impl Assets {
@@ -81,7 +81,7 @@ impl Assets {
 
     /// Returns the response to a request. `host` is the name of the server in the browser's URL. If `is_last` is set,
     /// the response says that the connection closes after it.
-    pub(super) fn respond(
+    pub(crate) fn respond(
         &self,
         head: &RequestHead,
         (allowed_origins, host): (&AllowedOrigins, &str),
@@ -104,7 +104,7 @@ impl Assets {
 impl Response {
     /// Returns a response of the API with the headers that all responses have. No cache may keep it. A page of `origin`,
     /// which the listener allows, may read it.
-    pub(super) fn of_api(
+    pub(crate) fn of_api(
         response: ApiResponse,
         origin: Option<&str>,
         (allowed_origins, host): (&AllowedOrigins, &str),
@@ -124,7 +124,7 @@ impl Response {
 
     /// Returns the response to a browser that asks if a page of `origin` may call the API (a preflight request of CORS). The
     /// listener allows that origin.
-    pub(super) fn of_preflight(
+    pub(crate) fn of_preflight(
         origin: &str,
         allowed_origins: &AllowedOrigins,
         host: &str,

@@ -7,9 +7,9 @@
 //! bytes ◄────────────────────────────────── WebSocket ◄── frames ◄── ServerConnection
 //! ```
 //!
-//! - [`Upgrade`], [`UpgradeError`]: a request ([`crate::http`]) that opens a WebSocket, and the responses to it.
+//! - [`Upgrade`], [`UpgradeError`]: a request that opens a WebSocket, and the responses to it.
 //! - [`WebSocket`]: the connection after the upgrade. It does not buffer messages, but unmasks them in place. Iris
-//!   frames are reassembled and checked by [`crate::server::ServerConnection`].
+//!   frames are reassembled and checked by [`iris_protocol::server::ServerConnection`].
 //!
 //! No extension and no subprotocol is ever accepted, so messages are not compressed.
 

@@ -8,9 +8,9 @@ mod bodies;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_protocol::http::{AllowedOrigins, Asset, Assets, HttpConnection, Site};
-use iris_protocol::proxy::{ForwardedError, Proxies};
-use iris_protocol::websocket::UpgradeError;
+use iris_http::proxy::{ForwardedError, Proxies};
+use iris_http::websocket::UpgradeError;
+use iris_http::{AllowedOrigins, Asset, Assets, HttpConnection, Site};
 use iris_types::limits::{
     HTTP_CONNECTION_MS_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX, HTTP_RESPONSES_MAX,
 };

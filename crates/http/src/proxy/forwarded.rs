@@ -9,7 +9,8 @@ use core::net::{IpAddr, SocketAddr};
 use std::borrow::Cow;
 
 use super::{Proxies, has};
-use crate::http::{RequestHead, is_host};
+use crate::RequestHead;
+use crate::head::is_host;
 
 /// The client whose request a proxy has forwarded.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -178,7 +179,7 @@ mod tests {
     use iris_types::Monotonic;
 
     use super::*;
-    use crate::http::HeadReader;
+    use crate::HeadReader;
 
     const PEER: &str = "10.0.0.1";
 

@@ -4,10 +4,11 @@
 
 mod cases;
 mod client;
+mod scripted;
 mod stream;
 mod upgrade;
 
-use iris_protocol::websocket::{CloseCode, CloseReason, WebSocket};
+use iris_http::websocket::{CloseCode, CloseReason, WebSocket};
 use iris_types::Monotonic;
 
 pub(crate) const NOW: Monotonic = Monotonic(1_000);

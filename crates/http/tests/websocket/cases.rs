@@ -1,7 +1,7 @@
 //! Cases of the Autobahn test suite, as far as they concern a server without text messages, and the rule that messages
 //! contain complete Iris frames.
 
-use iris_protocol::websocket::CloseCode::{InvalidPayload, MessageTooBig, ProtocolError, UnsupportedData};
+use iris_http::websocket::CloseCode::{InvalidPayload, MessageTooBig, ProtocolError, UnsupportedData};
 use iris_types::limits::WEBSOCKET_MESSAGE_BYTES_MAX;
 
 use super::{BINARY, CLOSE, FIRST, LAST, MORE, Outcome, PING, PONG, TEXT, check, frame, iris};

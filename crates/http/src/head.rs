@@ -7,8 +7,8 @@ use std::ops::Range;
 use iris_types::Monotonic;
 use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
 
-use super::API_PATH;
-use super::body::Framing;
+use crate::API_PATH;
+use crate::body::Framing;
 
 /// Incremental parser for the head of an HTTP request: its request line and headers. It buffers at most
 /// [`HTTP_HEAD_BYTES_MAX`] bytes, and is ready for the next request once a head is complete.
@@ -123,7 +123,7 @@ impl HeadReader {
     }
 
     /// Returns `true` if a part of a head has been received.
-    pub(super) fn has_begun(&self) -> bool {
+    pub(crate) fn has_begun(&self) -> bool {
         !self.bytes.is_empty()
     }
 
@@ -220,12 +220,12 @@ impl RequestHead {
         self.path().starts_with(API_PATH) && self.method() != "HEAD"
     }
 
-    pub(super) fn framing(&self) -> Framing {
+    pub(crate) fn framing(&self) -> Framing {
         self.framing
     }
 
     /// Returns `true` if the client waits for the response 100 before it sends the body (RFC 9110 section 10.1.1).
-    pub(super) fn expects_continue(&self) -> bool {
+    pub(crate) fn expects_continue(&self) -> bool {
         self.framing != Framing::Length(0) && !self.is_old() && self.lists("expect", "100-continue")
     }
 
@@ -288,7 +288,7 @@ impl RequestHead {
     }
 
     /// Returns the elements of the comma-separated lists in all headers with this name, without empty ones.
-    pub(super) fn elements<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a [u8]> {
+    pub(crate) fn elements<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a [u8]> {
         let elements = self.values(name).flat_map(|value| value.split(|byte| *byte == b','));
         elements.map(trim).filter(|element| !element.is_empty())
     }
@@ -344,7 +344,7 @@ fn header(line: &[u8]) -> Option<(&[u8], &[u8])> {
 }
 
 /// Returns `true` if the line has the form `Name: value`.
-pub(super) fn is_header(line: &[u8]) -> bool {
+pub(crate) fn is_header(line: &[u8]) -> bool {
     header(line).is_some_and(|(name, _)| is_token(name))
 }
 

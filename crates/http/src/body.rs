@@ -9,14 +9,14 @@
 
 use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX};
 
-use super::head::is_header;
+use crate::head::is_header;
 
 /// Number of hexadecimal digits of a 64-bit size. Some clients pad sizes with zeros.
 const SIZE_DIGITS: usize = 16;
 
 /// The way in which the head of a request marks the end of its body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Framing {
+pub(crate) enum Framing {
     /// The body has this many bytes, 0 if there is none.
     Length(usize),
     Chunked,
@@ -40,7 +40,7 @@ pub enum BodyError {
 }
 
 /// Incremental parser for a body. It buffers at most [`API_BODY_BYTES_MAX`] bytes of data, and one line.
-pub(super) struct BodyReader {
+pub(crate) struct BodyReader {
     data: Vec<u8>,
     next: Part,
     is_chunked: bool,
@@ -63,7 +63,7 @@ enum Part {
 
 impl BodyReader {
     /// Creates a reader. The caller has checked that a length is within the limit.
-    pub(super) fn new(framing: Framing) -> Self {
+    pub(crate) fn new(framing: Framing) -> Self {
         let next = match framing {
             Framing::Length(0) => Part::End,
             Framing::Length(missing) => Part::Data { missing },
@@ -81,7 +81,7 @@ impl BodyReader {
 
     /// Processes received bytes up to the end of the body, and returns the rest. No further bytes may be passed after an
     /// error.
-    pub(super) fn receive<'a>(&mut self, mut bytes: &'a [u8]) -> Result<&'a [u8], BodyError> {
+    pub(crate) fn receive<'a>(&mut self, mut bytes: &'a [u8]) -> Result<&'a [u8], BodyError> {
         while let Some((first, rest)) = bytes.split_first() {
             bytes = match self.next {
                 Part::End => break,
@@ -95,16 +95,16 @@ impl BodyReader {
         Ok(bytes)
     }
 
-    pub(super) fn is_complete(&self) -> bool {
+    pub(crate) fn is_complete(&self) -> bool {
         self.next == Part::End
     }
 
     /// Moves the data out of the reader.
-    pub(super) fn take(&mut self) -> Vec<u8> {
+    pub(crate) fn take(&mut self) -> Vec<u8> {
         std::mem::take(&mut self.data)
     }
 
-    pub(super) fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.data.capacity() + self.line.capacity()
     }
 

@@ -7,11 +7,11 @@
 //!       payload; of a client each byte is XORed with a byte of the mask, in turn
 //! ```
 
+use iris_protocol::frame::{HEADER_BYTES, split};
 use iris_types::Monotonic;
 use iris_types::limits::{FRAME_PAYLOAD_BYTES_MAX, WEBSOCKET_MESSAGE_BYTES_MAX};
 
 use super::CloseCode;
-use crate::frame::{HEADER_BYTES, split};
 
 pub(super) const HEADER_BYTES_MIN: usize = 2;
 /// Greatest number of bytes of a frame's header: two fixed bytes, the longest form of the length, and the mask.

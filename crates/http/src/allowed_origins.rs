@@ -88,7 +88,7 @@ impl AllowedOrigins {
 
     /// Returns the `ws://` or `wss://` URL of this host, for the content security policy. The policy has to list it,
     /// because in older browsers the source `'self'` does not cover WebSockets.
-    pub(super) fn websocket_source(&self, host: &str) -> String {
+    pub(crate) fn websocket_source(&self, host: &str) -> String {
         let scheme = if self.scheme == "https" { "wss" } else { "ws" };
         format!("{scheme}://{host}")
     }

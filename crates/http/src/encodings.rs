@@ -1,13 +1,13 @@
 //! The header `Accept-Encoding`, in which a client weighs content encodings (RFC 9110 section 12.5.3).
 
-use super::RequestHead;
+use crate::RequestHead;
 
 /// The weight `q=1` in thousandths. It is also that of an encoding which is listed without a weight.
 const FULL_WEIGHT: u16 = 1_000;
 
 /// Returns the offered encoding that the client weighs highest, and of several such the first. Returns `None` if the client
 /// accepts none of them, or prefers the file as it is.
-pub(super) fn preferred<'a, T>(
+pub(crate) fn preferred<'a, T>(
     head: &RequestHead,
     offered: &'a [(&'static str, T)],
 ) -> Option<&'a (&'static str, T)> {

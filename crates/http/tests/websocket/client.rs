@@ -5,11 +5,11 @@ use std::io::{self, Read, Write};
 use std::rc::Rc;
 use std::sync::Arc;
 
+use iris_http::HeadReader;
+use iris_http::websocket::{CloseReason, Upgrade, WebSocket};
+use iris_protocol::DrainHint;
 use iris_protocol::client::{ClientConnection, ClientEvent};
-use iris_protocol::http::HeadReader;
 use iris_protocol::server::{ServerConfig, ServerConnection, ServerEvent};
-use iris_protocol::websocket::{CloseReason, Upgrade, WebSocket};
-use iris_protocol::{DrainHint, Versions};
 use iris_types::limits::FRAME_PAYLOAD_BYTES_MAX;
 use iris_types::request::RequestId;
 use iris_types::{ErrorCode, Offset};
@@ -17,8 +17,7 @@ use tungstenite::protocol::CloseFrame;
 use tungstenite::protocol::frame::coding::CloseCode;
 use tungstenite::{Bytes, Message};
 
-use super::NOW;
-use crate::scripted;
+use super::{NOW, scripted};
 
 /// The server's state machines in the order in which a connection uses them.
 struct Server {
@@ -58,11 +57,7 @@ impl Server {
     fn serve(&mut self, event: ServerEvent) {
         match event {
             ServerEvent::Authenticate { .. } => self.connection.accept_login(self.core.attached()),
-            ServerEvent::Request { id, request } => {
-                let (answer, pushed) = self.core.handle(request);
-                answer.into_iter().for_each(|answer| self.connection.answer(id, answer));
-                pushed.iter().for_each(|entry| self.connection.push(entry));
-            }
+            ServerEvent::Request { id, request } => self.connection.answer(id, self.core.answer(request)),
             ServerEvent::Close => assert!(self.connection.is_closing()),
         }
     }
@@ -126,7 +121,7 @@ impl Client {
         let server = Rc::new(RefCell::new(server));
         let (socket, response) = tungstenite::client("ws://iris.test/ws", Pipe(Rc::clone(&server))).unwrap();
         assert_eq!(response.status(), 101);
-        let connection = ClientConnection::new(scripted::login(Versions::ALL), NOW);
+        let connection = ClientConnection::new(scripted::login(), NOW);
         Self { socket, connection, events: Vec::new(), server }
     }
 

@@ -8,11 +8,11 @@ use bytes::{Buf as _, Bytes};
 use iris_types::limits::{API_CALL_MS_MAX, HTTP_CONNECTION_MS_MAX, HTTP_HEAD_MS_MAX, HTTP_RESPONSES_MAX};
 use iris_types::{Monotonic, Timestamp};
 
-use super::assets::Response;
-use super::body::BodyReader;
-use super::{ApiRequest, ApiResponse, BodyError, HeadReader, RequestHead, Site, WEBSOCKET_PATH};
+use crate::assets::Response;
+use crate::body::BodyReader;
 use crate::proxy::Forwarded;
 use crate::websocket::{Upgrade, UpgradeError};
+use crate::{ApiRequest, ApiResponse, BodyError, HeadReader, RequestHead, Site, WEBSOCKET_PATH};
 
 /// The interim response that asks a client for the body of its request.
 const CONTINUE: &[u8] = b"HTTP/1.1 100 Continue\r\n\r\n";

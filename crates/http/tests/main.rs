@@ -1,0 +1,5 @@
+//! Tests of HTTP connections and of WebSockets, in one program.
+
+mod document;
+mod http;
+mod websocket;
