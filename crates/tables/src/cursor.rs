@@ -9,7 +9,7 @@ use crate::key::compare;
 use crate::prefix::prefix_of_range;
 use crate::row_blocks::RowBlocks;
 use crate::sequence::Sequence;
-use crate::{Blocks, Direction, Table, TableError, hashed};
+use crate::{Blocks, Direction, Table, TableError};
 
 /// Keys from `from` up to `to`, excluding `to`. If `to` is `None`, the range has no upper end.
 #[derive(Clone, Copy)]
@@ -63,17 +63,11 @@ impl<'a> Cursor<'a> {
         range: Range<'a>,
         blocks: &'a dyn Blocks,
     ) -> Result<Option<Self>, TableError> {
-        if let [run] = sequence.parts {
-            if let Some(bucket) = hashed::bucket(&run.meta, range.prefix, blocks) {
-                let mut cursor =
-                    Self { sequence, next_part: None, blocks, range, row_blocks: None, at: None };
-                let has_rows = !bucket.is_empty() && cursor.enter(run.last_block(), bucket)?;
-                return Ok((has_rows && range.keys.contains(cursor.key())).then_some(cursor));
-            }
-            // The filter excludes most runs, and reading it costs less than comparing keys.
-            if run.is_excluded(range, blocks) {
-                return Ok(None);
-            }
+        // The filter excludes most runs, and reading it costs less than comparing keys.
+        if let [run] = sequence.parts
+            && run.is_excluded(range, blocks)
+        {
+            return Ok(None);
         }
         let last = sequence.parts.len().checked_sub(1);
         let next_part = match (range.direction, range.keys.to) {

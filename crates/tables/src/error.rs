@@ -24,11 +24,6 @@ pub trait Blocks {
     fn test_cached(&self, _block: BlockRef, _test: &dyn Fn(&[u8]) -> bool) -> bool {
         false
     }
-
-    /// Returns the result of [`crate::build_hashed_copy`] for a run, if it is in a cache.
-    fn hashed_copy(&self, _run: RunName) -> Option<Bytes> {
-        None
-    }
 }
 
 /// Type of a block's contents. A cache keeps blocks of an index longer than blocks of rows.

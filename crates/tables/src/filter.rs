@@ -37,9 +37,9 @@ impl PrefixHash {
         Self((state ^ (state >> 29)).wrapping_mul(0xc4ce_b9fe_1a85_ec53))
     }
 
-    /// Chooses one of `slots` lines of a filter, or buckets of a hashed copy.
-    pub(crate) const fn slot(self, slots: usize) -> usize {
-        (((self.0 >> 32) * slots as u64) >> 32) as usize
+    /// Chooses one of the `lines` of a filter.
+    const fn line(self, lines: usize) -> usize {
+        (((self.0 >> 32) * lines as u64) >> 32) as usize
     }
 
     fn bits(self) -> impl Iterator<Item = usize> {
@@ -76,7 +76,7 @@ pub(crate) fn build(hashes: &[PrefixHash], bits: FilterBits) -> Vec<u8> {
     let mut filter = vec![0; length(hashes.len(), bits)];
     let lines = filter.len() / LINE_BYTES;
     for hash in hashes {
-        let start = hash.slot(lines) * LINE_BYTES;
+        let start = hash.line(lines) * LINE_BYTES;
         for bit in hash.bits() {
             if let Some(byte) = filter.get_mut(start + bit / 8) {
                 *byte |= 1 << (bit % 8);
@@ -90,7 +90,7 @@ pub(crate) fn build(hashes: &[PrefixHash], bits: FilterBits) -> Vec<u8> {
 /// returns `true` for every prefix.
 pub(crate) fn may_contain(filter: &[u8], hash: PrefixHash) -> bool {
     let (lines, _) = filter.as_chunks::<LINE_BYTES>();
-    lines.get(hash.slot(lines.len())).is_none_or(|line| has_bits(line, hash))
+    lines.get(hash.line(lines.len())).is_none_or(|line| has_bits(line, hash))
 }
 
 #[inline]
@@ -122,7 +122,7 @@ impl KeptFilter {
     #[inline]
     pub(crate) fn may_contain(&self, prefix: Option<PrefixHash>) -> bool {
         prefix
-            .is_none_or(|hash| self.0.get(hash.slot(self.0.len())).is_none_or(|line| has_bits(&line.0, hash)))
+            .is_none_or(|hash| self.0.get(hash.line(self.0.len())).is_none_or(|line| has_bits(&line.0, hash)))
     }
 }
 

@@ -9,7 +9,7 @@
 //! - [`RunMeta`], [`Manifest`]: the list of a vnode's runs.
 //! - [`RunSet`]: a snapshot of these runs for reading. Newer runs take precedence.
 //! - [`plan_merges`], [`RunMerger`]: merging of runs. [`expired`]: runs whose window has expired.
-//! - [`BlockCache`]: blocks that were read recently. [`build_hashed_copy`]: a form of a small run for faster lookups there.
+//! - [`BlockCache`]: blocks that were read recently.
 //!
 //! A run consists of blocks of rows (`block.rs`), an index (`index.rs`) and a root (`root.rs`). Only a part of the root
 //! stays in memory, so memory does not grow with the number of blocks. Blocks have no checksum of their own: whoever
@@ -25,7 +25,6 @@ mod cursor;
 mod dense;
 mod error;
 mod filter;
-mod hashed;
 mod index;
 mod key;
 mod manifest;
@@ -48,7 +47,6 @@ pub use cache::BlockCache;
 pub use compression::unpack;
 pub use dense::DensePage;
 pub use error::{BlockError, BlockKind, Blocks, ManifestError, TableError};
-pub use hashed::build_hashed_copy;
 pub use manifest::{Manifest, RunMeta};
 pub use mem::{MemRange, MemTable};
 pub use merge::{KeepRow, RunMerger};

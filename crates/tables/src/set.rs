@@ -117,12 +117,11 @@ impl RunSet {
 
     /// Reads the roots of a table, and the blocks directly below them, newest first, so that `blocks` can cache them. Blocks of
     /// rows are read only if `lowest` is `Rows` and the index has one level. Stops when the blocks below the roots have used up
-    /// `budget` bytes, and returns the rest of it. Skips runs with a hashed copy, and what cannot be read.
+    /// `budget` bytes, and returns the rest of it. Skips what cannot be read.
     pub fn preload(&self, table: Table, lowest: BlockKind, mut budget: usize, blocks: &dyn Blocks) -> usize {
         self.read_roots(table, blocks);
         for run in self.sequences(table, None).flat_map(|sequence| sequence.parts) {
             let (kind, node) = match (run.top_node(blocks), lowest) {
-                _ if blocks.hashed_copy(run.meta.name).is_some() => continue,
                 (Ok((Root { levels: 2, .. }, node)), _) => (BlockKind::Index, node),
                 (Ok((Root { levels: 1, .. }, node)), BlockKind::Rows) => (BlockKind::Rows, node),
                 _ => continue,

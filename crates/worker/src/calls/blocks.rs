@@ -5,16 +5,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use bytes::Bytes;
 use iris_store::{Runs, StoreError};
-use iris_tables::{BlockCache, BlockError, BlockKind, Blocks, BuiltRun, RunMeta, build_hashed_copy, unpack};
-use iris_types::limits::POINT_BLOCK_BYTES;
+use iris_tables::{BlockCache, BlockError, BlockKind, Blocks, BuiltRun, unpack};
 use iris_types::{BlockRef, RunName};
 
 const CACHE_SHARDS: usize = 16;
-/// Block number under which the hashed copy of a run is cached. No run has so many blocks.
-const HASHED_COPY: u32 = u32::MAX;
-/// A hashed copy may take the size of the cache divided by this, or that of a usual block. It stays as long as any of its rows
-/// is used, so a large one would displace more useful blocks.
-const HASHED_COPY_DIVISOR: usize = 512; // layout
 
 /// Cache of decoded run blocks. The threads that carry out calls fill it. A worker looks into it before it asks for a
 /// read, through [`Blocks`]: a block that is not cached is reported as missing, so the worker never waits for the disk.
@@ -47,25 +41,13 @@ impl SharedCache {
         }
     }
 
-    /// Adds a new run's hashed copy, and also its blocks if the run is at most `bytes_max` long.
+    /// Adds the blocks of a new run, unless it is longer than `bytes_max`.
     pub(crate) fn insert_run(&self, run: &BuiltRun, bytes_max: u64) {
-        self.insert_hashed_copy(&run.meta, run);
         let blocks = (0..).zip(&run.blocks).take_while(|_| run.meta.bytes <= bytes_max);
         // A block that was just packed can be unpacked. If not, reading it from the engine returns the error.
         for (number, block) in blocks.filter_map(|(number, stored)| Some((number, unpack(stored).ok()?))) {
             self.insert(run.meta.name, number, BlockKind::Rows, block);
         }
-    }
-
-    /// Adds the hashed copy of a run, if it can have one. Returns the length of the copy in bytes, or 0.
-    pub(crate) fn insert_hashed_copy(&self, run: &RunMeta, blocks: &dyn Blocks) -> usize {
-        let bytes_max = (self.capacity / HASHED_COPY_DIVISOR).max(POINT_BLOCK_BYTES);
-        build_hashed_copy(run, bytes_max, blocks).map_or(0, |copy| {
-            let length = copy.len();
-            // Kept as long as an index, because no read builds it again.
-            self.insert(run.name, HASHED_COPY, BlockKind::Index, copy);
-            length
-        })
     }
 
     fn shard(&self, run: RunName, block: u32) -> Option<&Mutex<BlockCache>> {
@@ -100,10 +82,6 @@ impl Blocks for SharedCache {
             shard.lookup(at.run, at.number).is_some_and(|block| test(block))
         })
     }
-
-    fn hashed_copy(&self, run: RunName) -> Option<Bytes> {
-        self.lookup(run, HASHED_COPY)
-    }
 }
 
 /// The blocks of the engine's runs, read through the cache if there is one.
@@ -136,10 +114,6 @@ impl Blocks for EngineBlocks<'_> {
 
     fn test_cached(&self, at: BlockRef, test: &dyn Fn(&[u8]) -> bool) -> bool {
         self.cache.is_some_and(|cache| cache.test_cached(at, test))
-    }
-
-    fn hashed_copy(&self, run: RunName) -> Option<Bytes> {
-        self.cache?.hashed_copy(run)
     }
 }
 

@@ -159,20 +159,12 @@ fn load_as_owner(reads: &[Read], owner: Option<LogId>, engine: &Engine, blocks: 
     Outcome::Loaded(loaded)
 }
 
-/// Reads the roots of message ids, conversations and users, and about `budget` bytes of users and filters. Hashed copies come
-/// first, because no later read builds them.
-fn warm_up(runs: &RunSet, mut budget: usize, engine: &Engine, cache: &SharedCache) {
-    let [cached, uncached] =
-        [Some(cache), None].map(|cache| EngineBlocks { runs: engine.runs.as_ref(), cache });
-    runs.preload(Table::MessageIds, BlockKind::Index, 0, &cached);
-    runs.read_roots(Table::Users, &uncached);
-    for run in runs.manifest().runs() {
-        if run.bytes <= budget as u64 {
-            budget = budget.saturating_sub(cache.insert_hashed_copy(run, &uncached));
-        }
-    }
-    let budget = runs.preload(Table::Conversations, BlockKind::Index, budget, &cached);
-    runs.preload(Table::Users, BlockKind::Rows, budget, &cached);
+/// Reads the roots of message ids, conversations and users, and about `budget` bytes of users and filters.
+fn warm_up(runs: &RunSet, budget: usize, engine: &Engine, cache: &SharedCache) {
+    let blocks = EngineBlocks { runs: engine.runs.as_ref(), cache: Some(cache) };
+    runs.preload(Table::MessageIds, BlockKind::Index, 0, &blocks);
+    let budget = runs.preload(Table::Conversations, BlockKind::Index, budget, &blocks);
+    runs.preload(Table::Users, BlockKind::Rows, budget, &blocks);
 }
 
 fn load_all(reads: &[Read], blocks: &dyn Blocks) -> Loaded {

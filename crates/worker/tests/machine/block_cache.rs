@@ -48,7 +48,7 @@ fn starting_with_cache_of(bytes: usize) -> World {
 
 #[test]
 fn start_fills_the_cache_so_that_new_conversations_need_no_reads() {
-    // The second cache is too small for hashed copies of the users, and the third for their blocks.
+    // The last cache is too small for the blocks of the users.
     for (bytes, needs_reads) in [(16 << 20, false), (1 << 20, false), (1 << 10, true)] {
         let mut world = starting_with_cache_of(bytes);
         world.release();
