@@ -26,7 +26,7 @@ use crate::deferred_reads::{DeferredReads, Reading};
 use crate::handshake_queue::HandshakeQueue;
 use crate::inbox::EdgeInbox;
 use crate::loop_context::LoopContext;
-use crate::pace::{Pauses, Turn};
+use crate::pace::Turn;
 use crate::refusals::RefusalReason;
 use crate::slab::{Key, Slab};
 use crate::waiting_output::WaitingOutput;
@@ -117,12 +117,11 @@ impl EventLoop {
     /// An error of epoll: the system is out of memory, or a descriptor was closed by mistake.
     pub(crate) fn run(mut self) -> io::Result<()> {
         let mut events = Vec::with_capacity(EVENTS_PER_TURN);
-        let mut pauses = Pauses::default();
         while !self.control.is_stopping() {
             self.wait(&mut events)?;
             let turn = Turn::begin(self.context.totals.writes);
             self.turn(&events)?;
-            pauses.after(&turn, self.context.totals.writes, self.inbox.descriptor());
+            turn.rest(self.context.totals.writes);
         }
         self.stop();
         Ok(())

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use iris_http::ApiResponse;
 use iris_link::{EdgeLink, EdgeQueue, ToEdge};
-use iris_types::request::{Answer, ConnectionId};
+use iris_types::request::ConnectionId;
 use rustix::event::{EventfdFlags, eventfd};
 
 /// Queue of messages from the core to one event loop. Its length is limited, see [`EdgeQueue`].
@@ -16,7 +16,7 @@ pub struct EdgeInbox {
     /// Responses of the HTTP API with their connections: at most one for each connection.
     responses: Mutex<Vec<(ConnectionId, ApiResponse)>>,
     /// `true` while the event loop is running and will check the queue before it sleeps again. Senders then skip the
-    /// system call that wakes it, except for a page of a history.
+    /// system call that wakes it.
     awake: AtomicBool,
     wake_up: OwnedFd,
 }
@@ -97,11 +97,8 @@ impl EdgeLink for EdgeInbox {
         if batch.is_empty() {
             return;
         }
-        // A user is waiting for a page, so it may also end the pause of a busy event loop (`pace.rs`).
-        let has_page =
-            batch.iter().any(|item| matches!(item, ToEdge::Answer { answer: Answer::HistoryPage(_), .. }));
         self.lock().add(batch);
-        if !self.awake.swap(true, Ordering::SeqCst) || has_page {
+        if !self.awake.swap(true, Ordering::SeqCst) {
             self.wake();
         }
     }
@@ -113,7 +110,6 @@ mod tests {
 
     use bytes::Bytes;
     use iris_types::limits::LINK_ITEMS_MAX;
-    use iris_types::request::{HistoryPage, RequestId};
     use iris_types::{
         Body, BodyKind, ConversationId, ErrorCode, InboxEntry, InboxItem, InboxMessage, MessageId, Offset,
         Presence, PresenceState, Seq, Timestamp, Typing, UserId,
@@ -212,16 +208,10 @@ mod tests {
     }
 
     #[test]
-    fn busy_event_loop_is_woken_only_for_a_page_of_a_history() {
+    fn busy_event_loop_is_not_woken() {
         let inbox = EdgeInbox::new().unwrap();
-        let is_woken = || rustix::io::read(inbox.descriptor(), &mut [0; 8]).is_ok();
         inbox.deliver(&mut vec![push(1, 1)]);
-        assert!(!is_woken());
-        let page = HistoryPage { conversation: ConversationId([1; 16]), entries: Vec::new(), more: false };
-        let answer = Answer::HistoryPage(page);
-        inbox
-            .deliver(&mut vec![push(1, 2), ToEdge::Answer { session: session(1), id: RequestId(1), answer }]);
-        assert!(is_woken());
+        assert_eq!(rustix::io::read(inbox.descriptor(), &mut [0; 8]), Err(rustix::io::Errno::AGAIN));
     }
 
     #[test]
