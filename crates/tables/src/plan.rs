@@ -5,9 +5,8 @@
 //! kinds of tables have further rules:
 //!
 //! - In *replaced* tables new rows take the place of old ones. The oldest sequence has most of the live rows. It is
-//!   rewritten together with all newer sequences once these have half its size, so the table usually takes at most 1.5 times
-//!   the space of its live rows. Tables that are smaller than one block may take more. While merges are behind, a large
-//!   table is rewritten only when the newer sequences have the whole size of the oldest.
+//!   rewritten together with all newer sequences once these have half its size, so the table takes at most 1.5 times
+//!   the space of its live rows while merges keep up. Tables that are smaller than one block may take more.
 //! - In *appended* tables a row is written once. When a time window is over, its sequences are merged into a few large
 //!   ones. The size of such a merge is limited, because its result needs disk space before the inputs are deleted.
 
@@ -114,26 +113,13 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
 
 /// Chooses the sequences to merge in a table in which new rows replace old ones. If the newer sequences together are
 /// large enough compared to the oldest, it is merged with them. Otherwise only newer sequences of one level are merged.
-/// `None` if no merge is due. For an exception see [`can_rewrite_wait`].
+/// `None` if no merge is due.
 fn plan_replaced<'a, 'b>(sequences: &'a [Parts<'b>]) -> Option<&'a [Parts<'b>]> {
     let (oldest, newer) = sequences.split_first()?;
     // A merge of a few tiny runs saves hardly any space, and writes one more run.
     let is_tiny = sequences.len() < REPLACED_MERGE_RUNS_MIN && weight(sequences) < POINT_BLOCK_BYTES as u64;
     let is_due = !is_tiny && weight(newer) >= oldest.bytes / REPLACED_MERGE_RATIO_MAX;
-    if is_due && !can_rewrite_wait(oldest, newer) {
-        Some(sequences)
-    } else {
-        plan_level(newer, REPLACED_MERGE_RUNS_MIN)
-    }
-}
-
-/// Returns `true` if flushed runs have piled up, so that time for merges is short, and if merging only them costs much less
-/// than a rewrite of the table. The rewrite is due again afterwards, but is not urgent.
-fn can_rewrite_wait(oldest: &Parts<'_>, newer: &[Parts<'_>]) -> bool {
-    let flushed = newer.rsplit(|parts| parts.level() > 0).next().unwrap_or_default();
-    flushed.len() >= 2 * REPLACED_MERGE_RUNS_MIN
-        && weight(flushed) <= oldest.bytes / REPLACED_MERGE_RATIO_MAX
-        && weight(newer) < oldest.bytes
+    if is_due { Some(sequences) } else { plan_level(newer, REPLACED_MERGE_RUNS_MIN) }
 }
 
 /// Chooses the sequences to merge in a time window that has ended. Old sequences that are much larger than all newer

@@ -153,22 +153,6 @@ fn runs_count_as_piled_up_only_if_an_earlier_merge_was_due() {
 }
 
 #[test]
-fn rewrite_waits_while_flushed_runs_pile_up_until_the_table_has_doubled() {
-    let is_rewritten = |merged_bytes, flushed: u8| {
-        let old = [(9, 100_000), (1, merged_bytes)].into_iter();
-        let runs = (1..).zip(old.chain((0..flushed).map(|_| (0, 1_000))));
-        let runs = runs.map(|(age, (level, bytes))| meta(age, Table::Users, 0, level, age.into(), bytes));
-        plan_merges(&Manifest::default().change(&[], runs)).pop().unwrap().has_oldest
-    };
-    assert!(is_rewritten(60_000, 7));
-    assert!(!is_rewritten(60_000, 8));
-    assert!(is_rewritten(68_000, 0), "after the merge of the flushed runs");
-    assert!(!is_rewritten(91_000, 8));
-    assert!(is_rewritten(92_000, 8));
-    assert!(is_rewritten(1_000, 51), "a merge of the flushed runs would save little");
-}
-
-#[test]
 fn replaced_runs_are_rewritten_once_the_newer_ones_weigh_half() {
     let run = |level, age, kilobytes: u64| (Table::Users, 0, level, age, kilobytes * 1_000);
     check_plan(&[run(0, 1, 9)], None);
@@ -241,7 +225,7 @@ fn rewritten_table_takes_little_more_space_than_its_live_rows() {
 
 /// Merges are behind: there is time for only one after every eight flushes.
 #[test]
-fn postponed_rewrite_lets_a_table_take_up_to_twice_its_live_rows() {
+fn late_merges_still_reclaim_the_space_of_replaced_rows() {
     const ROWS: u32 = 600;
     let (mut random, mut store) = (Rng::with_seed(seed()), Store::default());
     let mut set = put_rows(&mut store, &RunSet::default(), &mut random, 0..ROWS);
@@ -253,7 +237,7 @@ fn postponed_rewrite_lets_a_table_take_up_to_twice_its_live_rows() {
             most = most.max(set.manifest().bytes());
         }
     }
-    assert!((live * 16 / 10..=2 * live).contains(&most), "{most} bytes for {live} live ones");
+    assert!(most * 10 <= live * 15, "{most} bytes for {live} live ones");
 }
 
 #[test]

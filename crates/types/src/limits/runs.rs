@@ -66,7 +66,7 @@ pub const BUSY_LOG_BYTES_PER_SECOND: u64 = 2_000_000;
 pub const MERGE_BYTES_MAX: u64 = 512 * 1_024 * 1_024;
 /// Size ratio that starts a full merge in tables whose rows are overwritten. The oldest runs are merged with all newer
 /// runs once they are at most this many times as large as the newer runs together. Outdated rows therefore take at most
-/// half as much space as current ones, or as much while merges are behind.
+/// half as much space as current ones while merges keep up.
 pub const REPLACED_MERGE_RATIO_MAX: u64 = 2;
 /// Total input in bytes up to which merges or expiries of several vnodes are combined in one call of a worker. A single
 /// merge may be larger.
