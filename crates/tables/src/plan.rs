@@ -34,7 +34,7 @@ pub struct MergePlan {
     pub has_oldest: bool,
     /// Number of sequences that have piled up because this merge was not done earlier, at most `MERGE_RUNS_MAX`. It is the
     /// size of the fullest level. In a window that has ended it counts only new sequences, because all levels are merged
-    /// at once there, however timely the earlier merges were. In an open window, sequences above level 0 count half.
+    /// at once there, however timely the earlier merges were.
     pub piled_up: usize,
 }
 
@@ -96,8 +96,6 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
     let levels = waiting.chunk_by(|one, other| one.level() == other.level());
     let count = |level: &[Parts<'_>]| match level.first().map(Parts::level) {
         Some(1..) if is_over => 0,
-        // These levels fill slowly, cost much to merge and are seldom read, so they can wait longer for a quiet time.
-        Some(1..) if !first.table.is_replaced() => level.len() / 2,
         _ => level.len(),
     };
     Some(MergePlan {

@@ -140,7 +140,7 @@ fn runs_count_as_piled_up_only_if_an_earlier_merge_was_due() {
         plan_merges(&Manifest::default().change(&[], runs)).pop().unwrap().piled_up
     };
     assert_eq!(piled_up(Table::Inbox, 0, &[0; 20]), 20);
-    assert_eq!([20, 40, 80].map(|runs| piled_up(Table::Inbox, 0, &vec![1; runs])), [10, 20, MERGE_RUNS_MAX]);
+    assert_eq!([20, 40].map(|runs| piled_up(Table::Inbox, 0, &vec![1; runs])), [20, MERGE_RUNS_MAX]);
     assert_eq!(piled_up(Table::Users, 0, &[&[2][..], &[1; 20]].concat()), 20);
     assert_eq!(piled_up(Table::Users, 0, &[[2; 3], [1; 3], [0; 3]].concat()), 3);
     let more_than_one_merge = [&[2][..], &[1; 15], &[0; 40]].concat();

@@ -33,9 +33,6 @@ const RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
 /// merge costs less per run if it waits.
 const CALLS_PER_ROTATION: u64 = 32; // layout
 
-/// A run of users or conversations counts as this many runs in [`MergeOrder`].
-const STATE_RUN_WEIGHT: usize = 3; // layout
-
 #[derive(Debug)]
 pub(crate) struct MergeScheduler {
     /// Vnodes to check for possible merges, because their runs have changed or a merge was postponed or has failed.
@@ -262,7 +259,7 @@ const fn key_of((vnode, plan): &(VnodeId, MergePlan)) -> MergeKey {
 ///
 /// Under full load there is not enough time to merge as soon as possible. The widest merge then comes first, because wide
 /// merges rewrite a row less often, so that the work shrinks to the time that there is for it. A merge without new runs
-/// never becomes wider, so some calls take the merges in a fixed rotation instead. See also [`urgency`].
+/// never becomes wider, so some calls take the merges in a fixed rotation instead.
 #[derive(Debug, Default)]
 struct MergeOrder {
     calls: u64,
@@ -275,7 +272,7 @@ impl MergeOrder {
     fn choose(&mut self, plans: &mut Vec<(VnodeId, MergePlan)>, bytes_max: u64) -> Vec<(VnodeId, MergePlan)> {
         self.calls += u64::from(!plans.is_empty());
         if plans.is_empty() || !self.calls.is_multiple_of(CALLS_PER_ROTATION) {
-            plans.sort_by_key(|(_, plan)| (Reverse(urgency(plan)), plan.bytes));
+            plans.sort_by_key(|(_, plan)| (Reverse(plan.piled_up), plan.bytes));
             return postpone(plans, bytes_max);
         }
         plans.sort_by_key(|plan| (Some(key_of(plan)) < self.next_in_rotation, key_of(plan)));
@@ -283,13 +280,6 @@ impl MergeOrder {
         self.next_in_rotation = postponed.first().map(key_of);
         postponed
     }
-}
-
-/// Returns the rank of a merge, which is the number of runs that have piled up for it. Runs of users and conversations count
-/// more, because a worker asks all of them for each one that it loads. That never puts them before an overdue merge.
-fn urgency(plan: &MergePlan) -> usize {
-    let weight = if matches!(plan.table, Table::Users | Table::Conversations) { STATE_RUN_WEIGHT } else { 1 };
-    (plan.piled_up * weight).min(OVERDUE_MERGE_RUNS - 1).max(plan.piled_up)
 }
 
 /// Removes the merges behind the first `bytes_max` from `plans`, and returns them. At least one stays. Those that stay are
@@ -338,18 +328,6 @@ mod tests {
             "small merges do not starve large ones"
         );
         assert_eq!(staying(&[(2, 4 * half), (2, 3 * half)]), [1], "one merge may be larger than a call");
-    }
-
-    #[test]
-    fn users_come_before_wider_merges_unless_those_are_overdue() {
-        let first = |users, inbox| {
-            let merges = [(Table::Users, users), (Table::Inbox, inbox)];
-            let mut plans = merges.map(|(table, runs)| (VnodeId(0), plan(table, runs, 1))).to_vec();
-            MergeOrder::default().choose(&mut plans, 1);
-            plans[0].1.table
-        };
-        assert_eq!([first(4, 11), first(20, 19)], [Table::Users; 2]);
-        assert_eq!([first(4, 13), first(15, OVERDUE_MERGE_RUNS)], [Table::Inbox; 2]);
     }
 
     #[test]
