@@ -30,7 +30,6 @@ How to read the figures:
   durable, since the server's start.
 - `server_cpu_us_per_message` is the processor time of the server's process per acknowledged message, its delivery
   and flushing included.
-- Pages of `fill` are slower without the permission for idle priority: `CAP_SYS_NICE`, or an `RLIMIT_NICE` of 20.
 - In `fill`, `cold_page_ms` is measured by users who only read, on a thread of their own. The figure
   `cold_page_ms_through_the_busy_generator` includes the wait for the thread that also sends 10,000 messages a second.
   `cached_page_ms` is for the same pages a second later, from the server's memory: the floor of a cold page under that load.

@@ -3,18 +3,17 @@
 //! Each worker's log has its own thread, because every commit waits for an append. All workers share the other threads.
 //! Reads and writes have different threads, so that no read waits for a long write. Pages have threads of their own, so
 //! that they do not wait behind the reads of many messages. Merges run at a lower priority, because nobody waits for them,
-//! unless they have fallen behind. See also [`crate::idle_priority`].
+//! unless they have fallen behind.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Condvar, Mutex};
 use std::thread::JoinHandle;
 
 use iris_store::Engine;
-use iris_worker::{Call, CallId, CallQueue, Pacing, WorkerIndex, execute};
+use iris_worker::{Call, CallId, CallQueue, WorkerIndex, execute};
 use rustix::process::nice;
 
 use crate::event::Event;
-use crate::idle_priority::{IdlePriority, WatchedThread};
 use crate::mailbox::Mailbox;
 use crate::{CoreState, EventHandler, lock, spawn};
 
@@ -47,8 +46,6 @@ pub(crate) struct CallQueues {
     copies: Arc<JobQueue>,
     background: Arc<JobQueue>,
     overdue_merges: Arc<JobQueue>,
-    /// Priorities of the writers, and of the background thread after them.
-    pub(crate) idle_priority: IdlePriority<{ WRITERS + 1 }>,
 }
 
 /// Queue of calls for one or more threads.
@@ -75,7 +72,6 @@ impl CallQueues {
             copies: Arc::default(),
             background: Arc::default(),
             overdue_merges: Arc::default(),
-            idle_priority: IdlePriority::new(),
         }
     }
 
@@ -101,7 +97,6 @@ impl CallQueues {
     }
 
     pub(crate) fn close(&self) {
-        self.idle_priority.close();
         self.all().for_each(|queue| queue.close());
     }
 
@@ -163,58 +158,45 @@ impl JobQueue {
 pub(crate) fn start(
     shared: &Arc<CoreState>,
     engine: &Engine,
-    pacing: Pacing,
     report: &EventHandler,
 ) -> std::io::Result<Vec<JoinHandle<()>>> {
     let mut threads = Vec::new();
-    let mut start = |name: String, queue: &Arc<JobQueue>, niceness: i32, watched: Option<usize>| {
+    let mut start = |name: String, queue: &Arc<JobQueue>, niceness: i32| {
         let (queue, shared) = (Arc::clone(queue), Arc::clone(shared));
         let engine = engine.clone();
         threads.push(spawn(name, report, move || {
             // On Linux, this changes only the calling thread (setpriority(2), "C library/kernel differences"). If it
             // fails, the thread keeps its normal priority.
             let _ = nice(niceness);
-            let watched = watched.and_then(|number| shared.call_queues.idle_priority.register(number));
             while let Some(job) = queue.take() {
-                carry_out(job, &shared, &engine, watched);
+                carry_out(job, &shared, &engine);
             }
         })?);
         Ok::<_, std::io::Error>(())
     };
     let queues = &shared.call_queues;
     for (worker, log) in queues.logs.iter().enumerate() {
-        start(format!("log-{worker}"), log, 0, None)?;
+        start(format!("log-{worker}"), log, 0)?;
     }
     let processors = std::thread::available_parallelism().map_or(1, usize::from);
     for number in 0..READERS_MIN.max(processors * READERS_PER_PROCESSOR) {
-        start(format!("read-{number}"), &queues.reads, 0, None)?;
-        start(format!("page-{number}"), &queues.pages, 0, None)?;
+        start(format!("read-{number}"), &queues.reads, 0)?;
+        start(format!("page-{number}"), &queues.pages, 0)?;
     }
     for number in 0..WRITERS {
-        start(format!("write-{number}"), &queues.writes, 0, Some(number))?;
+        start(format!("write-{number}"), &queues.writes, 0)?;
     }
-    start("heartbeat".to_owned(), &queues.heartbeats, 0, None)?;
-    start("copies".to_owned(), &queues.copies, 0, None)?;
-    start("background".to_owned(), &queues.background, BACKGROUND_NICENESS, Some(WRITERS))?;
+    start("heartbeat".to_owned(), &queues.heartbeats, 0)?;
+    start("copies".to_owned(), &queues.copies, 0)?;
+    start("background".to_owned(), &queues.background, BACKGROUND_NICENESS)?;
     // A thread of its own, because not every process may lower the niceness of a thread again.
-    start("overdue-merges".to_owned(), &queues.overdue_merges, 0, None)?;
-    // On a database, pauses are a multiple of the time that a flush or merge took, so they would multiply its delay.
-    if pacing.pause_factor == 0 {
-        let shared = Arc::clone(shared);
-        threads
-            .push(spawn("priorities".to_owned(), report, move || shared.call_queues.idle_priority.watch())?);
-    }
+    start("overdue-merges".to_owned(), &queues.overdue_merges, 0)?;
     Ok(threads)
 }
 
-fn carry_out(job: Job, shared: &CoreState, engine: &Engine, thread: Option<&WatchedThread>) {
+fn carry_out(job: Job, shared: &CoreState, engine: &Engine) {
     let (queue, is_for_pages) = (job.call.queue(), job.call.reads_for_pages());
-    let thread = thread.filter(|_| job.call.is_deferrable());
-    let call = || execute(job.call, engine, &shared.block_cache);
-    let result = match thread {
-        Some(thread) => shared.call_queues.idle_priority.run(thread, call),
-        None => call(),
-    };
+    let result = execute(job.call, engine, &shared.block_cache);
     if let Some(mailbox) = shared.mailbox(job.worker) {
         // The mailbox is closed once the core has stopped. Then nobody needs the result.
         let push = if is_for_pages { Mailbox::push_urgent } else { Mailbox::push_internal };

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use iris_link::{AccountBytes, RestartedVnodes, Routed, ToCore, ToEdge};
-use iris_types::limits::{BEHIND_REQUESTS, INTAKE_PAUSE_MS_MAX};
+use iris_types::limits::INTAKE_PAUSE_MS_MAX;
 use iris_types::request::ConnectionId;
 use iris_types::{ErrorCode, Monotonic, Timestamp, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall};
@@ -179,9 +179,6 @@ impl Driver {
                 self.handle(Input::Tick, now, mono);
             }
             self.carry_out();
-            if waiting >= BEHIND_REQUESTS || self.worker.has_urgent_storage_work() {
-                self.shared.call_queues.idle_priority.keep_normal();
-            }
             self.restart();
             self.publish();
         }

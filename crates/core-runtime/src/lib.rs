@@ -10,13 +10,11 @@ mod cells;
 mod driver;
 mod edges;
 mod event;
-mod idle_priority;
 mod isolations;
 mod mailbox;
 mod members;
 mod notifications;
 mod router;
-mod scheduling;
 #[cfg(test)]
 mod tests;
 
@@ -157,7 +155,7 @@ impl Core {
             next_admin: AtomicU64::new(1),
         });
         let isolations = Isolations::read(&config.engine, &shared).map_err(std::io::Error::other)?;
-        let mut threads = call_queues::start(&shared, &config.engine, config.limits.pacing, &config.report)?;
+        let mut threads = call_queues::start(&shared, &config.engine, &config.report)?;
         threads.push(spawn("isolations".to_owned(), &config.report, move || isolations.run())?);
         let progress = Arc::new(driver::Progress::new(workers, Arc::clone(&config.report)));
         for ((index, mailbox), seed) in (0..workers).zip(&shared.mailboxes).zip(config.seeds) {

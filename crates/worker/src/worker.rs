@@ -10,7 +10,7 @@ use std::vec::Drain;
 use iris_store::StoreError;
 use iris_types::{Epoch, Format, Monotonic, Timestamp, VnodeId};
 
-use crate::admission::overload::{held_bytes, is_overloaded};
+use crate::admission::overload::is_overloaded;
 use crate::admission::send_quota::ask_permits_again;
 use crate::calls::blocks::SharedCache;
 use crate::calls::call::{CallId, CallResult, Outcome};
@@ -341,16 +341,6 @@ impl Worker {
     #[must_use]
     pub fn is_overloaded(&self) -> bool {
         is_overloaded(&self.cx)
-    }
-
-    /// Returns `true` if flushes and merges must not wait for spare processor time: the worker is starting or stopping, has
-    /// used seven eighths of its memory for changes, or holds back messages until a flush or merge has ended.
-    #[must_use]
-    pub fn has_urgent_storage_work(&self) -> bool {
-        let cx = &self.cx;
-        let is_nearly_full = held_bytes(cx) >= cx.config.limits.dirty_bytes_max / 8 * 7;
-        let holds_back = !cx.admission.room.waiting.is_empty() || cx.admission.row_allowance.is_some();
-        !matches!(cx.lifecycle.phase, Phase::Serving) || is_nearly_full || holds_back
     }
 
     /// Returns `true` during the takeover. Requests are refused with `unavailable` until [`Output::Ready`].

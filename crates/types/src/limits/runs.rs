@@ -71,13 +71,3 @@ pub const REPLACED_MERGE_RATIO_MAX: u64 = 2;
 /// Total input in bytes up to which merges or expiries of several vnodes are combined in one call of a worker. A single
 /// merge may be larger.
 pub const MERGE_BATCH_BYTES: u64 = 16 * 1_024 * 1_024;
-/// Interval in milliseconds at which a flush or merge at idle priority is checked for starvation.
-pub const STARVATION_INTERVAL_MS: u64 = 100;
-/// Divisor of that interval. A flush or merge with less processor time than this fraction gets its normal priority back.
-pub const STARVATION_DIVISOR: u64 = 20;
-/// Maximum time in milliseconds for which a starved thread keeps its normal priority.
-pub const STARVED_PRIORITY_MS_MAX: u64 = 6_400;
-/// Number of waiting requests from which a worker is behind. Throughput then matters more than the delay of single requests.
-pub const BEHIND_REQUESTS: usize = 2_048;
-/// Time in milliseconds for which flushes and merges keep their normal priority after a worker was behind.
-pub const BEHIND_PRIORITY_MS: u64 = 1_000;

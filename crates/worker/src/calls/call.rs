@@ -98,13 +98,6 @@ impl Call {
         matches!(self.0, Work::Load { kind: ReadsFor::Pages, .. })
     }
 
-    /// Returns `true` for flushes and for calls of [`CallQueue::Background`]. They may wait for spare processor time, until
-    /// [`crate::worker::Worker::has_urgent_storage_work`].
-    #[must_use]
-    pub const fn is_deferrable(&self) -> bool {
-        matches!(self.0, Work::Flush(_)) || matches!(self.queue(), CallQueue::Background)
-    }
-
     /// Returns the name of the call for traces.
     #[must_use]
     pub const fn name(&self) -> &'static str {

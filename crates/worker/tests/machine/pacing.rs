@@ -169,29 +169,3 @@ fn merges_on_files_keep_step_with_the_log_while_clients_write() {
     world.send("alice", "bob", &"x".repeat(32_000));
     assert_eq!(world.held.len(), 1, "the log has caught up");
 }
-
-#[test]
-fn flush_becomes_urgent_before_messages_are_refused() {
-    let mut world = World::new(1, WorkerLimits { dirty_bytes_max: 1 << 20, ..WorkerLimits::default() });
-    let text = "x".repeat(1_000);
-    world.hold = vec!["flush"];
-    while world.held.is_empty() {
-        world.send("alice", "bob", &text);
-    }
-    assert!(world.held[0].2.is_deferrable() && !world.workers[0].has_urgent_storage_work());
-    while !world.workers[0].has_urgent_storage_work() {
-        world.send("alice", "bob", &text);
-    }
-    (0..20).for_each(|_| _ = world.send("alice", "bob", &text));
-    world.release();
-    assert!(!world.workers[0].has_urgent_storage_work());
-}
-
-#[test]
-fn storage_work_is_urgent_during_a_stop_and_while_merges_slow_down_messages() {
-    assert!(with_merges_behind_by(MERGE_RUNS_MAX).workers[0].has_urgent_storage_work());
-    let mut world = with_merges_behind_by(4);
-    assert!(!world.workers[0].has_urgent_storage_work());
-    world.tell_all(|| Input::Drain);
-    assert!(world.workers[0].has_urgent_storage_work());
-}

@@ -30,7 +30,6 @@ fn large_group_messages_wait_for_room_without_delaying_others() {
     world.run();
     let answered = |world: &World| sends.iter().filter(|id| world.answer(**id).is_some()).count();
     assert!((5..15).contains(&answered(&world)), "{} are answered", answered(&world));
-    assert!(world.workers[0].has_urgent_storage_work());
     for _ in 0..50 {
         world.send("somebody", "else", "hello");
     }
@@ -76,7 +75,6 @@ fn direct_message_does_not_wait_for_a_burst_to_a_large_group() {
     let id = world.id();
     let direct = world.begin("somebody", message(id, "else", "hello"));
     world.run();
-    assert!(!world.workers[0].has_urgent_storage_work(), "no flush would help");
     world.finish_held(0);
     sent(world.answer(direct).unwrap()).unwrap();
     assert_eq!(count_answers(&world, &sends), 11);
