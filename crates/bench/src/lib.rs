@@ -6,6 +6,8 @@
 //!
 //! The long-running tests in `testing/scenarios/` use this crate's public modules, too.
 
+#![forbid(unsafe_code)]
+
 mod client_pool;
 pub mod clock;
 mod connections;

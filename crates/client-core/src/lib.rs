@@ -30,6 +30,8 @@
 //! reconnect), `outbox.rs` (messages to be sent), `inbox.rs` (received entries), `query.rs`, `pending_query.rs` and
 //! `history.rs` (queries), `read_mark.rs`, `watch.rs`, `typing.rs`, `journal/` (restores of the server) and `encryption/`.
 
+#![forbid(unsafe_code)]
+
 mod answer;
 mod backoff;
 mod clock;

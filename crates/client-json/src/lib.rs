@@ -5,6 +5,8 @@
 //! carries out. [`EventCodec`] converts events of the client core into JSON [`Event`]s. Those that a local database
 //! stores can be converted back.
 
+#![forbid(unsafe_code)]
+
 mod codec;
 mod command;
 mod encryption;

@@ -115,6 +115,8 @@
 //! `examples/hello.rs` connects to a running server. The SDK is tested on Linux. For macOS and Windows its types are
 //! checked, but it is not run there.
 
+#![forbid(unsafe_code)]
+
 mod ask;
 mod ask_encryption;
 mod client;

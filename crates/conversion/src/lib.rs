@@ -13,6 +13,8 @@
 //! `old/` reads the old rows, `rows/` gives them their new layouts, `new_store.rs` writes them, and `directory.rs` moves
 //! the files.
 
+#![forbid(unsafe_code)]
+
 mod directory;
 mod error;
 mod kinds;

@@ -5,6 +5,8 @@
 //!
 //! - [`Core`]: the running core; [`CoreConfig`]: its configuration; [`CoreEvent`]: what it reports.
 
+#![forbid(unsafe_code)]
+
 mod call_queues;
 mod cells;
 mod driver;

@@ -17,6 +17,7 @@
 //!
 //! A call that fails changes nothing. All that is composed from primitives is in `crypto.rs`.
 
+#![forbid(unsafe_code)]
 #![cfg_attr(not(test), deny(clippy::indexing_slicing, clippy::panic, clippy::unreachable))]
 
 mod admissions;

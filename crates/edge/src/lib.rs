@@ -12,6 +12,8 @@
 //! - [`WebListener`]: a listener that serves the web client and its WebSockets.
 //! - [`ApiHandler`]: the receiver of requests to the HTTP API; [`ApiLimits`]: their limits.
 
+#![forbid(unsafe_code)]
+
 mod acceptor;
 mod admission;
 mod api;

@@ -13,6 +13,8 @@
 //! - [`websocket`]: carries the frames of `iris-protocol` to and from browsers.
 //! - [`proxy`]: reads the client's address from proxies in between.
 
+#![forbid(unsafe_code)]
+
 mod allowed_origins;
 mod api;
 mod assets;

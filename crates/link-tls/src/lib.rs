@@ -10,6 +10,8 @@
 //!
 //! Links, listener and sender each have one thread, which ends when the value is dropped.
 
+#![forbid(unsafe_code)]
+
 mod cell_links;
 mod connection;
 mod core_listener;

@@ -14,6 +14,8 @@
 //! - [`frame`]: messages as bytes.
 //! - [`EdgeQueue`]: a bounded queue of messages that wait for an edge.
 
+#![forbid(unsafe_code)]
+
 mod between_cores;
 mod cells;
 mod core_end;

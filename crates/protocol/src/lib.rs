@@ -10,6 +10,8 @@
 //! - [`ClientFrame`], [`ServerFrame`]: encode and decode every frame of both protocol versions. Each request has a
 //!   module of its own, which documents the byte layouts of its frames.
 
+#![forbid(unsafe_code)]
+
 pub mod acknowledge;
 pub mod authenticate;
 pub mod batch;

@@ -4,6 +4,8 @@
 //! those that others can read: see [`read_private`]. Commands and benchmarks find a running server with [`Ready`]. The
 //! data of clients and the data directory are not part of this crate.
 
+#![forbid(unsafe_code)]
+
 mod dev_files;
 mod pem_file;
 mod private_file;

@@ -3,6 +3,8 @@
 //! `println!` and `eprintln!` panic if the reader has closed the pipe, as in `iris token | true`. This crate ignores a
 //! closed pipe, because it must not stop a server.
 
+#![forbid(unsafe_code)]
+
 use std::fmt::Arguments;
 use std::io::{self, Write};
 

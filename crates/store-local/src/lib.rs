@@ -16,6 +16,8 @@
 //! To understand the code, read first `block.rs` (all files consist of blocks), `frame.rs` (all logs consist of
 //! frames), and `scan.rs` (it distinguishes a torn tail from damage).
 
+#![forbid(unsafe_code)]
+
 mod backup;
 mod block;
 mod catalog;

@@ -17,6 +17,8 @@
 //! To understand the code, read first `session.rs` and `proof.rs` (when an answer of the database can be trusted),
 //! `monitor.rs` and `pool.rs` (how long it is awaited), then `schema.sql` and `logs.rs`.
 
+#![forbid(unsafe_code)]
+
 mod activity;
 mod append;
 mod check;

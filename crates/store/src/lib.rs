@@ -10,6 +10,8 @@
 //! - [`encryption`]: encryption at rest, as a layer over any engine.
 //! - [`keys`]: the data key, wrapped by the operator's master key.
 
+#![forbid(unsafe_code)]
+
 pub mod encryption;
 pub mod error;
 pub mod keys;

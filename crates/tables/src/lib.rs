@@ -15,6 +15,8 @@
 //! stays in memory, so memory does not grow with the number of blocks. Blocks have no checksum of their own: whoever
 //! stores them verifies them. Invalid blocks cause a [`TableError`], never a panic.
 
+#![forbid(unsafe_code)]
+
 mod arena;
 mod block;
 mod build;

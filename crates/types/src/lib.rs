@@ -11,6 +11,8 @@
 //! - [`pasted`]: keys, tokens and certificates as editors save them.
 //! - [`placement`]: the cell and the vnode of a user or conversation.
 
+#![forbid(unsafe_code)]
+
 mod answer;
 pub mod conversation;
 pub mod counter;

@@ -14,6 +14,8 @@
 //! [`account`], [`home`], [`streams`], [`stream_ends`]. Committed data: [`events`], the [`rows`] that follow from them,
 //! and the [`message_ids`] among those.
 
+#![forbid(unsafe_code)]
+
 pub mod account;
 pub mod acknowledge;
 pub mod attach;

@@ -13,6 +13,8 @@
 //! - [`Call`], [`CallResult`], [`execute()`]: work for the engine, opaque to the driver.
 //! - [`Statistics`]: counters and gauges.
 
+#![forbid(unsafe_code)]
+
 pub mod admin;
 mod admission;
 mod answers;
