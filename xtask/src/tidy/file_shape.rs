@@ -4,6 +4,7 @@
 use super::Finding;
 use super::tree::{Tree, rust_lines};
 
+/// Number of lines of a Rust file, without its tests, above which there is a warning.
 const FILE_LINES_MAX: usize = 500;
 const FUNCTION_LINES_MAX: usize = 70;
 /// File names that say nothing, so that unrelated code collects in such files.
@@ -13,10 +14,10 @@ const NAMES: &[&str] = &["utils", "util", "helpers", "helper", "common", "manage
 const PYTHON_LINES_MAX: usize = 600;
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {
-    let python = tree.ending(".py").filter_map(|(path, text)| length(path, text, PYTHON_LINES_MAX));
+    let python = tree.ending(".py").filter_map(|(path, text)| python_length(path, text));
     tree.ending(".rs")
         .flat_map(|(path, text)| {
-            length(path, text, FILE_LINES_MAX)
+            rust_length(path, text)
                 .into_iter()
                 .chain(name(path))
                 .chain(opening(path, text))
@@ -26,9 +27,16 @@ pub(super) fn check(tree: &Tree) -> Vec<Finding> {
         .collect()
 }
 
-fn length(path: &str, text: &str, most: usize) -> Option<Finding> {
+fn rust_length(path: &str, text: &str) -> Option<Finding> {
+    let lines = rust_lines(path, text).filter(|line| !line.is_test).count();
+    (lines > FILE_LINES_MAX)
+        .then(|| Finding::warning(path, lines, format!("a file of {lines} lines without tests")))
+}
+
+fn python_length(path: &str, text: &str) -> Option<Finding> {
     let lines = text.lines().count();
-    (lines > most).then(|| Finding::new(path, lines, format!("{lines} lines, at most {most}")))
+    (lines > PYTHON_LINES_MAX)
+        .then(|| Finding::new(path, lines, format!("{lines} lines, at most {PYTHON_LINES_MAX}")))
 }
 
 fn name(path: &str) -> Option<Finding> {
@@ -78,8 +86,6 @@ mod tests {
     #[test]
     fn long_files_empty_names_and_silent_crates_are_found() {
         let found = |path: &str, text: &str| errors(check, &[(path, text)]).len();
-        assert_eq!(found("crates/a/src/b.rs", &"\n".repeat(500)), 0);
-        assert_eq!(found("crates/a/src/b.rs", &"\n".repeat(501)), 1);
         assert_eq!(found("examples/python/a.py", &"\n".repeat(600)), 0);
         assert_eq!(found("examples/python/a.py", &"\n".repeat(601)), 1);
         assert_eq!(found("crates/a/src/utils.rs", ""), 1);
@@ -87,6 +93,19 @@ mod tests {
         assert_eq!(found("crates/a/src/commonly.rs", ""), 0);
         assert_eq!(found("crates/a/src/lib.rs", "mod a;"), 1);
         assert_eq!(found("crates/a/src/lib.rs", "//! What it is."), 0);
+    }
+
+    #[test]
+    fn a_long_rust_file_is_a_warning_and_its_tests_do_not_count() {
+        let found = |path: &str, text: &str| check(&Tree::of(&[(path, text)]));
+        let longest = "\n".repeat(FILE_LINES_MAX);
+        let too_long = format!("{longest}\n");
+        assert_eq!(found("crates/a/src/b.rs", &format!("{longest}#[cfg(test)]\nmod tests {{\n}}\n")), []);
+        assert_eq!(found("crates/a/tests/b.rs", &too_long), []);
+        assert_eq!(
+            found("crates/a/src/b.rs", &too_long),
+            [Finding::warning("crates/a/src/b.rs", 501, "a file of 501 lines without tests")]
+        );
     }
 
     #[test]
