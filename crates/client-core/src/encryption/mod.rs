@@ -4,11 +4,13 @@
 //! - `users/`: this device's keys, the device lists of all users, and the key backup.
 //! - `conversations/`: key logs, MLS groups and messages.
 //! - `requests.rs`, `stored.rs`, `decrypted.rs`: requests to the server, stored values, and events that last.
+//! - `context.rs`: the means by which `users/` and `conversations/` act.
 //! - `old_server.rs`: a server that cannot encrypt.
-//!
-//! This file connects them to the rest of the client.
+//! - `client.rs`: the connection of these parts to the rest of the client.
 
 pub(crate) mod api;
+mod client;
+mod context;
 mod conversations;
 mod decrypted;
 pub(crate) mod old_server;
@@ -16,27 +18,21 @@ mod requests;
 mod stored;
 mod users;
 
-use iris_e2ee::{DeviceList, Random, SecretBytes};
-use iris_types::keys::KeyNotice;
-use iris_types::limits::{ONE_TIME_PREKEYS_MAX, QUERIES_MAX};
-use iris_types::request::{Answer, Attached};
-use iris_types::{ErrorCode, InboxMessage, Monotonic, Offset, Refusal, Timestamp, UserId};
+use iris_e2ee::{DeviceList, Random};
+use iris_types::Monotonic;
 
-use self::api::{
-    Alarm, DecryptedNumber, EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery,
-    EncryptionStatus,
-};
+use self::api::{DecryptedNumber, EncryptionQuery};
+use self::context::Context;
 pub(crate) use self::conversations::{Arrival, Outbound, placeholder};
 use self::conversations::{ConversationKeys, KeptMessages};
 use self::decrypted::DecryptedEvents;
+use self::requests::KeyRequests;
 pub(crate) use self::requests::Ticket;
-use self::requests::{KeyRequests, Tag};
 pub(crate) use self::stored::StoredKeys;
 use self::users::Users;
 use crate::clock::ServerClock;
-use crate::request::RequestPurpose;
-use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{ClientCore, ClientEvent, Config, Now, QueryError, QueryNumber, Restored, StoreOperation};
+use crate::turn_outputs::TurnOutputs;
+use crate::{Now, QueryNumber};
 
 /// All state of a client that encrypts.
 #[derive(Debug)]
@@ -51,19 +47,6 @@ pub(crate) struct Encryption {
     asked: Vec<(QueryNumber, EncryptionQuery)>,
     /// `true` if the database has [`old_server::NEVER_SET_UP`].
     is_marked_never_set_up: bool,
-}
-
-/// The means by which a step of `users/` or `conversations/` acts. All that a turn stores is one transaction.
-#[derive(Debug)]
-pub(crate) struct Context<'a> {
-    requests: &'a mut KeyRequests,
-    random: &'a mut Random,
-    outputs: &'a mut TurnOutputs,
-    decrypted: &'a mut DecryptedEvents,
-    kept: &'a mut KeptMessages,
-    now: Monotonic,
-    /// Estimated time on the server's clock.
-    time: Timestamp,
 }
 
 impl Encryption {
@@ -108,224 +91,5 @@ impl Encryption {
             && (self.requests.is_idle() || self.requests.is_server_old)
             && self.users.open_queries() == 0
             && self.conversations.is_idle()
-    }
-}
-
-impl Context<'_> {
-    fn put(&mut self, name: String, bytes: impl Into<SecretBytes>) {
-        self.outputs.store(StoreOperation::PutKeys { name, bytes: Some(bytes.into()) });
-    }
-
-    fn delete(&mut self, name: String) {
-        self.outputs.store(StoreOperation::PutKeys { name, bytes: None });
-    }
-
-    /// Passes an event to the application, once all that was stored before is durable.
-    fn event(&mut self, event: EncryptionEvent) {
-        self.outputs.then(AfterStored::Event(ClientEvent::Encryption(event)));
-    }
-
-    /// Reports that the server lacks entries of a user's device list, unless a restore explains that.
-    fn report_cut_list(&mut self, user: UserId) {
-        if !self.kept.has_any {
-            self.event(EncryptionEvent::Alarm(Alarm::DeviceListCut { user }));
-        }
-    }
-
-    fn done(&mut self, query: QueryNumber) {
-        self.outputs.then(AfterStored::Event(ClientEvent::Done { query }));
-    }
-
-    fn fail(&mut self, query: QueryNumber, failure: EncryptionFailure) {
-        self.event(EncryptionEvent::Failed { query, failure });
-    }
-
-    fn refuse(&mut self, query: QueryNumber, refusal: Refusal) {
-        self.outputs.then(AfterStored::Event(ClientEvent::QueryFailed { query, refusal }));
-    }
-
-    /// Replaces a message that has waited for its keys, and tells the application until it has processed that.
-    fn report_decrypted(&mut self, message: InboxMessage) {
-        self.decrypted.report(message, self.outputs);
-    }
-}
-
-impl ClientCore {
-    /// Creates a client that encrypts end to end. The first three arguments are those of [`Self::new`]. `keys_seed` has to
-    /// come from the operating system's generator, and has to be new at each start, because all keys are made from it.
-    #[must_use]
-    pub fn with_encryption(
-        config: Config,
-        mut restored: Restored,
-        seed: u64,
-        encryption: EncryptionConfig,
-        keys_seed: &[u8; 32],
-    ) -> Self {
-        let is_about_keys = |(name, _): &mut (String, SecretBytes)| !name.starts_with(crate::journal::PREFIX);
-        let mut stored = StoredKeys::new(restored.keys.extract_if(.., is_about_keys).collect());
-        let mut kept = KeptMessages::default();
-        kept.has_any = restored.base != Offset::ZERO;
-        let mut core = Self::new(config, restored, seed);
-        let users = Users::restore(&core.config, encryption, &mut stored);
-        core.outputs.event(ClientEvent::Encryption(EncryptionEvent::Status(users.status().clone())));
-        core.encryption = Some(Box::new(Encryption {
-            users,
-            conversations: ConversationKeys::restore(&mut stored),
-            requests: KeyRequests::default(),
-            random: Random::from_seed(keys_seed),
-            decrypted: DecryptedEvents::restore(&mut stored, &mut core.outputs),
-            kept,
-            asked: Vec::new(),
-            is_marked_never_set_up: stored.take(old_server::NEVER_SET_UP).is_some(),
-        }));
-        core
-    }
-
-    /// Lets the device leave only `count` one-time prekeys at the server, in place of [`ONE_TIME_PREKEYS_MAX`]. It is meant
-    /// for tests with many devices, because making prekeys takes time. A device that joins an MLS group without a one-time
-    /// prekey has no forward secrecy until its first re-key.
-    #[must_use]
-    pub fn with_one_time_prekeys(mut self, count: usize) -> Self {
-        if let Some(encryption) = &mut self.encryption {
-            encryption.users.prekey_pool = count.min(ONE_TIME_PREKEYS_MAX);
-        }
-        self
-    }
-
-    /// Sets what happens before the first encrypted message of a group in which some users have no client that encrypts. By
-    /// default the message leaves, which shuts them out. With `waits`, it waits for them or for
-    /// [`EncryptionQuery::AllowPlainText`], so the application has to ask its user. [`crate::Notice::CannotRead`] names these
-    /// users either way.
-    #[must_use]
-    pub fn waiting_for_old_clients(mut self, waits: bool) -> Self {
-        if let Some(encryption) = &mut self.encryption {
-            encryption.users.waits_for_old_clients = waits;
-        }
-        self
-    }
-
-    /// Adds bytes from the operating system's generator, so that a thief of the client's memory cannot compute the keys
-    /// that it makes later. A driver calls this for each connection, and about once a minute while there is traffic.
-    pub fn add_entropy(&mut self, entropy: &[u8; 32]) {
-        if let Some(encryption) = &mut self.encryption {
-            encryption.random.mix(entropy);
-        }
-    }
-
-    /// Returns the status of this device's keys, `None` if the client does not encrypt.
-    #[must_use]
-    pub fn encryption_status(&self) -> Option<&EncryptionStatus> {
-        self.encryption.as_ref().map(|encryption| encryption.users.status())
-    }
-
-    pub(crate) fn ask_encryption(&mut self, query: EncryptionQuery) -> Result<QueryNumber, QueryError> {
-        let encryption = self.encryption.as_mut().ok_or(QueryError::NoEncryption)?;
-        if encryption.asked.len() + encryption.users.open_queries() >= QUERIES_MAX {
-            return Err(QueryError::TooMany);
-        }
-        let number = self.queries.number();
-        encryption.asked.push((number, query));
-        Ok(number)
-    }
-
-    pub(crate) fn encryption_logged_in(&mut self, attached: Attached, now: Now) {
-        self.set_old_server(false);
-        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        users.logged_in(attached.cursor, self.inbox.is_behind(attached.cursor), &mut cx);
-        self.check_key_logs(now);
-    }
-
-    pub(crate) fn encryption_server_restored(&mut self, now: Now) {
-        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        cx.kept.has_any = true;
-        cx.kept.end_all();
-        users.server_restored(&mut cx);
-    }
-
-    pub(crate) fn key_notice(&mut self, notice: &KeyNotice, now: Now) {
-        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        match &notice.key_event {
-            Some((with, number)) => self.conversation_notice(with.clone(), *number, now),
-            None => encryption.users.check_again(),
-        }
-    }
-
-    /// Passes the answer to a request, or its refusal, to the part that has asked. Repeats the request instead if the
-    /// refusal is temporary.
-    pub(crate) fn key_answered(&mut self, ticket: Ticket, answer: Result<Answer, Refusal>, now: Now) {
-        match &answer {
-            Err(refusal) if refusal.code == ErrorCode::UnknownOpcode => {
-                return self.key_request_unknown(ticket, now);
-            }
-            Ok(Answer::Keys(_)) => self.key_request_known(now),
-            _ => {}
-        }
-        let retry = answer.as_ref().err().filter(|refusal| requests::is_repeated_after(refusal.code));
-        let retry = retry.map(|refusal| self.retry(*refusal, now));
-        let Some(encryption) = &mut self.encryption else { return }; // Only a client that encrypts has tickets.
-        if let Some(retry) = retry {
-            return encryption.requests.refused_for_now(ticket, retry);
-        }
-        match encryption.requests.answered(ticket) {
-            Some(Tag::Users(tag)) => {
-                let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-                users.answered(tag, answer, &mut cx);
-            }
-            Some(Tag::Conversations(tag)) => self.conversation_answered(tag, answer, now),
-            // The request was cancelled.
-            None => {}
-        }
-    }
-
-    /// Takes all steps that are possible, and sends the requests that are due.
-    pub(crate) fn pump_encryption(&mut self, now: Now) {
-        let asked = self.encryption.as_mut().map(|encryption| std::mem::take(&mut encryption.asked));
-        asked.into_iter().flatten().for_each(|(number, query)| self.begin_query(number, query, now));
-        while let Some(encryption) = &mut self.encryption {
-            let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-            users.advance(&mut cx);
-            self.advance_conversations(now);
-            let is_refused = self.send_key_requests(now);
-            if !is_refused && self.encryption.as_ref().is_none_or(|encryption| !encryption.users.has_work()) {
-                break;
-            }
-        }
-    }
-
-    fn begin_query(&mut self, number: QueryNumber, query: EncryptionQuery, now: Now) {
-        let Some(encryption) = &mut self.encryption else { return }; // Only a client that encrypts has such queries.
-        let (users, conversations, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        match query {
-            EncryptionQuery::Summary => {
-                let (status, undecrypted) = (users.status().clone(), conversations.undecrypted());
-                cx.event(EncryptionEvent::Summary { query: number, status, undecrypted });
-            }
-            EncryptionQuery::Conversation { .. }
-            | EncryptionQuery::AllowPlainText { .. }
-            | EncryptionQuery::Admit { .. } => self.conversation_query(number, query, now),
-            query => users.ask(number, query, &mut cx),
-        }
-    }
-
-    /// Sends the requests that are due. Returns `true` if one was too long for a frame, and was answered with a refusal.
-    fn send_key_requests(&mut self, now: Now) -> bool {
-        let is_draining = self.link.is_draining();
-        let (Some(encryption), Some(connection), false) =
-            (&mut self.encryption, self.link.ready(), is_draining)
-        else {
-            return false; // The requests wait for the next login.
-        };
-        let mut too_long = Vec::new();
-        encryption.requests.send_due(now.monotonic, &self.outputs, |ticket, request| {
-            let id = self.requests.start(RequestPurpose::Keys(ticket), now.monotonic);
-            if connection.request(id, request).is_err() {
-                self.requests.answered(id);
-                too_long.push(ticket);
-            }
-        });
-        too_long.iter().for_each(|ticket| self.key_answered(*ticket, Err(ErrorCode::BadFrame.into()), now));
-        !too_long.is_empty()
     }
 }

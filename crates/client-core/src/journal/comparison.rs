@@ -8,8 +8,8 @@ use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory};
 use iris_types::{BodyKind, Change, HistoryEntry, Offset, Seq, Target, Timestamp, UserId};
 
-use super::Place;
 use super::departures::Movement;
+use super::place::Place;
 use crate::MessageNumber;
 
 /// A message or a departure that the server has acknowledged.

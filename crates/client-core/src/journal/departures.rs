@@ -6,8 +6,8 @@ use iris_e2ee::CollectTree;
 use iris_types::limits::JOURNAL_DEPARTURES_MAX;
 use iris_types::{Change, ConversationId, Target, Timestamp, UserId};
 
-use super::signs::OwnEntry;
-use super::{Journal, Place, stored};
+use super::place::{OwnEntry, Place};
+use super::{Journal, stored};
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{ClientCore, Notice};

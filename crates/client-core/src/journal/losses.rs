@@ -8,6 +8,7 @@ use iris_e2ee::{Malformed, Reader};
 use iris_types::limits::JOURNAL_MESSAGES_MAX;
 use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Target, Timestamp};
 
+use super::lost_message::{LossCause, LostMessage};
 use super::stored;
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
@@ -18,55 +19,11 @@ use crate::{
 
 const LOST: &str = "j/lost/";
 
-/// A message of this device that the server had acknowledged and has lost. Its recipients may have got it before.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct LostMessage {
-    /// The number that the message had in the outbox.
-    pub number: MessageNumber,
-    pub to: Target,
-    pub id: MessageId,
-    pub sent_at: Timestamp,
-    /// `None` if the device no longer has it, which can happen only with [`LossCause::TooOld`].
-    pub body: Option<Body>,
-    pub durability: Durability,
-    pub cause: LossCause,
-}
-
-/// Reason why a device has not repeated a lost message. `Display` gives a part of a sentence for the user.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
-pub enum LossCause {
-    #[error("it is too old to be sent again automatically")]
-    TooOld,
-    /// A reader was none when the message was written, or has another identity now.
-    #[error("the people who would read it, or their keys, have changed")]
-    ReadersChanged,
-    /// The server has lost the group, the user's place in it or the recipient, or refuses the message for another reason.
-    #[error("the server no longer accepts it in this chat")]
-    Refused,
-}
-
 #[derive(Debug, Default)]
 pub(super) struct LostMessages {
     all: BTreeMap<MessageNumber, LostMessage>,
     /// The messages whose bodies the database is looking for.
     sought: Vec<(MessageName, MessageNumber)>,
-}
-
-impl LossCause {
-    /// The causes in the order of their stored numbers.
-    const ALL: [Self; 3] = [Self::TooOld, Self::ReadersChanged, Self::Refused];
-
-    /// Returns the name that this cause has in JSON.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::TooOld => "too_old",
-            Self::ReadersChanged => "readers_changed",
-            Self::Refused => "refused",
-        }
-    }
 }
 
 impl LostMessage {

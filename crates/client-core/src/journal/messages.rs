@@ -9,9 +9,9 @@ use iris_types::limits::{
 };
 use iris_types::{Body, ConversationId, Durability, Seq, Target, Timestamp};
 
+use super::place::{OwnEntry, Place};
 use super::readers::ReaderSets;
-use super::signs::OwnEntry;
-use super::{Place, stored};
+use super::stored;
 use crate::MessageNumber;
 use crate::encryption::StoredKeys;
 use crate::outbox::Outbox;

@@ -1,9 +1,9 @@
 //! The journal: acknowledged messages and departures from groups, from which a device repairs a restore of the server.
 //!
-//! - `messages.rs`, `readers.rs`, `departures.rs`, `stored.rs`: the content of the journal, and its stored form.
+//! - `messages.rs`, `readers.rs`, `departures.rs`, `place.rs`, `stored.rs`: the content of the journal, and its stored form.
 //! - `cursor.rs`, `signs.rs`: the signs of a restore that the server's check of the cursor does not show.
 //! - `comparison.rs`, `repair.rs`: the journal is compared with the history, and what that lacks is repeated.
-//! - `losses.rs`: what cannot be repeated is reported.
+//! - `losses.rs`, `lost_message.rs`: what cannot be repeated is reported.
 //!
 //! This file records what the rest of the client sees.
 
@@ -11,7 +11,9 @@ mod comparison;
 mod cursor;
 mod departures;
 mod losses;
+mod lost_message;
 mod messages;
+mod place;
 mod readers;
 mod repair;
 mod signs;
@@ -20,18 +22,19 @@ mod stored;
 use iris_protocol::client::Entry;
 use iris_types::request::Sent;
 use iris_types::{
-    Change, ConversationId, ConversationTitle, GroupChange, InboxEntry, InboxItem, InboxMessage, MessageId,
-    Monotonic, Offset, Seq, Timestamp, UserId,
+    Change, ConversationId, ConversationTitle, GroupChange, InboxEntry, InboxItem, InboxMessage, Monotonic,
+    UserId,
 };
 
 pub(crate) use self::cursor::LastMessage;
 use self::departures::{Departures, Movement};
 use self::losses::LostMessages;
-pub use self::losses::{LossCause, LostMessage};
+pub use self::lost_message::{LossCause, LostMessage};
 use self::messages::{Content, Messages};
+use self::place::{OwnEntry, Place};
 pub(crate) use self::readers::{Protection, Reader, Readers};
 use self::repair::Repairs;
-use self::signs::{OwnEntry, Signs};
+use self::signs::Signs;
 pub(crate) use self::stored::PREFIX;
 use crate::encryption::StoredKeys;
 use crate::{ClientCore, Now, QueryNumber, UnsentMessage};
@@ -46,23 +49,6 @@ pub(crate) struct Journal {
     signs: Signs,
     /// `true` if nothing is recorded: see [`ClientCore::without_journal`].
     is_off: bool,
-}
-
-/// The place in its conversation that the server has given a message or a change of a group.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Place {
-    id: MessageId,
-    seq: Seq,
-    sent_at: Timestamp,
-    /// The last inbox entry that the device had before it learnt of this place.
-    after_entry: Offset,
-}
-
-impl Place {
-    /// Returns `true` if the server has given this place before `other`. A restore gives the same `seq` again, but later.
-    fn is_before(&self, other: &Self) -> bool {
-        (self.sent_at, self.seq) < (other.sent_at, other.seq)
-    }
 }
 
 impl Journal {

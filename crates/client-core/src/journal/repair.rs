@@ -16,7 +16,8 @@ use iris_types::{
 };
 
 use super::comparison::{Comparison, Sought, Subject};
-use super::{LossCause, Place, stored};
+use super::place::Place;
+use super::{LossCause, stored};
 use crate::core::new_message_id;
 use crate::encryption::StoredKeys;
 use crate::request::RequestPurpose;

@@ -9,20 +9,12 @@ use iris_e2ee::CollectTree;
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
 use iris_types::{ConversationId, MessageId, Monotonic, Offset, Seq, Target, Timestamp};
 
+use super::place::OwnEntry;
 use super::stored;
 use crate::ClientCore;
 use crate::encryption::StoredKeys;
 
 const AWAITED: &str = "j/awaited";
-
-/// State of the inbox entry of an acknowledged message or departure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum OwnEntry {
-    Unknown,
-    Awaited,
-    /// The entry has come, or the message is looked for in the history.
-    Settled,
-}
 
 #[derive(Debug, Default)]
 pub(super) struct Signs {

@@ -23,7 +23,7 @@ use bytes::Bytes;
 use iris_e2ee::{Malformed, Reader, Stored, Writer};
 use iris_types::{Body, BodyKind, Durability, MessageId, Offset, Seq, Target, Timestamp};
 
-use super::Place;
+use super::place::Place;
 use crate::StoreOperation;
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::TurnOutputs;

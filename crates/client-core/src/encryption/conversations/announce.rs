@@ -8,9 +8,10 @@ use iris_types::limits::{ANNOUNCEMENTS_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{ConversationPage, ListConversations, Request};
 use iris_types::{ConversationId, MembershipStatus, Target, Timestamp, UserId};
 
-use super::stored::encode;
-use super::{ANNOUNCE, ConversationKeys, Tag};
-use crate::encryption::Context;
+use super::fields::encode;
+use super::tag::Tag;
+use super::{ANNOUNCE, ConversationKeys};
+use crate::encryption::context::Context;
 
 #[derive(Debug, Default)]
 pub(super) struct Announcement {

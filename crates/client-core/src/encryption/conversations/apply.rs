@@ -15,7 +15,8 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{KeyEventNumber, Seq, Target, UserId};
 
 use super::follow::{begins_epoch, slot};
-use super::state::{Conversation, Halt, Step, Work};
+use super::halt::{Halt, Step};
+use super::state::{Conversation, Work};
 use crate::encryption::users::{Moment, Users};
 use crate::{Alarm, EncryptionEvent, WaitReason};
 

@@ -1,64 +1,24 @@
 //! The writer's side of boxes: which members get one, when their lack needs a re-key, and whom a message has not reached.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use iris_e2ee::{
-    Admission, Admissions, BoxTag, CollectTree, KeyEventIndex, Malformed, Reader, RootKey, UserKey, Writer,
-};
+use iris_e2ee::{Admission, Admissions, BoxTag, CollectTree, Malformed, Reader, RootKey, UserKey, Writer};
 use iris_types::limits::{
     BOX_EARLIER_ROOT_KEYS_MAX, KEPT_EPOCHS_MAX, MLS_GROUP_DEVICES_MAX, SMALL_CONVERSATION_USERS_MAX,
 };
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{KeyEventNumber, Target, Timestamp, UserId};
 
-use super::groups::Roster;
-use super::state::{Conversation, Halt, Step, Work};
-use super::stored::{Field, put};
+use super::fields::{Field, put};
+use super::halt::{Halt, Step};
+use super::state::boxes::{Boxes, Reach};
+use super::state::roster::Roster;
+use super::state::{Conversation, Work};
+use crate::FirstKey;
 use crate::encryption::users::{BoxKey, Lookup, Moment};
-use crate::{FirstKey, MessageNumber, Notice};
-
-/// The stored facts about a conversation's boxes.
-#[derive(Debug, Default)]
-pub(super) struct Boxes {
-    /// The names of the items in the key event that began the current key epoch.
-    tags: BTreeSet<BoxTag>,
-    /// The reach of this device's messages from each of these key events on.
-    reaches: BTreeMap<KeyEventNumber, Reach>,
-}
-
-/// The other members who have no box for a user key.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Reach {
-    without_keys: BTreeSet<UserId>,
-    /// The members with a box for an invitation key, each with `true` if the server holds its secret.
-    first_keys: BTreeMap<UserId, bool>,
-}
 
 /// A box of the next key event.
 pub(super) struct PlannedBox {
     pub(super) key: UserKey,
     pub(super) earlier: Vec<RootKey>,
-}
-
-impl Boxes {
-    /// Records the boxes of a key event that begins a key epoch. `index` is `None` if it is malformed.
-    pub(super) fn begin_epoch(&mut self, index: Option<&KeyEventIndex>) {
-        self.tags = index.into_iter().flat_map(KeyEventIndex::tags).collect_tree();
-    }
-
-    /// Returns the notice for a sent message that names the key event `named`, unless all members have a box for a user key.
-    pub(super) fn notice(
-        &self,
-        number: MessageNumber,
-        with: &Target,
-        named: Option<KeyEventNumber>,
-    ) -> Option<Notice> {
-        let (_, reach) = self.reaches.range(..=named.unwrap_or(KeyEventNumber(u64::MAX))).next_back()?;
-        let first_keys = reach.first_keys.iter().map(|(user, is_held)| FirstKey::new(user.clone(), *is_held));
-        let without_keys = reach.without_keys.iter().cloned().collect();
-        (*reach != Reach::default())
-            .then(|| Notice::reach(number, with.clone(), without_keys, first_keys.collect()))
-    }
 }
 
 impl Conversation {

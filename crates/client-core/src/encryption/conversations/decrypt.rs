@@ -1,62 +1,18 @@
 //! Decrypts one message: with the sender keys if the device has them, otherwise with a root key.
 
 use bytes::Bytes;
-use iris_e2ee::{ContentKind, DecryptError, Decrypted, Header, Incoming, RootKey, TranscriptMark};
+use iris_e2ee::{ContentKind, DecryptError, Decrypted, Header, Incoming, RootKey};
 use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, MessageId, Seq, Target, UserId};
+use iris_types::{Body, BodyKind, KeyEventNumber, Seq, Target, UserId};
 
 use super::apply::lists_of;
+use super::encrypted::{Decryption, Encrypted, Source, placeholder};
+use super::halt::{Halt, Step};
 use super::marks::{Keys, Verified};
-use super::state::{Conversation, Halt, Step, Work};
+use super::state::{Conversation, Work};
 use crate::Alarm;
 use crate::encryption::users::{Lookup, Moment};
-
-/// A message with a body of the kind `ENCRYPTED`.
-pub(super) struct Encrypted<'a> {
-    pub(super) seq: Seq,
-    pub(super) id: MessageId,
-    pub(super) from: &'a UserId,
-    pub(super) body: &'a Body,
-}
-
-impl<'a> Encrypted<'a> {
-    pub(super) fn of(message: &'a InboxMessage) -> Self {
-        Self { seq: message.seq, id: message.id, from: &message.from, body: &message.body }
-    }
-
-    /// Returns the key event that the message names, 0 if it is too short for that.
-    pub(super) fn named(&self) -> KeyEventNumber {
-        self.body.key_event().unwrap_or_default()
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Source {
-    /// A message that contradicts the known key log is rejected only after a read, because the server may have lost key
-    /// events.
-    Inbox {
-        has_read_log: bool,
-    },
-    Waiting,
-    /// The history leaves the sender keys to the inbox, because each can be used once.
-    History,
-}
-
-pub(super) enum Decryption {
-    /// The body for the application, and the author's transcript mark if the message is genuine.
-    Final(Body, Option<TranscriptMark>),
-    /// No root key at hand fits.
-    NoKey,
-    /// The device lacks the key event or the entry of the device list that the message names.
-    Withheld,
-}
-
-/// Returns a body of the kind `NO_KEY`, `REJECTED` or `UNSUPPORTED`. Its one byte has no meaning.
-#[expect(clippy::expect_used, reason = "a zero byte is a valid body of any kind")]
-pub(crate) fn placeholder(kind: BodyKind) -> Body {
-    Body::new(kind, Bytes::from_static(&[0])).expect("the body is valid")
-}
 
 type Attempt = Result<Verified, DecryptError>;
 

@@ -9,7 +9,7 @@ use iris_types::keys::KeyEvent;
 use iris_types::{Body, BodyKind, Change, KeyEventNumber, Target, UserId};
 
 use super::apply::lists_of;
-use super::groups::GroupQuery;
+use super::state::roster::GroupQuery;
 use super::state::{Conversation, Work};
 
 impl Conversation {

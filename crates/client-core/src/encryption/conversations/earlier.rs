@@ -1,55 +1,14 @@
 //! Reads earlier key events again: for the admissions of an old key epoch, and for the place at which encryption began.
 
-use std::collections::VecDeque;
-
 use iris_e2ee::{Admissions, EpochHeader, RootKey};
 use iris_types::keys::{KeyEvent, KeyEventKind, KeyLogFrom, KeyRequest, ReadKeyEvent, ReadKeyLog};
-use iris_types::limits::{EARLIER_KEY_EVENTS_MAX, EARLIER_KEY_EVENTS_PAGE, KEY_EVENT_PART_BYTES};
+use iris_types::limits::{EARLIER_KEY_EVENTS_PAGE, KEY_EVENT_PART_BYTES};
 use iris_types::{KeyEventNumber, Seq};
 
-use super::Asked;
 use super::follow::slot;
-use super::state::{Conversation, Step, Work};
-
-/// The earlier key events that were read last. They are not stored.
-#[derive(Debug, Default)]
-pub(super) struct EarlierEvents {
-    /// The latest read last, with `None` for one that the server withholds. A head grows until it has the admissions.
-    events: VecDeque<(KeyEventNumber, Option<KeyEvent>)>,
-    /// The key event up to which the key log has no `CREATED`.
-    searched: KeyEventNumber,
-}
-
-impl EarlierEvents {
-    /// Takes the key events from `first` on. There are none after a refusal.
-    pub(super) fn take_page(&mut self, first: KeyEventNumber, events: Vec<KeyEvent>) {
-        for event in events.into_iter().take(EARLIER_KEY_EVENTS_PAGE.into()) {
-            self.insert(event.number, Some(event));
-        }
-        self.insert(first, None);
-    }
-
-    /// Takes the bytes of a key event from the position `from` on. They are empty after a refusal.
-    pub(super) fn take_bytes(&mut self, number: KeyEventNumber, from: u32, bytes: &[u8]) {
-        let Some((_, place)) = self.events.iter_mut().find(|(known, _)| *known == number) else {
-            return; // The key event has made room for others, and is read again.
-        };
-        match place {
-            Some(event) if event.head.len() != from as usize => {}
-            Some(event) if !bytes.is_empty() => event.head = [&event.head[..], bytes].concat().into(),
-            _ => *place = None,
-        }
-    }
-
-    fn insert(&mut self, number: KeyEventNumber, event: Option<KeyEvent>) {
-        if self.events.iter().all(|(known, _)| *known != number) {
-            if self.events.len() >= EARLIER_KEY_EVENTS_MAX {
-                self.events.pop_front();
-            }
-            self.events.push_back((number, event));
-        }
-    }
-}
+use super::halt::Step;
+use super::state::{Conversation, Work};
+use super::tag::Asked;
 
 impl Conversation {
     /// Returns a key event, or `None` if the server withholds it.

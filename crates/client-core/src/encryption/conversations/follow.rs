@@ -1,6 +1,5 @@
 //! Reads the key log: finds the place where this device begins, then gets pages and ranges of large key events.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
 use bytes::Bytes;
@@ -12,45 +11,13 @@ use iris_types::limits::{KEY_CLOCK_SLACK_MS, KEY_EVENT_BYTES_MAX, KEY_EVENT_PART
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{ConversationId, KeyEventNumber, Seq, Target, UserId};
 
-use super::Asked;
-use super::earlier::EarlierEvents;
-use super::grants::GrantCheck;
-use super::state::{Conversation, Halt, Record, Step, Trusted, Work};
-use crate::encryption::users::Moment;
+use super::halt::{Halt, Step};
+use super::state::reading::Reading;
+use super::state::{Conversation, Record, Trusted, Work};
+use super::tag::Asked;
 use crate::{Alarm, WaitReason};
 
 const END: KeyEventNumber = KeyEventNumber(u64::MAX);
-
-/// Progress of reading a key log.
-#[derive(Debug, Default)]
-pub(super) struct Reading {
-    /// `true` if a read has to begin, after the one that is on its way.
-    is_wanted: bool,
-    is_asked: bool,
-    /// `true` if the server has refused a read for good.
-    pub(super) is_refused: bool,
-    /// The page that has arrived, and was not looked at.
-    pub(super) page: Option<KeyLogPage>,
-    /// Time at which the last page was looked at. A device list that was read since has all devices in it.
-    pub(super) since: Option<Moment>,
-    events: VecDeque<KeyEvent>,
-    /// Ranges of the key event that is being applied or checked, by its number, start and length.
-    pub(super) ranges: BTreeMap<(KeyEventNumber, u32, u16), Bytes>,
-    /// The users of the admissions at which the device has begun. The answer to a group's creation can come after them.
-    pub(super) first_users: Option<Vec<UserId>>,
-    /// Users whom a trusted member admits in a replaced key log, by key events that can be from before the device began.
-    pub(super) early_users: BTreeSet<UserId>,
-    pub(super) grants: Option<GrantCheck>,
-    pub(super) earlier: EarlierEvents,
-    /// Earlier key events that prove the root keys in the first of `events`. `None` if the server has not returned one.
-    pub(super) heads: BTreeMap<KeyEventNumber, Option<KeyEvent>>,
-    /// The key event at which the search for the beginning goes on.
-    search: Option<KeyEventNumber>,
-    /// The key event for which the key log was read once more, because a message has named it.
-    awaited: KeyEventNumber,
-    /// `true` once an alarm has said that a message belongs to another key log.
-    is_fork_reported: bool,
-}
 
 pub(super) const fn slot(conversation: ConversationId, event: &KeyEvent) -> Slot<'_> {
     Slot { conversation, number: event.number, kind: event.kind, author: &event.author }

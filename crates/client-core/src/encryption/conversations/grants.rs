@@ -5,59 +5,18 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use iris_e2ee::{Admissions, EpochHeader, ListMark, RootKey};
-use iris_types::keys::{KeyEvent, KeyLogFrom, KeyLogPage, KeyRequest, ReadKeyLog};
+use iris_e2ee::{EpochHeader, ListMark, RootKey};
+use iris_types::keys::{KeyEvent, KeyLogFrom, KeyRequest, ReadKeyLog};
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::{KeyEventNumber, UserId};
 
-use super::Asked;
 use super::apply::Failure;
 use super::follow::{begins_epoch, slot};
-use super::state::{Conversation, Step, Work};
+use super::halt::Step;
+use super::state::reading::GrantCheck;
+use super::state::{Conversation, Work};
+use super::tag::Asked;
 use crate::Alarm;
-
-/// Progress of the check for one user's root keys.
-#[derive(Debug)]
-pub(super) struct GrantCheck {
-    asker: (UserId, ListMark),
-    roots: BTreeMap<KeyEventNumber, RootKey>,
-    /// The last key event that was checked, and the last one that has to be.
-    after: KeyEventNumber,
-    end: KeyEventNumber,
-    events: VecDeque<KeyEvent>,
-    /// The admissions that valid key events have led to.
-    admissions: Option<Admissions>,
-    /// The key epochs whose root keys have given their proofs, and are not granted yet.
-    proven: Vec<KeyEventNumber>,
-    granted: Vec<KeyEventNumber>,
-}
-
-impl GrantCheck {
-    pub(super) fn take_page(&mut self, after: KeyEventNumber, page: KeyLogPage) {
-        if after != self.after || !self.events.is_empty() {
-            return; // The page was for an earlier check.
-        }
-        let numbers = std::iter::successors(after.next(), |number| number.next());
-        let events = page.events.into_iter().zip(numbers);
-        self.events = events.map_while(|(event, number)| (event.number == number).then_some(event)).collect();
-        if self.events.is_empty() {
-            self.end = after;
-        }
-    }
-
-    pub(super) fn is_at(&self, number: KeyEventNumber) -> bool {
-        self.events.front().is_some_and(|event| event.number == number)
-    }
-
-    fn grant(&mut self) {
-        let (user, list) = &self.asker;
-        let admission = self.admissions.as_ref().and_then(|admissions| admissions.users.get(user));
-        let admission = admission.filter(|it| it.list.is_some_and(|mark| mark.identity == list.identity));
-        if let Some(since) = admission.and_then(|admission| admission.since) {
-            self.granted.extend(self.proven.extract_if(.., |epoch| since <= *epoch));
-        }
-    }
-}
 
 impl Conversation {
     /// Returns those of `roots` that were granted to `asker`. The current admissions grant all of them, so any other

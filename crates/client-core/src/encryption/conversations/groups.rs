@@ -3,94 +3,23 @@
 //! An invitation is signed first, and then requested. The stored intention is settled against the roster afterwards, in the
 //! same way after a success, a refusal and a crash: the user is admitted if the roster has them, and withdrawn if not.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use iris_e2ee::{Admissions, CollectTree};
 use iris_types::keys::KeyEvent;
-use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
+use iris_types::limits::{PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{ReadRoster, Request, Sent};
-use iris_types::{ErrorCode, GroupChange, GroupSummary, Policy, RosterPage, Seq, Target, UserId};
+use iris_types::{ErrorCode, GroupChange, Policy, Seq, Target, UserId};
 
-use super::state::{Conversation, Halt, Record, Step, Trusted, Work};
-use super::{Asked, Tag};
+use super::halt::{Halt, Step};
+use super::state::roster::{GroupQuery, Roster};
+use super::state::{Conversation, Record, Trusted, Work};
+use super::tag::{Asked, Tag};
 use crate::encryption::users::Moment;
 use crate::{
     Alarm, ClientCore, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, Now,
     Query, QueryNumber, WaitReason,
 };
-
-/// The server's word about the users of a conversation.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Roster {
-    /// `true` for members, `false` for invited users.
-    pub(super) users: BTreeMap<UserId, bool>,
-    pub(super) has_open_history: bool,
-}
-
-impl Roster {
-    pub(super) fn is_member(&self, user: &UserId) -> bool {
-        self.users.get(user) == Some(&true)
-    }
-}
-
-/// The roster of a group, as far as it was read since the last change of membership.
-#[derive(Debug, Default)]
-pub(super) struct RosterState {
-    roster: Roster,
-    /// Number of times that the roster was forgotten. It tells late answers from current ones.
-    round: u32,
-    has_users: bool,
-    has_policy: bool,
-    /// `true` if the key log was read after the roster.
-    is_confirmed: bool,
-    /// The users about whom an alarm was raised.
-    reported: BTreeSet<UserId>,
-}
-
-impl RosterState {
-    pub(super) fn forget(&mut self) {
-        let (round, reported) = (self.round.wrapping_add(1), std::mem::take(&mut self.reported));
-        *self = Self { round, reported, ..Self::default() };
-    }
-
-    pub(super) fn take_page(&mut self, round: u32, page: RosterPage) {
-        if round == self.round {
-            let users = &mut self.roster.users;
-            let before = users.len();
-            users.extend(page.items.into_iter().map(|item| (item.user, item.role.is_some())));
-            self.has_users = !page.more || users.len() <= before || users.len() >= GROUP_ROSTER_MAX;
-        }
-    }
-
-    pub(super) fn take_summary(&mut self, round: u32, group: &GroupSummary) {
-        if round == self.round {
-            (self.has_policy, self.roster.has_open_history) =
-                (true, group.policy.allows(Policy::OPEN_HISTORY));
-        }
-    }
-}
-
-/// A query that waits for a conversation, or that the conversation waits for.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum GroupQuery {
-    State,
-    Admit(UserId),
-    /// An invitation or addition that is held back until the user is admitted.
-    Held(UserId),
-    /// The same, on its way to the server.
-    Released(UserId),
-    /// A removal that the key log has not shown yet.
-    Remove(UserId),
-    Policy {
-        is_open: bool,
-    },
-}
-
-impl GroupQuery {
-    pub(super) const fn needs_re_key(&self) -> bool {
-        matches!(self, Self::Admit(_) | Self::Held(_))
-    }
-}
 
 impl Conversation {
     pub(super) fn roster(&self, w: &mut Work<'_>) -> Step<Roster> {

@@ -6,28 +6,13 @@ use iris_types::{
     Body, BodyKind, ConversationTitle, HistoryEntry, InboxMessage, Monotonic, Seq, Target, UserId,
 };
 
-use super::decrypt::{Decryption, Encrypted, placeholder};
-use super::receive::Patience;
-use super::state::{Conversation, Halt, Step, Work};
-use super::waiting::is_from;
+use super::encrypted::{Decryption, Encrypted, placeholder};
+use super::halt::{Halt, Step};
+use super::held::{HeldPage, Patience};
+use super::state::waiting::is_from;
+use super::state::{Conversation, Work};
 use crate::outbox::InDoubt;
 use crate::{ClientCore, Now, QueryNumber};
-
-/// A page that waits for keys. Each query has at most one.
-#[derive(Debug)]
-pub(super) struct HeldPage {
-    query: QueryNumber,
-    with: Target,
-    /// The message of the outbox that the query looks for, if it is not a query of the application.
-    sought: Option<InDoubt>,
-    page: HistoryPage,
-    /// Number of entries that are done.
-    done: usize,
-    /// `true` once a read of the key log has begun for this page.
-    has_read_log: bool,
-    patience: Patience,
-    pub(super) deadline: Monotonic,
-}
 
 fn encrypted(entry: &HistoryEntry) -> Option<Encrypted<'_>> {
     let HistoryEntry { seq, id, from, body, .. } = entry;

@@ -5,8 +5,8 @@
 
 use iris_types::{Body, ConversationId};
 
-use super::decrypt::Encrypted;
-use super::state::{Halt, Step};
+use super::encrypted::Encrypted;
+use super::halt::{Halt, Step};
 use crate::turn_outputs::TurnOutputs;
 use crate::{MessageName, StoreOperation, StoreToken};
 

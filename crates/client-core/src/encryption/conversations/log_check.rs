@@ -10,18 +10,6 @@ use iris_types::{KeyEventNumber, Target};
 use super::state::{Conversation, Work};
 use crate::{ClientCore, Now};
 
-#[derive(Debug, Default)]
-pub(super) struct LogCheck {
-    /// `true` once the server has answered a read of the key log on this connection.
-    pub(super) has_answer: bool,
-    /// `true` if the server has refused the last read, as it does for a user who is only invited.
-    pub(super) was_refused: bool,
-    /// `true` while a read for this check is under way.
-    is_reading: bool,
-    /// `true` if the server has lost key events, until the outbox is told.
-    pub(super) has_lost: bool,
-}
-
 impl Conversation {
     /// Has the key log read if the server may have lost its end. Returns `true` until that is done.
     pub(super) fn check_key_log(&mut self) -> bool {

@@ -10,8 +10,9 @@ use iris_types::UserId;
 use iris_types::planted::{Bug, is_planted};
 
 use super::apply::lists_of;
-use super::decrypt::{Encrypted, Source};
-use super::state::{Conversation, Step, Work};
+use super::encrypted::{Encrypted, Source};
+use super::halt::Step;
+use super::state::{Conversation, Work};
 use crate::encryption::users::Users;
 
 /// A decrypted message, and the identity of its author whose device list has the signature's key.

@@ -1,27 +1,33 @@
 //! The keys of conversations: key logs, MLS groups and messages. `docs/e2ee.md` has the rules, under "A client's rules".
 //!
 //! Each conversation has one function, `Conversation::step`, that does all that is possible now and returns why it has
-//! halted. Answers only record facts and make the conversation due. This file schedules the steps.
+//! halted. Answers only record facts and make the conversation due. `schedule.rs` runs the steps.
 //!
-//! - `state.rs`, `epoch.rs`, `stored.rs`: the state of a conversation, and its stored form.
+//! - `state.rs`, `state/`, `epoch.rs`, `stored.rs`, `fields.rs`: the state of a conversation, and its stored form.
+//! - `tag.rs`, `halt.rs`: the purposes of requests, and the reasons to halt.
 //! - `follow.rs`, `apply.rs`, `departures.rs`, `log_check.rs`, `earlier.rs`: the key log is read, and its key events are checked.
 //! - `readers.rs`: the admitted users, compared with those whom the application shows.
 //! - `marks.rs`, `returned.rs`, `resets.rs`: doubtful texts, and the places at which a user's keys have changed.
 //! - `re_key.rs`, `groups.rs`, `put.rs`, `old_clients.rs`: this device changes the MLS group.
 //! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
-//! - `send.rs`, `receive.rs`, `history.rs`, `decrypt.rs`, `kept.rs`: messages.
+//! - `send.rs`, `ciphertext.rs`, `receive.rs`, `history.rs`, `held.rs`, `encrypted.rs`, `decrypt.rs`, `kept.rs`: messages.
 //! - `repeats.rs`: the part of encryption in the repair of a restore.
 
 mod announce;
 mod apply;
 mod boxes;
+mod ciphertext;
 mod decrypt;
 mod departures;
 mod earlier;
+mod encrypted;
 mod epoch;
+mod fields;
 mod follow;
 mod grants;
 mod groups;
+mod halt;
+mod held;
 mod history;
 mod kept;
 mod known_roots;
@@ -36,81 +42,37 @@ mod receive;
 mod repeats;
 mod resets;
 mod returned;
+mod schedule;
 mod send;
 mod share;
 mod state;
 mod stored;
+mod tag;
 mod waiting;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_e2ee::{Member, SecretBytes};
-use iris_types::keys::KeyAnswer;
+use iris_e2ee::SecretBytes;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::request::Answer;
-use iris_types::{
-    Body, ConversationId, ErrorCode, KeyEventNumber, Monotonic, Policy, Refusal, Target, Timestamp, UserId,
-};
+use iris_types::{Body, ConversationId, Monotonic, Policy, Target, Timestamp, UserId};
 
 use self::announce::Announcement;
-pub(crate) use self::decrypt::placeholder;
-use self::groups::Roster;
-use self::history::HeldPage;
+use self::ciphertext::{CIPHERTEXTS, Ciphertext};
+pub(crate) use self::encrypted::placeholder;
+use self::fields::decode;
+pub(crate) use self::held::Arrival;
+use self::held::{HeldInbox, HeldPage};
 pub(crate) use self::kept::KeptMessages;
-pub(crate) use self::receive::Arrival;
-use self::receive::HeldInbox;
-use self::send::Ciphertext;
 pub(crate) use self::send::Outbound;
-use self::state::{Conversation, Halt, Progress, Work};
-use self::stored::decode;
-use super::requests;
+use self::state::Conversation;
+pub(crate) use self::tag::Tag;
 use super::stored::StoredKeys;
-use super::users::Change;
-use crate::{ClientCore, EncryptionStatus, MessageNumber, Now, QueryNumber, UnsentMessage, WaitReason};
+use crate::{MessageNumber, QueryNumber, UnsentMessage, WaitReason};
 
 /// Name of the stored duty to announce the own device list.
 const ANNOUNCE: &str = "c/announce";
 /// Name of the stored [`ConversationKeys::gap_at`].
 const GAP: &str = "c/gap";
-
-/// Purpose of a request about the keys of conversations.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Tag {
-    Conversation(ConversationId, Asked),
-    /// A page of the conversation list, for an announcement.
-    Conversations,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Asked {
-    Page,
-    /// A range of a key event, by start and length.
-    Range(KeyEventNumber, u32, u16),
-    /// The head of an earlier key event.
-    Head(KeyEventNumber),
-    /// The page after an earlier key event, for a check of grants.
-    Earlier(KeyEventNumber),
-    /// The page that begins with an earlier key event, and the bytes of one from a position on: see `earlier.rs`.
-    EarlierPage(KeyEventNumber),
-    EarlierBytes(KeyEventNumber, u32),
-    /// A part of the own key event, or with `None` the key event.
-    Put(Option<u16>),
-    /// Prekeys of devices of one user, with or without one-time prekeys.
-    Prekeys(Vec<Member>, bool),
-    Box(own_box::BoxRead),
-    Roster(u32),
-    Group(u32),
-}
-
-impl requests::Tag {
-    const fn conversation(&self) -> Option<ConversationId> {
-        if let Self::Conversations(Tag::Conversation(id, _)) = self { Some(*id) } else { None }
-    }
-
-    fn is_put_into(&self, conversation: ConversationId) -> bool {
-        matches!(self, Self::Conversations(Tag::Conversation(id, Asked::Put(_))) if *id == conversation)
-    }
-}
 
 /// The keys of all conversations.
 #[derive(Debug, Default)]
@@ -153,7 +115,7 @@ impl ConversationKeys {
             gap_at: stored.take(GAP).and_then(|bytes| decode(&bytes)).unwrap_or_default(),
             ..Self::default()
         };
-        for (number, bytes) in stored.take_all(send::CIPHERTEXTS) {
+        for (number, bytes) in stored.take_all(CIPHERTEXTS) {
             keys.ciphertexts.extend(number.parse().ok().map(MessageNumber).zip(decode(&bytes)));
         }
         keys.ciphertexts.retain(|_, _| !is_planted(Bug::RetryEncryptedAnew));
@@ -218,283 +180,5 @@ impl ConversationKeys {
 
     fn has_several_refusals(&self, number: MessageNumber) -> bool {
         self.refused_in_queue.iter().filter(|refused| **refused == number).count() > 1
-    }
-}
-
-impl ClientCore {
-    fn conversation_keys(&mut self) -> Option<&mut ConversationKeys> {
-        self.encryption.as_mut().map(|encryption| &mut encryption.conversations)
-    }
-
-    /// Lets `work` use a conversation. Returns `None` if the client does not encrypt.
-    fn with_conversation<T>(
-        &mut self,
-        target: &Target,
-        now: Now,
-        work: impl FnOnce(&mut Conversation, &mut Work<'_>) -> T,
-    ) -> Option<T> {
-        let (users, keys, cx) = self.encryption.as_mut()?.split(&mut self.outputs, &self.clock, now);
-        let mut w =
-            Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: keys.derived };
-        let conversation = keys.conversation(target.conversation(w.me), target);
-        let result = work(conversation, &mut w);
-        conversation.report_resets(&mut w);
-        keys.derived = w.derived;
-        Some(result)
-    }
-
-    fn wake(&mut self, target: &Target) {
-        let id = target.conversation(&self.config.user);
-        self.conversation_keys().map(|keys| keys.due.insert(id));
-    }
-
-    /// Returns `true` if a conversation has to take a step.
-    pub(crate) fn has_due_conversation(&self) -> bool {
-        self.encryption.as_ref().is_some_and(|encryption| !encryption.conversations.due.is_empty())
-    }
-
-    /// Takes all steps that are possible now.
-    pub(super) fn advance_conversations(&mut self, now: Now) {
-        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        let (_, keys, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        keys.unused.drain(..).for_each(|name| cx.delete(name));
-        keys.due.extend(keys.timers.extract_if(.., |_, at| *at <= now.monotonic).map(|(id, _)| id));
-        keys.derived = 0;
-        while let Some(change) =
-            self.encryption.as_mut().and_then(|encryption| encryption.users.next_change())
-        {
-            self.users_changed(&change, now);
-        }
-        let mut has_progressed = true;
-        while std::mem::take(&mut has_progressed) {
-            self.process_arrivals(now);
-            self.process_pages(now);
-            while let Some(target) = self.next_due(now) {
-                has_progressed |= self.step(&target, now);
-            }
-        }
-        self.save_conversations(now);
-    }
-
-    /// Stores all that has changed in this turn.
-    pub(crate) fn save_conversations(&mut self, now: Now) {
-        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        let (_, keys, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        for id in std::mem::take(&mut keys.touched) {
-            keys.all.entry(id).and_modify(|conversation| conversation.save(&mut cx));
-        }
-    }
-
-    fn next_due(&mut self, now: Now) -> Option<Target> {
-        let (users, keys, mut cx) = self.encryption.as_mut()?.split(&mut self.outputs, &self.clock, now);
-        if keys.due.is_empty() && users.own().is_some() {
-            keys.announce(&self.config.user, &mut cx);
-        }
-        std::iter::from_fn(|| keys.due.pop_first()).find_map(|id| Some(keys.all.get(&id)?.target.clone()))
-    }
-
-    /// Takes the step of a conversation, and acts on its result. Returns `true` if messages no longer wait for the key log.
-    fn step(&mut self, target: &Target, now: Now) -> bool {
-        let Some(version) = self.conversation_keys().map(|keys| keys.version) else { return false }; // The client does not encrypt.
-        self.exchange_brought_back(target);
-        let stepped = self.with_conversation(target, now, |conversation, w| {
-            let was_following = conversation.is_following();
-            let (progress, is_refused) = conversation.step_and_conclude(w, version);
-            (progress, is_refused || was_following && !conversation.is_following())
-        });
-        let Some((Progress { write, rest }, has_progressed)) = stepped else { return false }; // Likewise.
-        self.end_log_check(target);
-        self.exchange_brought_back(target);
-        let id = target.conversation(&self.config.user);
-        let Some(keys) = self.conversation_keys() else { return false }; // Likewise.
-        let halts = || write.iter().chain(&rest).filter_map(|step| step.as_ref().err());
-        let times = halts().filter_map(|halt| if let Halt::Until(at) = halt { Some(*at) } else { None });
-        keys.timers.remove(&id);
-        keys.timers.extend(times.min().map(|at| (id, at)));
-        keys.halted.remove(&id);
-        if halts().any(|halt| !matches!(halt, Halt::Refused(_))) {
-            // A key event may be in a pause between two attempts.
-            let has_key_event = keys.all.get(&id).is_some_and(|it| it.own_event.is_some());
-            let is_busy = |halt: &Halt| match halt {
-                Halt::Until(at) => has_key_event || *at <= now.monotonic.plus_millis(1),
-                halt => *halt == Halt::Server,
-            };
-            keys.halted.insert(id, halts().any(is_busy));
-        }
-        if let Some(result @ (Ok(()) | Err(Halt::Waits(_) | Halt::Refused(_)))) = &write {
-            self.end_waiting_repeats(target, result);
-            self.end_waiting_sends(target, result, now);
-            self.end_waiting_queries(target, result, now);
-        }
-        has_progressed
-    }
-
-    fn users_changed(&mut self, change: &Change, now: Now) {
-        let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        let (users, keys, cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        let mut w = Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: 0 };
-        if let Change::RootKeys(id) = change {
-            return keys.due.extend(keys.halted.contains_key(id).then_some(*id));
-        }
-        keys.version += 1;
-        keys.wake_halted();
-        let concerns_all =
-            matches!(change, Change::DeviceKeyDropped | Change::KeyBackup | Change::ServerRestored);
-        for conversation in keys.all.values_mut().filter(|_| concerns_all) {
-            keys.touched.insert(conversation.id);
-            keys.due.extend(conversation.users_changed(&mut w, change).then_some(conversation.id));
-        }
-        match change {
-            Change::DeviceList(user) if w.users.has_changed_keys(user) => {
-                for conversation in keys.all.values_mut() {
-                    conversation.changed_user_read(&mut w, user);
-                    keys.touched.extend(conversation.unsaved.resets.then_some(conversation.id));
-                }
-            }
-            Change::OwnDevices { must_announce: true } => keys.begin_announcement(&mut w.cx),
-            Change::OwnBranchAbandoned => self.drop_ciphertexts(),
-            Change::ServerRestored => {
-                keys.begin_announcement(&mut w.cx);
-                self.end_transcripts(now);
-                self.drop_ciphertexts();
-            }
-            _ => {}
-        }
-    }
-
-    pub(super) fn conversation_answered(&mut self, tag: Tag, answer: Result<Answer, Refusal>, now: Now) {
-        let Some(keys) = self.conversation_keys() else { return }; // The client does not encrypt.
-        let Tag::Conversation(id, asked) = tag else {
-            return keys.conversations_listed(if let Ok(Answer::Conversations(page)) = answer {
-                Some(page)
-            } else {
-                None
-            });
-        };
-        let Some(target) = keys.all.get(&id).map(|conversation| conversation.target.clone()) else { return }; // No conversation is ever removed.
-        keys.due.insert(id);
-        self.with_conversation(&target, now, |conversation, w| conversation.answered(w, asked, answer));
-    }
-}
-
-impl Conversation {
-    /// Takes a step, and updates the state by its result. Also returns `true` after a final refusal.
-    fn step_and_conclude(&mut self, w: &mut Work<'_>, version: u64) -> (Progress, bool) {
-        let mut progress = self.step(w);
-        let is_refusal = |step: &&state::Step| matches!(step, Err(Halt::Refused(_)));
-        if let Some(refusal) = progress.write.iter().chain(&progress.rest).find(is_refusal).cloned() {
-            self.answer_state(w, &Roster::default());
-            self.give_up(w);
-            // A former member still decrypts with the keys that it has.
-            let goes_on = self.is_following() || self.record.followed.is_some() && !self.waiting.is_empty();
-            let waiting = if goes_on { Err(w.next_turn()) } else { Ok(()) };
-            return (Progress { write: Some(refusal), rest: [Ok(()), waiting, Ok(())] }, true);
-        }
-        if w.cx.requests.is_server_old {
-            self.answer_state(w, &Roster::default());
-            return (progress, false);
-        }
-        if progress.rest[0] == Err(Halt::Waits(WaitReason::NotApproved)) {
-            if matches!(w.users.status(), EncryptionStatus::SettingUp | EncryptionStatus::Ready { .. }) {
-                progress.write = None;
-            } else {
-                self.answer_state(w, &Roster::default());
-            }
-        }
-        match (&progress.write, self.planning.poll_at) {
-            (Some(Ok(())), _) => (self.planning.ready, self.has_sends) = (Some(version), false),
-            (Some(Err(halt)), Some(at)) if halt.is_polled() => {
-                progress.rest[2] = Err(Halt::Until(at));
-            }
-            _ => {}
-        }
-        (progress, false)
-    }
-
-    /// Processes a change that concerns all conversations. Returns `true` if this one has to take a step.
-    fn users_changed(&mut self, w: &mut Work<'_>, change: &Change) -> bool {
-        if *change != Change::DeviceKeyDropped {
-            self.forget_box_search(w);
-        }
-        match change {
-            Change::DeviceKeyDropped => self.drop_secrets(w),
-            Change::ServerRestored => {
-                self.forget_waiting(w);
-                self.roster.forget();
-                self.readers.forget_places(self.admissions.as_ref());
-                self.expect_returns();
-                self.unsaved.admissions = true;
-                self.epochs.values_mut().for_each(epoch::Epoch::forget_messages);
-                self.unsaved.epochs.extend(self.epochs.keys());
-                let record = self.change();
-                (record.seen, record.unplaced, record.named, record.entered, record.ahead) =
-                    Default::default();
-                (record.witnessed, record.outside) = Default::default();
-                // All key backups may have lost the root key of the current key epoch.
-                record.must_re_key = true;
-                // The next read shows if the key log has lost anything.
-                if self.record.followed.is_some() {
-                    self.read_key_log();
-                }
-                // The announcement goes through all conversations, a few at a time.
-                return false;
-            }
-            _ if self.waiting.is_empty() => {}
-            _ => self.waiting.retry(w.users.moment()),
-        }
-        self.has_work()
-    }
-
-    fn answered(&mut self, w: &mut Work<'_>, asked: Asked, answer: Result<Answer, Refusal>) {
-        if asked == Asked::Page {
-            self.check.has_answer = true;
-            self.check.was_refused = answer.is_err();
-        }
-        match (asked, answer) {
-            (Asked::Put(part), answer) => self.put_answered(w, part, answer.map(drop)),
-            (Asked::Box(read), answer) => self.box_read(read, answer.ok()),
-            (Asked::Page, Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => self.reading.page = Some(page),
-            (Asked::Range(number, from, length), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
-                if self.is_applying(number) || self.reading.grants.as_ref().is_some_and(|it| it.is_at(number))
-                {
-                    self.reading.ranges.insert((number, from, length), bytes);
-                }
-            }
-            (Asked::Earlier(after), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
-                if let Some(check) = &mut self.reading.grants {
-                    check.take_page(after, page);
-                }
-            }
-            (Asked::Head(number), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
-                self.reading
-                    .heads
-                    .insert(number, page.events.into_iter().find(|event| event.number == number));
-            }
-            (Asked::EarlierPage(first), Ok(Answer::Keys(KeyAnswer::KeyLog(page)))) => {
-                self.reading.earlier.take_page(first, page.events);
-            }
-            (Asked::EarlierPage(first), _) => self.reading.earlier.take_page(first, Vec::new()),
-            (Asked::EarlierBytes(number, from), Ok(Answer::Keys(KeyAnswer::KeyEventBytes(bytes)))) => {
-                self.reading.earlier.take_bytes(number, from, &bytes);
-            }
-            (Asked::EarlierBytes(number, from), _) => self.reading.earlier.take_bytes(number, from, &[]),
-            (Asked::Prekeys(devices, wants_one_time), answer) => {
-                let prekeys = if let Ok(Answer::Keys(KeyAnswer::Prekeys(prekeys))) = answer {
-                    prekeys
-                } else {
-                    Vec::new()
-                };
-                self.claimed(w, devices, wants_one_time, &prekeys);
-            }
-            (Asked::Roster(round), Ok(Answer::Roster(page))) => self.roster.take_page(round, page),
-            (Asked::Group(round), Ok(Answer::Group(group))) => {
-                self.roster.take_summary(round, &group);
-                self.title = Some(group.title);
-            }
-            (asked, answer) => {
-                self.reading.is_refused |= !matches!(asked, Asked::Roster(_) | Asked::Group(_));
-                self.refusal = Some(answer.err().unwrap_or(ErrorCode::BadFrame.into()));
-            }
-        }
     }
 }

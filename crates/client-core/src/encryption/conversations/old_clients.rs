@@ -8,19 +8,11 @@ use std::collections::BTreeSet;
 
 use iris_types::{Target, UserId};
 
-use super::groups::Roster;
-use super::state::{Conversation, Halt, Step, Work};
+use super::halt::{Halt, Step};
+use super::state::roster::Roster;
+use super::state::{Conversation, Work};
 use crate::encryption::users::Moment;
 use crate::{Notice, Output, WaitReason};
-
-/// State of a conversation about users whose clients do not encrypt. It is not stored.
-#[derive(Debug, Default)]
-pub(super) struct OldClients {
-    /// The users whom the last notice has named.
-    reported: Vec<UserId>,
-    /// `true` if the user or the server has forbidden plain text, so that encryption begins without these users.
-    pub(super) are_left_out: bool,
-}
 
 impl Conversation {
     /// Halts if the first MLS group of a group would shut out a member, or a user who is or is being invited. Device lists

@@ -4,7 +4,7 @@
 //! there is none, it reads forwards for a first box with earlier root keys. Nothing of it is stored. A junk box raises no
 //! alarm, because the index of a key event is not signed.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::ops::Range;
 
 use bytes::Bytes;
@@ -14,59 +14,15 @@ use iris_types::keys::{KeyAnswer, KeyEvent, KeyLogFrom, KeyRequest, ReadKeyEvent
 use iris_types::limits::{ASKED_ROOT_KEYS_MAX, KNOWN_ROOT_KEYS_MAX};
 use iris_types::request::Answer;
 
-use super::Asked;
 use super::follow::{begins_epoch, slot};
-use super::state::{Conversation, Halt, Step, Work};
+use super::halt::{Halt, Step};
+use super::state::box_search::{BoxSearch, Epoch, Scan};
+use super::state::{Conversation, Work};
+use super::tag::{Asked, BoxRead, Tag};
 use crate::encryption::requests;
 
 /// Number of key events in a page of the search. Most messages name the key event that began their key epoch.
 const PAGE_EVENTS: u16 = 4;
-
-/// A read of the search.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum BoxRead {
-    /// The page up to a key event, for messages that name the key event `named`.
-    UpTo {
-        named: KeyEventNumber,
-        up_to: KeyEventNumber,
-    },
-    After(KeyEventNumber),
-    Range {
-        number: KeyEventNumber,
-        from: u32,
-        length: u16,
-    },
-}
-
-/// Progress of the search for the key epoch of the messages that name one key event.
-#[derive(Debug)]
-enum Epoch {
-    Before(KeyEventNumber),
-    Unopened(KeyEvent),
-    Opened { number: KeyEventNumber, header: EpochHeader, root: Option<RootKey> },
-    Missing,
-}
-
-/// Progress of the search for first boxes.
-#[derive(Debug, Default)]
-struct Scan {
-    /// The key events that were looked at are those after `from`, up to `after`.
-    from: KeyEventNumber,
-    after: KeyEventNumber,
-    events: VecDeque<KeyEvent>,
-    /// The bounds of an earlier scan, which this one skips when it gets there.
-    ahead: Option<(KeyEventNumber, KeyEventNumber)>,
-}
-
-#[derive(Debug, Default)]
-pub(super) struct BoxSearch {
-    epochs: BTreeMap<KeyEventNumber, Epoch>,
-    scan: Option<Scan>,
-    /// The earlier root keys of first boxes. None is proved yet.
-    earlier: BTreeMap<KeyEventNumber, RootKey>,
-    /// The ranges that have arrived for the key events that are being opened.
-    ranges: BTreeMap<(KeyEventNumber, u32, u16), Bytes>,
-}
 
 impl Conversation {
     /// Looks for the root key of messages that name the key event `named`. Returns `true` if it has added one to the shared
@@ -96,7 +52,7 @@ impl Conversation {
         self.shared_roots.clear();
         let id = self.id;
         w.cx.requests.cancel_if(|tag| {
-            matches!(tag, requests::Tag::Conversations(super::Tag::Conversation(of, Asked::Box(_))) if *of == id)
+            matches!(tag, requests::Tag::Conversations(Tag::Conversation(of, Asked::Box(_))) if *of == id)
         });
     }
 

@@ -2,58 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use bytes::Bytes;
-use iris_e2ee::{CollectTree, KeyEventHash, Pending};
-use iris_types::keys::{KeyEvent, KeyEventKind, KeyRequest, PutKeyEvent, PutKeyEventPart};
+use iris_e2ee::CollectTree;
+use iris_types::keys::{KeyEventKind, KeyRequest, PutKeyEvent, PutKeyEventPart};
 use iris_types::limits::{KEY_EVENT_NOTIFIED_MAX, KEY_EVENT_PART_BYTES, KEY_EVENTS_WITHOUT_PAUSE};
-use iris_types::{Monotonic, Refusal, UserId};
+use iris_types::{Refusal, UserId};
 
-use super::Asked;
-use super::state::{Conversation, Halt, Step, Work};
-use super::stored::{decode, encode, put};
-
-/// A key event that is to follow the last one that the device has applied. It is dropped with the next, whoever wrote it.
-#[derive(Debug)]
-pub(super) struct OwnKeyEvent {
-    kind: KeyEventKind,
-    pub(super) bytes: Bytes,
-    pub(super) hash: [u8; 32],
-    notify: Vec<UserId>,
-    /// The secrets of a `CREATED` or `REKEYED`. Only these kinds are stored, because the others can be made again.
-    pub(super) pending: Option<Pending>,
-    /// `true` if the key event replaces this device's keys in the MLS group.
-    pub(super) renews: bool,
-    progress: Progress,
-}
-
-#[derive(Debug)]
-enum Progress {
-    Unsent,
-    /// The next attempt begins at this time.
-    Paused(Monotonic),
-    /// The parts whose answers are missing.
-    Parts(BTreeSet<u16>),
-    Sent,
-    /// Only the key log shows if the key event is there, because a refusal can be that of a repeated request.
-    Answered(Result<(), Refusal>),
-}
-
-impl OwnKeyEvent {
-    pub(super) fn new(kind: KeyEventKind, bytes: Bytes, notify: Vec<UserId>) -> Self {
-        let hash = KeyEventHash::of(&bytes).0;
-        Self { kind, bytes, hash, notify, pending: None, renews: false, progress: Progress::Unsent }
-    }
-
-    pub(super) fn from_stored(stored: &[u8]) -> Option<Self> {
-        let ((([kind], renews), bytes), pending) = decode(stored)?;
-        Some(Self { pending: Some(pending), renews, ..Self::new(KeyEventKind(kind), bytes, Vec::new()) })
-    }
-
-    /// Returns `true` if `event` of the key log is this one.
-    pub(super) fn is(&self, event: &KeyEvent) -> bool {
-        self.hash == event.hash
-    }
-}
+use super::fields::{encode, put};
+use super::halt::{Halt, Step};
+use super::state::writing::{OwnKeyEvent, Progress};
+use super::state::{Conversation, Work};
+use super::tag::Asked;
 
 impl Conversation {
     /// Stores a key event, which [`Self::send_own_event`] then sends.

@@ -1,10 +1,9 @@
 //! Brings the MLS group up to date before this device encrypts: decides on admissions and devices, and makes the key event.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use iris_e2ee::{
-    Addressee, Admission, Admissions, CollectTree, DeviceList, ListMark, Member, MlsGroup, Prekey,
-    ReKeyError, RootKey,
+    Addressee, Admission, Admissions, CollectTree, DeviceList, ListMark, Member, MlsGroup, Prekey, ReKeyError,
 };
 use iris_types::keys::{ClaimPrekeys, ClaimedPrekey, KeyEventKind, KeyRequest};
 use iris_types::limits::{
@@ -12,42 +11,16 @@ use iris_types::limits::{
     WELCOME_WAIT_MS,
 };
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{ErrorCode, KeyEventNumber, Monotonic, Target, Timestamp, UserId};
+use iris_types::{ErrorCode, KeyEventNumber, Target, Timestamp, UserId};
 
-use super::Asked;
 use super::apply::{knows, lists_of};
-use super::groups::Roster;
-use super::put::OwnKeyEvent;
-use super::state::{Conversation, Halt, Step, Work};
+use super::halt::{Halt, Step};
+use super::state::roster::Roster;
+use super::state::writing::OwnKeyEvent;
+use super::state::{Conversation, Work};
+use super::tag::Asked;
 use crate::WaitReason;
 use crate::encryption::users::Moment;
-
-/// The facts that were gathered for the next key event.
-#[derive(Debug, Default)]
-pub(super) struct Planning {
-    /// The version of the device lists with which nothing had to change. `None` if that is to be checked.
-    pub(super) ready: Option<u64>,
-    /// Time until which every member's key is known to have a box in the current key epoch.
-    pub(super) boxes_fit_until: Timestamp,
-    /// Root keys for the first boxes of the next key event. `None` for one that the key backup lacks.
-    pub(super) earlier_roots: BTreeMap<KeyEventNumber, Option<RootKey>>,
-    /// Time at which the device began to prepare. The lists of users who enter the MLS group are read after it.
-    pub(super) since: Option<Moment>,
-    /// `true` if a regular re-key is due.
-    pub(super) is_regular: bool,
-    /// Claimed prekeys by device and by the wish for a one-time prekey. `None` for a device that is left out.
-    pub(super) prekeys: BTreeMap<(Member, bool), Option<Prekey>>,
-    /// Users who have been admitted ever since a key event of this device, so that no other device withdraws them.
-    pub(super) secured: BTreeSet<UserId>,
-    /// Time at which a device that has asked for a Welcome creates an MLS group.
-    create_at: Option<Monotonic>,
-    /// The key event that a refused message has named.
-    pub(super) refused: Option<KeyEventNumber>,
-    /// Number of times in a row that reading keys again has not helped.
-    pub(super) polls: u32,
-    /// Time at which the keys are read again.
-    pub(super) poll_at: Option<Monotonic>,
-}
 
 impl Conversation {
     /// Succeeds if the MLS group has the right devices, so that messages can be encrypted.

@@ -3,102 +3,18 @@
 //! A device trusts the admissions at which it begins. Only a strict one shows them to its user first. No device encrypts for
 //! somebody whom the application was shown as not being a member.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use iris_e2ee::Admissions;
 use iris_types::keys::KeyEvent;
 use iris_types::limits::UNCONFIRMED_WAIT_MS;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Body, BodyKind, Change, InboxMessage, Monotonic, RosterPage, Seq, Target, UserId};
+use iris_types::{Body, BodyKind, Change, InboxMessage, RosterPage, Seq, Target, UserId};
 
-use super::groups::Roster;
-use super::receive::Patience;
-use super::state::{Conversation, Halt, Step, Work};
+use super::halt::{Halt, Step};
+use super::held::Patience;
+use super::state::readers::{Removal, insert_bounded};
+use super::state::roster::Roster;
+use super::state::{Conversation, Work};
 use crate::{ClientCore, EncryptionEvent, Now, QueryNumber, WaitReason};
-
-/// The stored facts about the admitted users of a group, as the application has seen them.
-#[derive(Debug, Default)]
-pub(super) struct Readers {
-    /// `true` once the user has created the group, has written in it, or has confirmed all its members.
-    pub(super) is_confirmed: bool,
-    /// Users whom this user has confirmed before that.
-    pub(super) admitted: BTreeSet<UserId>,
-    /// The other user who has signed the admissions at which the device has begun.
-    pub(super) first_seen_from: Option<UserId>,
-    /// The `seq` of those admissions. The device has not read the removals before them.
-    pub(super) began_after: Seq,
-    pub(super) removals: BTreeMap<UserId, Removal>,
-    /// `true` if `removals` may lack a user whose admission the device has seen end.
-    pub(super) has_forgotten: bool,
-    pub(super) unstored: Unstored,
-}
-
-/// The last removal of a user. A return counts only if the key log has had the removal, so that it needed a new admission.
-#[derive(Debug, Default)]
-pub(super) struct Removal {
-    /// Its `seq` in the chat.
-    pub(super) shown: Seq,
-    /// The last `seq` at which the key log has had the user outside.
-    pub(super) logged: Seq,
-}
-
-#[derive(Debug, Default)]
-pub(super) struct Unstored {
-    /// The members in the roster that the application has read, and its last user unless it is complete.
-    listed: Option<(BTreeSet<UserId>, Option<UserId>)>,
-    /// Time until which the inbox may still show a reader as a member.
-    patient_until: Option<Monotonic>,
-    /// The unconfirmed users in the last answer to the application. One `Admit` confirms them all.
-    pub(super) presented: Vec<UserId>,
-}
-
-impl Readers {
-    /// Records that the application shows a user as a member.
-    fn show(&mut self, user: &UserId) {
-        if let Some((members, _)) = &mut self.unstored.listed {
-            insert_bounded(members, user);
-        }
-    }
-
-    /// Returns `true` if the device may have seen the user leave. No later admission is proved to be newer, because a
-    /// server can have an admission signed for several numbers.
-    pub(super) fn may_have_left(&self, user: &UserId) -> bool {
-        self.has_forgotten || self.removals.contains_key(user)
-    }
-
-    /// Forgets the places of the removals that the key log has not had, because a restored server gives them again. Any
-    /// removal in the key log then counts for them. So does the entry of a user who is no reader yet, which the device can
-    /// have read before it has learnt of the restore.
-    pub(super) fn forget_places(&mut self, admissions: Option<&Admissions>) {
-        let began_after = self.began_after;
-        let shown = Seq(began_after.0.saturating_add(1));
-        for (user, removal) in
-            self.removals.iter_mut().filter(|(_, it)| it.logged.max(began_after) < it.shown)
-        {
-            let admission = admissions.and_then(|admissions| admissions.users.get(user));
-            let has_entered = admission.is_some_and(|it| it.since.is_none()) && removal.logged > Seq::ZERO;
-            *removal = Removal { shown, logged: if has_entered { shown } else { Seq::ZERO } };
-        }
-    }
-
-    fn has_unlogged_removal(&self, user: &UserId) -> bool {
-        self.removals.get(user).is_some_and(|it| it.logged.max(self.began_after) < it.shown)
-    }
-
-    fn is_hidden(&self, user: &UserId) -> bool {
-        let lacks = |(members, end): &(BTreeSet<UserId>, Option<UserId>)| {
-            !members.contains(user) && end.as_ref().is_none_or(|end| user <= end)
-        };
-        (self.has_unlogged_removal(user) || self.unstored.listed.as_ref().is_some_and(lacks))
-            && !is_planted(Bug::ShownRemovalIgnored)
-    }
-}
-
-fn insert_bounded(users: &mut BTreeSet<UserId>, user: &UserId) {
-    if users.len() < Admissions::USERS_MAX {
-        users.insert(user.clone());
-    }
-}
 
 impl Conversation {
     /// Returns `true` if the user wants to see the members before the device writes to them.

@@ -1,87 +1,22 @@
 //! Decrypts the inbox in its order. While the first entry waits for keys from the server, those behind it wait in memory,
 //! neither stored nor acknowledged. A message, its sender key and the cursor are stored in one transaction.
 
-use std::collections::VecDeque;
-
 use iris_e2ee::Transcript;
 use iris_protocol::client::Entry;
-use iris_types::limits::{HELD_BYTES_MAX, HELD_ENTRIES_MAX, KEY_WAIT_MS_MAX, TRANSCRIPT_MARKS_MAX};
-use iris_types::request::Sent;
+use iris_types::limits::{HELD_BYTES_MAX, HELD_ENTRIES_MAX, TRANSCRIPT_MARKS_MAX};
 use iris_types::{
     BodyKind, Change, ConversationId, ConversationTitle, InboxEntry, InboxItem, InboxMessage, KeyEventNumber,
-    MessageId, Monotonic, Offset, Seq, Target, Timestamp,
+    MessageId, Seq, Target, Timestamp,
 };
 
 use super::GAP;
-use super::decrypt::{Decryption, Encrypted, Source};
-use super::state::{Conversation, Halt, Record, Step, Work};
-use super::stored::{encode, put};
-use crate::encryption::users::Moment;
+use super::encrypted::{Decryption, Encrypted, Source, placeholder};
+use super::fields::{encode, put};
+use super::halt::{Halt, Step};
+use super::held::{Arrival, Patience};
+use super::state::{Conversation, Record, Work};
 use crate::inbox::MissingEntries;
 use crate::{Alarm, ClientCore, EncryptionStatus, Now, StoreOperation};
-
-/// Something that the connection has reported about the inbox.
-#[derive(Debug)]
-pub(crate) enum Arrival {
-    Gap(Offset, Offset),
-    Entry(Entry),
-    /// The answer to a send, which takes the place of the inbox entry at this offset.
-    Sent(Offset, Sent),
-    PageEnd {
-        live: bool,
-    },
-    SyncNeeded,
-}
-
-/// The arrivals of this connection that are not processed yet.
-#[derive(Debug, Default)]
-pub(super) struct HeldInbox {
-    arrivals: VecDeque<(Arrival, Patience)>,
-    bytes: usize,
-    /// Number of arrivals at the front for which the reads have begun.
-    prefetched: usize,
-    /// Time at which the first one is tried again at the latest.
-    pub(super) deadline: Option<Monotonic>,
-}
-
-/// The wait of a message for its keys.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Patience {
-    /// Time of its arrival. Keys that the server does not have after that count as missing.
-    pub(super) since: Moment,
-    pub(super) until: Monotonic,
-    pub(super) has_read_log: bool,
-}
-
-impl Patience {
-    pub(super) const fn new(since: Moment, now: Monotonic) -> Self {
-        Self { since, until: now.plus_millis(KEY_WAIT_MS_MAX), has_read_log: false }
-    }
-
-    /// Returns the time at which a message that has halted is tried again at the latest.
-    pub(super) fn deadline(&self, halt: &Halt) -> Monotonic {
-        if let Halt::Until(at) = halt { self.until.min(*at) } else { self.until }
-    }
-}
-
-impl Arrival {
-    const fn message(&self) -> Option<&InboxMessage> {
-        match self {
-            Self::Entry(Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. })) => Some(message),
-            _ => None,
-        }
-    }
-
-    fn bytes(&self) -> usize {
-        self.message().map_or(0, |message| message.body.bytes().len())
-    }
-}
-
-impl HeldInbox {
-    pub(super) fn is_empty(&self) -> bool {
-        self.arrivals.is_empty()
-    }
-}
 
 impl Conversation {
     /// Begins the reads that a message will need.
@@ -273,7 +208,7 @@ impl ClientCore {
         let is_stranger = matches!(&message.with, ConversationTitle::User(other) if message.from != *other && message.from != *me);
         // Otherwise a server could show a message of one conversation in another, or plain text in an encrypted one.
         if is_stranger || target.conversation(me) != message.conversation {
-            message.body = super::placeholder(BodyKind::REJECTED);
+            message.body = placeholder(BodyKind::REJECTED);
             return Ok(());
         }
         let change = Change::from_body(&message.body).ok().filter(|_| matches!(target, Target::Group(_)));

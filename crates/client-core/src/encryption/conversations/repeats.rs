@@ -1,25 +1,15 @@
 //! The part of encryption in the journal: it names the readers of each message, and keeps the keys from users whom a restore
 //! of the server has brought back into a group.
 
-use std::collections::BTreeSet;
-
 use iris_e2ee::{Admission, ListMark};
-use iris_types::{ConversationId, KeyEventNumber, MessageId, Target, UserId};
+use iris_types::{ConversationId, MessageId, Target, UserId};
 
-use super::readers::Removal;
-use super::state::{Conversation, Halt, Step};
+use super::halt::{Halt, Step};
+use super::state::Conversation;
+use super::state::readers::Removal;
 use crate::encryption::users::Users;
 use crate::journal::{Protection, Reader, Readers};
 use crate::{ClientCore, LossCause, MessageNumber, UnsentMessage, WaitReason};
-
-/// The part of the journal that a conversation knows. It is not stored.
-#[derive(Debug, Default)]
-pub(super) struct Journaled {
-    /// The key event for which the journal has the readers, with its hash, and the number of their set.
-    readers: Option<((KeyEventNumber, [u8; 32]), u64)>,
-    /// Users who are in the roster without an admission because of a restore. They raise no alarm.
-    pub(super) brought_back: BTreeSet<UserId>,
-}
 
 impl Conversation {
     /// Returns all who get the root key of the current key epoch.

@@ -3,38 +3,18 @@
 //! The time of a reset is the word of whoever has made it. So a line also stands below all that the device had when it
 //! noticed the reset, and below every text of the former identity.
 
-use std::collections::BTreeMap;
-
 use iris_e2ee::{Admissions, DeviceList, IdentityHash, ListChange, ListMark};
 use iris_types::limits::FORMER_IDENTITIES_MAX;
 use iris_types::{Seq, Target, Timestamp, UserId};
 
 use super::apply::lists_of;
+use super::state::resets::{Identity, Resets, Unstored};
 use super::state::{Conversation, Work};
 use crate::encryption::users::Users;
 use crate::{KeyChange, Notice, Output};
 
-/// The beginning of an identity hash, as admissions have it.
-pub(super) type Identity = [u8; 16];
-
 /// The stand-in for keys that have belonged to no identity, such as a false invitation key.
 const NO_IDENTITY: Identity = [0; 16];
-
-#[derive(Debug, Default)]
-pub(super) struct Resets {
-    /// The former identities that have taken part, each with the `seq` below which its end is shown.
-    pub(super) ended: BTreeMap<UserId, BTreeMap<Identity, Seq>>,
-    /// Time of the oldest known message of a direct conversation. Both users have taken part since.
-    pub(super) oldest: Option<Timestamp>,
-    pub(super) unstored: Unstored,
-}
-
-#[derive(Debug, Default)]
-pub(super) struct Unstored {
-    /// `true` if the places may differ from `reported`.
-    is_due: bool,
-    reported: Vec<KeyChange>,
-}
 
 impl Conversation {
     /// Records a text of a former identity.

@@ -9,27 +9,16 @@ use iris_types::limits::OWN_HASHES_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, BodyKind, ErrorCode, KeyEventNumber, MessageId, Refusal, Seq, Target, Timestamp};
 
-use super::state::{Conversation, Halt, Step, Work};
-use super::stored::{encode, put};
+use super::ciphertext::{CIPHERTEXTS, Ciphertext};
+use super::fields::{encode, put};
+use super::halt::{Halt, Step};
+use super::state::{Conversation, Work};
 use crate::core::new_message_id;
 use crate::encryption::Encryption;
 use crate::outbox::Turn;
 use crate::{
     ClientCore, EncryptionEvent, MessageNumber, Now, Outcome, Output, StoreOperation, UnsentMessage,
 };
-
-pub(super) const CIPHERTEXTS: &str = "c/outbox/";
-
-/// The encrypted form of a message of the outbox.
-#[derive(Clone, Debug)]
-pub(super) struct Ciphertext {
-    /// The id to which the body is bound.
-    pub(super) id: MessageId,
-    pub(super) body: Body,
-    /// The greatest `seq` that these bytes cannot have. A message with their id there is from a copy of this device, or
-    /// from before a restore of its database, and has other bytes.
-    pub(super) after: Seq,
-}
 
 /// The form in which a message of the outbox goes to the server.
 pub(crate) enum Outbound {

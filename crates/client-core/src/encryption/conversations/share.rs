@@ -10,11 +10,12 @@ use iris_types::limits::{ASKED_ROOT_KEYS_MAX, KEY_EVENT_NOTIFIED_MAX, OPEN_KEY_R
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{KeyEventNumber, UserId};
 
-use super::Asked;
 use super::apply::{Failure, lists_of, require};
 use super::follow::slot;
-use super::put::OwnKeyEvent;
-use super::state::{Conversation, Halt, OpenRequest, Record, Step, Work};
+use super::halt::{Halt, Step};
+use super::state::writing::OwnKeyEvent;
+use super::state::{Conversation, OpenRequest, Record, Work};
+use super::tag::Asked;
 use crate::WaitReason;
 use crate::encryption::users::{Lookup, Moment};
 

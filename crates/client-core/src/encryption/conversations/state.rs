@@ -1,4 +1,17 @@
 //! The state of encryption of one conversation, and the order in which it does its work.
+//!
+//! The files in `state/` define the parts of this state. They do not know [`Conversation`]; the files beside this one do.
+
+pub(super) mod box_search;
+pub(super) mod boxes;
+pub(super) mod epoch;
+pub(super) mod known_users;
+pub(super) mod readers;
+pub(super) mod reading;
+pub(super) mod resets;
+pub(super) mod roster;
+pub(super) mod waiting;
+pub(super) mod writing;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -10,27 +23,23 @@ use iris_types::{
     ConversationId, GroupTitle, KeyEventNumber, MessageId, Monotonic, Refusal, Seq, Target, Timestamp, UserId,
 };
 
-use super::boxes::Boxes;
-use super::epoch::Epoch;
-use super::follow::Reading;
-use super::groups::{GroupQuery, RosterState};
+use self::box_search::BoxSearch;
+use self::boxes::Boxes;
+use self::epoch::Epoch;
+use self::known_users::KnownUsers;
+use self::readers::{Journaled, Readers};
+use self::reading::{LogCheck, Reading};
+use self::resets::Resets;
+use self::roster::{GroupQuery, RosterState};
+use self::waiting::WaitingMessages;
+use self::writing::{OldClients, OwnKeyEvent, Planning};
+use super::halt::{Halt, Step};
 use super::known_roots::KnownRoots;
-use super::log_check::LogCheck;
-use super::old_clients::OldClients;
-use super::own_box::BoxSearch;
-use super::put::OwnKeyEvent;
-use super::re_key::Planning;
-use super::readers::Readers;
-use super::repeats::Journaled;
-use super::resets::Resets;
-use super::returned::KnownUsers;
-use super::stored::Unsaved;
-use super::waiting::WaitingMessages;
-use super::{Asked, Tag};
+use super::tag::{Asked, Tag};
 use crate::backoff::RetryDelay;
-use crate::encryption::Context;
+use crate::encryption::context::Context;
 use crate::encryption::users::Users;
-use crate::{Alarm, EncryptionEvent, QueryNumber, WaitReason};
+use crate::{Alarm, EncryptionEvent, QueryNumber};
 
 /// The parts of the client that a conversation uses.
 pub(super) struct Work<'a> {
@@ -58,29 +67,6 @@ impl Work<'_> {
         RetryDelay::draw(self.cx.now, least_ms, SEND_POLL_MS_MAX, self.jitter).at(failures)
     }
 }
-
-/// Reason why work cannot go on now. The same call is made again later, so it changes nothing before it halts.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Halt {
-    /// A request is on its way.
-    Server,
-    Until(Monotonic),
-    /// A person has to act.
-    Waits(WaitReason),
-    Refused(Refusal),
-}
-
-impl Halt {
-    /// Returns `true` if keys that the server gets later can end the wait.
-    pub(super) const fn is_polled(&self) -> bool {
-        matches!(
-            self,
-            Self::Waits(WaitReason::NoKeys { .. } | WaitReason::NotAdmitted | WaitReason::Unconfirmed { .. })
-        )
-    }
-}
-
-pub(super) type Step<T = ()> = Result<T, Halt>;
 
 /// The small stored values of a conversation.
 #[derive(Debug, Default)]
@@ -250,6 +236,18 @@ pub(super) struct Conversation {
     pub(super) is_refused: bool,
     /// Number of key events that this device has put since it last had nothing to do.
     pub(super) puts: u32,
+}
+
+/// The values that have changed in this turn.
+#[derive(Debug, Default)]
+pub(super) struct Unsaved {
+    pub(super) record: bool,
+    pub(super) admissions: bool,
+    pub(super) resets: bool,
+    pub(super) group: bool,
+    pub(super) epochs: BTreeSet<KeyEventNumber>,
+    /// Names of values that are to be deleted.
+    pub(super) obsolete: Vec<String>,
 }
 
 /// Results of a step.

@@ -1,92 +1,19 @@
 //! Messages that have passed without being decrypted. They are tried again when keys arrive.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use iris_e2ee::CollectTree;
 use iris_types::limits::{
     ASKED_ROOT_KEYS_MAX, ROOT_KEY_REPEAT_MS, ROOT_KEY_REPEATS_MAX, UNDECRYPTED_BYTES_MAX, UNDECRYPTED_MAX,
     WANTED_ROOT_KEYS_MAX,
 };
-use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, Monotonic, Seq, UserId};
+use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, Seq, UserId};
 
-use super::decrypt::{Decryption, Encrypted, Source, placeholder};
-use super::state::{Conversation, Halt, Step, Work};
-use super::stored::{Field, encode};
-use crate::encryption::users::Moment;
-
-#[derive(Debug, Default)]
-pub(super) struct WaitingMessages {
-    /// The messages. The flag is `true` if the last try has shown that the root key is missing.
-    messages: BTreeMap<Seq, (InboxMessage, bool)>,
-    bytes: usize,
-    /// The last result of [`Conversation::keys_expected_from`].
-    expected_from: Option<KeyEventNumber>,
-    /// The pass over the messages that is under way: the time after which keys have to be read, and the next message.
-    pass: Option<(Moment, Seq)>,
-    repeat_at: Option<Monotonic>,
-}
-
-impl WaitingMessages {
-    fn len(&self) -> usize {
-        self.messages.len()
-    }
-
-    /// Returns the number of messages whose keys can still be expected.
-    pub(super) fn expected(&self) -> u64 {
-        let is_expected = |(message, lacks_key): &&(InboxMessage, bool)| {
-            !lacks_key || is_from(message.body.key_event(), self.expected_from)
-        };
-        self.messages.values().filter(is_expected).count() as u64
-    }
-
-    pub(super) fn is_empty(&self) -> bool {
-        self.messages.is_empty()
-    }
-
-    pub(super) fn has(&self, seq: Seq) -> bool {
-        self.messages.contains_key(&seq)
-    }
-
-    pub(super) fn seqs(&self) -> impl Iterator<Item = Seq> {
-        self.messages.keys().copied()
-    }
-
-    pub(super) const fn is_retrying(&self) -> bool {
-        self.pass.is_some()
-    }
-
-    pub(super) fn restore(&mut self, message: Option<InboxMessage>) {
-        if let Some(message) = message {
-            self.insert(message, false);
-            self.retry(Moment::START);
-        }
-    }
-
-    /// Begins a pass over all messages, with keys that were read after `since`.
-    pub(super) fn retry(&mut self, since: Moment) {
-        self.pass = Some((self.pass.map_or(since, |(before, _)| before.max(since)), Seq::ZERO));
-    }
-
-    /// Halts until the next repetition, if one is planned.
-    pub(super) fn pause(&self) -> Step {
-        self.repeat_at.map_or(Ok(()), |at| Err(Halt::Until(at)))
-    }
-
-    fn insert(&mut self, message: InboxMessage, lacks_key: bool) {
-        self.remove(message.seq);
-        self.bytes += message.body.bytes().len();
-        self.messages.insert(message.seq, (message, lacks_key));
-    }
-
-    fn remove(&mut self, seq: Seq) {
-        self.bytes -= self.messages.remove(&seq).map_or(0, |(message, _)| message.body.bytes().len());
-    }
-}
-
-/// Returns `true` if a message names the key event `first` or a later one.
-pub(super) fn is_from(named: Option<KeyEventNumber>, first: Option<KeyEventNumber>) -> bool {
-    first.is_some() && named >= first
-}
+use super::encrypted::{Decryption, Encrypted, Source, placeholder};
+use super::fields::{Field, encode};
+use super::halt::Step;
+use super::state::waiting::is_from;
+use super::state::{Conversation, Work};
 
 impl Conversation {
     /// Returns the first key event whose root key this device may get from others. `None` once it has stopped asking.

@@ -11,7 +11,7 @@ use super::check::View;
 use super::list_facts::Exposure;
 use super::shared_values::{copy_name, copy_of, keep_recovery_copy};
 use super::{Change, Users};
-use crate::encryption::Context;
+use crate::encryption::context::Context;
 
 /// Milliseconds of the first wait for the secrets. Their maker may be gone, and nobody makes boxes for the user meanwhile. The
 /// next wait is long, because two slow devices could otherwise answer each other's secret with a new one for ever.

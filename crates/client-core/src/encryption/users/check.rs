@@ -14,8 +14,10 @@ use iris_types::request::{Answer, Request};
 use iris_types::{DeviceId, DeviceSummary, ErrorCode, Monotonic, Refusal, Timestamp};
 
 use super::list_facts::ListFacts;
-use super::{Moment, Own, Tag, Users};
-use crate::encryption::Context;
+use super::moment::Moment;
+use super::tag::Tag;
+use super::{Own, Users};
+use crate::encryption::context::Context;
 
 /// The result of a check's reads, apart from the device list.
 #[derive(Debug)]

@@ -13,7 +13,7 @@ use iris_types::planted::{Bug, is_planted};
 use super::Users;
 use super::check::View;
 use crate::ClientCore;
-use crate::encryption::Context;
+use crate::encryption::context::Context;
 
 impl ClientCore {
     /// Gives the device the secret from its user's invitation link, with which it reads the messages from before the first

@@ -7,8 +7,8 @@ use super::chain::Relation;
 use super::check::append_at;
 use super::own_keys::Removal;
 use super::{Change, Users};
-use crate::encryption::Context;
 use crate::encryption::api::{Alarm, EncryptionEvent};
+use crate::encryption::context::Context;
 
 impl Users {
     /// Returns the next entry of the stored list that the server has lost.

@@ -5,106 +5,18 @@
 //! user 1+n · position 4 · entry there 4+n · is changed 1 · count 4 · active devices 1+n · count 4 · lists 4+n
 //! ```
 
-use std::collections::BTreeMap;
-
-use iris_e2ee::{DeviceList, DeviceLists, Malformed, Reader, Stored, Writer};
-use iris_types::keys::{DeviceListPage, KeyAnswer, KeyRequest, ReadDeviceList, RevocationCause};
+use iris_e2ee::{DeviceList, DeviceLists};
+use iris_types::keys::{DeviceListPage, KeyAnswer};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
 
 use super::chain::{Chain, Relation, add_former};
-use super::{Change, Moment, Tag, Users};
-use crate::encryption::Context;
+use super::list_records::Reading;
+use super::moment::Moment;
+use super::{Change, Users};
 use crate::encryption::api::{Alarm, EncryptionEvent};
-use crate::encryption::stored::StoredKeys;
-
-const PREFIX: &str = "u/list/";
-const STORED: Stored = Stored::new(129, "stored device lists of a user");
-
-/// The current device list of each user, and all else that is known about it.
-#[derive(Debug, Default)]
-pub(super) struct Lists {
-    pub(super) current: DeviceLists,
-    pub(super) records: BTreeMap<UserId, Record>,
-}
-
-#[derive(Debug, Default)]
-pub(super) struct Record {
-    former: Vec<DeviceList>,
-    /// The fields of the same names in the [`Chain`] from which the lists were taken.
-    pub(super) position: u32,
-    last: Vec<u8>,
-    active: Vec<DeviceId>,
-    /// The revoked devices that the last read has named. Only the own user has any.
-    pub(super) revoked: Vec<(DeviceId, RevocationCause)>,
-    is_unknown: bool,
-    lacks_encryption: bool,
-    /// `true` if the user has a new identity that this device's user has not accepted.
-    pub(super) is_changed: bool,
-    /// The server's entries, if the last read has found them cut or forked.
-    pub(super) conflict: Option<(Relation, Chain)>,
-    /// The refusal of the last read.
-    pub(super) refusal: Option<Refusal>,
-    /// Beginning of the last read that has ended.
-    read_at: Option<Moment>,
-    reading: Option<Reading>,
-}
-
-#[derive(Debug)]
-struct Reading {
-    began: Moment,
-    chain: Chain,
-    /// `true` if the next page has to begin with the chain's last entry.
-    overlaps: bool,
-    /// `true` if somebody needs a read that begins later than this one.
-    is_outdated: bool,
-    wants_first_key: bool,
-}
-
-impl Lists {
-    pub(super) fn restore(stored: &mut StoredKeys) -> Self {
-        let mut lists = Self::default();
-        for (user, mut record) in stored.take_all(PREFIX).iter().filter_map(|(_, bytes)| decode(bytes).ok()) {
-            lists.current.extend(record.former.pop().map(|list| (user.clone(), list)));
-            lists.records.insert(user, record);
-        }
-        lists
-    }
-
-    pub(super) fn store(&self, user: &UserId, cx: &mut Context<'_>) {
-        let (Some(record), Some(current)) = (self.records.get(user), self.current.get(user)) else {
-            return; // A user without a device list needs no row.
-        };
-        let bytes = Writer::stored(STORED, |writer| {
-            writer
-                .name(user.as_bytes())
-                .u32(record.position)
-                .sized(&record.last)
-                .u8(record.is_changed.into());
-            writer.count(record.active.len());
-            for device in &record.active {
-                writer.name(device.as_bytes());
-            }
-            writer.count(record.former.len() + 1);
-            for list in record.former.iter().chain([current]) {
-                writer.sized(&list.to_stored());
-            }
-        });
-        cx.put(format!("{PREFIX}{user}"), bytes);
-    }
-}
-
-/// Reads a record whose `former` ends with the current list.
-fn decode(bytes: &[u8]) -> Result<(UserId, Record), Malformed> {
-    let mut reader = Reader::stored(bytes, STORED)?;
-    let (user, position, last) = (reader.user()?, reader.u32()?, reader.sized()?.to_vec());
-    let is_changed = reader.flag()?;
-    let active = (0..reader.u32()?).map(|_| reader.device()).collect::<Result<_, _>>()?;
-    let former = (0..reader.u32()?).map(|_| DeviceList::from_stored(reader.sized()?));
-    let former = former.collect::<Result<_, _>>()?;
-    Ok((user, Record { former, position, last, active, is_changed, ..Record::default() }))
-}
+use crate::encryption::context::Context;
 
 impl Users {
     /// Returns the device lists of the users' current identities.
@@ -290,34 +202,5 @@ impl Users {
             let (user, trust) = (user.clone(), self.trust(user));
             cx.event(EncryptionEvent::ContactDevicesChanged { user, added, removed, trust });
         }
-    }
-}
-
-impl Reading {
-    fn after(&self) -> u32 {
-        self.chain.position - u32::from(self.overlaps)
-    }
-
-    fn ask(&self, user: &UserId, cx: &mut Context<'_>) {
-        let read = ReadDeviceList {
-            user: user.clone(),
-            after: Some(self.after()),
-            wants_first_key: self.wants_first_key,
-        };
-        cx.requests.ask(Tag::DeviceList(user.clone()), KeyRequest::ReadDeviceList(read));
-    }
-
-    /// Takes a page. Returns `true` if the read has ended.
-    fn take(&mut self, user: &UserId, page: &DeviceListPage) -> bool {
-        let mut entries = page.entries.iter();
-        let fits = page.after == self.after()
-            && (!self.overlaps || entries.next().is_some_and(|entry| *entry == self.chain.last));
-        self.overlaps = false;
-        if !fits {
-            // The server has other entries than before. Only all of them show how they relate to the stored list.
-            return std::mem::take(&mut self.chain).position == 0;
-        }
-        entries.for_each(|entry| self.chain.push(user, entry));
-        page.entries.is_empty() || self.chain.position >= page.last
     }
 }

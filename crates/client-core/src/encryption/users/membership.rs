@@ -15,9 +15,10 @@ use super::check::View;
 use super::list_facts::{ListFacts, has_begun};
 use super::own_keys::Removal;
 use super::prekeys::Prekeys;
+use super::tag::Tag;
 use super::{Change, Users};
-use crate::encryption::Context;
 use crate::encryption::api::{EncryptionEvent, EncryptionFailure, EncryptionStatus};
+use crate::encryption::context::Context;
 
 #[derive(Debug, Default)]
 pub(super) struct Membership {
@@ -200,7 +201,7 @@ impl Users {
         self.membership =
             Membership { server_cursor: self.membership.server_cursor, ..Membership::default() };
         self.prekeys = Prekeys::default();
-        cx.requests.cancel(super::Tag::Prekeys);
+        cx.requests.cancel(Tag::Prekeys);
     }
 
     fn renew(&mut self, cx: &mut Context<'_>) -> Option<KeyRequest> {

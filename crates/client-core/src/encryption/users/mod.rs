@@ -6,23 +6,28 @@
 //!
 //! | file | subject |
 //! |---|---|
-//! | `chain.rs`, `lists.rs`, `trust.rs`, `strict.rs` | device lists of all users, compared safety numbers, and the strict behaviour |
+//! | `chain.rs`, `lists.rs`, `list_records.rs` | device lists of all users |
+//! | `trust.rs`, `comparisons.rs`, `strict.rs`, `strict_setting.rs` | compared safety numbers, and the strict behaviour |
 //! | `list_repair.rs` | the own device list after a restore of the server |
 //! | `own_keys.rs`, `membership.rs`, `removal.rs` | this device's keys, and the ways into and out of the device list |
 //! | `backup_secrets.rs`, `recovery.rs`, `shared_values.rs` | the key backup's secrets, and their ways to other devices |
 //! | `invitation.rs` | the secrets of invitation keys, on their way into the key backup |
 //! | `prekeys.rs`, `root_keys.rs` | prekeys at the server, and records of the key backup |
 //! | `user_keys.rs` | user keys and invitation keys, for boxes |
+//! | `tag.rs`, `moment.rs` | the purposes of requests, and the order of reads |
 //! | `queries.rs` | queries of the application |
 
 mod backup_secrets;
 mod chain;
 mod check;
+mod comparisons;
 mod invitation;
 mod list_facts;
+mod list_records;
 mod list_repair;
 mod lists;
 mod membership;
+mod moment;
 mod own_keys;
 mod prekeys;
 mod queries;
@@ -31,6 +36,8 @@ mod removal;
 mod root_keys;
 mod shared_values;
 mod strict;
+mod strict_setting;
+mod tag;
 mod trust;
 mod user_keys;
 
@@ -39,54 +46,28 @@ use std::collections::{BTreeMap, VecDeque};
 use iris_e2ee::{DeviceKey, DeviceList, PrekeySecrets};
 use iris_types::limits::ONE_TIME_PREKEYS_MAX;
 use iris_types::request::Answer;
-use iris_types::{ConversationId, DeviceId, KeyEventNumber, Monotonic, Offset, Refusal, UserId};
+use iris_types::{ConversationId, DeviceId, Monotonic, Offset, Refusal, UserId};
 
 use self::check::Check;
-use self::lists::Lists;
+use self::comparisons::Comparisons;
+use self::list_records::Lists;
 use self::membership::Membership;
+pub(crate) use self::moment::Moment;
 use self::own_keys::OwnKeys;
 use self::prekeys::Prekeys;
 use self::queries::Waiting;
 use self::removal::Removals;
 pub(crate) use self::root_keys::Lookup;
 use self::root_keys::RootKeys;
-use self::strict::Strict;
-use self::trust::Comparisons;
+use self::strict_setting::Strict;
+pub(crate) use self::tag::Tag;
 pub(crate) use self::user_keys::BoxKey;
 use self::user_keys::UserKeys;
 use super::api::{EncryptionConfig, EncryptionStatus};
+use super::context::Context;
+use super::requests;
 use super::stored::StoredKeys;
-use super::{Context, requests};
 use crate::{Config, QueryNumber, RecoveryKey};
-
-/// Purpose of a request about a user's keys.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Tag {
-    DeviceList(UserId),
-    SharedValues,
-    Sessions,
-    /// One of the writes with which a check ends.
-    Write(usize),
-    Revoke(DeviceId),
-    Prekeys,
-    PutRootKeys,
-    ReadRootKeys(ConversationId, KeyEventNumber),
-}
-
-/// A point in the order of this client's reads. It tells if an answer is at least as new as some event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Moment(u64);
-
-impl Moment {
-    /// The start of the client.
-    pub(crate) const START: Self = Self(0);
-
-    /// Advances the count for a read that begins now, and returns the moment of that read.
-    const fn next(&mut self) -> Self {
-        self.0 += 1;
-        *self
-    }
-}
 
 /// A change to which conversations have to react. They do so in the transaction that stores it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -15,7 +15,7 @@ use iris_types::{DeviceId, Offset};
 
 use crate::Config;
 use crate::defect::defect;
-use crate::encryption::Context;
+use crate::encryption::context::Context;
 use crate::encryption::stored::StoredKeys;
 
 const DEVICE_KEY: &str = "u/device key";

@@ -10,9 +10,10 @@ use iris_types::limits::{KEY_PAUSE_MS, ONE_TIME_PREKEYS_MAX, PREKEY_CHECK_MS, PR
 use iris_types::request::Answer;
 use iris_types::{Monotonic, Refusal};
 
-use super::{Tag, Users};
-use crate::encryption::Context;
+use super::Users;
+use super::tag::Tag;
 use crate::encryption::api::EncryptionEvent;
+use crate::encryption::context::Context;
 
 #[derive(Debug, Default)]
 pub(super) struct Prekeys {

@@ -9,12 +9,14 @@ use iris_e2ee::{CollectTree, DeviceList, PublicKey, RecoveryKey, Signer};
 use iris_types::keys::KeyRequest;
 use iris_types::{DeviceId, ErrorCode, Refusal};
 
+use super::Users;
 use super::check::View;
 use super::list_facts::first_key;
-use super::{Moment, Users};
+use super::moment::Moment;
+use super::tag::Tag;
 use crate::QueryNumber;
-use crate::encryption::Context;
 use crate::encryption::api::{DeviceState, EncryptionEvent, EncryptionFailure, EncryptionQuery, OwnDevice};
+use crate::encryption::context::Context;
 
 /// A query that waits for the server.
 #[derive(Debug)]
@@ -128,7 +130,7 @@ impl Users {
         for waiting in std::mem::take(&mut self.queries) {
             match &waiting.query {
                 EncryptionQuery::RemoveDevice { device, .. }
-                    if cx.requests.has(super::Tag::Revoke(device.clone())) =>
+                    if cx.requests.has(Tag::Revoke(device.clone())) =>
                 {
                     self.queries.push(waiting);
                 }
@@ -243,9 +245,7 @@ impl Users {
     }
 
     fn removal_progress(&self, device: &DeviceId, cx: &Context<'_>) -> Result<Progress, EncryptionFailure> {
-        if self.keys.state.removals.contains_key(device)
-            || cx.requests.has(super::Tag::Revoke(device.clone()))
-        {
+        if self.keys.state.removals.contains_key(device) || cx.requests.has(Tag::Revoke(device.clone())) {
             Ok(Progress::Waits)
         } else if self.own_list().is_some_and(|list| list.device(device).is_some()) {
             Err(EncryptionFailure::DeviceListUnusable)

@@ -12,8 +12,8 @@ use super::check::View;
 use super::list_facts::{ListFacts, has_begun};
 use super::queries::Progress;
 use super::shared_values::recovery_copies;
-use crate::encryption::Context;
 use crate::encryption::api::{EncryptionEvent, EncryptionFailure, EncryptionQuery};
+use crate::encryption::context::Context;
 use crate::{ClientCore, QueryError, QueryNumber};
 
 impl ClientCore {

@@ -14,10 +14,11 @@ use iris_types::limits::ENDED_SESSION_WAIT_MS;
 use iris_types::request::{Request, RevokeDevice};
 use iris_types::{DeviceId, Monotonic, Refusal};
 
+use super::Users;
 use super::check::View;
-use super::{Tag, Users};
-use crate::encryption::Context;
+use super::tag::Tag;
 use crate::encryption::api::EncryptionFailure;
+use crate::encryption::context::Context;
 
 #[derive(Debug, Default)]
 pub(super) struct Removals {

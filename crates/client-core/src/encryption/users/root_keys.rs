@@ -19,8 +19,10 @@ use iris_types::request::Answer;
 use iris_types::{ConversationId, KeyEventNumber, Monotonic, Refusal};
 
 use super::list_facts::{Exposure, ListFacts};
-use super::{Change, Moment, Tag, Users};
-use crate::encryption::Context;
+use super::moment::Moment;
+use super::tag::Tag;
+use super::{Change, Users};
+use crate::encryption::context::Context;
 use crate::encryption::stored::StoredKeys;
 
 const PREFIX: &str = "u/root key/";

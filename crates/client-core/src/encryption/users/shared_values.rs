@@ -24,8 +24,8 @@ use iris_types::limits::SHARED_VALUES_MAX;
 
 use super::check::View;
 use super::{Own, Users};
-use crate::encryption::Context;
 use crate::encryption::api::EncryptionEvent;
+use crate::encryption::context::Context;
 
 const DEVICE: &str = "device/";
 const ANSWER: &str = "answer/";

@@ -5,54 +5,15 @@
 //! u/accepted/USER  user 1+n · was compared 1 · identity hashes, 32 each
 //! ```
 
-use std::collections::BTreeMap;
-
-use iris_e2ee::{CollectTree, IdentityHash, Malformed, Reader, Stored, Writer};
+use iris_e2ee::{IdentityHash, Writer};
 use iris_types::UserId;
 use iris_types::limits::FORMER_IDENTITIES_MAX;
 
+use super::strict_setting::{PREFIX, SETTING, STORED};
 use super::{Change, Users};
-use crate::encryption::Context;
-use crate::encryption::stored::StoredKeys;
+use crate::encryption::context::Context;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{ClientCore, ClientEvent, Notice, Output, QueryError, QueryNumber, StoreOperation};
-
-const SETTING: &str = "u/strict";
-const PREFIX: &str = "u/accepted/";
-const STORED: Stored = Stored::new(159, "stored value of the strict behaviour");
-
-#[derive(Debug, Default)]
-pub(super) struct Strict {
-    is_on: bool,
-    accepted: BTreeMap<UserId, Accepted>,
-}
-
-/// The former identities of a user to which this device has written without a question, or after its user's answer.
-#[derive(Debug, Default)]
-struct Accepted {
-    /// `true` if the user had compared the safety number of one of them.
-    was_compared: bool,
-    /// The oldest first.
-    identities: Vec<IdentityHash>,
-}
-
-impl Strict {
-    pub(super) fn restore(stored: &mut StoredKeys) -> Self {
-        let rows = stored.take_all(PREFIX);
-        let accepted = rows.iter().filter_map(|(_, bytes)| decode(bytes).ok()).collect_tree();
-        Self { is_on: stored.take(SETTING).is_some(), accepted }
-    }
-}
-
-fn decode(bytes: &[u8]) -> Result<(UserId, Accepted), Malformed> {
-    let mut reader = Reader::stored(bytes, STORED)?;
-    let user = reader.user()?;
-    let mut accepted = Accepted { was_compared: reader.flag()?, identities: Vec::new() };
-    while !reader.rest().is_empty() {
-        accepted.identities.push(IdentityHash(*reader.array()?));
-    }
-    Ok((user, accepted))
-}
 
 impl Users {
     /// Returns `true` if the user has asked for the strict behaviour on this device.

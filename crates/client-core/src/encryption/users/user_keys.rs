@@ -22,7 +22,7 @@ use super::Users;
 use super::check::View;
 use super::list_facts::Exposure;
 use super::shared_values::put;
-use crate::encryption::Context;
+use crate::encryption::context::Context;
 use crate::encryption::stored::StoredKeys;
 
 const PUBLISHED: &str = "u/user key/";

@@ -1,0 +1,63 @@
+//! The means by which encryption acts in a turn: requests, stored values and events.
+
+use iris_e2ee::{Random, SecretBytes};
+use iris_types::{InboxMessage, Monotonic, Refusal, Timestamp, UserId};
+
+use super::api::{Alarm, EncryptionEvent, EncryptionFailure};
+use super::conversations::KeptMessages;
+use super::decrypted::DecryptedEvents;
+use super::requests::KeyRequests;
+use crate::turn_outputs::{AfterStored, TurnOutputs};
+use crate::{ClientEvent, QueryNumber, StoreOperation};
+
+/// The means by which a step of `users/` or `conversations/` acts. All that a turn stores is one transaction.
+#[derive(Debug)]
+pub(crate) struct Context<'a> {
+    pub(super) requests: &'a mut KeyRequests,
+    pub(super) random: &'a mut Random,
+    pub(super) outputs: &'a mut TurnOutputs,
+    pub(super) decrypted: &'a mut DecryptedEvents,
+    pub(super) kept: &'a mut KeptMessages,
+    pub(super) now: Monotonic,
+    /// Estimated time on the server's clock.
+    pub(super) time: Timestamp,
+}
+
+impl Context<'_> {
+    pub(super) fn put(&mut self, name: String, bytes: impl Into<SecretBytes>) {
+        self.outputs.store(StoreOperation::PutKeys { name, bytes: Some(bytes.into()) });
+    }
+
+    pub(super) fn delete(&mut self, name: String) {
+        self.outputs.store(StoreOperation::PutKeys { name, bytes: None });
+    }
+
+    /// Passes an event to the application, once all that was stored before is durable.
+    pub(super) fn event(&mut self, event: EncryptionEvent) {
+        self.outputs.then(AfterStored::Event(ClientEvent::Encryption(event)));
+    }
+
+    /// Reports that the server lacks entries of a user's device list, unless a restore explains that.
+    pub(super) fn report_cut_list(&mut self, user: UserId) {
+        if !self.kept.has_any {
+            self.event(EncryptionEvent::Alarm(Alarm::DeviceListCut { user }));
+        }
+    }
+
+    pub(super) fn done(&mut self, query: QueryNumber) {
+        self.outputs.then(AfterStored::Event(ClientEvent::Done { query }));
+    }
+
+    pub(super) fn fail(&mut self, query: QueryNumber, failure: EncryptionFailure) {
+        self.event(EncryptionEvent::Failed { query, failure });
+    }
+
+    pub(super) fn refuse(&mut self, query: QueryNumber, refusal: Refusal) {
+        self.outputs.then(AfterStored::Event(ClientEvent::QueryFailed { query, refusal }));
+    }
+
+    /// Replaces a message that has waited for its keys, and tells the application until it has processed that.
+    pub(super) fn report_decrypted(&mut self, message: InboxMessage) {
+        self.decrypted.report(message, self.outputs);
+    }
+}
