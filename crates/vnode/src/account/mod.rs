@@ -20,6 +20,7 @@ mod erase;
 mod groups;
 mod notifications;
 mod organisation;
+mod permission;
 mod recovery;
 mod role;
 mod state;
@@ -37,8 +38,9 @@ pub use notifications::{
     Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
 };
 pub use organisation::{HandleKey, Setting};
+pub use permission::permit;
 pub use recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
-pub use role::{InvalidRole, Role, permit};
+pub use role::{InvalidRole, Role};
 pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm,
     PasswordHash, SecretHash, Session, Subscription,

@@ -59,22 +59,23 @@
 //!
 //! Replay turns events into rows without deciding anything, so it fails only if an event is malformed.
 
+mod authorship;
 mod cells;
 mod key_log;
 mod kind;
 mod message_rows;
 mod parked;
 mod reader;
+mod row_writer;
 mod writer;
 
 use bytes::Bytes;
-use iris_tables::{MemTable, Table, Window};
+use iris_tables::{Table, Window};
 use iris_types::{
     Body, ConversationId, InboxItem, MessageId, Offset, Position, Seq, Timestamp, UserId, VnodeId,
 };
 
 use crate::account::{AuditId, DirectoryEntry};
-use crate::conversation::{Author, Side};
 use crate::devices::Cursors;
 use crate::entry_body::{StoredItem, StoredMessage};
 use crate::forward::Recipient;
@@ -83,10 +84,12 @@ use crate::message_ids::IdKey;
 use crate::rows::{self, DUE, ListRowKind, PendingWork, UnsentReceipts};
 use crate::stream_ends::StreamProgress;
 
+pub use authorship::Authorship;
 pub use cells::CellEvent;
 pub use key_log::{KeyEventPiece, KeyLogEvent};
 pub use parked::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
 pub use reader::ChunkReader;
+pub use row_writer::RowWriter;
 pub use writer::ChunkWriter;
 
 /// A committed change in one vnode.
@@ -208,14 +211,6 @@ pub struct MessageEvent {
     pub body: Body,
 }
 
-/// Author of a message, as its event stores it. For a direct conversation it names both members, and `side` says which
-/// of them is the author.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Authorship {
-    Direct { lower: UserId, higher: UserId, side: Side },
-    Group { author: UserId },
-}
-
 /// Event that appends an entry to a user's inbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EntryEvent {
@@ -248,26 +243,6 @@ pub struct GroupEntry {
 
 /// Callback that is called with the table, time window, key and value of each row that an event writes.
 pub type RowSink<'a> = dyn FnMut(Table, Window, &[u8], &[u8]) + 'a;
-
-/// Destination for the rows that an event writes. It is a memory table, or an adapter that passes the rows to a
-/// callback.
-pub trait RowWriter {
-    fn put(&mut self, table: Table, window: Window, key: &[u8], value: &[u8]);
-
-    /// Receives a row whose value is `value` followed by `shared`. The row may keep a reference to `shared` instead of
-    /// copying it.
-    fn put_shared(&mut self, table: Table, window: Window, key: &[u8], value: &[u8], shared: &Bytes);
-}
-
-impl RowWriter for MemTable {
-    fn put(&mut self, table: Table, window: Window, key: &[u8], value: &[u8]) {
-        Self::put(self, table, window, key, value);
-    }
-
-    fn put_shared(&mut self, table: Table, window: Window, key: &[u8], value: &[u8], shared: &Bytes) {
-        Self::put_shared(self, table, window, key, value, shared);
-    }
-}
 
 /// `RowWriter` that passes each row to a callback. It first joins the two parts of a value from `put_shared`.
 struct WholeRows<'a, 'b>(&'a mut RowSink<'b>);
@@ -431,24 +406,5 @@ impl Event {
 impl From<KeyLogEvent> for Event {
     fn from(event: KeyLogEvent) -> Self {
         Self::KeyLog(Box::new(event))
-    }
-}
-
-impl Authorship {
-    #[must_use]
-    pub fn author(&self) -> Author {
-        match self {
-            Self::Direct { side, .. } => Author::Side(*side),
-            Self::Group { author } => Author::Member(author.clone()),
-        }
-    }
-
-    /// Returns the user who wrote the message.
-    #[must_use]
-    pub const fn user(&self) -> &UserId {
-        match self {
-            Self::Direct { lower, higher, side } => side.of([lower, higher]),
-            Self::Group { author } => author,
-        }
     }
 }

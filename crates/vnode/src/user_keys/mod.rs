@@ -15,7 +15,7 @@ mod state;
 
 use bytes::Bytes;
 use iris_types::keys::{KeyAnswer, KeyRequest};
-use iris_types::limits::{KEY_ROWS_ERASED_MAX, KEY_WRITES_BURST_KIB, KEY_WRITES_KIB_PER_MINUTE};
+use iris_types::limits::KEY_ROWS_ERASED_MAX;
 use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal, Timestamp, UserId};
 
 pub use invitation::{FirstKeys, InvitationOf};
@@ -24,11 +24,9 @@ pub use rows::{KeyRows, NeededKeyRows, all_keys};
 pub use state::UserKeys;
 
 use crate::events::Event;
-use crate::token_bucket::Rate;
 use crate::{ChunkNumber, Malformed, UserState};
+use state::WRITES;
 
-/// Rate at which a user may store keys. A token is a KiB.
-const WRITES: Rate = Rate { per_minute: KEY_WRITES_KIB_PER_MINUTE, burst: KEY_WRITES_BURST_KIB };
 const KIB: usize = 1_024;
 
 /// Everything besides the user's state and rows on which a decision depends.

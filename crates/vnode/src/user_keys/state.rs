@@ -7,12 +7,16 @@
 use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
+use iris_types::limits::{KEY_WRITES_BURST_KIB, KEY_WRITES_KIB_PER_MINUTE};
 use iris_types::{DeviceId, Monotonic, UserId};
 
 use crate::ChunkNumber;
 use crate::codec::{Malformed, Reader, put_name, put_varint};
 use crate::events::Event;
-use crate::token_bucket::TokenBucket;
+use crate::token_bucket::{Rate, TokenBucket};
+
+/// Rate at which a user may store keys. A token is a KiB.
+pub(super) const WRITES: Rate = Rate { per_minute: KEY_WRITES_KIB_PER_MINUTE, burst: KEY_WRITES_BURST_KIB };
 
 /// End of a user's device list, and the counters of the prekeys of each device.
 #[derive(Clone, Debug, Default)]
@@ -51,7 +55,7 @@ impl UserKeys {
     /// Returns `true` if the rate limit still counts writes of the user. An eviction of the user would forget them.
     #[must_use]
     pub fn has_recent_writes(&self, mono: Monotonic) -> bool {
-        !self.writes.is_full(super::WRITES, mono)
+        !self.writes.is_full(WRITES, mono)
     }
 
     /// Treats all prekeys as used up, because rows are lost. The devices then store new ones.
