@@ -5,10 +5,12 @@
 
 use std::fmt;
 
-use crate::run::UNTIL_IDLE_MS_MAX;
-
 /// First seed of the worlds with several cells.
 pub const CELL_SEEDS_FROM: u64 = 1_000_000_000_000_000;
+
+/// Maximum time in milliseconds until everything is delivered after the last fault. A client may wait for up to 60 s
+/// before a retry.
+pub(crate) const UNTIL_IDLE_MS_MAX: u64 = 120_000;
 
 /// The choices for one seed. They are printed if the seed fails.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,12 +11,10 @@ use crate::Options;
 use crate::device::{CANARY, DeviceProcess, user_name};
 use crate::faults::DAY_MS;
 use crate::inventory::{Inventory, Repeat};
+use crate::options::UNTIL_IDLE_MS_MAX;
 use crate::server::ServerCounters;
 use crate::world::{Event, World};
 
-/// Maximum time in milliseconds until everything is delivered after the last fault. A client may wait for up to 60 s
-/// before a retry.
-pub(crate) const UNTIL_IDLE_MS_MAX: u64 = 120_000;
 /// Time in milliseconds without any work after which a world counts as quiet. It is longer than any delay with which
 /// updates are combined, and longer than the time after which a worker sends a forward again.
 const STILL_MS: u64 = 1_500;

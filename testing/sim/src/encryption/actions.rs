@@ -10,7 +10,7 @@ use iris_types::{
 };
 
 use super::messages::{Phase, Written};
-use super::wire::SentKeyEvent;
+use super::traffic::SentKeyEvent;
 use crate::device::{CANARY, user_name};
 use crate::world::World;
 

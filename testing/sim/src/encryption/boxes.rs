@@ -3,11 +3,11 @@
 //! The promise is for each other user who was a member at the commit, unless the acknowledgement has named them as without
 //! keys. `delivery.rs` demands that their devices decrypt the message.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use iris_client_core::{MessageNumber, Notice, Outcome, SettledMessage};
+use iris_client_core::{Notice, Outcome, SettledMessage};
 use iris_e2ee::{KeyBackup, UserKeyPair};
-use iris_types::{KeyEventNumber, MessageId, UserId};
+use iris_types::{KeyEventNumber, UserId};
 
 use super::device_lists::States;
 use super::holdings::Kind;
@@ -22,15 +22,6 @@ const DAY_MS: u64 = 24 * 3_600_000;
 const ABSENCES: [u64; 3] = [31, 50, 400];
 /// Simulated time in milliseconds for which the absent user's applications are closed.
 const AWAY_MS: u64 = 25_000;
-
-/// The acknowledgements that applications have got.
-#[derive(Default)]
-pub(super) struct Promises {
-    /// The users whom a notice has named for a message of a device, until its acknowledgement.
-    named: BTreeMap<(usize, MessageNumber), BTreeSet<UserId>>,
-    /// The users without keys of each acknowledged message.
-    without_keys: BTreeMap<MessageId, BTreeSet<UserId>>,
-}
 
 impl Scenario {
     pub(crate) fn note_reach(&mut self, index: usize, notice: &Notice) {

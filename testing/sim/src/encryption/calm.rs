@@ -1,14 +1,12 @@
 //! Checks G3. With an honest server and default settings, nothing that users do with their devices causes a question or a
 //! mark, each reset causes one line in a chat, and every text of a lost device is marked. `events.rs` reports the alarms.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use iris_client_core::{
     ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, KeyChange, Notice,
     WaitReason,
 };
 use iris_e2ee::{DeviceKey, ListMark};
-use iris_types::{BodyKind, ConversationId, DeviceId, MessageId, Target, UserId};
+use iris_types::{BodyKind, ConversationId, MessageId, Target, UserId};
 
 use super::holdings::Kind;
 use super::messages::Committed;
@@ -16,14 +14,6 @@ use super::secrecy::Lists;
 use super::{Check, Scenario};
 use crate::device::user_name;
 use crate::world::World;
-
-#[derive(Default)]
-pub(super) struct Calm {
-    /// The devices that their users have reported as lost.
-    pub(super) lost: BTreeSet<DeviceId>,
-    /// The lines about changed keys that each device shows in each conversation.
-    lines: BTreeMap<(usize, ConversationId), Vec<KeyChange>>,
-}
 
 impl World {
     pub(crate) fn note_key_changes(&mut self, index: usize, notice: &Notice) {

@@ -2,13 +2,17 @@
 
 use iris_types::planted::{Bug, is_planted};
 
-use super::hostile::Attack;
-use super::restores::has_restore;
-use super::wipes::wipes_of;
+use super::attacker::Attack;
 use crate::Options;
 
 /// The first seed of the harsh worlds, in which devices and members change so often that rare races are common.
 pub const HARSH_SEEDS_FROM: u64 = 1_000_000_000_000_000_000;
+
+/// One of this many seeds with an honest server has a restore.
+const SEEDS_PER_RESTORE: u64 = 8;
+
+/// Number of times that a user loses all storage during the traffic.
+pub(super) const WIPES: u8 = 3;
 
 /// Behaviour of the server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -107,4 +111,15 @@ impl Choices {
     pub(super) fn is_hostile(&self) -> bool {
         self.server == Server::Hostile
     }
+}
+
+/// Returns `true` if the server of this seed is restored.
+fn has_restore(seed: u64) -> bool {
+    let bugs = [Bug::LostMessageForgotten, Bug::RepeatedForNewReader, Bug::LostRemovalForgotten];
+    seed % SEEDS_PER_RESTORE == SEEDS_PER_RESTORE - 1 || bugs.into_iter().any(is_planted)
+}
+
+/// Returns the number of wipes in the world of a seed, or `None` if it is not one of these worlds.
+fn wipes_of(seed: u64) -> Option<u8> {
+    (seed % 7 == 6).then_some(WIPES)
 }

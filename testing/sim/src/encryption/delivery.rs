@@ -27,7 +27,7 @@ use super::events::kind_of;
 use super::holdings::{Holdings, Kind};
 use super::messages::{Committed, Phase};
 use super::secrecy::Lists;
-use super::wire::SentKeyEvent;
+use super::traffic::SentKeyEvent;
 use super::{Check, Scenario};
 use crate::device::user_name;
 use crate::world::World;

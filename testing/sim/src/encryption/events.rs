@@ -4,31 +4,12 @@ use iris_client_core::{
     Alarm, ClientEvent, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, Outcome,
     Query, SettledMessage, StoreOperation, WaitReason,
 };
-use iris_types::{
-    Body, BodyKind, ConversationId, ErrorCode, GroupChange, InboxMessage, MessageId, Refusal, Seq, Target,
-    UserId,
-};
+use iris_types::{Body, BodyKind, ErrorCode, GroupChange, InboxMessage, Refusal, Target};
 
 use super::Check;
-use super::messages::number_of;
+use super::messages::{Sighting, number_of};
 use super::wire::shortened;
 use crate::world::World;
-
-/// A message as an application gets it.
-pub(super) struct Sighting<'a> {
-    pub(super) conversation: ConversationId,
-    pub(super) seq: Seq,
-    pub(super) id: MessageId,
-    pub(super) from: &'a UserId,
-    pub(super) body: &'a Body,
-}
-
-impl<'a> Sighting<'a> {
-    const fn of(message: &'a InboxMessage) -> Self {
-        let InboxMessage { conversation, seq, id, from, body, .. } = message;
-        Self { conversation: *conversation, seq: *seq, id: *id, from, body }
-    }
-}
 
 /// Returns the kind of a body, but `ENCRYPTED` for both kinds of a message without keys. The checks treat them alike.
 pub(super) fn kind_of(body: &Body) -> BodyKind {

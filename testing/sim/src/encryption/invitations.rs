@@ -16,11 +16,11 @@ use iris_worker::{AdminAnswer, AdminCommand, AdminId, Input};
 
 use super::choices::Choices;
 use super::device_lists::States;
-use super::devices::Person;
 use super::holdings::Holdings;
 use super::messages::{Committed, Phase};
+use super::people::Person;
 use super::thief::Thief;
-use super::wire::SentKeyEvent;
+use super::traffic::SentKeyEvent;
 use super::{Check, Scenario, Server};
 use crate::Options;
 use crate::device::user_name;
@@ -42,17 +42,6 @@ pub(super) enum Arrival {
     /// The writers get another key than that of the link which the newcomer uses.
     SwappedLink,
     Held,
-}
-
-#[derive(Default)]
-pub(super) struct Newcomer {
-    /// The first device, and the secret of its link.
-    link: Option<(usize, InvitationSecret)>,
-    is_call_done: bool,
-    /// The newcomer, if writers have got another key than that of the link.
-    pub(super) swapped: Option<UserId>,
-    /// Devices that have reported changed keys, with the user whose keys they were.
-    pub(super) lines: BTreeSet<(usize, UserId)>,
 }
 
 impl Arrival {

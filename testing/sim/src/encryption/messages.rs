@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use iris_client_core::{Restored, UnsentMessage};
 use iris_types::{
-    Body, BodyKind, Change, ConversationId, CreateGroup, MessageId, Policy, Seq, Target, UserId,
+    Body, BodyKind, Change, ConversationId, CreateGroup, InboxMessage, MessageId, Policy, Seq, Target, UserId,
 };
 use iris_vnode::Side;
 use iris_vnode::events::{Authorship, MessageEvent};
@@ -270,5 +270,21 @@ impl Messages {
             };
             Some((message.seq, standing))
         })
+    }
+}
+
+/// A message as an application gets it.
+pub(super) struct Sighting<'a> {
+    pub(super) conversation: ConversationId,
+    pub(super) seq: Seq,
+    pub(super) id: MessageId,
+    pub(super) from: &'a UserId,
+    pub(super) body: &'a Body,
+}
+
+impl<'a> Sighting<'a> {
+    pub(super) const fn of(message: &'a InboxMessage) -> Self {
+        let InboxMessage { conversation, seq, id, from, body, .. } = message;
+        Self { conversation: *conversation, seq: *seq, id: *id, from, body }
     }
 }

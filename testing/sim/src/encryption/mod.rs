@@ -21,6 +21,7 @@
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
 mod actions;
+mod attacker;
 mod boxes;
 mod calm;
 pub mod campaign;
@@ -33,24 +34,29 @@ mod holdings;
 mod hostile;
 mod invitations;
 mod messages;
+mod people;
 mod phases;
 mod restores;
 mod secrecy;
 mod thief;
+mod traffic;
 mod wipes;
 mod wire;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_client_core::{InvitationSecret, KeyChange, MessageNumber};
+use iris_types::{ConversationId, DeviceId, KeyEventNumber, MessageId, UserId};
 
 pub use choices::{HARSH_SEEDS_FROM, Server};
 pub use phases::run;
 
-use self::calm::Calm;
+use self::attacker::Attacker;
 use self::choices::Choices;
-use self::devices::{Device, Person};
-use self::holdings::Agreement;
-use self::hostile::Attacker;
+use self::holdings::{Agreement, Holdings};
 use self::messages::Messages;
-use self::secrecy::Theft;
-use self::wire::Wire;
+use self::people::{Device, Person};
+use self::traffic::Wire;
 
 /// Maximum number of problems that a report has.
 const PROBLEMS_MAX: usize = 20;
@@ -68,13 +74,51 @@ pub(crate) struct Scenario {
     messages: Messages,
     wire: Wire,
     agreement: Agreement,
-    promises: boxes::Promises,
+    promises: Promises,
     thefts: Vec<Theft>,
     attacker: Attacker,
     calm: Calm,
-    newcomer: invitations::Newcomer,
+    newcomer: Newcomer,
     totals: Totals,
     problems: Problems,
+}
+
+/// The acknowledgements that applications have got.
+#[derive(Default)]
+struct Promises {
+    /// The users whom a notice has named for a message of a device, until its acknowledgement.
+    named: BTreeMap<(usize, MessageNumber), BTreeSet<UserId>>,
+    /// The users without keys of each acknowledged message.
+    without_keys: BTreeMap<MessageId, BTreeSet<UserId>>,
+}
+
+/// A copy of a device's keys.
+struct Theft {
+    device: usize,
+    holdings: Holdings,
+    /// The messages that the device had sent or decrypted.
+    earlier: BTreeSet<MessageId>,
+    /// The key events in each key log when the days began to pass. Stolen prekeys open the Welcomes of later ones.
+    known: BTreeSet<(ConversationId, KeyEventNumber)>,
+}
+
+#[derive(Default)]
+struct Calm {
+    /// The devices that their users have reported as lost.
+    lost: BTreeSet<DeviceId>,
+    /// The lines about changed keys that each device shows in each conversation.
+    lines: BTreeMap<(usize, ConversationId), Vec<KeyChange>>,
+}
+
+#[derive(Default)]
+struct Newcomer {
+    /// The first device, and the secret of its link.
+    link: Option<(usize, InvitationSecret)>,
+    is_call_done: bool,
+    /// The newcomer, if writers have got another key than that of the link.
+    swapped: Option<UserId>,
+    /// Devices that have reported changed keys, with the user whose keys they were.
+    lines: BTreeSet<(usize, UserId)>,
 }
 
 /// A property that a checker verifies. The module's documentation describes each.

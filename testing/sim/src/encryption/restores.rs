@@ -10,16 +10,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::{ClientCore, EncryptionQuery, LossCause, Notice, Query};
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
-use iris_types::planted::{Bug, is_planted};
 use iris_types::{Change, ConversationId, GroupChange, MessageId, UserId};
 
 use super::messages::Committed;
-use super::wire::SentKeyEvent;
+use super::traffic::SentKeyEvent;
 use super::{Check, Scenario};
 use crate::world::World;
 
-/// One of this many seeds with an honest server has a restore.
-const SEEDS_PER_RESTORE: u64 = 8;
 /// Checks that take each `seq`, key event and prekey to be used once.
 const WITHOUT_RESTORES: &[Check] = &[Check::E4, Check::E5, Check::E6];
 
@@ -28,12 +25,6 @@ type Readers = BTreeSet<(UserId, Option<[u8; 16]>)>;
 
 /// The messages and changes that a restore has lost, each with the readers that it had.
 type Lost = Vec<(Committed, Readers)>;
-
-/// Returns `true` if the server of this seed is restored.
-pub(super) fn has_restore(seed: u64) -> bool {
-    let bugs = [Bug::LostMessageForgotten, Bug::RepeatedForNewReader, Bug::LostRemovalForgotten];
-    seed % SEEDS_PER_RESTORE == SEEDS_PER_RESTORE - 1 || bugs.into_iter().any(is_planted)
-}
 
 fn readers_of(event: Option<&SentKeyEvent>) -> Readers {
     let users = event.and_then(SentKeyEvent::admissions).unwrap_or_default().users.into_iter();

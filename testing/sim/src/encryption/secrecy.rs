@@ -16,7 +16,8 @@ use super::device_lists::States;
 use super::holdings::Holdings;
 use super::messages::{Committed, Phase};
 use super::thief::Thief;
-use super::{Check, Scenario};
+use super::traffic::SentKeyEvent;
+use super::{Check, Scenario, Theft};
 use crate::device::user_name;
 use crate::world::World;
 
@@ -24,16 +25,6 @@ use crate::world::World;
 const THEFTS_MAX: usize = 2;
 /// Time in milliseconds after which every device re-keys when it writes.
 const RE_KEY_MS: u64 = 3 * 24 * 3_600_000;
-
-/// A copy of a device's keys.
-pub(super) struct Theft {
-    device: usize,
-    holdings: Holdings,
-    /// The messages that the device had sent or decrypted.
-    earlier: BTreeSet<MessageId>,
-    /// The key events in each key log when the days began to pass. Stolen prekeys open the Welcomes of later ones.
-    known: BTreeSet<(ConversationId, KeyEventNumber)>,
-}
 
 /// The device lists of all users, and the states of them that each key event names.
 pub(super) struct Lists {
@@ -184,7 +175,7 @@ impl Scenario {
         };
         let forbidden = self.select(|message| {
             let epoch = self.wire.epoch_of(message.conversation, &message.body);
-            let marks = epoch.map(super::wire::SentKeyEvent::marks).unwrap_or_default();
+            let marks = epoch.map(SentKeyEvent::marks).unwrap_or_default();
             let first = states.0.iter().position(|list| members.iter().any(|member| list.has(member)));
             let is_former = |mark: ListMark| !is_own(mark) && states.position(mark) < first;
             marks.iter().any(|(named, mark)| *named == user && is_former(*mark))

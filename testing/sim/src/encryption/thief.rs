@@ -18,7 +18,7 @@ use sha2::{Digest, Sha256};
 use super::boxes::key_pairs;
 use super::device_lists::States;
 use super::holdings::{Holdings, Kind};
-use super::wire::{SentKeyEvent, Wire};
+use super::traffic::{SentKeyEvent, Wire};
 
 /// Number of the newest states of an MLS group on which a Commit is tried.
 const STATES_TRIED: usize = 4;

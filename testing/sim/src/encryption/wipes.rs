@@ -8,17 +8,10 @@ use std::collections::BTreeSet;
 use iris_client_core::{MemoryDatabase, Outcome, SettledMessage};
 use iris_types::{BodyKind, MessageId};
 
+use super::choices::WIPES;
 use super::{Check, Scenario};
 use crate::device::user_name;
 use crate::world::{Event, World};
-
-/// Number of times that a user loses all storage during the traffic.
-const WIPES: u8 = 3;
-
-/// Returns the number of wipes in the world of a seed, or `None` if it is not one of these worlds.
-pub(super) fn wipes_of(seed: u64) -> Option<u8> {
-    (seed % 7 == 6).then_some(WIPES)
-}
 
 impl World {
     /// Sometimes wipes the storage of a message's author, or of another user who has a history, at the acknowledgement.

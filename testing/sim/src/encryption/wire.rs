@@ -1,131 +1,20 @@
 //! Reads the frames between devices and the real server, and checks E4, E6 and E7.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
+use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use iris_e2ee::{
-    Admissions, EpochHeader, Header, KeyEventIndex, KeysRequested, ListMark, Member, Slot, UserKeyPair,
-};
+use iris_e2ee::Header;
 use iris_protocol::{ClientFrame, ServerFrame};
-use iris_types::keys::{KeyAnswer, KeyEventKind, KeyRequest, PutKeyEvent};
-use iris_types::request::{Answer, Request, RequestId, SendMessage};
-use iris_types::{Body, ConversationId, DeviceId, KeyEventNumber, MessageId, UserId};
+use iris_types::keys::{KeyAnswer, KeyRequest, PutKeyEvent};
+use iris_types::request::{Answer, Request, SendMessage};
+use iris_types::{Body, KeyEventNumber, UserId};
 use iris_vnode::{ChunkReader, Event};
 
-use super::device_lists::Entries;
+use super::traffic::SentKeyEvent;
 use super::{Check, Scenario};
 use crate::device::CANARY;
-use crate::frame_recorder::PartialFrame;
 use crate::network::LinkId;
 use crate::world::World;
-
-/// A key event that a device has sent. The worlds are so small that none has parts.
-#[derive(Clone)]
-pub(super) struct SentKeyEvent {
-    pub(super) conversation: ConversationId,
-    pub(super) number: KeyEventNumber,
-    pub(super) kind: KeyEventKind,
-    pub(super) author: UserId,
-    pub(super) bytes: Bytes,
-}
-
-impl SentKeyEvent {
-    pub(super) const fn slot(&self) -> Slot<'_> {
-        Slot { conversation: self.conversation, number: self.number, kind: self.kind, author: &self.author }
-    }
-
-    pub(super) const fn begins_epoch(&self) -> bool {
-        matches!(self.kind, KeyEventKind::CREATED | KeyEventKind::REKEYED)
-    }
-
-    /// Returns the place of the admissions. The MLS content follows them.
-    pub(super) fn admissions_range(&self) -> Option<Range<usize>> {
-        EpochHeader::decode(self.slot(), &self.bytes).ok().map(|header| header.admissions_range())
-    }
-
-    /// Returns the admissions, or `None` if the key event begins no key epoch.
-    pub(super) fn admissions(&self) -> Option<Admissions> {
-        let header = EpochHeader::decode(self.slot(), &self.bytes).ok().filter(|_| self.begins_epoch())?;
-        header.admissions(self.bytes.get(header.admissions_range())?).ok()
-    }
-
-    /// Returns `true` if the key event has a Welcome for one of these devices.
-    pub(super) fn welcomes(&self, devices: &[Member]) -> bool {
-        let content =
-            self.admissions_range().and_then(|range| self.bytes.get(range.end..)).unwrap_or_default();
-        let index = KeyEventIndex::decode(content, content.len());
-        index.is_ok_and(|index| devices.iter().any(|device| index.welcome(&device.key).is_some()))
-    }
-
-    /// Returns the box for one of these keys, and that key.
-    pub(super) fn own_box<'a>(&self, pairs: &'a [UserKeyPair]) -> Option<(&[u8], &'a UserKeyPair)> {
-        let content = self.bytes.get(self.admissions_range()?.end..)?;
-        let index = KeyEventIndex::decode(content, content.len()).ok()?;
-        pairs.iter().find_map(|pair| Some((&content[index.user_box(pair.public().tag())?], pair)))
-    }
-
-    /// Returns the states of device lists that the key event names.
-    pub(super) fn marks(&self) -> Vec<(UserId, ListMark)> {
-        if self.kind == KeyEventKind::KEYS_REQUESTED {
-            let request = KeysRequested::decode(self.slot(), &self.bytes).ok();
-            return request.map(|(_, request)| (self.author.clone(), request.list)).into_iter().collect();
-        }
-        let admissions =
-            self.admissions_range().and_then(|range| Admissions::decode(self.bytes.get(range)?).ok());
-        let users = admissions.unwrap_or_default().users.into_iter();
-        users.filter_map(|(user, admission)| Some((user, admission.list?))).collect()
-    }
-}
-
-#[derive(Default)]
-struct Connection {
-    to_server: PartialFrame,
-    to_device: PartialFrame,
-    requests: BTreeMap<RequestId, Request>,
-}
-
-/// All that a server can learn from its connections.
-#[derive(Default)]
-pub(super) struct Wire {
-    connections: BTreeMap<LinkId, Connection>,
-    pub(super) received: Vec<u8>,
-    /// Time of the last frame that was not a ping or a pong.
-    pub(super) active_at: u64,
-    /// Time of the last request that a device has made by itself.
-    pub(super) asked_at: u64,
-    /// All encrypted bodies with their authors, also those that were refused.
-    pub(super) bodies: BTreeMap<(ConversationId, MessageId, KeyEventNumber), (UserId, Body)>,
-    /// The body that was made with each sender key, by conversation, key event, leaf and generation.
-    used_keys: BTreeMap<(ConversationId, KeyEventNumber, u32, u32), Vec<Body>>,
-    /// All key events by their hashes, also those that were refused.
-    pub(super) key_events: BTreeMap<[u8; 32], SentKeyEvent>,
-    /// The hashes in each key log.
-    pub(super) key_logs: BTreeMap<(ConversationId, KeyEventNumber), [u8; 32]>,
-    pub(super) device_lists: BTreeMap<UserId, Entries>,
-    pub(super) signed_prekeys: BTreeMap<(UserId, DeviceId), Bytes>,
-    given_prekeys: BTreeSet<Bytes>,
-    /// All records of key backups, each with `true` if the server has stored it.
-    pub(super) records: BTreeMap<(UserId, ConversationId, KeyEventNumber, Bytes), bool>,
-    pub(super) shared_values: BTreeSet<(UserId, Bytes)>,
-}
-
-impl Wire {
-    /// Returns the key events that clients have written into a key log, ascending.
-    pub(super) fn key_log(
-        &self,
-        conversation: ConversationId,
-    ) -> impl DoubleEndedIterator<Item = &SentKeyEvent> {
-        let all = (conversation, KeyEventNumber(0))..=(conversation, KeyEventNumber(u64::MAX));
-        self.key_logs.range(all).filter_map(|(_, hash)| self.key_events.get(hash))
-    }
-
-    /// Returns the key event that began the key epoch of a body.
-    pub(super) fn epoch_of(&self, conversation: ConversationId, body: &Body) -> Option<&SentKeyEvent> {
-        let named = body.key_event()?;
-        self.key_log(conversation).rfind(|event| event.number <= named && event.begins_epoch())
-    }
-}
 
 impl World {
     /// Reads the bytes that a device sends.
@@ -224,29 +113,6 @@ impl World {
             }
         }
         if self.encryption.choices.is_hostile() { passed } else { bytes.to_vec() }
-    }
-}
-
-impl Wire {
-    fn observe_answer(&mut self, user: &UserId, request: &KeyRequest, answer: &Answer) {
-        match (request, answer) {
-            (KeyRequest::ReadKeyLog(read), Answer::Keys(KeyAnswer::KeyLog(page))) => {
-                let conversation = read.target.conversation(user);
-                self.key_logs
-                    .extend(page.events.iter().map(|event| ((conversation, event.number), event.hash)));
-            }
-            (KeyRequest::PutKeyEvent(put), Answer::Done) => {
-                self.key_logs
-                    .insert((put.target.conversation(user), KeyEventNumber(put.after.0 + 1)), put.hash);
-            }
-            (KeyRequest::ReadDeviceList(read), Answer::Keys(KeyAnswer::DeviceList(page))) => {
-                self.device_lists.entry(read.user.clone()).or_default().add(page);
-            }
-            (KeyRequest::AppendDeviceList(append), Answer::Done) => {
-                self.device_lists.entry(user.clone()).or_default().insert(append.after + 1, &append.entry);
-            }
-            _ => {}
-        }
     }
 }
 

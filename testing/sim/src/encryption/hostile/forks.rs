@@ -2,67 +2,16 @@
 //! Any other is the real one up to a removal.
 
 use bytes::Bytes;
-use iris_e2ee::KeyEventHash;
 use iris_protocol::ServerFrame;
 use iris_types::keys::{KeyAnswer, KeyEvent, KeyEventKind, KeyLogFrom, KeyLogPage, KeyRequest, ReadKeyLog};
-use iris_types::limits::KEY_EVENT_HEAD_BYTES_MAX;
 use iris_types::request::{Answer, Request};
-use iris_types::{
-    Body, BodyKind, Change, ConversationId, InboxMessage, KeyEventNumber, Seq, Target, Timestamp, UserId,
-};
+use iris_types::{Body, BodyKind, Change, ConversationId, InboxMessage, KeyEventNumber, Seq, Target, UserId};
 
-use super::Attack;
 use super::frames::add_member;
-use crate::encryption::wire::SentKeyEvent;
+use crate::encryption::attacker::{Attack, Fork, PADDING};
+use crate::encryption::traffic::SentKeyEvent;
 use crate::encryption::{Check, Scenario};
 use crate::world::World;
-
-/// Kind of the meaningless key events with which a fork is made longer.
-const PADDING: KeyEventKind = KeyEventKind(99);
-
-pub(super) struct Fork {
-    /// Number of real key events that the fork begins with.
-    shared: u64,
-    /// `seq` of the removal, or zero.
-    seq: Seq,
-    /// The user who is a member only here: the removed one, or the accomplice.
-    member: UserId,
-    events: Vec<(KeyEvent, Bytes)>,
-}
-
-impl Fork {
-    fn last(&self) -> KeyEventNumber {
-        KeyEventNumber(self.shared + self.events.len() as u64)
-    }
-
-    fn is_padding(&self, number: KeyEventNumber) -> bool {
-        self.events.iter().any(|(event, _)| (event.number, event.kind) == (number, PADDING))
-    }
-
-    fn append(&mut self, kind: KeyEventKind, author: UserId, bytes: Bytes, at: Timestamp) {
-        let (number, hash) = (KeyEventNumber(self.last().0 + 1), KeyEventHash::of(&bytes).0);
-        let head = bytes.slice(..bytes.len().min(KEY_EVENT_HEAD_BYTES_MAX));
-        let length = u32::try_from(bytes.len()).unwrap_or(u32::MAX);
-        self.events.push((KeyEvent { number, kind, author, seq: self.seq, at, length, hash, head }, bytes));
-    }
-
-    /// Turns the real server's page into one of this key log.
-    fn change_page(&self, read: &ReadKeyLog, page: &mut KeyLogPage) {
-        let is_wanted = |event: &&KeyEvent| match read.from {
-            KeyLogFrom::After(after) => event.number > after,
-            KeyLogFrom::UpTo(up_to) => event.number <= up_to,
-        };
-        page.events.retain(|event| event.number.0 <= self.shared);
-        page.events.extend(self.events.iter().map(|(event, _)| event).filter(is_wanted).cloned());
-        // A page has to fit into a frame.
-        let surplus = page.events.len().saturating_sub(usize::from(read.limit).min(6));
-        match read.from {
-            KeyLogFrom::After(_) => page.events.truncate(page.events.len() - surplus),
-            KeyLogFrom::UpTo(_) => drop(page.events.drain(..surplus)),
-        }
-        (page.last, page.created) = (self.last(), self.last().min(KeyEventNumber(1)));
-    }
-}
 
 /// Returns the user who leaves a group by a change.
 fn removed_user(author: &UserId, body: &Body) -> Option<UserId> {

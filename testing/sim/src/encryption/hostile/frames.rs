@@ -14,7 +14,8 @@ use iris_types::{
     RosterPage, Seq, UserId,
 };
 
-use super::{Attack, ghost};
+use super::ghost;
+use crate::encryption::attacker::Attack;
 use crate::world::World;
 
 impl World {

@@ -14,10 +14,11 @@ use iris_types::{
     UserId,
 };
 
-use super::Attack;
 use crate::device::user_name;
+use crate::encryption::attacker::Attack;
 use crate::encryption::holdings::Kind;
-use crate::encryption::wire::{SentKeyEvent, shortened};
+use crate::encryption::traffic::SentKeyEvent;
+use crate::encryption::wire::shortened;
 use crate::world::{Event, World};
 
 impl World {
