@@ -16,7 +16,8 @@ use iris_types::{BlockRef, RunName, Timestamp, VnodeId};
 use iris_vnode::stream_ends::StreamEnds;
 use iris_worker::{Cell, ClusterId, unowned_entry};
 
-use crate::{ConversionError, Options, Progress};
+use crate::ConversionError;
+use crate::options::{Options, Progress};
 
 /// A store that is being filled.
 pub(crate) struct NewStore<'a> {

@@ -8,9 +8,9 @@ use iris_types::request::{Attached, RequestId};
 use iris_types::{DeviceId, ErrorCode, Timestamp};
 
 use crate::ServerLimits;
-use crate::frame::{opcode, put_frame, refused};
+use crate::frame::{opcode, put_frame};
 use crate::read_inbox::{put_fingerprint, read_fingerprint};
-use crate::wire::{DecodeError, Reader, put_name, put_u16, put_u32, put_u64};
+use crate::wire::{DecodeError, Reader, put_name, put_u16, put_u32, put_u64, refused};
 
 /// Frame with which a client logs in. The client sends it right after its own Hello frame, and need not wait for the
 /// server's Hello.

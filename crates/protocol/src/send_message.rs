@@ -4,11 +4,11 @@ use bytes::Bytes;
 use iris_types::request::{RequestId, SendMessage, Sent};
 use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Offset};
 
-use crate::frame::{opcode, put_frame, refused};
+use crate::frame::{opcode, put_frame};
 use crate::payload::{Fields, Payload};
 use crate::wire::{
     DecodeError, RawTarget, Reader, body_len, message_id, put_body, put_target, put_u16, put_u32, put_u64,
-    target_len,
+    refused, target_len,
 };
 
 /// Number of the tagged field with a durability, in SendMessage, SendBatch and Sent. The field has one byte, and is left

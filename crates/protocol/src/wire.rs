@@ -335,6 +335,12 @@ pub(crate) fn body_len(body: &Body) -> usize {
     3 + body.bytes().len()
 }
 
+/// Returns the error for a well-formed request with an invalid value, such as a bad user name. The server refuses such
+/// a request with `code`, instead of treating the frame as malformed.
+pub(crate) const fn refused(request: RequestId, code: iris_types::ErrorCode) -> DecodeError {
+    DecodeError::Refused(RefusedRequest { request, code })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

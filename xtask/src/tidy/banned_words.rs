@@ -1,6 +1,6 @@
 //! Checks that code and documents do not announce unfinished work.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 
 /// Words that announce unfinished work. They are written in parts, so that this file does not contain them.

@@ -4,7 +4,7 @@
 //! is right. A comment on the statement or above it has to say why it can happen. If it cannot happen, the code has to
 //! report a defect instead.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::{Tree, rust_lines};
 
 /// Folders in which early exits are checked.

@@ -1,7 +1,7 @@
 //! Checks that exceptions from a ban in `clippy.toml`, and unsafe code, have a comment with the reason. Tests need
 //! none, because they often use threads and clocks.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::{Tree, is_test_file};
 
 /// Lints of which an exception in the code needs a reason.

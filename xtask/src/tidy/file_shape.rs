@@ -1,7 +1,7 @@
 //! Checks that files and functions are short, that file names say what is inside, and that each crate begins with a
 //! description.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::{Tree, rust_lines};
 
 /// Number of lines of a Rust file, without its tests, above which there is a warning.

@@ -10,7 +10,7 @@ mod tokens;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 use resolve::Imports;
 

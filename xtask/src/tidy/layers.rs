@@ -1,7 +1,7 @@
 //! Checks that each request has a file of the same name in every layer, for example `send_message.rs`. The names are
 //! taken from the enum of all requests, so that new requests are checked, too.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 
 /// The file that contains `enum Request`.

@@ -4,7 +4,7 @@
 //! comment `// layout` has to be on the same line or above it. A constant may be derived from a limit: `const PAUSE_MS:
 //! u64 = limits::ACCEPT_PAUSE_MS;`.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::{Tree, rust_lines};
 
 /// Endings of constant names that belong to limits.

@@ -1,6 +1,6 @@
 //! Checks that each link in a document leads to an existing file, directory or heading.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {

@@ -9,6 +9,7 @@ mod doc_comments;
 mod early_exits;
 mod exceptions;
 mod file_shape;
+mod finding;
 mod import_cycles;
 mod layers;
 mod limits;
@@ -30,27 +31,8 @@ use std::path::Path;
 use anyhow::Result;
 
 use crate::outcome::Outcome;
+use finding::Finding;
 pub(crate) use tree::{Tree, is_test_file};
-
-/// A violation that a check has found, with its place.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Finding {
-    path: String,
-    line: usize,
-    message: String,
-    /// `true` if the violation is only printed and does not make the check fail.
-    is_warning: bool,
-}
-
-impl Finding {
-    fn new(path: &str, line: usize, message: impl Into<String>) -> Self {
-        Self { path: path.to_owned(), line, message: message.into(), is_warning: false }
-    }
-
-    fn warning(path: &str, line: usize, message: impl Into<String>) -> Self {
-        Self { is_warning: true, ..Self::new(path, line, message) }
-    }
-}
 
 type Check = fn(&Tree) -> Vec<Finding>;
 

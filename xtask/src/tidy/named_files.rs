@@ -1,6 +1,6 @@
 //! Checks that files that a document names, such as `crates/types/src/lib.rs`, exist.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 
 /// Folders of the repository. A text in a document that begins with one of them is taken for the name of a file.

@@ -1,6 +1,6 @@
 //! Checks that only the simulator enables the cargo feature `planted-bugs`, which `iris-types` defines.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 
 const FEATURE: &str = "planted-bugs";

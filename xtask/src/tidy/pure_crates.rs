@@ -4,7 +4,7 @@
 //! `clippy.toml` forbids the calls. This check also forbids their names, and libraries that use them. This ensures that
 //! the simulator always produces the same trace for the same seed.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::{Tree, code, is_test_file, rust_lines};
 
 /// The pure crates, which get bytes, time and random numbers as arguments.

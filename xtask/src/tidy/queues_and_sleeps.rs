@@ -1,6 +1,6 @@
 //! Checks that all queues of the product are bounded, and that tests wait for events instead of sleeping.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::{Tree, code, rust_lines};
 
 /// Calls that create a queue without a limit.

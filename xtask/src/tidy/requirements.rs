@@ -3,7 +3,7 @@
 //! The table in `docs/development/requirements.md` has a row for each requirement. Its last column names existing
 //! tests as `path::test_name`, or steps of `cargo xtask test` as `step: name`.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 use crate::steps;
 

@@ -1,6 +1,6 @@
 //! Checks that the repository contains no private keys, no tokens, and no paths of a developer's machine.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 
 /// Texts that occur in private keys, tokens and paths of a developer's machine. They are written in two parts, so that

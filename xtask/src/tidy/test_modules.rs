@@ -1,7 +1,7 @@
 //! Checks that each file beside the `main.rs` of a test program is one of its modules. Cargo would ignore any other file
 //! without a word, and its tests would never run.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {

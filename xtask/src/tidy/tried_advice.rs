@@ -2,7 +2,7 @@
 //!
 //! The pieces are variants of enums. The doc comment of each has to name at least one test as `path::test_name`.
 
-use super::Finding;
+use super::finding::Finding;
 use super::requirements::missing;
 use super::tree::Tree;
 

@@ -1,6 +1,6 @@
 //! Checks that `cargo xtask web` has run since the sources of the SDK and the web client last changed.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::Tree;
 use crate::web_inputs::{self, FILE};
 

@@ -3,7 +3,7 @@
 //! Nearly every function of the worker receives the context. A method of it can be called without an import, so neither
 //! a reader nor the check for cycles would see that one file depends on the file that defines the method.
 
-use super::Finding;
+use super::finding::Finding;
 use super::tree::{Tree, code, rust_lines};
 
 const FOLDER: &str = "crates/worker/src/";

@@ -26,7 +26,8 @@ use iris_vnode::Malformed;
 use iris_vnode::codec::Reader;
 use iris_worker::ClusterId;
 
-use crate::{ConversionError, LostRun};
+use crate::ConversionError;
+use crate::options::LostRun;
 pub(crate) use events::read_recipient;
 use events::{Event, EventReader};
 use read_only::{ReadOnlyDisk, ReadOnlyRegisters};
