@@ -21,7 +21,7 @@ const INPUTS: &[&str] = &[
     "crates/client-json/src/",
     "crates/client-web/src/",
     "crates/e2ee/src/",
-    "crates/iris/src/api/common_passwords.txt",
+    "crates/http-api/src/common_passwords.txt",
     "crates/protocol/src/",
     "crates/types/src/",
     "rust-toolchain.toml",

@@ -5,19 +5,18 @@
 
 use std::fmt::Display;
 
-use iris_server_files::random;
+use iris_server_files::{random, wall};
 use iris_types::limits::{AUDIT_PAGE_ENTRIES_MAX, AUDIT_PAGES_SEARCHED_MAX};
 use iris_types::{ErrorCode, UserId};
-use iris_worker::account::{
+use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, Outcome,
 };
 use serde::{Deserialize, Serialize};
 
-use crate::clock::wall;
 use crate::management::{Operator, UNAVAILABLE};
 
 /// Description of a change. It must contain no secret and no link.
-pub(crate) struct Action {
+pub struct Action {
     name: &'static str,
     target: AuditText,
     detail: AuditText,
@@ -25,49 +24,49 @@ pub(crate) struct Action {
 
 /// The entries that somebody asks for. Each value that is given has to be equal to that of the entry.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Filter {
-    pub(crate) actor: Option<String>,
-    pub(crate) target: Option<String>,
-    pub(crate) action: Option<String>,
+pub struct Filter {
+    pub actor: Option<String>,
+    pub target: Option<String>,
+    pub action: Option<String>,
     /// The `next` of the page before.
-    pub(crate) before: Option<String>,
+    pub before: Option<String>,
 }
 
 /// Entries that match a [`Filter`], the newest first. There may be more if `next` is set, even if this page is empty.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Page {
-    pub(crate) entries: Vec<Line>,
-    pub(crate) next: Option<String>,
+pub struct Page {
+    pub entries: Vec<Line>,
+    pub next: Option<String>,
 }
 
 /// An [`AuditEntry`] as JSON.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Line {
+pub struct Line {
     id: String,
-    pub(crate) at: u64,
-    pub(crate) actor: Option<String>,
-    pub(crate) from: String,
-    pub(crate) action: String,
-    pub(crate) target: Option<String>,
-    pub(crate) detail: String,
-    pub(crate) outcome: String,
+    pub at: u64,
+    pub actor: Option<String>,
+    pub from: String,
+    pub action: String,
+    pub target: Option<String>,
+    pub detail: String,
+    pub outcome: String,
 }
 
 impl Action {
-    pub(crate) fn new(name: &'static str) -> Self {
+    pub fn new(name: &'static str) -> Self {
         Self { name, target: AuditText::default(), detail: AuditText::default() }
     }
 
-    pub(crate) fn about(self, target: impl Display) -> Self {
+    pub fn about(self, target: impl Display) -> Self {
         Self { target: AuditText::new(&target.to_string()), ..self }
     }
 
-    pub(crate) fn detail(self, detail: impl Display) -> Self {
+    pub fn detail(self, detail: impl Display) -> Self {
         Self { detail: AuditText::new(&detail.to_string()), ..self }
     }
 
     /// Commits the entry, and returns it for [`finish`]. `actor` is `None` for a command on the server.
-    pub(crate) async fn begin(
+    pub async fn begin(
         self,
         operator: &impl Operator,
         actor: Option<&UserId>,
@@ -88,7 +87,7 @@ impl Action {
 }
 
 /// Adds the outcome to an entry. If that fails, the outcome stays unknown, which is true as well.
-pub(crate) async fn finish(operator: &impl Operator, entry: AuditEntry, outcome: Outcome) {
+pub async fn finish(operator: &impl Operator, entry: AuditEntry, outcome: Outcome) {
     if outcome != Outcome::Unknown
         && let Err(refusal) =
             operator.ask_directory(AccountCall::Record { entry: AuditEntry { outcome, ..entry } }).await
@@ -98,7 +97,7 @@ pub(crate) async fn finish(operator: &impl Operator, entry: AuditEntry, outcome:
 }
 
 /// Returns the outcome of a change that has failed with `code`.
-pub(crate) const fn outcome_of(code: ErrorCode) -> Outcome {
+pub const fn outcome_of(code: ErrorCode) -> Outcome {
     if matches!(code, ErrorCode::Unavailable | ErrorCode::Draining) {
         Outcome::Unknown
     } else {
@@ -108,12 +107,12 @@ pub(crate) const fn outcome_of(code: ErrorCode) -> Outcome {
 
 impl Filter {
     /// Returns the id in `before`.
-    pub(crate) fn position(&self) -> Result<Option<AuditId>, std::num::ParseIntError> {
+    pub fn position(&self) -> Result<Option<AuditId>, std::num::ParseIntError> {
         self.before.as_deref().map(|id| u128::from_str_radix(id, 16).map(AuditId)).transpose()
     }
 
     /// Returns the matching entries before `before`. It stops at a full page, or after a bounded number of entries.
-    pub(crate) async fn search(
+    pub async fn search(
         &self,
         operator: &impl Operator,
         mut before: Option<AuditId>,

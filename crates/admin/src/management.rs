@@ -1,19 +1,15 @@
 //! Changes of users that take several calls. `iris admin` and the console share them.
 
 use futures_util::future::join_all;
-use iris_core_runtime::Core;
-use iris_server_files::random;
+use iris_server_files::{random, wall};
 use iris_types::{ErrorCode, MessageId, Refusal, UserId};
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DIRECTORY_HOME, DirectoryEntry};
-use tokio::sync::oneshot;
-
-use crate::clock::wall;
+use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, DIRECTORY_HOME, DirectoryEntry};
 
 /// The refusal for a call whose result is unknown, or whose answer only another version understands.
-pub(crate) const UNAVAILABLE: AccountRefusal = AccountRefusal::Other(Refusal::new(ErrorCode::Unavailable));
+pub const UNAVAILABLE: AccountRefusal = AccountRefusal::Other(Refusal::new(ErrorCode::Unavailable));
 
 /// A caller that may make the calls of operators: a core for `iris admin`, or an edge for a signed-in administrator.
-pub(crate) trait Operator: Sync {
+pub trait Operator: Sync {
     /// Makes a call about `user`, and waits for its answer. A refusal is an error.
     fn ask(
         &self,
@@ -30,21 +26,9 @@ pub(crate) trait Operator: Sync {
     }
 }
 
-impl Operator for Core {
-    async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
-        let (sender, receiver) = oneshot::channel();
-        // If the administrator's connection has ended, nobody receives the answer. The change is made in any case.
-        self.call_account(user.clone(), call, Box::new(move |answer| drop(sender.send(answer))));
-        match receiver.await.map_err(|_| Refusal::new(ErrorCode::Draining))?.of_account_call() {
-            AccountAnswer::Refused(refusal) => Err(refusal),
-            answer => Ok(answer),
-        }
-    }
-}
-
 /// Writes the user's display name into the user directory. A link is handed out only after this, so that everybody who
 /// can sign in can be found.
-pub(crate) async fn list(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
+pub async fn list(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
     let AccountAnswer::Profile { name: Some(name), .. } =
         operator.ask(user, AccountCall::ReadProfile).await?
     else {
@@ -58,13 +42,13 @@ pub(crate) async fn list(operator: &impl Operator, user: &UserId) -> Result<(), 
 
 /// Removes the traces of an erased user outside the user's vnode: the entry in the directory, and memberships that a restore
 /// has brought back.
-pub(crate) async fn finish_erasure(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
+pub async fn finish_erasure(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
     operator.ask_directory(AccountCall::Unlist { user: user.clone() }).await?;
     leave_groups(operator, user).await.map(drop)
 }
 
 /// Returns a page of the user directory.
-pub(crate) async fn read_directory(
+pub async fn read_directory(
     operator: &impl Operator,
     after: Option<UserId>,
 ) -> Result<Vec<DirectoryEntry>, AccountRefusal> {
@@ -76,7 +60,7 @@ pub(crate) async fn read_directory(
 
 /// Takes the user out of all groups, and declines all invitations. Returns their number. Also marks the user's direct
 /// conversations, so that they refuse further messages.
-pub(crate) async fn leave_groups(operator: &impl Operator, user: &UserId) -> Result<usize, AccountRefusal> {
+pub async fn leave_groups(operator: &impl Operator, user: &UserId) -> Result<usize, AccountRefusal> {
     let (mut after, mut count, mut failure) = (None, 0, None);
     loop {
         let AccountAnswer::Groups { groups, others, next } =

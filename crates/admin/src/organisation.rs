@@ -6,22 +6,22 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX};
-use iris_worker::account::{
+use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, DisplayName, HandleKey, InvalidDisplayName, Setting,
 };
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::address::Addresses;
+use crate::addresses::Addresses;
 use crate::audit::Action;
-use crate::config::Limits;
+use crate::limits::Limits;
 use crate::management::{Operator, UNAVAILABLE};
 
 /// Key of the organisation's name.
-pub(crate) const NAME: &str = "name";
+pub const NAME: &str = "name";
 /// Key of the setting that lets passwords bring the history back. Its values are [`ON`] and [`OFF`].
-pub(crate) const PASSWORD_RECOVERY: &str = "password_recovery";
-pub(crate) const ON: &str = "on";
-pub(crate) const OFF: &str = "off";
+pub const PASSWORD_RECOVERY: &str = "password_recovery";
+pub const ON: &str = "on";
+pub const OFF: &str = "off";
 
 /// Key of the server's addresses. Only the server itself changes it.
 const ADDRESSES: &str = "addresses";
@@ -75,56 +75,56 @@ static LIMITS: [Limit; 5] = [
 
 /// The settings that are stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Settings {
+pub struct Settings {
     texts: BTreeMap<String, String>,
     /// Keys for the user handles of passkeys. All nodes read them in the same order.
-    pub(crate) handle_keys: Vec<HandleKey>,
+    pub handle_keys: Vec<HandleKey>,
 }
 
 /// The settings as administrators see them.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Report {
-    pub(crate) name: Option<String>,
-    pub(crate) limits: Vec<LimitReport>,
+pub struct Report {
+    pub name: Option<String>,
+    pub limits: Vec<LimitReport>,
     /// `None` from a server of release 0.2.
-    pub(crate) password_recovery: Option<bool>,
+    pub password_recovery: Option<bool>,
 }
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct LimitReport {
-    pub(crate) key: String,
+pub struct LimitReport {
+    pub key: String,
     title: String,
-    pub(crate) reason: String,
-    pub(crate) value: u32,
+    pub reason: String,
+    pub value: u32,
     /// Value of the configuration file, or the built-in one. It applies unless the limit `is_set`.
-    pub(crate) default: u32,
-    pub(crate) min: u32,
-    pub(crate) max: u32,
-    pub(crate) is_set: bool,
+    pub default: u32,
+    pub min: u32,
+    pub max: u32,
+    pub is_set: bool,
 }
 
 /// A change of some settings. An inner `None` removes one, so that its default applies.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Change {
+pub struct Change {
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
-    pub(crate) name: Option<Option<String>>,
+    pub name: Option<Option<String>>,
     #[serde(default)]
-    pub(crate) limits: BTreeMap<String, Option<u32>>,
+    pub limits: BTreeMap<String, Option<u32>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) password_recovery: Option<bool>,
+    pub password_recovery: Option<bool>,
 }
 
 /// Reason why a [`Change`] is refused.
 #[derive(Debug)]
-pub(crate) struct InvalidChange {
+pub struct InvalidChange {
     /// Path of the wrong field, like `limits.group_members`.
-    pub(crate) field: String,
+    pub field: String,
     /// The rule that it breaks, as a sentence for people.
-    pub(crate) rule: &'static str,
+    pub rule: &'static str,
 }
 
 impl Settings {
-    pub(crate) async fn read(operator: &impl Operator) -> Result<Self, AccountRefusal> {
+    pub async fn read(operator: &impl Operator) -> Result<Self, AccountRefusal> {
         let AccountAnswer::Settings(list) = operator.ask_directory(AccountCall::ReadSettings).await? else {
             return Err(UNAVAILABLE);
         };
@@ -140,21 +140,21 @@ impl Settings {
         Ok(settings)
     }
 
-    pub(crate) fn name(&self) -> Option<&str> {
+    pub fn name(&self) -> Option<&str> {
         self.texts.get(NAME).map(String::as_str)
     }
 
-    pub(crate) fn addresses(&self) -> Addresses {
+    pub fn addresses(&self) -> Addresses {
         Addresses::parse(self.texts.get(ADDRESSES).map_or("", String::as_str))
     }
 
     /// Returns `true` if the recovery key may be wrapped under a password.
-    pub(crate) fn allows_password_recovery(&self) -> bool {
+    pub fn allows_password_recovery(&self) -> bool {
         self.texts.get(PASSWORD_RECOVERY).is_none_or(|value| value != OFF)
     }
 
     /// Returns the limits that are in effect in a process with the limits `configured`.
-    pub(crate) fn limits(&self, mut configured: Limits) -> Limits {
+    pub fn limits(&self, mut configured: Limits) -> Limits {
         for limit in &LIMITS {
             let field = (limit.field)(&mut configured);
             *field = self.value(limit).unwrap_or(*field);
@@ -162,7 +162,7 @@ impl Settings {
         configured
     }
 
-    pub(crate) fn report(&self, mut configured: Limits) -> Report {
+    pub fn report(&self, mut configured: Limits) -> Report {
         let limits = LIMITS.iter().map(|limit| {
             let (default, value) = (*(limit.field)(&mut configured), self.value(limit));
             LimitReport {
@@ -191,7 +191,7 @@ impl Settings {
 
 impl Change {
     /// Returns the call that makes the whole change.
-    pub(crate) fn call(&self) -> Result<AccountCall, InvalidChange> {
+    pub fn call(&self) -> Result<AccountCall, InvalidChange> {
         let invalid = |field: &str, rule: &'static str| InvalidChange { field: field.to_owned(), rule };
         if let Some(Some(name)) = &self.name {
             name.parse::<DisplayName>().map_err(|error| invalid(NAME, about_name(error)))?;
@@ -211,7 +211,7 @@ impl Change {
     }
 
     /// Returns the description for the audit log. The name comes last, because long descriptions are cut.
-    pub(crate) fn action(&self) -> Action {
+    pub fn action(&self) -> Action {
         let text =
             |(key, value): (&str, Option<String>)| format!("{key}={}", value.as_deref().unwrap_or("default"));
         Action::new("settings").detail(self.values().map(text).collect::<Vec<_>>().join(", "))
@@ -227,7 +227,7 @@ impl Change {
 }
 
 /// Returns the sentence that tells people why the name of a person or of the organisation is refused.
-pub(crate) const fn about_name(error: InvalidDisplayName) -> &'static str {
+pub const fn about_name(error: InvalidDisplayName) -> &'static str {
     match error {
         InvalidDisplayName::Form => {
             "A name has 1 to 100 bytes, no control characters, and no spaces around it. A letter outside A to Z takes 2 to 4 bytes."
@@ -239,7 +239,7 @@ pub(crate) const fn about_name(error: InvalidDisplayName) -> &'static str {
 }
 
 /// Returns the call that stores the server's addresses.
-pub(crate) fn store_addresses(addresses: &Addresses) -> AccountCall {
+pub fn store_addresses(addresses: &Addresses) -> AccountCall {
     let setting = Setting { name: ADDRESSES.into(), value: addresses.to_string().into() };
     AccountCall::ChangeSettings { changes: vec![setting] }
 }

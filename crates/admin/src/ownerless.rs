@@ -4,46 +4,45 @@
 //! step, or if the successor was suspended, too.
 
 use futures_util::future::join_all;
-use iris_server_files::{hexadecimal, random};
+use iris_server_files::{hexadecimal, random, wall};
 use iris_types::limits::{GROUP_SEARCH_READS_MAX, GROUP_SEARCH_STEPS_MAX, PAGE_ITEMS_MAX};
 use iris_types::{ConversationId, ErrorCode, MessageId, UserId};
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, GroupCursor, GroupOverview};
+use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, GroupCursor, GroupOverview};
 use serde::{Deserialize, Serialize};
 
-use crate::clock::wall;
 use crate::management::{Operator, UNAVAILABLE};
 
 /// Some groups without an owner. There may be more if `next` is set, even if this page is empty.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Groups {
-    pub(crate) groups: Vec<Group>,
-    pub(crate) next: Option<String>,
+pub struct Groups {
+    pub groups: Vec<Group>,
+    pub next: Option<String>,
 }
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Group {
-    pub(crate) group: String,
-    pub(crate) title: String,
-    pub(crate) members: u32,
-    pub(crate) owner: String,
+pub struct Group {
+    pub group: String,
+    pub title: String,
+    pub members: u32,
+    pub owner: String,
 }
 
 /// Some members of a group. `next` is the last of them if there may be more.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Members {
-    pub(crate) members: Vec<Member>,
-    pub(crate) next: Option<String>,
+pub struct Members {
+    pub members: Vec<Member>,
+    pub next: Option<String>,
 }
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Member {
-    pub(crate) user: String,
-    pub(crate) role: String,
+pub struct Member {
+    pub user: String,
+    pub role: String,
 }
 
 /// Reason why a group is not shown or not changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum GroupRefusal {
+pub enum GroupRefusal {
     #[error("there is no such group")]
     NoGroup,
     #[error("the group has an owner who is not suspended")]
@@ -55,13 +54,13 @@ pub(crate) enum GroupRefusal {
 }
 
 /// Reads the `next` of a page of groups.
-pub(crate) fn cursor(text: &str) -> Option<GroupCursor> {
+pub fn cursor(text: &str) -> Option<GroupCursor> {
     let (vnode, from) = text.split_once('-')?;
     Some(GroupCursor { vnode: vnode.parse().ok()?, from: ConversationId::parse(from).ok()?.0 })
 }
 
 /// Looks at a bounded number of vnodes and groups from `from` on. Groups in which nobody else is left are not listed.
-pub(crate) async fn search(operator: &impl Operator, from: GroupCursor) -> Result<Groups, AccountRefusal> {
+pub async fn search(operator: &impl Operator, from: GroupCursor) -> Result<Groups, AccountRefusal> {
     let (mut found, mut next, mut scans, mut reads) = (Vec::new(), Some(from), 0, 0);
     while let Some(from) = next.filter(|_| scans.max(reads) < GROUP_SEARCH_STEPS_MAX) {
         let AccountAnswer::GroupIds { groups, next: later } =
@@ -96,7 +95,7 @@ pub(crate) async fn search(operator: &impl Operator, from: GroupCursor) -> Resul
 }
 
 /// Returns the members behind `after` of a group without an owner.
-pub(crate) async fn members(
+pub async fn members(
     operator: &impl Operator,
     group: ConversationId,
     after: Option<UserId>,
@@ -109,7 +108,7 @@ pub(crate) async fn members(
 }
 
 /// Makes a member the owner of a group without one. The suspended owner leaves the group.
-pub(crate) async fn hand_over(
+pub async fn hand_over(
     operator: &impl Operator,
     group: ConversationId,
     successor: UserId,

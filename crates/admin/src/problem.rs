@@ -1,5 +1,5 @@
 //! Something that an operator has to attend to. `/readyz`, `iris doctor`, `iris admin status`, the console and the alert
-//! rules all show the one list that `health/checks.rs` makes.
+//! rules all show the one list that the server's checks make.
 
 use std::fmt;
 
@@ -8,23 +8,23 @@ use serde::{Deserialize, Serialize};
 /// A problem with its remedy. Both are parts of a sentence, with commands between backticks. Nodes of different versions
 /// exchange it as JSON, so a new field needs a default.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Problem {
-    pub(crate) subject: Subject,
-    pub(crate) severity: Severity,
-    pub(crate) text: String,
-    pub(crate) remedy: String,
+pub struct Problem {
+    pub subject: Subject,
+    pub severity: Severity,
+    pub text: String,
+    pub remedy: String,
     /// Names of the other nodes that report it. Empty if this node has found it.
     #[serde(default)]
-    pub(crate) nodes: Vec<String>,
+    pub nodes: Vec<String>,
     /// `true` if this node can serve nobody because of it, so that a load balancer should take the node out.
     #[serde(skip)]
-    pub(crate) blocks_node: bool,
+    pub blocks_node: bool,
 }
 
 /// Part of the deployment that a problem concerns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Subject {
+pub enum Subject {
     Backups,
     Certificate,
     Clock,
@@ -52,7 +52,7 @@ pub(crate) enum Subject {
 /// Urgency of a problem. The most urgent one sorts first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Severity {
+pub enum Severity {
     /// Some people are not served, or data are in danger.
     Critical,
     /// Everybody is served, but that may end.
@@ -63,7 +63,7 @@ pub(crate) enum Severity {
 
 impl Subject {
     /// The subjects of this version, with their names in metrics and in JSON.
-    pub(crate) const NAMES: [(Self, &str); 14] = [
+    pub const NAMES: [(Self, &str); 14] = [
         (Self::Backups, "backups"),
         (Self::Certificate, "certificate"),
         (Self::Clock, "clock"),
@@ -80,39 +80,39 @@ impl Subject {
         (Self::Takeover, "takeover"),
     ];
 
-    pub(crate) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         Self::NAMES.iter().find(|(subject, _)| *subject == self).map_or("other", |(_, name)| name)
     }
 }
 
 impl Severity {
     /// All severities, with their names in metrics and in JSON.
-    pub(crate) const NAMES: [(Self, &str); 3] =
+    pub const NAMES: [(Self, &str); 3] =
         [(Self::Critical, "critical"), (Self::Warning, "warning"), (Self::Notice, "notice")];
 }
 
 impl Problem {
     /// Returns a problem of this node. Only the first line of `text` is kept.
-    pub(crate) fn new(severity: Severity, subject: Subject, text: &str, remedy: &str) -> Self {
+    pub fn new(severity: Severity, subject: Subject, text: &str, remedy: &str) -> Self {
         let text = text.lines().next().unwrap_or_default().to_owned();
         Self { subject, severity, text, remedy: remedy.to_owned(), nodes: Vec::new(), blocks_node: false }
     }
 
-    pub(crate) fn critical(subject: Subject, text: &str, remedy: &str) -> Self {
+    pub fn critical(subject: Subject, text: &str, remedy: &str) -> Self {
         Self::new(Severity::Critical, subject, text, remedy)
     }
 
-    pub(crate) fn warning(subject: Subject, text: &str, remedy: &str) -> Self {
+    pub fn warning(subject: Subject, text: &str, remedy: &str) -> Self {
         Self::new(Severity::Warning, subject, text, remedy)
     }
 
     /// Returns a problem because of which this node can serve nobody.
-    pub(crate) fn blocking(subject: Subject, text: &str, remedy: &str) -> Self {
+    pub fn blocking(subject: Subject, text: &str, remedy: &str) -> Self {
         Self { blocks_node: true, ..Self::critical(subject, text, remedy) }
     }
 
     /// Returns the text, behind the names of the other nodes that report it.
-    pub(crate) fn located(&self) -> String {
+    pub fn located(&self) -> String {
         if self.nodes.is_empty() {
             self.text.clone()
         } else {

@@ -11,7 +11,7 @@ use std::path::Path;
 
 /// Listens on a Unix socket at `path`, to which only the user of this process can connect. Replaces a stale socket
 /// file, but fails if another server is listening there.
-pub(crate) fn bind(path: &Path) -> io::Result<UnixListener> {
+pub fn bind(path: &Path) -> io::Result<UnixListener> {
     through_folder(path, |short| {
         if UnixStream::connect(short).is_ok() {
             return Err(io::Error::new(io::ErrorKind::AddrInUse, "another server listens there"));
@@ -31,7 +31,7 @@ pub(crate) fn bind(path: &Path) -> io::Result<UnixListener> {
     })
 }
 
-pub(crate) fn connect(path: &Path) -> io::Result<UnixStream> {
+pub fn connect(path: &Path) -> io::Result<UnixStream> {
     through_folder(path, |short| UnixStream::connect(short))
 }
 

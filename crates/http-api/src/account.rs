@@ -2,21 +2,21 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use iris_admin::management::Operator as _;
 use iris_http::ApiResponse;
 use iris_types::DeviceId;
-use iris_worker::account::{AccountAnswer, AccountCall, Credential, CredentialChange, DirectoryEntry};
+use iris_vnode::account::{AccountAnswer, AccountCall, Credential, CredentialChange, DirectoryEntry};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::passkeys::{Assertion, Registration};
-use super::password_check::{self, Given};
-use super::problem::Problem;
-use super::recovery;
-use super::request::{self, Request, ok};
-use super::service::Service;
-use super::sessions::{self, Caller};
-use super::sign_in::{in_ceremony, read_credentials};
-use crate::management::Operator as _;
+use crate::passkeys::{Assertion, Registration};
+use crate::password_check::{self, Given};
+use crate::problem::Problem;
+use crate::recovery;
+use crate::request::{self, Request, ok};
+use crate::service::Service;
+use crate::sessions::{self, Caller};
+use crate::sign_in::{in_ceremony, read_credentials};
 
 #[derive(Deserialize)]
 struct ProofBody {
@@ -43,7 +43,7 @@ struct PasskeyIdBody {
     id: String,
 }
 
-pub(super) async fn read(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn read(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let caller = sessions::caller(service, request).await?;
     let (mut has_password, mut passkeys) = (false, Vec::new());
     let (credentials, _) = read_credentials(service, &caller.user).await?;
@@ -65,7 +65,7 @@ pub(super) async fn read(service: &Service, request: &Request) -> Result<ApiResp
 }
 
 /// Changes the caller's display name. If the directory is not changed with it, the request fails, and can be repeated.
-pub(super) async fn rename(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn rename(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let Caller { user, secret, .. } = sessions::caller(service, request).await?;
     let name = request::display_name(&request.body::<NameBody>()?.name)?;
     let call = AccountCall::RenameSelf { secret, name: name.clone() };
@@ -78,7 +78,7 @@ pub(super) async fn rename(service: &Service, request: &Request) -> Result<ApiRe
 }
 
 /// Lists the user's devices that have a session.
-pub(super) async fn signed_in(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn signed_in(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let Caller { user, secret, .. } = sessions::caller(service, request).await?;
     let AccountAnswer::Sessions { devices } =
         service.calls.call(&user, &AccountCall::ReadSessions { secret }).await?
@@ -89,7 +89,7 @@ pub(super) async fn signed_in(service: &Service, request: &Request) -> Result<Ap
 }
 
 /// Makes the session fresh, and returns the wrap of the credential. Wrong passwords count as those of a sign-in do.
-pub(super) async fn reauthenticate(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn reauthenticate(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let Caller { user, secret, .. } = sessions::caller(service, request).await?;
     let ProofBody { passkey } = request.body()?;
     let (credential, credentials_at, challenge) = match (Given::of(request)?, passkey) {
@@ -118,7 +118,7 @@ pub(super) async fn reauthenticate(service: &Service, request: &Request) -> Resu
     }
 }
 
-pub(super) async fn set_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn set_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let caller = fresh_caller(service, request).await?;
     let PasswordBody { wrap } = request.body()?;
     let before = recovery::read(service, &caller.user).await?.unwrap_or_default();
@@ -131,14 +131,14 @@ pub(super) async fn set_password(service: &Service, request: &Request) -> Result
     change(service, caller, set, "set a password").await
 }
 
-pub(super) async fn add_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn add_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let caller = fresh_caller(service, request).await?;
     let NewPasskeyBody { passkey } = request.body()?;
     let passkey = in_ceremony(service, request, |ceremony| passkey.verify(ceremony))?;
     change(service, caller, CredentialChange::AddPasskey(passkey), "added a passkey").await
 }
 
-pub(super) async fn remove_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn remove_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let caller = fresh_caller(service, request).await?;
     let id = BASE64.decode(request.body::<PasskeyIdBody>()?.id);
     let id = id.map_err(|_| Problem::field("id", "The id of a passkey is in base64url."))?;

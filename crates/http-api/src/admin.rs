@@ -10,16 +10,16 @@ mod overview;
 mod settings;
 mod users;
 
+use iris_admin::audit::Filter;
 use iris_http::ApiResponse;
 
 use self::guard::Admin;
-use super::problem::Problem;
-use super::request::{Request, ok};
-use super::service::Service;
-use crate::audit::Filter;
+use crate::problem::Problem;
+use crate::request::{Request, ok};
+use crate::service::Service;
 
 /// Answers a request whose path is `path` behind `admin/`.
-pub(super) async fn respond(
+pub(crate) async fn respond(
     service: &Service,
     request: &Request,
     path: &str,

@@ -8,7 +8,7 @@ use aws_lc_rs::signature::{self, ParsedPublicKey, RsaPublicKeyComponents};
 use cbor4ii::core::Value;
 use cbor4ii::core::dec::Decode as _;
 use cbor4ii::core::utils::SliceReader;
-use iris_worker::account::PasskeyAlgorithm;
+use iris_vnode::account::PasskeyAlgorithm;
 
 /// Bytes of the authenticator data before the id of a new credential: hash of the relying party 32, flags 1, counter 4,
 /// kind of authenticator 16.
@@ -23,18 +23,18 @@ const EXPONENT: i128 = -2;
 const UNCOMPRESSED: u8 = 4;
 
 /// Returns the authenticator data in an attestation object.
-pub(super) fn authenticator_data(object: &[u8]) -> Option<Vec<u8>> {
+pub(crate) fn authenticator_data(object: &[u8]) -> Option<Vec<u8>> {
     bytes_at(&map(object)?, &Value::Text("authData".to_owned())).map(<[u8]>::to_vec)
 }
 
 /// Returns the id of the new credential in the authenticator data, and the bytes that begin with its COSE key.
-pub(super) fn credential(data: &[u8]) -> Option<(&[u8], &[u8])> {
+pub(crate) fn credential(data: &[u8]) -> Option<(&[u8], &[u8])> {
     let (length, rest) = data.get(BEFORE_ID_BYTES..)?.split_first_chunk()?;
     rest.split_at_checked(usize::from(u16::from_be_bytes(*length)))
 }
 
 /// Returns the algorithm with this number in COSE.
-pub(super) const fn algorithm(number: i128) -> Option<PasskeyAlgorithm> {
+pub(crate) const fn algorithm(number: i128) -> Option<PasskeyAlgorithm> {
     match number {
         -7 => Some(PasskeyAlgorithm::Es256),
         -8 => Some(PasskeyAlgorithm::EdDsa),
@@ -44,7 +44,7 @@ pub(super) const fn algorithm(number: i128) -> Option<PasskeyAlgorithm> {
 }
 
 /// Returns the algorithm of the COSE key with which `bytes` begin, and the key as SubjectPublicKeyInfo.
-pub(super) fn public_key(bytes: &[u8]) -> Option<(PasskeyAlgorithm, Vec<u8>)> {
+pub(crate) fn public_key(bytes: &[u8]) -> Option<(PasskeyAlgorithm, Vec<u8>)> {
     let key = map(bytes)?;
     let part = |label| bytes_at(&key, &Value::Integer(label));
     let Value::Integer(number) = value_at(&key, &Value::Integer(ALGORITHM))? else {

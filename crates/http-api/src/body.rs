@@ -5,7 +5,7 @@
 use serde::Deserialize;
 use serde_path_to_error::{Path, Segment};
 
-use super::problem::Problem;
+use crate::problem::Problem;
 
 const NOT_JSON: Problem = Problem::BadRequest("The body is not valid JSON in UTF-8.");
 /// Beginnings of the words with which serde describes a type, each with the same in terms of JSON.
@@ -20,7 +20,7 @@ const TYPES: [(&str, &str); 8] = [
     ("i32", "a whole number of at most 32 bits"),
 ];
 
-pub(super) fn parse<'a, T: Deserialize<'a>>(body: &'a [u8]) -> Result<T, Problem> {
+pub(crate) fn parse<'a, T: Deserialize<'a>>(body: &'a [u8]) -> Result<T, Problem> {
     let mut parser = serde_json::Deserializer::from_slice(body);
     let value = serde_path_to_error::deserialize(&mut parser).map_err(|error| {
         if error.inner().is_data() { wrong_field(error.path(), error.inner()) } else { NOT_JSON }

@@ -8,18 +8,18 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use iris_admin::management::UNAVAILABLE;
 use iris_link::{AccountBytes, CoreLink, EdgeLink, ToCore, ToEdge};
 use iris_types::limits::{API_CALL_MS_MAX, BUSY_RETRY_AFTER_MS};
 use iris_types::request::{Answer, ConnectionId};
 use iris_types::{CellId, ErrorCode, Refusal, UserId};
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
+use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal};
 use tokio::sync::{Notify, oneshot};
 
-use super::problem::Problem;
-use crate::management::UNAVAILABLE;
+use crate::problem::Problem;
 
 /// Receiver of the cores' messages for the HTTP API.
-pub(crate) struct Answers {
+pub struct Answers {
     /// Number under which the link knows the API: the one after that of the last event loop.
     event_loop: u16,
     last_call: AtomicU64,
@@ -32,13 +32,13 @@ pub(crate) struct Answers {
 }
 
 /// The API's end of the link to the cores.
-pub(super) struct Calls {
-    pub(super) core: Arc<dyn CoreLink>,
-    pub(super) answers: Arc<Answers>,
+pub(crate) struct Calls {
+    pub(crate) core: Arc<dyn CoreLink>,
+    pub(crate) answers: Arc<Answers>,
 }
 
 impl Answers {
-    pub(crate) fn new(event_loop: u16) -> Self {
+    pub fn new(event_loop: u16) -> Self {
         Self {
             event_loop,
             last_call: 0.into(),
@@ -93,12 +93,12 @@ impl EdgeLink for Answers {
 
 impl Calls {
     /// Makes a call, and waits for its answer. A refusal is an error.
-    pub(super) async fn call(&self, user: &UserId, call: &AccountCall) -> Result<AccountAnswer, Problem> {
+    pub(crate) async fn call(&self, user: &UserId, call: &AccountCall) -> Result<AccountAnswer, Problem> {
         Ok(self.ask(user, call).await?)
     }
 
     /// Does the same as [`Self::call`], but returns the refusal as the vnode has given it.
-    pub(super) async fn ask(
+    pub(crate) async fn ask(
         &self,
         user: &UserId,
         call: &AccountCall,
@@ -123,7 +123,7 @@ impl Calls {
 
     /// Waits until the link asks for the API's connections, and answers that there are none. The link holds back all
     /// requests for vnodes with a new owner until then.
-    pub(super) async fn answer_registration(&self) {
+    pub(crate) async fn answer_registration(&self) {
         self.answers.registration.notified().await;
         let cells = std::mem::take(&mut *self.answers.registering());
         cells.into_iter().for_each(|cell| self.core.register(self.answers.event_loop, cell, Vec::new()));

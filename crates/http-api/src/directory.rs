@@ -6,16 +6,16 @@ use iris_types::limits::{
     DIRECTORY_COPY_MS, DIRECTORY_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, USERS_FOUND_MAX,
 };
 use iris_types::{Monotonic, UserId};
-use iris_worker::account::{AccountAnswer, AccountCall, DIRECTORY_HOME, DirectoryEntry};
+use iris_vnode::account::{AccountAnswer, AccountCall, DIRECTORY_HOME, DirectoryEntry};
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
-use super::calls::Calls;
-use super::problem::Problem;
+use crate::calls::Calls;
+use crate::problem::Problem;
 
 /// The users of the directory, as they were a moment ago. They are read when somebody searches.
 #[derive(Default)]
-pub(super) struct Directory {
+pub(crate) struct Directory {
     /// Each user with the words of both names, as [`words`] returns them.
     users: Vec<(UserId, String)>,
     fresh_until: Monotonic,
@@ -23,7 +23,7 @@ pub(super) struct Directory {
 
 impl Directory {
     /// Reads the directory again if the copy is old.
-    pub(super) async fn refresh(&mut self, calls: &Calls, now: Monotonic) -> Result<(), Problem> {
+    pub(crate) async fn refresh(&mut self, calls: &Calls, now: Monotonic) -> Result<(), Problem> {
         if now < self.fresh_until {
             return Ok(());
         }
@@ -45,12 +45,12 @@ impl Directory {
     }
 
     /// Returns the first users in whose names each word of `text` begins a word.
-    pub(super) fn search(&self, text: &str) -> Vec<UserId> {
+    pub(crate) fn search(&self, text: &str) -> Vec<UserId> {
         self.matching(text).take(USERS_FOUND_MAX).cloned().collect()
     }
 
     /// Returns all such users, in ascending order.
-    pub(super) fn matching(&self, text: &str) -> impl Iterator<Item = &UserId> {
+    pub(crate) fn matching(&self, text: &str) -> impl Iterator<Item = &UserId> {
         // A set, because a text that repeats a common word would multiply the work for each user.
         let wanted: BTreeSet<String> =
             words(text).split_whitespace().map(|word| format!(" {word}")).collect();
@@ -59,7 +59,7 @@ impl Directory {
     }
 
     /// Makes the next search read the directory again.
-    pub(super) fn expire(&mut self) {
+    pub(crate) fn expire(&mut self) {
         self.fresh_until = Monotonic::default();
     }
 }

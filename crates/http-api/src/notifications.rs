@@ -5,17 +5,18 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use iris_edge::Clock as _;
 use iris_http::ApiResponse;
 use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
-use iris_worker::account::{
+use iris_vnode::account::{
     AccountAnswer, AccountCall, NotificationCall, NotificationOutcome as Outcome, SecretHash, Subscription,
 };
+use iris_web_push::endpoint::Endpoint;
+use iris_web_push::{encryption, vapid};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::problem::Problem;
-use super::request::{self, Request, ok};
-use super::service::Service;
-use super::sessions::secret_of;
-use crate::notifications::{Endpoint, encryption, vapid};
+use crate::problem::Problem;
+use crate::request::{self, Request, ok};
+use crate::service::Service;
+use crate::sessions::secret_of;
 
 #[derive(Deserialize)]
 struct Caller {
@@ -45,11 +46,11 @@ struct DeviceKeys {
 }
 
 /// Returns the public key for new subscriptions, or `null` if notifications are switched off.
-pub(super) fn key(service: &Service) -> Result<ApiResponse, Problem> {
+pub(crate) fn key(service: &Service) -> Result<ApiResponse, Problem> {
     Ok(ok(&json!({"key": keys(service)?.map(|(_, public)| public)})))
 }
 
-pub(super) async fn subscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn subscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let Subscribe { endpoint, keys: device, key, hide_names } = request.body()?;
     let (signing_key, _) = keys(service)?.filter(|(_, public)| *public == key).ok_or_else(|| {
         Problem::field("key", "This is not the server's key for notifications. Ask for it again.")
@@ -77,20 +78,20 @@ pub(super) async fn subscribe(service: &Service, request: &Request) -> Result<Ap
 }
 
 /// Tells if the server has a subscription. A browser does not always know that its push service has dropped one.
-pub(super) async fn find(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn find(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let Find { endpoint } = request.body()?;
     let answer = call(service, request, |secret| NotificationCall::Find { secret, endpoint }).await;
     let is_found = answer.map_err(Problem::or_upgrading)? == AccountAnswer::Done { was_known: true };
     Ok(ok(&json!({"found": is_found})))
 }
 
-pub(super) async fn unsubscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn unsubscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     call(service, request, |secret| NotificationCall::Unsubscribe { secret }).await?;
     Ok(ok(&json!({})))
 }
 
 /// Lets the core of the user send a test to all the user's devices, and returns what happened to each.
-pub(super) async fn test(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn test(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let answer = call(service, request, |secret| NotificationCall::Test { secret }).await?;
     let AccountAnswer::Tested { results } = answer else { return Err(Problem::unavailable()) };
     let devices = results.iter().map(|one| {

@@ -3,23 +3,23 @@
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, PoisonError};
 
+use iris_admin::addresses::Addresses;
+use iris_admin::management::Operator;
+use iris_admin::organisation::Settings;
 use iris_http::ApiResponse;
+use iris_server_files::wall;
 use iris_types::UserId;
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
+use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal};
 use serde_json::json;
 
-use super::request::ok;
-use super::service::Service;
-use crate::address::Addresses;
-use crate::clock::wall;
-use crate::management::Operator;
-use crate::organisation::Settings;
+use crate::request::ok;
+use crate::service::Service;
 
 /// The running HTTP API, for the task that follows the settings.
-pub(crate) struct Api(pub(super) Arc<Service>);
+pub struct Api(pub(crate) Arc<Service>);
 
 impl Api {
-    pub(crate) fn apply(&self, settings: &Settings) {
+    pub fn apply(&self, settings: &Settings) {
         self.0.allows_password_recovery.store(settings.allows_password_recovery(), Ordering::Relaxed);
         self.0.handles.remember(&settings.handle_keys);
         self.0.limits.set_login_limits(settings.limits(self.0.configured).admission());
@@ -27,7 +27,7 @@ impl Api {
             settings.name().map(str::to_owned);
     }
 
-    pub(crate) fn set_addresses(&self, addresses: Addresses) {
+    pub fn set_addresses(&self, addresses: Addresses) {
         *self.0.addresses.lock().unwrap_or_else(PoisonError::into_inner) = addresses;
     }
 }
@@ -46,7 +46,7 @@ impl Operator for Service {
 }
 
 /// Tells anybody the organisation's name and a recent change of address, because the sign-in page shows them.
-pub(super) fn name(service: &Service) -> ApiResponse {
+pub(crate) fn name(service: &Service) -> ApiResponse {
     let mut body = json!({"name": *service.organisation.lock().unwrap_or_else(PoisonError::into_inner)});
     let addresses = service.addresses.lock().unwrap_or_else(PoisonError::into_inner);
     let former = addresses.former(wall());

@@ -11,14 +11,14 @@ use aws_lc_rs::hmac;
 use aws_lc_rs::signature::{self, ParsedPublicKey, VerificationAlgorithm};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use iris_admin::secret::sha256;
 use iris_server_files::random;
 use iris_types::Timestamp;
 use iris_types::limits::{PASSKEY_CHALLENGE_MS, PASSKEY_FIELD_BYTES_MAX};
-use iris_worker::account::{Credential, Passkey, PasskeyAlgorithm};
+use iris_vnode::account::{Credential, Passkey, PasskeyAlgorithm};
 use serde::Deserialize;
 
-use super::attestation;
-use super::secret::sha256;
+use crate::attestation;
 
 /// Bytes of a challenge before its HMAC.
 const SIGNED_BYTES: usize = 24;
@@ -28,16 +28,16 @@ const PRESENT_AND_VERIFIED: u8 = 0b101;
 const HAS_CREDENTIAL: u8 = 1 << 6;
 
 /// The values that a passkey's answer has to match.
-pub(super) struct Ceremony<'a> {
+pub(crate) struct Ceremony<'a> {
     /// Origin of the page, which the listener has allowed.
-    pub(super) origin: &'a str,
-    pub(super) key: &'a hmac::Key,
-    pub(super) now: Timestamp,
+    pub(crate) origin: &'a str,
+    pub(crate) key: &'a hmac::Key,
+    pub(crate) now: Timestamp,
 }
 
 /// A new passkey, as the browser returns it. Bytes are in base64url.
 #[derive(Deserialize)]
-pub(super) struct Registration {
+pub(crate) struct Registration {
     id: String,
     client_data: String,
     /// The answer as every browser and password manager gives it. It contains the authenticator data.
@@ -51,7 +51,7 @@ pub(super) struct Registration {
 
 /// A passkey's signature, as the browser returns it. Bytes are in base64url.
 #[derive(Deserialize)]
-pub(super) struct Assertion {
+pub(crate) struct Assertion {
     id: String,
     client_data: String,
     authenticator_data: String,
@@ -69,14 +69,14 @@ struct ClientData {
 }
 
 /// Returns a new challenge in base64url.
-pub(super) fn challenge(key: &hmac::Key, now: Timestamp) -> Result<String> {
+pub(crate) fn challenge(key: &hmac::Key, now: Timestamp) -> Result<String> {
     let signed = [&now.0.to_be_bytes()[..], &*random::<16>()?].concat();
     Ok(BASE64.encode([&signed[..], hmac::sign(key, &signed).as_ref()].concat()))
 }
 
 impl Registration {
     /// Returns the passkey to store, or `None` if any check fails.
-    pub(super) fn verify(&self, ceremony: &Ceremony<'_>) -> Option<Passkey> {
+    pub(crate) fn verify(&self, ceremony: &Ceremony<'_>) -> Option<Passkey> {
         let data = match &self.attestation_object {
             Some(object) => attestation::authenticator_data(&decode(object)?)?,
             None => decode(self.authenticator_data.as_deref()?)?,
@@ -97,12 +97,12 @@ impl Registration {
 
 impl Assertion {
     /// Returns the id of the passkey that the client names, `None` if it is malformed.
-    pub(super) fn id(&self) -> Option<Vec<u8>> {
+    pub(crate) fn id(&self) -> Option<Vec<u8>> {
         decode(&self.id)
     }
 
     /// Returns the date of the challenge that one of the `credentials` has signed, or `None` if any check fails.
-    pub(super) fn verify(&self, ceremony: &Ceremony<'_>, credentials: &[Credential]) -> Option<Timestamp> {
+    pub(crate) fn verify(&self, ceremony: &Ceremony<'_>, credentials: &[Credential]) -> Option<Timestamp> {
         let (id, client_data, data) =
             (decode(&self.id)?, decode(&self.client_data)?, decode(&self.authenticator_data)?);
         let challenge = ceremony.check("webauthn.get", &client_data, &data, PRESENT_AND_VERIFIED)?;

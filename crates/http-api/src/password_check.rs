@@ -8,20 +8,20 @@ use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use iris_admin::secret::sha256;
 use iris_edge::Clock as _;
 use iris_http::ApiResponse;
 use iris_types::{Timestamp, UserId};
-use iris_worker::account::{AccountCall, Credential, PasswordHash};
+use iris_vnode::account::{AccountCall, Credential, PasswordHash};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::passwords::{Password, SignInSecret};
-use super::problem::Problem;
-use super::request::{self, Request, ok};
-use super::secret::sha256;
-use super::service::Service;
-use super::sign_in::read_credentials;
-use super::{password_rules, recovery};
+use crate::passwords::{Password, SignInSecret};
+use crate::problem::Problem;
+use crate::request::{self, Request, ok};
+use crate::service::Service;
+use crate::sign_in::read_credentials;
+use crate::{password_rules, recovery};
 
 /// The fields of a request that stand for a password.
 #[derive(Deserialize)]
@@ -37,7 +37,7 @@ struct SaltBody {
 }
 
 /// A password as a client gives it.
-pub(super) enum Given {
+pub(crate) enum Given {
     Plain(Password),
     /// `old_hash_proof` shows that the client knows the hash that format 1 would have.
     Derived {
@@ -56,7 +56,7 @@ struct Stored {
 
 impl Given {
     /// Reads the password of a request, `None` if it has none.
-    pub(super) fn of(request: &Request) -> Result<Option<Self>, Problem> {
+    pub(crate) fn of(request: &Request) -> Result<Option<Self>, Problem> {
         let Fields { password, sign_in_secret, old_hash_proof } = request.body()?;
         match (password, sign_in_secret) {
             (None, None) => Ok(None),
@@ -66,13 +66,13 @@ impl Given {
         }
     }
 
-    pub(super) fn required(request: &Request) -> Result<Self, Problem> {
+    pub(crate) fn required(request: &Request) -> Result<Self, Problem> {
         Self::of(request)?.ok_or(Problem::BadRequest("Give a password or a sign-in secret."))
     }
 }
 
 /// Tells anybody the salt of a password of format 1. All other names get one that looks the same.
-pub(super) async fn salt(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn salt(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let name = request::user(&request.body::<SaltBody>()?.user)?;
     let old = find(service, &name, true).await?.filter(|stored| !stored.is_derived);
     // The text is longer than the signed part of a passkey's challenge, which has the same key.
@@ -83,7 +83,7 @@ pub(super) async fn salt(service: &Service, request: &Request) -> Result<ApiResp
 }
 
 /// Checks a new password of `user` as far as the server sees it, and returns the credential to store.
-pub(super) async fn credential(
+pub(crate) async fn credential(
     service: &Service,
     user: &UserId,
     given: Given,
@@ -105,7 +105,7 @@ pub(super) async fn credential(
 
 /// Checks a password within the limits on wrong ones. Returns its user, and the date of the user's credentials. A name
 /// that `was_typed` is also tried in small letters, because phones begin words with a capital.
-pub(super) async fn check(
+pub(crate) async fn check(
     service: &Service,
     request: &Request,
     name: &UserId,

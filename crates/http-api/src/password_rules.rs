@@ -12,7 +12,7 @@ const SEQUENCES: &[&str] =
     &["0123456789012345678901234567890", "abcdefghijklmnopqrstuvwxyz", "qwertyuiopasdfghjklzxcvbnm"];
 
 /// Checks a new password of `user`. The error is a sentence for the person who has chosen it.
-pub(super) fn check(password: &str, user: &UserId) -> Result<(), &'static str> {
+pub(crate) fn check(password: &str, user: &UserId) -> Result<(), &'static str> {
     if !(PASSWORD_CHARACTERS_MIN..=PASSWORD_CHARACTERS_MAX).contains(&password.chars().count()) {
         return Err("A password has 12 to 256 characters. A few words are easy to remember.");
     }

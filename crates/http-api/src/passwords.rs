@@ -9,20 +9,20 @@ use argon2::{Algorithm, Argon2, Block, Params, Version};
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use iris_admin::secret::sha256;
 use iris_server_files::random;
 use iris_types::UserId;
 use iris_types::limits::{
     PASSWORD_DERIVATION_KIB, PASSWORD_DERIVATION_PASSES, PASSWORD_HASH_KIB, PASSWORD_HASH_PASSES,
     PASSWORDS_WAITING_MAX,
 };
-use iris_worker::account::PasswordHash;
+use iris_vnode::account::PasswordHash;
 use serde::Deserialize;
 use tokio::sync::oneshot;
 use unicode_normalization::UnicodeNormalization as _;
 use zeroize::Zeroizing;
 
-use super::problem::Problem;
-use super::secret::sha256;
+use crate::problem::Problem;
 
 /// Niceness that is added for the threads. On a busy machine each gets about a tenth of the time of one that serves clients.
 const NICENESS: i32 = 10; // layout
@@ -32,16 +32,16 @@ const SECRET_BYTES: usize = 32; // layout
 /// A password in Unicode's form NFKC, so that it is the same on every keyboard (NIST SP 800-63B, section 5.1.1.2).
 #[derive(Deserialize)]
 #[serde(from = "String")]
-pub(super) struct Password(Zeroizing<String>);
+pub(crate) struct Password(Zeroizing<String>);
 
 /// The 32 bytes that stand for a password at a sign-in. They do not open its wrap.
 #[derive(Deserialize)]
 #[serde(try_from = "String")]
-pub(super) struct SignInSecret(Zeroizing<Vec<u8>>);
+pub(crate) struct SignInSecret(Zeroizing<Vec<u8>>);
 
 /// The queues to the threads, which end when this value is dropped. Derivations have their own, because they take long and
 /// must not hold up browsers.
-pub(super) struct Hasher {
+pub(crate) struct Hasher {
     hashes: SyncSender<Job>,
     derivations: SyncSender<Job>,
 }
@@ -58,11 +58,11 @@ struct Run {
 type Job = (Run, oneshot::Sender<Result<Zeroizing<Vec<u8>>>>);
 
 impl Password {
-    pub(super) fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         &self.0
     }
 
-    pub(super) fn bytes(&self) -> &[u8] {
+    pub(crate) fn bytes(&self) -> &[u8] {
         self.0.as_bytes()
     }
 }
@@ -74,7 +74,7 @@ impl From<String> for Password {
 }
 
 impl SignInSecret {
-    pub(super) fn bytes(&self) -> &[u8] {
+    pub(crate) fn bytes(&self) -> &[u8] {
         &self.0
     }
 }
@@ -89,12 +89,12 @@ impl TryFrom<String> for SignInSecret {
 }
 
 impl Hasher {
-    pub(super) fn start() -> Result<Self> {
+    pub(crate) fn start() -> Result<Self> {
         Ok(Self { hashes: start_thread("passwords")?, derivations: start_thread("derivations")? })
     }
 
     /// Derives the sign-in secret from a password of `user`, as the web client does.
-    pub(super) async fn derive(&self, password: &Password, user: &UserId) -> Result<SignInSecret, Problem> {
+    pub(crate) async fn derive(&self, password: &Password, user: &UserId) -> Result<SignInSecret, Problem> {
         let mut output = submit(&self.derivations, Run::derivation(password, user)).await?;
         // The rest is the wrapping key.
         output.truncate(SECRET_BYTES);
@@ -102,7 +102,7 @@ impl Hasher {
     }
 
     /// Hashes a new password or sign-in secret with a random salt.
-    pub(super) async fn hash(&self, input: &[u8]) -> Result<PasswordHash, Problem> {
+    pub(crate) async fn hash(&self, input: &[u8]) -> Result<PasswordHash, Problem> {
         let settings = present_costs(*random().map_err(Problem::internal)?);
         let hash = submit(&self.hashes, Run::hash(input, &settings)).await?;
         Ok(PasswordHash { hash: hash[..].try_into().map_err(Problem::internal)?, ..settings })
@@ -110,7 +110,7 @@ impl Hasher {
 
     /// Returns `true` if `input` has the `stored` hash. Without one it takes as long, so that the time does not tell
     /// which accounts exist.
-    pub(super) async fn verify(&self, input: &[u8], stored: Option<PasswordHash>) -> Result<bool, Problem> {
+    pub(crate) async fn verify(&self, input: &[u8], stored: Option<PasswordHash>) -> Result<bool, Problem> {
         let hash = submit(&self.hashes, Run::hash(input, &stored.unwrap_or(present_costs([0; 16])))).await?;
         Ok(stored.is_some_and(|stored| verify_slices_are_equal(&stored.hash, &hash).is_ok()))
     }
@@ -159,7 +159,7 @@ fn start_thread(name: &str) -> Result<SyncSender<Job>> {
             drop(result.send(run.compute()));
         }
     };
-    #[allow(clippy::disallowed_methods, reason = "the binary starts its threads; this one ends by itself")]
+    #[allow(clippy::disallowed_methods, reason = "the server starts its threads; this one ends by itself")]
     std::thread::Builder::new().name(name.to_owned()).spawn(work).context("cannot start a thread")?;
     Ok(queue)
 }

@@ -5,12 +5,12 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_http::{ApiResponse, NOT_FOUND};
 use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
-use iris_worker::account::AccountRefusal;
+use iris_vnode::account::AccountRefusal;
 use serde_json::json;
 
 /// Reason why a request is refused. The texts never repeat a value of the request.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub(super) enum Problem {
+pub(crate) enum Problem {
     #[error("The API has no such request.")]
     NotFound,
     #[error("All requests are POST.")]
@@ -91,26 +91,26 @@ pub(super) enum Problem {
 
 impl Problem {
     /// Returns the problem of a field whose value breaks `rule`, which is a sentence for people.
-    pub(super) fn field(field: impl Into<String>, rule: impl Into<String>) -> Self {
+    pub(crate) fn field(field: impl Into<String>, rule: impl Into<String>) -> Self {
         Self::WrongField { field: field.into(), detail: rule.into() }
     }
 
-    pub(super) const fn busy() -> Self {
+    pub(crate) const fn busy() -> Self {
         Self::Refused(Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS))
     }
 
-    pub(super) const fn unavailable() -> Self {
+    pub(crate) const fn unavailable() -> Self {
         Self::Refused(Refusal::new(ErrorCode::Unavailable))
     }
 
     /// Logs a failure of the server itself, and returns the problem for the client.
-    pub(super) fn internal(error: impl std::fmt::Display) -> Self {
+    pub(crate) fn internal(error: impl std::fmt::Display) -> Self {
         tracing::error!("the HTTP API cannot answer: {error:#}");
         Self::unavailable()
     }
 
     /// Returns the problem for a refusal that concerns the target of an administrator's request, and not its caller.
-    pub(super) fn about_target(refusal: AccountRefusal) -> Self {
+    pub(crate) fn about_target(refusal: AccountRefusal) -> Self {
         match refusal {
             AccountRefusal::NoAccount => Self::NoAccount,
             AccountRefusal::Suspended => Self::TargetSuspended,
@@ -119,14 +119,14 @@ impl Problem {
     }
 
     /// Returns the problem of a call that cores refuse as unknown until the upgrade is finished.
-    pub(super) fn or_upgrading(self) -> Self {
+    pub(crate) fn or_upgrading(self) -> Self {
         match self {
             Self::Refused(Refusal { code: ErrorCode::UnknownOpcode, .. }) => Self::Upgrading,
             other => other,
         }
     }
 
-    pub(super) const fn code(&self) -> &'static str {
+    pub(crate) const fn code(&self) -> &'static str {
         self.status_and_code().1
     }
 

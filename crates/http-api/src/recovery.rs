@@ -8,17 +8,17 @@ use bytes::Bytes;
 use iris_http::ApiResponse;
 use iris_types::limits::{PASSKEYS_MAX, WRAP_BYTES_MAX};
 use iris_types::{ErrorCode, UserId};
-use iris_worker::account::{AccountAnswer, AccountCall, Recovery, RecoveryChange, RecoveryKeyState, Wrap};
+use iris_vnode::account::{AccountAnswer, AccountCall, Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::problem::Problem;
-use super::request::{Request, ok};
-use super::service::Service;
-use super::sessions;
+use crate::problem::Problem;
+use crate::request::{Request, ok};
+use crate::service::Service;
+use crate::sessions;
 
 /// Id of the password among the credentials.
-pub(super) const PASSWORD: &[u8] = &[];
+pub(crate) const PASSWORD: &[u8] = &[];
 
 #[derive(Deserialize)]
 struct ChangeBody {
@@ -36,7 +36,7 @@ struct WrapBody {
 }
 
 /// Reads a user's wraps. Returns `None` while the stored format has none.
-pub(super) async fn read(service: &Service, user: &UserId) -> Result<Option<Recovery>, Problem> {
+pub(crate) async fn read(service: &Service, user: &UserId) -> Result<Option<Recovery>, Problem> {
     match service.calls.call(user, &AccountCall::ReadRecovery).await {
         Ok(AccountAnswer::Recovery(recovery)) => Ok(Some(recovery)),
         Ok(_) => Err(Problem::unavailable()),
@@ -45,7 +45,7 @@ pub(super) async fn read(service: &Service, user: &UserId) -> Result<Option<Reco
     }
 }
 
-pub(super) async fn change(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn change(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let caller = sessions::caller(service, request).await?;
     let ChangeBody { version, wraps, written, refuses_password } = request.body()?;
     if wraps.len() > PASSKEYS_MAX + 1 {
@@ -71,7 +71,7 @@ pub(super) async fn change(service: &Service, request: &Request) -> Result<ApiRe
 
 /// Reads a wrap that a user with the wraps `before` wants to store, or without `text` to remove. In a refusal, `path`
 /// stands before the name of the wrong field.
-pub(super) fn wrap(
+pub(crate) fn wrap(
     service: &Service,
     before: &Recovery,
     path: &str,
@@ -98,7 +98,7 @@ pub(super) fn wrap(
 
 /// Returns the further fields of the answer to somebody who has just proved the credential with this id. No other answer
 /// contains a wrap.
-pub(super) async fn after_proof(
+pub(crate) async fn after_proof(
     service: &Service,
     user: &UserId,
     credential: &[u8],
@@ -112,7 +112,7 @@ pub(super) async fn after_proof(
 }
 
 /// Returns what any session of the user may know.
-pub(super) fn state(service: &Service, recovery: &Recovery) -> Value {
+pub(crate) fn state(service: &Service, recovery: &Recovery) -> Value {
     let wrapped: Vec<String> = recovery.wraps.iter().map(|wrap| BASE64.encode(&wrap.credential)).collect();
     json!({
         "version": recovery.version,
@@ -124,7 +124,7 @@ pub(super) fn state(service: &Service, recovery: &Recovery) -> Value {
 }
 
 /// Returns the names of the things that bring a user's history back, `None` while the stored format does not tell.
-pub(super) async fn ways_back(
+pub(crate) async fn ways_back(
     service: &Service,
     user: &UserId,
 ) -> Result<Option<Vec<&'static str>>, Problem> {

@@ -1,15 +1,15 @@
 //! A request to the HTTP API that cannot be forged by another site, and the response to it.
 
+use iris_admin::organisation::about_name;
 use iris_edge::AddressKey;
 use iris_http::{ApiRequest, ApiResponse};
 use iris_types::{DeviceId, UserId};
-use iris_worker::account::DisplayName;
+use iris_vnode::account::DisplayName;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::body;
-use super::problem::Problem;
-use crate::organisation::about_name;
+use crate::body;
+use crate::problem::Problem;
 
 const JSON: &str = "application/json";
 
@@ -17,13 +17,13 @@ const JSON: &str = "application/json";
 ///
 /// Three things keep other sites from sending one with a user's cookie: the listener has refused foreign origins, no
 /// page may send JSON to another origin without a preflight request, which only listed origins pass, and cookies are `SameSite=Strict`.
-pub(super) struct Request {
+pub(crate) struct Request {
     inner: ApiRequest,
-    pub(super) from: AddressKey,
+    pub(crate) from: AddressKey,
 }
 
 impl Request {
-    pub(super) fn checked(inner: ApiRequest, from: AddressKey) -> Result<Self, Problem> {
+    pub(crate) fn checked(inner: ApiRequest, from: AddressKey) -> Result<Self, Problem> {
         if inner.head.method() != "POST" {
             return Err(Problem::Method);
         }
@@ -36,52 +36,52 @@ impl Request {
         }
     }
 
-    pub(super) fn path(&self) -> &str {
+    pub(crate) fn path(&self) -> &str {
         self.inner.head.path()
     }
 
     /// Returns the origin of the page that has sent the request, `None` if the client is not a browser.
-    pub(super) fn origin(&self) -> Option<&str> {
+    pub(crate) fn origin(&self) -> Option<&str> {
         self.inner.origin.as_deref()
     }
 
-    pub(super) fn headers<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+    pub(crate) fn headers<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
         self.inner.head.values(name).filter_map(|value| str::from_utf8(value).ok())
     }
 
     /// Returns the names and values of all cookies that are text. Other servers on the host may have set any bytes.
-    pub(super) fn cookies(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub(crate) fn cookies(&self) -> impl Iterator<Item = (&str, &str)> {
         let cookies = self.inner.head.values("cookie").flat_map(|value| value.split(|byte| *byte == b';'));
         cookies.filter_map(|cookie| str::from_utf8(cookie).ok()?.trim().split_once('='))
     }
 
-    pub(super) fn body<'a, T: Deserialize<'a>>(&'a self) -> Result<T, Problem> {
+    pub(crate) fn body<'a, T: Deserialize<'a>>(&'a self) -> Result<T, Problem> {
         body::parse(&self.inner.body)
     }
 }
 
-pub(super) fn user(name: &str) -> Result<UserId, Problem> {
+pub(crate) fn user(name: &str) -> Result<UserId, Problem> {
     user_in("user", name)
 }
 
 /// Reads a user name that stands in another field than `user`.
-pub(super) fn user_in(field: &str, name: &str) -> Result<UserId, Problem> {
+pub(crate) fn user_in(field: &str, name: &str) -> Result<UserId, Problem> {
     UserId::new(name)
         .map_err(|_| Problem::field(field, "A user name has 1 to 64 letters, digits or . _ @ + -"))
 }
 
 /// Reads the display name in the field `name`, without the spaces that people leave around it.
-pub(super) fn display_name(text: &str) -> Result<DisplayName, Problem> {
+pub(crate) fn display_name(text: &str) -> Result<DisplayName, Problem> {
     text.trim().parse().map_err(|error| Problem::field("name", about_name(error)))
 }
 
-pub(super) fn device(name: &str) -> Result<DeviceId, Problem> {
+pub(crate) fn device(name: &str) -> Result<DeviceId, Problem> {
     DeviceId::new(name)
         .map_err(|_| Problem::field("device", "A device name has 1 to 64 letters, digits or . _ @ + -"))
 }
 
 /// Returns a successful response.
-pub(super) fn ok(body: &Value) -> ApiResponse {
+pub(crate) fn ok(body: &Value) -> ApiResponse {
     ApiResponse {
         status: (200, "OK"),
         headers: vec![("Content-Type", JSON.to_owned())],

@@ -3,35 +3,36 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64};
 
+use iris_admin::addresses::Addresses;
+use iris_admin::limits::Limits;
 use iris_edge::{ApiLimits, SystemClock};
 
-use super::calls::Calls;
-use super::directory::Directory;
-use super::passwords::Hasher;
-use super::user_handle::HandleKeys;
-use crate::credentials::Credentials;
-use crate::overview::Overview;
+use crate::calls::Calls;
+use crate::directory::Directory;
+use crate::host::{Overview, TokenSecrets};
+use crate::passwords::Hasher;
+use crate::user_handle::HandleKeys;
 
-pub(super) struct Service {
-    pub(super) calls: Calls,
-    pub(super) hasher: Hasher,
-    pub(super) credentials: Arc<Credentials>,
+pub(crate) struct Service {
+    pub(crate) calls: Calls,
+    pub(crate) hasher: Hasher,
+    pub(crate) credentials: Arc<dyn TokenSecrets>,
     /// `false` if the operator has switched notifications off.
-    pub(super) has_notifications: bool,
-    pub(super) limits: ApiLimits,
+    pub(crate) has_notifications: bool,
+    pub(crate) limits: ApiLimits,
     /// Limits of the configuration file, which apply unless the organisation has set others.
-    pub(super) configured: crate::config::Limits,
+    pub(crate) configured: Limits,
     /// Name of the organisation, as it was a moment ago.
-    pub(super) organisation: std::sync::Mutex<Option<String>>,
+    pub(crate) organisation: std::sync::Mutex<Option<String>>,
     /// Addresses of the server. There are none if it has no name.
-    pub(super) addresses: std::sync::Mutex<crate::address::Addresses>,
+    pub(crate) addresses: std::sync::Mutex<Addresses>,
     /// `false` if the organisation wants no new wraps under passwords.
-    pub(super) allows_password_recovery: AtomicBool,
-    pub(super) overview: Overview,
-    pub(super) clock: SystemClock,
+    pub(crate) allows_password_recovery: AtomicBool,
+    pub(crate) overview: Box<dyn Overview>,
+    pub(crate) clock: SystemClock,
     /// Searches wait at this lock while one of them reads the directory.
-    pub(super) directory: tokio::sync::Mutex<Directory>,
-    pub(super) handles: HandleKeys,
+    pub(crate) directory: tokio::sync::Mutex<Directory>,
+    pub(crate) handles: HandleKeys,
     /// Number of sign-ins that were refused since the last line in the log.
-    pub(super) refused: AtomicU64,
+    pub(crate) refused: AtomicU64,
 }

@@ -3,19 +3,19 @@
 //! A browser gets the secret as a cookie that its scripts cannot read, one for each user. Other clients get it in the
 //! body, and send it as `Authorization: Bearer SECRET`.
 
+use iris_admin::secret::{Secret, sha256};
 use iris_edge::Clock as _;
 use iris_http::ApiResponse;
 use iris_server_files::hexadecimal;
 use iris_types::limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
 use iris_types::{Timestamp, UserId};
-use iris_worker::account::{AccountAnswer, AccountCall, Role, SecretHash};
+use iris_vnode::account::{AccountAnswer, AccountCall, Role, SecretHash};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::problem::Problem;
-use super::request::{self, Request, ok};
-use super::secret::{Secret, sha256};
-use super::service::Service;
+use crate::problem::Problem;
+use crate::request::{self, Request, ok};
+use crate::service::Service;
 
 #[derive(Deserialize)]
 struct Body {
@@ -24,13 +24,13 @@ struct Body {
 }
 
 /// The signed-in user who has sent a request, with the rights that the account has now.
-pub(super) struct Caller {
-    pub(super) user: UserId,
-    pub(super) secret: SecretHash,
-    pub(super) role: Role,
+pub(crate) struct Caller {
+    pub(crate) user: UserId,
+    pub(crate) secret: SecretHash,
+    pub(crate) role: Role,
     /// Time for which the session needs no re-authentication.
-    pub(super) fresh_for_ms: u32,
-    pub(super) access_at: Timestamp,
+    pub(crate) fresh_for_ms: u32,
+    pub(crate) access_at: Timestamp,
 }
 
 #[derive(Deserialize)]
@@ -39,7 +39,7 @@ struct CallerBody {
 }
 
 /// Checks that the request comes from a session of the user in its field `user`, and reads that user's rights.
-pub(super) async fn caller(service: &Service, request: &Request) -> Result<Caller, Problem> {
+pub(crate) async fn caller(service: &Service, request: &Request) -> Result<Caller, Problem> {
     let user = request::user(&request.body::<CallerBody>()?.user)?;
     let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
     let AccountAnswer::Rights { role, fresh_for_ms, access_at } =
@@ -52,11 +52,11 @@ pub(super) async fn caller(service: &Service, request: &Request) -> Result<Calle
 }
 
 /// Lists the users for whom a browser has a cookie. It does not tell if their sessions have ended.
-pub(super) fn list(request: &Request) -> ApiResponse {
+pub(crate) fn list(request: &Request) -> ApiResponse {
     ok(&json!({"users": cookies(request).map(|(user, _)| user.to_string()).collect::<Vec<_>>()}))
 }
 
-pub(super) async fn renew(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn renew(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let body: Body = request.body()?;
     let (user, device) =
         (request::user(&body.user)?, body.device.as_deref().map(request::device).transpose()?);
@@ -69,7 +69,7 @@ pub(super) async fn renew(service: &Service, request: &Request) -> Result<ApiRes
 }
 
 /// Tells a device whose session has ended if a suspension is the reason. Its random name proves that it is no stranger.
-pub(super) async fn suspension(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn suspension(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let body: Body = request.body()?;
     let user = request::user(&body.user)?;
     let name = body.device.filter(|name| is_random_name(name)).ok_or(Problem::NoSession)?;
@@ -88,7 +88,7 @@ fn is_random_name(name: &str) -> bool {
 }
 
 /// Checks that the request comes from a session of `user`.
-pub(super) async fn check(service: &Service, request: &Request, user: &UserId) -> Result<(), Problem> {
+pub(crate) async fn check(service: &Service, request: &Request, user: &UserId) -> Result<(), Problem> {
     let secret = secret_of(request, user).ok_or(Problem::NoSession)?.hash();
     match service.calls.call(user, &AccountCall::CheckSession { secret }).await? {
         AccountAnswer::SignedIn => {
@@ -99,7 +99,7 @@ pub(super) async fn check(service: &Service, request: &Request, user: &UserId) -
 }
 
 /// Makes a code with which another device of the user can sign in.
-pub(super) async fn offer_code(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn offer_code(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let user = request::user(&request.body::<Body>()?.user)?;
     let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
     let code = Secret::for_device().map_err(Problem::internal)?;
@@ -108,7 +108,7 @@ pub(super) async fn offer_code(service: &Service, request: &Request) -> Result<A
 }
 
 /// Ends the session, and deletes its cookie. Succeeds also if it has ended before.
-pub(super) async fn sign_out(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn sign_out(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let user = request::user(&request.body::<Body>()?.user)?;
     if let Some(secret) = secret_of(request, &user) {
         service.calls.call(&user, &AccountCall::SignOut { secret: secret.hash() }).await?;
@@ -120,7 +120,7 @@ pub(super) async fn sign_out(service: &Service, request: &Request) -> Result<Api
 
 /// Issues the token that the vnode's `answer` has granted, and returns the response with it, with the secret, and with
 /// the fields of the object `body`.
-pub(super) fn granted(
+pub(crate) fn granted(
     service: &Service,
     request: &Request,
     (user, secret): (&UserId, &Secret),
@@ -150,7 +150,7 @@ pub(super) fn granted(
 }
 
 /// Returns the secret that the client claims for `user`.
-pub(super) fn secret_of(request: &Request, user: &UserId) -> Option<Secret> {
+pub(crate) fn secret_of(request: &Request, user: &UserId) -> Option<Secret> {
     match request.origin() {
         Some(_) => cookies(request).find_map(|(owner, secret)| (owner == *user).then_some(secret)),
         None => {

@@ -1,21 +1,21 @@
 //! Signing in with a link, a password, a passkey or a code. The edge checks the proof, and the user's vnode decides.
 
+use iris_admin::secret::Secret;
 use iris_edge::Clock as _;
 use iris_http::ApiResponse;
 use iris_types::{DeviceId, Timestamp, UserId};
-use iris_worker::account::{
+use iris_vnode::account::{
     AccountAnswer, AccountCall, Credential, DisplayName, LinkMaker, NewSession, Role, SecretHash,
 };
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::passkeys::{self, Assertion, Ceremony, Registration};
-use super::password_check::{self, Given};
-use super::problem::Problem;
-use super::request::{self, Request, ok};
-use super::secret::Secret;
-use super::service::Service;
-use super::{recovery, sessions};
+use crate::passkeys::{self, Assertion, Ceremony, Registration};
+use crate::password_check::{self, Given};
+use crate::problem::Problem;
+use crate::request::{self, Request, ok};
+use crate::service::Service;
+use crate::{recovery, sessions};
 
 #[derive(Deserialize)]
 struct LinkBody {
@@ -51,7 +51,7 @@ struct CodeBody {
 }
 
 /// Tells whose link it is, without using it.
-pub(super) async fn read_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn read_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let (user, link) = parse_link(&request.body::<LinkBody>()?.link)?;
     let (name, is_recovery) = check_link(service, &user, link).await?;
     let ways_back = recovery::ways_back(service, &user).await?;
@@ -61,7 +61,7 @@ pub(super) async fn read_link(service: &Service, request: &Request) -> Result<Ap
 }
 
 /// Checks a link and its maker. Returns the user's display name, and `true` for a link that replaces credentials.
-pub(super) async fn check_link(
+pub(crate) async fn check_link(
     service: &Service,
     user: &UserId,
     link: SecretHash,
@@ -76,7 +76,7 @@ pub(super) async fn check_link(
 }
 
 /// Checks that a link's maker, if it has one, may still open an account with this `role`.
-pub(super) async fn check_link_maker(
+pub(crate) async fn check_link_maker(
     service: &Service,
     maker: Option<LinkMaker>,
     role: Role,
@@ -85,13 +85,13 @@ pub(super) async fn check_link_maker(
     service.calls.call(&user, &AccountCall::CheckLinkMaker { access_at, role }).await.map(drop)
 }
 
-pub(super) fn challenge(service: &Service) -> Result<ApiResponse, Problem> {
+pub(crate) fn challenge(service: &Service) -> Result<ApiResponse, Problem> {
     let challenge =
         passkeys::challenge(service.credentials.secret().challenge_key(), service.clock.now().wall);
     Ok(ok(&json!({"challenge": challenge.map_err(Problem::internal)?})))
 }
 
-pub(super) async fn with_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn with_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let body: UseLinkBody = request.body()?;
     let ((user, link), device) = (parse_link(&body.link)?, request::device(&body.device)?);
     // Only the holder of a link may make the server hash a new password.
@@ -107,7 +107,7 @@ pub(super) async fn with_link(service: &Service, request: &Request) -> Result<Ap
     begin(service, request, (&user, device), "a link", json!({}), call).await
 }
 
-pub(super) async fn with_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn with_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let body: PasswordBody = request.body()?;
     let (typed, device) = (request::user(&body.user)?, request::device(&body.device)?);
     let (user, credentials_at) =
@@ -117,7 +117,7 @@ pub(super) async fn with_password(service: &Service, request: &Request) -> Resul
     begin(service, request, (&user, device), "a password", wrap, call).await
 }
 
-pub(super) async fn with_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn with_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let body: PasskeyBody = request.body()?;
     let (user, device) = (request::user(&body.user)?, request::device(&body.device)?);
     let (credentials, credentials_at) = read_credentials(service, &user).await?;
@@ -130,7 +130,7 @@ pub(super) async fn with_passkey(service: &Service, request: &Request) -> Result
     begun.map_err(|problem| if problem == Problem::WrongPassword { Problem::WrongPasskey } else { problem })
 }
 
-pub(super) async fn with_code(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn with_code(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let body: CodeBody = request.body()?;
     let (user, device) = (request::user(&body.user)?, request::device(&body.device)?);
     let code = Secret::claimed(&body.code).hash_of_code();
@@ -142,7 +142,7 @@ pub(super) async fn with_code(service: &Service, request: &Request) -> Result<Ap
     begun.map_err(|problem| if problem == Problem::InvalidLink { Problem::InvalidCode } else { problem })
 }
 
-pub(super) async fn read_credentials(
+pub(crate) async fn read_credentials(
     service: &Service,
     user: &UserId,
 ) -> Result<(Vec<Credential>, Timestamp), Problem> {
@@ -170,7 +170,7 @@ async fn begin(
     sessions::granted(service, request, (user, &secret), answer, body)
 }
 
-pub(super) fn in_ceremony<T>(
+pub(crate) fn in_ceremony<T>(
     service: &Service,
     request: &Request,
     verify: impl FnOnce(&Ceremony<'_>) -> Option<T>,
@@ -183,8 +183,8 @@ pub(super) fn in_ceremony<T>(
 
 /// Splits the text `USER:SECRET` of a link.
 /// Reads the text behind `#link=`. Scripts may leave the invitation key at its end, which is discarded.
-pub(super) fn parse_link(link: &str) -> Result<(UserId, SecretHash), Problem> {
-    let link = link.split_once(crate::invitation::KEY_SUFFIX).map_or(link, |(link, _)| link);
+pub(crate) fn parse_link(link: &str) -> Result<(UserId, SecretHash), Problem> {
+    let link = link.split_once(iris_admin::invitation::KEY_SUFFIX).map_or(link, |(link, _)| link);
     let (user, secret) = link.split_once(':').ok_or(Problem::InvalidLink)?;
     Ok((UserId::new(user).map_err(|_| Problem::InvalidLink)?, Secret::claimed(secret).hash()))
 }

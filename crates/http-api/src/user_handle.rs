@@ -14,21 +14,21 @@ use std::sync::{Mutex, PoisonError};
 use aws_lc_rs::key_wrap::{AES_256, AesKek, KeyWrap as _};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use iris_admin::management::Operator as _;
+use iris_admin::organisation::Settings;
 use iris_http::ApiResponse;
 use iris_server_files::random;
 use iris_types::UserId;
 use iris_types::limits::NAME_BYTES_MAX;
-use iris_worker::account::{AccountCall, HandleKey};
+use iris_vnode::account::{AccountCall, HandleKey};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::passkeys::Assertion;
-use super::problem::Problem;
-use super::request::{Request, ok};
-use super::service::Service;
-use super::{sessions, sign_in};
-use crate::management::Operator as _;
-use crate::organisation::Settings;
+use crate::passkeys::Assertion;
+use crate::problem::Problem;
+use crate::request::{Request, ok};
+use crate::service::Service;
+use crate::{sessions, sign_in};
 
 /// Length of a handle, which is the most that WebAuthn allows.
 const HANDLE_BYTES: usize = 64;
@@ -36,7 +36,7 @@ const PACKED_BYTES: usize = NAME_BYTES_MAX / 8 * 7;
 
 /// An edge's copy of the keys. There are several only if edges have made the first at the same time.
 #[derive(Default)]
-pub(super) struct HandleKeys {
+pub(crate) struct HandleKeys {
     known: Mutex<Vec<HandleKey>>,
     /// Requests wait at this lock while one of them may make the first key.
     making: tokio::sync::Mutex<()>,
@@ -54,7 +54,7 @@ struct SignedHandle {
 }
 
 impl HandleKeys {
-    pub(super) fn remember(&self, keys: &[HandleKey]) {
+    pub(crate) fn remember(&self, keys: &[HandleKey]) {
         *self.known.lock().unwrap_or_else(PoisonError::into_inner) = keys.to_vec();
     }
 
@@ -64,7 +64,7 @@ impl HandleKeys {
 }
 
 /// Tells the holder of a link or of a session the handle for a new passkey.
-pub(super) async fn read(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn read(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let user = match request.body::<Body>()?.link {
         Some(link) => {
             let (user, link) = sign_in::parse_link(&link)?;
@@ -83,7 +83,7 @@ pub(super) async fn read(service: &Service, request: &Request) -> Result<ApiResp
 }
 
 /// Tells whose handle it is, to a caller who has that user's passkey. The signature stays valid for the sign-in.
-pub(super) async fn user(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn user(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let SignedHandle { user_handle, passkey } = request.body()?;
     let handle = BASE64.decode(user_handle).map_err(|_| Problem::WrongPasskey)?;
     let user = user_of(service, &handle).await?.ok_or(Problem::WrongPasskey)?;

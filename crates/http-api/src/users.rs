@@ -1,19 +1,19 @@
 //! Display names, the list of colleagues, and the search in it. Only a signed-in user may ask for them.
 
 use futures_util::future::join_all;
+use iris_admin::management;
 use iris_edge::Clock as _;
 use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_types::limits::{DISPLAY_NAME_BYTES_MAX, PROFILES_MAX, USERS_FOUND_MAX};
-use iris_worker::account::{AccountAnswer, AccountCall};
+use iris_vnode::account::{AccountAnswer, AccountCall};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::problem::Problem;
-use super::request::{self, Request, ok};
-use super::service::Service;
-use super::sessions;
-use crate::management;
+use crate::problem::Problem;
+use crate::request::{self, Request, ok};
+use crate::service::Service;
+use crate::sessions;
 
 #[derive(Deserialize)]
 struct SearchBody {
@@ -34,7 +34,7 @@ struct ListBody {
 }
 
 /// Lists a page of the users who have an account and can be written to.
-pub(super) async fn list(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn list(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let ListBody { user, after } = request.body()?;
     sessions::check(service, request, &request::user(&user)?).await?;
     let after = after.as_deref().map(|name| request::user_in("after", name)).transpose()?;
@@ -49,7 +49,7 @@ pub(super) async fn list(service: &Service, request: &Request) -> Result<ApiResp
 
 /// Finds the users who can be written to: those with a matching name in the directory, and the one whose user name is
 /// the text. That one may have tokens from a back-end instead of an account.
-pub(super) async fn search(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn search(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let SearchBody { user, text } = request.body()?;
     if text.len() > DISPLAY_NAME_BYTES_MAX {
         return Err(Problem::field("text", "The text is longer than any name."));
@@ -70,7 +70,7 @@ pub(super) async fn search(service: &Service, request: &Request) -> Result<ApiRe
     Ok(ok(&json!({"users": users})))
 }
 
-pub(super) async fn profiles(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
+pub(crate) async fn profiles(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
     let ProfilesBody { user, users } = request.body()?;
     if users.len() > PROFILES_MAX {
         return Err(Problem::field("users", "A request names at most 50 users."));

@@ -1,5 +1,7 @@
 //! Outgoing requests: HTTP/1.1 over TLS 1.3 or 1.2, one connection for each. Redirects are never followed.
 
+#![forbid(unsafe_code)]
+
 mod proxy;
 
 use std::path::Path;
@@ -21,28 +23,28 @@ use rustls_pki_types::{CertificateDer, ServerName};
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio_rustls::TlsConnector;
 
-pub(crate) use self::proxy::Proxy;
+pub use crate::proxy::Proxy;
 
 /// A connection to a server: a socket, or a tunnel through a proxy.
-pub(crate) trait Stream: AsyncRead + AsyncWrite + Unpin + Send + 'static {}
+pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send + 'static {}
 
 impl<T: AsyncRead + AsyncWrite + Unpin + Send + 'static> Stream for T {}
 
 /// Certificates of the authorities that a client trusts.
-pub(crate) type Authorities = Vec<CertificateDer<'static>>;
+pub type Authorities = Vec<CertificateDer<'static>>;
 
-pub(crate) fn read_authorities(file: &Path) -> Result<Authorities> {
+pub fn read_authorities(file: &Path) -> Result<Authorities> {
     iris_server_files::read_pem(file)
         .and_then(|pem| Ok(CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>()?))
         .with_context(|| format!("cannot read {}", file.display()))
 }
 
-pub(crate) fn system_authorities() -> Authorities {
+pub fn system_authorities() -> Authorities {
     rustls_native_certs::load_native_certs().certs
 }
 
 /// Returns a connector that trusts `authorities`, or `None` if none of them is usable.
-pub(crate) fn connector(authorities: Authorities) -> Option<TlsConnector> {
+pub fn connector(authorities: Authorities) -> Option<TlsConnector> {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(authorities);
     let config = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()))
@@ -56,7 +58,7 @@ pub(crate) fn connector(authorities: Authorities) -> Option<TlsConnector> {
 
 /// Sends a request with an absolute URL over `socket`, and returns the answer. Its body is an error if it is cut short or
 /// has more than `bytes_max` bytes. The caller has to limit the time. Errors name the host, but not the path.
-pub(crate) async fn exchange(
+pub async fn exchange(
     tls: &TlsConnector,
     socket: impl Stream,
     mut request: Request<impl Body<Data: Send, Error: std::error::Error + Send + Sync> + 'static>,
@@ -81,14 +83,14 @@ pub(crate) async fn exchange(
 }
 
 /// Returns the host of a URL, without the brackets of IPv6, and its port.
-pub(crate) fn host_and_port(url: &Uri) -> (&str, u16) {
+pub fn host_and_port(url: &Uri) -> (&str, u16) {
     let usual_port = if url.scheme_str() == Some("http") { 80 } else { 443 };
     (url.host().unwrap_or_default().trim_matches(['[', ']']), url.port_u16().unwrap_or(usual_port))
 }
 
 /// Returns the milliseconds for which an answer asks to be left alone (RFC 9110 section 10.2.3), or `None` if it names no time.
 /// A date is compared with the answer's own `Date` if there is one, because the two clocks may differ.
-pub(crate) fn retry_after_ms(headers: &HeaderMap, now: Timestamp) -> Option<u64> {
+pub fn retry_after_ms(headers: &HeaderMap, now: Timestamp) -> Option<u64> {
     let millis = |date: &str| {
         let since = httpdate::parse_http_date(date).ok()?.duration_since(UNIX_EPOCH).ok()?;
         u64::try_from(since.as_millis()).ok()

@@ -14,10 +14,10 @@ use hyper_util::rt::TokioIo;
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 
-use super::{Stream, host_and_port, secure};
+use crate::{Stream, host_and_port, secure};
 
 /// A proxy that speaks HTTP or HTTPS.
-pub(crate) struct Proxy {
+pub struct Proxy {
     /// The URL without user and password.
     url: Uri,
     authorization: Option<HeaderValue>,
@@ -28,7 +28,7 @@ impl Proxy {
     ///
     /// # Errors
     /// `HTTPS_PROXY` is not the URL of such a proxy.
-    pub(crate) fn for_target(target: &Uri) -> Result<Option<Self>> {
+    pub fn for_target(target: &Uri) -> Result<Option<Self>> {
         Self::choose(&variable("HTTPS_PROXY"), &variable("NO_PROXY"), target)
     }
 
@@ -51,7 +51,7 @@ impl Proxy {
     }
 
     /// Opens a tunnel to the host of `target`. The caller has to limit the time.
-    pub(crate) async fn tunnel(&self, tls: &TlsConnector, target: &Uri) -> Result<TokioIo<Upgraded>> {
+    pub async fn tunnel(&self, tls: &TlsConnector, target: &Uri) -> Result<TokioIo<Upgraded>> {
         let (host, port) = host_and_port(&self.url);
         let opening = async {
             let socket = TcpStream::connect((host, port)).await.context("cannot connect")?;

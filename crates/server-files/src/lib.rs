@@ -3,9 +3,12 @@
 //! `iris dev` creates them: see [`DevFiles`]. `iris serve` reads the files that its configuration names, and refuses
 //! those that others can read: see [`read_private`]. Commands and benchmarks find a running server with [`Ready`]. The
 //! data of clients and the data directory are not part of this crate.
+//!
+//! These programs also take the system's [`wall`] clock and its [`random`] bytes from here.
 
 #![forbid(unsafe_code)]
 
+mod clock;
 mod dev_files;
 mod pem_file;
 mod private_file;
@@ -13,6 +16,7 @@ mod random;
 mod ready;
 mod token_secret;
 
+pub use clock::{date, wall};
 pub use dev_files::DevFiles;
 pub use pem_file::{read_pem, read_private_pem};
 pub use private_file::{read_private, write_new, write_private};

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod audit;
+mod cluster;
 mod homes;
 mod organisation;
 mod salvage;
@@ -13,7 +14,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
+use iris_admin::management;
+use iris_admin::messages::cluster::Report;
+use iris_admin::messages::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST};
 use iris_core_runtime::{AdminReply, IsolationReply};
+use iris_server_files::wall;
 use iris_store::Engine;
 use iris_types::limits::{ACCEPT_PAUSE_MS, TOKEN_AHEAD_MS_MAX};
 use iris_types::{ConversationId, DeviceId, DeviceSummary, Timestamp, UserId};
@@ -23,15 +28,13 @@ use tokio::net::{UnixListener, UnixStream};
 use tokio::sync::oneshot;
 use tokio::time::timeout;
 
-use crate::admin::cluster::{self, Report};
-use crate::admin::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST};
-use crate::backup;
-use crate::clock::wall;
+use crate::backup::revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};
+use crate::backup::source::{Source, yield_to_clients};
 use crate::config::IN_A_DATABASE;
-use crate::credentials::Credentials;
-use crate::health::Health;
-use crate::management;
-use crate::status::Status;
+use crate::core_operator::CoreOperator;
+use crate::monitoring::health::Health;
+use crate::monitoring::status::Status;
+use crate::tls::credentials::Credentials;
 use crate::upgrade::Deployment;
 
 /// Note on the revocation of a device.
@@ -59,10 +62,10 @@ pub(crate) struct AdminSocket {
     pub(crate) status: Arc<Status>,
     pub(crate) engine: Engine,
     /// The store that backups and repairs work on. `None` if the data are in a database, which has its own tools.
-    pub(crate) backup: Option<Arc<backup::Source>>,
-    pub(crate) recorder: backup::Recorder,
+    pub(crate) backup: Option<Arc<Source>>,
+    pub(crate) recorder: Recorder,
     /// Limits of the configuration file, which apply unless the organisation has set others.
-    pub(crate) configured: crate::config::Limits,
+    pub(crate) configured: iris_admin::limits::Limits,
     /// Names of the regions, in the order of their cells.
     pub(crate) regions: Vec<String>,
     pub(crate) deployment: Deployment,
@@ -109,7 +112,7 @@ impl AdminSocket {
 
     /// Returns the time that is added to the limits of a request while the database is slow.
     fn allowance(&self) -> Duration {
-        (COMMITS_PER_REQUEST * self.status.slow_commit()).min(crate::admin::SLOW_ALLOWANCE_MAX)
+        (COMMITS_PER_REQUEST * self.status.slow_commit()).min(iris_admin::messages::SLOW_ALLOWANCE_MAX)
     }
 
     /// Executes a long job, such as a backup, on a separate thread, so that other requests do not have to wait.
@@ -120,7 +123,7 @@ impl AdminSocket {
         let answer = move || {
             let done = source.context(IN_A_DATABASE).and_then(|source| match job {
                 Job::BackUp { to, keep } => {
-                    backup::yield_to_clients();
+                    yield_to_clients();
                     source.back_up(&to, keep)
                 }
                 Job::Repair { from } => repair(&source, &core, &from),
@@ -131,7 +134,7 @@ impl AdminSocket {
         };
         #[allow(
             clippy::disallowed_methods,
-            reason = "the binary starts its threads; this one ends by itself"
+            reason = "the server starts its threads; this one ends by itself"
         )]
         std::thread::Builder::new().name("backup".to_owned()).spawn(answer)?;
         Ok(())
@@ -140,7 +143,16 @@ impl AdminSocket {
     async fn answer(&self, request: AdminRequest, from: &str) -> AdminResponse {
         let result = match request {
             AdminRequest::Upgrade { finish: true } => self.finish_upgrade(&request, from).await,
-            _ => audit::run(&*self.core, &request, from, self.allowance(), self.act(request.clone())).await,
+            _ => {
+                audit::run(
+                    &CoreOperator(&self.core),
+                    &request,
+                    from,
+                    self.allowance(),
+                    self.act(request.clone()),
+                )
+                .await
+            }
         };
         // These replies are long lists for the command, not sentences.
         let is_list = matches!(request, AdminRequest::Homes(_) | AdminRequest::Salvage(_));
@@ -151,7 +163,7 @@ impl AdminSocket {
         match request {
             AdminRequest::Status => Ok(serde_json::to_string(&self.report())?),
             AdminRequest::Plan(change) => {
-                change.store(&*cluster::view(&self.core)?, self.engine.clone()).await
+                cluster::store(change, &*cluster::view(&self.core)?, self.engine.clone()).await
             }
             AdminRequest::RevokeUser { user } => {
                 let user = UserId::new(&user)?;
@@ -201,9 +213,9 @@ impl AdminSocket {
             AdminRequest::Account { user, change } => {
                 self.change_account(&UserId::new(&user)?, &change).await
             }
-            AdminRequest::Audit(filter) => {
-                Ok(serde_json::to_string(&filter.search(&*self.core, filter.position()?).await?)?)
-            }
+            AdminRequest::Audit(filter) => Ok(serde_json::to_string(
+                &filter.search(&CoreOperator(&self.core), filter.position()?).await?,
+            )?),
             AdminRequest::Organisation(request) => {
                 organisation::act(&self.core, self.configured, request).await
             }
@@ -216,7 +228,7 @@ impl AdminSocket {
 
     fn report(&self) -> Report {
         let cluster = self.core.cluster();
-        Report::of(
+        cluster::report(
             cluster.as_deref(),
             self.status.replication(),
             self.health.nodes(),
@@ -232,7 +244,14 @@ impl AdminSocket {
         if !obstacles.is_empty() {
             bail!("the upgrade cannot be finished yet:\n  {}", obstacles.join("\n  "));
         }
-        audit::run(&*self.core, request, from, self.allowance(), self.deployment.finish(&report)).await
+        audit::run(
+            &CoreOperator(&self.core),
+            request,
+            from,
+            self.allowance(),
+            self.deployment.finish(&report),
+        )
+        .await
     }
 
     async fn change_account(&self, user: &UserId, change: &AccountChange) -> Result<String> {
@@ -244,11 +263,12 @@ impl AdminSocket {
                 let advice = || {
                     format!("{text}\n  but the user may be in the directory or in groups: repeat the command")
                 };
-                management::finish_erasure(&*self.core, user).await.with_context(advice)?;
+                management::finish_erasure(&CoreOperator(&self.core), user).await.with_context(advice)?;
             }
             AccountChange::Suspend => {
                 let advice = || format!("{text}\n  but the user has not left all groups: repeat the command");
-                let count = management::leave_groups(&*self.core, user).await.with_context(advice)?;
+                let count =
+                    management::leave_groups(&CoreOperator(&self.core), user).await.with_context(advice)?;
                 return Ok(format!("{text}\ngroups left: {count}"));
             }
             _ => {}
@@ -293,7 +313,7 @@ const fn time_limit(request: &AdminRequest) -> Duration {
 
 /// Repairs the running server's run files from the backups in `from`. Then reapplies revocations that were waiting for
 /// the repaired data, because the affected users can log in again at once. Returns a summary for the operator.
-fn repair(source: &backup::Source, core: &iris_core_runtime::Core, from: &Path) -> Result<String> {
+fn repair(source: &Source, core: &iris_core_runtime::Core, from: &Path) -> Result<String> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
     match source.repair(from) {
         Ok(text) => runtime.block_on(repeat_left_revocations(source, core, text)),
@@ -305,14 +325,14 @@ fn repair(source: &backup::Source, core: &iris_core_runtime::Core, from: &Path) 
 /// Reapplies revocations that a restore has undone, and that failed at startup because the user's data was damaged or
 /// isolated. Returns `text`, the reply for the operator, with a warning appended if some still fail.
 async fn repeat_left_revocations(
-    source: &backup::Source,
+    source: &Source,
     core: &iris_core_runtime::Core,
     text: String,
 ) -> Result<String> {
-    backup::repeat_revocations(&source.encrypted, core).await.with_context(|| text.clone())?;
+    repeat_revocations(&source.encrypted, core).await.with_context(|| text.clone())?;
     // This makes the core notice at once which users it can serve again.
     isolations(|reply| core.read_isolations(reply)).await.with_context(|| text.clone())?;
-    if backup::has_revocations_to_repeat(&source.encrypted)? {
+    if has_revocations_to_repeat(&source.encrypted)? {
         return Ok(format!(
             "{text}\nwarning: some revocations that the restore has undone are not repeated yet, so their users \
              are refused; the log names them, and each start tries again"

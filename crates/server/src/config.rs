@@ -11,21 +11,26 @@ mod storage;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
+use iris_admin::limits::Limits;
 use iris_http::proxy::Network;
 use iris_worker::Rate;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
-pub(crate) use backup::{Backup, interval};
-pub(crate) use cluster::{Cluster, NODE_NAME_RULE, Role};
-pub(crate) use named::{Acme, NAME_RULE, OwnAuthority, is_server_name};
-pub(crate) use notifications::Notifications;
-pub(crate) use regions::Region;
-pub(crate) use storage::{IN_A_DATABASE, OF_AN_EDGE, Postgres, Storage};
+pub use self::backup::{Backup, interval};
+pub(crate) use self::cluster::NODE_NAME_RULE;
+pub use self::cluster::{Cluster, Role};
+pub(crate) use self::named::{Acme, OwnAuthority};
+pub use self::named::{NAME_RULE, is_server_name};
+pub use self::notifications::Notifications;
+pub use self::regions::Region;
+pub use self::release_0_1::with_default_logins;
+pub(crate) use self::storage::IN_A_DATABASE;
+pub use self::storage::{OF_AN_EDGE, Postgres, Storage};
 
 /// The configuration that `iris serve --print-config` prints. It contains every key with its default and an
 /// explanation.
-pub(crate) const DEFAULT: &str = include_str!("iris.toml");
+pub const DEFAULT: &str = include_str!("config/iris.toml");
 
 /// Amount added to the port for native clients to get the default port for browsers.
 const WEB_PORT_DISTANCE: u16 = 1_000;
@@ -33,62 +38,62 @@ const WEB_PORT_DISTANCE: u16 = 1_000;
 /// The complete configuration of a server. `iris dev` creates it without a file.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Config {
+pub struct Config {
     /// Parts of the server that this process runs. It comes from `--role`, not from the file: see [`Self::with_role`].
     #[serde(skip)]
-    pub(crate) role: Role,
+    pub role: Role,
     /// `true` if 0.1 knows every key of the file, so that it may have been written for that release.
     #[serde(skip)]
-    pub(crate) has_only_keys_of_0_1: bool,
+    pub has_only_keys_of_0_1: bool,
     /// Name of the server in the DNS. If it is given, all sections have defaults: see [`named`].
-    pub(crate) name: Option<String>,
+    pub name: Option<String>,
     /// Directory in which a named server keeps data, certificates and socket, unless their own keys say otherwise.
-    pub(crate) state_directory: Option<PathBuf>,
+    pub state_directory: Option<PathBuf>,
     #[serde(default)]
-    pub(crate) server: Server,
+    pub server: Server,
     /// Settings of the listener for browsers. `None` if the server does not serve browsers.
-    pub(crate) web: Option<Web>,
+    pub web: Option<Web>,
     #[serde(default)]
-    pub(crate) proxies: Proxies,
+    pub proxies: Proxies,
     /// Certificate and key for connections of clients. Only a core without an edge may leave them out.
-    pub(crate) tls: Option<Tls>,
-    pub(crate) acme: Option<Acme>,
-    pub(crate) own_authority: Option<OwnAuthority>,
-    pub(crate) tokens: Tokens,
+    pub tls: Option<Tls>,
+    pub acme: Option<Acme>,
+    pub own_authority: Option<OwnAuthority>,
+    pub tokens: Tokens,
     #[serde(default)]
-    pub(crate) storage: Storage,
+    pub storage: Storage,
     /// Absolute path of the file that was read. `None` for `iris dev`, which has none.
     #[serde(skip)]
-    pub(crate) file: Option<PathBuf>,
+    pub file: Option<PathBuf>,
     /// Schedule of backups. `None` if the server makes none by itself.
-    pub(crate) backup: Option<Backup>,
+    pub backup: Option<Backup>,
     #[serde(default)]
-    pub(crate) notifications: Notifications,
-    pub(crate) admin: Admin,
+    pub notifications: Notifications,
+    pub admin: Admin,
     #[serde(default)]
-    pub(crate) users: Users,
+    pub users: Users,
     #[serde(default)]
-    pub(crate) encryption: Encryption,
+    pub encryption: Encryption,
     #[serde(default)]
-    pub(crate) limits: Limits,
+    pub limits: Limits,
     #[serde(default)]
-    pub(crate) worker: Worker,
+    pub worker: Worker,
     /// Settings of this process as a node of a cluster. `None` if this process is the whole server.
-    pub(crate) cluster: Option<Cluster>,
+    pub cluster: Option<Cluster>,
     /// All regions of the deployment. Empty if it has none.
     #[serde(default)]
-    pub(crate) regions: Vec<Region>,
+    pub regions: Vec<Region>,
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Server {
-    pub(crate) listen: SocketAddr,
+pub struct Server {
+    pub listen: SocketAddr,
     /// Number of event loops. 0 means one for each processor core.
     #[serde(default)]
-    pub(crate) event_loops: usize,
+    pub event_loops: usize,
     #[serde(default = "both_versions")]
-    pub(crate) protocol_versions: Vec<u8>,
+    pub protocol_versions: Vec<u8>,
 }
 
 impl Default for Server {
@@ -100,20 +105,20 @@ impl Default for Server {
 /// The listener for browsers. It uses HTTPS with the certificate in [`Tls`].
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Web {
+pub struct Web {
     /// Address at which browsers are served. If it is `None`, [`Config::web_address`] computes it.
-    pub(crate) listen: Option<SocketAddr>,
+    pub listen: Option<SocketAddr>,
     /// Further origins whose pages may open WebSockets to the server. Each has the form `https://host`, with the port
     /// if it is not 443. One on the browser's own machine may have `http`.
     #[serde(default)]
-    pub(crate) origins: Vec<String>,
+    pub origins: Vec<String>,
 }
 
 /// Networks of the trusted proxies in front of the server. There is one list for each way in which a proxy reports the
 /// client's address: the PROXY protocol, the header `X-Forwarded-For`, and the header `Forwarded`.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct Proxies {
+pub struct Proxies {
     #[serde(deserialize_with = "networks")]
     pub(crate) proxy_protocol: Vec<Network>,
     #[serde(deserialize_with = "networks")]
@@ -124,41 +129,41 @@ pub(crate) struct Proxies {
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Tls {
-    pub(crate) certificate_file: PathBuf,
-    pub(crate) key_file: PathBuf,
+pub struct Tls {
+    pub certificate_file: PathBuf,
+    pub key_file: PathBuf,
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Tokens {
-    pub(crate) secret_file: PathBuf,
+pub struct Tokens {
+    pub secret_file: PathBuf,
     /// `true` if the server accepts unbound tokens. They have no claim `dev` that names a device, so any device can use
     /// them. Without the key, [`crate::storage::accepts_unbound`] decides.
-    pub(crate) accept_unbound: Option<bool>,
+    pub accept_unbound: Option<bool>,
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Admin {
-    pub(crate) listen: SocketAddr,
+pub struct Admin {
+    pub listen: SocketAddr,
     /// Path of the Unix socket through which `iris admin` reaches the server. An edge without a core does not open it.
     #[serde(default = "admin_socket")]
-    pub(crate) socket: PathBuf,
+    pub socket: PathBuf,
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct Users {
+pub struct Users {
     /// `true` if users can be written to only once they have an account or have logged in.
-    pub(crate) refuse_unknown: bool,
+    pub refuse_unknown: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct Encryption {
+pub struct Encryption {
     /// `true` if messages that are not end-to-end encrypted are refused.
-    pub(crate) required: bool,
+    pub required: bool,
     hold_first_keys: Option<bool>,
 }
 
@@ -169,76 +174,12 @@ impl Encryption {
     }
 }
 
-/// Rate limits, and the maximum size of groups.
-#[derive(Clone, Copy, Debug, Deserialize, PartialEq)]
-#[serde(deny_unknown_fields, default)]
-pub(crate) struct Limits {
-    /// Maximum number of connections per minute that one IP address may open without logging in. An IPv6 /64 network
-    /// counts as one address.
-    pub(crate) connections_per_minute: u32,
-    /// Maximum number of logins per minute of one device.
-    pub(crate) logins_per_minute: u32,
-    /// Maximum number of failed logins per hour of one account.
-    pub(crate) failed_logins_per_hour: u32,
-    /// Maximum number of messages and group changes per minute that one user can send, from all devices together.
-    pub(crate) messages_per_minute: u32,
-    /// Maximum number of messages that a user can send at once after a pause.
-    pub(crate) messages_burst: u32,
-    /// Maximum number of members and invited users of one group.
-    pub(crate) group_members: u32,
-}
-
-impl Default for Limits {
-    fn default() -> Self {
-        use iris_types::limits;
-        Self {
-            connections_per_minute: limits::CONNECTIONS_PER_MINUTE,
-            logins_per_minute: limits::LOGINS_PER_MINUTE,
-            failed_logins_per_hour: limits::FAILED_LOGINS_PER_HOUR,
-            messages_per_minute: limits::MESSAGES_PER_MINUTE,
-            messages_burst: limits::MESSAGES_BURST,
-            group_members: limits::GROUP_MEMBERS_MAX as u32,
-        }
-    }
-}
-
-impl Limits {
-    /// Very high limits for development and benchmarks, where all clients connect from the same IP address.
-    pub(crate) const HIGH: Self = Self {
-        connections_per_minute: iris_types::limits::RATE_MAX,
-        logins_per_minute: iris_types::limits::RATE_MAX,
-        failed_logins_per_hour: iris_types::limits::RATE_MAX,
-        messages_per_minute: Rate::GENEROUS.per_minute,
-        messages_burst: Rate::GENEROUS.burst,
-        group_members: iris_types::limits::GROUP_MEMBERS_MAX as u32,
-    };
-
-    pub(crate) const fn messages(self) -> Rate {
-        Rate { per_minute: self.messages_per_minute, burst: self.messages_burst }
-    }
-
-    pub(crate) const fn admission(self) -> iris_edge::AdmissionLimits {
-        let Self { connections_per_minute, logins_per_minute, failed_logins_per_hour, .. } = self;
-        iris_edge::AdmissionLimits { connections_per_minute, logins_per_minute, failed_logins_per_hour }
-    }
-}
-
-impl std::fmt::Display for Limits {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(
-            f,
-            "{} connections a minute per address, {} failed logins an hour per account, {} messages a minute per user",
-            self.connections_per_minute, self.failed_logins_per_hour, self.messages_per_minute
-        )
-    }
-}
-
 /// Settings of the workers for batching, flushing and caching. Tests use small values.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct Worker {
-    pub(crate) workers: u16,
-    pub(crate) vnodes: u32,
+pub struct Worker {
+    pub workers: u16,
+    pub vnodes: u32,
     pub(crate) flush_bytes: usize,
     pub(crate) flush_interval_ms: u64,
     pub(crate) dirty_bytes: usize,
@@ -290,7 +231,7 @@ fn both_versions() -> Vec<u8> {
 
 /// Reason why a configuration file is refused. Its message names the file and, for an invalid value, the line.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum ConfigError {
+pub enum ConfigError {
     #[error("cannot read {file}: {error}", file = file.display())]
     Unreadable { file: PathBuf, error: std::io::Error },
     #[error("{file}:{line}: {message}", file = file.display())]
@@ -299,7 +240,7 @@ pub(crate) enum ConfigError {
 
 impl Config {
     /// Reads and checks a configuration file. Relative paths in it refer to the directory of the file.
-    pub(crate) fn read(file: &Path) -> Result<Self, ConfigError> {
+    pub fn read(file: &Path) -> Result<Self, ConfigError> {
         let text = std::fs::read_to_string(file)
             .map_err(|error| ConfigError::Unreadable { file: file.to_owned(), error })?;
         Self::of_text(&text, file)
@@ -318,7 +259,7 @@ impl Config {
     /// Returns the address for browsers, or `None` if they are not served. By default it is the address for other
     /// clients with a port that is 1,000 higher, so that several servers on one machine do not collide. A named
     /// server uses the same port.
-    pub(crate) fn web_address(&self) -> Option<SocketAddr> {
+    pub fn web_address(&self) -> Option<SocketAddr> {
         let mut address = self.server.listen;
         if address.port() != 0 && self.name.is_none() {
             address.set_port(address.port().saturating_add(WEB_PORT_DISTANCE));

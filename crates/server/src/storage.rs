@@ -1,12 +1,19 @@
 //! The store of a server, on files or in a database, with its encryption and the threads that maintain it.
 
 mod conversion;
+pub(crate) mod data_key;
 pub(crate) mod database;
 mod database_watch;
+pub(crate) mod directory_lock;
+pub(crate) mod directory_owner;
 mod files;
 pub(crate) mod import_mark;
+mod master_key;
 pub(crate) mod missing_data;
 mod origin;
+pub mod quarantine;
+pub(crate) mod restore_mark;
+mod scrub;
 pub(crate) mod witness;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -16,7 +23,7 @@ use std::thread::JoinHandle;
 
 use anyhow::{Context, Result, bail};
 use iris_core_runtime::{Core, CoreClock};
-use iris_server_files::{random, read_private};
+use iris_server_files::{random, read_private, wall};
 use iris_store::Engine;
 use iris_store::keys::{DataKey, MasterKey};
 use iris_store_local::LocalEngine;
@@ -24,26 +31,24 @@ use iris_types::Format;
 use iris_types::placement::VnodeCount;
 use iris_worker::{Cell, ClusterId, Generation};
 
-use crate::backup;
-use crate::clock::wall;
+pub use self::conversion::check_converted;
+use self::data_key::PUT_THE_KEY_BACK;
+use self::database::Database;
+pub(crate) use self::database::check as check_database;
+use self::files::Files;
+use self::import_mark::check_imported;
+use self::master_key::parse_master_key;
+pub(crate) use self::origin::accepts_unbound;
+use self::restore_mark::check_restored;
 use crate::config;
-use crate::data_key::{self, PUT_THE_KEY_BACK};
-use crate::master_key::parse_master_key;
-use crate::status::Status;
-use database::Database;
-use files::Files;
-use import_mark::check_imported;
-
-pub(crate) use conversion::check_converted;
-pub(crate) use database::check as check_database;
-pub(crate) use origin::accepts_unbound;
+use crate::monitoring::status::Status;
 
 const HOW_TO_MAKE_A_KEY: &str =
     "make one with: head -c 32 /dev/urandom | od -An -tx1 | tr -d ' \\n' > FILE && chmod 600 FILE";
 
 /// Advice for an operator whose run files are damaged beyond automatic repair. `BACKUPS` stands for the backup
 /// directory.
-pub(crate) const REPAIR: &str = "run `iris repair --from BACKUPS`, and restart the server";
+pub const REPAIR: &str = "run `iris repair --from BACKUPS`, and restart the server";
 
 /// The open store of a server.
 pub(crate) enum Storage {
@@ -69,8 +74,8 @@ impl Storage {
         Ok(storage)
     }
 
-    /// Opens the store as [`Self::open`] does, and converts the data of 0.1. Then prepares it for this version of Iris,
-    /// which may take a backup.
+    /// Opens the store as [`Self::open`] does, and converts the data of 0.1. Fails if data that the server has
+    /// run with are missing.
     pub(crate) fn open_to_serve(config: &config::Config) -> Result<Self> {
         missing_data::check_before_opening(config)?;
         let storage = match Self::open(&config.storage) {
@@ -85,7 +90,7 @@ impl Storage {
             conversion::log_old_files(directory);
         }
         origin::mark_if_new(config, &storage.engine())?;
-        crate::upgrade::prepare(config, &storage).inspect_err(|_| storage.close())?;
+
         Ok(storage)
     }
 
@@ -120,7 +125,7 @@ impl Storage {
             Some(postgres) => Self::Database(Database::open(config, postgres)?),
             None => {
                 let directory = config.directory()?;
-                backup::check_restored(directory)?;
+                check_restored(directory)?;
                 Self::Files(Files::open(config, directory)?)
             }
         })
@@ -178,15 +183,6 @@ impl Storage {
         };
         let keys = stored.registers.scan("")?.into_iter().map(|(key, _)| key);
         Ok(keys.filter(|key| key != data_key::REGISTER).collect())
-    }
-
-    /// Returns the parts of this store that a backup needs. `serves` is `true` in a running server. `None` if a database
-    /// has the data, because its own tools back it up.
-    pub(crate) fn backup_source(&self, serves: bool) -> Option<backup::Source> {
-        match self {
-            Self::Files(files) => Some(files.backup_source(serves)),
-            Self::Database(_) => None,
-        }
     }
 
     /// Returns the directory in which a server on a database records revocations, and their key. Returns `None` if none is
@@ -267,7 +263,7 @@ impl Maintenance {
     /// Runs `run` on a new thread. It has to return when its argument becomes `true`.
     pub(crate) fn start(&mut self, name: &str, run: impl FnOnce(&AtomicBool) + Send + 'static) -> Result<()> {
         let (stop, name) = (Arc::clone(&self.stop), name.to_owned());
-        #[allow(clippy::disallowed_methods)] // the binary starts its threads here
+        #[allow(clippy::disallowed_methods)] // the server starts its threads here
         let thread = std::thread::Builder::new().name(name.clone()).spawn(move || {
             if catch_unwind(AssertUnwindSafe(|| run(&stop))).is_err() {
                 tracing::error!(

@@ -1,4 +1,4 @@
-//! Upgrades of the format, and `iris upgrade`.
+//! Upgrades of the format.
 //!
 //! A new version writes the format that the data have, until the upgrade is finished. A single server on files finishes
 //! it at its start, after a backup. Everywhere else an operator does: the core that gets the command asks all cores of
@@ -17,28 +17,16 @@ use iris_worker::Cell;
 
 pub(crate) use self::gate::Gate;
 pub(crate) use self::survey::Deployment;
-use crate::admin::{self, AdminRequest};
-use crate::backup::Source;
-use crate::cli;
+use crate::backup::source::Source;
 use crate::config::Config;
 use crate::storage::Storage;
-
-/// Runs `iris upgrade`.
-pub(crate) fn run(arguments: &cli::Upgrade) -> Result<()> {
-    match admin::run_request(&arguments.server, &AdminRequest::Upgrade { finish: arguments.finish }) {
-        Err(error) if error.to_string().starts_with(admin::NOT_A_REQUEST) => bail!(
-            "the server still runs a version without this command: restart it, or ask a core that is upgraded"
-        ),
-        result => result,
-    }
-}
 
 /// Prepares the store of a server for this version, before any worker runs.
 ///
 /// # Errors
 /// The server must not start without a backup or a migration.
 pub(crate) fn prepare(config: &Config, storage: &Storage) -> Result<()> {
-    if let Some(source) = storage.backup_source(false) {
+    if let Some(source) = Source::of(storage, false) {
         prepare_files(config, &source)?;
     }
     if let Some(database) = storage.database() {

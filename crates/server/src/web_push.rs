@@ -8,7 +8,6 @@
 mod contact;
 mod destination;
 mod dispatcher;
-pub(crate) mod encryption;
 mod explanation;
 mod notifier;
 mod outcomes;
@@ -17,7 +16,6 @@ mod schedule;
 mod sender;
 mod shares;
 mod topics;
-pub(crate) mod vapid;
 
 use std::sync::Arc;
 
@@ -29,7 +27,6 @@ use iris_types::{ErrorCode, Refusal};
 use iris_worker::account::{AccountAnswer, NotificationOutcome as Outcome};
 use tokio::sync::mpsc;
 
-pub(crate) use self::destination::Endpoint;
 use self::dispatcher::Dispatcher;
 use self::notifier::Notifier;
 pub(crate) use self::outcomes::Outcomes;
@@ -37,16 +34,16 @@ use self::sender::Sender;
 use crate::config::Notifications;
 
 /// Starts the thread that sends the notifications of `cores`, and returns its counters. It ends when the cores are dropped.
-/// Returns `None` if the process has no core.
+/// `first` is the one of them that selects the devices.
 pub(crate) fn start(
     config: &Notifications,
+    first: &Arc<Core>,
     cores: &[Arc<Core>],
     on_failure: &FailureHandler,
-) -> Result<Option<Arc<Outcomes>>> {
-    let Some(core) = cores.first() else { return Ok(None) };
+) -> Result<Arc<Outcomes>> {
     let (outcomes, (queue, queued)) = (Arc::new(Outcomes::default()), mpsc::channel(ARRIVALS_MAX));
     let notifier = Notifier {
-        core: Arc::downgrade(core),
+        core: Arc::downgrade(first),
         sender: Sender::new(config)?,
         outcomes: Arc::clone(&outcomes),
     };
@@ -67,7 +64,7 @@ pub(crate) fn start(
     }
     let (runtime, on_failure) =
         (tokio::runtime::Builder::new_current_thread().enable_all().build()?, Arc::clone(on_failure));
-    #[allow(clippy::disallowed_methods, reason = "the binary starts its threads; this one ends by itself")]
+    #[allow(clippy::disallowed_methods, reason = "the server starts its threads; this one ends by itself")]
     std::thread::Builder::new()
         .name("notifications".to_owned())
         .spawn(move || {
@@ -76,5 +73,5 @@ pub(crate) fn start(
             }
         })
         .context("cannot start the thread for notifications")?;
-    Ok(Some(outcomes))
+    Ok(outcomes)
 }

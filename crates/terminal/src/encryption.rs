@@ -3,10 +3,11 @@
 mod commands;
 mod words;
 
-#[cfg(feature = "tui")]
-pub(super) use commands::Command;
-pub(super) use commands::{Action, COMMANDS, parse};
-pub(super) use words::{
+pub(super) use self::commands::{Action, COMMANDS, parse};
+pub(super) use self::words::{
     answer, asks, kept_plain, keys_changed, notice, obstacle, old_server, old_server_for_scripts, remark,
     status, waits, warning, without_text,
 };
+
+#[cfg(feature = "tui")]
+pub(crate) use commands::Command;

@@ -14,7 +14,7 @@ const LINES_AHEAD: usize = 64; // layout
 
 /// A line of the input, without the line break.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Line {
+pub(crate) enum Line {
     Text(String),
     /// A line that is longer than [`LINE_BYTES`] or not UTF-8.
     Unreadable {
@@ -28,7 +28,7 @@ pub(super) enum Line {
 /// Starts a task that reads standard input. It is a separate task because a read that is cancelled may lose bytes. The
 /// channel is closed at the end of the input.
 #[allow(clippy::disallowed_methods, reason = "ends with the input or with the process")]
-pub(super) fn lines() -> mpsc::Receiver<Line> {
+pub(crate) fn lines() -> mpsc::Receiver<Line> {
     let (sender, receiver) = mpsc::channel(LINES_AHEAD);
     tokio::spawn(async move {
         let mut input = BufReader::new(tokio::io::stdin());

@@ -21,8 +21,9 @@ use tokio::time::{Instant, timeout_at};
 
 use self::output::Output;
 use self::writer::Writer;
-use super::{Ended, QUIT_TIME_LIMIT, encryption, input, tally};
-use crate::cli::Chat;
+use crate::ending::{Ended, QUIT_TIME_LIMIT};
+use crate::settings::Settings;
+use crate::{encryption, input, tally};
 
 /// Maximum time that `iris chat --json` waits for its script to read the remaining events, before it ends.
 const READ_TIME_LIMIT: Duration = Duration::from_secs(2);
@@ -32,15 +33,15 @@ const LAST_EVENTS_TIME: Duration = Duration::from_millis(50);
 
 /// Runs until the script sends `quit`, closes the input or stops reading the output, or until the server refuses the
 /// device for good.
-pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) -> Result<Ended> {
+pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events) -> Result<Ended> {
     if let Some(news) = encryption::kept_plain(client.encryption_mode()) {
         print_error!("iris: {news}");
     }
-    let output = Output::new(arguments.confirm);
+    let output = Output::new(settings.confirm);
     let mut script = Script {
         client,
-        device: arguments.device.clone(),
-        writer: Writer::new(arguments.user.clone(), arguments.device.clone(), output),
+        device: settings.device.clone(),
+        writer: Writer::new(settings.user.clone(), settings.device.clone(), output),
         held: VecDeque::new(),
         list_query: None,
         watched: BTreeSet::new(),

@@ -13,11 +13,13 @@ use iris_client::{
 use iris_stdio::print_line;
 use iris_types::Timestamp;
 
-use super::local_time::LocalTime;
-use super::names::similar_user;
-use super::tally::Tally;
-use super::{CLIENT_PANICKED, Ended, encryption, input, losses, reason};
-use crate::cli::Chat;
+use crate::ending::{CLIENT_PANICKED, Ended};
+use crate::local_time::LocalTime;
+use crate::names::similar_user;
+use crate::refusal::reason;
+use crate::settings::Settings;
+use crate::tally::Tally;
+use crate::{encryption, input, losses};
 
 const HELP: &str = concat!(
     "  /to USER        whom your lines go to\n",
@@ -35,19 +37,19 @@ const HELP: &str = concat!(
 const HISTORY: NonZeroU64 = NonZeroU64::MIN.saturating_add(19);
 
 /// Runs the line mode of `iris chat` until `/quit`, the end of the input, or a refusal of the device for good.
-pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) -> Result<Ended> {
+pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events) -> Result<Ended> {
     let mut screen = Screen {
-        user: arguments.user.clone(),
-        device: arguments.device.clone(),
-        to: arguments.to.clone(),
+        user: settings.user.clone(),
+        device: settings.device.clone(),
+        to: settings.to.clone(),
         connected: false,
         local: LocalTime::of_machine(),
         known: BTreeSet::new(),
         told: BTreeMap::new(),
         asked: None,
         corrected: None,
-        encrypts: !arguments.plain,
-        has_recovery_file: super::has_recovery_file(arguments),
+        encrypts: !settings.plain,
+        has_recovery_file: settings.has_recovery_file,
         status: None,
         contact: None,
         tally: Tally::default(),
@@ -82,7 +84,7 @@ pub(super) async fn run(arguments: &Chat, client: Client, mut events: Events) ->
         }
     }
     let was_cut_off = screen.tally.refusal.is_some();
-    let closed = super::close(client, events, |update| screen.update(update)).await?;
+    let closed = crate::ending::close(client, events, |update| screen.update(update)).await?;
     if !was_cut_off {
         screen.tally.accept_own_revocation();
     }
@@ -415,12 +417,12 @@ fn settle(settled: &SettledMessage) {
 }
 
 /// Replaces control characters. Otherwise the text of a message could move the cursor or change colours.
-pub(super) fn printable(text: &str) -> String {
+pub(crate) fn printable(text: &str) -> String {
     text.chars().map(|char| if char.is_control() && char != '\n' { '\u{fffd}' } else { char }).collect()
 }
 
 /// Marks the further lines of a message, so that none can pass as a warning or as another person's message.
-pub(super) fn indented(text: &str) -> String {
+pub(crate) fn indented(text: &str) -> String {
     printable(text).replace('\n', "\n      | ")
 }
 

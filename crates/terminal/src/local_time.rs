@@ -6,28 +6,28 @@ use jiff::{Timestamp as Instant, Zoned};
 
 /// Time zone of the process: the value of `TZ`, or else the machine's time zone, or else UTC.
 #[derive(Clone, Debug)]
-pub(super) struct LocalTime {
+pub(crate) struct LocalTime {
     zone: TimeZone,
 }
 
 impl LocalTime {
-    pub(super) fn of_machine() -> Self {
+    pub(crate) fn of_machine() -> Self {
         Self { zone: TimeZone::system() }
     }
 
     #[cfg(test)]
-    pub(super) const fn utc() -> Self {
+    pub(crate) const fn utc() -> Self {
         Self { zone: TimeZone::UTC }
     }
 
-    pub(super) fn at(&self, at: Timestamp) -> Zoned {
+    pub(crate) fn at(&self, at: Timestamp) -> Zoned {
         let millis = i64::try_from(at.0).unwrap_or_default();
         // Only a faulty server sends a time outside the calendar. It is shown as the start of 1970.
         Instant::from_millisecond(millis).unwrap_or_default().to_zoned(self.zone.clone())
     }
 
     /// Returns a time like `21:04`.
-    pub(super) fn clock(&self, at: Timestamp) -> String {
+    pub(crate) fn clock(&self, at: Timestamp) -> String {
         self.at(at).strftime("%H:%M").to_string()
     }
 }

@@ -4,16 +4,16 @@ use anyhow::Result;
 use iris_client::{Client, ClientError, LostMessage, Notice, Target};
 use iris_stdio::print_line;
 
-use super::terminal::indented;
+use crate::lines::indented;
 
 /// Sentence about a restore of the server.
-pub(super) const RESTORED: &str =
+pub(crate) const RESTORED: &str =
     "server was restored from a backup: senders are sending its missing messages again";
 /// Sentence about the commands for lost messages.
-pub(super) const WAYS: &str = "/resend sends it again, /discard forgets it.";
+pub(crate) const WAYS: &str = "/resend sends it again, /discard forgets it.";
 
 /// Returns the text of a lost message, or words in its place.
-pub(super) fn text(lost: &LostMessage) -> &str {
+pub(crate) fn text(lost: &LostMessage) -> &str {
     match &lost.body {
         Some(body) => body.as_text().unwrap_or("(a message that is no text)"),
         None => "(this device no longer has the text)",
@@ -21,7 +21,7 @@ pub(super) fn text(lost: &LostMessage) -> &str {
 }
 
 /// Prints a lost message or a member who was brought back. Prints nothing for other notices.
-pub(super) fn print(notice: &Notice) {
+pub(crate) fn print(notice: &Notice) {
     match notice {
         Notice::Lost(lost) => {
             print_line!("! lost by the server, to {}: {}", lost.to, indented(text(lost)));
@@ -33,7 +33,7 @@ pub(super) fn print(notice: &Notice) {
 }
 
 /// Sends all lost messages again, or with `discards` forgets them. Returns the number of messages that the client has refused.
-pub(super) async fn settle_all(client: &Client, discards: bool) -> Result<usize> {
+pub(crate) async fn settle_all(client: &Client, discards: bool) -> Result<usize> {
     let mut count = 0;
     let mut refused = 0;
     for notice in client.losses().await? {

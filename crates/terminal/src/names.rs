@@ -6,7 +6,7 @@ use iris_client::UserId;
 /// `name` itself is known.
 ///
 /// User names are case-sensitive, so a message to `Bob` would not reach `bob`.
-pub(super) fn similar_user<'a>(name: &UserId, known: impl IntoIterator<Item = &'a UserId>) -> Option<UserId> {
+pub(crate) fn similar_user<'a>(name: &UserId, known: impl IntoIterator<Item = &'a UserId>) -> Option<UserId> {
     let folded = name.as_str().to_lowercase();
     let mut found = None;
     for user in known {

@@ -13,7 +13,7 @@ use zeroize::Zeroizing;
 
 /// Returns the key in `file`. A missing file is first created with a new key, readable only by its owner. Programs that
 /// do this at the same time get the same key.
-pub(crate) fn read_or_create(file: &Path) -> Result<RecoveryKey> {
+pub fn read_or_create(file: &Path) -> Result<RecoveryKey> {
     if !file.exists() {
         create(&std::path::absolute(file)?).with_context(|| format!("cannot create {}", file.display()))?;
     }

@@ -1,4 +1,4 @@
-//! `iris sign-in`, and the session with which `iris chat` then gets its tokens from the HTTP API.
+//! The session of a terminal: its sign-in with a code, and the tokens that it then gets from the HTTP API.
 
 use std::fs::DirBuilder;
 use std::io::{Read as _, Write as _};
@@ -9,40 +9,46 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
+use iris_admin::secret::Secret;
 use iris_client::Trust;
 use iris_server_files::{read_pem, read_private, write_private};
-use iris_stdio::{print_error, print_line};
+use iris_types::UserId;
 use iris_types::limits::{API_CALL_MS_MAX, API_RESPONSE_BYTES_MAX, HTTP_HEAD_MS_MAX};
 use rustls_pki_types::pem::PemObject as _;
 use rustls_pki_types::{CertificateDer, ServerName};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::api::secret::Secret;
-use crate::cli::SignIn;
-
 /// Name of the file with the session, in the directory of the device.
 const FILE: &str = "session.json";
 
 /// The session of a terminal. Its file is readable only by its owner.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Session {
+pub struct Session {
     /// Host and port of the web client.
     host: String,
     /// File with the certificates to trust. `None` trusts those of the system.
-    pub(crate) ca: Option<PathBuf>,
-    pub(crate) user: String,
-    pub(crate) device: String,
+    pub ca: Option<PathBuf>,
+    pub user: String,
+    pub device: String,
     /// Secret from which `device` is derived. With it, the terminal can sign in again under that name.
     #[serde(default)]
     device_key: String,
     secret: String,
 }
 
-pub(crate) fn run(SignIn { user, url, ca, state }: &SignIn) -> Result<()> {
+/// Signs the device in the directory `state` in at the web client's address `url`, and stores its session there. `ca` has the
+/// certificates to trust. `read_code` asks the user for the code that a signed-in device shows.
+pub fn sign_in(
+    user: &UserId,
+    url: &str,
+    ca: Option<&Path>,
+    state: &Path,
+    read_code: impl FnOnce() -> Result<String>,
+) -> Result<()> {
     let host = url.strip_prefix("https://").context("--url begins with https://")?.trim_end_matches('/');
     let absolute = |ca: &Path| ca.canonicalize().with_context(|| format!("cannot read {}", ca.display()));
-    let ca = ca.as_deref().map(absolute).transpose()?;
+    let ca = ca.map(absolute).transpose()?;
     // The directory will hold the messages, too.
     let created = DirBuilder::new().recursive(true).mode(0o700).create(state);
     created.with_context(|| format!("cannot create {}", state.display()))?;
@@ -55,11 +61,7 @@ pub(crate) fn run(SignIn { user, url, ca, state }: &SignIn) -> Result<()> {
             (key.terminal_name()?.to_string(), key.text().to_owned())
         }
     };
-    print_error!(
-        "Open {url} where you are signed in, choose Settings, Devices, Add a device, and type the code:"
-    );
-    let mut code = String::new();
-    std::io::stdin().read_line(&mut code).context("cannot read the code")?;
+    let code = read_code()?;
     let mut session = Session {
         host: host.to_owned(),
         ca,
@@ -71,14 +73,12 @@ pub(crate) fn run(SignIn { user, url, ca, state }: &SignIn) -> Result<()> {
     let body = json!({"user": session.user, "device": session.device, "device_key": session.device_key, "code": code.trim()});
     session.secret = session.ask("sign-in/code", &body, "secret")?;
     write_private(&state.join(FILE), &serde_json::to_vec(&session)?)?;
-    print_line!("Signed in as {user}. `iris chat` with the same --state needs no --token-file.");
-    print_line!("At its first start it shows a code: approve the terminal with it in the web client.");
     Ok(())
 }
 
 impl Session {
     /// Reads the session from the directory of a device.
-    pub(crate) fn read(state: &Path) -> Result<Self> {
+    pub fn read(state: &Path) -> Result<Self> {
         let (file, how) = (state.join(FILE), "run `iris sign-in`, or give --token-file");
         // The parser's message is left out, because it may quote the secret.
         serde_json::from_slice(&read_private(&file, "session", how)?)
@@ -96,7 +96,7 @@ impl Session {
     }
 
     /// Asks the server for a new token. Blocks.
-    pub(crate) fn token(&self) -> Result<String> {
+    pub fn token(&self) -> Result<String> {
         self.ask("token", &json!({"user": self.user, "device": self.device}), "token")
     }
 
@@ -150,7 +150,7 @@ impl Session {
     }
 
     fn tls(&self) -> Result<Arc<rustls::ClientConfig>> {
-        let roots = match crate::chat::trust(self.ca.as_deref())? {
+        let roots = match crate::trust::trust(self.ca.as_deref())? {
             Trust::Roots(roots) => roots,
             Trust::File(file) => {
                 let unreadable = || format!("cannot read {}", file.display());

@@ -7,12 +7,12 @@ use anyhow::{Context, Result, bail};
 use iris_client::{Client, ClientEvent, Closed, DeviceId, EncryptionEvent, ErrorCode, Event, Events};
 use iris_stdio::{print_error, print_line};
 
-use super::tally::Tally;
-use super::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT};
-use crate::sign_in::Session;
+use crate::ending::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT};
+use crate::session::Session;
+use crate::tally::Tally;
 
 /// Deletes nothing unless the server has revoked the device.
-pub(super) async fn run(
+pub(crate) async fn run(
     device: &DeviceId,
     state_dir: &Path,
     client: Client,

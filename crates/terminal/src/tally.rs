@@ -10,17 +10,17 @@ use iris_client::{
 
 /// Count of everything that a chat was told to do and has not done.
 #[derive(Debug, Default)]
-pub(super) struct Tally {
+pub(crate) struct Tally {
     /// Queries of commands that have no answer yet. The client bounds their number.
     unanswered: BTreeSet<QueryNumber>,
     /// Number of commands that were given up before they became a query.
     abandoned: usize,
     /// Number of commands that the client or the server has refused, without the messages in `failed_messages`.
-    pub(super) refused_commands: usize,
+    pub(crate) refused_commands: usize,
     /// Number of messages that have left the outbox without being sent.
-    pub(super) failed_messages: usize,
+    pub(crate) failed_messages: usize,
     /// Refusal with which the server has rejected the device for good.
-    pub(super) refusal: Option<Refusal>,
+    pub(crate) refusal: Option<Refusal>,
     /// Query with which the device revokes itself.
     own_revocation: Option<QueryNumber>,
 }
@@ -28,26 +28,26 @@ pub(super) struct Tally {
 impl Tally {
     /// Returns the tally of a chat whose user has seen the fate of each command.
     #[cfg(feature = "tui")]
-    pub(super) fn ended_by(refusal: Option<Refusal>) -> Self {
+    pub(crate) fn ended_by(refusal: Option<Refusal>) -> Self {
         Self { refusal, ..Self::default() }
     }
 
     /// Records a command that waits for the answer to `query`.
-    pub(super) fn asked(&mut self, query: QueryNumber) {
+    pub(crate) fn asked(&mut self, query: QueryNumber) {
         self.unanswered.insert(query);
     }
 
     /// Records that `query` revokes this very device.
-    pub(super) const fn revokes_itself(&mut self, query: QueryNumber) {
+    pub(crate) const fn revokes_itself(&mut self, query: QueryNumber) {
         self.own_revocation = Some(query);
     }
 
     /// Records commands that still waited for something else when the chat ended.
-    pub(super) const fn abandon(&mut self, count: usize) {
+    pub(crate) const fn abandon(&mut self, count: usize) {
         self.abandoned += count;
     }
 
-    pub(super) fn observe(&mut self, event: &Event) {
+    pub(crate) fn observe(&mut self, event: &Event) {
         let Event::Machine(event) = event else { return }; // The client tries again, or the chat ends with an error.
         let answers_command = event.answers().is_some_and(|query| self.unanswered.remove(&query));
         match event {
@@ -63,7 +63,7 @@ impl Tally {
     }
 
     /// Takes the revocation of this device for the success of the command that has asked for it, if there is one.
-    pub(super) fn accept_own_revocation(&mut self) {
+    pub(crate) fn accept_own_revocation(&mut self) {
         if let Some(query) = self.own_revocation
             && self.refusal.take_if(|refusal| refusal.code == ErrorCode::DeviceRevoked).is_some()
         {
@@ -72,13 +72,13 @@ impl Tally {
     }
 
     /// Returns the number of commands that got no answer.
-    pub(super) fn unanswered(&self) -> usize {
+    pub(crate) fn unanswered(&self) -> usize {
         self.unanswered.len() + self.abandoned
     }
 }
 
 /// Returns the device that `query` revokes, `None` for other queries.
-pub(super) const fn revoked_device(query: &Query) -> Option<&DeviceId> {
+pub(crate) const fn revoked_device(query: &Query) -> Option<&DeviceId> {
     match query {
         Query::Request(Request::RevokeDevice(RevokeDevice { device }))
         | Query::Encryption(EncryptionQuery::RemoveDevice { device, .. }) => Some(device),

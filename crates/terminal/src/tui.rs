@@ -11,8 +11,6 @@ mod draw;
 mod effect;
 mod panel;
 mod slash;
-#[cfg(test)]
-mod tests;
 mod thread;
 mod wrap;
 
@@ -21,6 +19,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 use iris_client::{Client, ClientError, ClientEvent, Event, Events, NewMessage, Refusal, Update};
+use iris_server_files::wall;
 use iris_stdio::print_line;
 use iris_types::limits::SCREEN_DRAW_MS;
 use ratatui::DefaultTerminal;
@@ -34,11 +33,13 @@ use tokio::sync::mpsc;
 use self::app::App;
 use self::calendar::Calendar;
 use self::effect::Effect;
-use super::tally::Tally;
-use super::terminal::printable;
-use super::{CLIENT_PANICKED, Ended};
-use crate::cli::Chat;
-use crate::clock::wall;
+use crate::ending::{CLIENT_PANICKED, Ended};
+use crate::lines::printable;
+use crate::settings::Settings;
+use crate::tally::Tally;
+
+#[cfg(test)]
+mod tests;
 
 /// Maximum number of terminal events, such as key presses, that are buffered before they are processed.
 const KEYS_AHEAD: usize = 64;
@@ -47,20 +48,20 @@ const LOOK: Duration = Duration::from_secs(20);
 
 /// Runs until the user quits, or the server refuses the device for good. Restores the terminal in any case, even after
 /// a panic.
-pub(super) async fn run(arguments: &Chat, client: Client, events: Events) -> Result<Ended> {
+pub(crate) async fn run(settings: &Settings, client: Client, events: Events) -> Result<Ended> {
     let mut terminal = ratatui::try_init()?;
     let restored = TerminalGuard;
     execute!(io::stdout(), EnableBracketedPaste, EnableFocusChange)?;
     let calendar = Calendar::of_machine(wall());
-    let mut app = App::new(arguments.user.clone(), arguments.device.clone(), arguments.to.clone(), calendar);
-    app.encryption.is_off = arguments.plain;
-    app.encryption.has_recovery_file = super::has_recovery_file(arguments);
-    app.encryption.news = super::encryption::kept_plain(client.encryption_mode());
+    let mut app = App::new(settings.user.clone(), settings.device.clone(), settings.to.clone(), calendar);
+    app.encryption.is_off = settings.plain;
+    app.encryption.has_recovery_file = settings.has_recovery_file;
+    app.encryption.news = crate::encryption::kept_plain(client.encryption_mode());
     app.set_losses(&client.losses().await?);
     let mut screen = Screen { app, client, events, rendered_at: None };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;
-    let closed = super::close(client, events, |update| check_failure(&update));
+    let closed = crate::ending::close(client, events, |update| check_failure(&update));
     let closed = closed.await?;
     drop(restored);
     if refusal.is_some() && !app.compose.is_empty() {

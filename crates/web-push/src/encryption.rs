@@ -12,19 +12,19 @@ const PUBLIC_KEY_BYTES: u8 = 65;
 const LAST_RECORD: u8 = 2;
 
 /// Random values for one notification. They must never be used again.
-pub(super) struct Ephemeral {
-    pub(super) private_key: [u8; 32],
-    pub(super) salt: [u8; 16],
+pub struct Ephemeral {
+    pub private_key: [u8; 32],
+    pub salt: [u8; 16],
 }
 
 /// Returns `true` if `key` is an uncompressed point on P-256.
-pub(crate) fn is_device_key(key: &[u8]) -> bool {
+pub fn is_device_key(key: &[u8]) -> bool {
     encrypt(b"", 1, (key, &[0; 16]), &Ephemeral { private_key: [1; 32], salt: [0; 16] }).is_some()
 }
 
 /// Returns the body of a request to a push service. The content is padded to a multiple of `padded_to` bytes. Returns `None`
 /// if a key is not valid.
-pub(super) fn encrypt(
+pub fn encrypt(
     content: &[u8],
     padded_to: usize,
     (device_key, auth): (&[u8], &[u8; 16]),

@@ -13,20 +13,20 @@ use serde_json::json;
 
 /// The parts of a request that its signature depends on.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Claims {
-    pub(super) signing_key: [u8; 32],
+pub struct Claims {
+    pub signing_key: [u8; 32],
     /// Host of the push service, with an optional port.
-    pub(super) service: String,
-    pub(super) contact: String,
+    pub service: String,
+    pub contact: String,
 }
 
 /// Signed headers with the times at which they were made. Push services want them to be used for many requests.
 #[derive(Default)]
-pub(super) struct Signatures(BTreeMap<Claims, (Timestamp, String)>);
+pub struct Signatures(BTreeMap<Claims, (Timestamp, String)>);
 
 impl Signatures {
     /// Returns the header `Authorization` for a request. A header is signed anew after some time, and if the clock was put back.
-    pub(super) fn authorization(&mut self, claims: Claims, now: Timestamp) -> Option<String> {
+    pub fn authorization(&mut self, claims: Claims, now: Timestamp) -> Option<String> {
         let is_fresh =
             |signed_at: Timestamp| signed_at <= now && now.millis_since(signed_at) < VAPID_REUSE_S * 1_000;
         if let Some((_, header)) = self.0.get(&claims).filter(|(signed_at, _)| is_fresh(*signed_at)) {
@@ -43,7 +43,7 @@ impl Signatures {
 
 /// Returns the public key that a device names when it subscribes. Returns `None` for the one private key in 2^32 that is too
 /// large for P-256.
-pub(crate) fn public_key(signing_key: &[u8; 32]) -> Option<PublicKey> {
+pub fn public_key(signing_key: &[u8; 32]) -> Option<PublicKey> {
     PrivateKey::from_private_key(&ECDH_P256, signing_key).ok()?.compute_public_key().ok()
 }
 

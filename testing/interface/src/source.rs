@@ -11,16 +11,23 @@ use crate::listing::{Facts, read_text};
 /// Lists the paths of the HTTP API, of the pages for operators and of the WebSocket.
 pub(crate) fn routes(source: &Path) -> Result<Facts> {
     let mut facts = Facts::new();
-    for (file, prefix) in [("api.rs", "/api/v1/"), ("api/admin.rs", "/api/v1/admin/")] {
-        let text = read_if_present(&source.join("crates/iris/src").join(file))?;
+    for (file, prefix) in [
+        ("crates/http-api/src/routes.rs", "/api/v1/"),
+        ("crates/http-api/src/admin.rs", "/api/v1/admin/"),
+        // Their places in releases up to 0.2.
+        ("crates/iris/src/api.rs", "/api/v1/"),
+        ("crates/iris/src/api/admin.rs", "/api/v1/admin/"),
+    ] {
+        let text = read_if_present(&source.join(file))?;
         let paths = code(&text).filter_map(|line| line.strip_prefix('"')?.split_once("\" =>"));
         let paths = paths.flat_map(|(alternatives, _)| alternatives.split("\" | \""));
         facts.extend(paths.map(|path| format!("POST {prefix}{path}")));
     }
     for (file, before) in [
-        ("crates/iris/src/health.rs", ".route(\""),
+        ("crates/server/src/monitoring/health.rs", ".route(\""),
         ("crates/http/src/lib.rs", "pub const WEBSOCKET_PATH: &str = \""),
-        // Its place in releases up to 0.2.
+        // Their places in releases up to 0.2.
+        ("crates/iris/src/health.rs", ".route(\""),
         ("crates/protocol/src/http/mod.rs", "pub const WEBSOCKET_PATH: &str = \""),
     ] {
         let text = read_if_present(&source.join(file))?;
@@ -34,7 +41,13 @@ pub(crate) fn routes(source: &Path) -> Result<Facts> {
 /// Lists the names of all labels of metrics. A new server shows no label of a metric that has no values yet.
 pub(crate) fn labels(source: &Path) -> Result<Facts> {
     let mut facts = Facts::new();
-    for file in ["crates/iris/src/metrics.rs", "crates/iris/src/metrics/parts.rs"] {
+    for file in [
+        "crates/server/src/monitoring/metrics.rs",
+        "crates/server/src/monitoring/metrics/parts.rs",
+        // Their places in releases up to 0.2.
+        "crates/iris/src/metrics.rs",
+        "crates/iris/src/metrics/parts.rs",
+    ] {
         let text = read_if_present(&source.join(file))?;
         let names = code(&text).filter_map(|line| string_after(line, "labelled(\""));
         facts.extend(names.map(|name| format!("label {name}")));
@@ -52,7 +65,10 @@ pub(crate) fn errors(source: &Path) -> Result<Facts> {
             facts.insert(format!("protocol {}: {number}, {retry}", name.trim_matches('"')));
         }
     }
-    for line in code(&read_if_present(&source.join("crates/iris/src/api/problem.rs"))?) {
+    let problems = read_if_present(&source.join("crates/http-api/src/problem.rs"))?;
+    // Its place in releases up to 0.2.
+    let earlier_problems = read_if_present(&source.join("crates/iris/src/api/problem.rs"))?;
+    for line in code(&problems).chain(code(&earlier_problems)) {
         if let Some((status, name)) = line.split_once(" => (").and_then(|(_, pair)| pair.rsplit_once(", \""))
             && line.starts_with("Self::")
         {

@@ -9,6 +9,7 @@ use super::tree::{Tree, rust_lines};
 
 /// Folders in which early exits are checked.
 const CHECKED: &[&str] = &[
+    "crates/admin/",
     "crates/client-core/",
     "crates/client-json/",
     "crates/client-web/",
@@ -18,13 +19,18 @@ const CHECKED: &[&str] = &[
     "crates/e2ee/",
     "crates/edge/",
     "crates/http/",
+    "crates/http-api/",
+    "crates/http-client/",
     "crates/iris/",
     "crates/link-tls/",
     "crates/protocol/",
+    "crates/server/",
     "crates/store-local/",
     "crates/store/",
     "crates/tables/",
+    "crates/terminal/",
     "crates/vnode/",
+    "crates/web-push/",
     "crates/worker/",
     "testing/checkers/",
     "testing/sim/",

@@ -15,6 +15,7 @@ mod layers;
 mod limits;
 mod links;
 mod named_files;
+mod plain_web;
 mod planted_feature;
 mod pure_crates;
 mod queues_and_sleeps;
@@ -41,6 +42,7 @@ const CHECKS: &[(&str, Check)] = &[
     ("crate edges are those drawn", crate_edges::check),
     ("few files need each other in a circle", import_cycles::check),
     ("planted bugs stay in the simulator", planted_feature::check),
+    ("only iris dev serves without TLS", plain_web::check),
     ("bounds are in limits.rs", limits::check),
     ("files and functions are small, crates say what they are", file_shape::check),
     ("doc comments state what things are", doc_comments::check),

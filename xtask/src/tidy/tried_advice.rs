@@ -8,7 +8,7 @@ use super::tree::Tree;
 
 /// Files with the first line of an enum whose variants are advice.
 const ENUMS: [(&str, &str); 2] = [
-    ("crates/iris/src/doctor/advice.rs", "pub(crate) enum Advice {"),
+    ("crates/server/src/doctor/advice.rs", "pub(crate) enum Advice {"),
     ("crates/store-postgres/src/check.rs", "pub enum Problem {"),
 ];
 

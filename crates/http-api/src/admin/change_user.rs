@@ -1,17 +1,17 @@
 //! Changes of one user: display name, recovery link, role, suspension, devices and sessions.
 
+use iris_admin::audit::Action;
+use iris_admin::management;
+use iris_admin::secret::Secret;
 use iris_http::ApiResponse;
 use iris_types::limits::RECOVERY_LINK_MS;
-use iris_worker::account::AccountCall;
+use iris_vnode::account::AccountCall;
 use serde::Deserialize;
 use serde_json::json;
 
 use super::guard::{self, Admin};
-use crate::api::problem::Problem;
-use crate::api::request::{self, ok};
-use crate::api::secret::Secret;
-use crate::audit::Action;
-use crate::management;
+use crate::problem::Problem;
+use crate::request::{self, ok};
 
 #[derive(Deserialize)]
 struct NameBody {

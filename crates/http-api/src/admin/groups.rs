@@ -1,15 +1,15 @@
 //! Groups without an owner.
 
+use iris_admin::audit::Action;
+use iris_admin::ownerless::{self, GroupRefusal};
 use iris_http::ApiResponse;
 use iris_types::ConversationId;
 use serde::Deserialize;
 use serde_json::json;
 
 use super::guard::Admin;
-use crate::api::problem::Problem;
-use crate::api::request::{self, ok};
-use crate::audit::Action;
-use crate::ownerless::{self, GroupRefusal};
+use crate::problem::Problem;
+use crate::request::{self, ok};
 
 #[derive(Deserialize)]
 struct PageBody {

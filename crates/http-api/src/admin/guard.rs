@@ -1,17 +1,17 @@
 //! The check that a request comes from a fresh session of an administrator or owner, and the calls that it may make.
 
+use iris_admin::audit::{self, Action};
+use iris_admin::management::Operator;
 use iris_types::{Timestamp, UserId};
-use iris_worker::account::{
+use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, LinkMaker, Outcome, Role, SecretHash, Summary,
 };
 use serde::Deserialize;
 
-use crate::api::problem::Problem;
-use crate::api::request::{self, Request};
-use crate::api::service::Service;
-use crate::api::sessions::{self, Caller};
-use crate::audit::{self, Action};
-use crate::management::Operator;
+use crate::problem::Problem;
+use crate::request::{self, Request};
+use crate::service::Service;
+use crate::sessions::{self, Caller};
 
 /// A request whose caller was an administrator or owner with a fresh session when it arrived.
 pub(super) struct Admin<'a> {

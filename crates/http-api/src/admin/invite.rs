@@ -6,24 +6,24 @@
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use futures_util::future::join_all;
+use iris_admin::audit::Action;
+use iris_admin::secret::Secret;
+use iris_admin::{invitation, management};
 use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_types::limits::{
     CONSOLE_USERS_MAX, INVITATION_LINK_MS, NAME_BYTES_MAX, RECOVERY_LINK_MS, USER_KEY_BYTES_MAX,
 };
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, Role};
+use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, Role};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
 use super::guard::{self, Admin};
-use crate::api::problem::Problem;
-use crate::api::request::{self, ok};
-use crate::api::secret::Secret;
-use crate::api::sign_in::parse_link;
-use crate::audit::Action;
-use crate::{invitation, management};
+use crate::problem::Problem;
+use crate::request::{self, ok};
+use crate::sign_in::parse_link;
 
 #[derive(Deserialize)]
 struct Body {

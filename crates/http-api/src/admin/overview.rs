@@ -1,13 +1,13 @@
 //! The state of the server, and backups on request.
 
+use iris_admin::audit::Action;
 use iris_http::ApiResponse;
+use iris_server_files::wall;
 use serde_json::json;
 
 use super::guard::Admin;
-use crate::api::problem::Problem;
-use crate::api::request::ok;
-use crate::audit::Action;
-use crate::clock::wall;
+use crate::problem::Problem;
+use crate::request::ok;
 
 pub(super) fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     Ok(ok(&admin.service.overview.read(wall()).ok_or(Problem::unavailable())?))
@@ -15,14 +15,13 @@ pub(super) fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
 
 /// Asks for a backup, and answers at once. The overview shows when it has ended, and how.
 pub(super) async fn back_up(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let status = admin.service.overview.health().ok_or(Problem::unavailable())?.status.clone();
-    if status.backups().is_none() {
+    let overview = &admin.service.overview;
+    if !overview.has_backups().ok_or(Problem::unavailable())? {
         return Err(Problem::BadRequest(
             "This server has no section [backup], so it has no place for a backup.",
         ));
     }
-    let request =
-        async { status.backup_requests.request(wall()).then_some(()).ok_or(Problem::BackupTooSoon) };
+    let request = async { overview.request_backup(wall()).then_some(()).ok_or(Problem::BackupTooSoon) };
     admin.audited(Action::new("back-up"), request).await?;
     Ok(ok(&json!({})))
 }

@@ -1,13 +1,13 @@
 //! Shows and changes the organisation's settings.
 
+use iris_admin::management::Operator as _;
+use iris_admin::organisation::{Change, Settings};
 use iris_http::ApiResponse;
 use serde_json::json;
 
 use super::guard::Admin;
-use crate::api::problem::Problem;
-use crate::api::request::ok;
-use crate::management::Operator as _;
-use crate::organisation::{Change, Settings};
+use crate::problem::Problem;
+use crate::request::ok;
 
 pub(super) async fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     Ok(ok(&json!(Settings::read(admin).await?.report(admin.service.configured))))

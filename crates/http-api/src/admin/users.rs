@@ -1,20 +1,20 @@
 //! Lists users, and shows one with the devices and sessions.
 
 use futures_util::future::join_all;
+use iris_admin::management;
 use iris_edge::Clock as _;
 use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_types::limits::{CONSOLE_USERS_MAX, DISPLAY_NAME_BYTES_MAX};
-use iris_worker::account::{DeviceDetails, Summary};
+use iris_vnode::account::{DeviceDetails, Summary};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::guard::Admin;
-use crate::api::problem::Problem;
-use crate::api::recovery;
-use crate::api::request::{self, ok};
-use crate::api::sign_in::check_link_maker;
-use crate::management;
+use crate::problem::Problem;
+use crate::recovery;
+use crate::request::{self, ok};
+use crate::sign_in::check_link_maker;
 
 #[derive(Deserialize)]
 struct ListBody {

@@ -1,159 +1,203 @@
-//! `iris admin` and similar commands: requests to a running server through its administration socket, and changes of
-//! the data directory of a stopped server.
+//! `iris admin`: requests to a running server through its administration socket, and changes of the data of a stopped
+//! server.
 
-mod accounts;
+pub(super) mod accounts;
 mod audit;
-pub(crate) mod cluster;
-pub(crate) mod dispatch;
-pub(crate) mod homes;
+mod certs;
+mod cluster;
+mod export;
+pub(super) mod homes;
+mod import;
 mod organisation;
-pub(crate) mod salvage;
+mod quarantine;
+pub(super) mod report;
+mod salvage;
 
-use std::io::{BufRead, BufReader, ErrorKind, Write};
-use std::os::unix::net::UnixStream;
-use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::path::PathBuf;
 
-use anyhow::{Context, Result, bail};
-use iris_server_files::DevFiles;
+use anyhow::{Result, bail};
+use clap::Subcommand;
+use iris_admin::messages::AdminRequest;
 use iris_types::{DeviceId, UserId, pasted};
-use serde::{Deserialize, Serialize};
 
-pub(crate) use self::accounts::invite_first_owner;
-pub(crate) use self::organisation::{OrganisationRequest, Stranded, stranded};
-use crate::cli::{Dev, ServerSelection};
-use crate::config::{Config, OF_AN_EDGE};
-use crate::dev::default_configuration;
-use crate::socket;
+use self::accounts::Accounts;
+use self::audit::Audit;
+use self::certs::Certs;
+use self::cluster::ClusterStatus;
+use self::homes::Home;
+use self::organisation::Organisation;
+use super::selection::{ServerSelection, run_request};
 
-/// A request to the server through the administration socket, encoded as one line of JSON.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub(crate) enum AdminRequest {
-    RevokeUser {
-        user: String,
+#[derive(Debug, Subcommand)]
+pub(crate) enum Admin {
+    #[command(flatten)]
+    Accounts(Accounts),
+    #[command(flatten)]
+    Organisation(Organisation),
+    /// Print the audit log, the newest entry first: the changes made in the console and with `iris admin`
+    Audit(Audit),
+    /// List a user's devices
+    Devices {
+        #[arg(long)]
+        user: UserId,
+        #[command(flatten)]
+        server: ServerSelection,
     },
-    RevokeToken {
-        token: String,
+    /// Refuse a token, a device, or all tokens that a user has. Their connections end
+    Revoke {
+        /// Refuse all tokens issued to this user so far. Connections end at once. The command takes up to two seconds,
+        /// because tokens may be dated one second ahead. A token made after it works
+        #[arg(long, required_unless_present = "token", conflicts_with = "token")]
+        user: Option<UserId>,
+        /// Refuse only this device of the user, for ever, as lost or stolen: the messages written on it get a warning.
+        /// Also refuses the user's present tokens that name no device, because any device could use them.
+        /// `iris admin devices` lists the names
+        #[arg(long, requires = "user")]
+        device: Option<DeviceId>,
+        /// The device is only no longer used, and nobody else has it: its messages get no warning
+        #[arg(long, requires = "device")]
+        retired: bool,
+        /// Refuse this token
+        #[arg(long)]
+        token: Option<String>,
+        #[command(flatten)]
+        server: ServerSelection,
     },
-    RevokeDevice {
-        user: String,
-        device: String,
+    /// Show in which regions users are at home, or move them to another one
+    Home(Home),
+    /// Show the nodes and their problems; for a cluster also its cores, their vnodes, and the database
+    Status(ClusterStatus),
+    /// Move a vnode to another core of the cluster. It stays there while that core is alive and not drained
+    Move {
+        /// Number of the vnode, as `iris admin status --vnodes` shows it
+        #[arg(long)]
+        vnode: u16,
+        /// Name of the core, or of one of its further workers, like `core-1/2`
+        #[arg(long, required_unless_present = "undo")]
+        to: Option<String>,
+        /// Let the cluster choose the vnode's core again
+        #[arg(long, conflicts_with = "to")]
+        undo: bool,
+        #[command(flatten)]
+        server: ServerSelection,
     },
-    RetireDevice {
-        user: String,
-        device: String,
+    /// Move all vnodes of a core to the other cores, and give it none from now on, also after it restarts
+    Drain {
+        /// Name of the core
+        node: String,
+        /// Give the core its vnodes again
+        #[arg(long)]
+        undo: bool,
+        #[command(flatten)]
+        server: ServerSelection,
     },
-    ListDevices {
-        user: String,
+    /// List the users, conversations and requests that are refused because they have met a defect of Iris
+    Isolated {
+        #[command(flatten)]
+        server: ServerSelection,
     },
-    /// Request for the state of the cluster. The reply is a [`cluster::Report`] as JSON.
-    Status,
-    Plan(cluster::PlanChange),
-    ListIsolations,
-    LiftUser {
-        user: String,
+    /// Serve again what `iris admin isolated` lists, usually after an update has repaired the defect
+    #[command(group = clap::ArgGroup::new("lifted").required(true))]
+    Lift {
+        /// This user, and all requests of the user
+        #[arg(long, group = "lifted")]
+        user: Option<UserId>,
+        /// This conversation, and all requests in it
+        #[arg(long, group = "lifted")]
+        conversation: Option<String>,
+        /// Everything that is isolated
+        #[arg(long, group = "lifted")]
+        all: bool,
+        #[command(flatten)]
+        server: ServerSelection,
     },
-    LiftConversation {
-        conversation: String,
+    /// Write all data of a stopped server to one file, encrypted with its master key. An interrupted export can be
+    /// repeated
+    Export {
+        /// File to write. It must not exist
+        #[arg(long)]
+        to: PathBuf,
+        #[command(flatten)]
+        server: ServerSelection,
     },
-    LiftAll,
-    Organisation(OrganisationRequest),
-    Homes(homes::HomesRequest),
-    Salvage(salvage::SalvageRequest),
-    Account {
-        user: String,
-        change: AccountChange,
+    /// Copy all data of an export, or of another server that is stopped, to this server, which has none. This moves data
+    /// from a directory to PostgreSQL, or back. An interrupted import can be repeated
+    Import {
+        /// File of `iris admin export`, configuration file of the other server, or its directory if it was started with
+        /// `iris dev`
+        #[arg(long)]
+        from: PathBuf,
+        /// Master key of the server that has made the export, if this server has another one
+        #[arg(long)]
+        master_key_file: Option<PathBuf>,
+        #[command(flatten)]
+        server: ServerSelection,
     },
-    /// Request for a page of the audit log. The reply is a [`crate::audit::Page`] as JSON.
-    Audit(crate::audit::Filter),
-    /// Request for the state of an upgrade, or for its end.
-    Upgrade {
-        finish: bool,
+    /// Count the messages that a lost region has accepted after the end of its recovery copy, and send them again where
+    /// that is safe. Run it at a core that has replaced the region. It can be repeated
+    Salvage {
+        /// Configuration file of a core of the lost region, whose database is back
+        #[arg(long)]
+        from: PathBuf,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Make and renew the certificates with which the nodes of a cluster know each other
+    #[command(subcommand)]
+    Certs(Certs),
+    /// Print the tables of the database as SQL, for a server that must not create them itself
+    Schema,
+    /// Move a damaged file of a stopped server aside, so that the server can start without it. Prints what is lost
+    Quarantine {
+        /// File that `iris doctor --verify` has named
+        #[arg(long)]
+        file: String,
+        /// Required, because the data in the file are missing afterwards
+        #[arg(long)]
+        accept_loss: bool,
+        #[command(flatten)]
+        server: ServerSelection,
     },
 }
 
-/// An operator's change of an account. `link` is the hash of the secret of a new link.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub(crate) enum AccountChange {
-    Create {
-        name: String,
-    },
-    Invite {
-        name: Option<String>,
-        role: Option<String>,
-        link: [u8; 32],
-    },
-    /// Invites an owner if nobody else has an account and nobody has signed in. Otherwise the reply is [`HAS_USERS`].
-    InviteFirstOwner {
-        name: Option<String>,
-        link: [u8; 32],
-    },
-    /// Gives the invitation link its public key. The reply is [`WITHOUT_KEY`] if the server cannot store that yet.
-    SetInvitationKey {
-        link: [u8; 32],
-        invitation: Vec<u8>,
-    },
-    SetRole {
-        role: String,
-    },
-    Rename {
-        name: String,
-    },
-    Recover {
-        link: [u8; 32],
-    },
-    Suspend,
-    Erase {
-        is_urgent: bool,
-    },
-    Resume,
-}
-
-/// Beginning of the reason with which a server refuses a request that it does not know.
-pub(crate) const NOT_A_REQUEST: &str = "not a request";
-
-/// Reason with which [`AccountChange::InviteFirstOwner`] is refused.
-pub(crate) const HAS_USERS: &str = "the server has users already";
-
-/// Warning about an invitation link whose key the server has not taken.
-pub(crate) const WITHOUT_KEY: &str = "warning: until the server's upgrade is finished, messages from before the first sign-in can be \
-                                      read only once their author is online again";
-
-/// A long-running request to the server: a backup or a repair. It runs on its own thread, so that other requests of
-/// `iris admin` are served meanwhile.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub(crate) enum Job {
-    BackUp { to: PathBuf, keep: Option<u32> },
-    Repair { from: PathBuf },
-}
-
-/// The server's reply, encoded as one line of JSON.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum AdminResponse {
-    Done { text: String },
-    Refused { reason: String },
-}
-
-impl AdminResponse {
-    /// Encodes the server's reply as one line of JSON.
-    pub(crate) fn line(&self) -> Result<String> {
-        Ok(serde_json::to_string(self)? + "\n")
+pub(crate) fn run(command: &Admin) -> Result<()> {
+    match command {
+        Admin::Accounts(command) => accounts::run(command),
+        Admin::Audit(arguments) => audit::run(arguments),
+        Admin::Organisation(command) => organisation::run(command),
+        Admin::Devices { user, server } => {
+            run_request(server, &AdminRequest::ListDevices { user: user.to_string() })
+        }
+        Admin::Revoke { user: Some(user), device: Some(device), retired: true, server, .. } => run_request(
+            server,
+            &AdminRequest::RetireDevice { user: user.to_string(), device: device.to_string() },
+        ),
+        Admin::Revoke { user, device, token, server, .. } => {
+            run_request(server, &revocation(user.as_ref(), device.as_ref(), token.as_deref())?)
+        }
+        Admin::Home(arguments) => homes::run(arguments),
+        Admin::Salvage { from, server } => salvage::run(from, server),
+        Admin::Status(status) => cluster::status(status),
+        Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
+        Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),
+        Admin::Isolated { server } => run_request(server, &AdminRequest::ListIsolations),
+        Admin::Lift { user: Some(user), server, .. } => {
+            run_request(server, &AdminRequest::LiftUser { user: user.to_string() })
+        }
+        Admin::Lift { conversation: Some(conversation), server, .. } => {
+            run_request(server, &AdminRequest::LiftConversation { conversation: conversation.clone() })
+        }
+        Admin::Lift { all: true, server, .. } => run_request(server, &AdminRequest::LiftAll),
+        Admin::Lift { .. } => bail!("give --user, --conversation or --all"),
+        Admin::Export { to, server } => export::run(server, to),
+        Admin::Import { from, master_key_file, server } => {
+            import::run(from, master_key_file.as_deref(), server)
+        }
+        Admin::Certs(command) => certs::run(command),
+        Admin::Schema => Ok(iris_stdio::print(format_args!("{}", iris_store_postgres::whole_schema()))?),
+        Admin::Quarantine { file, accept_loss, server } => quarantine::run(server, file, *accept_loss),
     }
 }
-
-/// Maximum time that `iris admin` waits for the server's reply. The server handles requests one at a time, so this
-/// allows for an earlier request to finish first, and for a slow database.
-const RESPONSE_TIME_LIMIT: Duration = Duration::from_secs(35).saturating_add(SLOW_ALLOWANCE_MAX);
-/// Maximum time that the server adds to the limits of a request while its database is slow.
-pub(crate) const SLOW_ALLOWANCE_MAX: Duration = Duration::from_secs(45); // layout
-
-/// Maximum time that `iris admin` waits for a core's report on the cluster. It is short, because a core that takes
-/// longer is probably frozen, and another one can be asked.
-const STATUS_TIME_LIMIT: Duration = Duration::from_secs(5);
 
 fn revocation(user: Option<&UserId>, device: Option<&DeviceId>, token: Option<&str>) -> Result<AdminRequest> {
     Ok(match (user, device, token) {
@@ -166,106 +210,4 @@ fn revocation(user: Option<&UserId>, device: Option<&DeviceId>, token: Option<&s
         }
         (None, _, None) => bail!("give --user or --token"),
     })
-}
-
-/// Gives a user whom the server does not know an account, for which nobody has a link.
-pub(crate) fn create_account(server: &ServerSelection, user: &str, name: &str) -> Result<()> {
-    let change = AccountChange::Create { name: name.to_owned() };
-    ask(&server.socket()?, &AdminRequest::Account { user: user.to_owned(), change }).map(drop)
-}
-
-/// Sends a request to the server and prints the reply.
-pub(crate) fn run_request(server: &ServerSelection, request: &AdminRequest) -> Result<()> {
-    Ok(iris_stdio::print(format_args!("{}\n", ask(&server.socket()?, request)?))?)
-}
-
-/// Sends a request to the administration socket at `path`, and returns the text of the reply. A refusal is an error.
-fn ask(path: &Path, request: &AdminRequest) -> Result<String> {
-    let stream = socket::connect(path)
-        .with_context(|| format!("no server answers at {}: is it running?", path.display()))?;
-    let limit = if *request == AdminRequest::Status { STATUS_TIME_LIMIT } else { RESPONSE_TIME_LIMIT };
-    stream.set_read_timeout(Some(limit))?;
-    match send(stream, request)? {
-        AdminResponse::Done { text } => Ok(text),
-        AdminResponse::Refused { reason } => bail!("{reason}"),
-    }
-}
-
-/// Sends a job to the server and waits until it is done. Returns the reply, or `None` if no server is running.
-pub(crate) fn give_job(server: &ServerSelection, job: &Job) -> Result<Option<String>> {
-    let path = server.socket()?;
-    let stream = match socket::connect(&path) {
-        Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::ConnectionRefused) => {
-            return Ok(None);
-        }
-        // After any other error it is unknown if a server is running, so the command fails.
-        stream => stream.with_context(|| {
-            format!("cannot ask the server at {}: run this as the server's user", path.display())
-        })?,
-    };
-    match send(stream, job)? {
-        AdminResponse::Done { text } => Ok(Some(text)),
-        AdminResponse::Refused { reason } => bail!("{reason}"),
-    }
-}
-
-/// Sends a request to the server as one line, and waits for the reply.
-fn send(mut stream: UnixStream, request: &impl Serialize) -> Result<AdminResponse> {
-    stream.set_write_timeout(Some(RESPONSE_TIME_LIMIT))?;
-    let mut line = serde_json::to_string(request)?;
-    line.push('\n');
-    stream.write_all(line.as_bytes())?;
-    let mut answer = String::new();
-    BufReader::new(stream).read_line(&mut answer).context("the server did not answer")?;
-    if answer.is_empty() {
-        bail!("the server has stopped before it answered");
-    }
-    serde_json::from_str(&answer).context("the server's answer makes no sense: another version?")
-}
-
-impl ServerSelection {
-    /// Returns the path of the server's administration socket.
-    pub(crate) fn socket(&self) -> Result<PathBuf> {
-        Ok(match &self.config {
-            Some(file) => {
-                let config = Config::read(file)?;
-                if config.storage.is_absent() {
-                    bail!("{OF_AN_EDGE}");
-                }
-                config.admin.socket
-            }
-            None => {
-                let files = DevFiles::new(&self.dir)?;
-                crate::dev::cluster::socket_of_a_core(&files).unwrap_or_else(|| files.socket())
-            }
-        })
-    }
-
-    /// Returns ` --config FILE` or ` --dir DIR` for this server, to be appended to commands that are suggested to the
-    /// operator.
-    pub(crate) fn as_arguments(&self) -> String {
-        match &self.config {
-            Some(file) => format!(" --config {}", file.display()),
-            None => format!(" --dir {}", self.dir.display()),
-        }
-    }
-
-    /// Returns the complete configuration of the server.
-    pub(crate) fn configuration(&self) -> Result<Config> {
-        Ok(match &self.config {
-            Some(file) => Config::read(file)?,
-            None => {
-                let [listen, https, _] = Dev::DEFAULT_ADDRESSES;
-                default_configuration(&DevFiles::new(&self.dir)?, listen, https)
-            }
-        })
-    }
-
-    /// Returns the server's data directory.
-    pub(crate) fn data(&self) -> Result<PathBuf> {
-        Ok(match &self.config {
-            Some(file) => Config::read(file)?.storage.directory()?.to_owned(),
-            None => DevFiles::new(&self.dir)?.data(),
-        })
-    }
 }

@@ -1,6 +1,8 @@
 //! `iris dev`: a server for development. All of its files are in one directory.
 
-pub(crate) mod cluster;
+pub(super) mod arguments;
+pub(super) mod cluster;
+pub(super) mod configuration;
 mod databases;
 mod network;
 mod processes;
@@ -13,58 +15,25 @@ use std::net::SocketAddr;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_edge::WebAddress;
+use iris_admin::client::ask;
+use iris_admin::limits::Limits;
+use iris_admin::messages::{AccountChange, AdminRequest};
+use iris_server::node::plain_web::PlainWeb;
+use iris_server::node::{self, Serving};
 use iris_server_files::{DevFiles, Ready};
 use iris_stdio::print_line;
 use iris_types::UserId;
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
-use serde::Deserialize;
 
-use crate::admin::create_account;
-use crate::cli::{Dev, ServerSelection};
-use crate::config::{
-    Admin, Backup, Config, Encryption, Limits, Notifications, Postgres, Proxies, Role, Server, Storage, Tls,
-    Tokens, Users, Web, Worker,
-};
-use crate::server::{self, Serving};
+use self::arguments::Dev;
+use self::configuration::configuration;
+use super::selection::ServerSelection;
+use super::serve::REPORTER;
 
-/// Settings of `iris dev` that benchmarks and tests can override with a TOML file.
-#[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-struct Overrides {
-    protocol_versions: Option<Vec<u8>>,
-    event_loops: usize,
-    segment_bytes: Option<u64>,
-    reserve_bytes: Option<u64>,
-    users: Users,
-    encryption: Encryption,
-    limits: Option<Limits>,
-    worker: Worker,
-    notifications: Notifications,
-    backup: Option<Backup>,
-    /// PostgreSQL database in which to store the data. `None` keeps them in the data directory.
-    postgres: Option<Postgres>,
-}
-
-impl Overrides {
-    fn read(file: &Path) -> Result<Self> {
-        let text = fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
-        let overrides: Self = toml::from_str(&text).with_context(|| format!("in {}", file.display()))?;
-        let given = toml::from_str(&text)?;
-        Ok(Self { limits: overrides.limits.map(|limits| limits.with_default_logins(&given)), ..overrides })
-    }
-}
-
-/// Permission to serve the web client without TLS to browsers on this machine, and WebSockets to all of its pages. Only
-/// `iris dev` can create it, because the field is private.
-pub(crate) struct PlainWeb {
-    port: u16,
-}
-
-impl PlainWeb {
-    pub(crate) fn address(&self) -> WebAddress {
-        WebAddress::Loopback { port: self.port }
-    }
+/// Gives a user whom the server does not know an account, for which nobody has a link.
+fn create_account(server: &ServerSelection, user: &str, name: &str) -> Result<()> {
+    let change = AccountChange::Create { name: name.to_owned() };
+    ask(&server.socket()?, &AdminRequest::Account { user: user.to_owned(), change }).map(drop)
 }
 
 /// Users who get an account, each with its display name. The server prints a link to the web client for each.
@@ -76,7 +45,7 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
     let _lock = lock(&files.directory)?;
     files.prepare()?;
     Ready::remove(&files.ready())?;
-    let plain = PlainWeb { port: arguments.http_port() };
+    let plain = PlainWeb::on_loopback(arguments.http_port());
     let mut config = configuration(arguments, &files)?;
     // With a cluster or regions, this process is their edge.
     let start =
@@ -84,7 +53,7 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
     let cluster = arguments.cluster.map(start).transpose()?;
     let start = |count| regions::DevRegions::start(&files, count, arguments, &mut config);
     let regions = arguments.regions.map(start).transpose()?;
-    let result = server::run(&config, Some(&plain), async |serving| {
+    let result = node::run(&config, Some(&plain), REPORTER, async |serving| {
         // `announce` writes this file, so a first start that was killed before it is a first start again.
         if !arguments.no_accounts && !files.last_address().exists() {
             create_accounts(&arguments.dir).await;
@@ -110,66 +79,6 @@ fn lock(directory: &Path) -> Result<File> {
             bail!("another `iris dev` uses {shown}\n  stop it, or give another --dir")
         }
         Err(TryLockError::Error(error)) => Err(error).with_context(|| format!("cannot lock {shown}")),
-    }
-}
-
-fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config> {
-    let overrides = arguments.overrides.as_deref().map(Overrides::read).transpose()?.unwrap_or_default();
-    let mut config = default_configuration(files, arguments.listen, arguments.web_listen());
-    config.server.event_loops = overrides.event_loops;
-    config.backup = overrides.backup;
-    config.encryption = overrides.encryption;
-    config.storage.reserve_bytes = overrides.reserve_bytes;
-    config.notifications = overrides.notifications;
-    (config.users, config.worker) = (overrides.users, overrides.worker);
-    if let Some(versions) = overrides.protocol_versions {
-        config.server.protocol_versions = versions;
-    }
-    if let Some(bytes) = overrides.segment_bytes {
-        config.storage.segment_bytes = bytes;
-    }
-    if let Some(postgres) = overrides.postgres {
-        (config.storage.directory, config.storage.postgres) = (None, Some(postgres));
-    }
-    if let Some(limits) = overrides.limits {
-        config.limits = limits;
-    }
-    Ok(config)
-}
-
-/// Returns the configuration of a development server.
-pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_listen: SocketAddr) -> Config {
-    Config {
-        role: Role::All,
-        has_only_keys_of_0_1: false,
-        name: None,
-        state_directory: None,
-        acme: None,
-        own_authority: None,
-        server: Server { listen, event_loops: 0, protocol_versions: vec![1, 2] },
-        web: Some(Web { listen: Some(web_listen), origins: Vec::new() }),
-        proxies: Proxies::default(),
-        tls: Some(Tls { certificate_file: files.certificate(), key_file: files.key() }),
-        // The links that are printed contain tokens without a device, so that any browser can open them.
-        tokens: Tokens { secret_file: files.secret(), accept_unbound: Some(true) },
-        storage: Storage {
-            directory: Some(files.data()),
-            postgres: None,
-            master_key_file: Some(files.master_key()),
-            master_key_environment: None,
-            reserve_bytes: None,
-            segment_bytes: iris_types::limits::SEGMENT_BYTES,
-        },
-        file: None,
-        backup: None,
-        notifications: Notifications::default(),
-        admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },
-        users: Users::default(),
-        encryption: Encryption::default(),
-        limits: Limits::HIGH,
-        worker: Worker::default(),
-        cluster: None,
-        regions: Vec::new(),
     }
 }
 
@@ -233,8 +142,8 @@ fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> 
 /// which browsers do not send to the server.
 fn links(files: &DevFiles, web: SocketAddr) -> Result<BTreeMap<String, String>> {
     let link = |name: &str| {
-        let token = crate::token::mint(&files.secret(), &UserId::new(name)?, None, TOKEN_LIFETIME_S_MAX)?;
-        let recovery = crate::recovery_file::read_or_create(&files.recovery_key(name))?.reveal();
+        let token = super::token::mint(&files.secret(), &UserId::new(name)?, None, TOKEN_LIFETIME_S_MAX)?;
+        let recovery = iris_terminal::recovery_file::read_or_create(&files.recovery_key(name))?.reveal();
         Ok((name.to_owned(), format!("http://{web}/#user={name}&recovery={}&token={token}", *recovery)))
     };
     DEMO_USERS.into_iter().map(|(name, _)| link(name)).collect()

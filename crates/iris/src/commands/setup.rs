@@ -3,27 +3,72 @@
 //!
 //! It never replaces a configuration or a secret, so it can be repeated after any failure.
 
-mod files;
 mod owner;
-mod service;
 
 use std::net::{IpAddr, ToSocketAddrs as _, UdpSocket};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
+use clap::Args;
+use iris_server::config::{Config, NAME_RULE, is_server_name};
+use iris_server::setup::files::{self, CertificateSource};
+use iris_server::setup::service;
+use iris_server::tls::credentials::read_certificate;
+use iris_server_files::date;
 use iris_stdio::print_line;
+use iris_types::UserId;
 
-use crate::cli::Setup;
-use crate::clock::date;
-use crate::config::{Config, NAME_RULE, is_server_name};
-use crate::credentials::read_certificate;
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("source"))]
+pub(crate) struct Setup {
+    /// Name under which people reach the server, like chat.example.org. Without further options the certificate comes from
+    /// Let's Encrypt, to whose terms you thereby agree
+    pub(crate) name: String,
+    /// Sign the certificates with an own authority, which every device has to trust. This needs no Internet
+    #[arg(long, group = "source")]
+    pub(crate) own_authority: bool,
+    /// Get the certificates from another ACME authority
+    #[arg(long, group = "source", value_name = "URL")]
+    pub(crate) acme_directory: Option<String>,
+    /// Use this certificate, which you renew yourself
+    #[arg(long, group = "source", requires = "key_file")]
+    pub(crate) certificate_file: Option<PathBuf>,
+    /// Private key of that certificate
+    #[arg(long, requires = "certificate_file")]
+    pub(crate) key_file: Option<PathBuf>,
+    /// User name of the first owner. Unless given, it is the name of the person who has run sudo, or else `owner`
+    #[arg(long, value_name = "USER")]
+    pub(crate) owner: Option<UserId>,
+    /// Display name of the first owner, like "Anna Schmidt"
+    #[arg(long, value_name = "NAME")]
+    pub(crate) owner_name: Option<iris_worker::account::DisplayName>,
+    /// Configuration file to write. The secrets are written beside it. With another file, no service is started
+    #[arg(long, default_value = Setup::CONFIG)]
+    pub(crate) config: PathBuf,
+}
+
+impl Setup {
+    /// Configuration file that the systemd unit uses.
+    pub(crate) const CONFIG: &str = "/etc/iris/iris.toml";
+
+    fn certificate_source(&self) -> CertificateSource<'_> {
+        match self {
+            Self { own_authority: true, .. } => CertificateSource::OwnAuthority,
+            Self { acme_directory: Some(url), .. } => CertificateSource::Acme(url),
+            Self { certificate_file: Some(certificate), key_file: Some(key), .. } => {
+                CertificateSource::Files { certificate, key }
+            }
+            Self { .. } => CertificateSource::LetsEncrypt,
+        }
+    }
+}
 
 pub(crate) fn run(arguments: &Setup) -> Result<()> {
     let (name, file) = (&arguments.name, std::path::absolute(&arguments.config)?);
     if !is_server_name(name) {
         bail!("`{name}` is not {NAME_RULE}");
     }
-    let config = files::write(arguments, &file)?;
+    let config = files::write(name, arguments.certificate_source(), &file)?;
     let directory = file.parent().unwrap_or(&file).display();
     print_line!("ok       files        configuration and secrets are in {directory}");
     print_name(name);

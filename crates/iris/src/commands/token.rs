@@ -1,16 +1,35 @@
 //! `iris token`: prints a token.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
-use iris_server_files::{DevFiles, hexadecimal, random, read_token_secret, read_untrimmed_token_secret};
+use clap::Args;
+use iris_server::tls::credentials::UNTRIMMED_SECRET;
+use iris_server_files::{
+    DevFiles, hexadecimal, random, read_token_secret, read_untrimmed_token_secret, wall,
+};
 use iris_stdio::print_error;
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 use iris_types::{DeviceId, UserId};
 
-use crate::cli::Token;
-use crate::clock::wall;
-use crate::credentials::UNTRIMMED_SECRET;
+#[derive(Debug, Args)]
+pub(crate) struct Token {
+    #[arg(long)]
+    pub(crate) user: UserId,
+    /// Device that may use the token. Without it any device can use the token, if the server accepts such tokens
+    /// (`accept_unbound`)
+    #[arg(long)]
+    pub(crate) device: Option<DeviceId>,
+    /// Directory of a server that was started with `iris dev`
+    #[arg(long, default_value = "iris-dev")]
+    pub(crate) dir: PathBuf,
+    /// File with the token secret of a server that was not started with `iris dev`
+    #[arg(long, conflicts_with = "dir")]
+    pub(crate) secret_file: Option<PathBuf>,
+    /// Lifetime in seconds, at most 24 hours
+    #[arg(long, default_value_t = 86_400)]
+    pub(crate) seconds: u64,
+}
 
 pub(crate) fn run(arguments: &Token) -> Result<()> {
     if !(1..=TOKEN_LIFETIME_S_MAX).contains(&arguments.seconds) {

@@ -59,7 +59,7 @@ pub fn memory(pid: u32) -> impl Iterator<Item = Vec<u8>> {
 }
 
 /// Returns all data of a stopped server without its encryption at rest: the records of an export, as
-/// `src/export/file.rs` lays them out. `selection` is the option that names the server.
+/// `backup/export/file.rs` of `iris-server` lays them out. `selection` is the option that names the server.
 pub fn stored(server: &DevServer, selection: (&str, &Path)) -> Vec<Vec<u8>> {
     let export = server.directory().with_extension("export");
     let (code, _, errors) =

@@ -1,6 +1,9 @@
 //! The server's side of the commands of `iris admin` that manage accounts.
 
 use anyhow::{Context, Result, bail};
+use iris_admin::management::{Operator as _, list, read_directory};
+use iris_admin::messages::{AccountChange, HAS_USERS, WITHOUT_KEY};
+use iris_admin::secret::Secret;
 use iris_core_runtime::Core;
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
 use iris_worker::account::{
@@ -8,21 +11,24 @@ use iris_worker::account::{
 };
 
 use super::audit::{Unchanged, refused};
-use crate::admin::{AccountChange, HAS_USERS, WITHOUT_KEY};
-use crate::api::secret::Secret;
-use crate::management::{Operator as _, list, read_directory};
+use crate::core_operator::CoreOperator;
 
 /// Changes an account. Returns the text for the operator, which is also logged.
 pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -> Result<String> {
     let display_name = |name: &Option<String>| name.as_deref().map(str::parse).transpose();
     let call = match change {
-        AccountChange::Create { name } => match core.ask(user, AccountCall::ReadProfile).await? {
+        AccountChange::Create { name } => match CoreOperator(core).ask(user, AccountCall::ReadProfile).await?
+        {
             // The secret is dropped, so only a later link opens the account.
             AccountAnswer::Profile { name: None, .. } => {
                 AccountCall::Invite { name: Some(name.parse()?), link: Secret::for_link()?.hash() }
             }
             // An earlier attempt may have ended before the user was listed.
-            _ => return Ok(list(core, user).await.map(|()| format!("{user} exists already"))?),
+            _ => {
+                return Ok(list(&CoreOperator(core), user)
+                    .await
+                    .map(|()| format!("{user} exists already"))?);
+            }
         },
         AccountChange::Invite { name, role: None, link } => {
             AccountCall::Invite { name: display_name(name)?, link: SecretHash(*link) }
@@ -36,8 +42,13 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
             first_owner(core, user, display_name(name)?, SecretHash(*link)).await?
         }
         AccountChange::SetInvitationKey { link, invitation } => {
-            let has_key =
-                crate::invitation::set_key(core, user, SecretHash(*link), invitation.clone()).await?;
+            let has_key = iris_admin::invitation::set_key(
+                &CoreOperator(core),
+                user,
+                SecretHash(*link),
+                invitation.clone(),
+            )
+            .await?;
             return Ok(if has_key {
                 format!("the link of {user} has its key")
             } else {
@@ -51,7 +62,7 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
         AccountChange::Suspend => AccountCall::Suspend,
         AccountChange::Resume => AccountCall::Resume,
     };
-    let was_known = match core.ask(user, call).await {
+    let was_known = match CoreOperator(core).ask(user, call).await {
         Ok(AccountAnswer::Done { was_known }) => was_known,
         Err(refusal) => return Err(refused(refusal, format!("{user}: {refusal}{}", way_out(refusal)))),
         _ => bail!("the answer of the core makes no sense: another version?"),
@@ -63,7 +74,9 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
             | AccountChange::Resume
             | AccountChange::SetRole { .. }
     ) {
-        list(core, user).await.context("cannot add the user to the directory: repeat the command")?;
+        list(&CoreOperator(core), user)
+            .await
+            .context("cannot add the user to the directory: repeat the command")?;
     }
     Ok(reply(user, change, was_known))
 }
@@ -71,7 +84,10 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
 /// Revokes a device that is only no longer used. Returns the text for the operator.
 pub(super) async fn retire_device(core: &Core, user: &str, device: &str) -> Result<String> {
     let subject = format!("the device {device} of {user}");
-    match core.ask(&UserId::new(user)?, AccountCall::RetireDevice { device: DeviceId::new(device)? }).await {
+    match CoreOperator(core)
+        .ask(&UserId::new(user)?, AccountCall::RetireDevice { device: DeviceId::new(device)? })
+        .await
+    {
         Ok(_) => Ok(format!("{subject} is refused")),
         Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownOpcode => {
             bail!(Unchanged("--retired works only after `iris upgrade --finish`".to_owned()))
@@ -120,8 +136,8 @@ async fn first_owner(
     name: Option<DisplayName>,
     link: SecretHash,
 ) -> Result<AccountCall> {
-    let is_alone = read_directory(core, None).await?.iter().all(|entry| entry.user == *user);
-    match core.ask(user, AccountCall::ReadSummary).await {
+    let is_alone = read_directory(&CoreOperator(core), None).await?.iter().all(|entry| entry.user == *user);
+    match CoreOperator(core).ask(user, AccountCall::ReadSummary).await {
         Err(AccountRefusal::NoAccount) if is_alone => Ok(AccountCall::Create {
             name: name.unwrap_or_else(|| user.into()),
             role: Role::Owner,

@@ -4,12 +4,11 @@ use std::pin::pin;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use iris_admin::audit::{self, Action};
+use iris_admin::management::Operator;
+use iris_admin::messages::cluster::PlanChange;
+use iris_admin::messages::{AccountChange, AdminRequest};
 use iris_worker::account::{AccountRefusal, Outcome, Role};
-
-use crate::admin::cluster::PlanChange;
-use crate::admin::{AccountChange, AdminRequest};
-use crate::audit::{self, Action};
-use crate::management::Operator;
 
 /// Time for which an urgent command waits for its entry.
 const URGENT_ENTRY_TIME_LIMIT: Duration = Duration::from_secs(2);

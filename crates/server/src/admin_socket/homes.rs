@@ -3,6 +3,8 @@
 use std::time::Duration;
 
 use anyhow::{Result, bail};
+use iris_admin::audit::Action;
+use iris_admin::messages::homes::{HomeChange, HomeReport, HomesRequest};
 use iris_core_runtime::Core;
 use iris_types::limits::{HOME_ANSWER_MS_MAX, HOME_MOVES_MAX, HOME_REQUEST_USERS_MAX};
 use iris_types::{CellId, ErrorCode, UserId};
@@ -11,8 +13,6 @@ use tokio::time::{Instant, timeout_at};
 
 use super::audit::Unchanged;
 use super::reply_channel;
-use crate::admin::homes::{HomeChange, HomeReport, HomesRequest};
-use crate::audit::Action;
 
 /// Makes the change that `request` asks for, if any. Returns a report for each of its users, as JSON. `regions` are the names of
 /// the cells.

@@ -1,50 +1,51 @@
 //! The server's side of the commands of `iris admin` about the whole organisation.
 
 use anyhow::{Context, Result};
+use iris_admin::audit::Action;
+use iris_admin::limits::Limits;
+use iris_admin::management::Operator as _;
+use iris_admin::messages::organisation::OrganisationRequest;
+use iris_admin::organisation::{InvalidChange, Settings};
+use iris_admin::ownerless::{self, GroupRefusal};
 use iris_core_runtime::Core;
 use iris_types::{ConversationId, UserId};
 
 use super::audit::{Unchanged, refused};
-use crate::admin::OrganisationRequest;
-use crate::audit::Action;
-use crate::config::Limits;
-use crate::management::Operator as _;
-use crate::organisation::{InvalidChange, Settings};
-use crate::ownerless::{self, GroupRefusal};
+use crate::core_operator::CoreOperator;
 
 /// Carries out a request. `configured` are the limits of this server's configuration file.
 pub(super) async fn act(core: &Core, configured: Limits, request: OrganisationRequest) -> Result<String> {
     Ok(match request {
         OrganisationRequest::ReadSettings => {
-            serde_json::to_string(&Settings::read(core).await?.report(configured))?
+            serde_json::to_string(&Settings::read(&CoreOperator(core)).await?.report(configured))?
         }
         OrganisationRequest::ChangeSettings(change) => {
             let advice = |InvalidChange { rule, .. }| {
                 Unchanged(format!("{rule}\n  `iris admin settings` shows all keys and ranges"))
             };
-            core.ask_directory(change.call().map_err(advice)?).await?;
+            CoreOperator(core).ask_directory(change.call().map_err(advice)?).await?;
             "the settings are changed".to_owned()
         }
         OrganisationRequest::Ownerless { after } => {
             let from =
                 after.map(|text| ownerless::cursor(&text).context("not the end of a page")).transpose()?;
-            serde_json::to_string(&ownerless::search(core, from.unwrap_or_default()).await?)?
+            serde_json::to_string(&ownerless::search(&CoreOperator(core), from.unwrap_or_default()).await?)?
         }
         OrganisationRequest::Members { group, after } => {
             let after = after.as_deref().map(UserId::new).transpose()?;
-            serde_json::to_string(&ownerless::members(core, group_of(&group)?, after).await?)?
+            serde_json::to_string(&ownerless::members(&CoreOperator(core), group_of(&group)?, after).await?)?
         }
         OrganisationRequest::Stranded { address, after } => {
             let after = after.as_deref().map(UserId::new).transpose()?;
             serde_json::to_string(&super::stranded::search(core, &address, after).await?)?
         }
         OrganisationRequest::SetOwner { group, user } => {
-            ownerless::hand_over(core, group_of(&group)?, UserId::new(&user)?).await.map_err(|refusal| {
-                match refusal {
+            ownerless::hand_over(&CoreOperator(core), group_of(&group)?, UserId::new(&user)?).await.map_err(
+                |refusal| match refusal {
                     GroupRefusal::Other(other) => refused(other, refusal.to_string()),
                     _ => Unchanged(refusal.to_string()).into(),
-                }
-            })?;
+                },
+            )?;
             format!("{user} is the owner of {group}")
         }
     })

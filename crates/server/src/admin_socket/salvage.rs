@@ -5,6 +5,9 @@ use std::time::Duration;
 use anyhow::{Result, bail};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use iris_admin::audit::Action;
+use iris_admin::management::Operator as _;
+use iris_admin::messages::salvage::{Fate, OldMessage, Recipient, SalvageReply, SalvageRequest};
 use iris_core_runtime::Core;
 use iris_store::Engine;
 use iris_types::limits::SALVAGE_ANSWER_MS_MAX;
@@ -18,16 +21,15 @@ use tokio::time::{Instant, timeout_at};
 
 use super::audit::Unchanged;
 use super::reply_channel;
-use crate::admin::salvage::{Fate, OldMessage, Recipient, SalvageReply, SalvageRequest};
-use crate::audit::Action;
-use crate::management::Operator as _;
-use crate::recovery;
+use crate::core_operator::CoreOperator;
+use crate::node::region_recovery;
 
 /// Decides the messages of `request` one after the other, as far as time allows. Returns a [`SalvageReply`] as JSON.
 pub(super) async fn act(core: &Core, engine: Engine, request: SalvageRequest) -> Result<String> {
     let SalvageRequest { cluster, generation, messages } = request;
-    let read =
-        move || anyhow::Ok((Cell::read(&engine)?, recovery::lacking_since(&engine, Generation(generation))?));
+    let read = move || {
+        anyhow::Ok((Cell::read(&engine)?, region_recovery::lacking_since(&engine, Generation(generation))?))
+    };
     #[allow(clippy::disallowed_methods, reason = "calls of the engine block")]
     let (cell, since) = match tokio::task::spawn_blocking(read).await?? {
         (Some(cell), Some(since)) if cell.cluster.0 == cluster => (cell, since),
@@ -52,7 +54,7 @@ async fn decide(core: &Core, message: OldMessage) -> Result<Option<Fate>> {
     let (from, id) = (UserId::new(&message.from)?, MessageId::from_bytes(message.id)?);
     let mut obstacle = message.obstacle();
     if obstacle.is_none() {
-        match core.ask(&from, AccountCall::ReadProfile).await {
+        match CoreOperator(core).ask(&from, AccountCall::ReadProfile).await {
             Ok(AccountAnswer::Profile { is_suspended, .. }) => {
                 obstacle = is_suspended.then_some("sender is suspended or erased");
             }

@@ -1,15 +1,16 @@
 //! Finds the users whose keys are in a browser at a former address of the server.
 
 use futures_util::future::join_all;
+use iris_admin::addresses::Addresses;
+use iris_admin::management::{Operator as _, read_directory};
+use iris_admin::messages::organisation::Stranded;
+use iris_admin::organisation::Settings;
 use iris_core_runtime::Core;
+use iris_server_files::wall;
 use iris_types::UserId;
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DeviceDetails, RecoveryKeyState};
 
-use crate::address::Addresses;
-use crate::admin::Stranded;
-use crate::clock::wall;
-use crate::management::{Operator as _, read_directory};
-use crate::organisation::Settings;
+use crate::core_operator::CoreOperator;
 
 /// Beginning of the names that the web client gives its devices.
 const BROWSER_PREFIX: &str = "web-";
@@ -21,9 +22,10 @@ pub(super) async fn search(
     after: Option<UserId>,
 ) -> Result<Stranded, AccountRefusal> {
     let now = wall();
-    let addresses = Settings::read(core).await?.addresses().with(address, now);
+    let addresses = Settings::read(&CoreOperator(core)).await?.addresses().with(address, now);
     let former: Vec<String> = addresses.former(now).into_iter().map(str::to_owned).collect();
-    let entries = if former.is_empty() { Vec::new() } else { read_directory(core, after).await? };
+    let entries =
+        if former.is_empty() { Vec::new() } else { read_directory(&CoreOperator(core), after).await? };
     let risks = join_all(entries.iter().map(|entry| is_at_risk(core, &addresses, &entry.user))).await;
     let at_risk = entries.iter().zip(risks).filter(|(_, is_at_risk)| *is_at_risk);
     Ok(Stranded {
@@ -39,7 +41,7 @@ async fn is_at_risk(core: &Core, addresses: &Addresses, user: &UserId) -> bool {
         let signed_in_at = device.session.map_or(device.last_login, |session| session.created_at);
         device.device.as_str().starts_with(BROWSER_PREFIX) && addresses.was_other_at(signed_in_at)
     };
-    match core.ask(user, AccountCall::ReadSummary).await {
+    match CoreOperator(core).ask(user, AccountCall::ReadSummary).await {
         Ok(AccountAnswer::Summary(summary)) => {
             !summary.is_suspended
                 && summary.devices.iter().any(is_stranded)
@@ -52,7 +54,8 @@ async fn is_at_risk(core: &Core, addresses: &Addresses, user: &UserId) -> bool {
 
 /// Returns `true` if the user has a wrap under the password, or a written key. Passkeys work only at their address.
 async fn recovers_anywhere(core: &Core, user: &UserId) -> bool {
-    let Ok(AccountAnswer::Recovery(recovery)) = core.ask(user, AccountCall::ReadRecovery).await else {
+    let Ok(AccountAnswer::Recovery(recovery)) = CoreOperator(core).ask(user, AccountCall::ReadRecovery).await
+    else {
         return false; // The user is named, because nothing is known.
     };
     recovery.wrap_of(&[]).is_some() || recovery.key == RecoveryKeyState::Written

@@ -1,24 +1,34 @@
-//! `iris backup --check`: reads a whole backup, and starts a server on a copy of it.
+//! Checks a backup: reads all of it, and starts a server on a copy of it.
 
 use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use iris_server_files::wall;
 use iris_store::keys::MasterKey;
 use iris_store_local::{Backup, BackupFile, RealDisk};
 
-use super::NOT_FOR_REGIONS;
 use super::directory::{BackupDirectory, time_of};
+use super::location::Location;
+use super::source::NOT_FOR_REGIONS;
 use super::state::Check;
-use crate::clock::wall;
 use crate::config::Config;
-use crate::data_key;
-use crate::server;
-use crate::storage::master_key;
+use crate::node::offline_core;
+use crate::storage::{data_key, directory_owner, master_key};
 
 /// Name of the temporary directory in which `iris backup --check` starts a server on a copy of a backup. Its run files
 /// are hard links to those of the backup, if the file system allows it.
 const COPY: &str = "check";
+
+/// Checks the backup in the folder `path`, or the newest one if that is the directory of all backups. Returns a summary for
+/// the operator.
+pub fn check_path(path: &Path, config: &Config) -> Result<String> {
+    // This fails for a server on a database.
+    config.storage.directory()?;
+    let Location { directory, name } = Location::of(path)?;
+    directory_owner::check_new(&directory)?;
+    check(&directory, name.as_deref(), config)
+}
 
 /// Checks the backup `name` in `directory`, or else the newest one. The result for the newest is recorded there. Returns a
 /// summary for the operator.
@@ -65,7 +75,8 @@ fn read_and_start(
     let started = write_copy(directory, &folder, &copy, &files)
         .and_then(|()| data_key::write(&copy, &wrapped))
         .and_then(|()| {
-            server::try_start(&config).with_context(|| format!("no server starts with the backup {name}"))
+            offline_core::try_start(&config)
+                .with_context(|| format!("no server starts with the backup {name}"))
         });
     // A copy that is left after an error could fill the disk.
     remove(&copy)?;

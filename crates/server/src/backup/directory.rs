@@ -230,7 +230,7 @@ impl BackupDirectory {
 pub(crate) fn has_backup_for(directory: &Path, master: &MasterKey) -> bool {
     let Ok(backups) = BackupDirectory::open(directory) else { return false }; // Its disk may be missing, too.
     let names = backups.names(true).unwrap_or_default();
-    names.iter().rev().any(|name| crate::data_key::read(&backups.folder(name), master).is_ok())
+    names.iter().rev().any(|name| crate::storage::data_key::read(&backups.folder(name), master).is_ok())
 }
 
 /// Returns the name of a backup that is made at the time `at`.

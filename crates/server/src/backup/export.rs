@@ -1,16 +1,15 @@
-//! `iris admin export`: writes all data of a stopped server to one file, from which `iris admin import` fills any engine.
+//! Writes all data of a stopped server to one file, from which `iris admin import` fills any engine.
 //!
 //! The file is written as `FILE.partial`, and gets its name only after it was read again and compared. An interrupted
 //! export keeps the runs that are complete.
 
-pub(crate) mod contents;
-pub(crate) mod file;
+pub mod contents;
+pub mod file;
 
 use std::fs::{self, File};
 use std::path::Path;
 
-use anyhow::{Context, Result, bail, ensure};
-use iris_stdio::print_line;
+use anyhow::{Context, Result, ensure};
 use iris_store::NewRun;
 use iris_store::keys::MasterKey;
 use iris_types::RunName;
@@ -19,25 +18,29 @@ use rustix::io::Errno;
 
 use self::contents::{Contents, StoppedServer};
 use self::file::{Export, Writer};
-use crate::cli::ServerSelection;
+use crate::config::Config;
 use crate::storage::master_key;
 
-/// Runs `iris admin export`.
-pub(crate) fn run(server: &ServerSelection, to: &Path) -> Result<()> {
-    if to.exists() {
-        bail!("{} exists, and an export replaces nothing\n  give another --to", to.display());
-    }
-    let config = server.configuration()?;
-    let source = StoppedServer::open(&config, "the server", "--config")?;
-    let written = write(&source.contents, &|name| source.read_run(name), &master_key(&config.storage)?, to)?;
-    let (Contents { origin, runs, .. }, mib) = (&source.contents, fs::metadata(to)?.len().div_ceil(1 << 20));
-    print_line!(
-        "exported {} vnodes with {} runs, {mib} MiB ({written} runs were new); everything was read again and compared.\n\
-         An import needs this server's master key.",
-        origin.vnodes,
-        runs.len()
-    );
-    Ok(())
+/// The size of an export or an import.
+pub struct Copied {
+    pub vnodes: u32,
+    pub runs: usize,
+    /// Number of the runs that no earlier attempt had written.
+    pub new_runs: usize,
+    pub bytes: u64,
+}
+
+/// Writes the data of the stopped server `config` to the new file `to`.
+pub fn export(config: &Config, to: &Path) -> Result<Copied> {
+    let source = StoppedServer::open(config, "the server", "--config")?;
+    let contents = &source.contents;
+    let new_runs = write(contents, &|name| source.read_run(name), &master_key(&config.storage)?, to)?;
+    Ok(Copied {
+        vnodes: contents.origin.vnodes,
+        runs: contents.runs.len(),
+        new_runs,
+        bytes: fs::metadata(to)?.len(),
+    })
 }
 
 /// Writes and verifies the file `to`. Returns the number of runs that no earlier attempt had written.

@@ -1,4 +1,4 @@
-//! `iris admin import`: copies the data of an export or of another server's store, for example from files to PostgreSQL.
+//! Copies the data of an export or of another server's store, for example from files to PostgreSQL.
 //!
 //! Runs are copied first, then the registers that refer to them. Finally the register [`REGISTER`] marks the copy as
 //! complete. Until then no server starts on the target store. Running an interrupted import again resumes it.
@@ -7,16 +7,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_stdio::print_line;
 use iris_store::{Change, Compared, Engine, NewRun, RunInfo};
 use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{BlockRef, RunName};
 use iris_worker::Cell;
 
-use crate::cli::ServerSelection;
+use super::export::Copied;
+use super::export::contents::{Contents, Origin, StoppedServer};
+use super::export::file::Export;
 use crate::config::{self, Config};
-use crate::export::contents::{Contents, Origin, StoppedServer};
-use crate::export::file::{Export, is_export};
 use crate::storage::import_mark::{REGISTER, UNFINISHED, WHOLE, unfinished_origin};
 use crate::storage::{Storage, master_key, witness};
 
@@ -25,37 +24,26 @@ const REGISTERS_PER_CHANGE: usize = 32;
 /// Advice on how to empty the target store of an import, for error messages.
 const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CASCADE in the database";
 
-/// Runs `iris admin import`. `from` is an export, the configuration file of the other server, or its directory if it was
-/// started with `iris dev`. `master_key_file` opens an export, instead of the master key of `to`.
-pub(crate) fn run(from: &Path, master_key_file: Option<&Path>, to: &ServerSelection) -> Result<()> {
-    let to = to.configuration()?;
-    let copied = if is_export(from)? {
-        let master_key_file = master_key_file.map(Path::to_owned).or(to.storage.master_key_file.clone());
-        let master = master_key(&config::Storage { master_key_file, ..to.storage.clone() })?;
-        let export = Export::open(from, &master)?;
-        copy(&export.contents, &|name| export.read_run(name), &to)?
-    } else {
-        if master_key_file.is_some() {
-            bail!("{} is no export, so --master-key-file has no use", from.display());
-        }
-        let from =
-            ServerSelection { dir: from.to_owned(), config: (!from.is_dir()).then(|| from.to_owned()) };
-        let source = StoppedServer::open(&from.configuration()?, "the other server", "--from")?;
-        copy(&source.contents, &|name| source.read_run(name), &to)?
-    };
-    print_line!(
-        "{copied}; everything was read again and compared.\n\
-         Start the new server, and not the old one: devices would see two different histories."
-    );
-    Ok(())
+/// Copies the export `from` to the server `to`. `master_key_file` opens the export, instead of the master key of `to`.
+pub fn from_export(from: &Path, master_key_file: Option<&Path>, to: &Config) -> Result<Copied> {
+    let master_key_file = master_key_file.map(Path::to_owned).or(to.storage.master_key_file.clone());
+    let master = master_key(&config::Storage { master_key_file, ..to.storage.clone() })?;
+    let export = Export::open(from, &master)?;
+    copy(&export.contents, &|name| export.read_run(name), to)
 }
 
-/// Copies `contents` to the store of the server `config`, and records its witness. Returns a line for the operator.
+/// Copies the data of the stopped server `from` to the server `to`.
+pub fn from_server(from: &Config, to: &Config) -> Result<Copied> {
+    let source = StoppedServer::open(from, "the other server", "--from")?;
+    copy(&source.contents, &|name| source.read_run(name), to)
+}
+
+/// Copies `contents` to the store of the server `config`, and records its witness.
 fn copy(
     contents: &Contents,
     read_run: &dyn Fn(RunName) -> Result<NewRun>,
     config: &Config,
-) -> Result<String> {
+) -> Result<Copied> {
     let Contents { origin, runs, registers } = contents;
     if origin.vnodes != config.worker.vnodes {
         bail!("the number of vnodes can never be changed: set vnodes = {} in [worker]", origin.vnodes);
@@ -83,8 +71,7 @@ fn copy(
         witness::record(config, &cell);
     }
     target.close();
-    let (vnodes, mib, written) = (origin.vnodes, bytes.div_ceil(1 << 20), copy.written);
-    Ok(format!("copied {vnodes} vnodes with {} runs, {mib} MiB ({written} runs were new)", runs.len()))
+    Ok(Copied { vnodes: origin.vnodes, runs: runs.len(), new_runs: copy.written, bytes: bytes as u64 })
 }
 
 /// Returns an error unless the target has exactly these runs and registers. An earlier attempt may have left others, and a

@@ -14,9 +14,9 @@ const SEARCHED_DIRECTORIES: usize = 256;
 
 /// A directory of backups, and the one among them that a path has named.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Location {
-    pub(super) directory: PathBuf,
-    pub(super) name: Option<String>,
+pub struct Location {
+    pub directory: PathBuf,
+    pub name: Option<String>,
 }
 
 impl Location {
@@ -24,7 +24,7 @@ impl Location {
     ///
     /// # Errors
     /// There are none. The message says what to give instead.
-    pub(super) fn of(path: &Path) -> Result<Self> {
+    pub fn of(path: &Path) -> Result<Self> {
         let path = absolute(path)?;
         let real =
             path.canonicalize().with_context(|| format!("there is no directory {}", path.display()))?;
@@ -78,7 +78,7 @@ impl Location {
 ///
 /// # Errors
 /// The path is the folder of one backup, with which all new ones would be removed some day.
-pub(super) fn target(path: &Path) -> Result<PathBuf> {
+pub fn target(path: &Path) -> Result<PathBuf> {
     let path = absolute(path)?;
     if is_backup(&path) && !has_backups(&path) {
         bail!("{} is the folder of one backup: give the directory above it", path.display());
@@ -98,7 +98,7 @@ fn is_backup(folder: &Path) -> bool {
 }
 
 fn has_files_of_a_backup(folder: &Path) -> bool {
-    folder.join(LIST).is_file() && crate::data_key::exists(folder)
+    folder.join(LIST).is_file() && crate::storage::data_key::exists(folder)
 }
 
 fn has_backups(directory: &Path) -> bool {

@@ -1,11 +1,10 @@
-//! `iris restore`: writes a backup into an empty data directory, and gives restored data their next generation.
+//! Writes a backup into an empty data directory, and gives restored data their next generation.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
-use iris_server_files::write_private;
-use iris_stdio::{print_error, print_line};
+use iris_server_files::{date, write_private};
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
 use iris_store_postgres::Lease;
 use iris_types::Timestamp;
@@ -13,42 +12,63 @@ use iris_worker::{Cell, Generation, Revocation};
 
 use super::directory::{BackupDirectory, time_of};
 use super::location::Location;
+use super::revocations;
 use super::since::Since;
-use super::{NOT_FOR_REGIONS, listed, revocations};
-use crate::cli::Restore;
-use crate::clock::date;
+use super::source::{NOT_FOR_REGIONS, listed};
 use crate::config;
-use crate::data_key;
-use crate::storage::{REPAIR, Storage, master_key, missing_data, witness};
-use crate::{owner, recovery};
+use crate::node::region_recovery;
+use crate::storage::directory_owner::{self, LOST_AND_FOUND};
+use crate::storage::restore_mark::UNFINISHED;
+use crate::storage::{Storage, data_key, master_key, missing_data, witness};
 
-/// Name of a file that exists in the data directory while a restore is under way.
-const UNFINISHED: &str = "restoring";
 /// Files that may be in a data directory although it counts as empty.
-const NO_DATA: [&str; 3] = ["lock", UNFINISHED, owner::LOST_AND_FOUND];
+const NO_DATA: [&str; 3] = ["lock", UNFINISHED, LOST_AND_FOUND];
 
-/// Returns an error if an interrupted restore has left the data directory incomplete.
-pub(crate) fn check_restored(directory: &Path) -> Result<()> {
-    if directory.join(UNFINISHED).exists() {
-        bail!("a restore into {} was interrupted: run `iris restore` again", directory.display());
-    }
-    Ok(())
+/// The origin of the data that PostgreSQL's tools have put into a database.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DatabaseOrigin {
+    Backup,
+    /// The promoted recovery copy of a lost region.
+    RecoveryCopy,
 }
 
-pub(crate) fn restore(arguments: &Restore) -> Result<()> {
-    let config = arguments.server.configuration()?;
-    match &arguments.from {
-        Some(from) => restore_files(from, arguments, &config),
-        None => finish_database(config, arguments),
-    }
+/// The result of [`finish_database`].
+pub struct RestoredDatabase {
+    /// Approximate time of the last commit of a recovery copy. `None` for a backup.
+    pub copy_ended_at: Option<Timestamp>,
+    /// A sentence for the operator that says which revocations stay in force.
+    pub revocations: String,
+}
+
+/// The result of [`restore_files`].
+pub struct RestoredFiles {
+    /// Name of the backup.
+    pub name: String,
+    /// Directory of all backups.
+    pub backups: PathBuf,
+    /// Number of the restored files.
+    pub files: usize,
+    pub generation: Generation,
+    /// Number of the revocations since the backup, which stay in force.
+    pub revocations: usize,
+    /// Descriptions of the records of revocations that cannot be read.
+    pub unreadable: Vec<String>,
+    /// Names of the files of which the backup lacks a part.
+    pub lost: Vec<String>,
 }
 
 /// Finishes a restore made with PostgreSQL's tools, by giving the data a new generation. The new generation is greater
 /// than the stored one, than that of the witness, and than the highest that the operator knows from earlier restores. Then
-/// repeats the recorded revocations.
-fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()> {
+/// calls `on_generation` with it, and repeats the recorded revocations.
+pub fn finish_database(
+    mut config: config::Config,
+    origin: DatabaseOrigin,
+    used: Generation,
+    on_generation: impl FnOnce(Generation),
+) -> Result<RestoredDatabase> {
+    let is_copy = origin == DatabaseOrigin::RecoveryCopy;
     let Some(postgres) = &mut config.storage.postgres else {
-        if arguments.recovery_copy {
+        if is_copy {
             bail!("this region has its data in files, and only one on PostgreSQL can have a recovery copy");
         }
         bail!("this server has its data in files, not in PostgreSQL: run `iris restore BACKUPS`");
@@ -58,23 +78,19 @@ fn finish_database(mut config: config::Config, arguments: &Restore) -> Result<()
     let storage = Storage::open(&config.storage)?;
     let engine = storage.engine();
     let witnessed = Cell::read(&engine)?.map(|cell| witness::last_generation(&config, &cell));
-    let used = Generation(arguments.after_generation).max(witnessed.unwrap_or_default());
-    let (generation, source) = if arguments.recovery_copy {
-        let (generation, end) = recovery::continue_with_copy(&engine, used, storage.timeline())?;
-        (generation, format!("last commit of the copy, at about {},", date(end)))
+    let used = used.max(witnessed.unwrap_or_default());
+    let (generation, copy_ended_at) = if is_copy {
+        let (generation, end) = region_recovery::continue_with_copy(&engine, used, storage.timeline())?;
+        (generation, Some(end))
     } else {
-        recovery::note_restore(&engine)?;
-        (Cell::take_next_generation(&engine, used)?, "backup".to_owned())
+        region_recovery::note_restore(&engine)?;
+        (Cell::take_next_generation(&engine, used)?, None)
     };
-    print_line!("the data are now generation {generation}");
-    if !config.regions.is_empty() && !arguments.recovery_copy {
+    on_generation(generation);
+    if !config.regions.is_empty() && !is_copy {
         bail!("no core will serve these data: {NOT_FOR_REGIONS}");
     }
-    let revoked = repeat_in_database(&config, &storage)?;
-    print_line!(
-        "Start the server. Clients notice by themselves that messages since the {source} are gone.\n{revoked}"
-    );
-    Ok(())
+    Ok(RestoredDatabase { copy_ended_at, revocations: repeat_in_database(&config, &storage)? })
 }
 
 /// Does the same as `iris restore --recovery-copy` for a standby core whose copy is promoted, unless that was done and the
@@ -83,7 +99,7 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
     missing_data::check_before_opening(config)?;
     // Other cores may have joined it meanwhile.
     let storage = Storage::open(&config.storage)?;
-    let is_finished = recovery::is_taken_over(&storage.engine(), storage.timeline())?;
+    let is_finished = region_recovery::is_taken_over(&storage.engine(), storage.timeline())?;
     storage.close();
     drop(storage);
     if is_finished {
@@ -93,7 +109,7 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
     config.storage.postgres.iter_mut().for_each(|postgres| postgres.lease = Lease::Exclusive);
     let storage = Storage::open(&config.storage)?;
     let (generation, end) =
-        recovery::continue_with_copy(&storage.engine(), Generation(0), storage.timeline())?;
+        region_recovery::continue_with_copy(&storage.engine(), Generation(0), storage.timeline())?;
     let revoked = repeat_in_database(&config, &storage)?;
     storage.close();
     tracing::warn!(
@@ -116,7 +132,7 @@ fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<Stri
         revocations::store(&storage.engine(), &found.revocations)?;
     }
     if revocations::has_revocations_to_repeat(&storage.engine())? {
-        crate::server::flush(config, storage)
+        crate::node::offline_core::flush(config, storage)
             .context("cannot repeat the revocations: run this command again")?;
     }
     if revocations::has_revocations_to_repeat(&storage.engine())? {
@@ -137,15 +153,24 @@ fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<Stri
     ))
 }
 
-fn restore_files(path: &Path, arguments: &Restore, config: &config::Config) -> Result<()> {
+/// Restores a backup into the empty data directory. `path` is its folder, or the directory of all backups, of which the one
+/// named `at` or else the newest is taken. The new generation is greater than `used`. `on_unreserved` gets the reason if that
+/// generation cannot be recorded beside the backups.
+pub fn restore_files(
+    config: &config::Config,
+    path: &Path,
+    at: Option<&str>,
+    used: Generation,
+    on_unreserved: impl FnOnce(&anyhow::Error),
+) -> Result<RestoredFiles> {
     let directory = config.storage.directory()?;
     if !config.regions.is_empty() {
         bail!("nothing was restored: {NOT_FOR_REGIONS}");
     }
-    let location = Location::of(path)?.at(arguments.at.as_deref())?;
+    let location = Location::of(path)?.at(at)?;
     let from = &location.directory;
     let backups = BackupDirectory::open(from)?;
-    owner::check_new(directory)?;
+    directory_owner::check_new(directory)?;
     let name = backups.choose(location.name.as_deref())?;
     let master =
         master_key(&config.storage).context("a backup needs the master key of the server that made it")?;
@@ -159,32 +184,17 @@ fn restore_files(path: &Path, arguments: &Restore, config: &config::Config) -> R
     let backup = Backup { shared: &backups.disk, own: &own, files: &files };
     let lost = write(&backup, &wrapped, directory, &others)?;
     let since = Since::of(from).after(time_of(&name).unwrap_or_default(), &key);
-    let used = Generation(arguments.after_generation);
-    let generation = finish(config, from, used, &since.revocations).with_context(others)?;
-    print_line!(
-        "restored the backup {name} to {}: {} files, generation {generation}\n\
-         Start the server. Clients notice by themselves that messages since then are gone.\n\
-         Revocations that are recorded beside the backups stay in force: {}.\n\
-         They are known only as far as they were recorded in {}: repeat `iris admin revoke` for any other.",
-        directory.display(),
-        files.len(),
-        since.revocations.len(),
-        from.display()
-    );
-    if !since.unreadable.is_empty() {
-        print_error!(
-            "iris: others may be lost, so repeat `iris admin revoke` for what was revoked after the backup:{}",
-            listed(&since.unreadable)
-        );
-    }
-    if !lost.is_empty() {
-        bail!(
-            "a part of these files is lost in the backup, and the server will refuse requests that need it:{}\n  other \
-             backups may have it: {REPAIR}",
-            listed(&lost)
-        );
-    }
-    Ok(())
+
+    let generation = finish(config, from, used, &since.revocations, on_unreserved).with_context(others)?;
+    Ok(RestoredFiles {
+        name,
+        backups: from.clone(),
+        files: files.len(),
+        generation,
+        revocations: since.revocations.len(),
+        unreadable: since.unreadable,
+        lost,
+    })
 }
 
 /// Writes the files of a backup and the encrypted data key `wrapped` to the data directory. Returns the names of the
@@ -225,6 +235,7 @@ fn finish(
     backups: &Path,
     used: Generation,
     revocations: &[Revocation],
+    on_unreserved: impl FnOnce(&anyhow::Error),
 ) -> Result<Generation> {
     let storage = Storage::open_restored(&config.storage)?;
     let (engine, since) = (storage.engine(), Since::of(backups));
@@ -233,7 +244,7 @@ fn finish(
     let used = used.max(since.last_generation()).max(witness::last_generation(config, &cell));
     // Backups on a disk that can only be read are restored, too.
     let used = since.reserve_generation(&cell, used).unwrap_or_else(|error| {
-        print_error!("iris: {error:#}\n  give another restore of these backups --after-generation");
+        on_unreserved(&error);
         used
     });
     let generation = Cell::take_next_generation(&engine, used)?;

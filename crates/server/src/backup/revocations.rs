@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt as _;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
+use iris_admin::management::finish_erasure;
 use iris_core_runtime::{Core, REVOCATIONS_TO_REPEAT};
 use iris_store::keys::DataKey;
 use iris_store::{Change, Compared, Engine};
@@ -23,8 +23,9 @@ use iris_worker::{AdminAnswer, Revocation, Revoked};
 use tokio::sync::oneshot;
 
 use super::since::Since;
+use super::source::Source;
 use super::upgrade::is_beside_data;
-use crate::management::finish_erasure;
+use crate::core_operator::CoreOperator;
 use crate::storage::Storage;
 
 /// Key of the register that lists the backup directories in which revocations are recorded. The most recently used path
@@ -48,7 +49,7 @@ struct Destination {
 
 impl Destination {
     fn of(storage: &Storage) -> Option<Self> {
-        if let Some(source) = storage.backup_source(true) {
+        if let Some(source) = Source::of(storage, true) {
             let engine = source.encrypted;
             let data = source.directory;
             return Some(Self {
@@ -78,18 +79,16 @@ enum Order {
 
 impl Recorder {
     /// Starts a thread that writes each new revocation of the core to the backup directories. The returned recorder
-    /// does nothing if `data` is `None`, as in an edge, or on a database without a directory for revocations.
-    pub(crate) fn start(data: Option<(&Arc<Core>, &Storage)>) -> Result<Self> {
-        let Some((core, destination)) =
-            data.and_then(|(core, storage)| Some((core, Destination::of(storage)?)))
-        else {
+    /// does nothing on a database without a directory for revocations.
+    pub(crate) fn start(core: &Core, storage: &Storage) -> Result<Self> {
+        let Some(destination) = Destination::of(storage) else {
             return Ok(Self { orders: None });
         };
         let (orders, received) = mpsc::sync_channel(REVOCATIONS_WAITING_MAX);
         // Nobody waits for the end of this thread, because the disk of the backups may hang.
         #[allow(
             clippy::disallowed_methods,
-            reason = "the binary starts its threads; this one ends by itself"
+            reason = "the server starts its threads; this one ends by itself"
         )]
         std::thread::Builder::new()
             .name("revocations".to_owned())
@@ -229,6 +228,7 @@ pub(crate) fn has_revocations_to_repeat(engine: &Engine) -> Result<bool> {
 /// and before it serves clients. Revocations refused with `data_corrupt` stay stored for the next call, which follows a
 /// repair, the lifting of an isolation, or a restart. Until then the core refuses their users.
 pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<()> {
+    let operator = CoreOperator(core);
     for (key, value) in engine.registers.scan(REVOCATIONS_TO_REPEAT)? {
         let all =
             Revocation::decode_all(value.bytes).with_context(|| format!("cannot read the register {key}"))?;
@@ -266,7 +266,7 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
             // The user is locked out already, so a damaged group must not prevent the start.
             let finished = tokio::time::timeout(
                 Duration::from_millis(REVOCATIONS_REPEAT_MS_MAX),
-                finish_erasure(core, user),
+                finish_erasure(&operator, user),
             );
             if !matches!(finished.await, Ok(Ok(()))) {
                 tracing::warn!(%user, "an erased user may be in the directory or in groups: repeat `iris admin erase`");

@@ -8,26 +8,27 @@ use std::time::Duration;
 
 use anyhow::{Result, bail};
 use iris_edge::{Clock, SystemClock};
+use iris_server_files::wall;
 use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS};
 use iris_types::{Monotonic, Timestamp};
 
+use super::check;
 use super::directory::BackupDirectory;
-use super::state::Check;
-use super::{BackupState, Source, check, yield_to_clients};
-use crate::clock::wall;
+use super::source::{Source, yield_to_clients};
+use super::state::{BackupState, Check};
 use crate::config::{self, Config};
-use crate::status::{Phase, Status};
+use crate::monitoring::status::{Phase, Status};
 use crate::storage::Storage;
 
 /// Starts the thread if the configuration has a schedule. It ends when the server drains. Nothing waits for it, because the
 /// next backup continues an interrupted one.
-pub(crate) fn start_schedule(config: &Config, storage: Option<&Storage>, status: &Arc<Status>) -> Result<()> {
-    let source = storage.and_then(|storage| storage.backup_source(true));
+pub(crate) fn start_schedule(config: &Config, storage: &Storage, status: &Arc<Status>) -> Result<()> {
+    let source = Source::of(storage, true);
     let Some((backup, source)) = config.backup.clone().zip(source) else { return Ok(()) }; // There is no schedule.
     status.set_backups(BackupState::new(&backup));
     let schedule =
         Schedule { backup, config: config.clone(), source, status: Arc::clone(status), failure: None };
-    #[allow(clippy::disallowed_methods, reason = "the binary starts its threads")]
+    #[allow(clippy::disallowed_methods, reason = "the server starts its threads")]
     std::thread::Builder::new().name("backups".to_owned()).spawn(move || schedule.run())?;
     Ok(())
 }

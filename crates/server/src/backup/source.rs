@@ -1,16 +1,4 @@
-//! `iris backup`, `iris restore` and `iris repair`. If a server is running, it does the work itself. Otherwise the
-//! command opens the data directory.
-
-mod check;
-mod directory;
-mod location;
-mod requests;
-mod restore;
-mod revocations;
-mod schedule;
-mod since;
-mod state;
-mod upgrade;
+//! The store of a server on files, as the source of backups and the object of repairs.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -19,38 +7,23 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_edge::{Clock, SystemClock};
-use iris_stdio::{print_error, print_line};
+use iris_server_files::wall;
 use iris_store::Engine;
 use iris_store::keys::DataKey;
 use iris_store_local::{BackupFile, BackupTarget, LocalEngine, RealDisk};
 use iris_types::limits::BACKUP_MS_MAX;
 use iris_worker::named_runs;
 
-use crate::admin::{Job, give_job};
-use crate::cli::{Backup, Repair, ServerSelection};
-use crate::clock::wall;
-use crate::data_key;
-use crate::data_turn::DataTurn;
-use crate::owner;
-use crate::storage::{REPAIR, Storage};
-use directory::BackupDirectory;
-use location::Location;
-use since::Since;
+use super::directory::{self, BackupDirectory};
+use super::revocations;
+use super::since::Since;
+use crate::storage::{REPAIR, Storage, data_key};
 
-pub(crate) use directory::has_backup_for;
-pub(crate) use requests::BackupRequests;
-pub(crate) use restore::{check_restored, finish_takeover, restore};
-pub(crate) use revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};
-pub(crate) use schedule::start_schedule;
-pub(crate) use state::BackupState;
-
-/// Interval at which `iris backup --every` tries again to reach the server, while it is not running.
-const LOOK_FOR_SERVER: Duration = Duration::from_secs(5);
 /// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
 const LINES_MAX: usize = 20; // layout
 
 /// The limit of a region's backups, which every command names that could be taken to promise a restore.
-const NOT_FOR_REGIONS: &str = "a region cannot be restored from a backup, because the other regions have seen newer data. \
+pub const NOT_FOR_REGIONS: &str = "a region cannot be restored from a backup, because the other regions have seen newer data. \
                                Its backups serve `iris repair`; only a recovery copy outlasts its loss: see docs/regions.md";
 
 /// Niceness of a thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
@@ -60,6 +33,7 @@ const NICENESS: i32 = 10; // layout
 /// Length of the pause after each piece of a backup while clients write, as a multiple of the time that the piece took.
 /// Niceness does not keep the backup's syncs from delaying those of the log.
 const PAUSE_FACTOR: u64 = 3; // layout
+
 /// Longest such pause.
 const PAUSE_MAX: Duration = Duration::from_millis(30); // layout
 
@@ -84,6 +58,22 @@ pub(crate) struct Source {
 }
 
 impl Source {
+    /// Returns the parts of a store that a backup needs. `serves` is `true` in a running server. `None` if a database has the
+    /// data, because its own tools back it up.
+    pub(crate) fn of(storage: &Storage, serves: bool) -> Option<Self> {
+        match storage {
+            Storage::Files(files) => Some(Self {
+                engine: files.local.clone(),
+                encrypted: files.encrypted.clone(),
+                directory: files.directory.clone(),
+                key: files.key.clone(),
+                wrapped: files.wrapped_key.clone(),
+                serves,
+            }),
+            Storage::Database(_) => None,
+        }
+    }
+
     /// Makes a backup in the directory `to`. If `keep` is given, removes the oldest backups so that this number
     /// remains. Returns a summary for the operator.
     ///
@@ -109,7 +99,7 @@ impl Source {
     }
 
     /// Adds a backup to the directory `to`, even if the store has lost data. Returns the directory, still locked.
-    fn write_next(&self, to: &Path) -> Result<(BackupDirectory, Written)> {
+    pub(super) fn write_next(&self, to: &Path) -> Result<(BackupDirectory, Written)> {
         if to.canonicalize().is_ok_and(|to| self.directory.canonicalize().is_ok_and(|data| data == to)) {
             bail!("{} is the data directory: give another one, best on another disk", to.display());
         }
@@ -200,103 +190,19 @@ impl Source {
 }
 
 /// Description of a backup that was written.
-struct Written {
-    name: String,
+pub(super) struct Written {
+    pub(super) name: String,
     /// Number and size of the files in the backup, as text.
-    copied: String,
+    pub(super) copied: String,
     /// Descriptions of the data that is missing in the backup, because the server has lost it.
-    lost: Vec<String>,
+    pub(super) lost: Vec<String>,
 }
 
 /// Formats `lines` as an indented list for an error message. After `LINES_MAX` lines it ends with "and N more".
-fn listed(lines: &[String]) -> String {
+pub fn listed(lines: &[String]) -> String {
     let mut text: String = lines.iter().take(LINES_MAX).map(|line| format!("\n  {line}")).collect();
     if let Some(more @ 1..) = lines.len().checked_sub(LINES_MAX) {
         text.push_str(&format!("\n  and {more} more"));
     }
-    text
-}
-
-/// Runs `iris backup`.
-pub(crate) fn run(arguments: &Backup) -> Result<()> {
-    let config = arguments.server.configuration()?;
-    if let Some(path) = &arguments.check {
-        config.storage.directory()?;
-        let Location { directory, name } = Location::of(path)?;
-        owner::check_new(&directory)?;
-        print_line!("{}", check::check(&directory, name.as_deref(), &config)?);
-        return Ok(());
-    }
-    let to = location::target(arguments.to.as_deref().context("give --to DIRECTORY")?)?;
-    if !config.regions.is_empty() {
-        print_error!("iris: warning: {NOT_FOR_REGIONS}");
-    }
-    let job = Job::BackUp { to: to.clone(), keep: arguments.keep };
-    match arguments.every {
-        None => act(&arguments.server, &job, |source| source.back_up(&to, arguments.keep)),
-        Some(every) => repeat(&arguments.server, &job, every),
-    }
-}
-
-/// Asks the server for a backup at the interval `every`, for ever. If no server is running, waits for one instead of
-/// opening the data directory, which would delay the server's start.
-fn repeat(server: &ServerSelection, job: &Job, every: Duration) -> ! {
-    // This clock is monotonic. If the wall clock were used and set back, the next backup would be late by as much.
-    let clock = SystemClock::new();
-    let mut is_waiting = false;
-    loop {
-        let began = clock.now().monotonic;
-        let done = give_job(server, job);
-        let was_waiting = std::mem::replace(&mut is_waiting, matches!(done, Ok(None)));
-        let pause = if is_waiting { every.min(LOOK_FOR_SERVER) } else { every };
-        match done {
-            Ok(Some(text)) => print_line!("{text}"),
-            Ok(None) if was_waiting => {}
-            Ok(None) => print_error!("iris: no server runs; the next backup is made when one does"),
-            Err(error) => print_error!("iris: {error:#}"),
-        }
-        let next = began.plus_millis(pause.as_millis() as u64);
-        while let left @ 1.. = next.millis_since(clock.now().monotonic) {
-            std::thread::park_timeout(Duration::from_millis(left));
-        }
-    }
-}
-
-/// Runs `iris repair`.
-pub(crate) fn repair(arguments: &Repair) -> Result<()> {
-    let from = Location::of(arguments.from.as_deref().context("give --from DIRECTORY")?)?.directory;
-    act(&arguments.server, &Job::Repair { from: from.clone() }, |source| source.repair(&from))
-}
-
-/// Sends a backup or repair job to the running server, and prints the result. If no server is running, opens the data
-/// directory and calls `here` to do the job in this process.
-fn act(server: &ServerSelection, job: &Job, here: impl FnOnce(&Source) -> Result<String>) -> Result<()> {
-    let text = match give_job(server, job)? {
-        Some(text) => text,
-        None => act_without_server(server, job, here)?,
-    };
-    print_line!("{text}");
-    Ok(())
-}
-
-fn act_without_server(
-    server: &ServerSelection,
-    job: &Job,
-    here: impl FnOnce(&Source) -> Result<String>,
-) -> Result<String> {
-    let config = server.configuration()?.storage;
-    let directory = config.directory()?;
-    owner::check(directory)?;
-    if !data_key::exists(directory) {
-        bail!("no server runs, and {} has no data key: is this its directory?", directory.display());
-    }
-    let _turn = DataTurn::wait(Some(directory));
-    // A server may have started during the wait.
-    if let Some(text) = give_job(server, job)? {
-        return Ok(text);
-    }
-    let storage = Storage::open(&config)?;
-    let text = storage.backup_source(false).context("no files").and_then(|source| here(&source));
-    storage.close();
     text
 }

@@ -4,12 +4,11 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Result;
-use iris_server_files::write_new;
+use iris_server_files::{date, write_new};
 use iris_types::Timestamp;
 use iris_types::limits::BACKUP_MS_MAX;
 
 use super::directory::BackupDirectory;
-use crate::clock::date;
 use crate::config;
 
 /// Name of the file in the backup directory with the last [`Check`]: `good` or `failed`, and its time in milliseconds.

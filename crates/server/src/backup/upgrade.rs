@@ -10,7 +10,7 @@ use iris_types::Format;
 use iris_types::limits::UPGRADE_BACKUPS_MAX;
 
 use super::directory::BackupDirectory;
-use super::{Source, Written, listed};
+use super::source::{Source, Written, listed};
 use crate::version::THIS_BUILD;
 
 /// Name of the file in the data directory that names the build of Iris that has served the data last.

@@ -11,14 +11,14 @@ use super::Storage;
 /// The section `[backup]`.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Backup {
+pub struct Backup {
     /// Directory of all backups. The server does not create it, because its disk may not be mounted.
-    pub(crate) directory: PathBuf,
+    pub directory: PathBuf,
     #[serde(default = "hour", deserialize_with = "duration")]
-    pub(crate) every: Duration,
+    pub every: Duration,
     /// Number of backups to keep.
     #[serde(default = "hours_of_a_week")]
-    pub(crate) keep: u32,
+    pub keep: u32,
     /// Interval at which the newest backup is checked, as `iris backup --check` does.
     #[serde(default = "day", deserialize_with = "duration")]
     pub(crate) check_every: Duration,
@@ -55,7 +55,7 @@ fn duration<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Duration, D::E
 }
 
 /// Parses a duration such as `15m`.
-pub(crate) fn interval(text: &str) -> Result<Duration, String> {
+pub fn interval(text: &str) -> Result<Duration, String> {
     let (number, unit) = text.split_at(text.len() - text.chars().next_back().map_or(0, char::len_utf8));
     let seconds = match unit {
         "s" => 1,

@@ -19,37 +19,37 @@ pub(crate) const NODE_NAME_RULE: &str = "up to 63 small letters, digits and hyph
 const CONNECTIONS_PER_WORKER: usize = 8; // layout
 
 /// The parts of a server that one process runs.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
-pub(crate) enum Role {
-    /// Serves clients, and has no data
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Role {
+    /// Serves clients, and has no data.
     Edge,
-    /// Has the data, and serves edges
+    /// Has the data, and serves edges.
     Core,
-    /// Both
+    /// Does both.
     #[default]
     All,
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Cluster {
+pub struct Cluster {
     /// Name of this node, as in its certificate.
-    pub(crate) node: String,
+    pub node: String,
     /// Name of the region to which this node belongs. `None` if the deployment has no regions.
-    pub(crate) region: Option<String>,
+    pub region: Option<String>,
     /// Address at which a core listens for edges and other cores.
-    pub(crate) listen: Option<SocketAddr>,
+    pub listen: Option<SocketAddr>,
     /// Address (`HOST:PORT`) at which other nodes reach this core. `None` if they can use `listen` itself.
-    pub(crate) advertise: Option<String>,
+    pub advertise: Option<String>,
     /// Addresses (`HOST:PORT`) of the cores that an edge contacts first. It learns the other cores from them.
     #[serde(default)]
-    pub(crate) cores: Vec<String>,
+    pub cores: Vec<String>,
     /// Share of the vnodes that this core gets, in relation to the weights of the other cores.
     #[serde(default = "default_weight")]
-    pub(crate) weight: u8,
-    pub(crate) ca_file: PathBuf,
-    pub(crate) certificate_file: PathBuf,
-    pub(crate) key_file: PathBuf,
+    pub weight: u8,
+    pub ca_file: PathBuf,
+    pub certificate_file: PathBuf,
+    pub key_file: PathBuf,
 }
 
 const fn default_weight() -> u8 {
@@ -57,7 +57,7 @@ const fn default_weight() -> u8 {
 }
 
 impl Role {
-    pub(crate) const fn has_edge(self) -> bool {
+    pub const fn has_edge(self) -> bool {
         matches!(self, Self::Edge | Self::All)
     }
 
@@ -114,7 +114,7 @@ impl Config {
     ///
     /// # Errors
     /// A section or key is missing that the role needs.
-    pub(crate) fn with_role(mut self, role: Role) -> Result<Self> {
+    pub fn with_role(mut self, role: Role) -> Result<Self> {
         let workers_max = DATABASE_COPY_WATCHERS_MAX.min(DATABASE_WRITERS_MAX / CONNECTIONS_PER_WORKER);
         match &self.cluster {
             None if role == Role::All => {}

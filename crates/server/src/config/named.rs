@@ -13,14 +13,14 @@ use super::{Config, Tls, release_0_1};
 /// Directory of everything that a named server writes, unless `state_directory` is given.
 const STATE_DIRECTORY: &str = "/var/lib/iris";
 /// Rule for the name of a server, for error messages.
-pub(crate) const NAME_RULE: &str = "a name in the DNS with small letters, like chat.example.org";
+pub const NAME_RULE: &str = "a name in the DNS with small letters, like chat.example.org";
 
 /// The section `[acme]`: the authority from which the server orders its certificates.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct Acme {
+pub struct Acme {
     /// URL of the authority's directory.
-    pub(crate) directory: String,
+    pub directory: String,
     /// PEM file with the certificates that verify that URL. `None` selects those of the system.
     pub(crate) ca_file: Option<PathBuf>,
 }
@@ -28,8 +28,8 @@ pub(crate) struct Acme {
 /// The section `[own_authority]`: the authority with which the server signs its certificates itself.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct OwnAuthority {
-    pub(crate) certificate_file: PathBuf,
+pub struct OwnAuthority {
+    pub certificate_file: PathBuf,
     pub(crate) key_file: PathBuf,
 }
 
@@ -62,7 +62,7 @@ pub(super) fn deserialize(text: &str) -> Result<Config, Error> {
     let mut config = Config::deserialize(Deserializer::from(table))?;
     config.has_only_keys_of_0_1 = release_0_1::has_only_its_keys(&given);
     if release_0_1::limits_logins_as_it_did(&given) {
-        config.limits = config.limits.with_default_logins(&given);
+        config.limits = release_0_1::with_default_logins(config.limits, &given);
     }
     Ok(config)
 }
@@ -96,14 +96,14 @@ fn defaults(given: &toml::Table) -> String {
 }
 
 /// Returns `true` if a certificate can be made for this name. It is also safe as a part of a file's name.
-pub(crate) fn is_server_name(name: &str) -> bool {
+pub fn is_server_name(name: &str) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b".-".contains(&byte);
     name.bytes().all(is_allowed) && !name.ends_with('.') && rustls_pki_types::DnsName::try_from(name).is_ok()
 }
 
 impl Config {
     /// Returns `true` if the server gets and renews its certificate by itself.
-    pub(crate) const fn renews_certificate(&self) -> bool {
+    pub const fn renews_certificate(&self) -> bool {
         self.acme.is_some() || self.own_authority.is_some()
     }
 

@@ -9,7 +9,7 @@ use serde::Deserialize;
 /// Settings for notifications by Web Push.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
-pub(crate) struct Notifications {
+pub struct Notifications {
     /// `false` if the server accepts no subscriptions and contacts no push service.
     pub(crate) enabled: bool,
     /// Push services that may have a private address or another port than 443, each as `HOST` or `HOST:PORT`.

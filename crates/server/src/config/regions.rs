@@ -13,13 +13,13 @@ use super::cluster::is_address;
 /// One region, which is one cell.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Region {
-    pub(crate) name: String,
+pub struct Region {
+    pub name: String,
     /// Addresses (`HOST:PORT`) at which the other regions reach its cores.
-    pub(crate) cores: Vec<String>,
+    pub cores: Vec<String>,
     /// `true` for a region that was added later. It has only users who were moved there.
     #[serde(default)]
-    pub(crate) added: bool,
+    pub added: bool,
 }
 
 impl Config {

@@ -1,6 +1,6 @@
 //! Defaults that keep a configuration of 0.1 working, although later releases have added keys.
 
-use super::Limits;
+use iris_admin::limits::Limits;
 
 /// All sections of 0.1, each with its keys.
 const KEYS: [(&str, &str); 8] = [
@@ -41,13 +41,11 @@ pub(super) fn limits_logins_as_it_did(given: &toml::Table) -> bool {
     has_only_its_keys(&given)
 }
 
-impl Limits {
-    /// Lets a device log in as often as its address may connect, unless the file `given` has `logins_per_minute`. In 0.1
-    /// only `connections_per_minute` limited logins, and a script may connect for each message.
-    pub(crate) fn with_default_logins(mut self, given: &toml::Table) -> Self {
-        if given.get("limits").is_none_or(|limits| limits.get("logins_per_minute").is_none()) {
-            self.logins_per_minute = self.logins_per_minute.max(self.connections_per_minute);
-        }
-        self
+/// Lets a device log in as often as its address may connect, unless the file `given` has `logins_per_minute`. In 0.1
+/// only `connections_per_minute` limited logins, and a script may connect for each message.
+pub fn with_default_logins(mut limits: Limits, given: &toml::Table) -> Limits {
+    if given.get("limits").is_none_or(|limits| limits.get("logins_per_minute").is_none()) {
+        limits.logins_per_minute = limits.logins_per_minute.max(limits.connections_per_minute);
     }
+    limits
 }

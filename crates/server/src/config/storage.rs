@@ -13,36 +13,36 @@ pub(crate) const IN_A_DATABASE: &str = "this server has its data in PostgreSQL, 
                              of the database: pg_basebackup or pgBackRest copy it, pg_amcheck checks it";
 
 /// Error message for commands that need the data, if the configuration has no section `[storage]`.
-pub(crate) const OF_AN_EDGE: &str =
+pub const OF_AN_EDGE: &str =
     "this configuration has no [storage], as that of an edge\n  run the command at a core";
 
 /// The section `[storage]`: the location of the data, and the source of the master key. The `Default` value stands for
 /// a configuration without this section.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Storage {
+pub struct Storage {
     /// Directory in which the server stores its data. `None` if the data are in PostgreSQL.
-    pub(crate) directory: Option<PathBuf>,
-    pub(crate) master_key_file: Option<PathBuf>,
-    pub(crate) master_key_environment: Option<String>,
+    pub directory: Option<PathBuf>,
+    pub master_key_file: Option<PathBuf>,
+    pub master_key_environment: Option<String>,
     /// Free disk space in bytes below which the server refuses new messages. `None` selects the default: 1 GiB or 5 %
     /// of the disk, whichever is less.
-    pub(crate) reserve_bytes: Option<u64>,
+    pub reserve_bytes: Option<u64>,
     #[serde(default = "segment_bytes")]
-    pub(crate) segment_bytes: u64,
+    pub segment_bytes: u64,
     /// PostgreSQL database in which the server stores its data. `None` if the data are in `directory`.
-    pub(crate) postgres: Option<Postgres>,
+    pub postgres: Option<Postgres>,
 }
 
 /// A PostgreSQL database, and how to log in.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Postgres {
+pub struct Postgres {
     /// Addresses of the primary PostgreSQL server and its standbys, in any order.
     #[serde(deserialize_with = "addresses")]
     pub(crate) servers: Vec<ServerAddress>,
     pub(crate) database: String,
-    pub(crate) user: String,
+    pub user: String,
     pub(crate) password_file: Option<PathBuf>,
     /// PEM file with the CA certificates that verify the database servers in TLS. Required if one of them is on another
     /// machine.
@@ -84,12 +84,12 @@ impl Storage {
     /// # Errors
     /// The data are in PostgreSQL, or the section is missing. The message tells the operator what to do
     /// instead.
-    pub(crate) fn directory(&self) -> Result<&Path> {
+    pub fn directory(&self) -> Result<&Path> {
         self.directory.as_deref().context(if self.is_absent() { OF_AN_EDGE } else { IN_A_DATABASE })
     }
 
     /// Returns `true` if the configuration has no section `[storage]`, which an edge does not need.
-    pub(crate) fn is_absent(&self) -> bool {
+    pub fn is_absent(&self) -> bool {
         *self == Self::default()
     }
 

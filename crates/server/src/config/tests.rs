@@ -1,5 +1,6 @@
 //! Tests of whole configuration files.
 #![allow(clippy::unwrap_used)]
+
 use super::*;
 
 fn error(text: &str) -> String {

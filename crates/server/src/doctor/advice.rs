@@ -4,7 +4,7 @@
 use std::fmt;
 use std::path::PathBuf;
 
-use crate::certificate::RENEW;
+use crate::tls::certificate::RENEW;
 
 const SEE_SCHEDULE: &str =
     "a running server does this by itself; if it fails, its log says why and what helps";

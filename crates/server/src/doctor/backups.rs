@@ -1,8 +1,10 @@
 //! Checks the age of the newest scheduled backup, and the result of the last check.
 
-use super::{Advice, Finding};
-use crate::backup::BackupState;
-use crate::clock::{date, wall};
+use iris_server_files::{date, wall};
+
+use super::advice::Advice;
+use super::finding::Finding;
+use crate::backup::state::BackupState;
 use crate::config;
 
 pub(super) fn check(config: &config::Backup) -> Vec<Finding> {

@@ -6,12 +6,15 @@ use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 use std::time::{Duration, Instant, SystemTime};
 
+use iris_server_files::{date, wall};
 use iris_store_postgres::{OpenError, PostgresEngine};
 use iris_types::limits::{DESCRIPTORS_RESERVED, DISK_RESERVE_BYTES};
 use rustix::process::{Resource, getrlimit};
 
-use super::{Advice, Finding, Places, credentials, existing};
-use crate::clock::{date, wall};
+use super::advice::Advice;
+use super::credentials;
+use super::finding::Finding;
+use super::places::{Places, existing};
 use crate::config::Postgres;
 use crate::storage::check_database;
 

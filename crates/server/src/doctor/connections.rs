@@ -3,7 +3,9 @@
 use iris_store_postgres::{OpenError, PostgresEngine};
 use iris_types::limits::{DATABASE_CONNECTIONS_AHEAD, DATABASE_CONNECTIONS_MAX};
 
-use super::{Advice, Finding, Places, Verdict};
+use super::advice::Advice;
+use super::finding::{Finding, Verdict};
+use super::places::Places;
 
 /// Returns `None` for a running server, which has its connections, and if the database does not tell.
 pub(super) fn check(places: &Places, engine: &PostgresEngine) -> Option<Finding> {

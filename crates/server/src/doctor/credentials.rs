@@ -2,16 +2,18 @@
 
 use std::net::SocketAddr;
 
-use iris_server_files::{read_pem, read_token_secret};
+use iris_admin::problem::{Problem, Severity};
+use iris_server_files::{date, read_pem, read_token_secret, wall};
 use iris_store::Engine;
 
-use super::{Advice, Finding, Places, served};
-use crate::certificate::{Chain, GivenCertificate, Validity};
-use crate::clock::{date, wall};
+use super::advice::Advice;
+use super::finding::Finding;
+use super::places::Places;
+use super::served;
 use crate::config::{Cluster, Tls};
-use crate::credentials::{read_chain, read_identity};
-use crate::problem::{Problem, Severity};
 use crate::storage::check_master_key;
+use crate::tls::certificate::{Chain, GivenCertificate, Validity};
+use crate::tls::credentials::{read_chain, read_identity};
 
 /// `database` is the engine of a server on PostgreSQL, if the database is usable.
 pub(super) fn check(places: &Places, database: Option<&Engine>) -> Vec<Finding> {

@@ -1,6 +1,7 @@
 //! Checks that the data with which the server has run are there, and that their absence would be noticed.
 
-use super::{Advice, Finding};
+use super::advice::Advice;
+use super::finding::Finding;
 use crate::config::Config;
 use crate::storage::{missing_data, witness};
 

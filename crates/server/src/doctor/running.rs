@@ -1,12 +1,13 @@
 //! Adds the list of problems that the running server has.
 
 use anyhow::{Context, Result};
+use iris_admin::client;
+use iris_admin::problem::{Problem, Severity, Subject};
 
-use super::{Advice, Finding, Verdict};
-use crate::admin::cluster::Report;
+use super::advice::Advice;
+use super::finding::{Finding, Verdict};
 use crate::config::Config;
-use crate::health::{of_configuration, read_page};
-use crate::problem::{Problem, Severity, Subject};
+use crate::monitoring::health::{of_configuration, read_page};
 
 /// Adds a finding for each problem that the doctor's own checks have not found. Without a server, these are only the risks
 /// of the configuration.
@@ -26,7 +27,7 @@ pub(super) fn add_problems(findings: &mut Vec<Finding>, config: &Config, is_runn
 fn ask(config: &Config, is_running: bool) -> Result<Option<Vec<Problem>>> {
     const SILENT: &str = "it runs, but does not answer";
     if is_running && !config.storage.is_absent() {
-        return match Report::ask(&config.admin.socket) {
+        return match client::status(&config.admin.socket) {
             Ok(report) => Ok(Some(report.problems)),
             Err(error) if error.is::<std::io::Error>() => Err(error.context(SILENT)),
             Err(_) => Ok(None),

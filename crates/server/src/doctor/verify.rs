@@ -1,26 +1,26 @@
-//! Verifies all data of a stopped server, and moves damaged files to the quarantine.
+//! Verifies all data of a stopped server.
 
 use std::fmt::Display;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
-use iris_stdio::print_line;
-use iris_store_local::{Config, OpenError, RealDisk, Reason, Report};
+use anyhow::Result;
+use iris_store_local::{OpenError, RealDisk, Reason, Report};
 
-use super::{Advice, Finding, Server};
-use crate::data_turn::DataTurn;
-use crate::owner;
+use super::advice::{Advice, Server};
+use super::finding::Finding;
+use crate::storage::directory_lock::DirectoryLock;
+use crate::storage::directory_owner;
 
 const WHAT: &str = "data";
 
 /// Reads all files of the data directory and verifies their checksums, which needs no key. Damaged files that need
 /// different advice are in different findings.
-pub(super) fn data(server: &Server) -> Vec<Finding> {
+pub(super) fn data(server: &Server, on_wait: impl FnOnce(&Path)) -> Vec<Finding> {
     let (directory, folder) = (&server.data, server.data.display());
     if !directory.exists() {
         return vec![Finding::good(WHAT, format!("{folder} has not been made yet"))];
     }
-    let report = match read(directory) {
+    let report = match read(directory, on_wait) {
         Ok(report) => report,
         Err(finding) => return vec![*finding],
     };
@@ -53,12 +53,13 @@ pub(super) fn data(server: &Server) -> Vec<Finding> {
 }
 
 /// Reads all files of the data directory. The error is the finding that says why that is not possible.
-fn read(directory: &Path) -> Result<Report, Box<Finding>> {
+fn read(directory: &Path, on_wait: impl FnOnce(&Path)) -> Result<Report, Box<Finding>> {
     let folder = directory.display();
     let unusable =
         |error: &dyn Display| Finding::bad(WHAT, format!("{folder}: {error}"), Advice::MakeWritable);
-    owner::check(directory).map_err(|error| Finding::of_error(WHAT, &error, Advice::MakeWritable))?;
-    let _turn = DataTurn::wait(Some(directory));
+    directory_owner::check(directory)
+        .map_err(|error| Finding::of_error(WHAT, &error, Advice::MakeWritable))?;
+    let _lock = DirectoryLock::wait(Some(directory), on_wait);
     let disk = RealDisk::open(directory).map_err(|error| unusable(&error))?;
     Ok(iris_store_local::verify(&disk).map_err(|error| match error {
         OpenError::Locked => Finding::warning(WHAT, format!("{folder} is in use"), Advice::StopServer),
@@ -73,27 +74,4 @@ fn advice(file: &str, server: Server) -> Advice {
         Some("logs" | "mark") => Advice::StartOrRestore { server, file: file.to_owned() },
         _ => Advice::Restore { server, file: file.to_owned() },
     }
-}
-
-/// Runs `iris admin quarantine`: moves the damaged data of `file` to the quarantine, so that the server can start, and
-/// prints what is lost. Fails without changes unless `accept_loss` is set.
-pub(crate) fn quarantine(directory: &Path, file: &str, accept_loss: bool) -> Result<()> {
-    owner::check(directory)?;
-    let disk = RealDisk::open(directory).with_context(|| format!("cannot use {}", directory.display()))?;
-    if !accept_loss {
-        bail!(
-            "what is in {file} will be missing afterwards: back up {} first, then add --accept-loss",
-            directory.display()
-        );
-    }
-    // The engine uses this id only when it creates a store, which does not happen here.
-    let report = iris_store_local::quarantine(&disk, &Config::new([0; 16]), file)?;
-    for kept in &report.kept {
-        print_line!("kept: {}", directory.join(kept).display());
-    }
-    for lost in &report.lost {
-        print_line!("lost: {lost}");
-    }
-    print_line!("A start can go on without it.");
-    Ok(())
 }

@@ -16,20 +16,20 @@ use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use axum::routing::get;
+use iris_admin::problem::{Problem, Severity};
 use iris_core_runtime::Core;
 use iris_edge::Edge;
 use iris_link_tls::{EdgeLinks, Node};
+use iris_server_files::wall;
 use iris_store_local::LocalEngine;
 
 pub(crate) use self::checks::of_configuration;
 pub(crate) use self::exchange::report_handler;
 pub(crate) use self::monitor::monitor;
-use crate::clock::wall;
+use super::status::{Phase, Status};
 use crate::config::Config;
-use crate::credentials::Credentials;
-use crate::notifications::Outcomes;
-use crate::problem::{Problem, Severity};
-use crate::status::{Phase, Status};
+use crate::tls::credentials::Credentials;
+use crate::web_push::Outcomes;
 
 /// Time limit for each step of [`read_page`].
 const PAGE_TIME_LIMIT: Duration = Duration::from_secs(5);
@@ -118,10 +118,10 @@ async fn problems(State(health): State<Health>) -> impl IntoResponse {
 }
 
 async fn statistics(State(health): State<Health>) -> impl IntoResponse {
-    axum::Json(crate::stats::all(&health))
+    axum::Json(super::stats::all(&health))
 }
 
 async fn metrics(State(health): State<Health>) -> impl IntoResponse {
-    let kind = [(header::CONTENT_TYPE, crate::metrics::CONTENT_TYPE)];
-    crate::metrics::page(health).map(|page| (kind, page)).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)
+    let kind = [(header::CONTENT_TYPE, super::metrics::CONTENT_TYPE)];
+    super::metrics::page(health).map(|page| (kind, page)).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)
 }

@@ -7,6 +7,8 @@ mod parts;
 
 use std::fmt;
 
+use iris_admin::problem::{Severity, Subject};
+use iris_server_files::wall;
 use iris_types::Timestamp;
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, text};
@@ -14,10 +16,8 @@ use prometheus_client::registry::Registry;
 use rustix::time::{ClockId, clock_gettime};
 
 use self::page::{Page, labelled, plain};
-use crate::clock::wall;
-use crate::health::{Health, readiness};
-use crate::problem::{Severity, Subject};
-use crate::status::Phase;
+use super::health::{Health, readiness};
+use super::status::Phase;
 
 /// Media type of the page.
 pub(crate) const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";

@@ -6,40 +6,48 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
+use iris_admin::problem::Problem;
 use iris_edge::Edge;
+use iris_http_api::Overview;
 use iris_types::Timestamp;
 use iris_types::limits::OVERVIEW_SAMPLE_MS;
 use serde_json::{Value, json};
 
-use crate::health::Health;
-use crate::problem::Problem;
-use crate::status::Phase;
+use super::health::Health;
+use super::status::{Phase, Status};
 
 /// Number of samples that span a minute.
 const SAMPLES: usize = (60_000 / OVERVIEW_SAMPLE_MS) as usize + 1;
 
 /// Source of the overview.
-pub(crate) struct Overview {
+pub(crate) struct ServerOverview {
     /// Weak, because it contains the edge, whose end has to end the HTTP API.
     health: Weak<Health>,
+    status: Arc<Status>,
     /// Name of this node. `None` outside a cluster.
     node: Option<String>,
     /// The edge's count of acknowledged messages during the last minute, oldest first.
     samples: Mutex<VecDeque<u64>>,
 }
 
-impl Overview {
+impl ServerOverview {
     pub(crate) fn new(health: &Arc<Health>, node: Option<String>) -> Self {
-        Self { health: Arc::downgrade(health), node, samples: Mutex::new([0].into()) }
+        Self {
+            health: Arc::downgrade(health),
+            status: Arc::clone(&health.status),
+            node,
+            samples: Mutex::new([0].into()),
+        }
     }
 
     /// Returns the parts of the server, or `None` if it has stopped.
-    pub(crate) fn health(&self) -> Option<Arc<Health>> {
+    fn health(&self) -> Option<Arc<Health>> {
         self.health.upgrade()
     }
+}
 
-    /// Notes the number of messages so far. Call it every [`OVERVIEW_SAMPLE_MS`].
-    pub(crate) fn sample(&self) {
+impl Overview for ServerOverview {
+    fn sample(&self) {
         let edge = self.health().and_then(|health| health.edge.get().map(Edge::statistics));
         let mut samples = self.samples.lock().unwrap_or_else(PoisonError::into_inner);
         samples.extend(edge.map(|edge| edge.acknowledgements));
@@ -48,8 +56,15 @@ impl Overview {
         }
     }
 
-    /// Returns the answer to `admin/overview`, or `None` if the server is starting or has stopped.
-    pub(crate) fn read(&self, now: Timestamp) -> Option<Value> {
+    fn has_backups(&self) -> Option<bool> {
+        Some(self.health()?.status.backups().is_some())
+    }
+
+    fn request_backup(&self, now: Timestamp) -> bool {
+        self.status.backup_requests.request(now)
+    }
+
+    fn read(&self, now: Timestamp) -> Option<Value> {
         let health = self.health()?;
         let edge = health.edge.get()?.statistics();
         let minute_ago = *self.samples.lock().unwrap_or_else(PoisonError::into_inner).front()?;

@@ -4,22 +4,11 @@
 
 use std::collections::BTreeMap;
 
+use iris_admin::messages::cluster::NodeSummary;
+use iris_admin::problem::Problem;
 use iris_types::Monotonic;
 use iris_types::limits::{HEALTH_NODES_MAX, HEALTH_PROBLEMS_MAX, HEALTH_REPORT_MS_MAX};
 use serde::{Deserialize, Serialize};
-
-use crate::problem::Problem;
-
-/// A node as `iris admin status` lists it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-pub(crate) struct NodeSummary {
-    pub(crate) name: String,
-    /// `edge`, `core`, `all` or `standby`.
-    pub(crate) role: String,
-    pub(crate) region: Option<String>,
-    pub(crate) version: String,
-}
 
 /// A node and its problems. Nodes of different versions exchange it as JSON, so all fields have defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -87,7 +76,7 @@ impl PeerReports {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::problem::Subject;
+    use iris_admin::problem::Subject;
 
     fn report(region: &str, problems: &[Problem]) -> NodeReport {
         let node = NodeSummary { region: Some(region.to_owned()), ..NodeSummary::default() };

@@ -5,7 +5,7 @@ use iris_store_local::LocalEngine;
 use iris_worker::{Histogram, Statistics};
 use serde_json::{Value, json};
 
-use crate::health::Health;
+use super::health::Health;
 
 /// Returns the current values of all counters. A section is `null` if this process lacks that part of the server, and
 /// `store` is `null` if the data are in a database.

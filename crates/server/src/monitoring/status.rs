@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use iris_admin::problem::{Problem, Subject};
 use iris_store_postgres::Replication;
 
-use crate::backup::{BackupRequests, BackupState};
-use crate::peer_reports::PeerReports;
-use crate::problem::{Problem, Subject};
+use super::peer_reports::PeerReports;
+use crate::backup::requests::BackupRequests;
+use crate::backup::state::BackupState;
 
 /// State of a running server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

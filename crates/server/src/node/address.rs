@@ -2,23 +2,25 @@
 
 use std::time::Duration;
 
+use iris_admin::management::Operator as _;
+use iris_admin::organisation::{Settings, store_addresses};
 use iris_core_runtime::Core;
+use iris_http_api::Api;
+use iris_server_files::wall;
 use iris_types::limits::SETTINGS_READ_MS;
 use iris_worker::account::AccountRefusal;
 
 use crate::address::{self, certificate_for};
-use crate::api::Api;
-use crate::clock::wall;
 use crate::config::Config;
-use crate::credentials::{Credentials, read_certificate};
-use crate::management::Operator as _;
-use crate::organisation::{Settings, store_addresses};
+use crate::core_operator::CoreOperator;
+use crate::tls::credentials::{Credentials, read_certificate};
 
 /// Compares the configured address with the stored ones. Runs while the server serves, so that a full or damaged disk
 /// does not keep it from starting.
-pub(super) async fn remember(config: &Config, credentials: &Credentials, parts: Option<(&Core, &Api)>) {
+pub(super) async fn remember(config: &Config, credentials: &Credentials, core: &Core, api: &Api) {
     // A server without a name does not know its address.
-    let Some((present, (core, api))) = address::configured(config).zip(parts) else { return };
+    let Some(present) = address::configured(config) else { return };
+    let core = &CoreOperator(core);
     let stored = until_done(|| Settings::read(core)).await.addresses();
     let now = wall();
     let addresses = stored.with(&present, now);

@@ -7,7 +7,7 @@ use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, OnceLock, Weak};
 
 use anyhow::{Context, Result};
-use iris_core_runtime::{Core, CoreClock, Member};
+use iris_core_runtime::{Core, Member};
 use iris_edge::{CoreLink, EdgeLink, FailureHandler};
 use iris_link::Generations;
 use iris_link_tls::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node, Versions};
@@ -17,12 +17,13 @@ use iris_types::limits::HEARTBEAT_MS;
 use iris_worker::{Cell, MemberConfig, member_index};
 
 use super::parts::Parts;
+use super::process::{Reporter, clock_of_the_core};
 use super::regions::Regions;
 use crate::config::{Cluster, Config};
-use crate::credentials::Credentials;
-use crate::health::report_handler;
-use crate::status::Status;
+use crate::monitoring::health::report_handler;
+use crate::monitoring::status::Status;
 use crate::storage::Storage;
+use crate::tls::credentials::Credentials;
 use crate::version::THIS_BUILD;
 
 /// This process as a node of a cluster, before its core and its edge have started.
@@ -35,6 +36,7 @@ pub(super) struct ClusterNode {
     cores: Vec<String>,
     /// Generations that mark and filter the packets between cores. Set only in a core of a deployment with regions.
     generations: OnceLock<Arc<Generations>>,
+    reporter: Reporter,
 }
 
 /// A socket at which other nodes reach a worker of this process, or all workers of a core on files.
@@ -69,7 +71,8 @@ impl ClusterNode {
         config: &Config,
         credentials: &Credentials,
         status: &Arc<Status>,
-        (clock, on_failure): (CoreClock, FailureHandler),
+        on_failure: FailureHandler,
+        reporter: Reporter,
     ) -> Result<Option<Self>> {
         let (Some(cluster), Some(identity)) = (&config.cluster, credentials.identity()) else {
             return Ok(None);
@@ -80,7 +83,7 @@ impl ClusterNode {
             process: *random::<16>()?,
             cluster: Arc::default(),
             versions,
-            clock,
+            clock: clock_of_the_core(),
             on_failure,
         };
         let count = if config.is_member() { config.worker.workers } else { 1 };
@@ -89,7 +92,14 @@ impl ClusterNode {
             None => Ok(Vec::new()),
         }?;
         let status = Arc::clone(status);
-        Ok(Some(Self { node, status, endpoints, cores: cluster.cores.clone(), generations: OnceLock::new() }))
+        Ok(Some(Self {
+            node,
+            status,
+            endpoints,
+            cores: cluster.cores.clone(),
+            generations: OnceLock::new(),
+            reporter,
+        }))
     }
 
     pub(super) fn node(&self) -> Node {
@@ -107,7 +117,7 @@ impl ClusterNode {
         self.node.cluster.get_or_init(|| cell.region.unwrap_or(cell.cluster).0);
         self.node.versions.require(cell.format);
         let regions = (cell.cells > 1)
-            .then(|| Regions::enter(config, &self.node, &self.status, (cell, storage)))
+            .then(|| Regions::enter(config, &self.node, &self.status, cell, storage, self.reporter))
             .transpose()?;
         Ok(regions.inspect(|regions| _ = self.generations.set(Arc::clone(&regions.generations))))
     }
@@ -132,7 +142,7 @@ impl ClusterNode {
         parts: Option<&Parts>,
         inboxes: Vec<Arc<dyn EdgeLink>>,
     ) -> Result<Links> {
-        let Self { node, status, endpoints, mut cores, generations } = self;
+        let Self { node, status, endpoints, mut cores, generations, .. } = self;
         let mut links = Links { node: Some(node.clone()), ..Links::default() };
         let gated = parts.into_iter().flat_map(|parts| parts.all.iter().map(|core| (core, &parts.gate)));
         for (endpoint, (core, gate)) in endpoints.into_iter().zip(gated) {

@@ -7,24 +7,18 @@ use std::sync::Arc;
 
 use anyhow::{Context, Result};
 
-use super::parts::Parts;
+use super::core_node::CoreNode;
 use crate::admin_socket::AdminSocket;
-use crate::backup::Recorder;
+use crate::backup::source::Source;
 use crate::config::Config;
-use crate::health::{self, Health};
-use crate::storage::Storage;
+use crate::monitoring::health::{self, Health};
 use crate::upgrade::Deployment;
 
 /// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
 /// the pages.
-pub(super) async fn serve(
-    config: &Config,
-    health: &Health,
-    data: Option<(&Parts, &Storage)>,
-    recorder: &Recorder,
-) -> Result<SocketAddr> {
+pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNode>) -> Result<SocketAddr> {
     let address = serve_pages(health).await?;
-    if let Some((parts, storage)) = data {
+    if let Some(CoreNode { parts, storage, recorder, .. }) = core {
         let socket = bind_admin_socket(&config.admin.socket)?;
         let admin = AdminSocket {
             health: health.clone(),
@@ -36,7 +30,7 @@ pub(super) async fn serve(
             regions: config.regions.iter().map(|region| region.name.clone()).collect(),
             deployment: Deployment::new(config, Arc::clone(&parts.gate)),
             core: Arc::clone(&parts.first),
-            backup: storage.backup_source(true).map(Arc::new),
+            backup: Source::of(storage, true).map(Arc::new),
         };
         start_task("socket of `iris admin`", admin.serve(socket));
     }
@@ -66,7 +60,7 @@ fn start_task<T: Debug + Send + 'static>(name: &'static str, task: impl Future<O
 }
 
 fn bind_admin_socket(path: &Path) -> Result<tokio::net::UnixListener> {
-    let listener = crate::socket::bind(path)
+    let listener = iris_admin::socket::bind(path)
         .with_context(|| format!("cannot listen at {} (admin.socket)", path.display()))?;
     listener.set_nonblocking(true)?;
     Ok(tokio::net::UnixListener::from_std(listener)?)

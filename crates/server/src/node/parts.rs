@@ -3,11 +3,110 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use iris_core_runtime::{Core, CoreEvent, EventHandler};
+use anyhow::Result;
+use iris_core_runtime::{Core, CoreConfig, CoreEvent, EventHandler};
+use iris_edge::EdgeLink;
+use iris_server_files::random;
+use iris_types::limits::MEMBER_LOG_TAIL_BYTES_MAX;
+use iris_worker::{StopReason, WorkerLimits};
+use tokio::sync::mpsc;
 
+use super::cluster::ClusterNode;
+use super::process::clock_of_the_core;
 use super::regions::Regions;
-use crate::storage::Maintenance;
+use crate::config::Config;
+use crate::storage::{Maintenance, Storage};
 use crate::upgrade::Gate;
+
+/// Starts the parts of a core, which send their events to `reports`. `edges` are the queues of an edge that reaches the core
+/// without a link. `node` is `None` outside a cluster.
+pub(super) fn start_core(
+    config: &Config,
+    storage: &Storage,
+    edges: &[Arc<dyn EdgeLink>],
+    node: Option<&ClusterNode>,
+    reports: mpsc::Sender<CoreEvent>,
+) -> Result<Parts> {
+    let worker = &config.worker;
+    let cell = storage.cell(config)?;
+    tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
+    let regions = node.map(|node| node.enter_cell(config, &cell, storage)).transpose()?.flatten();
+    let members = node.map(|node| node.members(config, storage)).transpose()?.unwrap_or_default();
+    let log_tail_bytes_max = if members.is_empty() { u64::MAX } else { MEMBER_LOG_TAIL_BYTES_MAX };
+    let count = members.len().max(1);
+    let report = report_together(count, move |event| {
+        // The channel cannot be full, because the core sends at most two events and each worker one.
+        let _ = reports.try_send(event);
+    });
+    let start = |member: Option<iris_core_runtime::Member>| {
+        let (name, report) = (member.as_ref().map(|member| member.config.name.clone()), Arc::clone(&report));
+        anyhow::Ok(Core::start(CoreConfig {
+            format: cell.format,
+            vnodes: cell.vnodes,
+            workers: worker.workers,
+            cells: config.cells(),
+            to_cells: regions.as_ref().map(|regions| Arc::clone(&regions.to_cells)),
+            limits: worker_limits(config, storage, log_tail_bytes_max),
+            engine: storage.engine(),
+            block_cache_bytes: worker.block_cache_bytes / count,
+            seeds: (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?,
+            clock: clock_of_the_core(),
+            edges: edges.to_vec(),
+            member,
+            report: Arc::new(move |event| match event {
+                CoreEvent::Restarted { worker, reason, restarted } => {
+                    log_restart(name.as_deref(), worker, &reason, restarted)
+                }
+                event => report(event),
+            }),
+        })?)
+    };
+    let gate = Gate::new(storage, node.map(ClusterNode::node), cell.format);
+    let mut members = members.into_iter();
+    let mut parts = Parts::new(start(members.next())?, gate);
+    for member in members {
+        parts.add(start(Some(member))?);
+    }
+    parts.regions = regions;
+    parts.watch = parts.gate.start()?;
+    Ok(parts)
+}
+
+fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) -> WorkerLimits {
+    let worker = &config.worker;
+    WorkerLimits {
+        flush_bytes: worker.flush_bytes,
+        flush_interval_ms: worker.flush_interval_ms,
+        dirty_bytes_max: worker.dirty_bytes,
+        log_tail_bytes_max: worker.log_tail_bytes.min(log_tail_bytes_max),
+        state_cache_bytes: worker.state_cache_bytes,
+        linger_ms: worker.linger_ms,
+        critical_direct_conversations: worker.critical_direct_conversations,
+        refuses_unknown_users: config.users.refuse_unknown,
+        requires_encryption: config.encryption.required,
+        first_keys: config.encryption.holds_first_keys().then_some(super::first_keys::of_held_secret),
+        pacing: storage.pacing(),
+        group_members_max: config.limits.group_members as usize,
+        messages: config.limits.messages(),
+        ..WorkerLimits::default()
+    }
+}
+
+/// Logs the restart of a worker: as an error if a defect caused it, otherwise as a warning that the core has lost its
+/// vnodes and rejoins the cluster. `member` is the worker's name in its cluster, if it is in one.
+fn log_restart(member: Option<&str>, worker: u16, reason: &StopReason, restarted: iris_worker::Restarted) {
+    if !matches!(reason, StopReason::Defect(_)) {
+        return tracing::warn!(member, %reason, "this core has lost its vnodes, and joins the cluster again");
+    }
+    tracing::error!(member, worker, %reason, "a worker stopped and begins anew; its clients reconnect by themselves");
+    if restarted.refuses_request {
+        tracing::error!(
+            member,
+            worker,
+            "the request that stopped it is refused with data_corrupt: see `iris admin isolated`"
+        );
+    }
+}
 
 /// The parts of a core. Their threads stop when this value is dropped, also after an error.
 pub(super) struct Parts {
@@ -23,12 +122,12 @@ pub(super) struct Parts {
 }
 
 impl Parts {
-    pub(super) fn new(first: Arc<Core>, gate: Arc<Gate>) -> Self {
+    fn new(first: Arc<Core>, gate: Arc<Gate>) -> Self {
         gate.add(&first);
         Self { all: vec![Arc::clone(&first)], first, gate, regions: None, watch: Maintenance::default() }
     }
 
-    pub(super) fn add(&mut self, part: Arc<Core>) {
+    fn add(&mut self, part: Arc<Core>) {
         self.gate.add(&part);
         self.all.push(part);
     }
@@ -42,10 +141,7 @@ impl Drop for Parts {
 
 /// Returns a handler for the events of `parts` parts. It passes `Ready` and `Drained` to `report` only when the last part
 /// has sent them, and other events at once.
-pub(super) fn report_together(
-    parts: usize,
-    report: impl Fn(CoreEvent) + Send + Sync + 'static,
-) -> EventHandler {
+fn report_together(parts: usize, report: impl Fn(CoreEvent) + Send + Sync + 'static) -> EventHandler {
     let (starting, draining) = (AtomicUsize::new(parts), AtomicUsize::new(parts));
     Arc::new(move |event| match event {
         CoreEvent::Ready if starting.fetch_sub(1, Ordering::SeqCst) > 1 => {}

@@ -41,11 +41,11 @@ struct Takeover {
     "this region has gone on with its recovery copy, as generation {0}, so these data are never served again: see \
      docs/regions.md"
 )]
-pub(crate) struct Replaced(pub(crate) Generation);
+pub struct Replaced(pub Generation);
 
 impl Replaced {
     /// Keeps all cores from starting with the data in `engine` again.
-    pub(crate) fn store(self, engine: &Engine) -> Result<()> {
+    pub fn store(self, engine: &Engine) -> Result<()> {
         update(engine, |stored| Ok(Recovery { successor: self.0, ..stored })).map(drop)
     }
 }

@@ -7,6 +7,7 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use anyhow::Result;
+use iris_admin::problem::{Problem, Subject};
 use iris_core_runtime::{CellSender, CoreClock};
 use iris_link::{CopyProgress, Generations, HeldPackets};
 use iris_link_tls::{CoreSender, Node};
@@ -17,10 +18,10 @@ use iris_types::{CellId, Monotonic};
 use iris_worker::{Cell, Generation};
 
 use super::cluster::node_in;
+use super::process::Reporter;
+use super::region_recovery::{self, Replaced};
 use crate::config::Config;
-use crate::problem::{Problem, Subject};
-use crate::recovery::{self, Replaced};
-use crate::status::Status;
+use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage};
 
 /// The way from a core to the other regions. Its threads stop when this value is dropped.
@@ -62,11 +63,13 @@ impl Regions {
         config: &Config,
         node: &Node,
         status: &Arc<Status>,
-        (cell, storage): (&Cell, &Storage),
+        cell: &Cell,
+        storage: &Storage,
+        reporter: Reporter,
     ) -> Result<Self> {
         let (engine, copy) = (storage.engine(), storage.recovery_copy());
         let has_copy = copy.is_some();
-        recovery::begin_serving(&engine, cell, has_copy, crate::clock::wall())?;
+        region_recovery::begin_serving(&engine, cell, has_copy, iris_server_files::wall())?;
         let mut senders = BTreeMap::new();
         for (cells, region) in config.all_cells() {
             let sender = CoreSender::start(node_in(node, config, cells.own()), Arc::new(|_| {}))?;
@@ -76,7 +79,7 @@ impl Regions {
         let generations = Arc::new(Generations::new(CellId(cell.number), cell.generation.0));
         let (mut threads, known, to) =
             (Maintenance::default(), Arc::clone(&generations), Arc::clone(&senders));
-        threads.start("generations", move |stop| announce(&known, &to, (&engine, has_copy), stop))?;
+        threads.start("generations", move |stop| announce(&known, &to, &engine, has_copy, reporter, stop))?;
         let send: CellSender = match copy {
             Some(copy) => {
                 Releaser::start(copy, senders, Arc::clone(&node.clock), Arc::clone(status), &mut threads)?
@@ -104,12 +107,14 @@ impl Senders {
 fn announce(
     generations: &Generations,
     senders: &Senders,
-    (engine, has_copy): (&Engine, bool),
+    engine: &Engine,
+    has_copy: bool,
+    reporter: Reporter,
     stop: &AtomicBool,
 ) {
     while !stop.load(Ordering::SeqCst) {
         if let Some(successor) = generations.successor() {
-            end_replaced(engine, Replaced(Generation(successor)));
+            end_replaced(engine, Replaced(Generation(successor)), reporter);
         }
         if let Some(message) = generations.announcement() {
             for (sender, cores) in senders.0.values() {
@@ -117,23 +122,22 @@ fn announce(
             }
         }
         // Announcements do not reach a core that no configuration lists. Errors of the engine are logged by its watch.
-        if let Ok(Some(replaced)) = recovery::look_again(engine, has_copy, crate::clock::wall()) {
-            end_replaced(engine, replaced);
+        if let Ok(Some(replaced)) = region_recovery::look_again(engine, has_copy, iris_server_files::wall()) {
+            end_replaced(engine, replaced, reporter);
         }
         std::thread::park_timeout(Duration::from_millis(GENERATIONS_INTERVAL_MS));
     }
 }
 
 /// Ends the process without a drain, because everything that it would still acknowledge is lost.
-fn end_replaced(engine: &Engine, replaced: Replaced) -> ! {
+fn end_replaced(engine: &Engine, replaced: Replaced, reporter: Reporter) -> ! {
     if let Err(error) = replaced.store(engine) {
         tracing::error!(
             "cannot record in the data that they are replaced, so do not start this core again: {error}"
         );
     }
     tracing::error!("stopping at once: {replaced}");
-    crate::log::last_error(&replaced.to_string());
-    std::process::exit(1);
+    reporter.exit(&replaced.to_string())
 }
 
 impl Waiting {

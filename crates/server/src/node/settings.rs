@@ -4,20 +4,20 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
+use iris_admin::limits::Limits;
+use iris_admin::organisation::Settings;
 use iris_core_runtime::Core;
-use iris_edge::Edge;
 use iris_types::limits::SETTINGS_READ_MS;
 use tokio::time::MissedTickBehavior;
 
-use crate::api::Api;
-use crate::config::Limits;
-use crate::organisation::Settings;
+use super::edge_node::EdgeNode;
+use crate::core_operator::CoreOperator;
 
 /// Reads the settings again and again, and applies each change. While they cannot be read, the last ones stay in effect.
 pub(super) async fn follow(
     configured: Limits,
     cores: &[Arc<Core>],
-    edge: Option<(&Edge, &Api)>,
+    edge: Option<&EdgeNode<'_>>,
 ) -> Infallible {
     let (mut applied, mut ticks) =
         (Settings::default(), tokio::time::interval(Duration::from_millis(SETTINGS_READ_MS)));
@@ -25,15 +25,15 @@ pub(super) async fn follow(
     loop {
         ticks.tick().await;
         let read = match (cores.first(), edge) {
-            (Some(core), _) => Settings::read(&**core).await.ok(),
-            (None, Some((_, api))) => Settings::read(api).await.ok(),
+            (Some(core), _) => Settings::read(&CoreOperator(core)).await.ok(),
+            (None, Some(edge)) => Settings::read(&edge.api).await.ok(),
             (None, None) => None,
         };
         // Nothing has changed, or the settings cannot be read now.
         let Some(settings) = read.filter(|read| *read != applied) else { continue };
         let limits = settings.limits(configured);
         cores.iter().for_each(|core| core.set_limits(limits.messages(), limits.group_members as usize));
-        if let Some((edge, api)) = edge {
+        if let Some(EdgeNode { edge, api }) = edge {
             edge.set_login_limits(limits.admission());
             api.apply(&settings);
         }

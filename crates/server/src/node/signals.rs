@@ -52,7 +52,7 @@ pub(super) fn watch(is_starting: impl FnOnce() -> bool + Send + 'static) -> Resu
         let signals = runtime.block_on(async { Signals::new() })?;
         anyhow::Ok((runtime, signals))
     };
-    #[allow(clippy::disallowed_methods, reason = "the binary starts its threads")]
+    #[allow(clippy::disallowed_methods, reason = "the server starts its threads")]
     std::thread::Builder::new().name("signals".to_owned()).spawn(move || match listen() {
         Ok((runtime, mut signals)) => {
             drop(report.send(Ok(())));

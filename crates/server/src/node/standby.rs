@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use iris_admin::problem::{Problem, Subject};
 use iris_link::{LossDetector, Observation, Verdict};
 use iris_link_tls::{CoreSender, Node, Versions};
 use iris_server_files::random;
@@ -13,23 +14,23 @@ use iris_types::limits::{COPY_BEHIND_MS_MAX, STANDBY_LOOK_MS};
 use tokio::signal::unix::{SignalKind, signal};
 
 use super::cluster::node_in;
-use super::{clock_of_the_core, operators, systemd};
+use super::process::{Reporter, clock_of_the_core};
+use super::{operators, systemd};
 use crate::config::Config;
-use crate::credentials::Credentials;
-use crate::health::Health;
-use crate::problem::{Problem, Subject};
-use crate::status::{Phase, Status};
+use crate::monitoring::health::Health;
+use crate::monitoring::status::{Phase, Status};
 use crate::storage::database;
+use crate::tls::credentials::Credentials;
 use crate::version::THIS_BUILD;
 
 /// Returns when this process may serve. If it is configured to take its region over, that is after the loss of the region,
 /// or after an operator has promoted the copy. Nothing is written before, so SIGINT and SIGTERM may end the process.
-pub(super) fn wait_for_loss(config: &Config) -> Result<()> {
+pub(super) fn wait_for_loss(config: &Config, reporter: Reporter) -> Result<()> {
     let Some(postgres) = config.storage.postgres.as_ref().filter(|_| config.role.has_core()) else {
         return Ok(()); // There is no database.
     };
     let Some(seconds) = postgres.take_over_after_seconds else { return Ok(()) }; // This is an ordinary core.
-    let mut standby = Standby::start(config, database::standby(postgres)?, seconds)?;
+    let mut standby = Standby::start(config, database::standby(postgres)?, seconds, reporter)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let credentials = Arc::clone(&standby.health.credentials);
     let mut hang_up = runtime.block_on(async { signal(SignalKind::hangup()) })?;
@@ -62,7 +63,7 @@ pub(super) fn wait_for_loss(config: &Config) -> Result<()> {
     // This frees the address of the pages. A name lookup cannot be cancelled, and must not delay the takeover.
     runtime.shutdown_background();
     ended??;
-    crate::backup::finish_takeover(config)
+    crate::backup::restore::finish_takeover(config)
 }
 
 struct Standby {
@@ -79,7 +80,7 @@ struct Standby {
 }
 
 impl Standby {
-    fn start(config: &Config, copy: StandbyServer, seconds: u64) -> Result<Self> {
+    fn start(config: &Config, copy: StandbyServer, seconds: u64, reporter: Reporter) -> Result<Self> {
         let credentials = Arc::new(Credentials::read(config)?);
         let node = Node {
             identity: credentials.identity().context("a standby needs the section [cluster]")?,
@@ -88,7 +89,7 @@ impl Standby {
             versions: Arc::new(Versions::new(*THIS_BUILD)),
             clock: clock_of_the_core(),
             // A connection that has failed in this way would look like the loss of a region.
-            on_failure: Arc::new(|reason| super::fail(&iris_worker::StopReason::Defect(reason))),
+            on_failure: Arc::new(move |reason| reporter.fail(&iris_worker::StopReason::Defect(reason))),
         };
         let mut regions = Vec::new();
         for (cells, region) in config.all_cells() {

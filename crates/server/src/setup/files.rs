@@ -9,27 +9,39 @@ use iris_server_files::{hexadecimal, random, write_new, write_private};
 use rustix::fs::{Mode, OFlags};
 use rustix::io::Errno;
 
-use crate::cli::Setup;
 use crate::config::{Config, OwnAuthority};
-use crate::credentials::read_certificate;
-use crate::owner;
-use crate::renewal::own_authority;
-use crate::storage::{Storage, check_master_key, missing_data};
+use crate::storage::{Storage, check_master_key, directory_owner, missing_data};
+use crate::tls::credentials::read_certificate;
+use crate::tls::renewal::own_authority;
 
 /// Name of the group in which the package runs the server.
 const GROUP: &str = "iris";
 
-/// Writes the files that are missing, and returns the configuration. `file` is its absolute path.
-pub(super) fn write(arguments: &Setup, file: &Path) -> Result<Config> {
+/// The way in which a new server gets its certificate.
+#[derive(Clone, Copy, Debug)]
+pub enum CertificateSource<'a> {
+    LetsEncrypt,
+    /// Another ACME authority, with the URL of its directory.
+    Acme(&'a str),
+    OwnAuthority,
+    /// Files that the operator renews.
+    Files {
+        certificate: &'a Path,
+        key: &'a Path,
+    },
+}
+
+/// Writes the missing files of the server `name`, and returns its configuration. `file` is the absolute path of that.
+pub fn write(name: &str, source: CertificateSource<'_>, file: &Path) -> Result<Config> {
     let directory = file.parent().context("--config has to name a file")?;
     let cannot = || format!("cannot write in {}: run this as root", directory.display());
-    owner::check_new(directory)?;
+    directory_owner::check_new(directory)?;
     fs::create_dir_all(directory).with_context(cannot)?;
     rustix::fs::access(directory, rustix::fs::Access::WRITE_OK).with_context(cannot)?;
     // Two commands at once could replace each other's master key.
     let lock = File::open(directory).with_context(cannot)?;
     lock.lock().with_context(cannot)?;
-    let text = text(arguments)?;
+    let text = text(name, source)?;
     let wanted = Config::of_text(&text, file)?;
     if let Some(tls) = wanted.tls.as_ref().filter(|_| !wanted.renews_certificate()) {
         read_certificate(tls)?;
@@ -51,30 +63,27 @@ pub(super) fn write(arguments: &Setup, file: &Path) -> Result<Config> {
     if config.storage.master_key_file.is_some() {
         check_master_key(&config.storage, None)?;
     }
-    config.own_authority.iter().try_for_each(|files| write_authority(files, &arguments.name))?;
+    config.own_authority.iter().try_for_each(|files| write_authority(files, name))?;
     if !file.exists() {
         write_public(file, &text)?;
     }
     Ok(config)
 }
 
-/// Returns the configuration for these arguments.
-fn text(arguments: &Setup) -> Result<String> {
+/// Returns the configuration of a new server.
+fn text(name: &str, source: CertificateSource<'_>) -> Result<String> {
     let quoted = |text: &str| toml::Value::from(text);
     let path =
         |path: &Path| anyhow::Ok(quoted(std::path::absolute(path)?.to_str().context("a path is not UTF-8")?));
-    let source = match arguments {
-        Setup { own_authority: true, .. } => "\n[own_authority]\n".to_owned(),
-        Setup { acme_directory: Some(url), .. } => format!("\n[acme]\ndirectory = {}\n", quoted(url)),
-        Setup { certificate_file: Some(certificate), key_file: Some(key), .. } => {
+    let source = match source {
+        CertificateSource::OwnAuthority => "\n[own_authority]\n".to_owned(),
+        CertificateSource::Acme(url) => format!("\n[acme]\ndirectory = {}\n", quoted(url)),
+        CertificateSource::Files { certificate, key } => {
             format!("\n[tls]\ncertificate_file = {}\nkey_file = {}\n", path(certificate)?, path(key)?)
         }
-        Setup { .. } => String::new(),
+        CertificateSource::LetsEncrypt => String::new(),
     };
-    Ok(format!(
-        "# `iris serve --print-config` explains all keys.\nname = {}\n{source}",
-        quoted(&arguments.name)
-    ))
+    Ok(format!("# `iris serve --print-config` explains all keys.\nname = {}\n{source}", quoted(name)))
 }
 
 /// Reads a configuration that is there already. Refuses it if it has another name than `wanted`, or another source of

@@ -9,20 +9,20 @@ use iris_edge::{Clock, SystemClock};
 use iris_types::limits::{ACME_ORDER_MS_MAX, ACME_REQUEST_MS_MAX};
 
 use crate::config::Config;
-use crate::credentials::NO_NEW_CERTIFICATE;
-use crate::health::read_page;
+use crate::monitoring::health::read_page;
+use crate::tls::credentials::NO_NEW_CERTIFICATE;
 
 /// Interval at which the server is asked if it is ready.
 const PAUSE: Duration = Duration::from_millis(200);
 const SEE_LOG: &str = "`journalctl --unit iris` says why; afterwards repeat this command";
 
 /// Returns `true` if systemd runs on this machine and has the unit.
-pub(super) fn is_installed() -> bool {
+pub fn is_installed() -> bool {
     Path::new("/run/systemd/system").is_dir() && systemctl(&["cat", "iris.service"]).is_ok()
 }
 
 /// Starts the server now and at every boot. Returns when it is ready and has a certificate.
-pub(super) fn start(config: &Config) -> Result<()> {
+pub fn start(config: &Config) -> Result<()> {
     systemctl(&["enable", "iris.service"])?;
     if systemctl(&["restart", "iris.service"]).is_err() {
         bail!("the server does not start\n  {SEE_LOG}");

@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use iris_conversion::{LostRun, MovedKind, OLD_FILES, Options, Progress};
+use iris_server_files::wall;
 use iris_store::keys::MasterKey;
 
-use super::{files, master_key, origin, randomness};
-use crate::clock::wall;
-use crate::{config, data_key};
+use super::{data_key, files, master_key, origin, randomness};
+use crate::config;
 
 /// Error for a data directory that has to be converted before it is used.
 #[derive(Debug, thiserror::Error)]
@@ -17,10 +17,10 @@ use crate::{config, data_key};
      converts them, and keeps the old files",
     .0.display()
 )]
-pub(crate) struct Unconverted(PathBuf);
+pub struct Unconverted(PathBuf);
 
 /// Refuses a data directory that has to be converted. Changes nothing, and ignores all other problems.
-pub(crate) fn check_converted(config: &config::Storage) -> Result<(), Unconverted> {
+pub fn check_converted(config: &config::Storage) -> Result<(), Unconverted> {
     let Some(directory) = &config.directory else { return Ok(()) }; // 0.1 knew only files.
     let key = master_key(config).and_then(|master| data_key::read(directory, &master)).ok();
     if iris_conversion::is_needed(directory, key.as_ref().map(|(key, _)| key)) {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_core_runtime::CoreClock;
-use iris_server_files::{random, read_pem, read_private};
+use iris_server_files::{random, read_pem, read_private, wall};
 use iris_store::Engine;
 use iris_store::keys::DataKey;
 use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine, StandbyServer};
@@ -16,11 +16,9 @@ use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use zeroize::Zeroizing;
 
-use super::{Maintenance, database_watch, encrypt, master_key};
-use crate::clock::wall;
+use super::{Maintenance, data_key, database_watch, encrypt, master_key};
 use crate::config;
-use crate::data_key;
-use crate::status::Status;
+use crate::monitoring::status::Status;
 
 /// Pause between two attempts to use the database at a start.
 const PAUSE: Duration = Duration::from_secs(1);

@@ -14,7 +14,7 @@ use iris_types::Monotonic;
 use iris_types::limits::{CUT_OFF_HEARTBEATS, HEARTBEAT_MS};
 
 use super::Maintenance;
-use crate::status::{Phase, Status};
+use crate::monitoring::status::{Phase, Status};
 
 /// Pause between two checks of the database.
 const CHECK_PAUSE: Duration = Duration::from_secs(1);

@@ -14,12 +14,9 @@ use iris_store_local::{LocalEngine, RealDisk, Scrub};
 use iris_types::Monotonic;
 use iris_types::limits::{BACKUP_HANGS_MS, BACKUP_MS_MAX};
 
-use super::{Maintenance, REPAIR, conversion, encrypt, master_key};
-use crate::backup;
+use super::{Maintenance, REPAIR, conversion, data_key, directory_owner, encrypt, master_key};
 use crate::config;
-use crate::data_key;
-use crate::owner;
-use crate::status::{Phase, Status};
+use crate::monitoring::status::{Phase, Status};
 
 /// Interval at which the durable mark is written, and at which an empty log segment is prepared if none is left.
 const MAINTENANCE: Duration = Duration::from_millis(50);
@@ -28,16 +25,16 @@ const ROUNDS_PER_LOOK: u32 = 10;
 
 /// An open data directory, with its engine and keys.
 pub(crate) struct Files {
-    pub(super) local: LocalEngine,
-    pub(super) encrypted: Engine,
-    directory: PathBuf,
-    key: DataKey,
-    wrapped_key: Vec<u8>,
+    pub(crate) local: LocalEngine,
+    pub(crate) encrypted: Engine,
+    pub(crate) directory: PathBuf,
+    pub(crate) key: DataKey,
+    pub(crate) wrapped_key: Vec<u8>,
 }
 
 impl Files {
     pub(super) fn open(config: &config::Storage, directory: &Path) -> Result<Self> {
-        owner::check(directory)?;
+        directory_owner::check(directory)?;
         let master = master_key(config)?;
         conversion::check_before_writing(directory, &master)?;
         if let Some(parent) = directory.parent() {
@@ -61,18 +58,6 @@ impl Files {
         Ok(Self { local, encrypted, directory: directory.to_owned(), key, wrapped_key })
     }
 
-    /// Returns the parts of this store that a backup needs. `serves` is `true` in a running server.
-    pub(super) fn backup_source(&self, serves: bool) -> backup::Source {
-        backup::Source {
-            engine: self.local.clone(),
-            encrypted: self.encrypted.clone(),
-            directory: self.directory.clone(),
-            key: self.key.clone(),
-            wrapped: self.wrapped_key.clone(),
-            serves,
-        }
-    }
-
     /// Starts the threads that maintain the store: one writes the durable mark and checks the free space, and one
     /// scrubs.
     pub(super) fn maintain(
@@ -93,7 +78,7 @@ impl Files {
         };
         maintenance.start("maintenance", move |stop| round.run(stop))?;
         // Scrubbing has a separate thread, because a slow read must not delay the durable mark.
-        maintenance.start("scrub", move |stop| crate::scrub::run(scrub, || clock().1, stop))?;
+        maintenance.start("scrub", move |stop| super::scrub::run(scrub, || clock().1, stop))?;
         Ok(maintenance)
     }
 

@@ -9,10 +9,11 @@ use anyhow::Result;
 use iris_store::Engine;
 use iris_worker::{Cell, Generation};
 
+use super::restore_mark::check_restored;
 use super::witness::{self, Witness};
-use super::{database, import_mark, master_key};
+use super::{data_key, database, import_mark, master_key};
+use crate::backup::directory::has_backup_for;
 use crate::config::Config;
-use crate::{backup, data_key};
 
 const MISSING: &str = "the data of this server are missing";
 
@@ -123,7 +124,7 @@ fn warn_of_data_left_on_files(config: &Config) {
 fn is_absent(directory: &Path) -> bool {
     !data_key::exists(directory)
         && matches!(directory.join("runs").try_exists(), Ok(false))
-        && backup::check_restored(directory).is_ok()
+        && check_restored(directory).is_ok()
 }
 
 /// Refuses an empty store if anything shows that the server has run before.
@@ -172,7 +173,7 @@ fn dangling_link(directory: &Path) -> Option<&Path> {
 /// Returns the directory of the scheduled backups, if it has one that was made with this server's master key.
 fn own_backups(config: &Config) -> Option<&Path> {
     let directory = config.backup.as_ref()?.directory.as_path();
-    backup::has_backup_for(directory, &master_key(&config.storage).ok()?).then_some(directory)
+    has_backup_for(directory, &master_key(&config.storage).ok()?).then_some(directory)
 }
 
 fn place(config: &Config) -> String {

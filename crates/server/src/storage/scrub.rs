@@ -21,7 +21,7 @@ pub(crate) fn run(mut scrub: Scrub, now: impl Fn() -> Monotonic, stop: &AtomicBo
                     %damage,
                     "a part of this file is lost: requests that need it are refused with `data_corrupt`, everybody else \
                      is served; to get it back: {}",
-                    crate::storage::REPAIR
+                    super::REPAIR
                 ),
             }
         }

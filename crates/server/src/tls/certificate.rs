@@ -3,19 +3,19 @@
 mod chain;
 mod given;
 
+use iris_admin::problem::{Problem, Severity, Subject};
+use iris_server_files::date;
 use iris_types::Timestamp;
 use iris_types::limits::CERTIFICATE_NOTICE_MS;
 
 pub(crate) use self::chain::Chain;
 pub(crate) use self::given::{GivenCertificate, RENEW, expected_name};
-use crate::clock::date;
-use crate::problem::{Problem, Severity, Subject};
 
 /// Period in which a certificate is valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Validity {
+pub struct Validity {
     pub(crate) begins_at: Timestamp,
-    pub(crate) ends_at: Timestamp,
+    pub ends_at: Timestamp,
 }
 
 impl Validity {
@@ -85,7 +85,7 @@ impl Validity {
 }
 
 /// Returns the first DNS name without a wildcard of the server's own certificate in a PEM file. `None` if there is none.
-pub(crate) fn first_name(text: &[u8]) -> Option<String> {
+pub fn first_name(text: &[u8]) -> Option<String> {
     Chain::of_pem(text).ok()?.dns_names().into_iter().find(|name| !name.contains('*'))
 }
 

@@ -1,4 +1,4 @@
-//! `iris admin certs`: a small certificate authority for the nodes of one cluster.
+//! A small certificate authority for the nodes of one cluster.
 //!
 //! ```text
 //! DIR/ca.pem            certificate of the authority, which every node needs
@@ -13,8 +13,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, Result, bail};
 use iris_link_tls::{NodeNames, NodeRole};
-use iris_server_files::{hexadecimal, random, read_pem, read_private_pem, write_new, write_private};
-use iris_stdio::print_line;
+use iris_server_files::{hexadecimal, random, read_pem, read_private_pem, wall, write_new, write_private};
 use iris_types::Timestamp;
 use iris_types::limits::AUTHORITY_DAYS;
 use rcgen::{
@@ -23,37 +22,55 @@ use rcgen::{
 };
 use x509_parser::pem::Pem;
 
-use crate::cli::Certs;
-use crate::clock::{date, wall};
-use crate::config::NODE_NAME_RULE;
+use crate::config::{NODE_NAME_RULE, Role};
 
 const DAY_MS: u64 = 86_400_000; // layout
 /// Beginning of the common name in the certificate of a cluster's certificate authority. The cluster's id follows.
 const AUTHORITY: &str = "Iris cluster ";
 
-pub(crate) fn run(command: &Certs) -> Result<()> {
-    match command {
-        Certs::Init { authority } => init(&authority.dir),
-        Certs::Issue { node, role, days, authority } => {
-            let authority = Authority::read(&authority.dir)?;
-            let file = authority.certificate_of(node)?;
-            if file.exists() {
-                bail!(
-                    "{} exists\n  use `iris admin certs renew`, or remove the file for another role",
-                    file.display()
-                );
-            }
-            authority.issue(node, role.in_certificate().to_vec(), *days, None)
-        }
-        Certs::Renew { node, days, authority } => {
-            let authority = Authority::read(&authority.dir)?;
-            let nodes = node.clone().map_or_else(|| authority.nodes(), |node| Ok(vec![node]))?;
-            nodes.iter().try_for_each(|node| authority.renew(node, *days))
-        }
+/// The files of a new authority.
+pub struct NewAuthority {
+    pub certificate_file: PathBuf,
+    pub key_file: PathBuf,
+    pub ends_at: Timestamp,
+}
+
+/// A file that the authority has written for a node.
+pub enum NodeFile<'a> {
+    Key { file: &'a Path, node: &'a str },
+    Certificate { file: &'a Path, ends_at: Timestamp },
+}
+
+/// Makes key and certificate of a node that has none, with the authority in `directory`. Reports each file that is written.
+pub fn issue(
+    directory: &Path,
+    node: &str,
+    role: Role,
+    days: u16,
+    report: &dyn Fn(NodeFile<'_>),
+) -> Result<()> {
+    let authority = Authority::read(directory)?;
+    let file = authority.certificate_of(node)?;
+    if file.exists() {
+        bail!(
+            "{} exists\n  use `iris admin certs renew`, or remove the file for another role",
+            file.display()
+        );
+    }
+    authority.issue(node, role.in_certificate().to_vec(), days, None, report)
+}
+
+/// Renews the certificate of `node`, or else those of all nodes. Reports each file that is written.
+pub fn renew(directory: &Path, node: Option<&str>, days: u16, report: &dyn Fn(NodeFile<'_>)) -> Result<()> {
+    let authority = Authority::read(directory)?;
+    match node {
+        Some(node) => authority.renew(node, days, report),
+        None => authority.nodes()?.iter().try_for_each(|node| authority.renew(node, days, report)),
     }
 }
 
-fn init(directory: &Path) -> Result<()> {
+/// Makes the authority of a new cluster in `directory`.
+pub fn init(directory: &Path) -> Result<NewAuthority> {
     let directory = std::path::absolute(directory)?;
     let (certificate, key_file) = (directory.join("ca.pem"), directory.join("ca.key"));
     if let Some(file) = [&certificate, &key_file].into_iter().find(|file| file.exists()) {
@@ -65,13 +82,7 @@ fn init(directory: &Path) -> Result<()> {
     let ends_at = set_validity(&mut params, AUTHORITY_DAYS);
     write_private(&key_file, key.serialize_pem().as_bytes())?;
     write_new(&certificate, params.self_signed(&key)?.pem().as_bytes(), 0o644)?;
-    print_line!(
-        "{}: valid until {}; every node needs it\n{}: keep it off the nodes; whoever has it can join the cluster",
-        certificate.display(),
-        date(ends_at),
-        key_file.display()
-    );
-    Ok(())
+    Ok(NewAuthority { certificate_file: certificate, key_file, ends_at })
 }
 
 /// The certificate authority of a cluster, read from the files that `iris admin certs init` has written.
@@ -124,17 +135,24 @@ impl Authority {
 
     /// Issues a new certificate for `node`, valid for `days`, with the roles of its current one. Reuses the private
     /// key, so that only one file has to be copied to the node. Creates a new key if the key file is missing.
-    fn renew(&self, node: &str, days: u16) -> Result<()> {
+    fn renew(&self, node: &str, days: u16, report: &dyn Fn(NodeFile<'_>)) -> Result<()> {
         let file = self.certificate_of(node)?;
         let pem = read_certificate(&file, "make it with `iris admin certs issue`")?;
         let names = NodeNames::of_certificate(&pem.contents)
             .with_context(|| format!("{} is not the certificate of a node", file.display()))?;
         let key_file = file.with_extension("key");
         let key = key_file.exists().then(|| read_key(&key_file, "remove it to get a new one")).transpose()?;
-        self.issue(node, names.roles, days, key)
+        self.issue(node, names.roles, days, key, report)
     }
 
-    fn issue(&self, node: &str, roles: Vec<NodeRole>, days: u16, key: Option<KeyPair>) -> Result<()> {
+    fn issue(
+        &self,
+        node: &str,
+        roles: Vec<NodeRole>,
+        days: u16,
+        key: Option<KeyPair>,
+        report: &dyn Fn(NodeFile<'_>),
+    ) -> Result<()> {
         let file = self.certificate_of(node)?;
         let names = NodeNames { cluster: self.cluster.clone(), node: node.to_owned(), roles };
         let mut params = CertificateParams::new(names.dns_names())?;
@@ -152,12 +170,12 @@ impl Authority {
             None => {
                 let (key, key_file) = (KeyPair::generate()?, file.with_extension("key"));
                 write_private(&key_file, key.serialize_pem().as_bytes())?;
-                print_line!("{}: new key of {node}", key_file.display());
+                report(NodeFile::Key { file: &key_file, node });
                 key
             }
         };
         write_new(&file, params.signed_by(&key, &self.issuer)?.pem().as_bytes(), 0o644)?;
-        print_line!("{}: valid until {}", file.display(), date(ends_at));
+        report(NodeFile::Certificate { file: &file, ends_at });
         Ok(())
     }
 }

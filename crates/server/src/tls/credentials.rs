@@ -5,17 +5,19 @@ use std::path::Path;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use anyhow::{Context, Result, anyhow, bail};
+use iris_admin::problem::{Problem, Subject};
 use iris_edge::{TlsConfig, TlsMaterialError, TokenError, TokenSecret};
+use iris_http_api::TokenSecrets;
 use iris_link_tls::{Identity, NodeRole};
-use iris_server_files::{read_pem, read_private_pem, read_token_secret, read_untrimmed_token_secret};
+use iris_server_files::{
+    date, read_pem, read_private_pem, read_token_secret, read_untrimmed_token_secret, wall,
+};
 use iris_types::Timestamp;
 use iris_types::limits::CERTIFICATE_NOTICE_MS;
 use tokio::sync::Notify;
 
-use crate::certificate::{Chain, GivenCertificate, RENEW, Validity, expected_name};
-use crate::clock::{date, wall};
+use super::certificate::{Chain, GivenCertificate, RENEW, Validity, expected_name};
 use crate::config::{Cluster, Config, Role, Tls, Tokens};
-use crate::problem::{Problem, Subject};
 
 /// The credentials that the server uses at present. A reload changes this value, which all parts of the server share.
 pub(crate) struct Credentials {
@@ -44,7 +46,7 @@ struct Secrets {
 }
 
 /// Fault of a token secret for which [`read_untrimmed_token_secret`] finds a second form.
-pub(crate) const UNTRIMMED_SECRET: &str = "has a byte order mark, stray spaces or typographic dashes";
+pub const UNTRIMMED_SECRET: &str = "has a byte order mark, stray spaces or typographic dashes";
 
 impl Secrets {
     fn read(file: &Path) -> Result<Self> {
@@ -197,11 +199,6 @@ impl Credentials {
         }
     }
 
-    /// Returns the secret with which tokens are signed.
-    pub(crate) fn secret(&self) -> Arc<TokenSecret> {
-        Arc::clone(&self.secrets.read().unwrap_or_else(PoisonError::into_inner).signing)
-    }
-
     /// Calls `check` with the secret, and with its trimmed form if the token is not signed with the first.
     pub(crate) fn check_token<T>(
         &self,
@@ -310,8 +307,14 @@ impl Credentials {
     }
 }
 
+impl TokenSecrets for Credentials {
+    fn secret(&self) -> Arc<TokenSecret> {
+        Arc::clone(&self.secrets.read().unwrap_or_else(PoisonError::into_inner).signing)
+    }
+}
+
 /// Reads a certificate and its private key, and checks that they belong together.
-pub(crate) fn read_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>)> {
+pub fn read_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>)> {
     read_chain(tls).map(|(settings, chain)| (settings, chain.validity()))
 }
 

@@ -17,17 +17,16 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use instant_acme::CertificateIdentifier;
 use iris_edge::{Clock as _, SystemClock, TlsConfig};
-use iris_server_files::{random, write_private};
+use iris_server_files::{date, random, wall, write_private};
 use iris_types::Monotonic;
 use iris_types::limits::{RENEWAL_INFO_MS_MAX, RENEWAL_PAUSE_MS_MAX, RENEWAL_RETRY_MS, RENEWAL_RETRY_MS_MAX};
 use zeroize::Zeroizing;
 
 use self::advice::Window;
 use self::https::Https;
-use crate::certificate::Validity;
-use crate::clock::{date, wall};
+use super::certificate::Validity;
+use super::credentials::{Credentials, NO_NEW_CERTIFICATE};
 use crate::config::{Acme, Config, OwnAuthority};
-use crate::credentials::{Credentials, NO_NEW_CERTIFICATE};
 
 /// A chain of certificates followed by its private key, in PEM form.
 type Pem = Zeroizing<String>;
@@ -91,7 +90,7 @@ impl Renewal {
     /// ACME authority connects to it.
     pub(crate) fn start(self) -> Result<()> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        #[allow(clippy::disallowed_methods, reason = "the binary starts its threads")]
+        #[allow(clippy::disallowed_methods, reason = "the server starts its threads")]
         std::thread::Builder::new()
             .name("certificate".to_owned())
             .spawn(move || runtime.block_on(self.run()))?;

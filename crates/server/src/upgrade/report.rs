@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use iris_admin::table::table;
+
 use super::advice_about_migrations;
 use super::question::{Description, Member, Process};
-use crate::admin::cluster::table;
 
 /// Findings about all regions, in the order of their cells.
 pub(crate) struct Report {

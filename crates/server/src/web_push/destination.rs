@@ -1,13 +1,8 @@
-//! Endpoints of push services, and the addresses to which the server may connect for them.
+//! The addresses to which the server may connect for the endpoints of push services.
 //!
 //! Users choose endpoints. Without these rules they could make the server send requests into its own network.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
-
-use hyper::Uri;
-use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
-
-const HTTPS_PORT: u16 = 443;
 
 /// Networks of IPv4 that are not reachable on the Internet (RFC 6890), each as first address and length of the prefix.
 const SPECIAL_V4: [([u8; 4], u32); 14] = [
@@ -43,39 +38,6 @@ const LOCAL_DOMAINS: [&str; 13] = [
     "private",
     "test",
 ];
-
-/// The URL of a subscription: HTTPS, with a host and without a user.
-pub(crate) struct Endpoint {
-    pub(super) url: Uri,
-    /// Name or address in small letters, without the brackets of IPv6.
-    pub(super) host: String,
-    pub(super) port: u16,
-    /// Host and port as in an origin: `push.example.org`, or `push.example.org:8443`.
-    pub(super) service: String,
-}
-
-impl Endpoint {
-    pub(crate) fn parse(text: &str) -> Option<Self> {
-        let url: Uri = text.parse().ok().filter(|_| text.len() <= SUBSCRIPTION_URL_BYTES_MAX)?;
-        let authority = url.authority().filter(|_| url.scheme_str() == Some("https"))?;
-        let (name, port) =
-            (authority.host().to_ascii_lowercase(), authority.port_u16().unwrap_or(HTTPS_PORT));
-        let service = if port == HTTPS_PORT { name.clone() } else { format!("{name}:{port}") };
-        let host = name.trim_matches(['[', ']']).to_owned();
-        let endpoint = Self { host, port, service, url: url.clone() };
-        // This refuses a user before the host, and a port that is no number.
-        (!name.is_empty() && endpoint.is_at(authority.as_str())).then_some(endpoint)
-    }
-
-    /// Returns `true` if `service` is the endpoint's host and port. The port 443 may be left out.
-    pub(super) fn is_at(&self, service: &str) -> bool {
-        service.strip_suffix(":443").unwrap_or(service).eq_ignore_ascii_case(&self.service)
-    }
-
-    pub(super) const fn has_usual_port(&self) -> bool {
-        self.port == HTTPS_PORT
-    }
-}
 
 /// Returns `true` if `host` can be a name on the Internet: it is no address, no single label, and in no local domain.
 pub(super) fn is_public_name(host: &str) -> bool {
@@ -139,20 +101,5 @@ mod tests {
         {
             assert!(!may_tunnel(host, &[]), "{host}");
         }
-    }
-
-    #[test]
-    fn endpoint_is_https_with_a_plain_host() {
-        let service = |text: &str| Endpoint::parse(text).map(|endpoint| endpoint.service);
-        assert_eq!(service("https://Push.example.org:443/a?b").unwrap(), "push.example.org");
-        assert_eq!(service("https://[::1]:8443/a").unwrap(), "[::1]:8443");
-        let long = format!("https://a.org/{}", "a".repeat(SUBSCRIPTION_URL_BYTES_MAX));
-        for wrong in
-            ["http://a.org/", "https://b.org@a.org/", "https://a.org:99999/", "https://:1/", "/a", &long]
-        {
-            assert_eq!(service(wrong), None, "{wrong}");
-        }
-        let endpoint = Endpoint::parse("https://a.org:8443/").unwrap();
-        assert_eq!(["A.org:8443", "a.org", "a.org:443"].map(|one| endpoint.is_at(one)), [true, false, false]);
     }
 }

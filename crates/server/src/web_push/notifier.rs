@@ -58,9 +58,11 @@ impl Notifier {
     /// Sends a test to each subscribed device, once, and answers with the results.
     pub(super) async fn test(self: Arc<Self>, audience: Box<Audience>, reply: TestReply) {
         let Audience { user, subscribed, others, .. } = *audience;
-        let (content, mut tests) = (json!({"user": user.as_str(), "test": true}), JoinSet::new());
+        let content = json!({"user": user.as_str(), "test": true});
+        let mut tests = JoinSet::new();
         for Subscriber { device, subscription } in subscribed {
-            let (notifier, test) = (Arc::clone(&self), notification(&user, subscription, &content));
+            let notifier = Arc::clone(&self);
+            let test = notification(&user, subscription, &content);
             tests.spawn(async move {
                 let outcome = notifier.send(test, WEB_PUSH_TEST_WAIT_MS_MAX).await.outcome;
                 notifier.outcomes.count(outcome);

@@ -11,27 +11,29 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use bytes::Bytes;
 use http_body_util::Full;
 use hyper::{Request, Response};
-use iris_server_files::random;
+use iris_http_client::{
+    Authorities, Proxy, connector, exchange, read_authorities, retry_after_ms, system_authorities,
+};
+use iris_server_files::{random, wall};
 use iris_types::UserId;
 use iris_types::limits::{
     NOTIFICATION_PADDED_BYTES, NOTIFICATION_TTL_S, WEB_PUSH_ANSWER_BYTES_MAX, WEB_PUSH_CONNECT_MS_MAX,
     WEB_PUSH_CONNECTIONS_MAX, WEB_PUSH_CONNECTIONS_OF_HOST_MAX, WEB_PUSH_CONNECTIONS_OF_USER_MAX,
     WEB_PUSH_REQUEST_MS_MAX, WEB_PUSH_WAITING_FACTOR, WEB_PUSH_WAITING_OF_USER_MAX,
 };
+use iris_web_push::encryption::{Ephemeral, encrypt};
+use iris_web_push::endpoint::Endpoint;
+use iris_web_push::vapid::{Claims, Signatures};
 use iris_worker::account::{NotificationOutcome as Outcome, Subscription};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
 
 use super::contact::default_contact;
-use super::destination::{Endpoint, is_public, may_tunnel};
-use super::encryption::{Ephemeral, encrypt};
+use super::destination::{is_public, may_tunnel};
 use super::explanation;
 use super::shares::{Place, Shares};
-use super::vapid::{Claims, Signatures};
-use crate::clock::wall;
 use crate::config::Notifications;
-use crate::https::{self, Authorities, Proxy};
 
 /// Bytes of a topic before it is encoded. RFC 8030 allows 32 characters.
 const TOPIC_BYTES: usize = 24;
@@ -115,7 +117,7 @@ impl Report {
             404 | 410 => return ended(Outcome::Gone),
             // Microsoft's service answers 406 where others answer 429.
             406 | 408 | 429 | 500 | 502..=504 => {
-                Retry::Later { asked_ms: https::retry_after_ms(answer.headers(), wall()) }
+                Retry::Later { asked_ms: retry_after_ms(answer.headers(), wall()) }
             }
             _ => Retry::Never,
         };
@@ -130,7 +132,7 @@ impl Report {
 
 impl Sender {
     pub(super) fn new(config: &Notifications) -> Result<Self> {
-        let authorities = config.ca_file.as_deref().map(https::read_authorities).transpose();
+        let authorities = config.ca_file.as_deref().map(read_authorities).transpose();
         let (of_host, of_process) = (WEB_PUSH_CONNECTIONS_OF_HOST_MAX, WEB_PUSH_CONNECTIONS_MAX);
         Ok(Self {
             config: config.clone(),
@@ -203,7 +205,7 @@ impl Sender {
                 return Ok(None);
             }
             let tunnel = proxy.tunnel(self.tls()?, &endpoint.url).await?;
-            return Box::pin(https::exchange(self.tls()?, tunnel, request, WEB_PUSH_ANSWER_BYTES_MAX))
+            return Box::pin(exchange(self.tls()?, tunnel, request, WEB_PUSH_ANSWER_BYTES_MAX))
                 .await
                 .map(Some);
         }
@@ -214,15 +216,12 @@ impl Sender {
             return Ok(None);
         }
         let tls = self.tls()?;
-        Box::pin(https::exchange(tls, connect(addresses).await?, request, WEB_PUSH_ANSWER_BYTES_MAX))
-            .await
-            .map(Some)
+        Box::pin(exchange(tls, connect(addresses).await?, request, WEB_PUSH_ANSWER_BYTES_MAX)).await.map(Some)
     }
 
     fn tls(&self) -> Result<&TlsConnector> {
-        let tls = self.tls.get_or_init(|| {
-            https::connector([self.authorities.clone(), https::system_authorities()].concat())
-        });
+        let tls =
+            self.tls.get_or_init(|| connector([self.authorities.clone(), system_authorities()].concat()));
         tls.as_ref().context("no authority is trusted: install the package ca-certificates")
     }
 

@@ -10,9 +10,10 @@ use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec};
 use iris_stdio::print_error;
 use serde_json::Value;
 
-use super::super::tally::Tally;
-use super::super::{CLIENT_PANICKED, encryption};
 use super::output::Output;
+use crate::encryption;
+use crate::ending::CLIENT_PANICKED;
+use crate::tally::Tally;
 
 /// Writes the client's events to the output, one JSON object per line.
 pub(super) struct Writer {

@@ -21,12 +21,12 @@ use iris_types::limits::SCREEN_PAGE_MAX;
 use iris_types::request::{MarkRead, Request};
 
 use self::encryption::EncryptionState;
-use super::super::CLIENT_PANICKED;
 use super::calendar::Calendar;
 use super::compose::Compose;
 use super::effect::{Effect, Purpose};
 use super::panel::Panel;
 use super::thread::{Pending, ShownContent, ShownMessage, Thread};
+use crate::ending::CLIENT_PANICKED;
 
 /// State of the full-screen mode.
 #[derive(Debug)]
@@ -292,7 +292,7 @@ impl App {
             .retain(|id, thread| Some(*id) == open || !thread.pending.is_empty() || !thread.draft.is_empty());
         self.threads.values_mut().for_each(Thread::start_over);
         self.selected = self.selected.filter(|id| self.threads.contains_key(id));
-        self.show_notice(format!("The {}.", crate::chat::losses::RESTORED));
+        self.show_notice(format!("The {}.", crate::losses::RESTORED));
     }
 
     fn message(&mut self, message: &InboxMessage) {
@@ -368,13 +368,16 @@ impl App {
                 if let Some(pending) = thread.pending.get_mut(at) {
                     pending.failed = Some(refusal);
                 }
-                self.show_error(format!("Not sent: {}. /resend tries again.", crate::chat::reason(refusal)));
+                self.show_error(format!(
+                    "Not sent: {}. /resend tries again.",
+                    crate::refusal::reason(refusal)
+                ));
             }
             (Outcome::Failed(refusal), None) => {
                 let title = thread.title.clone();
                 self.show_error(format!(
                     "A message to {title} was not sent: {}",
-                    crate::chat::reason(refusal)
+                    crate::refusal::reason(refusal)
                 ));
             }
         }

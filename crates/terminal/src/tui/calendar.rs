@@ -3,7 +3,7 @@
 use iris_types::Timestamp;
 use jiff::civil::Date;
 
-use super::super::local_time::LocalTime;
+use crate::local_time::LocalTime;
 
 /// Converts times to text. It knows the local time zone and the current time.
 #[derive(Clone, Debug)]

@@ -6,7 +6,7 @@ use iris_client::{
 };
 use iris_types::request::{RenameDevice, Request, RevokeDevice};
 
-use crate::chat::encryption;
+use crate::encryption;
 
 /// Commands of the input line apart from those about encryption, each with its name, arguments and description. An empty description means that the
 /// command reverses the one before it.

@@ -10,7 +10,7 @@ use iris_client::{
 use iris_types::limits::SCREEN_MESSAGES_MAX;
 
 use super::wrap::one_line;
-use crate::chat::encryption::without_text;
+use crate::encryption::without_text;
 
 /// A conversation in the list, with the messages that are loaded.
 #[derive(Debug)]

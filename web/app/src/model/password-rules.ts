@@ -1,6 +1,6 @@
 /** Rules for new passwords. They are those of the server, which cannot apply them to a password that it does not see. */
 
-import COMMON from '../../../../crates/iris/src/api/common_passwords.txt';
+import COMMON from '../../../../crates/http-api/src/common_passwords.txt';
 
 const CHARACTERS_MIN = 12;
 const CHARACTERS_MAX = 256;

@@ -4,17 +4,97 @@
 //! the public half.
 
 use anyhow::{Context, Result, bail};
+use clap::{Args, Subcommand};
+use iris_admin::client::ask;
+use iris_admin::invitation::KEY_SUFFIX;
+use iris_admin::messages::{AccountChange, AdminRequest, HAS_USERS, NOT_A_REQUEST, WITHOUT_KEY};
+use iris_admin::secret::Secret;
 use iris_client::InvitationSecret;
+use iris_server::config::Config;
+use iris_server::tls::certificate::first_name;
 use iris_server_files::{DevFiles, Ready, random};
 use iris_types::UserId;
-use iris_worker::account::DisplayName;
+use iris_worker::account::{DisplayName, Role};
 
-use super::{AccountChange, AdminRequest, HAS_USERS, NOT_A_REQUEST, WITHOUT_KEY, ask, run_request};
-use crate::api::secret::Secret;
-use crate::certificate::first_name;
-use crate::cli::{Accounts, NewLink, ServerSelection};
-use crate::config::Config;
-use crate::invitation::KEY_SUFFIX;
+use crate::commands::selection::{ServerSelection, run_request};
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum Accounts {
+    /// Make an account, and print the link with which its user chooses a passkey or a password. The link works once,
+    /// within 7 days. Repeat the command to replace a link that was not used
+    Invite {
+        /// Display name, like "Anna Schmidt"
+        #[arg(long)]
+        name: Option<DisplayName>,
+        /// owner, administrator or standard. Unless given, a new account is a standard user's
+        #[arg(long)]
+        role: Option<Role>,
+        #[command(flatten)]
+        link: NewLink,
+    },
+    /// Print a link for a user who cannot sign in any more. It works once, within 24 hours. Using it replaces the
+    /// password or passkey, and signs out all other devices
+    Recover(NewLink),
+    /// Change a user's display name. The user name stays
+    Rename {
+        #[arg(long)]
+        user: UserId,
+        /// New display name, like "Anna Weber"
+        #[arg(long)]
+        name: DisplayName,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Set a user's role. It applies at once. Administrators and owners use the console of the web client
+    Role {
+        #[arg(long)]
+        user: UserId,
+        /// owner, administrator or standard
+        #[arg(long)]
+        role: Role,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Sign a user out everywhere, refuse every sign-in and token until `iris admin resume`, and take the user out of all
+    /// groups
+    Suspend {
+        #[arg(long)]
+        user: UserId,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Delete a user who has been suspended for 30 days: display name, password, passkeys, devices and inbox. The user's
+    /// messages stay in their conversations. This cannot be undone, and the user name can never be used again
+    Erase {
+        #[arg(long)]
+        user: UserId,
+        /// Do not wait for the 30 days
+        #[arg(long)]
+        now: bool,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Let a suspended user sign in again. Groups have to add the user anew
+    Resume {
+        #[arg(long)]
+        user: UserId,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct NewLink {
+    /// Name with which the user signs in, like `anna`. It never changes
+    #[arg(long)]
+    pub(crate) user: UserId,
+    /// Address of the web client, like https://chat.example.org. Unless given, it follows from the server's name
+    /// or certificate, and its port
+    #[arg(long)]
+    pub(crate) url: Option<String>,
+    #[command(flatten)]
+    pub(crate) server: ServerSelection,
+}
 
 pub(super) fn run(command: &Accounts) -> Result<()> {
     match command {

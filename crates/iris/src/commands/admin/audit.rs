@@ -1,12 +1,35 @@
 //! `iris admin audit`.
 
 use anyhow::Result;
+use clap::Args;
+use iris_admin::audit::{Filter, Line, Page};
+use iris_admin::client::ask;
+use iris_admin::messages::AdminRequest;
+use iris_server_files::date;
 use iris_types::Timestamp;
 
-use super::{AdminRequest, ask};
-use crate::audit::{Filter, Line, Page};
-use crate::cli::Audit;
-use crate::clock::date;
+use crate::commands::selection::ServerSelection;
+
+#[derive(Debug, Args)]
+pub(crate) struct Audit {
+    /// Only changes that this user has made in the console
+    #[arg(long)]
+    pub(crate) actor: Option<String>,
+    /// Only changes of this user
+    #[arg(long)]
+    pub(crate) target: Option<String>,
+    /// Only changes of this kind, like `suspend`
+    #[arg(long)]
+    pub(crate) action: Option<String>,
+    /// Greatest number of entries to print
+    #[arg(long, default_value_t = 100)]
+    pub(crate) last: usize,
+    /// Print each entry as a line of JSON
+    #[arg(long)]
+    pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) server: ServerSelection,
+}
 
 pub(super) fn run(arguments: &Audit) -> Result<()> {
     let Audit { actor, target, action, last, json, server } = arguments;

@@ -1,11 +1,15 @@
-//! Arguments of `iris admin certs`. The comments are the help texts that users read.
+//! `iris admin certs`: makes and renews the certificates with which the nodes of a cluster know each other.
 
 use std::path::PathBuf;
 
+use anyhow::Result;
 use clap::{Args, Subcommand};
+use iris_server::tls::cluster_authority::{NewAuthority, NodeFile, init, issue, renew};
+use iris_server_files::date;
+use iris_stdio::print_line;
 use iris_types::limits::NODE_CERTIFICATE_DAYS;
 
-use crate::config::Role;
+use crate::commands::role::Role;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Certs {
@@ -47,4 +51,32 @@ pub(crate) struct AuthoritySelection {
     /// Directory of the authority, and of the certificates that it has issued
     #[arg(long, default_value = "iris-certs")]
     pub(crate) dir: PathBuf,
+}
+
+pub(super) fn run(command: &Certs) -> Result<()> {
+    match command {
+        Certs::Init { authority } => {
+            let NewAuthority { certificate_file, key_file, ends_at } = init(&authority.dir)?;
+            print_line!(
+                "{}: valid until {}; every node needs it\n{}: keep it off the nodes; whoever has it can join the cluster",
+                certificate_file.display(),
+                date(ends_at),
+                key_file.display()
+            );
+            Ok(())
+        }
+        Certs::Issue { node, role, days, authority } => {
+            issue(&authority.dir, node, (*role).into(), *days, &print_file)
+        }
+        Certs::Renew { node, days, authority } => renew(&authority.dir, node.as_deref(), *days, &print_file),
+    }
+}
+
+fn print_file(written: NodeFile<'_>) {
+    match written {
+        NodeFile::Key { file, node } => print_line!("{}: new key of {node}", file.display()),
+        NodeFile::Certificate { file, ends_at } => {
+            print_line!("{}: valid until {}", file.display(), date(ends_at))
+        }
+    }
 }

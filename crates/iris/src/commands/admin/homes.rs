@@ -1,52 +1,41 @@
 //! `iris admin home`: shows in which regions users are at home, and moves them.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use clap::Args;
+use iris_admin::client::ask;
+use iris_admin::messages::AdminRequest;
+use iris_admin::messages::homes::{HomeChange, HomeReport, HomesRequest};
+use iris_server_files::wall;
 use iris_stdio::{print_error, print_line};
 use iris_types::UserId;
 use iris_types::limits::{HOME_PATIENCE_MS, HOME_REQUEST_USERS_MAX};
-use serde::{Deserialize, Serialize};
 
-use super::{AdminRequest, ask};
-use crate::cli::Home;
-use crate::clock::wall;
+use crate::commands::selection::ServerSelection;
+
+#[derive(Debug, Args)]
+pub(crate) struct Home {
+    /// The users. A name that nobody has yet gets its home in advance
+    #[arg(required_unless_present = "file")]
+    pub(crate) users: Vec<UserId>,
+    /// File with further names, one on each line
+    #[arg(long)]
+    pub(crate) file: Option<PathBuf>,
+    /// Move them to this region, and wait until they are there. They go on chatting, and the moves go on if this command ends
+    #[arg(long, value_name = "REGION")]
+    pub(crate) to: Option<String>,
+    /// Cancel their moves that have not ended
+    #[arg(long, conflicts_with = "to")]
+    pub(crate) cancel: bool,
+    #[command(flatten)]
+    pub(crate) server: ServerSelection,
+}
 
 /// Pause between two looks at moves that have not ended.
 const PAUSE: Duration = Duration::from_millis(300);
-
-/// A question about the homes of at most [`HOME_REQUEST_USERS_MAX`] users. The reply is a [`HomeReport`] for each, as one
-/// line of JSON, which warnings may follow.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct HomesRequest {
-    pub(crate) users: Vec<String>,
-    pub(crate) change: Option<HomeChange>,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum HomeChange {
-    MoveTo(String),
-    Cancel,
-}
-
-/// The state of one user's home.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum HomeReport {
-    In(String),
-    Moving {
-        from: String,
-        to: String,
-        rows_copied: u64,
-    },
-    /// The user's region has not answered in time, or is busy. It may have made the change.
-    Unknown,
-    Refused(String),
-}
 
 pub(super) fn run(arguments: &Home) -> Result<()> {
     let (socket, mut users) =
@@ -136,17 +125,4 @@ pub(crate) fn move_to(socket: &Path, users: Vec<String>, region: &str) -> Result
         bail!("{failed} have not moved there");
     }
     Ok(())
-}
-
-impl std::fmt::Display for HomeReport {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            Self::In(region) => write!(f, "in {region}"),
-            Self::Moving { from, to, rows_copied } => {
-                write!(f, "in {from}, moving to {to}: {rows_copied} rows copied")
-            }
-            Self::Unknown => f.write_str("unknown: no answer"),
-            Self::Refused(reason) => write!(f, "refused: {reason}"),
-        }
-    }
 }

@@ -1,39 +1,49 @@
 //! `iris admin settings`, `ownerless` and `set-owner`.
 
 use anyhow::{Context, Result};
+use clap::Subcommand;
+use iris_admin::client::ask;
+use iris_admin::messages::AdminRequest;
+use iris_admin::messages::organisation::OrganisationRequest;
+use iris_admin::organisation::{Change, LimitReport, NAME, OFF, ON, PASSWORD_RECOVERY, Report};
+use iris_admin::ownerless::{Group, Groups, Member, Members};
 use iris_stdio::print_line;
+use iris_types::UserId;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
 
-use super::{AdminRequest, ask, run_request};
-use crate::cli::{Organisation, ServerSelection};
-use crate::organisation::{Change, LimitReport, NAME, OFF, ON, PASSWORD_RECOVERY, Report};
-use crate::ownerless::{Group, Groups, Member, Members};
+use crate::commands::selection::{ServerSelection, run_request};
 
-/// A request about the whole organisation. The replies of those that only read are JSON.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub(crate) enum OrganisationRequest {
-    ReadSettings,
-    ChangeSettings(Change),
-    Ownerless { after: Option<String> },
-    Members { group: String, after: Option<String> },
-    SetOwner { group: String, user: String },
-    Stranded { address: String, after: Option<String> },
-}
-
-/// A page of the users who may lose their messages by a change of the server's address.
-#[derive(Serialize, Deserialize)]
-pub(crate) struct Stranded {
-    /// The server's recent other addresses. Without one there are no such users.
-    pub(crate) former: Vec<String>,
-    pub(crate) users: Vec<String>,
-    pub(crate) next: Option<String>,
-}
-
-/// Returns the users behind `after` who are at risk if the server has this address.
-pub(crate) fn stranded(server: &ServerSelection, address: &str, after: Option<String>) -> Result<Stranded> {
-    read(server, OrganisationRequest::Stranded { address: address.to_owned(), after })
+#[derive(Debug, Subcommand)]
+pub(crate) enum Organisation {
+    /// Show or change the organisation's name and limits. They take precedence over the configuration file, and apply
+    /// everywhere within two seconds
+    Settings {
+        /// Set a limit or the name, like group_members=800 or "name=Example Org". Can be repeated
+        #[arg(long, value_name = "KEY=VALUE")]
+        set: Vec<String>,
+        /// Remove a setting, so that the configuration file applies again. Can be repeated
+        #[arg(long, value_name = "KEY")]
+        reset: Vec<String>,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// List the groups whose owner is suspended or erased
+    Ownerless {
+        /// List the members of this group instead
+        #[arg(long)]
+        group: Option<String>,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Make a member the owner of a group that `iris admin ownerless` lists. All members are told
+    SetOwner {
+        #[arg(long)]
+        group: String,
+        #[arg(long)]
+        user: UserId,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
 }
 
 pub(super) fn run(command: &Organisation) -> Result<()> {

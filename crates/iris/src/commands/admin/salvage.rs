@@ -8,83 +8,21 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use iris_admin::client::ask;
+use iris_admin::messages::AdminRequest;
+use iris_admin::messages::salvage::{Fate, OldMessage, Recipient, SalvageReply, SalvageRequest};
+use iris_server::backup::export::contents::StoppedServer;
+use iris_server::node::region_recovery::Replaced;
+use iris_server_files::{date, wall};
 use iris_stdio::print_line;
 use iris_types::limits::{SALVAGE_PATIENCE_MS, SALVAGE_REQUEST_BYTES, SALVAGE_REQUEST_MESSAGES_MAX};
 use iris_types::{BodyKind, ConversationId, Target, Timestamp};
 use iris_worker::{FoundMessage, Generation};
-use serde::{Deserialize, Serialize};
 
-use super::{AdminRequest, ask};
-use crate::cli::ServerSelection;
-use crate::clock::{date, wall};
-use crate::export::contents::StoppedServer;
-use crate::recovery::Replaced;
+use crate::commands::selection::ServerSelection;
 
 /// Pause after the server has had no time for any message.
 const PAUSE: Duration = Duration::from_millis(300);
-
-/// Messages from the data with this id and generation, which the server's have replaced. The reply is a [`SalvageReply`].
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct SalvageRequest {
-    pub(crate) cluster: [u8; 8],
-    pub(crate) generation: u16,
-    pub(crate) messages: Vec<OldMessage>,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct OldMessage {
-    pub(crate) from: String,
-    pub(crate) to: Recipient,
-    pub(crate) id: [u8; 16],
-    pub(crate) sent_at: u64,
-    pub(crate) kind: u8,
-    /// The bytes of the body in base64.
-    pub(crate) body: String,
-    /// `true` if an earlier change of the message's group is lost.
-    pub(crate) is_behind_lost_change: bool,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Recipient {
-    User(String),
-    Group([u8; 16]),
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct SalvageReply {
-    /// Generation of the server's data.
-    pub(crate) generation: u16,
-    /// Time in milliseconds from which on the copy may lack messages.
-    pub(crate) since: u64,
-    /// The fates of the first messages of the request. The others have to be asked about again.
-    pub(crate) fates: Vec<Fate>,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Fate {
-    InCopy,
-    /// The copy lacked the message, and the conversation has it now: from this command, another region, or its device.
-    Recovered,
-    Lost(String),
-    /// The conversation has forgotten ids of that age.
-    Unknown,
-}
-
-impl OldMessage {
-    /// Returns the reason for which the message is only looked for, and must not be sent.
-    pub(crate) const fn obstacle(&self) -> Option<&'static str> {
-        match BodyKind(self.kind) {
-            BodyKind::CHANGE => Some("change of the group"),
-            BodyKind::ENCRYPTED => Some("encrypted"),
-            _ if self.is_behind_lost_change => Some("behind a lost change of the group"),
-            _ => None,
-        }
-    }
-}
 
 /// Runs `iris admin salvage`. `from` is the configuration of a core of the lost region.
 pub(super) fn run(from: &Path, server: &ServerSelection) -> Result<()> {

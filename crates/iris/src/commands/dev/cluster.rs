@@ -16,6 +16,9 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use iris_admin::client;
+use iris_admin::limits::Limits;
+use iris_server::config::{self, Config, Role};
 use iris_server_files::DevFiles;
 use iris_stdio::print_line;
 use toml::{Table, toml};
@@ -23,8 +26,7 @@ use toml::{Table, toml};
 use super::databases;
 use super::processes::{Process, bound_to_this_thread, run};
 use super::writeback::Writeback;
-use crate::admin::cluster::Report;
-use crate::config::{self, Config, Role};
+use crate::commands::admin::report::summary;
 
 /// Pause between two checks in which the supervisor looks for ended processes and for changes of the cluster.
 const PAUSE: Duration = Duration::from_millis(500);
@@ -63,7 +65,7 @@ pub(super) fn directory(files: &DevFiles) -> PathBuf {
 /// Returns the administration socket of a running core. `None` if the directory has no running cluster.
 pub(crate) fn socket_of_a_core(files: &DevFiles) -> Option<PathBuf> {
     let sockets = (1..=9).map(|number| directory(files).join(format!("core-{number}/admin.sock")));
-    sockets.into_iter().find(|path| Report::ask(path).is_ok())
+    sockets.into_iter().find(|path| client::status(path).is_ok())
 }
 
 impl DevCluster {
@@ -141,7 +143,7 @@ pub(super) fn core_configuration(files: &DevFiles, name: &str, address: &str, co
     let ([ca, certificate, key], servers) =
         (node_files(files, name).map(text), databases::addresses(&directory(files)).map(text));
     let (secret, master_key, servers) = (text(files.secret()), text(files.master_key()), servers.to_vec());
-    let config::Limits { messages_per_minute, messages_burst, group_members, .. } = config.limits;
+    let Limits { messages_per_minute, messages_burst, group_members, .. } = config.limits;
     let refuse_unknown = config.users.refuse_unknown;
     let required = config.encryption.required;
     toml! {
@@ -241,7 +243,7 @@ impl Supervisor {
         }
         for core in &mut supervisor.cores {
             let socket = core.log.with_file_name("admin.sock");
-            core.wait_until(false, || Report::ask(&socket).is_ok())?;
+            core.wait_until(false, || client::status(&socket).is_ok())?;
         }
         Ok(supervisor)
     }
@@ -292,12 +294,14 @@ impl Supervisor {
     /// Prints the state of the cluster if cores or their numbers of vnodes have changed.
     fn show_changes(&mut self) {
         let sockets = self.cores.iter().map(|core| core.log.with_file_name("admin.sock"));
-        let Some(report) = sockets.into_iter().find_map(|socket| Report::ask(&socket).ok()) else { return }; // All are away.
+        let Some(report) = sockets.into_iter().find_map(|socket| client::status(&socket).ok()) else {
+            return; // All are away.
+        };
         let now: Vec<_> =
             report.cores.iter().map(|core| (core.name.clone(), core.state.clone(), core.vnodes)).collect();
         if now != self.shown {
             self.shown = now;
-            print_line!("\n{}", report.summary());
+            print_line!("\n{}", summary(&report));
         }
     }
 }

@@ -16,6 +16,7 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use iris_server::config::{Config, Region};
 use iris_server_files::DevFiles;
 use iris_stdio::print_line;
 use iris_types::UserId;
@@ -23,14 +24,13 @@ use tokio::sync::watch;
 use toml::{Table, Value, toml};
 
 use super::DEMO_USERS;
+use super::arguments::Dev;
 use super::cluster::{
     become_edge, core_configuration, directory, issue_certificates, overrides_of_cores, start_core,
 };
 use super::network::{Condition, proxy};
 use super::processes::Process;
-use crate::admin::homes::{ask_about, move_to};
-use crate::cli::Dev;
-use crate::config::{Config, Region};
+use crate::commands::admin::homes::{ask_about, move_to};
 
 const NAMES: [&str; 5] = ["eu", "us", "asia", "africa", "oceania"];
 /// Pause between two looks at the regions.

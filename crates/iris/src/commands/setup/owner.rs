@@ -6,8 +6,9 @@ use anyhow::Result;
 use iris_stdio::print_line;
 use iris_types::UserId;
 
-use crate::admin::invite_first_owner;
-use crate::cli::{ServerSelection, Setup};
+use super::Setup;
+use crate::commands::admin::accounts::invite_first_owner;
+use crate::commands::selection::ServerSelection;
 
 /// Prints the owner's link if the server runs and nobody has signed in yet. Otherwise prints the commands that make an
 /// owner.
@@ -15,7 +16,7 @@ pub(super) fn print_link(arguments: &Setup, file: &Path) -> Result<()> {
     let server = ServerSelection { dir: Default::default(), config: Some(file.to_owned()) };
     let user = arguments.owner.clone().map_or_else(default_owner, Ok)?;
     let config = server.as_arguments();
-    if crate::socket::connect(&server.socket()?).is_err() {
+    if iris_admin::socket::connect(&server.socket()?).is_err() {
         let name = arguments.owner_name.as_ref().map(|name| name.as_str().replace('\'', r"'\''"));
         let name = name.map(|name| format!(" --name '{name}'")).unwrap_or_default();
         print_line!(

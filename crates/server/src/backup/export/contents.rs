@@ -11,35 +11,35 @@ use iris_worker::{
     Cell, ClusterId, CopiedVnode, FoundMessage, Generation, MessagesSince, read_run, vnodes_without_logs,
 };
 
-use crate::backup::has_revocations_to_repeat;
+use crate::backup::revocations::has_revocations_to_repeat;
 use crate::config::Config;
-use crate::server;
+use crate::node::offline_core;
 use crate::storage::{Storage, check_converted, import_mark};
 
 /// Identity of a server's data. An interrupted copy is continued only with data of the same origin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Origin {
-    pub(crate) cluster: ClusterId,
-    pub(crate) generation: Generation,
-    pub(crate) vnodes: u32,
+pub struct Origin {
+    pub cluster: ClusterId,
+    pub generation: Generation,
+    pub vnodes: u32,
 }
 
 /// All data of a server except the blocks of its runs, which are read one run at a time.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Contents {
-    pub(crate) origin: Origin,
+pub struct Contents {
+    pub origin: Origin,
     pub(crate) runs: BTreeSet<RunName>,
     /// Value of each register. The directory entries among them name no owner.
     pub(crate) registers: BTreeMap<String, Bytes>,
 }
 
 /// The open store of a stopped server whose logs are not needed. It is closed when this value is dropped.
-pub(crate) struct StoppedServer {
+pub struct StoppedServer {
     storage: Storage,
     /// All vnodes, and for each run the indexes of its vnode and of the run in that vnode.
     vnodes: Vec<CopiedVnode>,
     places: BTreeMap<RunName, (usize, usize)>,
-    pub(crate) contents: Contents,
+    pub contents: Contents,
 }
 
 impl fmt::Display for Origin {
@@ -51,7 +51,7 @@ impl fmt::Display for Origin {
 impl StoppedServer {
     /// Opens the store of a server, and flushes its logs to runs. Errors call the server `name`, and say that `option`
     /// has chosen it.
-    pub(crate) fn open(config: &Config, name: &str, option: &str) -> Result<Self> {
+    pub fn open(config: &Config, name: &str, option: &str) -> Result<Self> {
         let no_data =
             format!("{name} has no data\n  check {option}, and the section [storage] of that configuration");
         // Opening a store and flushing it would create what is missing, so each step is checked before the next.
@@ -66,7 +66,8 @@ impl StoppedServer {
             bail!(no_data);
         }
         // After this everything is in runs, also if the server was killed.
-        server::flush(config, &storage).with_context(|| format!("cannot start with the data of {name}"))?;
+        offline_core::flush(config, &storage)
+            .with_context(|| format!("cannot start with the data of {name}"))?;
         // A server on a database would never repeat them.
         if has_revocations_to_repeat(&engine)? {
             bail!(
@@ -91,13 +92,13 @@ impl StoppedServer {
         Ok(Self { storage, vnodes, places, contents })
     }
 
-    pub(crate) fn engine(&self) -> Engine {
+    pub fn engine(&self) -> Engine {
         self.storage.engine()
     }
 
     /// Reads the messages that were accepted at or after `since`. Those of a conversation come together, in their order.
     /// `engine` is [`Self::engine`].
-    pub(crate) fn messages_since<'a>(
+    pub fn messages_since<'a>(
         &'a self,
         engine: &'a Engine,
         since: Timestamp,

@@ -78,7 +78,7 @@ pub(super) struct Writer {
 }
 
 /// Returns `true` if `path` is a file that begins like an export of any version, and an error if it cannot be read.
-pub(crate) fn is_export(path: &Path) -> Result<bool> {
+pub fn is_export(path: &Path) -> Result<bool> {
     let mut start = [0; MAGIC.len() - 1];
     match File::open(path).and_then(|mut file| file.read_exact(&mut start)) {
         Ok(()) => Ok(MAGIC.starts_with(&start)),

@@ -1,5 +1,6 @@
 //! The one list of problems. It is made from the server's state whenever somebody asks, and waits for nothing.
 
+use iris_admin::problem::{Problem, Severity, Subject};
 use iris_link_tls::LinkStatus;
 use iris_store_local::FreeSpace;
 use iris_types::Timestamp;
@@ -8,8 +9,7 @@ use iris_worker::{ClusterStatus, MemberState};
 
 use super::{Health, database};
 use crate::config::Config;
-use crate::problem::{Problem, Severity, Subject};
-use crate::status::Phase;
+use crate::monitoring::status::Phase;
 
 const SEE_LOG: &str = "on the server, read `journalctl --unit iris` and run `iris doctor`";
 const SEE_STATUS: &str =

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use iris_admin::problem::{Problem, Subject};
 use iris_types::limits::{
     HEALTH_EXCHANGE_MS, HEALTH_OLD_CORE_MS, HEALTH_REPORT_MS_MAX, LINK_CLOCK_SKEW_MS_MAX,
 };
 use iris_types::{Monotonic, Timestamp};
-
-use crate::problem::{Problem, Subject};
 
 /// The state of the exchanges, by the addresses of the cores.
 #[derive(Debug, Default)]

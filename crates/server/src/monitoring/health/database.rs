@@ -1,11 +1,11 @@
 //! The problems of the database and of its standbys.
 
+use iris_admin::problem::{Problem, Subject};
 use iris_store_postgres::{CLOCK_DIFFERENCE_MS, Commits, Replication};
 use iris_types::limits::SLOW_COMMIT_MS;
 
 use crate::config::Config;
-use crate::problem::{Problem, Subject};
-use crate::status::Phase;
+use crate::monitoring::status::Phase;
 
 /// `replication` is `None` if the database does not answer, or if the server has none.
 pub(super) fn problems(config: &Config, phase: Phase, replication: Option<&Replication>) -> Vec<Problem> {

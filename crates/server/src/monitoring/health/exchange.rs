@@ -4,14 +4,15 @@
 use std::sync::Arc;
 
 use anyhow::{Context, Result, ensure};
+use iris_admin::messages::cluster::NodeSummary;
 use iris_link_tls::{Node, NodeRole, ReportHandler};
 use iris_types::Timestamp;
 use iris_worker::MemberState;
 
 use super::Health;
 use super::contacts::{Outcome, ahead_ms};
-use crate::peer_reports::{NodeReport, NodeSummary};
-use crate::status::{Phase, Status};
+use crate::monitoring::peer_reports::NodeReport;
+use crate::monitoring::status::{Phase, Status};
 use crate::version::THIS_BUILD;
 
 /// Returns the function with which a core takes the report of another node, and answers with its own.

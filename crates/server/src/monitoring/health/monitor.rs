@@ -5,16 +5,16 @@ use std::time::Duration;
 
 use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
+use iris_admin::problem::{Problem, Subject};
 use iris_edge::{Clock as _, SystemClock};
+use iris_server_files::wall;
 use iris_types::limits::{HEALTH_CHECK_MS, LINK_CLOCK_SKEW_MS_MAX, REGION_QUEUE_STILL_MS_MAX};
 use iris_types::{Monotonic, Timestamp};
 use tokio::time::MissedTickBehavior;
 
 use super::Health;
 use super::contacts::{Contacts, Outcome, ahead_ms};
-use crate::clock::wall;
-use crate::peer_reports::NodeReport;
-use crate::problem::{Problem, Subject};
+use crate::monitoring::peer_reports::NodeReport;
 
 /// Subjects whose problems this task logs. All others are logged where they arise.
 const LOGGED: [Subject; 5] =

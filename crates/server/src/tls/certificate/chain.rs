@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use iris_admin::problem::{Problem, Subject};
 use iris_types::limits::CHAIN_CERTIFICATES_MAX;
 use iris_types::{Timestamp, pasted};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
@@ -20,7 +21,6 @@ use x509_parser::certificate::X509Certificate;
 use x509_parser::extensions::{GeneralName, ParsedExtension};
 
 use super::Validity;
-use crate::problem::{Problem, Subject};
 
 /// Object identifiers of the signatures with MD5 and SHA-1.
 const WEAK_SIGNATURES: [&str; 3] = ["1.2.840.113549.1.1.4", "1.2.840.113549.1.1.5", "1.2.840.10045.4.1"];
@@ -37,6 +37,10 @@ pub(crate) struct Chain {
     /// The certificate that names the signer of `own`, if the file has it.
     issuer: Option<CertificateDer<'static>>,
     others: Vec<CertificateDer<'static>>,
+    /// The DNS names for which `own` is valid.
+    dns_names: Vec<String>,
+    /// The IP addresses for which `own` is valid, as text.
+    addresses: Vec<String>,
 }
 
 /// Reason why a file has no chain.
@@ -63,8 +67,11 @@ impl Chain {
         }
         let is_authority = |der: &CertificateDer<'_>| parse(der).is_some_and(|parsed| parsed.is_ca());
         let own = others.remove(others.iter().position(|der| !is_authority(der)).unwrap_or(0));
-        let issuer = position_of_issuer(&parse(&own).ok_or(NoChain::Damaged)?, &others);
-        Ok(Self { issuer: issuer.map(|position| others.remove(position)), own, others })
+        let parsed = parse(&own).ok_or(NoChain::Damaged)?;
+        let issuer = position_of_issuer(&parsed, &others);
+        let dns_names = alternative_names(&parsed, dns_name);
+        let addresses = alternative_names(&parsed, address);
+        Ok(Self { issuer: issuer.map(|position| others.remove(position)), own, others, dns_names, addresses })
     }
 
     pub(crate) fn to_pem(&self) -> String {
@@ -83,21 +90,11 @@ impl Chain {
 
     /// Returns the DNS names and then the addresses for which the certificate is valid.
     pub(crate) fn names(&self) -> Vec<String> {
-        let addresses = self.alternative_names(|name| match name {
-            GeneralName::IPAddress(bytes) => {
-                let long = <[u8; 16]>::try_from(*bytes).map(IpAddr::from);
-                long.or_else(|_| <[u8; 4]>::try_from(*bytes).map(IpAddr::from)).ok().map(|ip| ip.to_string())
-            }
-            _ => None,
-        });
-        [self.dns_names(), addresses].concat()
+        self.dns_names.iter().chain(&self.addresses).cloned().collect()
     }
 
     pub(crate) fn dns_names(&self) -> Vec<String> {
-        self.alternative_names(|name| match name {
-            GeneralName::DNSName(name) => Some((*name).to_owned()),
-            _ => None,
-        })
+        self.dns_names.clone()
     }
 
     /// Returns `true` if a client that asks for `name` accepts the certificate's names.
@@ -193,12 +190,6 @@ impl Chain {
         parse(self.issuer.as_ref()?).filter(|issuer| issuer.subject().as_raw() != issuer.issuer().as_raw())
     }
 
-    fn alternative_names(&self, text: impl Fn(&GeneralName<'_>) -> Option<String>) -> Vec<String> {
-        let Some(own) = parse(&self.own) else { return Vec::new() }; // It was parsed before.
-        let extension = own.subject_alternative_name().ok().flatten();
-        extension.iter().flat_map(|extension| &extension.value.general_names).filter_map(text).collect()
-    }
-
     /// Verifies the certificate with the library that the clients of Iris use, and describes a failure.
     fn refusal(&self) -> Option<String> {
         let mut roots = RootCertStore::empty();
@@ -259,4 +250,30 @@ fn points_to_its_issuer(own: &X509Certificate<'_>) -> bool {
         }
         _ => false,
     })
+}
+
+/// Returns those alternative names of a certificate for which `text` returns one.
+fn alternative_names(
+    certificate: &X509Certificate<'_>,
+    text: fn(&GeneralName<'_>) -> Option<String>,
+) -> Vec<String> {
+    let extension = certificate.subject_alternative_name().ok().flatten();
+    extension.iter().flat_map(|extension| &extension.value.general_names).filter_map(text).collect()
+}
+
+fn dns_name(name: &GeneralName<'_>) -> Option<String> {
+    match name {
+        GeneralName::DNSName(name) => Some((*name).to_owned()),
+        _ => None,
+    }
+}
+
+fn address(name: &GeneralName<'_>) -> Option<String> {
+    match name {
+        GeneralName::IPAddress(bytes) => {
+            let long = <[u8; 16]>::try_from(*bytes).map(IpAddr::from);
+            long.or_else(|_| <[u8; 4]>::try_from(*bytes).map(IpAddr::from)).ok().map(|ip| ip.to_string())
+        }
+        _ => None,
+    }
 }

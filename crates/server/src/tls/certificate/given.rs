@@ -1,10 +1,10 @@
 //! A certificate for clients that an operator gives the server, and replaces.
 
+use iris_admin::problem::{Problem, Severity, Subject};
 use iris_types::Timestamp;
 
 use super::Chain;
 use crate::config::Config;
-use crate::problem::{Problem, Severity, Subject};
 
 /// Remedy for a certificate that ends.
 pub(crate) const RENEW: &str = "renew it, then send the server SIGHUP";

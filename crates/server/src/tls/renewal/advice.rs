@@ -7,6 +7,8 @@
 use anyhow::{Context, Result, ensure};
 use hyper::Request;
 use instant_acme::{BodyWrapper, CertificateIdentifier};
+use iris_http_client::retry_after_ms;
+use iris_server_files::wall;
 use iris_types::Timestamp;
 use iris_types::limits::{RENEWAL_INFO_MS, RENEWAL_INFO_MS_MAX, RENEWAL_INFO_MS_MIN};
 use rustls_pki_types::pem::PemObject as _;
@@ -16,8 +18,6 @@ use serde::de::DeserializeOwned;
 use x509_parser::extensions::ParsedExtension;
 
 use super::https::Https;
-use crate::clock::wall;
-use crate::https::retry_after_ms;
 
 /// The authority's answer about one certificate.
 pub(super) struct Advice {

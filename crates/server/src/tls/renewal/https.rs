@@ -10,12 +10,13 @@ use anyhow::{Context, Result, anyhow, ensure};
 use bytes::Bytes;
 use hyper::{Request, Response, StatusCode};
 use instant_acme::{BodyWrapper, BytesResponse, Error, HttpClient};
+use iris_http_client::{
+    Proxy, connector, host_and_port, read_authorities, retry_after_ms, system_authorities,
+};
+use iris_server_files::wall;
 use iris_types::limits::{ACME_ANSWER_BYTES_MAX, ACME_REQUEST_MS_MAX};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
-
-use crate::clock::wall;
-use crate::https::{self, Proxy};
 
 const TIME_LIMIT: Duration = Duration::from_millis(ACME_REQUEST_MS_MAX);
 
@@ -30,9 +31,8 @@ pub(super) struct Https {
 impl Https {
     /// Returns a client that trusts the certificates in `ca_file`, or those of the system.
     pub(super) fn new(ca_file: Option<&Path>) -> Result<Self> {
-        let certificates =
-            ca_file.map_or_else(|| Ok(https::system_authorities()), https::read_authorities)?;
-        let tls = https::connector(certificates).context(
+        let certificates = ca_file.map_or_else(|| Ok(system_authorities()), read_authorities)?;
+        let tls = connector(certificates).context(
             "no authority is trusted: install the package ca-certificates, or correct `ca_file` in [acme]",
         )?;
         Ok(Self { tls, asked_pause_ms: Arc::default() })
@@ -47,7 +47,7 @@ impl Https {
         let answer = tokio::time::timeout(TIME_LIMIT, Box::pin(exchange(&self.tls, request))).await;
         let answer = answer.unwrap_or_else(|_| Err(anyhow!("no answer within {TIME_LIMIT:?}")))?;
         if matches!(answer.status(), StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE)
-            && let Some(pause_ms) = https::retry_after_ms(answer.headers(), wall())
+            && let Some(pause_ms) = retry_after_ms(answer.headers(), wall())
         {
             self.asked_pause_ms.fetch_max(pause_ms, Ordering::Relaxed);
         }
@@ -79,10 +79,10 @@ async fn exchange(
     ensure!(url.scheme_str() == Some("https"), "{url} is no address of HTTPS");
     if let Some(proxy) = Proxy::for_target(&url)? {
         let tunnel = proxy.tunnel(tls, &url).await?;
-        return Box::pin(https::exchange(tls, tunnel, request, ACME_ANSWER_BYTES_MAX)).await;
+        return Box::pin(iris_http_client::exchange(tls, tunnel, request, ACME_ANSWER_BYTES_MAX)).await;
     }
-    let (host, port) = https::host_and_port(&url);
+    let (host, port) = host_and_port(&url);
     let socket =
         TcpStream::connect((host, port)).await.with_context(|| format!("cannot connect to {host}:{port}"))?;
-    Box::pin(https::exchange(tls, socket, request, ACME_ANSWER_BYTES_MAX)).await
+    Box::pin(iris_http_client::exchange(tls, socket, request, ACME_ANSWER_BYTES_MAX)).await
 }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, Result, anyhow};
-use iris_server_files::{read_pem, read_private_pem};
+use iris_server_files::{date, read_pem, read_private_pem, wall};
 use iris_types::limits::{OWN_AUTHORITY_DAYS, OWN_CERTIFICATE_DAYS};
 use rcgen::{
     BasicConstraints, CertificateParams, CidrSubnet, DnType, ExtendedKeyUsagePurpose, GeneralSubtree, IsCa,
@@ -22,9 +22,8 @@ use rustls_pki_types::{CertificateDer, ServerName, UnixTime};
 use zeroize::Zeroizing;
 
 use super::Pem;
-use crate::certificate::Validity;
-use crate::clock::{date, wall};
 use crate::config::OwnAuthority;
+use crate::tls::certificate::Validity;
 
 const DAY: Duration = Duration::from_secs(86_400);
 const HOW: &str = "put the files of the authority back, or remove both and run `iris setup` again";

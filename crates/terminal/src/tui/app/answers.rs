@@ -84,7 +84,7 @@ impl App {
             Purpose::Quiet | Purpose::Group(_) | Purpose::Receipts { shown: false, .. } => {}
             _ => {
                 self.notice = Some(Notice {
-                    text: format!("Refused: {}", crate::chat::reason(refusal)),
+                    text: format!("Refused: {}", crate::refusal::reason(refusal)),
                     is_error: true,
                 })
             }

@@ -12,7 +12,7 @@ use super::super::effect::{Effect, Purpose};
 use super::super::panel::Panel;
 use super::super::thread::{Protection, ShownContent, ShownMessage, Thread};
 use super::App;
-use crate::chat::encryption::{self, Action, Command};
+use crate::encryption::{self, Action, Command};
 
 /// The screen's knowledge about the encryption of this device.
 #[derive(Debug, Default)]

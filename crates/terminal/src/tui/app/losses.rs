@@ -5,7 +5,7 @@ use iris_client::{ConversationId, HistoryEntry, LostMessage, Notice, Target};
 use super::super::effect::Effect;
 use super::super::thread::{Pending, ShownMessage, Thread};
 use super::App;
-use crate::chat::losses;
+use crate::losses;
 
 impl App {
     /// Replaces the lost messages and the members who were brought back by those that the client has listed.

@@ -2,9 +2,9 @@
 
 use iris_client::{Target, UserId};
 
-use super::super::super::names::similar_user;
 use super::super::slash::SlashCommand;
 use super::App;
+use crate::names::similar_user;
 
 impl App {
     /// Returns the users of all direct conversations, and the authors of messages in the open conversation.

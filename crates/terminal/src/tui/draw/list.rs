@@ -7,9 +7,9 @@ use ratatui::style::{Color, Style, Stylize};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::Paragraph;
 
-use crate::chat::tui::app::{App, Focus};
-use crate::chat::tui::thread::Thread;
-use crate::chat::tui::wrap::{cut, width};
+use crate::tui::app::{App, Focus};
+use crate::tui::thread::Thread;
+use crate::tui::wrap::{cut, width};
 
 /// Draws two rows for each conversation. Scrolls so that the current conversation is visible.
 pub(super) fn draw(frame: &mut Frame<'_>, app: &App, area: Rect) {

@@ -8,10 +8,10 @@ use ratatui::style::{Color, Stylize};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::Paragraph;
 
-use crate::chat::encryption::{keys_changed, remark, without_text};
-use crate::chat::tui::app::{App, RenderResult};
-use crate::chat::tui::thread::{Pending, ShownContent, ShownMessage, Thread, Tick};
-use crate::chat::tui::wrap::{cut, one_line, printable, width, wrap};
+use crate::encryption::{keys_changed, remark, without_text};
+use crate::tui::app::{App, RenderResult};
+use crate::tui::thread::{Pending, ShownContent, ShownMessage, Thread, Tick};
+use crate::tui::wrap::{cut, one_line, printable, width, wrap};
 
 /// Palette for the names of message authors. The colour is chosen by a hash of the name, so it never changes.
 const COLOURS: [Color; 6] =

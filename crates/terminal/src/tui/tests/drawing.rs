@@ -101,9 +101,9 @@ fn every_size_is_drawn_and_none_breaks_it() {
                     screen.app.scroll = scroll;
                     screen.draw();
                 }
-                screen.app.focus = super::super::app::Focus::List;
+                screen.app.focus = crate::tui::app::Focus::List;
                 screen.draw();
-                screen.app.focus = super::super::app::Focus::Compose;
+                screen.app.focus = crate::tui::app::Focus::Compose;
             }
         }
     }
@@ -212,7 +212,7 @@ fn a_group_shows_who_is_in_it_and_what_became_of_it() {
 fn help_names_every_command() {
     let mut screen = TestScreen::new(100, 64);
     screen.line("/help");
-    for (name, ..) in super::super::slash::commands() {
+    for (name, ..) in crate::tui::slash::commands() {
         assert!(screen.shows(&format!("/{name}")), "{name}");
     }
     let mut small = TestScreen::new(80, 24);

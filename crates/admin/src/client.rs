@@ -1,0 +1,77 @@
+//! The command's end of the socket of `iris admin`: sends a request, and waits for the reply.
+
+use std::io::{BufRead, BufReader, ErrorKind, Write};
+use std::os::unix::net::UnixStream;
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context, Result, bail};
+use serde::Serialize;
+
+use crate::messages::cluster::Report;
+use crate::messages::organisation::{OrganisationRequest, Stranded};
+use crate::messages::{AdminRequest, AdminResponse, Job, SLOW_ALLOWANCE_MAX};
+use crate::socket;
+
+/// Maximum time that `iris admin` waits for the server's reply. The server handles requests one at a time, so this
+/// allows for an earlier request to finish first, and for a slow database.
+const RESPONSE_TIME_LIMIT: Duration = Duration::from_secs(35).saturating_add(SLOW_ALLOWANCE_MAX);
+
+/// Maximum time that `iris admin` waits for a core's report on the cluster. It is short, because a core that takes
+/// longer is probably frozen, and another one can be asked.
+const STATUS_TIME_LIMIT: Duration = Duration::from_secs(5);
+
+/// Sends a request to the administration socket at `path`, and returns the text of the reply. A refusal is an error.
+pub fn ask(path: &Path, request: &AdminRequest) -> Result<String> {
+    let stream = socket::connect(path)
+        .with_context(|| format!("no server answers at {}: is it running?", path.display()))?;
+    let limit = if *request == AdminRequest::Status { STATUS_TIME_LIMIT } else { RESPONSE_TIME_LIMIT };
+    stream.set_read_timeout(Some(limit))?;
+    match send(stream, request)? {
+        AdminResponse::Done { text } => Ok(text),
+        AdminResponse::Refused { reason } => bail!("{reason}"),
+    }
+}
+
+/// Sends a job to the administration socket at `path`, and waits until it is done. Returns the reply, or `None` if no server is running.
+pub fn give_job(path: &Path, job: &Job) -> Result<Option<String>> {
+    let stream = match socket::connect(path) {
+        Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::ConnectionRefused) => {
+            return Ok(None);
+        }
+        // After any other error it is unknown if a server is running, so the command fails.
+        stream => stream.with_context(|| {
+            format!("cannot ask the server at {}: run this as the server's user", path.display())
+        })?,
+    };
+    match send(stream, job)? {
+        AdminResponse::Done { text } => Ok(Some(text)),
+        AdminResponse::Refused { reason } => bail!("{reason}"),
+    }
+}
+
+/// Sends a request to the server as one line, and waits for the reply.
+fn send(mut stream: UnixStream, request: &impl Serialize) -> Result<AdminResponse> {
+    stream.set_write_timeout(Some(RESPONSE_TIME_LIMIT))?;
+    let mut line = serde_json::to_string(request)?;
+    line.push('\n');
+    stream.write_all(line.as_bytes())?;
+    let mut answer = String::new();
+    BufReader::new(stream).read_line(&mut answer).context("the server did not answer")?;
+    if answer.is_empty() {
+        bail!("the server has stopped before it answered");
+    }
+    serde_json::from_str(&answer).context("the server's answer makes no sense: another version?")
+}
+
+/// Returns the users behind `after` who are at risk if the server has this address.
+pub fn stranded(socket: &Path, address: &str, after: Option<String>) -> Result<Stranded> {
+    let request = OrganisationRequest::Stranded { address: address.to_owned(), after };
+    Ok(serde_json::from_str(&ask(socket, &AdminRequest::Organisation(request))?)?)
+}
+
+/// Requests the report of the core whose administration socket is `socket`.
+pub fn status(socket: &Path) -> Result<Report> {
+    serde_json::from_str(&ask(socket, &AdminRequest::Status)?)
+        .context("the core's report makes no sense: another version?")
+}

@@ -1,0 +1,137 @@
+//! The requests and replies on the socket of `iris admin`. Each is one line of JSON.
+
+pub mod cluster;
+pub mod homes;
+pub mod organisation;
+pub mod salvage;
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use anyhow::Result;
+use serde::{Deserialize, Serialize};
+
+use self::organisation::OrganisationRequest;
+use crate::audit::Filter;
+
+/// A request to the server through the administration socket, encoded as one line of JSON.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum AdminRequest {
+    RevokeUser {
+        user: String,
+    },
+    RevokeToken {
+        token: String,
+    },
+    RevokeDevice {
+        user: String,
+        device: String,
+    },
+    RetireDevice {
+        user: String,
+        device: String,
+    },
+    ListDevices {
+        user: String,
+    },
+    /// Request for the state of the cluster. The reply is a [`cluster::Report`] as JSON.
+    Status,
+    Plan(cluster::PlanChange),
+    ListIsolations,
+    LiftUser {
+        user: String,
+    },
+    LiftConversation {
+        conversation: String,
+    },
+    LiftAll,
+    Organisation(OrganisationRequest),
+    Homes(homes::HomesRequest),
+    Salvage(salvage::SalvageRequest),
+    Account {
+        user: String,
+        change: AccountChange,
+    },
+    /// Request for a page of the audit log. The reply is a [`crate::audit::Page`] as JSON.
+    Audit(Filter),
+    /// Request for the state of an upgrade, or for its end.
+    Upgrade {
+        finish: bool,
+    },
+}
+
+/// An operator's change of an account. `link` is the hash of the secret of a new link.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum AccountChange {
+    Create {
+        name: String,
+    },
+    Invite {
+        name: Option<String>,
+        role: Option<String>,
+        link: [u8; 32],
+    },
+    /// Invites an owner if nobody else has an account and nobody has signed in. Otherwise the reply is [`HAS_USERS`].
+    InviteFirstOwner {
+        name: Option<String>,
+        link: [u8; 32],
+    },
+    /// Gives the invitation link its public key. The reply is [`WITHOUT_KEY`] if the server cannot store that yet.
+    SetInvitationKey {
+        link: [u8; 32],
+        invitation: Vec<u8>,
+    },
+    SetRole {
+        role: String,
+    },
+    Rename {
+        name: String,
+    },
+    Recover {
+        link: [u8; 32],
+    },
+    Suspend,
+    Erase {
+        is_urgent: bool,
+    },
+    Resume,
+}
+
+/// Beginning of the reason with which a server refuses a request that it does not know.
+pub const NOT_A_REQUEST: &str = "not a request";
+
+/// Reason with which [`AccountChange::InviteFirstOwner`] is refused.
+pub const HAS_USERS: &str = "the server has users already";
+
+/// Warning about an invitation link whose key the server has not taken.
+pub const WITHOUT_KEY: &str = "warning: until the server's upgrade is finished, messages from before the first sign-in can be \
+                                      read only once their author is online again";
+
+/// A long-running request to the server: a backup or a repair. It runs on its own thread, so that other requests of
+/// `iris admin` are served meanwhile.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+pub enum Job {
+    BackUp { to: PathBuf, keep: Option<u32> },
+    Repair { from: PathBuf },
+}
+
+/// The server's reply, encoded as one line of JSON.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum AdminResponse {
+    Done { text: String },
+    Refused { reason: String },
+}
+
+impl AdminResponse {
+    /// Encodes the server's reply as one line of JSON.
+    pub fn line(&self) -> Result<String> {
+        Ok(serde_json::to_string(self)? + "\n")
+    }
+}
+
+/// Maximum time that the server adds to the limits of a request while its database is slow.
+pub const SLOW_ALLOWANCE_MAX: Duration = Duration::from_secs(45); // layout

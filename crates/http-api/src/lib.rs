@@ -1,0 +1,38 @@
+//! The HTTP API of an edge: sign-in, the renewal of tokens, the search for users, and the console.
+//! `docs/accounts.md` describes its requests.
+//!
+//! Event loops pass whole requests to one thread, which works on a bounded number at a time. It keeps only rate
+//! limits and a copy of the user directory: the user's vnode decides every sign-in and renewal ([`calls`]). Passwords are derived and hashed on two further threads.
+//!
+//! [`start`] starts it. This crate knows no worker and no store: it calls the cores through their link, as an event loop does.
+
+#![forbid(unsafe_code)]
+
+mod account;
+mod admin;
+mod attestation;
+mod body;
+mod calls;
+mod directory;
+mod host;
+mod notifications;
+mod organisation;
+mod passkeys;
+mod password_check;
+mod password_rules;
+mod passwords;
+mod problem;
+mod recovery;
+mod request;
+mod routes;
+mod service;
+mod service_thread;
+mod sessions;
+mod sign_in;
+mod user_handle;
+mod users;
+
+pub use calls::Answers;
+pub use host::{Overview, TokenSecrets};
+pub use organisation::Api;
+pub use service_thread::{ApiConfig, start};

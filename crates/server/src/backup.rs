@@ -1,0 +1,19 @@
+//! Copies of a server's data, and the ways back from them: backup, restore, repair, export and import.
+//!
+//! If a server is running, it makes a backup or a repair itself. Otherwise [`without_server`] opens the data directory.
+
+pub mod check;
+pub(crate) mod directory;
+pub mod export;
+pub mod give_up;
+pub mod import;
+pub mod location;
+pub(crate) mod requests;
+pub mod restore;
+pub(crate) mod revocations;
+pub(crate) mod schedule;
+mod since;
+pub mod source;
+pub(crate) mod state;
+mod upgrade;
+pub mod without_server;

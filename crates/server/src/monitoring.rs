@@ -1,0 +1,8 @@
+//! The state of a running server, as operators and their tools see it: problems, metrics and statistics.
+
+pub(crate) mod health;
+mod metrics;
+pub(crate) mod overview;
+mod peer_reports;
+mod stats;
+pub(crate) mod status;

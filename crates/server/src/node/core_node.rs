@@ -1,0 +1,109 @@
+//! The core of a server with its store, from its start to its last flush.
+
+use std::sync::Arc;
+
+use anyhow::Result;
+use iris_core_runtime::{Core, CoreEvent};
+use iris_edge::{EdgeLink, FailureHandler};
+use iris_worker::StopReason;
+use tokio::sync::mpsc;
+
+use super::cluster::{ClusterNode, Links};
+use super::offline_core::finish_restore;
+use super::parts::{Parts, start_core};
+use super::process::clock_of_the_core;
+use crate::backup::revocations::Recorder;
+use crate::backup::schedule::start_schedule;
+use crate::config::Config;
+use crate::monitoring::status::Status;
+use crate::storage::{Maintenance, Storage, witness};
+use crate::upgrade;
+use crate::web_push::{self, Outcomes};
+
+/// The running core of this process. Its workers stop when this value is dropped, also after an error.
+pub(super) struct CoreNode {
+    pub(super) recorder: Recorder,
+    pub(super) notifications: Arc<Outcomes>,
+    pub(super) parts: Parts,
+    /// The last field, so that it is dropped after the workers have stopped.
+    pub(super) storage: Storage,
+}
+
+impl CoreNode {
+    /// Opens the store, and prepares it for this version of Iris, which may take a backup.
+    pub(super) fn open_storage(config: &Config) -> Result<Storage> {
+        let storage = Storage::open_to_serve(config)?;
+        upgrade::prepare(config, &storage).inspect_err(|_| storage.close())?;
+        Ok(storage)
+    }
+
+    /// Starts the workers on `storage`. They send [`CoreEvent::Ready`] to `reports` when they have replayed their logs.
+    /// `inboxes` are the queues of this process's edge, and `cluster` is `None` outside a cluster.
+    pub(super) async fn start(
+        config: &Config,
+        storage: Storage,
+        inboxes: &[Arc<dyn EdgeLink>],
+        cluster: Option<&ClusterNode>,
+        reports: mpsc::Sender<CoreEvent>,
+        on_failure: &FailureHandler,
+    ) -> Result<Self> {
+        // A restore writes files only, and an import has repeated its revocations before it copies them.
+        if storage.local().is_some() {
+            finish_restore(config, &storage).await?;
+        }
+        // In a cluster, the edge reaches the core of its own process like any other.
+        let direct = if cluster.is_none() { inboxes } else { &[] };
+        let parts = start_core(config, &storage, direct, cluster, reports)?;
+        witness::record(config, &storage.cell(config)?);
+        let notifications = web_push::start(&config.notifications, &parts.first, &parts.all, on_failure)?;
+        let recorder = Recorder::start(&parts.first, &storage)?;
+        Ok(Self { recorder, notifications, parts, storage })
+    }
+
+    /// Returns the part that carries out the commands of operators.
+    pub(super) const fn first(&self) -> &Arc<Core> {
+        &self.parts.first
+    }
+
+    /// Starts the threads that maintain the store, which run until the returned value is dropped, and the schedule of
+    /// backups.
+    pub(super) fn maintain(&self, config: &Config, status: &Arc<Status>) -> Result<Maintenance> {
+        let maintenance = self.storage.maintain(self.first(), status, clock_of_the_core())?;
+        start_schedule(config, &self.storage, status)?;
+        Ok(maintenance)
+    }
+
+    /// Commits and flushes everything. The error is the reason for which a worker has stopped instead.
+    pub(super) async fn drain(
+        &self,
+        links: &mut Links,
+        events: &mut mpsc::Receiver<CoreEvent>,
+    ) -> Result<(), StopReason> {
+        // A draining core would refuse requests. Without their links, other edges hold them, and keep their clients. A
+        // member needs its links, because it serves each vnode until it has released it.
+        if self.first().cluster().is_none() {
+            links.listeners.clear();
+        }
+        for part in &self.parts.all {
+            part.drain();
+        }
+        while let Some(event) = events.recv().await {
+            match event {
+                CoreEvent::Drained => break,
+                CoreEvent::Stopped(reason) => return Err(reason),
+                CoreEvent::Ready | CoreEvent::Restarted { .. } => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// Waits until all revocations are recorded. Then stops the threads of a drained core, and closes its store.
+    pub(super) async fn close(self, maintenance: Option<Maintenance>) {
+        if let Some(warning) = self.recorder.wait().await {
+            tracing::error!("{warning}");
+        }
+        drop(maintenance);
+        drop(self.parts);
+        self.storage.close();
+    }
+}

@@ -1,0 +1,4 @@
+//! The steps that make a machine a server: its files, and its service.
+
+pub mod files;
+pub mod service;

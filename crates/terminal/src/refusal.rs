@@ -1,0 +1,14 @@
+//! The words for a refusal of the server.
+
+use iris_client::Refusal;
+use iris_types::ErrorCode;
+
+/// Returns the reason for a refusal as it is shown to people.
+pub(crate) const fn reason(refusal: Refusal) -> &'static str {
+    match refusal.code {
+        ErrorCode::UnknownUser => "nobody has this user name, or its account is suspended",
+        ErrorCode::EncryptionRequired => "only encrypted messages are allowed here, so start with --encrypt",
+        ErrorCode::UnknownOpcode => "the server is too old for end-to-end encryption",
+        code => code.name(),
+    }
+}
