@@ -36,6 +36,7 @@ mod presence;
 mod previous_release;
 mod proxies;
 mod receipts;
+mod reference;
 mod regions;
 mod released_terminals;
 mod repeats;
