@@ -1,13 +1,13 @@
 //! The server that a benchmark measures. It is already running, or the benchmark starts it.
 
 use std::fs::{self, File};
-use std::io::{Read, Write};
-use std::net::TcpStream;
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
+use iris_http_client::blocking::{read_page, status_line};
 use iris_protocol::Versions;
 use iris_server_files::{DevFiles, Ready, hexadecimal, random, read_token_secret};
 use iris_stdio::print_error;
@@ -80,17 +80,12 @@ pub fn access(ready: &Ready, protocol: u8, window: usize) -> Result<Access> {
 
 /// Reads the statistics of a server from `/stats`.
 pub fn statistics(ready: &Ready) -> Result<Value> {
-    let mut stream = TcpStream::connect_timeout(&ready.admin_address, STATS_MAX)
-        .context("the admin listener does not answer")?;
-    stream.set_read_timeout(Some(STATS_MAX))?;
-    stream.write_all(b"GET /stats HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer)?;
-    let (head, body) = answer.split_once("\r\n\r\n").context("no answer to GET /stats")?;
-    if !head.starts_with("HTTP/1.1 200") {
-        bail!("GET /stats: {}", head.lines().next().unwrap_or_default());
+    let page =
+        read_page(ready.admin_address, "/stats", STATS_MAX).context("the admin listener does not answer")?;
+    if page.status() != 200 {
+        bail!("GET /stats: {}", status_line(&page));
     }
-    serde_json::from_str(body).context("/stats is no JSON")
+    serde_json::from_str(page.body()).context("/stats is no JSON")
 }
 
 /// A server process that this benchmark has started, with a directory of its own. When this value is dropped, the

@@ -1,7 +1,9 @@
-//! Outgoing requests: HTTP/1.1 over TLS 1.3 or 1.2, one connection for each. Redirects are never followed.
+//! Outgoing requests: HTTP/1.1 with one connection for each, over TLS 1.3 or 1.2 for other services.
+//! Redirects are never followed.
 
 #![forbid(unsafe_code)]
 
+pub mod blocking;
 mod proxy;
 
 use std::path::Path;
@@ -61,12 +63,22 @@ pub fn connector(authorities: Authorities) -> Option<TlsConnector> {
 pub async fn exchange(
     tls: &TlsConnector,
     socket: impl Stream,
+    request: Request<impl Body<Data: Send, Error: std::error::Error + Send + Sync> + 'static>,
+    bytes_max: usize,
+) -> Result<Response<Result<Bytes>>> {
+    let url = request.uri().clone();
+    let stream = secure(tls, socket, &url).await?;
+    send(stream, request, bytes_max).await
+}
+
+/// Does the work of [`exchange`] on a stream that is ready for HTTP.
+async fn send(
+    stream: impl Stream,
     mut request: Request<impl Body<Data: Send, Error: std::error::Error + Send + Sync> + 'static>,
     bytes_max: usize,
 ) -> Result<Response<Result<Bytes>>> {
     let url = request.uri().clone();
     let authority = url.authority().context("the URL has no host")?;
-    let stream = secure(tls, socket, &url).await?;
     request.headers_mut().insert(HOST, HeaderValue::from_str(authority.as_str())?);
     *request.uri_mut() = url.path_and_query().cloned().map_or_else(Uri::default, Uri::from);
     let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await?;

@@ -1,21 +1,22 @@
 //! The session of a terminal: its sign-in with a code, and the tokens that it then gets from the HTTP API.
 
 use std::fs::DirBuilder;
-use std::io::{Read as _, Write as _};
-use std::net::{TcpStream, ToSocketAddrs as _};
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
+use hyper::header::{AUTHORIZATION, CONTENT_TYPE};
+use hyper::{Request, Response};
 use iris_admin::secret::Secret;
 use iris_client::Trust;
+use iris_http_client::blocking::{Limits, exchange_over_tls, status_line};
 use iris_server_files::{read_pem, read_private, write_private};
 use iris_types::UserId;
 use iris_types::limits::{API_CALL_MS_MAX, API_RESPONSE_BYTES_MAX, HTTP_HEAD_MS_MAX};
+use rustls::RootCertStore;
+use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
-use rustls_pki_types::{CertificateDer, ServerName};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -105,8 +106,7 @@ impl Session {
         let response = self
             .exchange(path, &body.to_string())
             .with_context(|| format!("cannot ask https://{}", self.host))?;
-        let (head, body) = response.split_once("\r\n\r\n").unwrap_or((&response, ""));
-        let body: Value = serde_json::from_str(body).unwrap_or_default();
+        let body = response.body();
         match (body[field].as_str(), body["code"].as_str(), body["detail"].as_str()) {
             (Some(value), ..) => Ok(value.to_owned()),
             (_, Some("device_revoked"), _) => {
@@ -115,41 +115,33 @@ impl Session {
             (_, Some("device_exists"), _) => bail!("the name of this device is in use: give another --state"),
             (_, Some("no_session"), _) => bail!("the session has ended: run `iris sign-in` again"),
             (.., Some(detail)) => bail!("{}", detail.escape_debug()),
-            _ => bail!("https://{} answers {:?}", self.host, head.lines().next().unwrap_or_default()),
+            _ => bail!("https://{} answers {:?}", self.host, status_line(&response)),
         }
     }
 
-    /// Sends a request, and returns the whole response. With HTTP/1.0, no proxy divides the response into chunks.
-    fn exchange(&self, path: &str, body: &str) -> Result<String> {
+    /// Sends a request, and returns the response. Its body is `null` if it is not JSON, is cut short or is too long.
+    fn exchange(&self, path: &str, body: &str) -> Result<Response<Value>> {
         let Self { host, secret, .. } = self;
         let (name, port) = match host.rsplit_once(':').filter(|_| !host.ends_with(']')) {
             Some((name, port)) => (name, port.parse().context("the port is not a number")?),
             None => (host.as_str(), 443),
         };
         let name = name.trim_matches(['[', ']']);
-        let connect = |address| TcpStream::connect_timeout(&address, Duration::from_millis(HTTP_HEAD_MS_MAX));
-        let none = Err(std::io::ErrorKind::AddrNotAvailable.into());
-        let socket = (name, port)
-            .to_socket_addrs()?
-            .fold(none, |socket, address| socket.or_else(|_| connect(address)))?;
-        socket.set_read_timeout(Some(Duration::from_millis(API_CALL_MS_MAX + HTTP_HEAD_MS_MAX)))?;
-        let client = rustls::ClientConnection::new(self.tls()?, ServerName::try_from(name.to_owned())?)?;
-        let mut stream = rustls::StreamOwned::new(client, socket);
-        let request = format!(
-            "POST /api/v1/{path} HTTP/1.0\r\nHost: {host}\r\nAuthorization: Bearer {secret}\r\n\
-             Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
-            body.len()
-        );
-        stream.write_all(request.as_bytes())?;
-        let mut response = Vec::new();
-        match stream.take(API_RESPONSE_BYTES_MAX).read_to_end(&mut response) {
-            // Some proxies close without telling TLS. A body that was cut short is no valid JSON.
-            Err(error) if error.kind() != std::io::ErrorKind::UnexpectedEof => Err(error.into()),
-            _ => Ok(String::from_utf8_lossy(&response).into_owned()),
-        }
+        let request = Request::post(format!("https://{host}/api/v1/{path}"))
+            .header(AUTHORIZATION, format!("Bearer {secret}"))
+            .header(CONTENT_TYPE, "application/json")
+            .body(body.to_owned())?;
+        let limits = Limits {
+            connect: Duration::from_millis(HTTP_HEAD_MS_MAX),
+            answer: Duration::from_millis(API_CALL_MS_MAX + HTTP_HEAD_MS_MAX),
+            body_bytes: usize::try_from(API_RESPONSE_BYTES_MAX)?,
+        };
+        let response = exchange_over_tls(name, port, self.roots()?, request, limits)?;
+        Ok(response.map(|body| serde_json::from_slice(&body.unwrap_or_default()).unwrap_or_default()))
     }
 
-    fn tls(&self) -> Result<Arc<rustls::ClientConfig>> {
+    /// Returns the authorities that this session trusts.
+    fn roots(&self) -> Result<RootCertStore> {
         let roots = match crate::trust::trust(self.ca.as_deref())? {
             Trust::Roots(roots) => roots,
             Trust::File(file) => {
@@ -157,14 +149,11 @@ impl Session {
                 let text = read_pem(&file).with_context(unreadable)?;
                 let certificates: Result<Vec<_>, _> =
                     CertificateDer::pem_slice_iter(text.as_bytes()).collect();
-                let mut roots = rustls::RootCertStore::empty();
+                let mut roots = RootCertStore::empty();
                 roots.add_parsable_certificates(certificates.with_context(unreadable)?);
                 roots
             }
         };
-        let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
-        let builder = rustls::ClientConfig::builder_with_provider(provider)
-            .with_protocol_versions(&[&rustls::version::TLS13])?;
-        Ok(Arc::new(builder.with_root_certificates(roots).with_no_client_auth()))
+        Ok(roots)
     }
 }

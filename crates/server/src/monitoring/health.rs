@@ -6,8 +6,7 @@ mod database;
 mod exchange;
 mod monitor;
 
-use std::io::{self, Read as _, Write as _};
-use std::net::{SocketAddr, TcpStream};
+use std::net::SocketAddr;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
@@ -88,16 +87,9 @@ pub(crate) fn readiness(health: &Health, problems: &[Problem]) -> (StatusCode, S
 }
 
 /// Returns the status code and the body of a page of the server whose `admin.listen` is `address`.
-pub(crate) fn read_page(address: SocketAddr, path: &str) -> io::Result<(u16, String)> {
-    let mut stream = TcpStream::connect_timeout(&address, PAGE_TIME_LIMIT)?;
-    stream.set_read_timeout(Some(PAGE_TIME_LIMIT))?;
-    stream.write_all(format!("GET {path} HTTP/1.0\r\n\r\n").as_bytes())?;
-    let mut answer = String::new();
-    stream.read_to_string(&mut answer)?;
-    let page = answer
-        .split_once("\r\n\r\n")
-        .and_then(|(head, body)| Some((head.split(' ').nth(1)?.parse().ok()?, body.to_owned())));
-    page.ok_or_else(|| io::Error::other("the answer is not HTTP"))
+pub(crate) fn read_page(address: SocketAddr, path: &str) -> anyhow::Result<(u16, String)> {
+    let page = iris_http_client::blocking::read_page(address, path, PAGE_TIME_LIMIT)?;
+    Ok((page.status().as_u16(), page.into_body()))
 }
 
 /// Lists the problems behind the first line. Notices are left out, so that a server that works as configured says only `ready`.

@@ -8,8 +8,7 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::{Read, Write};
-use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::net::{SocketAddr, TcpListener};
 use std::path::PathBuf;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::thread::JoinHandle;
@@ -190,14 +189,8 @@ fn queued_bytes(pages: SocketAddr) -> Option<u64> {
 
 /// Returns the body of a region's page for operators. `None` unless it answers with the status 200.
 fn read_page(pages: SocketAddr, path: &str) -> Option<String> {
-    let (mut stream, mut answer) = (TcpStream::connect_timeout(&pages, PAUSE).ok()?, String::new());
-    stream.set_read_timeout(Some(PAUSE)).ok()?;
-    stream
-        .write_all(format!("GET {path} HTTP/1.0\r\n\r\n").as_bytes())
-        .and_then(|()| stream.read_to_string(&mut answer))
-        .ok()?;
-    let (head, body) = answer.split_once("\r\n\r\n")?;
-    (head.split(' ').nth(1) == Some("200")).then(|| body.to_owned())
+    let page = iris_http_client::blocking::read_page(pages, path, PAUSE).ok()?;
+    (page.status() == 200).then(|| page.into_body())
 }
 
 impl Supervisor {
