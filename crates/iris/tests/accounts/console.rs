@@ -13,7 +13,7 @@ use crate::support::configured::Configured;
 use crate::support::findings::wrong_clock;
 use crate::support::{DevServer, iris, run};
 
-const DOCUMENT: &str = include_str!("../../../../docs/console.md");
+const DOCUMENT: &str = include_str!("../../../../docs/http-api.md");
 
 /// The HTTPS listener of a server or an edge, and the configuration for `iris admin`.
 pub(super) struct Site {
