@@ -1,4 +1,4 @@
-//! Roles, the console's requests and the audit log with the real binary: `docs/console.md`.
+//! Roles, the console's requests and the audit log with the real binary: `docs/console.md` and `docs/http-api.md`.
 
 use std::io::{Read as _, Write as _};
 use std::net::SocketAddr;
