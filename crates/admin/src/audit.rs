@@ -8,12 +8,10 @@ use std::fmt::Display;
 use iris_server_files::{random, wall};
 use iris_types::limits::{AUDIT_PAGE_ENTRIES_MAX, AUDIT_PAGES_SEARCHED_MAX};
 use iris_types::{ErrorCode, UserId};
-use iris_vnode::account::{
-    AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, Outcome,
-};
+use iris_vnode::account::{AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, Outcome};
 use serde::{Deserialize, Serialize};
 
-use crate::management::{Operator, UNAVAILABLE};
+use crate::operator::{Operator, UNAVAILABLE};
 
 /// Description of a change. It must contain no secret and no link.
 pub struct Action {
@@ -119,11 +117,7 @@ impl Filter {
     ) -> Result<Page, AccountRefusal> {
         let mut found = Vec::new();
         for _ in 0..AUDIT_PAGES_SEARCHED_MAX {
-            let AccountAnswer::Audit { entries } =
-                operator.ask_directory(AccountCall::ReadAudit { before }).await?
-            else {
-                return Err(UNAVAILABLE);
-            };
+            let entries = operator.audit_page(before).await?;
             for entry in &entries {
                 before = Some(entry.id);
                 found.extend(self.matches(entry).then(|| Line::of(entry)));

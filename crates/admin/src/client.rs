@@ -7,11 +7,14 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 
+use crate::audit::{Filter, Page};
 use crate::messages::cluster::Report;
 use crate::messages::organisation::{OrganisationRequest, Stranded};
 use crate::messages::{AdminRequest, AdminResponse, Job, SLOW_ALLOWANCE_MAX};
-use crate::socket;
+use crate::ownerless::{Groups, Members};
+use crate::{organisation, socket};
 
 /// Maximum time that `iris admin` waits for the server's reply. The server handles requests one at a time, so this
 /// allows for an earlier request to finish first, and for a slow database.
@@ -64,10 +67,36 @@ fn send(mut stream: UnixStream, request: &impl Serialize) -> Result<AdminRespons
     serde_json::from_str(&answer).context("the server's answer makes no sense: another version?")
 }
 
+/// Sends a request whose reply is JSON, and decodes that.
+fn read<T: DeserializeOwned>(socket: &Path, request: &AdminRequest) -> Result<T> {
+    Ok(serde_json::from_str(&ask(socket, request)?)?)
+}
+
+/// Returns a page of the audit log.
+pub fn audit(socket: &Path, filter: Filter) -> Result<Page> {
+    read(socket, &AdminRequest::Audit(filter))
+}
+
+/// Returns the organisation's settings.
+pub fn settings(socket: &Path) -> Result<organisation::Report> {
+    read(socket, &AdminRequest::Organisation(OrganisationRequest::ReadSettings))
+}
+
+/// Returns a page of the groups without an owner.
+pub fn ownerless(socket: &Path, after: Option<String>) -> Result<Groups> {
+    read(socket, &AdminRequest::Organisation(OrganisationRequest::Ownerless { after }))
+}
+
+/// Returns a page of the members of a group without an owner.
+pub fn members(socket: &Path, group: &str, after: Option<String>) -> Result<Members> {
+    let request = OrganisationRequest::Members { group: group.to_owned(), after };
+    read(socket, &AdminRequest::Organisation(request))
+}
+
 /// Returns the users behind `after` who are at risk if the server has this address.
 pub fn stranded(socket: &Path, address: &str, after: Option<String>) -> Result<Stranded> {
     let request = OrganisationRequest::Stranded { address: address.to_owned(), after };
-    Ok(serde_json::from_str(&ask(socket, &AdminRequest::Organisation(request))?)?)
+    read(socket, &AdminRequest::Organisation(request))
 }
 
 /// Requests the report of the core whose administration socket is `socket`.

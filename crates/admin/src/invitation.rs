@@ -4,7 +4,7 @@ use anyhow::Result;
 use iris_types::{ErrorCode, UserId};
 use iris_vnode::account::{AccountCall, AccountRefusal, SecretHash};
 
-use crate::management::Operator;
+use crate::operator::Operator;
 
 /// Text between a link and the secret of its invitation key.
 pub const KEY_SUFFIX: &str = "&key=";

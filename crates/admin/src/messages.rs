@@ -118,7 +118,8 @@ pub enum Job {
     Repair { from: PathBuf },
 }
 
-/// The server's reply, encoded as one line of JSON.
+/// The server's reply, encoded as one line of JSON. Commands and servers of different releases meet during an upgrade, so
+/// this form stays: `text` is a finished sentence, or JSON that a function of [`crate::client`] decodes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AdminResponse {

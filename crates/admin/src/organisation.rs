@@ -6,15 +6,13 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX};
-use iris_vnode::account::{
-    AccountAnswer, AccountCall, AccountRefusal, DisplayName, HandleKey, InvalidDisplayName, Setting,
-};
+use iris_vnode::account::{AccountCall, AccountRefusal, DisplayName, HandleKey, InvalidDisplayName, Setting};
 use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::addresses::Addresses;
 use crate::audit::Action;
 use crate::limits::Limits;
-use crate::management::{Operator, UNAVAILABLE};
+use crate::operator::Operator;
 
 /// Key of the organisation's name.
 pub const NAME: &str = "name";
@@ -125,9 +123,7 @@ pub struct InvalidChange {
 
 impl Settings {
     pub async fn read(operator: &impl Operator) -> Result<Self, AccountRefusal> {
-        let AccountAnswer::Settings(list) = operator.ask_directory(AccountCall::ReadSettings).await? else {
-            return Err(UNAVAILABLE);
-        };
+        let list = operator.settings().await?;
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let mut settings = Self::default();
         for setting in &list {

@@ -7,10 +7,10 @@ use futures_util::future::join_all;
 use iris_server_files::{hexadecimal, random, wall};
 use iris_types::limits::{GROUP_SEARCH_READS_MAX, GROUP_SEARCH_STEPS_MAX, PAGE_ITEMS_MAX};
 use iris_types::{ConversationId, ErrorCode, MessageId, UserId};
-use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, GroupCursor, GroupOverview};
+use iris_vnode::account::{AccountCall, AccountRefusal, GroupCursor, GroupOverview};
 use serde::{Deserialize, Serialize};
 
-use crate::management::{Operator, UNAVAILABLE};
+use crate::operator::{Operator, UNAVAILABLE};
 
 /// Some groups without an owner. There may be more if `next` is set, even if this page is empty.
 #[derive(Serialize, Deserialize)]
@@ -63,11 +63,7 @@ pub fn cursor(text: &str) -> Option<GroupCursor> {
 pub async fn search(operator: &impl Operator, from: GroupCursor) -> Result<Groups, AccountRefusal> {
     let (mut found, mut next, mut scans, mut reads) = (Vec::new(), Some(from), 0, 0);
     while let Some(from) = next.filter(|_| scans.max(reads) < GROUP_SEARCH_STEPS_MAX) {
-        let AccountAnswer::GroupIds { groups, next: later } =
-            operator.ask_directory(AccountCall::ScanGroups { from }).await?
-        else {
-            return Err(UNAVAILABLE);
-        };
+        let (groups, later) = operator.scan_groups(from).await?;
         for part in groups.chunks(GROUP_SEARCH_READS_MAX) {
             let overviews = join_all(part.iter().map(|group| read(operator, *group, None))).await;
             for (group, overview) in part.iter().zip(overviews) {
@@ -137,21 +133,21 @@ async fn read(
     group: ConversationId,
     after: Option<UserId>,
 ) -> Result<(UserId, GroupOverview), GroupRefusal> {
-    let overview = match operator.ask_directory(AccountCall::ReadGroup { group, after }).await {
-        Ok(AccountAnswer::Group(overview)) => overview,
+    let overview = match operator.group(group, after).await {
+        Ok(overview) => overview,
         Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownConversation => {
             return Err(GroupRefusal::NoGroup);
         }
-        other => return Err(other.err().unwrap_or(UNAVAILABLE).into()),
+        Err(refusal) => return Err(refusal.into()),
     };
     let owner = overview.owner.clone().ok_or(GroupRefusal::NoGroup)?;
     if is_suspended(operator, &owner).await? { Ok((owner, overview)) } else { Err(GroupRefusal::HasOwner) }
 }
 
 async fn is_suspended(operator: &impl Operator, user: &UserId) -> Result<bool, AccountRefusal> {
-    match operator.ask(user, AccountCall::ReadProfile).await {
-        Ok(AccountAnswer::Profile { is_suspended, .. }) => Ok(is_suspended),
+    match operator.profile(user).await {
+        Ok(profile) => Ok(profile.is_suspended),
         Err(AccountRefusal::Erased) => Ok(true),
-        other => Err(other.err().unwrap_or(UNAVAILABLE)),
+        Err(refusal) => Err(refusal),
     }
 }

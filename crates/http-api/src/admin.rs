@@ -1,4 +1,4 @@
-//! The requests of the console. `docs/console.md` describes them.
+//! The requests of the console. `docs/http-api.md` describes them.
 //!
 //! Every path passes the guard before it is looked at, so no request can lack the check.
 
@@ -10,51 +10,46 @@ mod overview;
 mod settings;
 mod users;
 
-use iris_admin::audit::Filter;
-use iris_http::ApiResponse;
+use std::sync::Arc;
 
-use self::guard::Admin;
+use axum::routing::post;
+use axum::{Json, Router};
+use iris_admin::audit::{Filter, Page};
+
+pub(crate) use self::guard::Admin;
 use crate::problem::Problem;
-use crate::request::{Request, ok};
+use crate::request::Body;
 use crate::service::Service;
 
-/// Answers a request whose path is `path` behind `admin/`.
-pub(crate) async fn respond(
-    service: &Service,
-    request: &Request,
-    path: &str,
-) -> Result<ApiResponse, Problem> {
-    let admin = Admin::check(service, request).await?;
-    match path {
-        "overview" => overview::read(&admin),
-        "back-up" => overview::back_up(&admin).await,
-        "users" => users::list(&admin).await,
-        "user" => users::read(&admin).await,
-        "invite" => invite::invite(&admin).await,
-        "invite/preview" => invite::preview(&admin).await,
-        "invite/extend" => invite::extend(&admin).await,
-        "invite/replace" => invite::replace(&admin).await,
-        "recover" => change_user::recover(&admin).await,
-        "rename" => change_user::rename(&admin).await,
-        "role" => change_user::set_role(&admin).await,
-        "suspend" => change_user::suspend(&admin).await,
-        "users/erase" => change_user::erase(&admin).await,
-        "resume" => change_user::resume(&admin).await,
-        "revoke-device" => change_user::revoke_device(&admin).await,
-        "sign-out" => change_user::sign_out(&admin).await,
-        "groups/ownerless" => groups::list(&admin).await,
-        "groups/members" => groups::members(&admin).await,
-        "groups/set-owner" => groups::set_owner(&admin).await,
-        "settings" => settings::read(&admin).await,
-        "settings/change" => settings::change(&admin).await,
-        "audit" => read_audit(&admin).await,
-        _ => Err(Problem::NotFound),
-    }
+/// Returns the routes behind `admin`.
+pub(crate) fn router() -> Router<Arc<Service>> {
+    Router::new()
+        .route("/overview", post(overview::read))
+        .route("/back-up", post(overview::back_up))
+        .route("/users", post(users::list))
+        .route("/user", post(users::read))
+        .route("/invite", post(invite::invite))
+        .route("/invite/preview", post(invite::preview))
+        .route("/invite/extend", post(invite::extend))
+        .route("/invite/replace", post(invite::replace))
+        .route("/recover", post(change_user::recover))
+        .route("/rename", post(change_user::rename))
+        .route("/role", post(change_user::set_role))
+        .route("/suspend", post(change_user::suspend))
+        .route("/users/erase", post(change_user::erase))
+        .route("/resume", post(change_user::resume))
+        .route("/revoke-device", post(change_user::revoke_device))
+        .route("/sign-out", post(change_user::sign_out))
+        .route("/groups/ownerless", post(groups::list))
+        .route("/groups/members", post(groups::members))
+        .route("/groups/set-owner", post(groups::set_owner))
+        .route("/settings", post(settings::read))
+        .route("/settings/change", post(settings::change))
+        .route("/audit", post(read_audit))
 }
 
-async fn read_audit(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let filter: Filter = admin.request.body()?;
+async fn read_audit(admin: Admin, Body(filter): Body<Filter>) -> Result<Json<Page>, Problem> {
     let before =
         filter.position().map_err(|_| Problem::field("before", "`before` is the `next` of a page."))?;
-    Ok(ok(&serde_json::to_value(filter.search(admin, before).await?).map_err(Problem::internal)?))
+    Ok(Json(filter.search(&admin, before).await?))
 }

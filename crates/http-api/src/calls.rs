@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use iris_admin::management::UNAVAILABLE;
+use iris_admin::operator::UNAVAILABLE;
 use iris_link::{AccountBytes, CoreLink, EdgeLink, ToCore, ToEdge};
 use iris_types::limits::{API_CALL_MS_MAX, BUSY_RETRY_AFTER_MS};
 use iris_types::request::{Answer, ConnectionId};

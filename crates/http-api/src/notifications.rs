@@ -1,20 +1,23 @@
 //! Subscriptions to notifications at the HTTP API, and their test.
 
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::State;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use iris_edge::Clock as _;
-use iris_http::ApiResponse;
 use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
 use iris_vnode::account::{
     AccountAnswer, AccountCall, NotificationCall, NotificationOutcome as Outcome, SecretHash, Subscription,
 };
 use iris_web_push::endpoint::Endpoint;
 use iris_web_push::{encryption, vapid};
-use serde::Deserialize;
-use serde_json::json;
+use serde::{Deserialize, Serialize};
 
 use crate::problem::Problem;
-use crate::request::{self, Request, ok};
+use crate::request::{self, Body, Request};
+use crate::response::Empty;
 use crate::service::Service;
 use crate::sessions::secret_of;
 
@@ -25,7 +28,7 @@ struct Caller {
 
 /// A subscription as browsers write it. Bytes are in base64url.
 #[derive(Deserialize)]
-struct Subscribe {
+pub(crate) struct Subscribe {
     endpoint: String,
     keys: DeviceKeys,
     /// The server's key with which the device has subscribed.
@@ -35,7 +38,7 @@ struct Subscribe {
 }
 
 #[derive(Deserialize)]
-struct Find {
+pub(crate) struct Find {
     endpoint: String,
 }
 
@@ -45,14 +48,39 @@ struct DeviceKeys {
     auth: String,
 }
 
-/// Returns the public key for new subscriptions, or `null` if notifications are switched off.
-pub(crate) fn key(service: &Service) -> Result<ApiResponse, Problem> {
-    Ok(ok(&json!({"key": keys(service)?.map(|(_, public)| public)})))
+#[derive(Serialize)]
+pub(crate) struct PublicKey {
+    key: Option<String>,
 }
 
-pub(crate) async fn subscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let Subscribe { endpoint, keys: device, key, hide_names } = request.body()?;
-    let (signing_key, _) = keys(service)?.filter(|(_, public)| *public == key).ok_or_else(|| {
+#[derive(Serialize)]
+pub(crate) struct Found {
+    found: bool,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Tested {
+    devices: Vec<TestedDevice>,
+}
+
+#[derive(Serialize)]
+struct TestedDevice {
+    device: String,
+    result: &'static str,
+}
+
+/// Returns the public key for new subscriptions, or `null` if notifications are switched off.
+pub(crate) async fn key(State(service): State<Arc<Service>>) -> Result<Json<PublicKey>, Problem> {
+    Ok(Json(PublicKey { key: keys(&service)?.map(|(_, public)| public) }))
+}
+
+pub(crate) async fn subscribe(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<Subscribe>,
+) -> Result<Json<Empty>, Problem> {
+    let Subscribe { endpoint, keys: device, key, hide_names } = body;
+    let (signing_key, _) = keys(&service)?.filter(|(_, public)| *public == key).ok_or_else(|| {
         Problem::field("key", "This is not the server's key for notifications. Ask for it again.")
     })?;
     Endpoint::parse(&endpoint).ok_or_else(|| {
@@ -70,34 +98,45 @@ pub(crate) async fn subscribe(service: &Service, request: &Request) -> Result<Ap
         device_key: device_key.into(),
         auth,
         signing_key,
-        contact: contact(request).ok_or(Problem::BadRequest("The request has to name the server's host."))?,
+        contact: contact(&request)
+            .ok_or(Problem::BadRequest("The request has to name the server's host."))?,
         hides_names: hide_names,
     };
-    call(service, request, |secret| NotificationCall::Subscribe { secret, subscription }).await?;
-    Ok(ok(&json!({})))
+    call(&service, &request, |secret| NotificationCall::Subscribe { secret, subscription }).await?;
+    Ok(Json(Empty {}))
 }
 
 /// Tells if the server has a subscription. A browser does not always know that its push service has dropped one.
-pub(crate) async fn find(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let Find { endpoint } = request.body()?;
-    let answer = call(service, request, |secret| NotificationCall::Find { secret, endpoint }).await;
+pub(crate) async fn find(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(Find { endpoint }): Body<Find>,
+) -> Result<Json<Found>, Problem> {
+    let answer = call(&service, &request, |secret| NotificationCall::Find { secret, endpoint }).await;
     let is_found = answer.map_err(Problem::or_upgrading)? == AccountAnswer::Done { was_known: true };
-    Ok(ok(&json!({"found": is_found})))
+    Ok(Json(Found { found: is_found }))
 }
 
-pub(crate) async fn unsubscribe(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    call(service, request, |secret| NotificationCall::Unsubscribe { secret }).await?;
-    Ok(ok(&json!({})))
+pub(crate) async fn unsubscribe(
+    State(service): State<Arc<Service>>,
+    request: Request,
+) -> Result<Json<Empty>, Problem> {
+    call(&service, &request, |secret| NotificationCall::Unsubscribe { secret }).await?;
+    Ok(Json(Empty {}))
 }
 
 /// Lets the core of the user send a test to all the user's devices, and returns what happened to each.
-pub(crate) async fn test(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let answer = call(service, request, |secret| NotificationCall::Test { secret }).await?;
+pub(crate) async fn test(
+    State(service): State<Arc<Service>>,
+    request: Request,
+) -> Result<Json<Tested>, Problem> {
+    let answer = call(&service, &request, |secret| NotificationCall::Test { secret }).await?;
     let AccountAnswer::Tested { results } = answer else { return Err(Problem::unavailable()) };
-    let devices = results.iter().map(|one| {
-        json!({"device": one.device.as_str(), "result": one.outcome.map_or("not_subscribed", Outcome::name)})
+    let devices = results.iter().map(|one| TestedDevice {
+        device: one.device.to_string(),
+        result: one.outcome.map_or("not_subscribed", Outcome::name),
     });
-    Ok(ok(&json!({"devices": devices.collect::<Vec<_>>()})))
+    Ok(Json(Tested { devices: devices.collect() }))
 }
 
 /// Makes the call that `with` builds from the secret of the request's session.

@@ -3,17 +3,31 @@
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, PoisonError};
 
+use axum::Json;
+use axum::extract::State;
 use iris_admin::addresses::Addresses;
-use iris_admin::management::Operator;
+use iris_admin::operator::Operator;
 use iris_admin::organisation::Settings;
-use iris_http::ApiResponse;
 use iris_server_files::wall;
 use iris_types::UserId;
 use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal};
-use serde_json::json;
+use serde::Serialize;
 
-use crate::request::ok;
 use crate::service::Service;
+
+#[derive(Serialize)]
+pub(crate) struct Organisation {
+    name: Option<String>,
+    #[serde(flatten)]
+    moved: Option<Moved>,
+}
+
+/// A recent change of the server's address.
+#[derive(Serialize)]
+struct Moved {
+    address: Option<String>,
+    former_addresses: Vec<String>,
+}
 
 /// The running HTTP API, for the task that follows the settings.
 pub struct Api(pub(crate) Arc<Service>);
@@ -46,13 +60,13 @@ impl Operator for Service {
 }
 
 /// Tells anybody the organisation's name and a recent change of address, because the sign-in page shows them.
-pub(crate) fn name(service: &Service) -> ApiResponse {
-    let mut body = json!({"name": *service.organisation.lock().unwrap_or_else(PoisonError::into_inner)});
+pub(crate) async fn name(State(service): State<Arc<Service>>) -> Json<Organisation> {
+    let name = service.organisation.lock().unwrap_or_else(PoisonError::into_inner).clone();
     let addresses = service.addresses.lock().unwrap_or_else(PoisonError::into_inner);
     let former = addresses.former(wall());
-    if !former.is_empty() {
-        body["address"] = addresses.present().into();
-        body["former_addresses"] = former.into();
-    }
-    ok(&body)
+    let moved = (!former.is_empty()).then(|| Moved {
+        address: addresses.present().map(str::to_owned),
+        former_addresses: former.into_iter().map(str::to_owned).collect(),
+    });
+    Json(Organisation { name, moved })
 }

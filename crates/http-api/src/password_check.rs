@@ -4,21 +4,23 @@
 //! browser sends it only after both sides have shown that they know this hash. So neither a wrong password nor one of
 //! another account leaves the browser, and a stranger cannot tell which accounts exist.
 
+use std::sync::Arc;
+
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
+use axum::Json;
+use axum::extract::State;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_admin::secret::sha256;
 use iris_edge::Clock as _;
-use iris_http::ApiResponse;
 use iris_types::{Timestamp, UserId};
 use iris_vnode::account::{AccountCall, Credential, PasswordHash};
-use serde::Deserialize;
-use serde_json::json;
+use serde::{Deserialize, Serialize};
 
 use crate::passwords::{Password, SignInSecret};
 use crate::problem::Problem;
-use crate::request::{self, Request, ok};
+use crate::request::{self, Body, Request};
 use crate::service::Service;
 use crate::sign_in::read_credentials;
 use crate::{password_rules, recovery};
@@ -32,8 +34,13 @@ struct Fields {
 }
 
 #[derive(Deserialize)]
-struct SaltBody {
+pub(crate) struct SaltBody {
     user: String,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Salt {
+    salt: String,
 }
 
 /// A password as a client gives it.
@@ -72,14 +79,17 @@ impl Given {
 }
 
 /// Tells anybody the salt of a password of format 1. All other names get one that looks the same.
-pub(crate) async fn salt(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let name = request::user(&request.body::<SaltBody>()?.user)?;
-    let old = find(service, &name, true).await?.filter(|stored| !stored.is_derived);
+pub(crate) async fn salt(
+    State(service): State<Arc<Service>>,
+    Body(body): Body<SaltBody>,
+) -> Result<Json<Salt>, Problem> {
+    let name = request::user(&body.user)?;
+    let old = find(&service, &name, true).await?.filter(|stored| !stored.is_derived);
     // The text is longer than the signed part of a passkey's challenge, which has the same key.
     let text = format!("salt of a password that does not exist: {}", name.as_str().to_ascii_lowercase());
     let invented = hmac::sign(service.credentials.secret().challenge_key(), text.as_bytes());
     let salt = old.as_ref().map_or(&invented.as_ref()[..16], |old| &old.hash.salt[..]);
-    Ok(ok(&json!({"salt": BASE64.encode(salt)})))
+    Ok(Json(Salt { salt: BASE64.encode(salt) }))
 }
 
 /// Checks a new password of `user` as far as the server sees it, and returns the credential to store.

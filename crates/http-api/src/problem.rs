@@ -6,7 +6,7 @@ use iris_http::{ApiResponse, NOT_FOUND};
 use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 use iris_vnode::account::AccountRefusal;
-use serde_json::json;
+use serde::Serialize;
 
 /// Reason why a request is refused. The texts never repeat a value of the request.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -87,6 +87,23 @@ pub(crate) enum Problem {
     /// A reason that the client protocol has, too.
     #[error("The server has refused the request: {0}.")]
     Refused(#[from] Refusal),
+}
+
+/// The body of a refusal.
+#[derive(Default, Serialize)]
+struct Details {
+    title: &'static str,
+    status: u16,
+    code: &'static str,
+    detail: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    retry_after_ms: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    field: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    old_hash_proof: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    erasable_at: Option<u64>,
 }
 
 impl Problem {
@@ -211,20 +228,27 @@ impl From<AccountRefusal> for Problem {
 impl From<Problem> for ApiResponse {
     fn from(problem: Problem) -> Self {
         let (status, code) = problem.status_and_code();
-        let mut body =
-            json!({"title": status.1, "status": status.0, "code": code, "detail": problem.to_string()});
+        let mut body = Details {
+            title: status.1,
+            status: status.0,
+            code,
+            detail: problem.to_string(),
+            ..Details::default()
+        };
         let mut headers = vec![("Content-Type", "application/problem+json".to_owned())];
         match problem {
             Problem::Refused(Refusal { retry_after_ms: wait_ms @ 1.., .. }) => {
-                body["retry_after_ms"] = wait_ms.into();
+                body.retry_after_ms = Some(wait_ms);
                 headers.push(("Retry-After", wait_ms.div_ceil(1_000).to_string()));
             }
-            Problem::WrongField { field, .. } => body["field"] = field.into(),
-            Problem::OldPassword(proof) => body["old_hash_proof"] = BASE64.encode(proof).into(),
-            Problem::TooEarly(at) => body["erasable_at"] = at.0.into(),
+            Problem::WrongField { field, .. } => body.field = Some(field),
+            Problem::OldPassword(proof) => body.old_hash_proof = Some(BASE64.encode(proof)),
+            Problem::TooEarly(at) => body.erasable_at = Some(at.0),
             Problem::Method => headers.push(("Allow", "POST".to_owned())),
             _ => {}
         }
-        Self { status, headers, body: body.to_string().into() }
+        #[allow(clippy::expect_used, reason = "strings and numbers always have a form in JSON")]
+        let body = serde_json::to_vec(&body).expect("the details of a problem are JSON");
+        Self { status, headers, body: body.into() }
     }
 }

@@ -1,27 +1,29 @@
 //! Wraps of the recovery key, and what the HTTP API tells of them.
 
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+use axum::Json;
+use axum::extract::State;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use bytes::Bytes;
-use iris_http::ApiResponse;
+use iris_admin::operator::Operator as _;
 use iris_types::limits::{PASSKEYS_MAX, WRAP_BYTES_MAX};
 use iris_types::{ErrorCode, UserId};
 use iris_vnode::account::{AccountAnswer, AccountCall, Recovery, RecoveryChange, RecoveryKeyState, Wrap};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde::{Deserialize, Serialize};
 
 use crate::problem::Problem;
-use crate::request::{Request, ok};
+use crate::request::Body;
 use crate::service::Service;
-use crate::sessions;
+use crate::sessions::Caller;
 
 /// Id of the password among the credentials.
 pub(crate) const PASSWORD: &[u8] = &[];
 
 #[derive(Deserialize)]
-struct ChangeBody {
+pub(crate) struct ChangeBody {
     version: u32,
     #[serde(default)]
     wraps: Vec<WrapBody>,
@@ -35,25 +37,49 @@ struct WrapBody {
     wrap: Option<String>,
 }
 
+/// What any session of the user may know of the wraps.
+#[derive(Serialize)]
+pub(crate) struct RecoveryState {
+    version: u32,
+    wrapped: Vec<String>,
+    written: Option<bool>,
+    refuses_password: bool,
+    allows_password: bool,
+}
+
+/// The further fields of the answer to somebody who has just proved a credential. No other answer contains a wrap.
+#[derive(Serialize)]
+pub(crate) struct Proved {
+    wrap: Option<String>,
+    recovery: Option<RecoveryState>,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Changed {
+    recovery: RecoveryState,
+}
+
 /// Reads a user's wraps. Returns `None` while the stored format has none.
 pub(crate) async fn read(service: &Service, user: &UserId) -> Result<Option<Recovery>, Problem> {
-    match service.calls.call(user, &AccountCall::ReadRecovery).await {
-        Ok(AccountAnswer::Recovery(recovery)) => Ok(Some(recovery)),
-        Ok(_) => Err(Problem::unavailable()),
+    match service.recovery(user).await.map_err(Problem::from) {
+        Ok(recovery) => Ok(Some(recovery)),
         Err(Problem::Refused(refusal)) if refusal.code == ErrorCode::UnknownOpcode => Ok(None),
         Err(problem) => Err(problem),
     }
 }
 
-pub(crate) async fn change(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let caller = sessions::caller(service, request).await?;
-    let ChangeBody { version, wraps, written, refuses_password } = request.body()?;
+pub(crate) async fn change(
+    State(service): State<Arc<Service>>,
+    caller: Caller,
+    Body(body): Body<ChangeBody>,
+) -> Result<Json<Changed>, Problem> {
+    let ChangeBody { version, wraps, written, refuses_password } = body;
     if wraps.len() > PASSKEYS_MAX + 1 {
         return Err(Problem::field("wraps", "There are more wraps than an account has credentials."));
     }
-    let before = read(service, &caller.user).await?.ok_or(Problem::Upgrading)?;
+    let before = read(&service, &caller.user).await?.ok_or(Problem::Upgrading)?;
     let wraps = wraps.iter().enumerate().map(|(at, body)| {
-        wrap(service, &before, &format!("wraps[{at}]."), &body.credential, body.wrap.as_deref())
+        wrap(&service, &before, &format!("wraps[{at}]."), &body.credential, body.wrap.as_deref())
     });
     let key = written.map(|is_written| match is_written {
         true => RecoveryKeyState::Written,
@@ -62,7 +88,7 @@ pub(crate) async fn change(service: &Service, request: &Request) -> Result<ApiRe
     let change = RecoveryChange { version, wraps: wraps.collect::<Result<_, _>>()?, key, refuses_password };
     let call = AccountCall::ChangeRecovery { secret: caller.secret, change };
     match service.calls.call(&caller.user, &call).await {
-        Ok(AccountAnswer::Recovery(after)) => Ok(ok(&json!({"recovery": state(service, &after)}))),
+        Ok(AccountAnswer::Recovery(after)) => Ok(Json(Changed { recovery: state(&service, &after) })),
         Ok(_) => Err(Problem::unavailable()),
         Err(Problem::Conflict) => Err(Problem::RecoveryChanged),
         Err(problem) => Err(problem),
@@ -96,31 +122,30 @@ pub(crate) fn wrap(
     }
 }
 
-/// Returns the further fields of the answer to somebody who has just proved the credential with this id. No other answer
-/// contains a wrap.
+/// Returns the wrap of the credential with this id, for somebody who has just proved it.
 pub(crate) async fn after_proof(
     service: &Service,
     user: &UserId,
     credential: &[u8],
-) -> Result<Value, Problem> {
+) -> Result<Proved, Problem> {
     let recovery = read(service, user).await?;
     let wrap = recovery.as_ref().and_then(|recovery| recovery.wrap_of(credential));
-    Ok(json!({
-        "wrap": wrap.map(|wrap| BASE64.encode(wrap)),
-        "recovery": recovery.as_ref().map(|recovery| state(service, recovery)),
-    }))
+    Ok(Proved {
+        wrap: wrap.map(|wrap| BASE64.encode(wrap)),
+        recovery: recovery.as_ref().map(|recovery| state(service, recovery)),
+    })
 }
 
-/// Returns what any session of the user may know.
-pub(crate) fn state(service: &Service, recovery: &Recovery) -> Value {
+pub(crate) fn state(service: &Service, recovery: &Recovery) -> RecoveryState {
     let wrapped: Vec<String> = recovery.wraps.iter().map(|wrap| BASE64.encode(&wrap.credential)).collect();
-    json!({
-        "version": recovery.version,
-        "wrapped": wrapped,
-        "written": (recovery.key != RecoveryKeyState::Unknown).then_some(recovery.key == RecoveryKeyState::Written),
-        "refuses_password": recovery.refuses_password,
-        "allows_password": allows_password(service),
-    })
+    RecoveryState {
+        version: recovery.version,
+        wrapped,
+        written: (recovery.key != RecoveryKeyState::Unknown)
+            .then_some(recovery.key == RecoveryKeyState::Written),
+        refuses_password: recovery.refuses_password,
+        allows_password: allows_password(service),
+    }
 }
 
 /// Returns the names of the things that bring a user's history back, `None` while the stored format does not tell.

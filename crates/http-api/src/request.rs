@@ -1,12 +1,16 @@
-//! A request to the HTTP API that cannot be forged by another site, and the response to it.
+//! A request to the HTTP API that cannot be forged by another site, and its body as an argument of handlers.
 
+use std::sync::Arc;
+
+use axum::extract::FromRequestParts;
+use axum::http::request::Parts;
 use iris_admin::organisation::about_name;
 use iris_edge::AddressKey;
-use iris_http::{ApiRequest, ApiResponse};
+use iris_http::ApiRequest;
 use iris_types::{DeviceId, UserId};
 use iris_vnode::account::DisplayName;
 use serde::Deserialize;
-use serde_json::Value;
+use serde::de::DeserializeOwned;
 
 use crate::body;
 use crate::problem::Problem;
@@ -17,17 +21,27 @@ const JSON: &str = "application/json";
 ///
 /// Three things keep other sites from sending one with a user's cookie: the listener has refused foreign origins, no
 /// page may send JSON to another origin without a preflight request, which only listed origins pass, and cookies are `SameSite=Strict`.
+#[derive(Clone)]
 pub(crate) struct Request {
-    inner: ApiRequest,
+    inner: Arc<ApiRequest>,
     pub(crate) from: AddressKey,
 }
 
+/// The fields of the body that `T` names. Arguments of a handler are checked from left to right, so one that stands before
+/// this is refused first.
+pub(crate) struct Body<T>(pub(crate) T);
+
 impl Request {
+    /// Returns the request that the router carries.
+    pub(crate) fn of(parts: &Parts) -> Result<&Self, Problem> {
+        parts.extensions.get().ok_or_else(|| Problem::internal("a request has reached the router unchecked"))
+    }
+
     pub(crate) fn checked(inner: ApiRequest, from: AddressKey) -> Result<Self, Problem> {
         if inner.head.method() != "POST" {
             return Err(Problem::Method);
         }
-        let request = Self { inner, from };
+        let request = Self { inner: Arc::new(inner), from };
         let media_type = request.headers("content-type").next().and_then(|value| value.split(';').next());
         if media_type.is_some_and(|given| given.trim().eq_ignore_ascii_case(JSON)) {
             Ok(request)
@@ -60,6 +74,22 @@ impl Request {
     }
 }
 
+impl<S: Sync> FromRequestParts<S> for Request {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        Self::of(parts).cloned()
+    }
+}
+
+impl<S: Sync, T: DeserializeOwned> FromRequestParts<S> for Body<T> {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        Request::of(parts)?.body().map(Self)
+    }
+}
+
 pub(crate) fn user(name: &str) -> Result<UserId, Problem> {
     user_in("user", name)
 }
@@ -78,13 +108,4 @@ pub(crate) fn display_name(text: &str) -> Result<DisplayName, Problem> {
 pub(crate) fn device(name: &str) -> Result<DeviceId, Problem> {
     DeviceId::new(name)
         .map_err(|_| Problem::field("device", "A device name has 1 to 64 letters, digits or . _ @ + -"))
-}
-
-/// Returns a successful response.
-pub(crate) fn ok(body: &Value) -> ApiResponse {
-    ApiResponse {
-        status: (200, "OK"),
-        headers: vec![("Content-Type", JSON.to_owned())],
-        body: body.to_string().into(),
-    }
 }

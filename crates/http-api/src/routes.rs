@@ -1,64 +1,96 @@
 //! Passes each request to the handler of its path.
 
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
+use axum::Router;
+use axum::extract::State;
+use axum::http::{Method, Uri};
+use axum::middleware::map_response_with_state;
+use axum::response::Response;
+use axum::routing::post;
 use iris_edge::{AddressKey, Clock as _};
 use iris_http::{ApiRequest, ApiResponse};
+use tower::ServiceExt as _;
 
+use crate::admin::Admin;
 use crate::problem::Problem;
 use crate::request::Request;
 use crate::service::Service;
 use crate::{
-    account, admin, notifications, organisation, password_check, recovery, sessions, sign_in, user_handle,
-    users,
+    account, admin, notifications, organisation, password_check, recovery, response, sessions, sign_in,
+    user_handle, users,
 };
 
+/// Beginning of the paths that only administrators and owners may ask for.
+const ADMIN_PREFIX: &str = "/api/v1/admin/";
+
+pub(crate) fn router(service: &Arc<Service>) -> Router {
+    let sign_ins = Router::new()
+        .route("/sign-in/code", post(sign_in::with_code))
+        .route("/sign-in/link", post(sign_in::with_link))
+        .route("/sign-in/password", post(sign_in::with_password))
+        .route("/sign-in/passkey", post(sign_in::with_passkey))
+        .route_layer(map_response_with_state(Arc::clone(service), count_refusal));
+    let api = Router::new()
+        .route("/link", post(sign_in::read_link))
+        .route("/password-salt", post(password_check::salt))
+        .route("/passkey-challenge", post(sign_in::challenge))
+        .route("/passkey-handle", post(user_handle::read))
+        .route("/passkey-user", post(user_handle::user))
+        .route("/organisation", post(organisation::name))
+        .route("/sessions", post(sessions::list))
+        .route("/token", post(sessions::renew))
+        .route("/suspension", post(sessions::suspension))
+        .route("/sign-out", post(sessions::sign_out))
+        .route("/device-code", post(sessions::offer_code))
+        .route("/account", post(account::read))
+        .route("/account/name", post(account::rename))
+        .route("/account/password", post(account::set_password))
+        .route("/account/recovery", post(recovery::change))
+        .route("/account/signed-in", post(account::signed_in))
+        .route("/account/add-passkey", post(account::add_passkey))
+        .route("/account/remove-passkey", post(account::remove_passkey))
+        .route("/reauthenticate", post(account::reauthenticate))
+        .route("/notifications/key", post(notifications::key))
+        .route("/notifications/subscribe", post(notifications::subscribe))
+        .route("/notifications/find", post(notifications::find))
+        .route("/notifications/unsubscribe", post(notifications::unsubscribe))
+        .route("/notifications/test", post(notifications::test))
+        .route("/users/list", post(users::list))
+        .route("/users/search", post(users::search))
+        .route("/users/profiles", post(users::profiles))
+        .merge(sign_ins)
+        .nest("/admin", admin::router());
+    Router::new().nest("/api/v1", api).fallback(async || Problem::NotFound).with_state(Arc::clone(service))
+}
+
+/// Makes the checks that do not depend on a route, and then calls the router. So an unknown path is refused last.
 pub(crate) async fn respond(
-    service: &Service,
+    service: &Arc<Service>,
+    router: Router,
     request: ApiRequest,
     from: AddressKey,
 ) -> Result<ApiResponse, Problem> {
     service.limits.count_request(from, service.clock.now().monotonic)?;
     let request = Request::checked(request, from)?;
-    let path = request.path().strip_prefix("/api/v1/").ok_or(Problem::NotFound)?;
-    if let Some(path) = path.strip_prefix("admin/") {
-        // The box keeps the other requests small.
-        return Box::pin(admin::respond(service, &request, path)).await;
+    let mut routed = axum::http::Request::new(axum::body::Body::empty());
+    if request.path().starts_with(ADMIN_PREFIX) {
+        routed.extensions_mut().insert(Admin::check(service, &request).await?);
     }
-    let signed_in = match path {
-        "link" => return sign_in::read_link(service, &request).await,
-        "password-salt" => return password_check::salt(service, &request).await,
-        "passkey-challenge" => return sign_in::challenge(service),
-        "passkey-handle" => return user_handle::read(service, &request).await,
-        "passkey-user" => return user_handle::user(service, &request).await,
-        "organisation" => return Ok(organisation::name(service)),
-        "sessions" => return Ok(sessions::list(&request)),
-        "token" => return sessions::renew(service, &request).await,
-        "suspension" => return sessions::suspension(service, &request).await,
-        "sign-out" => return sessions::sign_out(service, &request).await,
-        "device-code" => return sessions::offer_code(service, &request).await,
-        "account" => return account::read(service, &request).await,
-        "account/name" => return account::rename(service, &request).await,
-        "account/password" => return account::set_password(service, &request).await,
-        "account/recovery" => return recovery::change(service, &request).await,
-        "account/signed-in" => return account::signed_in(service, &request).await,
-        "account/add-passkey" => return account::add_passkey(service, &request).await,
-        "account/remove-passkey" => return account::remove_passkey(service, &request).await,
-        "reauthenticate" => return account::reauthenticate(service, &request).await,
-        "notifications/key" => return notifications::key(service),
-        "notifications/subscribe" => return notifications::subscribe(service, &request).await,
-        "notifications/find" => return notifications::find(service, &request).await,
-        "notifications/unsubscribe" => return notifications::unsubscribe(service, &request).await,
-        "notifications/test" => return notifications::test(service, &request).await,
-        "users/list" => return users::list(service, &request).await,
-        "users/search" => return users::search(service, &request).await,
-        "users/profiles" => return users::profiles(service, &request).await,
-        "sign-in/code" => sign_in::with_code(service, &request).await,
-        "sign-in/link" => sign_in::with_link(service, &request).await,
-        "sign-in/password" => sign_in::with_password(service, &request).await,
-        "sign-in/passkey" => sign_in::with_passkey(service, &request).await,
-        _ => return Err(Problem::NotFound),
-    };
-    service.refused.fetch_add(u64::from(signed_in.is_err()), Ordering::Relaxed);
-    signed_in
+    // `Uri` drops a fragment, but a path with one is not that of a route.
+    let uri = request.path().parse::<Uri>().ok().filter(|uri| uri.path() == request.path());
+    *routed.uri_mut() = uri.ok_or(Problem::NotFound)?;
+    *routed.method_mut() = Method::POST;
+    routed.extensions_mut().insert(request);
+    let Ok(answer) = router.oneshot(routed).await;
+    response::for_edge(answer).await
+}
+
+/// Counts a sign-in for the log if it is refused.
+async fn count_refusal(State(service): State<Arc<Service>>, response: Response) -> Response {
+    if response.extensions().get::<Problem>().is_some() {
+        service.refused.fetch_add(1, Ordering::Relaxed);
+    }
+    response
 }

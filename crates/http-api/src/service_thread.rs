@@ -17,7 +17,7 @@ use crate::host::{Overview, TokenSecrets};
 use crate::organisation::Api;
 use crate::passwords::Hasher;
 use crate::problem::Problem;
-use crate::routes::respond;
+use crate::routes::{self, respond};
 use crate::service::Service;
 
 /// Interval at which the number of refused sign-ins is logged.
@@ -79,27 +79,29 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
 async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_failure: FailureHandler) {
     let (mut working, mut summaries) = (JoinSet::new(), tokio::time::interval(SUMMARY));
     let mut samples = tokio::time::interval(Duration::from_millis(OVERVIEW_SAMPLE_MS));
+    let router = routes::router(&service);
     loop {
         tokio::select! {
-            biased;
-            () = service.calls.answer_registration() => {}
-            _ = samples.tick() => service.overview.sample(),
-            _ = summaries.tick() => match service.refused.swap(0, Ordering::Relaxed) {
-                0 => {}
-                count => tracing::info!("refused sign-ins in the last minute: {count}"),
-            },
-            Some(ended) = working.join_next() => {
-                if ended.is_err() {
-                    on_failure("the HTTP API panicked".to_owned());
+                    biased;
+                    () = service.calls.answer_registration() => {}
+                    _ = samples.tick() => service.overview.sample(),
+                    _ = summaries.tick() => match service.refused.swap(0, Ordering::Relaxed) {
+                        0 => {}
+                        count => tracing::info!("refused sign-ins in the last minute: {count}"),
+                    },
+                    Some(ended) = working.join_next() => {
+                        if ended.is_err() {
+                            on_failure("the HTTP API panicked".to_owned());
+                        }
+                    }
+                    next = queued.recv(), if working.len() < API_REQUESTS_MAX => {
+                        let Some((request, from, reply)) = next else { return }; // The edge has stopped.
+                        let service = Arc::clone(&service);
+        let router = router.clone();
+        working.spawn(async move {
+                            reply.send(respond(&service, router, request, from).await.unwrap_or_else(ApiResponse::from));
+                        });
+                    }
                 }
-            }
-            next = queued.recv(), if working.len() < API_REQUESTS_MAX => {
-                let Some((request, from, reply)) = next else { return }; // The edge has stopped.
-                let service = Arc::clone(&service);
-                working.spawn(async move {
-                    reply.send(respond(&service, request, from).await.unwrap_or_else(ApiResponse::from));
-                });
-            }
-        }
     }
 }

@@ -3,22 +3,30 @@
 //! A browser gets the secret as a cookie that its scripts cannot read, one for each user. Other clients get it in the
 //! body, and send it as `Authorization: Bearer SECRET`.
 
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::{FromRequestParts, State};
+use axum::http::HeaderName;
+use axum::http::header::SET_COOKIE;
+use axum::http::request::Parts;
+use axum::response::AppendHeaders;
 use iris_admin::secret::{Secret, sha256};
 use iris_edge::Clock as _;
-use iris_http::ApiResponse;
 use iris_server_files::hexadecimal;
 use iris_types::limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
 use iris_types::{Timestamp, UserId};
 use iris_vnode::account::{AccountAnswer, AccountCall, Role, SecretHash};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde::{Deserialize, Serialize};
 
 use crate::problem::Problem;
-use crate::request::{self, Request, ok};
+use crate::recovery::Proved;
+use crate::request::{self, Body, Request};
+use crate::response::Empty;
 use crate::service::Service;
 
 #[derive(Deserialize)]
-struct Body {
+pub(crate) struct DeviceBody {
     user: String,
     device: Option<String>,
 }
@@ -38,6 +46,60 @@ struct CallerBody {
     user: String,
 }
 
+/// A [`Caller`] whose session is fresh. Others are refused before any work is done for them. The vnode checks it again.
+pub(crate) struct FreshCaller(pub(crate) Caller);
+
+/// An answer, with the header `Set-Cookie` if the client is a browser.
+pub(crate) type WithCookie<T> = (AppendHeaders<Option<(HeaderName, String)>>, Json<T>);
+
+/// A new token. Only a client that is no browser gets the session's secret with it.
+#[derive(Serialize)]
+pub(crate) struct Granted {
+    user: String,
+    device: String,
+    name: String,
+    role: &'static str,
+    token: String,
+    expires_in_s: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    secret: Option<String>,
+    #[serde(flatten)]
+    proved: Option<Proved>,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Users {
+    users: Vec<String>,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Suspension {
+    suspended: bool,
+}
+
+#[derive(Serialize)]
+pub(crate) struct DeviceCode {
+    code: String,
+    expires_in_s: u64,
+}
+
+impl FromRequestParts<Arc<Service>> for Caller {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, service: &Arc<Service>) -> Result<Self, Problem> {
+        caller(service, Request::of(parts)?).await
+    }
+}
+
+impl FromRequestParts<Arc<Service>> for FreshCaller {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, service: &Arc<Service>) -> Result<Self, Problem> {
+        let caller = Caller::from_request_parts(parts, service).await?;
+        if caller.fresh_for_ms > 0 { Ok(Self(caller)) } else { Err(Problem::NotFresh) }
+    }
+}
+
 /// Checks that the request comes from a session of the user in its field `user`, and reads that user's rights.
 pub(crate) async fn caller(service: &Service, request: &Request) -> Result<Caller, Problem> {
     let user = request::user(&request.body::<CallerBody>()?.user)?;
@@ -52,25 +114,30 @@ pub(crate) async fn caller(service: &Service, request: &Request) -> Result<Calle
 }
 
 /// Lists the users for whom a browser has a cookie. It does not tell if their sessions have ended.
-pub(crate) fn list(request: &Request) -> ApiResponse {
-    ok(&json!({"users": cookies(request).map(|(user, _)| user.to_string()).collect::<Vec<_>>()}))
+pub(crate) async fn list(request: Request) -> Json<Users> {
+    Json(Users { users: cookies(&request).map(|(user, _)| user.to_string()).collect() })
 }
 
-pub(crate) async fn renew(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let body: Body = request.body()?;
+pub(crate) async fn renew(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<DeviceBody>,
+) -> Result<WithCookie<Granted>, Problem> {
     let (user, device) =
         (request::user(&body.user)?, body.device.as_deref().map(request::device).transpose()?);
     // A revoked device has no session any more, so only its name proves that the caller is no stranger.
     let device = device.filter(|device| is_random_name(device.as_str()));
-    let secret = secret_of(request, &user).ok_or(Problem::NoSession)?;
+    let secret = secret_of(&request, &user).ok_or(Problem::NoSession)?;
     let answer = service.calls.call(&user, &AccountCall::Renew { secret: secret.hash(), device }).await?;
     service.limits.move_request(request.from, &user, service.clock.now().monotonic)?;
-    granted(service, request, (&user, &secret), answer, json!({}))
+    granted(&service, &request, &user, &secret, answer, None)
 }
 
 /// Tells a device whose session has ended if a suspension is the reason. Its random name proves that it is no stranger.
-pub(crate) async fn suspension(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let body: Body = request.body()?;
+pub(crate) async fn suspension(
+    State(service): State<Arc<Service>>,
+    Body(body): Body<DeviceBody>,
+) -> Result<Json<Suspension>, Problem> {
     let user = request::user(&body.user)?;
     let name = body.device.filter(|name| is_random_name(name)).ok_or(Problem::NoSession)?;
     let call = AccountCall::CheckSuspension { device: request::device(&name)? };
@@ -79,7 +146,7 @@ pub(crate) async fn suspension(service: &Service, request: &Request) -> Result<A
         Err(Problem::Suspended) => true,
         Err(problem) => return Err(problem.or_upgrading()),
     };
-    Ok(ok(&json!({"suspended": is_suspended})))
+    Ok(Json(Suspension { suspended: is_suspended }))
 }
 
 /// Returns `true` if a device's name ends in 64 bits as hexadecimal digits, like the random names of the web client.
@@ -99,54 +166,62 @@ pub(crate) async fn check(service: &Service, request: &Request, user: &UserId) -
 }
 
 /// Makes a code with which another device of the user can sign in.
-pub(crate) async fn offer_code(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let user = request::user(&request.body::<Body>()?.user)?;
-    let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
+pub(crate) async fn offer_code(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<DeviceBody>,
+) -> Result<Json<DeviceCode>, Problem> {
+    let user = request::user(&body.user)?;
+    let secret = secret_of(&request, &user).ok_or(Problem::NoSession)?.hash();
     let code = Secret::for_device().map_err(Problem::internal)?;
     service.calls.call(&user, &AccountCall::OfferCode { secret, code: code.hash_of_code() }).await?;
-    Ok(ok(&json!({"code": code.text(), "expires_in_s": DEVICE_CODE_MS / 1_000})))
+    Ok(Json(DeviceCode { code: code.text().to_owned(), expires_in_s: DEVICE_CODE_MS / 1_000 }))
 }
 
 /// Ends the session, and deletes its cookie. Succeeds also if it has ended before.
-pub(crate) async fn sign_out(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let user = request::user(&request.body::<Body>()?.user)?;
-    if let Some(secret) = secret_of(request, &user) {
+pub(crate) async fn sign_out(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<DeviceBody>,
+) -> Result<WithCookie<Empty>, Problem> {
+    let user = request::user(&body.user)?;
+    if let Some(secret) = secret_of(&request, &user) {
         service.calls.call(&user, &AccountCall::SignOut { secret: secret.hash() }).await?;
     }
-    let mut response = ok(&json!({}));
-    response.headers.extend(request.origin().map(|origin| set_cookie(origin, &user, "", 0)));
-    Ok(response)
+    let cookie = request.origin().map(|origin| set_cookie(origin, &user, "", 0));
+    Ok((AppendHeaders(cookie), Json(Empty {})))
 }
 
-/// Issues the token that the vnode's `answer` has granted, and returns the response with it, with the secret, and with
-/// the fields of the object `body`.
+/// Issues the token that the vnode's `answer` has granted, and returns the response with it and with the secret.
 pub(crate) fn granted(
     service: &Service,
     request: &Request,
-    (user, secret): (&UserId, &Secret),
+    user: &UserId,
+    secret: &Secret,
     answer: AccountAnswer,
-    mut body: Value,
-) -> Result<ApiResponse, Problem> {
+    proved: Option<Proved>,
+) -> Result<WithCookie<Granted>, Problem> {
     let AccountAnswer::Granted { device, name, at, role } = answer else {
         return Err(Problem::unavailable());
     };
     let key = service.credentials.secret();
     let token = iris_edge::token::mint(&key, user, Some(&device), at, SESSION_TOKEN_S, &secret.token_name())
         .map_err(Problem::internal)?;
-    body["user"] = user.as_str().into();
-    body["device"] = device.as_str().into();
-    body["name"] = name.as_str().into();
-    body["role"] = role.name().into();
-    body["token"] = json!(token);
-    body["expires_in_s"] = SESSION_TOKEN_S.into();
-    let Some(origin) = request.origin() else {
-        body["secret"] = secret.text().into();
-        return Ok(ok(&body));
-    };
     // The vnode knows the secret's hash, so the text is one that this server has made.
-    let mut response = ok(&body);
-    response.headers.push(set_cookie(origin, user, &format!("{user}:{}", secret.text()), SESSION_COOKIE_S));
-    Ok(response)
+    let cookie = request
+        .origin()
+        .map(|origin| set_cookie(origin, user, &format!("{user}:{}", secret.text()), SESSION_COOKIE_S));
+    let body = Granted {
+        user: user.to_string(),
+        device: device.to_string(),
+        name: name.as_str().to_owned(),
+        role: role.name(),
+        token,
+        expires_in_s: SESSION_TOKEN_S,
+        secret: cookie.is_none().then(|| secret.text().to_owned()),
+        proved,
+    };
+    Ok((AppendHeaders(cookie), Json(body)))
 }
 
 /// Returns the secret that the client claims for `user`.
@@ -176,9 +251,9 @@ fn cookie_name(origin: &str, user: &UserId) -> String {
     format!("{prefix}iris-{}", hexadecimal(&sha256(format!("{origin} {user}").as_bytes())[..8]).as_str())
 }
 
-fn set_cookie(origin: &str, user: &UserId, value: &str, seconds: u64) -> (&'static str, String) {
+fn set_cookie(origin: &str, user: &UserId, value: &str, seconds: u64) -> (HeaderName, String) {
     let (name, secure) = (cookie_name(origin, user), if is_secure(origin) { "; Secure" } else { "" });
-    ("Set-Cookie", format!("{name}={value}; Max-Age={seconds}; Path=/; HttpOnly; SameSite=Strict{secure}"))
+    (SET_COOKIE, format!("{name}={value}; Max-Age={seconds}; Path=/; HttpOnly; SameSite=Strict{secure}"))
 }
 
 /// Returns `false` only for the loopback listener of `iris dev`, because no other listener allows such an origin.

@@ -1,63 +1,85 @@
 //! Signing in with a link, a password, a passkey or a code. The edge checks the proof, and the user's vnode decides.
 
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::State;
 use iris_admin::secret::Secret;
 use iris_edge::Clock as _;
-use iris_http::ApiResponse;
 use iris_types::{DeviceId, Timestamp, UserId};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, Credential, DisplayName, LinkMaker, NewSession, Role, SecretHash,
 };
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde::{Deserialize, Serialize};
 
 use crate::passkeys::{self, Assertion, Ceremony, Registration};
 use crate::password_check::{self, Given};
 use crate::problem::Problem;
-use crate::request::{self, Request, ok};
+use crate::recovery::{self, Proved};
+use crate::request::{self, Body, Request};
 use crate::service::Service;
-use crate::{recovery, sessions};
+use crate::sessions::{self, Granted, WithCookie};
 
 #[derive(Deserialize)]
-struct LinkBody {
+pub(crate) struct LinkBody {
     link: String,
 }
 
 #[derive(Deserialize)]
-struct UseLinkBody {
+pub(crate) struct UseLinkBody {
     link: String,
     device: String,
     passkey: Option<Registration>,
 }
 
 #[derive(Deserialize)]
-struct PasswordBody {
+pub(crate) struct PasswordBody {
     user: String,
     device: String,
 }
 
 #[derive(Deserialize)]
-struct PasskeyBody {
+pub(crate) struct PasskeyBody {
     user: String,
     device: String,
     passkey: Assertion,
 }
 
 #[derive(Deserialize)]
-struct CodeBody {
+pub(crate) struct CodeBody {
     user: String,
     device: String,
     code: String,
     device_key: Option<String>,
 }
 
+#[derive(Serialize)]
+pub(crate) struct Link {
+    user: String,
+    name: String,
+    recovery: bool,
+    ways_back: Option<Vec<&'static str>>,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Challenge {
+    challenge: String,
+}
+
 /// Tells whose link it is, without using it.
-pub(crate) async fn read_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let (user, link) = parse_link(&request.body::<LinkBody>()?.link)?;
-    let (name, is_recovery) = check_link(service, &user, link).await?;
-    let ways_back = recovery::ways_back(service, &user).await?;
-    Ok(ok(
-        &json!({"user": user.as_str(), "name": name.as_str(), "recovery": is_recovery, "ways_back": ways_back}),
-    ))
+pub(crate) async fn read_link(
+    State(service): State<Arc<Service>>,
+    Body(body): Body<LinkBody>,
+) -> Result<Json<Link>, Problem> {
+    let (user, link) = parse_link(&body.link)?;
+    let (name, is_recovery) = check_link(&service, &user, link).await?;
+    let ways_back = recovery::ways_back(&service, &user).await?;
+    Ok(Json(Link {
+        user: user.to_string(),
+        name: name.as_str().to_owned(),
+        recovery: is_recovery,
+        ways_back,
+    }))
 }
 
 /// Checks a link and its maker. Returns the user's display name, and `true` for a link that replaces credentials.
@@ -85,60 +107,72 @@ pub(crate) async fn check_link_maker(
     service.calls.call(&user, &AccountCall::CheckLinkMaker { access_at, role }).await.map(drop)
 }
 
-pub(crate) fn challenge(service: &Service) -> Result<ApiResponse, Problem> {
+pub(crate) async fn challenge(State(service): State<Arc<Service>>) -> Result<Json<Challenge>, Problem> {
     let challenge =
         passkeys::challenge(service.credentials.secret().challenge_key(), service.clock.now().wall);
-    Ok(ok(&json!({"challenge": challenge.map_err(Problem::internal)?})))
+    Ok(Json(Challenge { challenge: challenge.map_err(Problem::internal)? }))
 }
 
-pub(crate) async fn with_link(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let body: UseLinkBody = request.body()?;
+pub(crate) async fn with_link(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<UseLinkBody>,
+) -> Result<WithCookie<Granted>, Problem> {
     let ((user, link), device) = (parse_link(&body.link)?, request::device(&body.device)?);
     // Only the holder of a link may make the server hash a new password.
-    check_link(service, &user, link).await?;
-    let credential = match (Given::of(request)?, body.passkey) {
-        (Some(password), None) => password_check::credential(service, &user, password).await?,
+    check_link(&service, &user, link).await?;
+    let credential = match (Given::of(&request)?, body.passkey) {
+        (Some(password), None) => password_check::credential(&service, &user, password).await?,
         (None, Some(passkey)) => {
-            Credential::Passkey(in_ceremony(service, request, |ceremony| passkey.verify(ceremony))?)
+            Credential::Passkey(in_ceremony(&service, &request, |ceremony| passkey.verify(ceremony))?)
         }
         _ => return Err(Problem::BadRequest("Give either a password or a passkey.")),
     };
     let call = |session| AccountCall::UseLink { link, credential, session };
-    begin(service, request, (&user, device), "a link", json!({}), call).await
+    begin(&service, &request, &user, device, "a link", None, call).await
 }
 
-pub(crate) async fn with_password(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let body: PasswordBody = request.body()?;
+pub(crate) async fn with_password(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<PasswordBody>,
+) -> Result<WithCookie<Granted>, Problem> {
     let (typed, device) = (request::user(&body.user)?, request::device(&body.device)?);
     let (user, credentials_at) =
-        password_check::check(service, request, &typed, true, Given::required(request)?).await?;
-    let wrap = recovery::after_proof(service, &user, recovery::PASSWORD).await?;
+        password_check::check(&service, &request, &typed, true, Given::required(&request)?).await?;
+    let proved = recovery::after_proof(&service, &user, recovery::PASSWORD).await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge: None, session };
-    begin(service, request, (&user, device), "a password", wrap, call).await
+    begin(&service, &request, &user, device, "a password", Some(proved), call).await
 }
 
-pub(crate) async fn with_passkey(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let body: PasskeyBody = request.body()?;
+pub(crate) async fn with_passkey(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<PasskeyBody>,
+) -> Result<WithCookie<Granted>, Problem> {
     let (user, device) = (request::user(&body.user)?, request::device(&body.device)?);
-    let (credentials, credentials_at) = read_credentials(service, &user).await?;
+    let (credentials, credentials_at) = read_credentials(&service, &user).await?;
     let challenge =
-        Some(in_ceremony(service, request, |ceremony| body.passkey.verify(ceremony, &credentials))?);
-    let wrap =
-        recovery::after_proof(service, &user, &body.passkey.id().ok_or(Problem::WrongPasskey)?).await?;
+        Some(in_ceremony(&service, &request, |ceremony| body.passkey.verify(ceremony, &credentials))?);
+    let proved =
+        recovery::after_proof(&service, &user, &body.passkey.id().ok_or(Problem::WrongPasskey)?).await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge, session };
-    let begun = begin(service, request, (&user, device), "a passkey", wrap, call).await;
+    let begun = begin(&service, &request, &user, device, "a passkey", Some(proved), call).await;
     begun.map_err(|problem| if problem == Problem::WrongPassword { Problem::WrongPasskey } else { problem })
 }
 
-pub(crate) async fn with_code(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let body: CodeBody = request.body()?;
+pub(crate) async fn with_code(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<CodeBody>,
+) -> Result<WithCookie<Granted>, Problem> {
     let (user, device) = (request::user(&body.user)?, request::device(&body.device)?);
     let code = Secret::claimed(&body.code).hash_of_code();
     let is_own_name = body
         .device_key
         .is_some_and(|key| Secret::claimed(&key).terminal_name().is_ok_and(|own| own == device));
     let call = |session| AccountCall::UseCode { code, session, is_own_name };
-    let begun = begin(service, request, (&user, device), "a code", json!({}), call).await;
+    let begun = begin(&service, &request, &user, device, "a code", None, call).await;
     begun.map_err(|problem| if problem == Problem::InvalidLink { Problem::InvalidCode } else { problem })
 }
 
@@ -152,22 +186,23 @@ pub(crate) async fn read_credentials(
     }
 }
 
-/// Makes a secret, asks the vnode for a session with it, and returns the response with its first token and the fields of
-/// `body`. `method` is for the log.
+/// Makes a secret, asks the vnode for a session with it, and returns the response with its first token.
+/// `method` is for the log.
 async fn begin(
     service: &Service,
     request: &Request,
-    (user, device): (&UserId, DeviceId),
+    user: &UserId,
+    device: DeviceId,
     method: &str,
-    body: Value,
+    proved: Option<Proved>,
     call: impl FnOnce(NewSession) -> AccountCall,
-) -> Result<ApiResponse, Problem> {
+) -> Result<WithCookie<Granted>, Problem> {
     let secret = Secret::for_session().map_err(Problem::internal)?;
     let token = iris_edge::token::token_id(&secret.token_name());
     let call = call(NewSession { device: device.clone(), secret: secret.hash(), token });
     let answer = service.calls.call(user, &call).await?;
     tracing::info!(%user, %device, "signed in with {method}");
-    sessions::granted(service, request, (user, &secret), answer, body)
+    sessions::granted(service, request, user, &secret, answer, proved)
 }
 
 pub(crate) fn in_ceremony<T>(

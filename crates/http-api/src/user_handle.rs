@@ -9,24 +9,24 @@
 //!
 //! A user always gets the same handle, so a new passkey replaces an ended one in the authenticator.
 
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use aws_lc_rs::key_wrap::{AES_256, AesKek, KeyWrap as _};
+use axum::Json;
+use axum::extract::State;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
-use iris_admin::management::Operator as _;
+use iris_admin::operator::Operator as _;
 use iris_admin::organisation::Settings;
-use iris_http::ApiResponse;
 use iris_server_files::random;
 use iris_types::UserId;
 use iris_types::limits::NAME_BYTES_MAX;
 use iris_vnode::account::{AccountCall, HandleKey};
-use serde::Deserialize;
-use serde_json::json;
+use serde::{Deserialize, Serialize};
 
 use crate::passkeys::Assertion;
 use crate::problem::Problem;
-use crate::request::{Request, ok};
+use crate::request::{Body, Request};
 use crate::service::Service;
 use crate::{sessions, sign_in};
 
@@ -43,14 +43,24 @@ pub(crate) struct HandleKeys {
 }
 
 #[derive(Deserialize)]
-struct Body {
+pub(crate) struct LinkBody {
     link: Option<String>,
 }
 
 #[derive(Deserialize)]
-struct SignedHandle {
+pub(crate) struct SignedHandle {
     user_handle: String,
     passkey: Assertion,
+}
+
+#[derive(Serialize)]
+pub(crate) struct Handle {
+    user_handle: String,
+}
+
+#[derive(Serialize)]
+pub(crate) struct HandleOwner {
+    user: String,
 }
 
 impl HandleKeys {
@@ -64,32 +74,40 @@ impl HandleKeys {
 }
 
 /// Tells the holder of a link or of a session the handle for a new passkey.
-pub(crate) async fn read(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let user = match request.body::<Body>()?.link {
+pub(crate) async fn read(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<LinkBody>,
+) -> Result<Json<Handle>, Problem> {
+    let user = match body.link {
         Some(link) => {
             let (user, link) = sign_in::parse_link(&link)?;
-            sign_in::check_link(service, &user, link).await?;
+            sign_in::check_link(&service, &user, link).await?;
             user
         }
-        None => sessions::caller(service, request).await?.user,
+        None => sessions::caller(&service, &request).await?.user,
     };
-    let handle = match stored_key(service).await.map_err(Problem::or_upgrading) {
+    let handle = match stored_key(&service).await.map_err(Problem::or_upgrading) {
         Ok(key) => encrypt(&key, &user).ok_or_else(|| Problem::internal("cannot encrypt a user handle"))?,
         // The release before has to find the account, too, and takes the handle for the name.
         Err(Problem::Upgrading) => user.as_bytes().to_vec(),
         Err(problem) => return Err(problem),
     };
-    Ok(ok(&json!({"user_handle": BASE64.encode(handle)})))
+    Ok(Json(Handle { user_handle: BASE64.encode(handle) }))
 }
 
 /// Tells whose handle it is, to a caller who has that user's passkey. The signature stays valid for the sign-in.
-pub(crate) async fn user(service: &Service, request: &Request) -> Result<ApiResponse, Problem> {
-    let SignedHandle { user_handle, passkey } = request.body()?;
+pub(crate) async fn user(
+    State(service): State<Arc<Service>>,
+    request: Request,
+    Body(body): Body<SignedHandle>,
+) -> Result<Json<HandleOwner>, Problem> {
+    let SignedHandle { user_handle, passkey } = body;
     let handle = BASE64.decode(user_handle).map_err(|_| Problem::WrongPasskey)?;
-    let user = user_of(service, &handle).await?.ok_or(Problem::WrongPasskey)?;
-    let (credentials, _) = sign_in::read_credentials(service, &user).await?;
-    sign_in::in_ceremony(service, request, |ceremony| passkey.verify(ceremony, &credentials))?;
-    Ok(ok(&json!({"user": user.as_str()})))
+    let user = user_of(&service, &handle).await?.ok_or(Problem::WrongPasskey)?;
+    let (credentials, _) = sign_in::read_credentials(&service, &user).await?;
+    sign_in::in_ceremony(&service, &request, |ceremony| passkey.verify(ceremony, &credentials))?;
+    Ok(Json(HandleOwner { user: user.to_string() }))
 }
 
 /// Returns the user of a handle. That of a passkey from release 0.2 is the user name.

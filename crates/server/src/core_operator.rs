@@ -1,6 +1,6 @@
 //! Lets the operations of `iris-admin` run on this process's own core.
 
-use iris_admin::management::Operator;
+use iris_admin::operator::Operator;
 use iris_core_runtime::Core;
 use iris_types::{ErrorCode, Refusal, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};

@@ -11,13 +11,17 @@ use crate::listing::{Facts, read_text};
 /// Lists the paths of the HTTP API, of the pages for operators and of the WebSocket.
 pub(crate) fn routes(source: &Path) -> Result<Facts> {
     let mut facts = Facts::new();
-    for (file, prefix) in [
-        ("crates/http-api/src/routes.rs", "/api/v1/"),
-        ("crates/http-api/src/admin.rs", "/api/v1/admin/"),
-        // Their places in releases up to 0.2.
-        ("crates/iris/src/api.rs", "/api/v1/"),
-        ("crates/iris/src/api/admin.rs", "/api/v1/admin/"),
-    ] {
+    for (file, prefix) in
+        [("crates/http-api/src/routes.rs", "/api/v1/"), ("crates/http-api/src/admin.rs", "/api/v1/admin/")]
+    {
+        let text = read_if_present(&source.join(file))?;
+        let paths = code(&text).filter_map(|line| string_after(line, ".route(\"/"));
+        facts.extend(paths.map(|path| format!("POST {prefix}{path}")));
+    }
+    // Releases up to 0.2 match their paths as strings.
+    for (file, prefix) in
+        [("crates/iris/src/api.rs", "/api/v1/"), ("crates/iris/src/api/admin.rs", "/api/v1/admin/")]
+    {
         let text = read_if_present(&source.join(file))?;
         let paths = code(&text).filter_map(|line| line.strip_prefix('"')?.split_once("\" =>"));
         let paths = paths.flat_map(|(alternatives, _)| alternatives.split("\" | \""));

@@ -1,122 +1,119 @@
 //! Changes of one user: display name, recovery link, role, suspension, devices and sessions.
 
-use iris_admin::audit::Action;
+use axum::Json;
 use iris_admin::management;
+use iris_admin::operation::Operation;
 use iris_admin::secret::Secret;
-use iris_http::ApiResponse;
+use iris_types::keys::RevocationCause;
 use iris_types::limits::RECOVERY_LINK_MS;
-use iris_vnode::account::AccountCall;
-use serde::Deserialize;
-use serde_json::json;
+use serde::{Deserialize, Serialize};
 
-use super::guard::{self, Admin};
+use super::guard::{self, Admin, Owner, Target};
+use super::invite::NewLink;
 use crate::problem::Problem;
-use crate::request::{self, ok};
+use crate::request::{self, Body};
+use crate::response::Empty;
 
 #[derive(Deserialize)]
-struct NameBody {
+pub(super) struct NameBody {
     name: String,
 }
 
 #[derive(Deserialize)]
-struct RoleBody {
+pub(super) struct RoleBody {
     role: String,
 }
 
 #[derive(Deserialize)]
-struct DeviceBody {
+pub(super) struct DeviceBody {
     device: String,
     /// A device counts as lost unless the caller says otherwise.
     lost: Option<bool>,
 }
 
-pub(super) async fn rename(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let target = admin.target()?;
-    let name = request::display_name(&admin.request.body::<NameBody>()?.name)?;
-    let action = Action::new("rename").about(&target).detail(name.as_str());
-    let change =
-        async { admin.call(&target, AccountCall::Rename { name }).await.map_err(Problem::or_upgrading) };
-    admin.audited(action, change).await?;
-    management::list(admin, &target).await?;
-    admin.service.directory.lock().await.expire();
-    Ok(ok(&json!({})))
+#[derive(Serialize)]
+pub(super) struct Suspended {
+    groups_left: usize,
 }
 
-pub(super) async fn recover(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let (target, secret) = (admin.target()?, Secret::for_link().map_err(Problem::internal)?);
+pub(super) async fn rename(
+    admin: Admin,
+    Target(target): Target,
+    Body(body): Body<NameBody>,
+) -> Result<Json<Empty>, Problem> {
+    let Operation { user, action, call } = Operation::rename(&target, request::display_name(&body.name)?);
+    let change = async { admin.call(&user, call).await.map_err(Problem::or_upgrading) };
+    admin.audited(action, change).await?;
+    management::list(&admin, &target).await?;
+    admin.service.directory.lock().await.expire();
+    Ok(Json(Empty {}))
+}
+
+pub(super) async fn recover(admin: Admin, Target(target): Target) -> Result<Json<NewLink>, Problem> {
+    let secret = Secret::for_link().map_err(Problem::internal)?;
     if target == admin.user {
         return Err(Problem::OwnAccount);
     }
-    let call = AccountCall::Recover { link: secret.hash(), maker: Some(admin.as_maker()) };
-    admin.audited(Action::new("recover").about(&target), admin.call(&target, call)).await?;
-    management::list(admin, &target).await?;
-    Ok(ok(&json!({"link": secret.link_of(&target), "expires_in_s": RECOVERY_LINK_MS / 1_000})))
+    admin.run(Operation::recover(&target, secret.hash(), Some(admin.as_maker()))).await?;
+    management::list(&admin, &target).await?;
+    Ok(Json(NewLink { link: secret.link_of(&target), expires_in_s: RECOVERY_LINK_MS / 1_000 }))
 }
 
-pub(super) async fn set_role(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let (target, role) = (admin.target()?, guard::role(&admin.request.body::<RoleBody>()?.role)?);
-    let action = Action::new("role").about(&target).detail(role.name());
-    admin.audited(action, admin.call_about_rights(&target, AccountCall::SetRole { role })).await?;
-    Ok(ok(&json!({})))
+pub(super) async fn set_role(
+    admin: Admin,
+    Target(target): Target,
+    Body(body): Body<RoleBody>,
+) -> Result<Json<Empty>, Problem> {
+    admin.run_about_rights(Operation::set_role(&target, guard::role(&body.role)?)).await?;
+    Ok(Json(Empty {}))
 }
 
 /// Suspends a user. If the user cannot leave all groups, the request fails, and can be repeated.
-pub(super) async fn suspend(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let target = admin.target()?;
-    admin
-        .audited(
-            Action::new("suspend").about(&target),
-            admin.call_about_rights(&target, AccountCall::Suspend),
-        )
-        .await?;
+pub(super) async fn suspend(admin: Admin, Target(target): Target) -> Result<Json<Suspended>, Problem> {
+    admin.run_about_rights(Operation::suspend(&target)).await?;
     // Otherwise a user who had no account so far could be found only by the exact name.
-    let listed = management::list(admin, &target).await;
-    let groups_left = management::leave_groups(admin, &target).await.map_err(|_| Problem::GroupsNotLeft)?;
+    let listed = management::list(&admin, &target).await;
+    let groups_left = management::leave_groups(&admin, &target).await.map_err(|_| Problem::GroupsNotLeft)?;
     if let Err(refusal) = listed {
         tracing::warn!(user = %target, "a suspended user may be missing from the directory: {refusal}");
     }
-    Ok(ok(&json!({"groups_left": groups_left})))
+    Ok(Json(Suspended { groups_left }))
 }
 
 /// Erases a user. If that ends half-way, the request fails, and can be repeated.
-pub(super) async fn erase(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    admin.require_owner()?;
-    let (target, call) = (admin.target()?, AccountCall::Erase { is_urgent: false });
-    admin.audited(Action::new("erase").about(&target), admin.call(&target, call)).await?;
-    management::finish_erasure(admin, &target).await?;
-    Ok(ok(&json!({})))
+pub(super) async fn erase(Owner(admin): Owner, Target(target): Target) -> Result<Json<Empty>, Problem> {
+    admin.run(Operation::erase(&target, false)).await?;
+    management::finish_erasure(&admin, &target).await?;
+    Ok(Json(Empty {}))
 }
 
-pub(super) async fn resume(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+pub(super) async fn resume(admin: Admin, Target(target): Target) -> Result<Json<Empty>, Problem> {
     // Otherwise a request that has passed the guard just before its caller is suspended would undo the suspension.
-    if admin.target()? == admin.user {
+    if target == admin.user {
         return Err(Problem::OwnAccount);
     }
-    change(admin, Action::new("resume"), AccountCall::Resume).await
+    change(&admin, Operation::resume(&target)).await
 }
 
-pub(super) async fn revoke_device(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let body = admin.request.body::<DeviceBody>()?;
+/// A wrong device is refused before a wrong target.
+pub(super) async fn revoke_device(
+    admin: Admin,
+    Body(body): Body<DeviceBody>,
+    target: Result<Target, Problem>,
+) -> Result<Json<Empty>, Problem> {
     let device = request::device(&body.device)?;
-    if body.lost == Some(false) {
-        return change(
-            admin,
-            Action::new("retire-device").detail(&device),
-            AccountCall::RetireDevice { device },
-        )
-        .await;
-    }
-    change(admin, Action::new("revoke-device").detail(&device), AccountCall::RevokeDevice { device }).await
+    let Target(target) = target?;
+    let cause = if body.lost == Some(false) { RevocationCause::Retired } else { RevocationCause::Lost };
+    change(&admin, Operation::revoke_device(&target, device, cause)).await
 }
 
-pub(super) async fn sign_out(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    change(admin, Action::new("sign-out"), AccountCall::RevokeTokens).await
+pub(super) async fn sign_out(admin: Admin, Target(target): Target) -> Result<Json<Empty>, Problem> {
+    change(&admin, Operation::sign_out(&target)).await
 }
 
-/// Makes a call about the target, who has to exist.
-async fn change(admin: &Admin<'_>, action: Action, call: AccountCall) -> Result<ApiResponse, Problem> {
-    let target = admin.target()?;
-    admin.summary(&target).await?;
-    admin.audited(action.about(&target), admin.call(&target, call)).await?;
-    Ok(ok(&json!({})))
+/// Carries out an operation whose user has to exist.
+async fn change(admin: &Admin, operation: Operation) -> Result<Json<Empty>, Problem> {
+    admin.read_target(&operation.user).await?;
+    admin.run(operation).await?;
+    Ok(Json(Empty {}))
 }

@@ -1,18 +1,18 @@
 //! Groups without an owner.
 
+use axum::Json;
 use iris_admin::audit::Action;
-use iris_admin::ownerless::{self, GroupRefusal};
-use iris_http::ApiResponse;
+use iris_admin::ownerless::{self, GroupRefusal, Groups, Members};
 use iris_types::ConversationId;
 use serde::Deserialize;
-use serde_json::json;
 
-use super::guard::Admin;
+use super::guard::{Admin, Target};
 use crate::problem::Problem;
-use crate::request::{self, ok};
+use crate::request::{self, Body, Request};
+use crate::response::Empty;
 
 #[derive(Deserialize)]
-struct PageBody {
+pub(super) struct PageBody {
     after: Option<String>,
 }
 
@@ -21,36 +21,39 @@ struct GroupBody {
     group: String,
 }
 
-pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let from = match admin.request.body::<PageBody>()?.after {
+pub(super) async fn list(admin: Admin, Body(body): Body<PageBody>) -> Result<Json<Groups>, Problem> {
+    let from = match body.after {
         Some(text) => {
             ownerless::cursor(&text).ok_or(Problem::field("after", "`after` is the `next` of a page."))?
         }
         None => Default::default(),
     };
-    Ok(ok(&json!(ownerless::search(admin, from).await?)))
+    Ok(Json(ownerless::search(&admin, from).await?))
 }
 
-pub(super) async fn members(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let after = admin
-        .request
-        .body::<PageBody>()?
-        .after
-        .as_deref()
-        .map(|name| request::user_in("after", name))
-        .transpose()?;
-    Ok(ok(&json!(ownerless::members(admin, group(admin)?, after).await?)))
+pub(super) async fn members(
+    admin: Admin,
+    request: Request,
+    Body(body): Body<PageBody>,
+) -> Result<Json<Members>, Problem> {
+    let after = body.after.as_deref().map(|name| request::user_in("after", name)).transpose()?;
+    Ok(Json(ownerless::members(&admin, group(&request)?, after).await?))
 }
 
-pub(super) async fn set_owner(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let (group, target) = (group(admin)?, admin.target()?);
-    let action = Action::new("group-owner").about(&target).detail(group);
-    admin.audited(action, async { Ok(ownerless::hand_over(admin, group, target.clone()).await?) }).await?;
-    Ok(ok(&json!({})))
+pub(super) async fn set_owner(
+    admin: Admin,
+    request: Request,
+    target: Result<Target, Problem>,
+) -> Result<Json<Empty>, Problem> {
+    let group = group(&request)?;
+    let Target(target) = target?;
+    let action = Action::set_group_owner(&group.to_string()).about(&target);
+    admin.audited(action, async { Ok(ownerless::hand_over(&admin, group, target.clone()).await?) }).await?;
+    Ok(Json(Empty {}))
 }
 
-fn group(admin: &Admin<'_>) -> Result<ConversationId, Problem> {
-    ConversationId::parse(&admin.request.body::<GroupBody>()?.group)
+fn group(request: &Request) -> Result<ConversationId, Problem> {
+    ConversationId::parse(&request.body::<GroupBody>()?.group)
         .map_err(|_| Problem::field("group", "A group has 32 hexadecimal digits."))
 }
 

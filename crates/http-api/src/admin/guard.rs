@@ -1,7 +1,13 @@
 //! The check that a request comes from a fresh session of an administrator or owner, and the calls that it may make.
 
+use std::sync::Arc;
+
+use axum::extract::FromRequestParts;
+use axum::http::request::Parts;
 use iris_admin::audit::{self, Action};
-use iris_admin::management::Operator;
+use iris_admin::operation::Operation;
+use iris_admin::operator::Operator;
+use iris_edge::AddressKey;
 use iris_types::{Timestamp, UserId};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, LinkMaker, Outcome, Role, SecretHash, Summary,
@@ -14,9 +20,10 @@ use crate::service::Service;
 use crate::sessions::{self, Caller};
 
 /// A request whose caller was an administrator or owner with a fresh session when it arrived.
-pub(super) struct Admin<'a> {
-    pub(super) service: &'a Service,
-    pub(super) request: &'a Request,
+#[derive(Clone)]
+pub(crate) struct Admin {
+    pub(super) service: Arc<Service>,
+    from: AddressKey,
     pub(super) user: UserId,
     pub(super) role: Role,
     secret: SecretHash,
@@ -28,15 +35,49 @@ struct TargetBody {
     target: String,
 }
 
-impl<'a> Admin<'a> {
+/// The user in the field `target` of the body.
+pub(super) struct Target(pub(super) UserId);
+
+impl<S: Sync> FromRequestParts<S> for Target {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        request::user_in("target", &Request::of(parts)?.body::<TargetBody>()?.target).map(Self)
+    }
+}
+
+/// Takes the result of [`Admin::check`], which has run before the router.
+impl<S: Sync> FromRequestParts<S> for Admin {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        let admin = parts.extensions.get().cloned();
+        admin.ok_or_else(|| Problem::internal("a route of the console is outside of its guard"))
+    }
+}
+
+/// An [`Admin`] who is an owner.
+pub(super) struct Owner(pub(super) Admin);
+
+impl<S: Sync> FromRequestParts<S> for Owner {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
+        let admin = Admin::from_request_parts(parts, state).await?;
+        admin.require_owner()?;
+        Ok(Self(admin))
+    }
+}
+
+impl Admin {
     /// Reads the caller's role from the account.
-    pub(super) async fn check(service: &'a Service, request: &'a Request) -> Result<Self, Problem> {
+    pub(crate) async fn check(service: &Arc<Service>, request: &Request) -> Result<Self, Problem> {
         let Caller { user, secret, role, fresh_for_ms, access_at } =
             sessions::caller(service, request).await?;
         match (role, fresh_for_ms) {
             (Role::Standard, _) => Err(Problem::NotAllowed),
             (_, 0) => Err(Problem::NotFresh),
-            _ => Ok(Self { service, request, user, role, secret, access_at }),
+            _ => Ok(Self { service: Arc::clone(service), from: request.from, user, role, secret, access_at }),
         }
     }
 
@@ -49,9 +90,16 @@ impl<'a> Admin<'a> {
         LinkMaker { user: self.user.clone(), access_at: self.access_at }
     }
 
-    /// Returns the user in the field `target` of the body.
-    pub(super) fn target(&self) -> Result<UserId, Problem> {
-        request::user_in("target", &self.request.body::<TargetBody>()?.target)
+    /// Carries out an operation, with its entry in the audit log.
+    pub(super) async fn run(&self, operation: Operation) -> Result<(), Problem> {
+        let Operation { user, action, call } = operation;
+        self.audited(action, self.call(&user, call)).await.map(drop)
+    }
+
+    /// Does the same as [`Self::run`] for an operation that may end the ownership of its user.
+    pub(super) async fn run_about_rights(&self, operation: Operation) -> Result<(), Problem> {
+        let Operation { user, action, call } = operation;
+        self.audited(action, self.call_about_rights(&user, call)).await
     }
 
     /// Makes any call about `target`. Its vnode refuses a change of an owner unless the caller is one.
@@ -61,11 +109,11 @@ impl<'a> Admin<'a> {
 
     /// Makes a call that may end the ownership of `target`, in such a way that an owner remains: see
     /// [`AccountCall::OnBehalf`].
-    pub(super) async fn call_about_rights(&self, target: &UserId, call: AccountCall) -> Result<(), Problem> {
+    async fn call_about_rights(&self, target: &UserId, call: AccountCall) -> Result<(), Problem> {
         if *target == self.user {
             return Err(Problem::OwnAccount);
         }
-        let summary = self.summary(target).await?;
+        let summary = self.read_target(target).await?;
         let confirmed_after = if summary.role == Role::Owner {
             self.require_owner()?;
             self.service.calls.call(&self.user, &AccountCall::ConfirmOwner { secret: self.secret }).await?;
@@ -78,11 +126,8 @@ impl<'a> Admin<'a> {
     }
 
     /// Reads a user who has an account or has logged in with a token.
-    pub(super) async fn summary(&self, target: &UserId) -> Result<Summary, Problem> {
-        match self.call(target, AccountCall::ReadSummary).await? {
-            AccountAnswer::Summary(summary) => Ok(summary),
-            _ => Err(Problem::unavailable()),
-        }
+    pub(super) async fn read_target(&self, target: &UserId) -> Result<Summary, Problem> {
+        self.summary(target).await.map_err(Problem::about_target)
     }
 
     /// Commits the entry of the audit log, then runs `change`, and records its outcome. `change` may be refused only
@@ -92,7 +137,7 @@ impl<'a> Admin<'a> {
         action: Action,
         change: impl Future<Output = Result<T, Problem>>,
     ) -> Result<T, Problem> {
-        let entry = action.begin(self, Some(&self.user), &self.request.from.to_string()).await?;
+        let entry = action.begin(self, Some(&self.user), &self.from.to_string()).await?;
         let result = change.await;
         let outcome = match &result {
             Ok(_) => Outcome::Done,
@@ -106,7 +151,7 @@ impl<'a> Admin<'a> {
     }
 }
 
-impl Operator for Admin<'_> {
+impl Operator for Admin {
     async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
         let call = AccountCall::OnBehalf { role: self.role, confirmed_after: None, call: Box::new(call) };
         self.service.calls.ask(user, &call).await

@@ -3,30 +3,31 @@
 //!
 //! The page makes each invitation key, and sends only its public half.
 
+use axum::Json;
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use futures_util::future::join_all;
 use iris_admin::audit::Action;
+use iris_admin::operation::Operation;
+use iris_admin::operator::Operator as _;
 use iris_admin::secret::Secret;
 use iris_admin::{invitation, management};
-use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_types::limits::{
     CONSOLE_USERS_MAX, INVITATION_LINK_MS, NAME_BYTES_MAX, RECOVERY_LINK_MS, USER_KEY_BYTES_MAX,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, Role};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use iris_vnode::account::{AccountCall, AccountRefusal, Role};
+use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
-use super::guard::{self, Admin};
+use super::guard::{self, Admin, Target};
 use crate::problem::Problem;
-use crate::request::{self, ok};
+use crate::request::{self, Body};
 use crate::sign_in::parse_link;
 
 #[derive(Deserialize)]
-struct Body {
+pub(super) struct PeopleBody {
     people: Vec<Person>,
     role: Option<String>,
 }
@@ -39,21 +40,72 @@ struct Person {
 }
 
 #[derive(Deserialize)]
-struct ExtendBody {
+pub(super) struct ExtendBody {
     link: String,
 }
 
 #[derive(Deserialize)]
-struct ReplaceBody {
+pub(super) struct ReplaceBody {
     invitation: String,
 }
 
-impl Body {
-    fn read(admin: &Admin<'_>) -> Result<Self, Problem> {
-        let body: Self = admin.request.body()?;
-        let is_within_limit = (1..=CONSOLE_USERS_MAX).contains(&body.people.len());
-        if is_within_limit {
-            Ok(body)
+#[derive(Serialize)]
+pub(super) struct Preview {
+    people: Vec<PersonResult>,
+}
+
+#[derive(Serialize)]
+pub(super) struct Invited {
+    people: Vec<PersonResult>,
+    expires_in_s: u64,
+}
+
+#[derive(Serialize)]
+pub(super) struct Extended {
+    expires_in_s: u64,
+}
+
+#[derive(Serialize)]
+pub(super) struct NewLink {
+    pub(super) link: String,
+    pub(super) expires_in_s: u64,
+}
+
+#[derive(Serialize)]
+struct PersonResult {
+    name: String,
+    user: Option<String>,
+    #[serde(flatten)]
+    outcome: Outcome,
+}
+
+/// What has become of one person of a request, or would.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum Outcome {
+    /// The person can be invited.
+    Free {},
+    Invited {
+        link: String,
+    },
+    /// The user name is that of somebody with the display name `taken_by`.
+    Taken {
+        code: &'static str,
+        detail: String,
+        taken_by: String,
+    },
+    Refused {
+        code: &'static str,
+        detail: String,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        field: Option<String>,
+    },
+}
+
+impl PeopleBody {
+    fn checked(self) -> Result<Self, Problem> {
+        if (1..=CONSOLE_USERS_MAX).contains(&self.people.len()) {
+            Ok(self)
         } else {
             Err(Problem::field("people", "A request invites 1 to 50 people."))
         }
@@ -66,91 +118,99 @@ impl Person {
         self.user.as_deref().map_or_else(|| user_name(&self.name), request::user)
     }
 
-    /// Returns both names, with the fields of the object in `outcome` or the reason why there is none. `index` is the
-    /// person's place in the request.
-    fn result(&self, index: usize, outcome: Result<Value, Problem>) -> Value {
-        let mut result = outcome.unwrap_or_else(|problem| refusal(index, &problem));
-        result["name"] = self.name.trim().into();
-        result["user"] = self.user().ok().as_ref().map(UserId::as_str).into();
-        result
+    /// Returns both names with the outcome. `index` is the person's place in the request.
+    fn result(&self, index: usize, outcome: Result<Outcome, Problem>) -> PersonResult {
+        PersonResult {
+            name: self.name.trim().to_owned(),
+            user: self.user().ok().map(|user| user.to_string()),
+            outcome: outcome.unwrap_or_else(|problem| refusal(index, &problem)),
+        }
     }
 }
 
 /// Returns the reason why the person at `index` of a request is refused.
-fn refusal(index: usize, problem: &Problem) -> Value {
-    let mut refusal = json!({"code": problem.code(), "detail": problem.to_string()});
-    if let Problem::WrongField { field, .. } = problem {
-        refusal["field"] = format!("people[{index}].{field}").into();
-    }
-    refusal
+fn refusal(index: usize, problem: &Problem) -> Outcome {
+    let field = match problem {
+        Problem::WrongField { field, .. } => Some(format!("people[{index}].{field}")),
+        _ => None,
+    };
+    Outcome::Refused { code: problem.code(), detail: problem.to_string(), field }
 }
 
 /// Tells which user names an invitation of these people would make, and whom it would refuse. Changes nothing.
-pub(super) async fn preview(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let Body { people, .. } = Body::read(admin)?;
+pub(super) async fn preview(admin: Admin, Body(body): Body<PeopleBody>) -> Result<Json<Preview>, Problem> {
+    let PeopleBody { people, .. } = body.checked()?;
+    let admin = &admin;
     let results = people
         .iter()
         .enumerate()
         .map(|(index, person)| async move { person.result(index, check(admin, person).await) });
-    Ok(ok(&json!({"people": join_all(results).await})))
+    Ok(Json(Preview { people: join_all(results).await }))
 }
 
-async fn check(admin: &Admin<'_>, person: &Person) -> Result<Value, Problem> {
+async fn check(admin: &Admin, person: &Person) -> Result<Outcome, Problem> {
     request::display_name(&person.name)?;
     let user = person.user()?;
-    match admin.call(&user, AccountCall::ReadProfile).await? {
-        AccountAnswer::Profile { name: Some(name), .. } => {
+    match admin.profile(&user).await.map_err(Problem::about_target)?.name {
+        Some(name) => {
             let problem = Problem::Exists;
-            Ok(json!({"code": problem.code(), "detail": problem.to_string(), "taken_by": name.as_str()}))
+            Ok(Outcome::Taken {
+                code: problem.code(),
+                detail: problem.to_string(),
+                taken_by: name.as_str().to_owned(),
+            })
         }
         _ if user.as_bytes().iter().any(u8::is_ascii_uppercase) => Err(AccountRefusal::CapitalLetters.into()),
-        _ => Ok(json!({})),
+        _ => Ok(Outcome::Free {}),
     }
 }
 
-pub(super) async fn invite(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let Body { people, role } = Body::read(admin)?;
+pub(super) async fn invite(admin: Admin, Body(body): Body<PeopleBody>) -> Result<Json<Invited>, Problem> {
+    let PeopleBody { people, role } = body.checked()?;
     let role = role.as_deref().map_or(Ok(Role::Standard), guard::role)?;
     if role == Role::Owner {
         admin.require_owner()?;
     }
+    let admin = &admin;
     let results = people
         .iter()
         .enumerate()
         .map(|(index, person)| async move { person.result(index, create(admin, person, role).await) });
     let people = join_all(results).await;
     admin.service.directory.lock().await.expire();
-    Ok(ok(&json!({"people": people, "expires_in_s": INVITATION_LINK_MS / 1_000})))
+    Ok(Json(Invited { people, expires_in_s: INVITATION_LINK_MS / 1_000 }))
 }
 
-/// Invites one person, and returns an object with the link.
-async fn create(admin: &Admin<'_>, person: &Person, role: Role) -> Result<Value, Problem> {
+/// Invites one person, and returns the link.
+async fn create(admin: &Admin, person: &Person, role: Role) -> Result<Outcome, Problem> {
     let name = request::display_name(&person.name)?;
     let user = &person.user()?;
     let key = person.invitation.as_deref().map(public_key).transpose()?;
     let secret = Secret::for_link().map_err(Problem::internal)?;
-    let call = AccountCall::Create { name, role, link: secret.hash(), maker: Some(admin.as_maker()) };
-    admin.audited(Action::new("invite").about(user).detail(role.name()), admin.call(user, call)).await?;
+    admin.run(Operation::create(user, name, role, secret.hash(), Some(admin.as_maker()))).await?;
     if let Some(key) = key {
         invitation::set_key(admin, user, secret.hash(), key).await?;
     }
     management::list(admin, user).await?;
-    Ok(json!({"link": secret.link_of(user)}))
+    Ok(Outcome::Invited { link: secret.link_of(user) })
 }
 
 /// Makes an unused invitation link valid for its full time again. Its key stays, and so do the messages for that key.
-pub(super) async fn extend(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let (user, link) = parse_link(&admin.request.body::<ExtendBody>()?.link)?;
+pub(super) async fn extend(admin: Admin, Body(body): Body<ExtendBody>) -> Result<Json<Extended>, Problem> {
+    let (user, link) = parse_link(&body.link)?;
     let call = AccountCall::ExtendLink { link, maker: Some(admin.as_maker()) };
-    admin.audited(Action::new("invite").about(&user).detail("sent again"), admin.call(&user, call)).await?;
-    Ok(ok(&json!({"expires_in_s": INVITATION_LINK_MS / 1_000})))
+    admin.audited(Action::invite("sent again").about(&user), admin.call(&user, call)).await?;
+    Ok(Json(Extended { expires_in_s: INVITATION_LINK_MS / 1_000 }))
 }
 
 /// Gives somebody who has no password or passkey yet a new link with a new key.
-pub(super) async fn replace(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let target = admin.target()?;
-    let key = public_key(&admin.request.body::<ReplaceBody>()?.invitation)?;
-    let summary = admin.summary(&target).await?;
+pub(super) async fn replace(
+    admin: Admin,
+    Target(target): Target,
+    Body(body): Body<ReplaceBody>,
+) -> Result<Json<NewLink>, Problem> {
+    let key = public_key(&body.invitation)?;
+    let summary = admin.read_target(&target).await?;
     if summary.has_password || summary.passkeys > 0 {
         return Err(AccountRefusal::Exists.into());
     }
@@ -158,14 +218,14 @@ pub(super) async fn replace(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     let link = secret.hash();
     let maker = Some(admin.as_maker());
     let call = AccountCall::Recover { link, maker: maker.clone() };
-    admin.audited(Action::new("invite").about(&target).detail("replaced"), admin.call(&target, call)).await?;
+    admin.audited(Action::invite("replaced").about(&target), admin.call(&target, call)).await?;
     let mut life_ms = RECOVERY_LINK_MS;
-    if invitation::set_key(admin, &target, link, key).await? {
+    if invitation::set_key(&admin, &target, link, key).await? {
         admin.call(&target, AccountCall::ExtendLink { link, maker }).await?;
         life_ms = INVITATION_LINK_MS;
     }
-    management::list(admin, &target).await?;
-    Ok(ok(&json!({"link": secret.link_of(&target), "expires_in_s": life_ms / 1_000})))
+    management::list(&admin, &target).await?;
+    Ok(Json(NewLink { link: secret.link_of(&target), expires_in_s: life_ms / 1_000 }))
 }
 
 fn public_key(text: &str) -> Result<Vec<u8>, Problem> {

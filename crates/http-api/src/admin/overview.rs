@@ -1,20 +1,20 @@
 //! The state of the server, and backups on request.
 
+use axum::Json;
 use iris_admin::audit::Action;
-use iris_http::ApiResponse;
 use iris_server_files::wall;
-use serde_json::json;
+use serde_json::Value;
 
 use super::guard::Admin;
 use crate::problem::Problem;
-use crate::request::ok;
+use crate::response::Empty;
 
-pub(super) fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    Ok(ok(&admin.service.overview.read(wall()).ok_or(Problem::unavailable())?))
+pub(super) async fn read(admin: Admin) -> Result<Json<Value>, Problem> {
+    Ok(Json(admin.service.overview.read(wall()).ok_or(Problem::unavailable())?))
 }
 
 /// Asks for a backup, and answers at once. The overview shows when it has ended, and how.
-pub(super) async fn back_up(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
+pub(super) async fn back_up(admin: Admin) -> Result<Json<Empty>, Problem> {
     let overview = &admin.service.overview;
     if !overview.has_backups().ok_or(Problem::unavailable())? {
         return Err(Problem::BadRequest(
@@ -23,5 +23,5 @@ pub(super) async fn back_up(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
     }
     let request = async { overview.request_backup(wall()).then_some(()).ok_or(Problem::BackupTooSoon) };
     admin.audited(Action::new("back-up"), request).await?;
-    Ok(ok(&json!({})))
+    Ok(Json(Empty {}))
 }

@@ -1,38 +1,81 @@
 //! Lists users, and shows one with the devices and sessions.
 
+use axum::Json;
 use futures_util::future::join_all;
-use iris_admin::management;
+use iris_admin::operator::Operator as _;
 use iris_edge::Clock as _;
-use iris_http::ApiResponse;
 use iris_types::UserId;
 use iris_types::limits::{CONSOLE_USERS_MAX, DISPLAY_NAME_BYTES_MAX};
 use iris_vnode::account::{DeviceDetails, Summary};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde::{Deserialize, Serialize};
 
-use super::guard::Admin;
+use super::guard::{Admin, Target};
 use crate::problem::Problem;
 use crate::recovery;
-use crate::request::{self, ok};
+use crate::request::{self, Body};
 use crate::sign_in::check_link_maker;
 
 #[derive(Deserialize)]
-struct ListBody {
+pub(super) struct ListBody {
     text: Option<String>,
     after: Option<String>,
 }
 
-pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let ListBody { text, after } = admin.request.body()?;
+#[derive(Serialize)]
+struct User {
+    user: String,
+    name: String,
+    role: &'static str,
+    state: &'static str,
+    last_seen_at: Option<u64>,
+    online: bool,
+    password: bool,
+    passkeys: u32,
+    link_expires_at: Option<u64>,
+    ways_back: Option<Vec<&'static str>>,
+}
+
+#[derive(Serialize)]
+pub(super) struct Page {
+    users: Vec<User>,
+    next: Option<String>,
+}
+
+#[derive(Serialize)]
+pub(super) struct UserWithDevices {
+    #[serde(flatten)]
+    user: User,
+    devices: Vec<Device>,
+}
+
+#[derive(Serialize)]
+struct Device {
+    device: String,
+    label: Option<String>,
+    online: bool,
+    last_login_at: Option<u64>,
+    session: Option<Session>,
+}
+
+#[derive(Serialize)]
+struct Session {
+    created_at: u64,
+    used_at: u64,
+}
+
+pub(super) async fn list(
+    admin: Admin,
+    Body(ListBody { text, after }): Body<ListBody>,
+) -> Result<Json<Page>, Problem> {
     let after = after.as_deref().map(|name| request::user_in("after", name)).transpose()?;
     let mut names = match text.as_deref().map(str::trim).filter(|text| !text.is_empty()) {
-        Some(text) => search(admin, text, after.as_ref()).await?,
-        None => management::read_directory(admin, after).await?.into_iter().map(|entry| entry.user).collect(),
+        Some(text) => search(&admin, text, after.as_ref()).await?,
+        None => admin.directory_page(after).await?.into_iter().map(|entry| entry.user).collect(),
     };
     let has_more = names.len() > CONSOLE_USERS_MAX;
     names.truncate(CONSOLE_USERS_MAX);
     let mut users = Vec::new();
-    for described in join_all(names.iter().map(|user| describe(admin, user))).await {
+    for described in join_all(names.iter().map(|user| describe(&admin, user))).await {
         match described {
             Ok((body, _)) => users.push(body),
             Err(Problem::NoAccount | Problem::Erased) => {}
@@ -41,30 +84,26 @@ pub(super) async fn list(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
             Err(problem) => return Err(problem),
         }
     }
-    Ok(ok(&json!({"users": users, "next": names.last().filter(|_| has_more).map(UserId::as_str)})))
+    Ok(Json(Page { users, next: names.last().filter(|_| has_more).map(UserId::to_string) }))
 }
 
-pub(super) async fn read(admin: &Admin<'_>) -> Result<ApiResponse, Problem> {
-    let target = admin.target()?;
-    let (mut body, summary) = describe(admin, &target).await?;
-    body["devices"] = summary.devices.iter().map(device_json).collect();
-    Ok(ok(&body))
+pub(super) async fn read(admin: Admin, Target(target): Target) -> Result<Json<UserWithDevices>, Problem> {
+    let (user, summary) = describe(&admin, &target).await?;
+    Ok(Json(UserWithDevices { user, devices: summary.devices.iter().map(shown_device).collect() }))
 }
 
 /// Reads a user, and returns the fields that the list has, too.
-async fn describe(admin: &Admin<'_>, user: &UserId) -> Result<(Value, Summary), Problem> {
+async fn describe(admin: &Admin, user: &UserId) -> Result<(User, Summary), Problem> {
     let summary = summary(admin, user).await?;
-    let mut body = user_json(user, &summary);
     // Nothing is known of a user who has only tokens.
-    body["ways_back"] =
-        json!(recovery::ways_back(admin.service, user).await?.filter(|_| summary.has_account));
-    Ok((body, summary))
+    let ways_back = recovery::ways_back(&admin.service, user).await?.filter(|_| summary.has_account);
+    Ok((shown_user(user, &summary, ways_back), summary))
 }
 
 /// Reads a user, without a link that has ended with the rights of its maker.
-async fn summary(admin: &Admin<'_>, user: &UserId) -> Result<Summary, Problem> {
-    let mut summary = admin.summary(user).await?;
-    if check_link_maker(admin.service, summary.link_maker.take(), summary.role).await
+async fn summary(admin: &Admin, user: &UserId) -> Result<Summary, Problem> {
+    let mut summary = admin.read_target(user).await?;
+    if check_link_maker(&admin.service, summary.link_maker.take(), summary.role).await
         == Err(Problem::InvalidLink)
     {
         summary.link_expires_at = None;
@@ -74,7 +113,7 @@ async fn summary(admin: &Admin<'_>, user: &UserId) -> Result<Summary, Problem> {
 
 /// Returns more than a page of matching users if there are so many, in ascending order. The user whose name is the text
 /// is among them, because a user without an account is not in the directory.
-async fn search(admin: &Admin<'_>, text: &str, after: Option<&UserId>) -> Result<Vec<UserId>, Problem> {
+async fn search(admin: &Admin, text: &str, after: Option<&UserId>) -> Result<Vec<UserId>, Problem> {
     if text.len() > DISPLAY_NAME_BYTES_MAX {
         return Err(Problem::field("text", "The text is longer than any name."));
     }
@@ -93,7 +132,7 @@ async fn search(admin: &Admin<'_>, text: &str, after: Option<&UserId>) -> Result
     Ok(found)
 }
 
-fn user_json(user: &UserId, summary: &Summary) -> Value {
+fn shown_user(user: &UserId, summary: &Summary, ways_back: Option<Vec<&'static str>>) -> User {
     let state = if summary.is_suspended {
         "suspended"
     } else if summary.has_account && !summary.has_password && summary.passkeys == 0 {
@@ -101,25 +140,28 @@ fn user_json(user: &UserId, summary: &Summary) -> Value {
     } else {
         "active"
     };
-    json!({
-        "user": user.as_str(),
-        "name": summary.name.as_str(),
-        "role": summary.role.name(),
-        "state": state,
-        "last_seen_at": summary.last_seen.map(|at| at.0),
-        "online": summary.devices.iter().any(|device| device.is_online),
-        "password": summary.has_password,
-        "passkeys": summary.passkeys,
-        "link_expires_at": summary.link_expires_at.map(|at| at.0),
-    })
+    User {
+        user: user.as_str().to_owned(),
+        name: summary.name.as_str().to_owned(),
+        role: summary.role.name(),
+        state,
+        last_seen_at: summary.last_seen.map(|at| at.0),
+        online: summary.devices.iter().any(|device| device.is_online),
+        password: summary.has_password,
+        passkeys: summary.passkeys,
+        link_expires_at: summary.link_expires_at.map(|at| at.0),
+        ways_back,
+    }
 }
 
-fn device_json(details: &DeviceDetails) -> Value {
-    json!({
-        "device": details.device.as_str(),
-        "label": details.label.as_ref().map(|label| label.as_str()),
-        "online": details.is_online,
-        "last_login_at": Some(details.last_login.0).filter(|at| *at > 0),
-        "session": details.session.map(|dates| json!({"created_at": dates.created_at.0, "used_at": dates.used_at.0})),
-    })
+fn shown_device(details: &DeviceDetails) -> Device {
+    Device {
+        device: details.device.as_str().to_owned(),
+        label: details.label.as_ref().map(|label| label.as_str().to_owned()),
+        online: details.is_online,
+        last_login_at: Some(details.last_login.0).filter(|at| *at > 0),
+        session: details
+            .session
+            .map(|dates| Session { created_at: dates.created_at.0, used_at: dates.used_at.0 }),
+    }
 }

@@ -1,10 +1,13 @@
 //! The server's side of the commands of `iris admin` that manage accounts.
 
 use anyhow::{Context, Result, bail};
-use iris_admin::management::{Operator as _, list, read_directory};
+use iris_admin::management::list;
 use iris_admin::messages::{AccountChange, HAS_USERS, WITHOUT_KEY};
+use iris_admin::operation::Operation;
+use iris_admin::operator::Operator as _;
 use iris_admin::secret::Secret;
 use iris_core_runtime::Core;
+use iris_types::keys::RevocationCause;
 use iris_types::{DeviceId, ErrorCode, Refusal, UserId};
 use iris_worker::account::{
     AccountAnswer, AccountCall, AccountRefusal, DisplayName, Role, SecretHash, Summary,
@@ -17,19 +20,15 @@ use crate::core_operator::CoreOperator;
 pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -> Result<String> {
     let display_name = |name: &Option<String>| name.as_deref().map(str::parse).transpose();
     let call = match change {
-        AccountChange::Create { name } => match CoreOperator(core).ask(user, AccountCall::ReadProfile).await?
-        {
+        AccountChange::Create { name } => {
+            if CoreOperator(core).profile(user).await?.name.is_some() {
+                // An earlier attempt may have ended before the user was listed.
+                list(&CoreOperator(core), user).await?;
+                return Ok(format!("{user} exists already"));
+            }
             // The secret is dropped, so only a later link opens the account.
-            AccountAnswer::Profile { name: None, .. } => {
-                AccountCall::Invite { name: Some(name.parse()?), link: Secret::for_link()?.hash() }
-            }
-            // An earlier attempt may have ended before the user was listed.
-            _ => {
-                return Ok(list(&CoreOperator(core), user)
-                    .await
-                    .map(|()| format!("{user} exists already"))?);
-            }
-        },
+            AccountCall::Invite { name: Some(name.parse()?), link: Secret::for_link()?.hash() }
+        }
         AccountChange::Invite { name, role: None, link } => {
             AccountCall::Invite { name: display_name(name)?, link: SecretHash(*link) }
         }
@@ -55,12 +54,12 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
                 WITHOUT_KEY.to_owned()
             });
         }
-        AccountChange::SetRole { role } => AccountCall::SetRole { role: role.parse()? },
-        AccountChange::Rename { name } => AccountCall::Rename { name: name.parse()? },
-        AccountChange::Recover { link } => AccountCall::Recover { link: SecretHash(*link), maker: None },
-        AccountChange::Erase { is_urgent } => AccountCall::Erase { is_urgent: *is_urgent },
-        AccountChange::Suspend => AccountCall::Suspend,
-        AccountChange::Resume => AccountCall::Resume,
+        AccountChange::SetRole { role } => Operation::set_role(user, role.parse()?).call,
+        AccountChange::Rename { name } => Operation::rename(user, name.parse()?).call,
+        AccountChange::Recover { link } => Operation::recover(user, SecretHash(*link), None).call,
+        AccountChange::Erase { is_urgent } => Operation::erase(user, *is_urgent).call,
+        AccountChange::Suspend => Operation::suspend(user).call,
+        AccountChange::Resume => Operation::resume(user).call,
     };
     let was_known = match CoreOperator(core).ask(user, call).await {
         Ok(AccountAnswer::Done { was_known }) => was_known,
@@ -84,10 +83,9 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
 /// Revokes a device that is only no longer used. Returns the text for the operator.
 pub(super) async fn retire_device(core: &Core, user: &str, device: &str) -> Result<String> {
     let subject = format!("the device {device} of {user}");
-    match CoreOperator(core)
-        .ask(&UserId::new(user)?, AccountCall::RetireDevice { device: DeviceId::new(device)? })
-        .await
-    {
+    let operation =
+        Operation::revoke_device(&UserId::new(user)?, DeviceId::new(device)?, RevocationCause::Retired);
+    match CoreOperator(core).ask(&operation.user, operation.call).await {
         Ok(_) => Ok(format!("{subject} is refused")),
         Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownOpcode => {
             bail!(Unchanged("--retired works only after `iris upgrade --finish`".to_owned()))
@@ -136,22 +134,20 @@ async fn first_owner(
     name: Option<DisplayName>,
     link: SecretHash,
 ) -> Result<AccountCall> {
-    let is_alone = read_directory(&CoreOperator(core), None).await?.iter().all(|entry| entry.user == *user);
-    match CoreOperator(core).ask(user, AccountCall::ReadSummary).await {
-        Err(AccountRefusal::NoAccount) if is_alone => Ok(AccountCall::Create {
-            name: name.unwrap_or_else(|| user.into()),
-            role: Role::Owner,
-            link,
-            maker: None,
-        }),
-        Ok(AccountAnswer::Summary(Summary {
+    let is_alone = CoreOperator(core).directory_page(None).await?.iter().all(|entry| entry.user == *user);
+    match CoreOperator(core).summary(user).await {
+        Err(AccountRefusal::NoAccount) if is_alone => {
+            let name = name.unwrap_or_else(|| user.into());
+            Ok(Operation::create(user, name, Role::Owner, link, None).call)
+        }
+        Ok(Summary {
             role: Role::Owner,
             is_suspended: false,
             has_password: false,
             passkeys: 0,
             last_seen: None,
             ..
-        })) if is_alone => Ok(AccountCall::Invite { name, link }),
+        }) if is_alone => Ok(AccountCall::Invite { name, link }),
         Ok(_) | Err(AccountRefusal::NoAccount) => bail!(Unchanged(HAS_USERS.to_owned())),
         Err(refusal) => Err(refusal.into()),
     }

@@ -5,9 +5,10 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_admin::audit::{self, Action};
-use iris_admin::management::Operator;
 use iris_admin::messages::cluster::PlanChange;
 use iris_admin::messages::{AccountChange, AdminRequest};
+use iris_admin::operator::Operator;
+use iris_types::keys::RevocationCause;
 use iris_worker::account::{AccountRefusal, Outcome, Role};
 
 /// Time for which an urgent command waits for its entry.
@@ -101,14 +102,14 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         AdminRequest::Organisation(request) => return super::organisation::action(request),
         AdminRequest::Homes(request) => return super::homes::action(request),
         AdminRequest::Salvage(request) => return super::salvage::action(request),
-        AdminRequest::RevokeUser { user } => Action::new("sign-out").about(user),
+        AdminRequest::RevokeUser { user } => Action::sign_out().about(user),
         AdminRequest::RevokeToken { token } => {
             Action::new("revoke-token").about(subject(token).unwrap_or_default())
         }
         AdminRequest::RevokeDevice { user, device } => {
-            Action::new("revoke-device").about(user).detail(device)
+            Action::revoke_device(device, RevocationCause::Lost).about(user)
         }
-        AdminRequest::RetireDevice { user, device } => Action::new("retire-device").about(user).detail(device),
+        AdminRequest::RetireDevice { user, device } => Action::revoke_device(device, RevocationCause::Retired).about(user),
         AdminRequest::Plan(PlanChange::Pin { vnode, core }) => {
             let place = core.as_deref().unwrap_or("any core");
             Action::new("plan").detail(format_args!("move vnode {vnode} to {place}"))
@@ -126,19 +127,15 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
 
 fn account_action(change: &AccountChange) -> Action {
     match change {
-        AccountChange::Create { .. } | AccountChange::SetInvitationKey { .. } => Action::new("invite"),
-        AccountChange::Invite { role, .. } => {
-            Action::new("invite").detail(role.as_deref().unwrap_or_default())
-        }
-        AccountChange::InviteFirstOwner { .. } => Action::new("invite").detail("owner"),
-        AccountChange::Recover { .. } => Action::new("recover"),
-        AccountChange::SetRole { role } => Action::new("role").detail(role),
-        AccountChange::Rename { name } => Action::new("rename").detail(name),
-        AccountChange::Erase { is_urgent } => {
-            Action::new("erase").detail(if *is_urgent { "at once" } else { "" })
-        }
-        AccountChange::Suspend => Action::new("suspend"),
-        AccountChange::Resume => Action::new("resume"),
+        AccountChange::Create { .. } | AccountChange::SetInvitationKey { .. } => Action::invite(""),
+        AccountChange::Invite { role, .. } => Action::invite(role.as_deref().unwrap_or_default()),
+        AccountChange::InviteFirstOwner { .. } => Action::invite("owner"),
+        AccountChange::Recover { .. } => Action::recover(),
+        AccountChange::SetRole { role } => Action::set_role(role),
+        AccountChange::Rename { name } => Action::rename(name),
+        AccountChange::Erase { is_urgent } => Action::erase(*is_urgent),
+        AccountChange::Suspend => Action::suspend(),
+        AccountChange::Resume => Action::resume(),
     }
 }
 

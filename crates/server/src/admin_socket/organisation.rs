@@ -3,8 +3,8 @@
 use anyhow::{Context, Result};
 use iris_admin::audit::Action;
 use iris_admin::limits::Limits;
-use iris_admin::management::Operator as _;
 use iris_admin::messages::organisation::OrganisationRequest;
+use iris_admin::operator::Operator as _;
 use iris_admin::organisation::{InvalidChange, Settings};
 use iris_admin::ownerless::{self, GroupRefusal};
 use iris_core_runtime::Core;
@@ -55,9 +55,7 @@ pub(super) async fn act(core: &Core, configured: Limits, request: OrganisationRe
 pub(super) fn action(request: &OrganisationRequest) -> Option<Action> {
     match request {
         OrganisationRequest::ChangeSettings(change) => Some(change.action()),
-        OrganisationRequest::SetOwner { group, user } => {
-            Some(Action::new("group-owner").about(user).detail(group))
-        }
+        OrganisationRequest::SetOwner { group, user } => Some(Action::set_group_owner(group).about(user)),
         OrganisationRequest::ReadSettings
         | OrganisationRequest::Ownerless { .. }
         | OrganisationRequest::Stranded { .. }

@@ -6,8 +6,8 @@ use anyhow::{Result, bail};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use iris_admin::audit::Action;
-use iris_admin::management::Operator as _;
 use iris_admin::messages::salvage::{Fate, OldMessage, Recipient, SalvageReply, SalvageRequest};
+use iris_admin::operator::Operator as _;
 use iris_core_runtime::Core;
 use iris_store::Engine;
 use iris_types::limits::SALVAGE_ANSWER_MS_MAX;
@@ -15,7 +15,7 @@ use iris_types::request::SendMessage;
 use iris_types::{
     Body, BodyKind, ConversationId, Durability, ErrorCode, MessageId, Target, Timestamp, UserId,
 };
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
+use iris_worker::account::AccountRefusal;
 use iris_worker::{AdminAnswer, Cell, Generation};
 use tokio::time::{Instant, timeout_at};
 
@@ -54,9 +54,9 @@ async fn decide(core: &Core, message: OldMessage) -> Result<Option<Fate>> {
     let (from, id) = (UserId::new(&message.from)?, MessageId::from_bytes(message.id)?);
     let mut obstacle = message.obstacle();
     if obstacle.is_none() {
-        match CoreOperator(core).ask(&from, AccountCall::ReadProfile).await {
-            Ok(AccountAnswer::Profile { is_suspended, .. }) => {
-                obstacle = is_suspended.then_some("sender is suspended or erased");
+        match CoreOperator(core).profile(&from).await {
+            Ok(profile) => {
+                obstacle = profile.is_suspended.then_some("sender is suspended or erased");
             }
             Err(AccountRefusal::Other(refusal)) if is_passing(refusal.code) => return Ok(None),
             // A sender whose rows are damaged must not hold up the messages of all others.

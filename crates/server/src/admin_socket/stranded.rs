@@ -2,13 +2,13 @@
 
 use futures_util::future::join_all;
 use iris_admin::addresses::Addresses;
-use iris_admin::management::{Operator as _, read_directory};
 use iris_admin::messages::organisation::Stranded;
+use iris_admin::operator::Operator as _;
 use iris_admin::organisation::Settings;
 use iris_core_runtime::Core;
 use iris_server_files::wall;
 use iris_types::UserId;
-use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, DeviceDetails, RecoveryKeyState};
+use iris_worker::account::{AccountRefusal, DeviceDetails, RecoveryKeyState};
 
 use crate::core_operator::CoreOperator;
 
@@ -25,7 +25,7 @@ pub(super) async fn search(
     let addresses = Settings::read(&CoreOperator(core)).await?.addresses().with(address, now);
     let former: Vec<String> = addresses.former(now).into_iter().map(str::to_owned).collect();
     let entries =
-        if former.is_empty() { Vec::new() } else { read_directory(&CoreOperator(core), after).await? };
+        if former.is_empty() { Vec::new() } else { CoreOperator(core).directory_page(after).await? };
     let risks = join_all(entries.iter().map(|entry| is_at_risk(core, &addresses, &entry.user))).await;
     let at_risk = entries.iter().zip(risks).filter(|(_, is_at_risk)| *is_at_risk);
     Ok(Stranded {
@@ -41,8 +41,8 @@ async fn is_at_risk(core: &Core, addresses: &Addresses, user: &UserId) -> bool {
         let signed_in_at = device.session.map_or(device.last_login, |session| session.created_at);
         device.device.as_str().starts_with(BROWSER_PREFIX) && addresses.was_other_at(signed_in_at)
     };
-    match CoreOperator(core).ask(user, AccountCall::ReadSummary).await {
-        Ok(AccountAnswer::Summary(summary)) => {
+    match CoreOperator(core).summary(user).await {
+        Ok(summary) => {
             !summary.is_suspended
                 && summary.devices.iter().any(is_stranded)
                 && !(summary.has_password && recovers_anywhere(core, user).await)
@@ -54,8 +54,7 @@ async fn is_at_risk(core: &Core, addresses: &Addresses, user: &UserId) -> bool {
 
 /// Returns `true` if the user has a wrap under the password, or a written key. Passkeys work only at their address.
 async fn recovers_anywhere(core: &Core, user: &UserId) -> bool {
-    let Ok(AccountAnswer::Recovery(recovery)) = CoreOperator(core).ask(user, AccountCall::ReadRecovery).await
-    else {
+    let Ok(recovery) = CoreOperator(core).recovery(user).await else {
         return false; // The user is named, because nothing is known.
     };
     recovery.wrap_of(&[]).is_some() || recovery.key == RecoveryKeyState::Written

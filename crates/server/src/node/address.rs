@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use iris_admin::management::Operator as _;
+use iris_admin::operator::Operator as _;
 use iris_admin::organisation::{Settings, store_addresses};
 use iris_core_runtime::Core;
 use iris_http_api::Api;

@@ -2,9 +2,8 @@
 
 use anyhow::Result;
 use clap::Args;
-use iris_admin::audit::{Filter, Line, Page};
-use iris_admin::client::ask;
-use iris_admin::messages::AdminRequest;
+use iris_admin::audit::{Filter, Line};
+use iris_admin::client;
 use iris_server_files::date;
 use iris_types::Timestamp;
 
@@ -37,7 +36,7 @@ pub(super) fn run(arguments: &Audit) -> Result<()> {
         Filter { actor: actor.clone(), target: target.clone(), action: action.clone(), before: None };
     let (socket, mut left) = (server.socket()?, *last);
     loop {
-        let page: Page = serde_json::from_str(&ask(&socket, &AdminRequest::Audit(filter.clone()))?)?;
+        let page = client::audit(&socket, filter.clone())?;
         for line in page.entries.iter().take(left) {
             let text = if *json { serde_json::to_string(line)? } else { text_of(line) };
             iris_stdio::print(format_args!("{text}\n"))?;

@@ -2,14 +2,13 @@
 
 use anyhow::{Context, Result};
 use clap::Subcommand;
-use iris_admin::client::ask;
+use iris_admin::client::{self, ask};
 use iris_admin::messages::AdminRequest;
 use iris_admin::messages::organisation::OrganisationRequest;
 use iris_admin::organisation::{Change, LimitReport, NAME, OFF, ON, PASSWORD_RECOVERY, Report};
 use iris_admin::ownerless::{Group, Groups, Member, Members};
 use iris_stdio::print_line;
 use iris_types::UserId;
-use serde::de::DeserializeOwned;
 
 use crate::commands::selection::{ServerSelection, run_request};
 
@@ -83,7 +82,7 @@ fn settings(server: &ServerSelection, change: Change) -> Result<()> {
     if change != Change::default() {
         ask(&server.socket()?, &AdminRequest::Organisation(OrganisationRequest::ChangeSettings(change)))?;
     }
-    let Report { name, limits, password_recovery } = read(server, OrganisationRequest::ReadSettings)?;
+    let Report { name, limits, password_recovery } = client::settings(&server.socket()?)?;
     print_line!("{NAME} = {}", name.as_deref().unwrap_or("(not set)"));
     for LimitReport { key, reason, value, default, min, max, is_set, .. } in limits {
         let origin = if is_set { format!("set; the default is {default}") } else { "default".to_owned() };
@@ -99,7 +98,7 @@ fn settings(server: &ServerSelection, change: Change) -> Result<()> {
 fn ownerless(server: &ServerSelection) -> Result<()> {
     let (mut after, mut count) = (None, 0);
     loop {
-        let Groups { groups, next } = read(server, OrganisationRequest::Ownerless { after })?;
+        let Groups { groups, next } = client::ownerless(&server.socket()?, after)?;
         count += groups.len();
         for Group { group, title, members, owner } in groups {
             // Users choose titles, so they are quoted.
@@ -116,8 +115,7 @@ fn ownerless(server: &ServerSelection) -> Result<()> {
 fn members(server: &ServerSelection, group: &str) -> Result<()> {
     let mut after = None;
     loop {
-        let Members { members, next } =
-            read(server, OrganisationRequest::Members { group: group.to_owned(), after })?;
+        let Members { members, next } = client::members(&server.socket()?, group, after)?;
         for Member { user, role } in members {
             print_line!("{user}  {role}");
         }
@@ -126,8 +124,4 @@ fn members(server: &ServerSelection, group: &str) -> Result<()> {
             return Ok(());
         }
     }
-}
-
-fn read<T: DeserializeOwned>(server: &ServerSelection, request: OrganisationRequest) -> Result<T> {
-    Ok(serde_json::from_str(&ask(&server.socket()?, &AdminRequest::Organisation(request))?)?)
 }

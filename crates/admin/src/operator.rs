@@ -1,0 +1,150 @@
+//! The way from an administrative operation to accounts, with a typed method for each call that reads.
+
+use iris_types::{ConversationId, ErrorCode, Refusal, UserId};
+use iris_vnode::account::{
+    AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, DIRECTORY_HOME, DirectoryEntry,
+    DisplayName, GroupCursor, GroupOverview, Recovery, Setting, Summary,
+};
+
+/// The part of an account that all users may see.
+pub struct Profile {
+    /// `None` if the user is unknown.
+    pub name: Option<DisplayName>,
+    pub is_suspended: bool,
+}
+
+/// A page of a user's conversations.
+pub struct Memberships {
+    pub groups: Vec<ConversationId>,
+    /// The other users of direct conversations.
+    pub others: Vec<UserId>,
+    pub next: Option<ConversationId>,
+}
+
+/// The refusal for a call whose result is unknown, or whose answer only another version understands.
+pub const UNAVAILABLE: AccountRefusal = AccountRefusal::Other(Refusal::new(ErrorCode::Unavailable));
+
+/// A caller that may make the calls of operators: a core for `iris admin`, or an edge for a signed-in administrator.
+pub trait Operator: Sync {
+    /// Makes a call about `user`, and waits for its answer. A refusal is an error.
+    fn ask(
+        &self,
+        user: &UserId,
+        call: AccountCall,
+    ) -> impl Future<Output = Result<AccountAnswer, AccountRefusal>> + Send;
+
+    /// Makes a call at the vnode of the user directory and the audit log.
+    fn ask_directory(
+        &self,
+        call: AccountCall,
+    ) -> impl Future<Output = Result<AccountAnswer, AccountRefusal>> + Send {
+        async { self.ask(&UserId::new(DIRECTORY_HOME).map_err(|_| UNAVAILABLE)?, call).await }
+    }
+
+    /// Reads a user's display name and suspension.
+    fn profile(&self, user: &UserId) -> impl Future<Output = Result<Profile, AccountRefusal>> + Send {
+        async move {
+            match self.ask(user, AccountCall::ReadProfile).await? {
+                AccountAnswer::Profile { name, is_suspended } => Ok(Profile { name, is_suspended }),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+
+    /// Reads a user who has an account or has logged in with a token.
+    fn summary(&self, user: &UserId) -> impl Future<Output = Result<Summary, AccountRefusal>> + Send {
+        async move {
+            match self.ask(user, AccountCall::ReadSummary).await? {
+                AccountAnswer::Summary(summary) => Ok(summary),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+
+    /// Reads the wraps of a user's recovery key.
+    fn recovery(&self, user: &UserId) -> impl Future<Output = Result<Recovery, AccountRefusal>> + Send {
+        async move {
+            match self.ask(user, AccountCall::ReadRecovery).await? {
+                AccountAnswer::Recovery(recovery) => Ok(recovery),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+
+    /// Reads a page of a user's conversations.
+    fn memberships(
+        &self,
+        user: &UserId,
+        after: Option<ConversationId>,
+    ) -> impl Future<Output = Result<Memberships, AccountRefusal>> + Send {
+        async move {
+            match self.ask(user, AccountCall::ListGroups { after }).await? {
+                AccountAnswer::Groups { groups, others, next } => Ok(Memberships { groups, others, next }),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+
+    /// Reads a page of the user directory.
+    fn directory_page(
+        &self,
+        after: Option<UserId>,
+    ) -> impl Future<Output = Result<Vec<DirectoryEntry>, AccountRefusal>> + Send {
+        async move {
+            match self.ask_directory(AccountCall::ReadDirectory { after }).await? {
+                AccountAnswer::Directory { entries } => Ok(entries),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+
+    /// Reads a page of the audit log, the newest entry first.
+    fn audit_page(
+        &self,
+        before: Option<AuditId>,
+    ) -> impl Future<Output = Result<Vec<AuditEntry>, AccountRefusal>> + Send {
+        async move {
+            match self.ask_directory(AccountCall::ReadAudit { before }).await? {
+                AccountAnswer::Audit { entries } => Ok(entries),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+
+    /// Reads the organisation's settings as they are stored.
+    fn settings(&self) -> impl Future<Output = Result<Vec<Setting>, AccountRefusal>> + Send {
+        async move {
+            match self.ask_directory(AccountCall::ReadSettings).await? {
+                AccountAnswer::Settings(settings) => Ok(settings),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+
+    /// Reads the ids of some groups, and the place at which the scan goes on.
+    fn scan_groups(
+        &self,
+        from: GroupCursor,
+    ) -> impl Future<Output = Result<(Vec<ConversationId>, Option<GroupCursor>), AccountRefusal>> + Send {
+        async move {
+            match self.ask_directory(AccountCall::ScanGroups { from }).await? {
+                AccountAnswer::GroupIds { groups, next } => Ok((groups, next)),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+
+    /// Reads a group with a page of its members.
+    fn group(
+        &self,
+        group: ConversationId,
+        after: Option<UserId>,
+    ) -> impl Future<Output = Result<GroupOverview, AccountRefusal>> + Send {
+        async move {
+            match self.ask_directory(AccountCall::ReadGroup { group, after }).await? {
+                AccountAnswer::Group(overview) => Ok(overview),
+                _ => Err(UNAVAILABLE),
+            }
+        }
+    }
+}
