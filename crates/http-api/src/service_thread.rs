@@ -77,31 +77,33 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
 }
 
 async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_failure: FailureHandler) {
-    let (mut working, mut summaries) = (JoinSet::new(), tokio::time::interval(SUMMARY));
+    let mut working = JoinSet::new();
+    let mut summaries = tokio::time::interval(SUMMARY);
     let mut samples = tokio::time::interval(Duration::from_millis(OVERVIEW_SAMPLE_MS));
     let router = routes::router(&service);
     loop {
         tokio::select! {
-                    biased;
-                    () = service.calls.answer_registration() => {}
-                    _ = samples.tick() => service.overview.sample(),
-                    _ = summaries.tick() => match service.refused.swap(0, Ordering::Relaxed) {
-                        0 => {}
-                        count => tracing::info!("refused sign-ins in the last minute: {count}"),
-                    },
-                    Some(ended) = working.join_next() => {
-                        if ended.is_err() {
-                            on_failure("the HTTP API panicked".to_owned());
-                        }
-                    }
-                    next = queued.recv(), if working.len() < API_REQUESTS_MAX => {
-                        let Some((request, from, reply)) = next else { return }; // The edge has stopped.
-                        let service = Arc::clone(&service);
-        let router = router.clone();
-        working.spawn(async move {
-                            reply.send(respond(&service, router, request, from).await.unwrap_or_else(ApiResponse::from));
-                        });
-                    }
+            biased;
+            () = service.calls.answer_registration() => {}
+            _ = samples.tick() => service.overview.sample(),
+            _ = summaries.tick() => match service.refused.swap(0, Ordering::Relaxed) {
+                0 => {}
+                count => tracing::info!("refused sign-ins in the last minute: {count}"),
+            },
+            Some(ended) = working.join_next() => {
+                if ended.is_err() {
+                    on_failure("the HTTP API panicked".to_owned());
                 }
+            }
+            next = queued.recv(), if working.len() < API_REQUESTS_MAX => {
+                let Some(next) = next else { return }; // The edge has stopped.
+                working.spawn(answer(Arc::clone(&service), router.clone(), next));
+            }
+        }
     }
+}
+
+async fn answer(service: Arc<Service>, router: axum::Router, queued: Queued) {
+    let (request, from, reply) = queued;
+    reply.send(respond(&service, router, request, from).await.unwrap_or_else(ApiResponse::from));
 }

@@ -52,6 +52,7 @@ const SUMMARY: Duration = Duration::from_secs(60);
 const REMINDER: Duration = Duration::from_secs(86_400);
 /// Maximum time for a clean stop, in which clients leave and the core commits and flushes. Then the process exits.
 const FLUSH_GRACE: Duration = Duration::from_secs(30);
+
 /// Addresses at which a running server can be reached.
 pub struct Serving {
     /// Address for clients. `None` if the process has no edge.

@@ -119,7 +119,7 @@ impl Session {
         }
     }
 
-    /// Sends a request, and returns the response. Its body is `null` if it is not JSON, is cut short or is too long.
+    /// Sends a request, and returns the response. Its body is `null` if it is not JSON.
     fn exchange(&self, path: &str, body: &str) -> Result<Response<Value>> {
         let Self { host, secret, .. } = self;
         let (name, port) = match host.rsplit_once(':').filter(|_| !host.ends_with(']')) {
@@ -136,8 +136,8 @@ impl Session {
             answer: Duration::from_millis(API_CALL_MS_MAX + HTTP_HEAD_MS_MAX),
             body_bytes: usize::try_from(API_RESPONSE_BYTES_MAX)?,
         };
-        let response = exchange_over_tls(name, port, self.roots()?, request, limits)?;
-        Ok(response.map(|body| serde_json::from_slice(&body.unwrap_or_default()).unwrap_or_default()))
+        let (head, body) = exchange_over_tls(name, port, self.roots()?, request, limits)?.into_parts();
+        Ok(Response::from_parts(head, serde_json::from_slice(&body?).unwrap_or_default()))
     }
 
     /// Returns the authorities that this session trusts.

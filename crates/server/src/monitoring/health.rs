@@ -30,7 +30,7 @@ use crate::config::Config;
 use crate::tls::credentials::Credentials;
 use crate::web_push::Outcomes;
 
-/// Time limit for each step of [`read_page`].
+/// Time limit of [`read_page`], for the connect and again for the answer.
 const PAGE_TIME_LIMIT: Duration = Duration::from_secs(5);
 
 /// Sources of the values on the HTTP pages for operators.

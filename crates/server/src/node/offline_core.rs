@@ -43,7 +43,7 @@ impl OfflineCore {
                 Some(CoreEvent::Drained) => return Ok(()),
                 Some(CoreEvent::Ready | CoreEvent::Restarted { .. }) => {}
                 Some(CoreEvent::Stopped(reason)) => bail!("{reason}"),
-                None => bail!("the core ended at its start"),
+                None => bail!("the core ended before it had flushed"),
             }
         }
     }

@@ -8,7 +8,7 @@ use iris_worker::StopReason;
 
 /// Advice for an operator whose server does not start because of its data.
 pub(super) const HOW_TO_START: &str = "if data is damaged or missing, `iris doctor --verify` says what helps, and \
-                            `iris repair --from BACKUPS` brings missing runs back";
+    `iris repair --from BACKUPS` brings missing runs back";
 
 /// The functions through which a server tells its operator what does not belong in the log.
 #[derive(Clone, Copy)]

@@ -14,6 +14,8 @@ const GROUP_MEMBERS_MAX = 2_000;
 export interface Colleagues {
   /** Those who can be written to, by their display names. A large organisation has more, whom the search finds. */
   users: string[];
+  /** `true` if the organisation may have people who are not among `users`. */
+  hasMore: boolean;
   /** Returns all of them, or more than a group can have. */
   everybody: () => Promise<string[]>;
 }
@@ -29,6 +31,7 @@ export function useColleagues(me: string, known: readonly string[]): Colleagues 
     [...new Set(users)].filter((user) => user !== me && !isSuspended(user)).sort((one, other) => displayName(one).localeCompare(displayName(other)));
   return {
     users: sorted([...known, ...listed]),
+    hasMore: listed.length >= FIRST_LISTED,
     everybody: async () => sorted(hasDirectory() ? await listColleagues(GROUP_MEMBERS_MAX + 1) : known),
   };
 }

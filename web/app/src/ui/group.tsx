@@ -34,7 +34,8 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
       await app.keys.readConversation(chat);
     });
   const isGone = chat.standing.value === 'gone';
-  useEffect(() => void (isGone || load()), [name, chat.lastSeq.value]);
+  // While everybody is brought in, each addition would load the roster again.
+  useEffect(() => void (isGone || outsiders || load()), [name, chat.lastSeq.value, outsiders]);
   const mine = about?.role;
   const leads = mine === 'owner' || mine === 'admin';
   const allows = (policy: Policy) => about?.policy.includes(policy) ?? false;
@@ -114,7 +115,7 @@ interface BringAllProps {
   close: () => void;
 }
 
-/** Asks, and then brings people in one by one. Closing the dialog stops that. After a failure, the button goes on with the rest. */
+/** Asks, and then brings people in one by one. Closing the dialog stops that. After a failure, the button tries those who remain. */
 function BringAll({ users, verb, admit, close }: BringAllProps) {
   const [waiting] = useState(() => new Set(users));
   const [done, setDone] = useState(0);
@@ -127,7 +128,7 @@ function BringAll({ users, verb, admit, close }: BringAllProps) {
     }
   };
   const question = users.length === 1 ? '1 person is not in this group yet.' : `${users.length} people are not in this group yet.`;
-  const text = done === 0 ? `${question} They can only be removed one by one.` : `${done} of ${users.length} done.`;
+  const text = done === 0 ? `${question} That includes anybody who has left it or was removed. They can only be removed one by one.` : `${done} of ${users.length} done.`;
   return <Confirm title={`${verb} everybody?`} text={text} verb={`${verb} everybody`} isHarmless work={work} close={close} />;
 }
 
@@ -153,7 +154,7 @@ interface NewcomerProps {
 function Newcomer({ app, verb, isListed, bring, offerAll }: NewcomerProps) {
   const [person, setPerson] = useState('');
   const [isListShown, setListShown] = useState(false);
-  const { users, everybody } = useColleagues(app.user, people(app.chats.value.values()));
+  const { users, hasMore, everybody } = useColleagues(app.user, people(app.chats.value.values()));
   const { typed, matches } = usePerson(person, users);
   const offered = matches.filter((user) => !isListed(user));
   const chosen = nameOf(typed);
@@ -187,7 +188,7 @@ function Newcomer({ app, verb, isListed, bring, offerAll }: NewcomerProps) {
       {typed.is !== 'nothing' && <NameHint typed={typed} />}
       {isListShown && (
         <div class="pick-list pick-list-short">
-          {typed.is === 'nothing' && offered.length > 1 && <PickEverybody add={() => void app.run(() => everybody().then(offerAll))} />}
+          {typed.is === 'nothing' && (offered.length > 1 || hasMore) && <PickEverybody add={() => void app.run(() => everybody().then(offerAll))} />}
           <Picks users={offered} add={add} />
         </div>
       )}
