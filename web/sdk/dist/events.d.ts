@@ -4,6 +4,7 @@
  */
 import type { OldChange, OldCommitted, OldDevice, OldEntry, OldGroup, OldMember, OldPresence, OldRefusal, OldSent, OldSettings, OldSummary } from './deprecated.js';
 import type { EncryptionAnswers, EncryptionEvents } from './encryption.js';
+/** The role of a member of a group. */
 export type Role = 'owner' | 'admin' | 'member';
 /** An action that a group allows to more than its owner and admins. */
 export type Policy = 'admins_add' | 'members_add' | 'members_invite' | 'members_describe' | 'only_admins_write' | 'open_history' | 'critical';
@@ -15,13 +16,13 @@ export type Target = {
 } | {
     group: string;
 };
-/** The conversation that a question is about. */
+/** Target of a conversation: the name of the other member, or the id of a group. */
 export type With = {
     with: string;
 } | {
     group: string;
 };
-/** Content of a message: `text`, or `kind` and hexadecimal `bytes` if it is not text. */
+/** Content of a message: `text`, or `kind` and `bytes` (hexadecimal) if it is not text. */
 export interface Content {
     text?: string;
     kind?: number;
@@ -29,33 +30,37 @@ export interface Content {
 }
 /** A message of a conversation. */
 export interface Message extends Content, OldEntry {
-    /** The text was encrypted end to end, and a device of its author has signed it. */
-    encrypted?: true;
-    /**
-     * The device that signed the text has left the device list since, or has an identity that was not accepted, so a thief may be the
-     * author. Or the server has shown signs of a false key log, and the author may not belong to the group.
-     */
-    doubtful?: true;
-    /**
-     * There is no content. `waiting`: its keys have not come; a `decrypted` event follows if they do. `no_key`: the same,
-     * but they are not expected. `rejected`: it is forged, or is plain text in an encrypted conversation.
-     * `unsupported`: this version cannot show it.
-     */
-    unreadable?: 'waiting' | 'no_key' | 'rejected' | 'unsupported';
     id: string;
     /** Opaque, and the same for all members. */
     conversation: string;
     seq: number;
     from: string;
-    /** The other member of a direct conversation, if the user wrote the message. */
+    /** Recipient of a direct message that the client's own user wrote. Missing in received and in group messages. */
     to?: string;
     group?: string;
     group_name?: string;
     sent_at: number;
-    /** The message answers a question for the history. */
+    /** `true` if the message belongs to the answer of a history command. */
     history?: true;
+    /** `true` if the text was encrypted end to end, and a device of its author has signed it. */
+    encrypted?: true;
+    /**
+     * `true` if the device that signed the text has left the device list since, or has an identity that was not
+     * accepted, so that a thief may be the author. Also `true` if the server has shown signs of a false key log, so
+     * that the author may not belong to the group.
+     */
+    doubtful?: true;
+    /**
+     * Reason why there is no content. It follows from `kind`.
+     *
+     * - `waiting`: its keys have not come. A `decrypted` event follows if they do.
+     * - `no_key`: the same, but the keys are not expected.
+     * - `rejected`: it is forged, or is plain text in an encrypted conversation.
+     * - `unsupported`: this version cannot show it.
+     */
+    unreadable?: 'waiting' | 'no_key' | 'rejected' | 'unsupported';
 }
-/** A change of a group. `user` is the user whom it is about. */
+/** Description of a group change: its kind, the user whom it concerns, and the new values. */
 export type Change = {
     user: string;
 } & (({
@@ -63,10 +68,9 @@ export type Change = {
     name: string;
 } & OldChange<'created' | 'renamed'>) | ({
     change: 'invited' | 'added' | 'joined' | 'removed';
-} & OldChange<'invited' | 'added' | 'joined' | 'removed'>)
-/** `owner`: the new owner, after the owner has left. */
- | ({
+} & OldChange<'invited' | 'added' | 'joined' | 'removed'>) | ({
     change: 'left';
+    /** New owner of the group, if the previous owner has left. */
     owner?: string;
 } & OldChange<'left'>) | ({
     change: 'described';
@@ -78,16 +82,17 @@ export type Change = {
     change: 'policy';
     policy: Policy[];
 } & OldChange<'policy'>));
-/** A change of a group, which is a message of its conversation. */
+/** The event `member`: a change of a group, which is also a message in its conversation. */
 export type Member = Change & OldMember & {
     id: string;
     conversation: string;
     seq: number;
     group: string;
     group_name?: string;
-    /** The user who made the change. */
+    /** Name of the user who made the change. */
     by: string;
     sent_at: number;
+    /** `true` if the change belongs to the answer of a history command. */
     history?: true;
 };
 /** A part of a conversation's history. */
@@ -98,53 +103,60 @@ export type Committed = Target & OldCommitted & {
     conversation: string;
     seq: number;
     sent_at: number;
+    /** `guaranteed` if every copy has the message. Left out if a quorum has it. */
     durability?: 'guaranteed';
 };
-/** A send that is durable on the server. */
+/** Result of a sent message: the server has committed it. */
 export type Sent = Committed & OldSent & {
-    /** Members who can read it only on devices that are in use now, or once another member is online. */
-    without_keys?: string[];
-    first_keys?: FirstKey[];
+    /** Members who can read the message only on devices that are in use now, or once another member is online. */
+    without_keys?: Array<string>;
+    first_keys?: Array<FirstKey>;
 };
-/** A member who has not signed in yet. Whoever has invited them or runs the server may be able to read what they get. */
+/**
+ * A member who has not signed in yet, and is reached by an invitation key. The person who has invited them, or who runs
+ * the server, may be able to read what they get.
+ */
 export type FirstKey = {
     user: string;
     held_by_server: boolean;
 };
-/** A send that the server has taken, but has not committed in its conversation. */
+/** A message that the server has taken, but has not committed in its conversation. */
 export type Taken = Target & {
     id: string;
 };
-/** A refusal, with the code and the name of the protocol's section 11. */
+/** A refusal, with the code and the name that the protocol gives it. */
 export interface Refusal extends OldRefusal {
     code: number;
     name: string;
     retryable: boolean;
-    /** 0: the client chooses. */
+    /** Minimum time before a retry. 0 if the client chooses. */
     retry_after_ms: number;
-    /** Says what is wrong with a command that no server would accept. */
+    /** A sentence that explains the refusal, if its name does not say enough. */
     reason?: string;
 }
 /** A send that has failed for good. */
 export type Failed = Target & Refusal & {
     id?: string;
 };
+/** Flags of a user for a conversation. */
 export interface Flags {
     muted: boolean;
     pinned: boolean;
     archived: boolean;
-    /** The user has blocked the other member of a direct conversation. */
+    /** `true` if the user has blocked the other member of a direct conversation. */
     blocked: boolean;
 }
 /**
- * The start of a conversation's last message: a text, a message of another kind, or a change of a group. An encrypted
- * message has the kind 2 until this device has its text. `doubtful` is that of {@link Message}.
+ * Preview of the last message of a conversation. `text` is the beginning of a text message. Otherwise it is `null`,
+ * and `change` describes a change of a group, or `kind` is the kind of the body. An encrypted message has the kind 2
+ * until this device has its text.
  */
 export type Last = {
     from: string;
     sent_at: number;
 } & ({
     text: string;
+    /** `true` if somebody else than `from` may be the author, as in a message. */
     doubtful?: true;
 } | {
     text: null;
@@ -152,11 +164,12 @@ export type Last = {
 } | ({
     text: null;
 } & Change));
-/** A row of the list of conversations. A direct conversation has `with`, a group `group` and `name`. */
+/** A conversation in the list of conversations. A direct one has `with`, a group has `group` and `name`. */
 export type Summary = ({
     with: string;
 } | {
     group: string;
+    /** Title of the group. Left out for a direct conversation. */
     name: string;
 }) & Flags & OldSummary & {
     conversation: string;
@@ -168,7 +181,7 @@ export type Summary = ({
     unread: number;
     last: Last;
 };
-/** The last messages that somebody has received and read. */
+/** Receipt markers: the `seq` of the last message received (`delivered`) and of the last one read. */
 export interface Marks {
     delivered: number;
     read: number;
@@ -179,12 +192,18 @@ export interface Receipts {
     seq: number;
     delivered: number;
     read: number;
-    /** Number of members who should have it, without its author. */
+    /** Number of members who should have the message, without its author. */
     members: number;
-    by: ({
+    by: Array<{
         user: string;
-    } & Marks)[];
+        delivered: number;
+        read: number;
+    }>;
 }
+/**
+ * Details of a group in the event `group`. `members` and `invited` are counts, `role` is the role of the client's
+ * user, and `seq` is that of the group's last message.
+ */
 export interface Group extends OldGroup {
     group: string;
     name: string;
@@ -193,7 +212,6 @@ export interface Group extends OldGroup {
     created_at: number;
     members: number;
     invited: number;
-    /** Role of the user who asks. */
     role: Role | 'invited';
     seq: number;
 }
@@ -204,17 +222,19 @@ export interface RosterItem {
     /** The message that made the user a member, or invited the user. */
     since: number;
 }
+/** Privacy settings of the user. */
 export interface Settings extends OldSettings {
     read_receipts: boolean;
     last_seen: 'everybody' | 'contacts' | 'nobody';
     typing: boolean;
 }
+/** Presence of a user. `last_seen` is `null` if the user is online, or if the presence is not shown. */
 export interface PresenceState extends OldPresence {
     user: string;
     online: boolean;
-    /** Null for a user who is online or does not show it. */
     last_seen: number | null;
 }
+/** One of the user's devices. */
 export interface Device extends OldDevice {
     device: string;
     label: string | null;
@@ -222,7 +242,7 @@ export interface Device extends OldDevice {
     registered_at: number;
     /** Exact to a minute. */
     last_login: number;
-    /** This device. */
+    /** `true` for the device on which this client runs. */
     current: boolean;
 }
 /** All events, by name. `Reference` is the type of what comes back with the outcome of a send. */
@@ -242,36 +262,47 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
         ref?: Reference;
     };
     message: Message;
-    /** A message that was `waiting` or had `no_key` has its final content. It comes again after a restart until it is processed. */
-    decrypted: Message;
     member: Member;
     history_end: With & {
         count: number;
         more: boolean;
     };
     conversations: {
-        items: Summary[];
+        items: Array<Summary>;
         next: string | null;
     };
+    /**
+     * The event `conversation`: the user's read marker, unread count and flags for one conversation, as changed at the
+     * time `at`. All devices of the user share this state.
+     */
     conversation: {
         conversation: string;
         read: number;
         unread: number;
         at: number;
-    } & Flags;
+        muted: boolean;
+        pinned: boolean;
+        archived: boolean;
+        /** `true` if the user has blocked the other member of a direct conversation. */
+        blocked: boolean;
+    };
+    /** The event `receipt`: up to which messages `user`, the other member of a direct conversation, has received and read. */
     receipt: {
         conversation: string;
         user: string;
         at: number;
-    } & Marks;
+        delivered: number;
+        read: number;
+    };
+    /**
+     * The event `group_receipt`: how many of a group's `members` have received (`delivered`) and `read` the user's last
+     * message there. `seq` identifies that message.
+     */
     group_receipt: {
         conversation: string;
         group: string;
-        /** The user's newest message. */
         seq: number;
-        /** Number of members who have received it. */
         delivered: number;
-        /** Number of members who have read it. */
         read: number;
         members: number;
         /** The last messages that all members have received and read. */
@@ -284,7 +315,7 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
     };
     roster: {
         group: string;
-        items: RosterItem[];
+        items: Array<RosterItem>;
         next: string | null;
     };
     presence: PresenceState;
@@ -294,10 +325,11 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
         on: boolean;
     };
     settings: Settings & {
+        /** Time at which the settings were changed. Left out if the event answers a command that only reads them. */
         at?: number;
     };
     devices: {
-        items: Device[];
+        items: Array<Device>;
     };
     done: Record<string, never>;
     gap: {
@@ -309,18 +341,10 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
         ref?: Reference;
     });
     disconnected: Record<string, never>;
+    /** A message that was `waiting` or had `no_key` has its final content. It comes again after a restart until it is processed. */
+    decrypted: Message;
 }
 /** An event as `iris chat --json` writes it. */
 export type JsonEvent<Reference = unknown> = {
     [Name in keyof JsonEvents]: Record<Name, JsonEvents<Reference>[Name]>;
 }[keyof JsonEvents];
-/** Names the conversation of a message. */
-export declare function withOf(entry: Entry): With;
-/** The event for a message or a change of a group. */
-export declare function entryEvent(entry: Entry): {
-    name: 'message';
-    value: Message;
-} | {
-    name: 'member';
-    value: Member;
-};

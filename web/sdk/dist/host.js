@@ -2,7 +2,7 @@
 import { Driver } from './driver.js';
 import { IrisError } from './error.js';
 import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
-import { entryEvent } from './events.js';
+import { entryEvent } from './entries.js';
 import { Machine, } from './machine.js';
 import { messageOf, outcomeEvent } from './types.js';
 /** Events of the moment that are dropped last. */

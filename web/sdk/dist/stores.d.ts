@@ -1,5 +1,5 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
-import { type Entry, type Failed, type With } from './events.js';
+import type { Entry, Failed, With } from './events.js';
 import type { KeyOperation, MachineEvent, MessageName, Outcome, StoreOperation, Undelivered, Unsent } from './machine.js';
 /** A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. */
 export type StoredEntry = Entry & {

@@ -1,5 +1,5 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
-import { withOf } from './events.js';
+import { withOf } from './entries.js';
 import { SETTLED_KEYS_MAX } from './limits.js';
 export const STORES = [
     'counters',

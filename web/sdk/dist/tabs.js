@@ -5,7 +5,7 @@
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
  */
 import { asIrisError, IrisError } from './error.js';
-import { entryEvent } from './events.js';
+import { entryEvent } from './entries.js';
 import { Host, rememberOutcome } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
 import { isOutcome } from './types.js';
