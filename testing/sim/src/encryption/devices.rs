@@ -26,7 +26,7 @@ impl Scenario {
         let encryption = EncryptionConfig {
             key_backup: self.choices.key_backup,
             identity_changes: if is_hostile { IdentityChanges::Confirm } else { IdentityChanges::Notice },
-            recovery_key: person.recovery_key.clone().filter(|_| person.is_bot),
+            recovery_key: person.configured_key.clone(),
         };
         let mut keys_seed = [0; 32];
         fastrand::Rng::with_seed(seed).fill(&mut keys_seed);
@@ -52,7 +52,8 @@ impl World {
         for person in 0..usize::from(self.options.users) {
             let is_bot = self.random.u8(..5) == 0 || self.encryption.choices.wipes.is_some();
             let recovery_key = is_bot.then(|| RecoveryKey::from_bytes(&self.random_bytes()));
-            self.encryption.people.push(Person { recovery_key, is_bot, ..Person::default() });
+            let configured_key = recovery_key.clone();
+            self.encryption.people.push(Person { recovery_key, configured_key, ..Person::default() });
             let is_late = self.random.u8(..100) < self.encryption.choices.late_per_cent;
             let at = self.random.u64(..if is_late { self.options.traffic_ms * 3 / 2 } else { 500 });
             for _ in 0..if self.random.u8(..3) == 0 { 2 } else { 1 } {

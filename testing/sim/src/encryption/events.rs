@@ -119,7 +119,11 @@ impl World {
             }
             EncryptionEvent::Summary { undecrypted, .. } => device.undecrypted = undecrypted,
             EncryptionEvent::RecoveryKey { key, .. } => {
-                self.encryption.people[device.person].recovery_key = Some(key)
+                let person = &mut self.encryption.people[device.person];
+                if person.configured_key.is_some() {
+                    person.configured_key = Some(key.clone());
+                }
+                person.recovery_key = Some(key);
             }
             EncryptionEvent::Failed { failure, .. } => self.query_ended(index, asked, Some(failure)),
             EncryptionEvent::SendWaits {

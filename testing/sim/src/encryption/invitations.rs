@@ -153,7 +153,8 @@ impl World {
         let user = user_name(person);
         self.options.users += 1;
         let recovery_key = Some(RecoveryKey::from_bytes(&self.random_bytes()));
-        self.encryption.people.push(Person { recovery_key, is_bot: true, ..Person::default() });
+        let configured_key = recovery_key.clone();
+        self.encryption.people.push(Person { recovery_key, configured_key, ..Person::default() });
         if !self.settle() {
             return;
         }

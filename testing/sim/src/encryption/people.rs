@@ -12,8 +12,8 @@ use super::holdings::Holdings;
 pub(super) struct Person {
     /// The recovery key that the user has written down.
     pub(super) recovery_key: Option<RecoveryKey>,
-    /// `true` if all devices have the recovery key in their configuration.
-    pub(super) is_bot: bool,
+    /// The recovery key in the configuration of all devices of a bot. It stays there even if the user has given it up.
+    pub(super) configured_key: Option<RecoveryKey>,
     /// Devices that the user wants to remove, each with `true` if it is lost.
     pub(super) to_remove: BTreeMap<DeviceId, bool>,
     /// `true` if a device was switched off, removed or copied, or has reset the identity.
