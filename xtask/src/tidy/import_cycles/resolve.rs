@@ -86,6 +86,8 @@ impl<'a> Resolver<'a> {
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used)]
+
     use super::super::modules;
     use super::*;
     use crate::tidy::tree::Tree;
