@@ -18,6 +18,8 @@ const EXEMPT: &str = ".config/lint-exempt.txt";
 const PYTHON_TOOLS: [&str; 2] = ["ruff==0.16.9", "mypy==2.3.0"];
 const BIOME: &str = "web/node_modules/@biomejs/biome/bin/biome";
 const LIMIT: Duration = Duration::from_secs(1_200);
+/// Clippy runs beside the Rust tests with a lower priority. On two cores it hardly advances until they have ended.
+const CLIPPY_LIMIT: Duration = Duration::from_secs(2_700);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Language {
@@ -38,7 +40,7 @@ pub(crate) fn format(root: &Path) -> Result<Outcome> {
 pub(crate) fn clippy(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
     command.args(["clippy", "--workspace", "--all-targets", "--locked", "--quiet", "--", "-D", "warnings"]);
-    process::run(command, LIMIT)
+    process::run(command, CLIPPY_LIMIT)
 }
 
 /// Checks the files in other languages than Rust that are not exempt.

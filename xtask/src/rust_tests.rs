@@ -23,7 +23,8 @@ const LONG: &str = "test(/(^|::)long::/)";
 const PREVIOUS_RELEASE: &str = "test(/(^|::)previous_release::/)";
 const END_TO_END: &str = "binary_id(iris::end_to_end)";
 
-const LIMIT: Duration = Duration::from_secs(1_200);
+/// The tests need up to half an hour of processor time. nextest ends a single test that hangs much earlier.
+const LIMIT: Duration = Duration::from_secs(1_800);
 
 /// Set when [`list`] has succeeded.
 static IS_LISTED: AtomicBool = AtomicBool::new(false);
