@@ -1,14 +1,14 @@
 //! Checks what `docs/develop/rust.md` promises to developers outside this repository.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 
 use crate::outcome::Outcome;
-use crate::{prerequisites, process, python, tools};
+use crate::{prerequisites, process, python, seeds, tools};
 
 const DOCUMENT: &str = "docs/develop/rust.md";
 /// The document's command that installs the program.
@@ -42,12 +42,25 @@ pub(crate) fn install_from_git(root: &Path) -> Result<Outcome> {
     command.env("REPOSITORY", format!("file://{}", root.display())).env("CARGO_INSTALL_ROOT", &place);
     command.env("CARGO_TARGET_DIR", place.join("target")).env("CARGO_BUILD_BUILD_DIR", &target);
     command.env("CARGO_INCREMENTAL", "0");
-    // Cargo names a crate's files alike in every checkout, unless this wrapper differs. Without one, the crates of the last
-    // commit could replace those of the working tree.
-    command.env("RUSTC_WORKSPACE_WRAPPER", "/usr/bin/env");
+    command.env("RUSTC_WORKSPACE_WRAPPER", wrapper_of_commit(root, &place)?);
     let installed = process::run(command, LIMIT)?;
     if installed.is_failed() {
         return Ok(installed);
     }
     Ok(installed.and(python::run_against(root, &place.join("bin/iris"))?))
+}
+
+/// Returns a wrapper for rustc that does nothing, at a path that belongs to the last commit.
+///
+/// Cargo names a crate's files alike in every checkout unless the wrapper differs, and it takes its own checkouts for
+/// unchanged. So it would otherwise mix up the crates of this commit, of an earlier one and of the working tree.
+fn wrapper_of_commit(root: &Path, place: &Path) -> Result<PathBuf> {
+    let commit = seeds::commit(root).context("this checkout is no git repository")?;
+    let folder = place.join(commit);
+    let wrapper = folder.join("env");
+    if !wrapper.exists() {
+        fs::create_dir_all(&folder)?;
+        std::os::unix::fs::symlink("/usr/bin/env", &wrapper)?;
+    }
+    Ok(wrapper)
 }

@@ -84,7 +84,7 @@ fn simulate(root: &Path, arguments: &[&str]) -> Result<Outcome> {
 }
 
 /// Returns the id of the checked-out commit, or `None` without a git repository.
-fn commit(root: &Path) -> Option<String> {
+pub(crate) fn commit(root: &Path) -> Option<String> {
     let output = Command::new("git").current_dir(root).args(["rev-parse", "HEAD"]).output().ok()?;
     let id = String::from_utf8(output.stdout).ok()?;
     output.status.success().then(|| id.trim().to_owned())
