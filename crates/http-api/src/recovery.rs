@@ -37,7 +37,7 @@ struct WrapBody {
     wrap: Option<String>,
 }
 
-/// What any session of the user may know of the wraps.
+/// The facts about the wraps that every session of the user may read.
 #[derive(Serialize)]
 pub(crate) struct RecoveryState {
     version: u32,

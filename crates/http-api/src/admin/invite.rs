@@ -79,7 +79,7 @@ struct PersonResult {
     outcome: Outcome,
 }
 
-/// What has become of one person of a request, or would.
+/// The outcome for one person of a request, or the expected outcome in a preview.
 #[derive(Serialize)]
 #[serde(untagged)]
 enum Outcome {
