@@ -193,7 +193,9 @@ mod long {
         let server = PostgresServer::start("");
         let relay = Relay::start(&server);
         let opened = open(through(&relay));
-        relay.hold();
+        // The first connection is the one for statements. After a slow start the monitor may be opening another, and
+        // if that were held too, nobody could find out that the statement is lost.
+        relay.hold_first();
         let error = opened.check_commits().unwrap_err().to_string();
         assert!(error.contains("lost on the way"), "{error}");
         assert_eq!(opened.check_commits(), Ok(()));

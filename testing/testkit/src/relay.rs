@@ -95,6 +95,11 @@ impl Relay {
         state.held = state.connections;
     }
 
+    /// Holds back all that is sent over the first connection, until [`Self::release`].
+    pub fn hold_first(&self) {
+        self.shared.state.lock().unwrap().held = 1;
+    }
+
     pub fn release(&self) {
         self.shared.state.lock().unwrap().held = 0;
         self.shared.changed.notify_all();
