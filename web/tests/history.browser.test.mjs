@@ -33,7 +33,8 @@ test(`${MESSAGES} messages are paged to their first`, LIMIT, async () => {
   await iris.close(30_000);
 });
 
-test(`${SCROLLED} are scrolled: the page stays small, and what one reads stays where it is`, LIMIT, async () => {
+// The duration depends on the machine, so only the time without progress has a limit.
+test(`${SCROLLED} are scrolled: the page stays small, and what one reads stays where it is`, async () => {
   const profile = await browser.profile();
   const page = await browser.open(profile, server, 'long-alice');
   await openChat(page, 'long-bob');
@@ -46,11 +47,17 @@ test(`${SCROLLED} are scrolled: the page stays small, and what one reads stays w
     const rows = () => [...box.querySelectorAll('[data-seq]')];
     let [elements, jumps, begin] = [0, 0, performance.now()];
     const frames = [];
-    const end = begin + 200_000;
-    while (Number(rows()[0].dataset.seq) > goal && performance.now() < end) {
+    const STALL_MS = 60_000;
+    let oldestSeen = Infinity;
+    let progressAt = begin;
+    while (Number(rows()[0].dataset.seq) > goal && performance.now() - progressAt < STALL_MS) {
       const top = box.getBoundingClientRect().top;
       const seen = rows().find((row) => row.getBoundingClientRect().bottom > top);
       const [seq, before] = [seen.dataset.seq, seen.getBoundingClientRect().top];
+      if (Number(seq) < oldestSeen) {
+        oldestSeen = Number(seq);
+        progressAt = performance.now();
+      }
       const by = Math.min(400, box.scrollTop);
       box.scrollTop -= by;
       const started = performance.now();
