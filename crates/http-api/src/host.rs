@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use iris_edge::token::TokenSecret;
 use iris_types::Timestamp;
-use serde_json::Value;
+
+use crate::server_state::ServerState;
 
 /// Source of the secret with which tokens are signed. An operator can replace it while the server runs.
 pub trait TokenSecrets: Send + Sync {
@@ -18,7 +19,7 @@ pub trait Overview: Send + Sync {
     fn sample(&self);
 
     /// Returns the answer to `admin/overview`, or `None` if the server is starting or has stopped.
-    fn read(&self, now: Timestamp) -> Option<Value>;
+    fn read(&self, now: Timestamp) -> Option<ServerState>;
 
     /// Returns `true` if the server makes backups by a schedule, or `None` if it has stopped.
     fn has_backups(&self) -> Option<bool>;

@@ -3,13 +3,13 @@
 use axum::Json;
 use iris_admin::audit::Action;
 use iris_server_files::wall;
-use serde_json::Value;
 
 use super::guard::Admin;
 use crate::problem::Problem;
 use crate::response::Empty;
+use crate::server_state::ServerState;
 
-pub(super) async fn read(admin: Admin) -> Result<Json<Value>, Problem> {
+pub(super) async fn read(admin: Admin) -> Result<Json<ServerState>, Problem> {
     Ok(Json(admin.service.overview.read(wall()).ok_or(Problem::unavailable())?))
 }
 

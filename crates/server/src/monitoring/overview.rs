@@ -8,10 +8,11 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 
 use iris_admin::problem::Problem;
 use iris_edge::Edge;
-use iris_http_api::Overview;
+use iris_http_api::{
+    BackupCheck, BackupsState, CertificateState, ClusterState, DiskState, Overview, ServerState,
+};
 use iris_types::Timestamp;
 use iris_types::limits::OVERVIEW_SAMPLE_MS;
-use serde_json::{Value, json};
 
 use super::health::Health;
 use super::status::{Phase, Status};
@@ -64,7 +65,7 @@ impl Overview for ServerOverview {
         self.status.backup_requests.request(now)
     }
 
-    fn read(&self, now: Timestamp) -> Option<Value> {
+    fn read(&self, now: Timestamp) -> Option<ServerState> {
         let health = self.health()?;
         let edge = health.edge.get()?.statistics();
         let minute_ago = *self.samples.lock().unwrap_or_else(PoisonError::into_inner).front()?;
@@ -72,28 +73,30 @@ impl Overview for ServerOverview {
         let space = health.files.as_ref().and_then(|files| files.free_space().ok());
         let links = health.links.as_ref().map(|links| links.status());
         let workers = health.cores.iter().flat_map(|core| core.statistics());
-        let problems: Vec<Problem> = health.problems(now).iter().map(in_sentences).collect();
-        Some(json!({
-            "version": env!("CARGO_PKG_VERSION"),
-            "now": now.0,
-            "phase": Phase::NAMES.iter().find(|(one, _)| *one == phase).map(|(_, name)| name),
-            "cluster": links.map(|links| json!({"node": self.node, "links": links.links})),
-            "users_online": links.is_none().then(|| workers.map(|worker| worker.users_online).sum::<u64>()),
-            "devices_online": edge.sessions,
-            "messages_last_minute": edge.acknowledgements.saturating_sub(minute_ago),
-            "disk": space.map(|space| json!({"free_bytes": space.free_bytes, "reserve_bytes": space.reserve_bytes})),
-            "certificate": health.credentials.validity().map(|validity| {
-                json!({"ends_at": validity.ends_at.0, "renews": health.credentials.renewal().is_some()})
+        let problems = health.problems(now).iter().map(in_sentences).collect();
+        Some(ServerState {
+            version: env!("CARGO_PKG_VERSION"),
+            now: now.0,
+            phase: Phase::NAMES.iter().find(|(one, _)| *one == phase).map(|(_, name)| *name),
+            cluster: links.map(|links| ClusterState { node: self.node.clone(), links: links.links }),
+            users_online: links.is_none().then(|| workers.map(|worker| worker.users_online).sum()),
+            devices_online: edge.sessions,
+            messages_last_minute: edge.acknowledgements.saturating_sub(minute_ago),
+            disk: space
+                .map(|space| DiskState { free_bytes: space.free_bytes, reserve_bytes: space.reserve_bytes }),
+            certificate: health.credentials.validity().map(|validity| CertificateState {
+                ends_at: validity.ends_at.0,
+                renews: health.credentials.renewal().is_some(),
             }),
-            "has_files": health.files.is_some(),
-            "backups": backups.map(|state| json!({
-                "every_s": state.every.as_secs(),
-                "newest_at": state.newest.map(|at| at.0),
-                "check": state.check.map(|check| json!({"at": check.at.0, "good": check.is_good})),
-                "requested": health.status.backup_requests.is_pending(),
-            })),
-            "problems": problems,
-        }))
+            has_files: health.files.is_some(),
+            backups: backups.map(|state| BackupsState {
+                every_s: state.every.as_secs(),
+                newest_at: state.newest.map(|at| at.0),
+                check: state.check.map(|check| BackupCheck { at: check.at.0, good: check.is_good }),
+                requested: health.status.backup_requests.is_pending(),
+            }),
+            problems,
+        })
     }
 }
 
