@@ -22,8 +22,10 @@ use crate::{
     user_handle, users,
 };
 
-/// Beginning of the paths that only administrators and owners may ask for.
-const ADMIN_PREFIX: &str = "/api/v1/admin/";
+/// Beginning of all paths.
+const API_PREFIX: &str = "/api/v1";
+/// Follows [`API_PREFIX`] in the paths that only administrators and owners may ask for.
+const ADMIN_PREFIX: &str = "/admin";
 
 pub(crate) fn router(service: &Arc<Service>) -> Router {
     let sign_ins = Router::new()
@@ -61,8 +63,8 @@ pub(crate) fn router(service: &Arc<Service>) -> Router {
         .route("/users/search", post(users::search))
         .route("/users/profiles", post(users::profiles))
         .merge(sign_ins)
-        .nest("/admin", admin::router());
-    Router::new().nest("/api/v1", api).fallback(async || Problem::NotFound).with_state(Arc::clone(service))
+        .nest(ADMIN_PREFIX, admin::router());
+    Router::new().nest(API_PREFIX, api).fallback(async || Problem::NotFound).with_state(Arc::clone(service))
 }
 
 /// Makes the checks that do not depend on a route, and then calls the router. So an unknown path is refused last.
@@ -75,7 +77,7 @@ pub(crate) async fn respond(
     service.limits.count_request(from, service.clock.now().monotonic)?;
     let request = Request::checked(request, from)?;
     let mut routed = axum::http::Request::new(axum::body::Body::empty());
-    if request.path().starts_with(ADMIN_PREFIX) {
+    if is_for_administrators(request.path()) {
         routed.extensions_mut().insert(Admin::check(service, &request).await?);
     }
     // `Uri` drops a fragment, but a path with one is not that of a route.
@@ -85,6 +87,11 @@ pub(crate) async fn respond(
     routed.extensions_mut().insert(request);
     let Ok(answer) = router.oneshot(routed).await;
     response::for_edge(answer).await
+}
+
+fn is_for_administrators(path: &str) -> bool {
+    let rest = path.strip_prefix(API_PREFIX).and_then(|rest| rest.strip_prefix(ADMIN_PREFIX));
+    rest.is_some_and(|rest| rest.starts_with('/'))
 }
 
 /// Counts a sign-in for the log if it is refused.
