@@ -14,7 +14,8 @@ pub(crate) fn summary(report: &Report) -> String {
         let epochs = own.filter_map(|vnode| vnode.epoch);
         let epochs = epochs.clone().min().zip(epochs.max()).map(|(least, most)| format!("{least}-{most}"));
         let CoreReport { name, address, state, weight, vnodes, connections, log_tail_bytes } = core;
-        let (epochs, tail) = (epochs.unwrap_or_default(), format!("{} KiB", log_tail_bytes / 1_024));
+        let epochs = epochs.unwrap_or_default();
+        let tail = format!("{} KiB", log_tail_bytes / 1_024);
         [
             name,
             state,
@@ -29,8 +30,8 @@ pub(crate) fn summary(report: &Report) -> String {
     };
     let rows: Vec<[String; 8]> =
         [header.map(str::to_owned)].into_iter().chain(report.cores.iter().map(row)).collect();
-    let (all, unowned) =
-        (report.vnodes.len(), report.vnodes.iter().filter(|vnode| vnode.owner.is_none()).count());
+    let all = report.vnodes.len();
+    let unowned = report.vnodes.iter().filter(|vnode| vnode.owner.is_none()).count();
     let vnodes = match (report.in_doubt, unowned, report.unsettled) {
         _ if all == 0 => "The core that was asked has not joined its cluster yet.".to_owned(),
         (true, ..) => {
