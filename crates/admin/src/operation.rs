@@ -9,70 +9,63 @@ use iris_vnode::account::{AccountCall, DisplayName, LinkMaker, Role, SecretHash}
 
 use crate::audit::Action;
 
-/// A change that is not made yet.
+/// A change of one user that is not made yet.
 #[must_use]
-pub struct Operation {
-    pub user: UserId,
-    pub action: Action,
-    /// The call about `user` that makes the change.
-    pub call: AccountCall,
+pub enum Operation {
+    /// Makes an account that `link` opens. It is refused if the name is in use.
+    Create { name: DisplayName, role: Role, link: SecretHash, maker: Option<LinkMaker> },
+    /// Gives the account a recovery link. `maker` is `None` for a command on the server.
+    Recover { link: SecretHash, maker: Option<LinkMaker> },
+    /// Changes the display name.
+    Rename(DisplayName),
+    /// Changes the role.
+    SetRole(Role),
+    /// Refuses every sign-in and token of the user.
+    Suspend,
+    /// Ends a suspension.
+    Resume,
+    /// Erases a suspended user. Only an urgent erasure does not wait for the suspension to be old enough.
+    Erase { is_urgent: bool },
+    /// Revokes all tokens and sessions of the user.
+    SignOut,
+    /// Revokes a device for ever. It counts as lost unless it is known to be retired.
+    RevokeDevice { device: DeviceId, cause: RevocationCause },
 }
 
 impl Operation {
-    fn new(user: &UserId, action: Action, call: AccountCall) -> Self {
-        Self { user: user.clone(), action: action.about(user), call }
-    }
-
-    /// Makes an account that `link` opens. It is refused if the name is in use.
-    pub fn create(
-        user: &UserId,
-        name: DisplayName,
-        role: Role,
-        link: SecretHash,
-        maker: Option<LinkMaker>,
-    ) -> Self {
-        Self::new(user, Action::invite(role.name()), AccountCall::Create { name, role, link, maker })
-    }
-
-    /// Gives the account a recovery link. `maker` is `None` for a command on the server.
-    pub fn recover(user: &UserId, link: SecretHash, maker: Option<LinkMaker>) -> Self {
-        Self::new(user, Action::recover(), AccountCall::Recover { link, maker })
-    }
-
-    pub fn rename(user: &UserId, name: DisplayName) -> Self {
-        Self::new(user, Action::rename(name.as_str()), AccountCall::Rename { name })
-    }
-
-    pub fn set_role(user: &UserId, role: Role) -> Self {
-        Self::new(user, Action::set_role(role.name()), AccountCall::SetRole { role })
-    }
-
-    pub fn suspend(user: &UserId) -> Self {
-        Self::new(user, Action::suspend(), AccountCall::Suspend)
-    }
-
-    pub fn resume(user: &UserId) -> Self {
-        Self::new(user, Action::resume(), AccountCall::Resume)
-    }
-
-    /// Erases a suspended user. Only an urgent erasure does not wait for the suspension to be old enough.
-    pub fn erase(user: &UserId, is_urgent: bool) -> Self {
-        Self::new(user, Action::erase(is_urgent), AccountCall::Erase { is_urgent })
-    }
-
-    /// Revokes all tokens and sessions of the user.
-    pub fn sign_out(user: &UserId) -> Self {
-        Self::new(user, Action::sign_out(), AccountCall::RevokeTokens)
-    }
-
-    /// Revokes a device for ever. It counts as lost unless it is known to be retired.
-    pub fn revoke_device(user: &UserId, device: DeviceId, cause: RevocationCause) -> Self {
-        let action = Action::revoke_device(device.as_str(), cause);
-        let call = match cause {
-            RevocationCause::Lost | RevocationCause::Unknown => AccountCall::RevokeDevice { device },
-            RevocationCause::Retired => AccountCall::RetireDevice { device },
+    /// Returns the entry of the audit log for this change of `user`.
+    pub fn action(&self, user: &UserId) -> Action {
+        let action = match self {
+            Self::Create { role, .. } => Action::invite(role.name()),
+            Self::Recover { .. } => Action::recover(),
+            Self::Rename(name) => Action::rename(name.as_str()),
+            Self::SetRole(role) => Action::set_role(role.name()),
+            Self::Suspend => Action::suspend(),
+            Self::Resume => Action::resume(),
+            Self::Erase { is_urgent } => Action::erase(*is_urgent),
+            Self::SignOut => Action::sign_out(),
+            Self::RevokeDevice { device, cause } => Action::revoke_device(device.as_str(), *cause),
         };
-        Self::new(user, action, call)
+        action.about(user)
+    }
+
+    /// Returns the call about the user that makes the change.
+    #[must_use]
+    pub fn into_call(self) -> AccountCall {
+        match self {
+            Self::Create { name, role, link, maker } => AccountCall::Create { name, role, link, maker },
+            Self::Recover { link, maker } => AccountCall::Recover { link, maker },
+            Self::Rename(name) => AccountCall::Rename { name },
+            Self::SetRole(role) => AccountCall::SetRole { role },
+            Self::Suspend => AccountCall::Suspend,
+            Self::Resume => AccountCall::Resume,
+            Self::Erase { is_urgent } => AccountCall::Erase { is_urgent },
+            Self::SignOut => AccountCall::RevokeTokens,
+            Self::RevokeDevice { device, cause } => match cause {
+                RevocationCause::Lost | RevocationCause::Unknown => AccountCall::RevokeDevice { device },
+                RevocationCause::Retired => AccountCall::RetireDevice { device },
+            },
+        }
     }
 }
 

@@ -4,6 +4,7 @@ use axum::Json;
 use iris_admin::management;
 use iris_admin::operation::Operation;
 use iris_admin::secret::Secret;
+use iris_types::UserId;
 use iris_types::keys::RevocationCause;
 use iris_types::limits::RECOVERY_LINK_MS;
 use serde::{Deserialize, Serialize};
@@ -41,8 +42,9 @@ pub(super) async fn rename(
     Target(target): Target,
     Body(body): Body<NameBody>,
 ) -> Result<Json<Empty>, Problem> {
-    let Operation { user, action, call } = Operation::rename(&target, request::display_name(&body.name)?);
-    let change = async { admin.call(&user, call).await.map_err(Problem::or_upgrading) };
+    let operation = Operation::Rename(request::display_name(&body.name)?);
+    let action = operation.action(&target);
+    let change = async { admin.call(&target, operation.into_call()).await.map_err(Problem::or_upgrading) };
     admin.audited(action, change).await?;
     management::list(&admin, &target).await?;
     admin.service.directory.lock().await.expire();
@@ -54,7 +56,7 @@ pub(super) async fn recover(admin: Admin, Target(target): Target) -> Result<Json
     if target == admin.user {
         return Err(Problem::OwnAccount);
     }
-    admin.run(Operation::recover(&target, secret.hash(), Some(admin.as_maker()))).await?;
+    admin.run(&target, Operation::Recover { link: secret.hash(), maker: Some(admin.as_maker()) }).await?;
     management::list(&admin, &target).await?;
     Ok(Json(NewLink { link: secret.link_of(&target), expires_in_s: RECOVERY_LINK_MS / 1_000 }))
 }
@@ -64,13 +66,13 @@ pub(super) async fn set_role(
     Target(target): Target,
     Body(body): Body<RoleBody>,
 ) -> Result<Json<Empty>, Problem> {
-    admin.run_about_rights(Operation::set_role(&target, guard::role(&body.role)?)).await?;
+    admin.run_about_rights(&target, Operation::SetRole(guard::role(&body.role)?)).await?;
     Ok(Json(Empty {}))
 }
 
 /// Suspends a user. If the user cannot leave all groups, the request fails, and can be repeated.
 pub(super) async fn suspend(admin: Admin, Target(target): Target) -> Result<Json<Suspended>, Problem> {
-    admin.run_about_rights(Operation::suspend(&target)).await?;
+    admin.run_about_rights(&target, Operation::Suspend).await?;
     // Otherwise a user who had no account so far could be found only by the exact name.
     let listed = management::list(&admin, &target).await;
     let groups_left = management::leave_groups(&admin, &target).await.map_err(|_| Problem::GroupsNotLeft)?;
@@ -82,7 +84,7 @@ pub(super) async fn suspend(admin: Admin, Target(target): Target) -> Result<Json
 
 /// Erases a user. If that ends half-way, the request fails, and can be repeated.
 pub(super) async fn erase(Owner(admin): Owner, Target(target): Target) -> Result<Json<Empty>, Problem> {
-    admin.run(Operation::erase(&target, false)).await?;
+    admin.run(&target, Operation::Erase { is_urgent: false }).await?;
     management::finish_erasure(&admin, &target).await?;
     Ok(Json(Empty {}))
 }
@@ -92,7 +94,7 @@ pub(super) async fn resume(admin: Admin, Target(target): Target) -> Result<Json<
     if target == admin.user {
         return Err(Problem::OwnAccount);
     }
-    change(&admin, Operation::resume(&target)).await
+    change(&admin, &target, Operation::Resume).await
 }
 
 /// A wrong device is refused before a wrong target.
@@ -104,16 +106,16 @@ pub(super) async fn revoke_device(
     let device = request::device(&body.device)?;
     let Target(target) = target?;
     let cause = if body.lost == Some(false) { RevocationCause::Retired } else { RevocationCause::Lost };
-    change(&admin, Operation::revoke_device(&target, device, cause)).await
+    change(&admin, &target, Operation::RevokeDevice { device, cause }).await
 }
 
 pub(super) async fn sign_out(admin: Admin, Target(target): Target) -> Result<Json<Empty>, Problem> {
-    change(&admin, Operation::sign_out(&target)).await
+    change(&admin, &target, Operation::SignOut).await
 }
 
 /// Carries out an operation whose user has to exist.
-async fn change(admin: &Admin, operation: Operation) -> Result<Json<Empty>, Problem> {
-    admin.read_target(&operation.user).await?;
-    admin.run(operation).await?;
+async fn change(admin: &Admin, target: &UserId, operation: Operation) -> Result<Json<Empty>, Problem> {
+    admin.read_target(target).await?;
+    admin.run(target, operation).await?;
     Ok(Json(Empty {}))
 }

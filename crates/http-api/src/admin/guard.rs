@@ -91,15 +91,19 @@ impl Admin {
     }
 
     /// Carries out an operation, with its entry in the audit log.
-    pub(super) async fn run(&self, operation: Operation) -> Result<(), Problem> {
-        let Operation { user, action, call } = operation;
-        self.audited(action, self.call(&user, call)).await.map(drop)
+    pub(super) async fn run(&self, target: &UserId, operation: Operation) -> Result<(), Problem> {
+        let action = operation.action(target);
+        self.audited(action, self.call(target, operation.into_call())).await.map(drop)
     }
 
-    /// Does the same as [`Self::run`] for an operation that may end the ownership of its user.
-    pub(super) async fn run_about_rights(&self, operation: Operation) -> Result<(), Problem> {
-        let Operation { user, action, call } = operation;
-        self.audited(action, self.call_about_rights(&user, call)).await
+    /// Does the same as [`Self::run`] for an operation that may end the ownership of `target`.
+    pub(super) async fn run_about_rights(
+        &self,
+        target: &UserId,
+        operation: Operation,
+    ) -> Result<(), Problem> {
+        let action = operation.action(target);
+        self.audited(action, self.call_about_rights(target, operation.into_call())).await
     }
 
     /// Makes any call about `target`. Its vnode refuses a change of an owner unless the caller is one.

@@ -187,7 +187,9 @@ async fn create(admin: &Admin, person: &Person, role: Role) -> Result<Outcome, P
     let user = &person.user()?;
     let key = person.invitation.as_deref().map(public_key).transpose()?;
     let secret = Secret::for_link().map_err(Problem::internal)?;
-    admin.run(Operation::create(user, name, role, secret.hash(), Some(admin.as_maker()))).await?;
+    admin
+        .run(user, Operation::Create { name, role, link: secret.hash(), maker: Some(admin.as_maker()) })
+        .await?;
     if let Some(key) = key {
         invitation::set_key(admin, user, secret.hash(), key).await?;
     }

@@ -54,12 +54,14 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
                 WITHOUT_KEY.to_owned()
             });
         }
-        AccountChange::SetRole { role } => Operation::set_role(user, role.parse()?).call,
-        AccountChange::Rename { name } => Operation::rename(user, name.parse()?).call,
-        AccountChange::Recover { link } => Operation::recover(user, SecretHash(*link), None).call,
-        AccountChange::Erase { is_urgent } => Operation::erase(user, *is_urgent).call,
-        AccountChange::Suspend => Operation::suspend(user).call,
-        AccountChange::Resume => Operation::resume(user).call,
+        AccountChange::SetRole { role } => Operation::SetRole(role.parse()?).into_call(),
+        AccountChange::Rename { name } => Operation::Rename(name.parse()?).into_call(),
+        AccountChange::Recover { link } => {
+            Operation::Recover { link: SecretHash(*link), maker: None }.into_call()
+        }
+        AccountChange::Erase { is_urgent } => Operation::Erase { is_urgent: *is_urgent }.into_call(),
+        AccountChange::Suspend => Operation::Suspend.into_call(),
+        AccountChange::Resume => Operation::Resume.into_call(),
     };
     let was_known = match CoreOperator(core).ask(user, call).await {
         Ok(AccountAnswer::Done { was_known }) => was_known,
@@ -83,9 +85,10 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
 /// Revokes a device that is only no longer used. Returns the text for the operator.
 pub(super) async fn retire_device(core: &Core, user: &str, device: &str) -> Result<String> {
     let subject = format!("the device {device} of {user}");
+    let user = UserId::new(user)?;
     let operation =
-        Operation::revoke_device(&UserId::new(user)?, DeviceId::new(device)?, RevocationCause::Retired);
-    match CoreOperator(core).ask(&operation.user, operation.call).await {
+        Operation::RevokeDevice { device: DeviceId::new(device)?, cause: RevocationCause::Retired };
+    match CoreOperator(core).ask(&user, operation.into_call()).await {
         Ok(_) => Ok(format!("{subject} is refused")),
         Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownOpcode => {
             bail!(Unchanged("--retired works only after `iris upgrade --finish`".to_owned()))
@@ -138,7 +141,7 @@ async fn first_owner(
     match CoreOperator(core).summary(user).await {
         Err(AccountRefusal::NoAccount) if is_alone => {
             let name = name.unwrap_or_else(|| user.into());
-            Ok(Operation::create(user, name, Role::Owner, link, None).call)
+            Ok(Operation::Create { name, role: Role::Owner, link, maker: None }.into_call())
         }
         Ok(Summary {
             role: Role::Owner,
