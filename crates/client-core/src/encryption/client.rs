@@ -165,7 +165,8 @@ impl ClientCore {
         let (users, conversations, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
         match query {
             EncryptionQuery::Summary => {
-                let (status, undecrypted) = (users.status().clone(), conversations.undecrypted());
+                let status = users.status().clone();
+                let undecrypted = conversations.undecrypted();
                 cx.event(EncryptionEvent::Summary { query: number, status, undecrypted });
             }
             EncryptionQuery::Conversation { .. }

@@ -1,9 +1,9 @@
 //! Senders repair a restore of the server from their journals.
 
-use iris_client_core::{ClientEvent, EncryptionQuery, LossCause, LostMessage, Notice};
+use iris_client_core::{ClientEvent, EncryptionQuery, LossCause, LostMessage, NewGroup, Notice, Query};
 use iris_protocol::Versions;
 use iris_types::limits::{JOURNAL_ENTRY_WAIT_MS, JOURNAL_KEPT_MS, JOURNAL_MESSAGES_MAX};
-use iris_types::{ConversationId, GroupChange, Policy, Seq};
+use iris_types::{ConversationId, GroupChange, GroupDescription, GroupTitle, Policy, Seq};
 
 use super::account::{at_each_store, copy_of};
 use super::chat::*;
@@ -390,6 +390,34 @@ fn texts_of_a_member_whom_a_restore_has_brought_back_and_of_their_guest_are_not_
     world.calm();
     assert_eq!(read(&world, BOB, group), ["I am back", "I am new"]);
     assert_eq!(brought_back(&world, BOB), ["carol"]);
+}
+
+#[test]
+fn texts_of_a_member_who_left_before_the_first_key_epoch_and_is_brought_back_are_not_marked() {
+    let mut world = world_of(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    let title = GroupTitle::new("Tea").unwrap();
+    let description = GroupDescription::new("").unwrap();
+    let new = NewGroup { title, description, policy: Policy::ADMINS_ADD, members: vec![user("bob")] };
+    let ClientEvent::GroupCreated { group, .. } = world.ask(ALICE, Query::CreateGroup(new)) else { panic!() };
+    world.turn_off(ALICE);
+    world.calm();
+    let backup = world.server.clone();
+    change(&mut world, laptop, group, GroupChange::Leave);
+    say(&mut world, BOB, &group.into(), "alone");
+    world.calm();
+    world.turn_off(laptop);
+    world.turn_off(BOB);
+    world.restore_server(backup);
+    world.restart(ALICE);
+    for words in ["I am", "still", "here"] {
+        say(&mut world, ALICE, &group.into(), words);
+    }
+    world.calm();
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(read(&world, BOB, group)[..3], ["I am", "still", "here"]);
+    assert_eq!(world.devices[BOB].alarms(), []);
 }
 
 #[test]

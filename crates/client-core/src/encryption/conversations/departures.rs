@@ -33,6 +33,7 @@ impl Conversation {
         self.queries.retain(|_, query| !matches!(query, GroupQuery::Remove(removed) if *removed == user));
         self.change().removed.remove(&user);
         self.removal_logged(&user, event.seq);
+        self.note_early_departure(&user, event.seq);
         self.known_users.set_may_be_back(&user, false);
         self.depart(user);
     }

@@ -87,6 +87,12 @@ impl Conversation {
         self.readers.unstored.patient_until = None;
     }
 
+    /// Records a departure that the inbox has.
+    fn departure_shown(&mut self, user: &UserId, seq: Seq) {
+        self.note_early_departure(user, seq);
+        self.removal_shown(user, seq);
+    }
+
     /// Records the answer to this user's removal of `user`. If a restore loses the removal before the inbox has it, nothing
     /// tells the device of that restore. One without a `seq` has found the user outside, and may have crossed an addition.
     pub(super) fn own_removal_done(&mut self, user: &UserId, seq: Option<Seq>) {
@@ -95,6 +101,8 @@ impl Conversation {
         self.removal_shown(user, seq.unwrap_or_default());
         if !is_in_inbox {
             self.note_members();
+            // The server's `seq` proves nothing, so the removal counts as early only while there are no admissions.
+            self.note_early_departure(user, Seq(u64::MAX));
             self.known_users.set_may_be_back(user, true);
         }
     }
@@ -161,8 +169,8 @@ impl Conversation {
     /// Records a change of the group that the application gets.
     pub(super) fn change_shown(&mut self, w: &Work<'_>, message: &InboxMessage, change: &Change) {
         let user = match change {
-            Change::Removed(user) => return self.removal_shown(user, message.seq),
-            Change::Left(_) => return self.removal_shown(&message.from, message.seq),
+            Change::Removed(user) => return self.departure_shown(user, message.seq),
+            Change::Left(_) => return self.departure_shown(&message.from, message.seq),
             Change::Joined => &message.from,
             Change::Added(user) => user,
             _ => return,

@@ -1,11 +1,11 @@
 //! The users whom a restore of the server can have brought into a group against what this device knows.
 //!
 //! The device gives them no keys. But they have done nothing wrong, and their texts are their own, so those are not marked.
-//! Each was admitted once, or is in admissions that one of them has signed. So the server cannot invent one, except by a
-//! false reset of a member's identity.
+//! Each was admitted once, left before the first admissions that the device has seen, or is in admissions that one of them has
+//! signed. So the server cannot invent one, except by such an early departure, or by a false reset of a member's identity.
 
 use iris_e2ee::{Admissions, ListMark, Member};
-use iris_types::{Target, UserId};
+use iris_types::{Seq, Target, UserId};
 
 use super::state::known_users::KnownUser;
 use super::state::{Conversation, Work};
@@ -25,7 +25,19 @@ impl Conversation {
         let is_group = matches!(self.target, Target::Group(_));
         let admitted = self.admissions.iter().filter(|_| is_checked && is_group).flat_map(marks);
         for (user, mark) in admitted.filter(|(user, _)| !self.record.departed.contains(*user)) {
-            self.known_users.users.entry(user.clone()).or_default().identity = mark.identity;
+            let known = self.known_users.users.entry(user.clone()).or_default();
+            known.identity = mark.identity;
+            known.has_left_early = false;
+        }
+    }
+
+    /// Records a user whose departure at `seq` lies before the first admissions that the device has seen.
+    pub(super) fn note_early_departure(&mut self, user: &UserId, seq: Seq) {
+        let began_after = self.readers.began_after;
+        let is_early = self.record.encrypted_after.is_none_or(|after| seq <= after.max(began_after));
+        let users = &mut self.known_users.users;
+        if is_early && users.len() < KNOWN_USERS_MAX {
+            users.entry(user.clone()).or_insert(KnownUser { has_left_early: true, ..KnownUser::default() });
         }
     }
 
@@ -41,7 +53,7 @@ impl Conversation {
         let list = w.users.lists().get(&signer.user).filter(|list| list.has(signer));
         if list.is_some_and(|list| self.known_users.may_be_back(w.users, &signer.user, list.identity())) {
             for (user, mark) in marks(next).filter(|(user, _)| !self.record.departed.contains(*user)) {
-                let known = KnownUser { identity: mark.identity, may_be_back: true };
+                let known = KnownUser { identity: mark.identity, has_left_early: false, may_be_back: true };
                 self.known_users.users.insert(user.clone(), known);
             }
         }

@@ -164,7 +164,7 @@ structs! {
     Trusted { admissions, last, is_applied }
     KnownRoots { trusted_up_to, hashes, headers }
     KnownUsers { users }
-    KnownUser { identity, may_be_back }
+    KnownUser { identity, has_left_early, may_be_back }
     Resets { ended, oldest; unstored: Default::default() }
     InboxMessage { conversation, seq, id, from, with, sent_at, body; origin: None }
 }

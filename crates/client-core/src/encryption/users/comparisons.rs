@@ -60,7 +60,8 @@ impl Comparisons {
     pub(super) fn read(mut reader: Reader<'_>) -> Result<Self, Malformed> {
         let mut all = BTreeMap::new();
         while !reader.rest().is_empty() {
-            let (user, at) = (reader.user()?, Timestamp(reader.u64()?));
+            let user = reader.user()?;
+            let at = Timestamp(reader.u64()?);
             all.insert(user, Comparison { at, identity: *reader.array()?, is_compared: reader.flag()? });
         }
         Ok(Self(all))

@@ -92,7 +92,9 @@ impl Lists {
 /// Reads a record whose `former` ends with the current list.
 fn decode(bytes: &[u8]) -> Result<(UserId, Record), Malformed> {
     let mut reader = Reader::stored(bytes, STORED)?;
-    let (user, position, last) = (reader.user()?, reader.u32()?, reader.sized()?.to_vec());
+    let user = reader.user()?;
+    let position = reader.u32()?;
+    let last = reader.sized()?.to_vec();
     let is_changed = reader.flag()?;
     let active = (0..reader.u32()?).map(|_| reader.device()).collect::<Result<_, _>>()?;
     let former = (0..reader.u32()?).map(|_| DeviceList::from_stored(reader.sized()?));

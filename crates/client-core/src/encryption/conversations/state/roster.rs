@@ -35,7 +35,8 @@ pub(crate) struct RosterState {
 
 impl RosterState {
     pub(crate) fn forget(&mut self) {
-        let (round, reported) = (self.round.wrapping_add(1), std::mem::take(&mut self.reported));
+        let round = self.round.wrapping_add(1);
+        let reported = std::mem::take(&mut self.reported);
         *self = Self { round, reported, ..Self::default() };
     }
 
