@@ -157,7 +157,7 @@ SELECT NOT (pg_is_in_recovery() OR current_setting('transaction_read_only')::boo
   current_setting('fsync')::bool,
   current_setting('full_page_writes')::bool,
   current_setting('synchronous_standby_names') <> '',
-  (extract(epoch FROM clock_timestamp()) * 1000)::int8";
+  floor(extract(epoch FROM clock_timestamp()) * 1000)::int8";
 
 /// SQL query for the position up to which a primary has flushed its write-ahead log.
 pub(crate) const FLUSHED: &str = "SELECT (pg_current_wal_flush_lsn() - '0/0')::int8";

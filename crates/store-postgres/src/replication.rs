@@ -15,9 +15,9 @@ use crate::servers::{Primary, Servers};
 use crate::session::{get, value};
 use crate::wait::now;
 
-/// Query for the setting that names the standbys, and for the server's clock.
+/// Query for the setting that names the standbys, and for the server's clock, rounded down like this machine's.
 const PRIMARY: &str = "
-SELECT current_setting('synchronous_standby_names'), (extract(epoch FROM clock_timestamp()) * 1000)::int8";
+SELECT current_setting('synchronous_standby_names'), floor(extract(epoch FROM clock_timestamp()) * 1000)::int8";
 
 /// Query for each standby's name, its line in [`Replication::standbys`], and its flushed position if it is behind. A role
 /// without `pg_read_all_stats` sees only the names.
