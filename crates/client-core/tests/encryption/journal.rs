@@ -5,7 +5,7 @@ use iris_protocol::Versions;
 use iris_types::limits::{JOURNAL_ENTRY_WAIT_MS, JOURNAL_KEPT_MS, JOURNAL_MESSAGES_MAX};
 use iris_types::{ConversationId, GroupChange, GroupDescription, GroupTitle, Policy, Seq};
 
-use super::account::{at_each_store, copy_of};
+use super::account::{add, at_each_store, copy_of};
 use super::chat::*;
 use crate::world::{World, message, user};
 
@@ -306,6 +306,34 @@ fn device_list_that_a_restore_has_cut_raises_no_alarm_while_its_user_is_away() {
     world.calm();
     world.ask(ALICE, EncryptionQuery::Contact { user: user("bob") });
     assert_eq!(world.devices[ALICE].alarms(), []);
+}
+
+#[test]
+fn new_identity_can_write_although_the_admissions_name_a_lost_entry_of_the_former_one() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, ALICE, &to("bob"), "kept");
+    world.calm();
+    let backup = world.server.clone();
+    let laptop = approved(&mut world, BOB, "laptop");
+    say(&mut world, ALICE, &to("bob"), "lost");
+    world.calm();
+    world.turn_off(BOB);
+    world.turn_off(laptop);
+    world.restore_server(backup);
+    world.calm();
+    say(&mut world, ALICE, &to("bob"), "restored");
+    world.calm();
+    world.turn_off(ALICE);
+    let tablet = add(&mut world, "bob", "tablet");
+    world.calm();
+    world.carry_out(tablet, EncryptionQuery::ResetIdentity);
+    world.calm();
+    say(&mut world, tablet, &to("alice"), "new identity");
+    world.calm();
+    assert_eq!(waits(&world, tablet), []);
+    world.restart(ALICE);
+    world.calm();
+    assert_eq!(read(&world, ALICE, direct()).last().unwrap(), "new identity");
 }
 
 #[test]

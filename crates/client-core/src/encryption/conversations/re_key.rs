@@ -226,7 +226,10 @@ impl Conversation {
         for (user, admission) in &mut next.users {
             let before = old.and_then(|old| old.users.get(user)).copied();
             let is_member = roster.is_member(user);
-            let is_unknown = admission.list.is_some_and(|mark| !knows(w.users, user, mark));
+            // A restore can have cut the list of a former identity, whose lost entries nobody will send again.
+            let is_former = |mark: ListMark| w.users.former_lists(user).iter().any(|list| mark.names(list));
+            let is_unknown =
+                admission.list.is_some_and(|mark| !knows(w.users, user, mark) && !is_former(mark));
             let list =
                 w.users.lists().get(user).filter(|_| !is_unknown && (is_member || admission.list.is_none()));
             if is_member {
