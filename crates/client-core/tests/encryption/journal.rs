@@ -291,8 +291,8 @@ fn user_whom_a_member_adds_after_a_restore_is_admitted_for_a_device_that_was_awa
     assert_eq!(read(&world, 3, group).last().unwrap(), "welcome");
 }
 
-#[test]
-fn device_list_that_a_restore_has_cut_raises_no_alarm_while_its_user_is_away() {
+/// Returns a world in which a restore has lost the entry of bob's laptop. Alice knows it, and bob's devices are off.
+fn world_with_cut_device_list() -> World {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, ALICE, &to("bob"), "kept");
     world.calm();
@@ -304,23 +304,19 @@ fn device_list_that_a_restore_has_cut_raises_no_alarm_while_its_user_is_away() {
     world.turn_off(laptop);
     world.restore_server(backup);
     world.calm();
+    world
+}
+
+#[test]
+fn device_list_that_a_restore_has_cut_raises_no_alarm_while_its_user_is_away() {
+    let mut world = world_with_cut_device_list();
     world.ask(ALICE, EncryptionQuery::Contact { user: user("bob") });
     assert_eq!(world.devices[ALICE].alarms(), []);
 }
 
 #[test]
 fn new_identity_can_write_although_the_admissions_name_a_lost_entry_of_the_former_one() {
-    let mut world = world_of(&["alice", "bob"]);
-    say(&mut world, ALICE, &to("bob"), "kept");
-    world.calm();
-    let backup = world.server.clone();
-    let laptop = approved(&mut world, BOB, "laptop");
-    say(&mut world, ALICE, &to("bob"), "lost");
-    world.calm();
-    world.turn_off(BOB);
-    world.turn_off(laptop);
-    world.restore_server(backup);
-    world.calm();
+    let mut world = world_with_cut_device_list();
     say(&mut world, ALICE, &to("bob"), "restored");
     world.calm();
     world.turn_off(ALICE);
