@@ -76,7 +76,7 @@ fn refused_device_is_revoked_and_leaves_nothing_behind() {
     world.calm();
     assert!(world.devices[thief].core.is_stopped());
     let names: Vec<&Bytes> = world.server.keys[&user("alice")].values.keys().collect();
-    assert_eq!(names, ["device/phone", "user/key"]);
+    assert_eq!(names, ["copy/phone", "device/phone", "user/key"]);
 }
 
 #[test]

@@ -1,12 +1,12 @@
 //! Boxes: a message is readable without its author, by the user key or by an invitation key.
 
-use iris_client_core::{EncryptionConfig, EncryptionEvent, EncryptionQuery, Notice};
+use iris_client_core::{EncryptionConfig, EncryptionEvent, EncryptionQuery, MemoryDatabase, Notice};
 use iris_e2ee::InvitationSecret;
 use iris_types::limits::{INVITATION_KEY_USED_MS, USER_KEY_REREAD_MS};
 use iris_types::{GroupChange, Policy};
 
-use super::account::{add, create_recovery_key};
-use super::chat::{change, create_group, history, say, to, waits, world_of};
+use super::account::{add, create_recovery_key, stored};
+use super::chat::{approved, change, create_group, history, say, to, waits, world_of};
 use super::contacts::contact;
 use crate::world::{World, user};
 
@@ -41,6 +41,41 @@ fn bob_follows_link(world: &mut World, secret: InvitationSecret) {
 fn changed_keys(world: &World) -> usize {
     let events = world.devices[ALICE].encryption_events();
     events.filter(|event| matches!(event, EncryptionEvent::IdentityChanged { .. })).count()
+}
+
+/// Lets alice write to bob and leave for good. Then bob's phone starts with an earlier copy of its database, and has to read that.
+fn assert_restored_phone_reads(world: &mut World, copy: MemoryDatabase) {
+    world.turn_off(BOB);
+    say(world, ALICE, &to("bob"), "I am leaving");
+    assert_eq!(reaches(world, ALICE), []);
+    world.turn_off(ALICE);
+    world.devices[BOB].database = copy;
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(history(world, BOB, &to("alice")), ["I am leaving"]);
+}
+
+#[test]
+fn only_device_that_is_restored_from_before_its_first_secret_opens_its_boxes() {
+    let mut world = world_of(&["alice"]);
+    add(&mut world, "bob", "phone");
+    world.run_until(|world| stored(world, BOB, "u/prekeys").is_some());
+    assert!(stored(&world, BOB, "u/next backup").or(stored(&world, BOB, "u/backup")).is_none());
+    let copy = world.devices[BOB].database.clone();
+    world.calm();
+    assert_restored_phone_reads(&mut world, copy);
+}
+
+#[test]
+fn only_device_that_is_restored_from_before_its_newest_secret_opens_its_boxes() {
+    let mut world = world_of(&["alice", "bob"]);
+    let laptop = approved(&mut world, BOB, "laptop");
+    let copy = world.devices[BOB].database.clone();
+    world.turn_off(laptop);
+    let device = world.devices[laptop].name.clone();
+    world.carry_out(BOB, EncryptionQuery::RemoveDevice { device, is_lost: true });
+    world.calm();
+    assert_restored_phone_reads(&mut world, copy);
 }
 
 #[test]

@@ -145,7 +145,8 @@ impl Users {
         let Some((own, backup)) = self.own().zip(self.current_backup()) else {
             return writes; // All other values need the secrets.
         };
-        for member in own.list.devices().filter(|member| member.device != self.device) {
+        // This device gets a copy, too, because its database may be restored from a time before the newest secret.
+        for member in own.list.devices() {
             writes.extend(device_copy(own, backup, &member.device, view, cx));
         }
         let key = &self.keys.state.recovery_x_wing_key;
@@ -219,7 +220,8 @@ fn device_copy(
     view: &View,
     cx: &mut Context<'_>,
 ) -> Option<KeyRequest> {
-    let (_, signed) = proof_and_prekey(device, view)?;
+    let is_own = *device == own.key.member().device;
+    let signed = if is_own { own.prekeys.signed_prekey() } else { proof_and_prekey(device, view)?.1 };
     let copy = |random: &mut Random| {
         let prekey = Prekey::verify_for_copy(own.list, device, signed).ok()?;
         backup.copy_for_device(own.list, &prekey, random).ok()
