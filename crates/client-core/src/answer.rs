@@ -122,7 +122,7 @@ impl ClientCore {
                 self.typing_users.received(typing, now.monotonic, &mut self.outputs)
             }
             ConnectionEvent::Drain(hint) => self.link.drain(hint, now.monotonic, &mut self.random),
-            ConnectionEvent::Pong => {}
+            ConnectionEvent::Load { .. } | ConnectionEvent::Pong => {}
             ConnectionEvent::Closed { refusal, by_server } => self.closed(refusal, by_server, now),
         }
         Ok(())

@@ -16,6 +16,7 @@ use crate::drain::{Closed, Drain};
 use crate::entry::Entry;
 use crate::hello::{ClientHello, ServerHello};
 use crate::keys::user_keys::ReadSharedValues;
+use crate::load::Load;
 use crate::payload::Payload;
 use crate::ping::{Ping, Pong};
 use crate::presence::ReadPresence;
@@ -60,6 +61,7 @@ pub enum ServerFrame {
     HistoryEnd(HistoryEnd),
     Pong(Pong),
     Drain(Drain),
+    Load(Load),
     Closed(Closed),
     Presence(Presence),
     TypingNotice(Typing),
@@ -208,6 +210,7 @@ impl ServerFrame {
             opcode::HISTORY_END => Self::HistoryEnd(HistoryEnd::decode(payload)?),
             opcode::PONG => Self::Pong(Pong::decode(payload)?),
             opcode::DRAIN => Self::Drain(Drain::decode(payload)?),
+            opcode::LOAD => Self::Load(Load::decode(payload)?),
             opcode::CLOSED => Self::Closed(Closed::decode(payload)?),
             opcode::PRESENCE => Self::Presence(presence::decode_push(payload)?),
             opcode::TYPING_NOTICE => Self::TypingNotice(typing::decode_notice(payload)?),
@@ -239,6 +242,7 @@ impl ServerFrame {
             Self::HistoryEnd(frame) => frame.encode(out),
             Self::Pong(frame) => frame.encode(out),
             Self::Drain(frame) => frame.encode(out),
+            Self::Load(frame) => frame.encode(out),
             Self::Closed(frame) => frame.encode(out),
             Self::Presence(presence) => presence::encode_push(presence, out),
             Self::TypingNotice(typing) => typing::encode_notice(typing, out),

@@ -8,7 +8,7 @@ use crate::{Capabilities, Versions};
 ///
 /// ```text
 /// 0  4  versions it speaks: bit 0 for version 1, bit 1 for version 2
-/// 4  4  capabilities: a bit for each optional feature (there are none yet)
+/// 4  4  capabilities: a bit for each optional feature
 /// 8     tagged fields
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -27,6 +27,7 @@ pub mod hello;
 pub mod keys;
 pub mod list_conversations;
 pub mod list_devices;
+pub mod load;
 pub mod mark_read;
 pub mod negotiation;
 mod output;

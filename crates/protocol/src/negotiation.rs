@@ -38,13 +38,21 @@ impl Versions {
     }
 }
 
-/// Optional features as a set of bits. No bit has a meaning yet, and unknown ones are ignored.
+/// Optional features as a set of bits. Unknown ones are ignored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Capabilities(pub u32);
 
 impl Capabilities {
+    /// Bit 0: the client understands the frame Load, and accepts pages of a sync before it has acknowledged the earlier
+    /// ones.
+    pub const LOAD: Self = Self(1);
     /// All capabilities that this code supports.
-    pub const ALL: Self = Self(0);
+    pub const ALL: Self = Self::LOAD;
+
+    #[must_use]
+    pub const fn contains(self, other: Self) -> bool {
+        self.0 & other.0 == other.0
+    }
 
     #[must_use]
     pub const fn common(self, other: Self) -> Self {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use iris_protocol::client::ClientEvent;
 use iris_protocol::server::{ServerConfig, ServerEvent};
-use iris_protocol::{ServerLimits, Versions};
+use iris_protocol::{Capabilities, ServerLimits, Versions};
 use iris_types::limits::{
     PRESENCE_OUTPUT_BYTES_MAX, TYPING_OUTPUT_BYTES_MAX, TYPING_PER_INTERVAL_MAX, TYPING_RATE_INTERVAL_MS,
     WATCHED_MAX,
@@ -184,4 +184,34 @@ fn entry_that_cannot_be_pushed_makes_the_device_sync() {
     pair.server.need_sync(entry.offset);
     pair.settle();
     assert_eq!(pair.events, [], "the device has the entry");
+}
+
+/// Lets the client ping while the server is at `level`, and returns the client's events.
+fn ping_at_level(pair: &mut Pair, level: u8) -> Vec<ClientEvent> {
+    pair.events.clear();
+    pair.client.ping(pair.now);
+    pair.client_flight();
+    pair.server.report_load(level);
+    pair.settle();
+    pair.events.clone()
+}
+
+#[test]
+fn change_of_the_level_is_reported_once_and_only_with_other_output() {
+    for versions in [Versions::ONLY_1, Versions::ONLY_2] {
+        let mut pair = live(versions);
+        pair.server.report_load(4);
+        assert_eq!(pair.server.pending_output_bytes(), 0);
+        assert_eq!(ping_at_level(&mut pair, 4), [ClientEvent::Pong, ClientEvent::Load { level: 4 }]);
+        assert_eq!(ping_at_level(&mut pair, 4), [ClientEvent::Pong]);
+        assert_eq!(ping_at_level(&mut pair, 0), [ClientEvent::Pong, ClientEvent::Load { level: 0 }]);
+    }
+}
+
+#[test]
+fn level_is_not_reported_without_the_capability() {
+    let config = ServerConfig { capabilities: Capabilities(0), ..ServerConfig::default() };
+    let mut pair = Pair::new(Versions::ALL, &Arc::new(config));
+    pair.settle();
+    assert_eq!(ping_at_level(&mut pair, 4), [ClientEvent::Pong]);
 }

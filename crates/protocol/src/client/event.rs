@@ -70,6 +70,10 @@ pub enum ClientEvent {
     Typing(Typing),
     /// The server is about to stop, and refuses new requests. The client reconnects after the time in the hint.
     Drain(DrainHint),
+    /// The server's overload level has changed. Each connection begins at level 0.
+    Load {
+        level: u8,
+    },
     Pong,
     /// The connection has ended, and the transport has to be closed. This is always the last event. If `by_server` is
     /// `false`, the client ended it, because the server violated the protocol (`bad_frame`, `wrong_state`) or was

@@ -110,6 +110,7 @@ impl FrameHandler<'_> {
             ServerFrame::Refused(refused) => self.refused(refused),
             ServerFrame::Pong(_) => self.event(ClientEvent::Pong),
             ServerFrame::Drain(drain) => self.event(ClientEvent::Drain(drain.hint)),
+            ServerFrame::Load(load) => self.event(ClientEvent::Load { level: load.level }),
             ServerFrame::Hello(_) | ServerFrame::Ready(_) | ServerFrame::Closed(_) => Err(WRONG_STATE),
         }
     }

@@ -84,6 +84,7 @@ pub const KEY_BACKUP: u8 = 0xa5;
 pub const KEY_LOG: u8 = 0xa8;
 pub const PREKEY_COUNT: u8 = 0xa9;
 pub const SHARED_VALUES: u8 = 0xaa;
+pub const LOAD: u8 = 0xab;
 pub const KEY_NOTICE: u8 = 0xb1;
 pub const QUEUED_SENT: u8 = 0xb3;
 pub const QUEUED_REFUSED: u8 = 0xb4;
@@ -94,7 +95,7 @@ pub const LATER_ENTRIES: std::ops::RangeInclusive<u8> = 0xb0..=0xbf;
 /// Returns `true` if `opcode` is that of a known frame from server to client.
 #[must_use]
 pub const fn is_of_server(opcode: u8) -> bool {
-    matches!(opcode, SERVER_HELLO..=KEY_BACKUP | KEY_LOG..=SHARED_VALUES | KEY_NOTICE | QUEUED_SENT | QUEUED_REFUSED)
+    matches!(opcode, SERVER_HELLO..=KEY_BACKUP | KEY_LOG..=LOAD | KEY_NOTICE | QUEUED_SENT | QUEUED_REFUSED)
 }
 
 /// Returns `false` if `opcode` is that of a batch frame and the protocol `version` is below 2, which introduced

@@ -20,6 +20,7 @@ use crate::authenticate::Ready;
 use crate::drain::{Closed, Drain};
 use crate::entry::EntryEncoder;
 use crate::framing::PartialFrame;
+use crate::load::Load;
 use crate::output::Output;
 use crate::read_inbox::SyncNeeded;
 use crate::refusal::Refused;
@@ -70,6 +71,10 @@ pub struct ServerConnection {
     stage: Stage,
     /// Protocol version in use, 0 until the client has sent its Hello.
     version: u8,
+    /// Capabilities that both sides have, none until the client has sent its Hello.
+    capabilities: Capabilities,
+    /// Overload level that the client knows of.
+    reported_level: u8,
     is_draining: bool,
     closed_with: Option<ErrorCode>,
     /// Device that the client has named in its login. `None` until the Authenticate frame arrives.
@@ -109,6 +114,8 @@ impl ServerConnection {
             config: Arc::clone(config),
             stage: Stage::Opened,
             version: 0,
+            capabilities: Capabilities::default(),
+            reported_level: 0,
             is_draining: false,
             closed_with: None,
             device: None,
@@ -240,6 +247,16 @@ impl ServerConnection {
                 Drain { hint }.encode(self.output.frames());
             }
             _ => self.close(Refusal::after(ErrorCode::Draining, hint.reconnect_after_ms)),
+        }
+    }
+
+    /// Tells the client the overload level if it has changed, but only together with other output, so that a change
+    /// wakes no idle device. The edge calls it before [`Self::transmit`].
+    pub fn report_load(&mut self, level: u8) {
+        let is_due = level != self.reported_level && self.output.len() > 0;
+        if is_due && self.stage == Stage::Ready && self.capabilities.contains(Capabilities::LOAD) {
+            self.reported_level = level;
+            Load { level }.encode(self.output.frames());
         }
     }
 

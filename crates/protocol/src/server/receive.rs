@@ -222,6 +222,7 @@ fn greet(connection: &mut ServerConnection, hello: ClientHello) {
     };
     let capabilities: Capabilities = connection.config.capabilities.common(hello.capabilities);
     connection.version = version;
+    connection.capabilities = capabilities;
     connection.stage = Stage::Greeted;
     ServerHello { version, capabilities }.encode(connection.output.frames());
 }

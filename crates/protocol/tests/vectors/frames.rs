@@ -6,6 +6,7 @@ use iris_protocol::batch::BatchItem;
 use iris_protocol::drain::{Closed, Drain};
 use iris_protocol::entry::Entry;
 use iris_protocol::hello::{ClientHello, ServerHello};
+use iris_protocol::load::Load;
 use iris_protocol::ping::{Ping, Pong};
 use iris_protocol::queued::{QueuedRefused, QueuedSent};
 use iris_protocol::read_history::{HistoryBatch, HistoryEnd, HistoryItem};
@@ -370,6 +371,7 @@ pub(crate) fn server() -> Vec<ServerFrame> {
         conversations(9, summaries(), true),
         ServerFrame::Pong(Pong { token: 0x0102_0304 }),
         ServerFrame::Drain(Drain { hint }),
+        ServerFrame::Load(Load { level: 4 }),
         ServerFrame::Closed(Closed { refusal: Refusal::new(ErrorCode::Replaced) }),
         ServerFrame::Closed(Closed { refusal: Refusal::after(ErrorCode::Draining, 500) }),
         answer(12, Answer::Devices(Vec::new())),

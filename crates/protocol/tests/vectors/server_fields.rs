@@ -4,6 +4,7 @@ use iris_protocol::authenticate::Ready;
 use iris_protocol::batch::BatchItem;
 use iris_protocol::drain::{Closed, Drain};
 use iris_protocol::hello::ServerHello;
+use iris_protocol::load::Load;
 use iris_protocol::ping::Pong;
 use iris_protocol::read_history::{HistoryBatch, HistoryEnd, HistoryItem};
 use iris_protocol::read_inbox::{Gap, PageEnd, SyncNeeded};
@@ -91,6 +92,7 @@ pub(crate) fn server_to_json(frame: &ServerFrame) -> (&'static str, Value) {
                 "jitter_ms": drain.hint.jitter_ms,
             }),
         ),
+        ServerFrame::Load(load) => ("Load", json!({"level": load.level})),
         ServerFrame::Closed(closed) => (
             "Closed",
             json!({
@@ -255,6 +257,7 @@ pub(crate) fn server_from_json(name: &str, fields: &Value) -> ServerFrame {
                 jitter_ms: fields.u32("jitter_ms"),
             },
         }),
+        "Load" => ServerFrame::Load(Load { level: fields.u8("level") }),
         "Closed" => ServerFrame::Closed(Closed { refusal: fields.refusal() }),
         "Presence" => ServerFrame::Presence(presence_from_json(&fields)),
         "TypingNotice" => ServerFrame::TypingNotice(Typing {
