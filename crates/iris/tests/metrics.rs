@@ -51,6 +51,7 @@ fn metrics_count_a_chat_and_a_refusal_and_name_nobody() {
     let days = metric(admin, "iris_certificate_ends_in_seconds{shown_to=\"clients\"}").unwrap() / 86_400.0;
     assert!((89.9..=90.0).contains(&days), "{days}");
     assert!(metric(admin, "process_resident_memory_bytes").unwrap() > 1e6);
+    assert!(metric(admin, "iris_allocated_bytes").unwrap() > 1e5);
 
     run(iris()
         .args(["admin", "revoke", "--user", "bob", "--device", "phone", "--config"])

@@ -1,5 +1,6 @@
 //! The state of a running server, as operators and their tools see it: problems, metrics and statistics.
 
+mod allocator;
 pub(crate) mod health;
 mod metrics;
 pub(crate) mod overview;

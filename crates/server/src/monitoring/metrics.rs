@@ -16,6 +16,7 @@ use prometheus_client::registry::Registry;
 use rustix::time::{ClockId, clock_gettime};
 
 use self::page::{Page, labelled, plain};
+use super::allocator::allocated_bytes;
 use super::health::{Health, readiness};
 use super::status::Phase;
 
@@ -104,6 +105,11 @@ fn process(page: &mut Page<'_>, health: &Health) -> fmt::Result {
         "process_cpu_seconds",
         "Processor time of the process.",
         plain([used.tv_sec as f64 + used.tv_nsec as f64 / 1e9]),
+    )?;
+    page.gauge(
+        "iris_allocated_bytes",
+        "Memory that the process has allocated and not freed.",
+        plain(allocated_bytes()),
     )?;
     page.gauge("process_resident_memory_bytes", "Resident memory of the process.", plain(resident_bytes()))
 }

@@ -5,6 +5,7 @@ use iris_store_local::LocalEngine;
 use iris_worker::{Histogram, Statistics};
 use serde_json::{Value, json};
 
+use super::allocator::allocated_bytes;
 use super::health::Health;
 
 /// Returns the current values of all counters. A section is `null` if this process lacks that part of the server, and
@@ -16,6 +17,7 @@ pub(crate) fn all(health: &Health) -> Value {
         "edge": health.edge.get().map(|edge| edge_figures(&edge.statistics())),
         "store": health.files.as_ref().map(store_figures),
         "links": health.links.as_ref().map(|links| link_figures(links.status())),
+        "process": {"allocated_bytes": allocated_bytes()},
     })
 }
 
