@@ -238,7 +238,7 @@ impl Driver {
             ToCore::Attach { session, login } => Input::Attach { session, login },
             ToCore::Register { session, registration } => Input::Register { session, registration },
             ToCore::Detach { session, user } => Input::Detach { session, user },
-            ToCore::Request { session, user, device, id, request } => {
+            ToCore::Request { session, user, device, id, request, .. } => {
                 Input::Request { session, user, device, id, request }
             }
             ToCore::Account { session, user, call } => {

@@ -91,8 +91,14 @@ mod tests {
         let session = ConnectionId { edge: 0, event_loop: 0, slot: 0, generation: 0 };
         let (user, device) = (UserId::new("alice").unwrap(), DeviceId::new("phone").unwrap());
         let (id, now) = (RequestId(1), Timestamp(1));
-        let request =
-            |request| ToCore::Request { session, user: user.clone(), device: device.clone(), id, request };
+        let request = |request| ToCore::Request {
+            session,
+            user: user.clone(),
+            device: device.clone(),
+            id,
+            request,
+            is_bulk: false,
+        };
         let page = || ReadHistory { with: user.clone().into(), from: HistoryFrom::Latest, limit: 1 };
         let create = || CreateGroup {
             id: MessageId::from_parts(now, [0; 10]),

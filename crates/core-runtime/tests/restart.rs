@@ -162,7 +162,7 @@ impl Server {
 
     fn request(&self, user: &UserId, slot: u32, request: Request) {
         let (session, user, id) = (session(slot), user.clone(), RequestId(1));
-        self.submit(ToCore::Request { session, user, device: device(), id, request });
+        self.submit(ToCore::Request { session, user, device: device(), id, request, is_bulk: false });
     }
 
     fn send(&self, user: &UserId, slot: u32, number: u8) {

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use iris_link::{RestartedVnodes, ToCore, ToEdge};
 use iris_protocol::DrainHint;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, ServerConfig, ServerConnection, ServerEvent};
-use iris_types::limits::{BUSY_RETRY_AFTER_MS, HOME_REDIRECTS_MAX};
+use iris_types::limits::{BUSY_RETRY_AFTER_MS, DEFERRABLE_REQUESTS_MIN, HOME_REDIRECTS_MAX};
 use iris_types::request::{
     Answer, Attached, ConnectionId, Login, Registration, Request, RequestId, TokenInfo,
 };
@@ -111,7 +111,7 @@ impl EdgeMachine {
             // The event loop calls `register` or `redirect`.
             ToEdge::RegisterSessions(_) | ToEdge::Redirect { .. } => {}
             // These are for the links to the cores.
-            ToEdge::Serving(_) | ToEdge::Cores(_) => {}
+            ToEdge::Serving(_) | ToEdge::Cores(_) | ToEdge::Load(_) => {}
             // Only the HTTP API makes such calls.
             ToEdge::Account { .. } => {}
         }
@@ -299,7 +299,8 @@ impl EdgeMachine {
             login.watched = watched.clone().into();
         }
         let (user, device) = (login.user.clone(), login.device.clone());
-        Some(ToCore::Request { session: self.session, user, device, id, request })
+        let is_bulk = self.requests_in_flight() >= DEFERRABLE_REQUESTS_MIN;
+        Some(ToCore::Request { session: self.session, user, device, id, request, is_bulk })
     }
 
     fn answer(&mut self, id: RequestId, answer: Answer) {

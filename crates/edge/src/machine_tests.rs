@@ -207,7 +207,7 @@ fn requests_carry_session_user_and_device() {
     let mut pair = Pair::logged_in();
     pair.send();
     match &pair.asked()[..] {
-        [ToCore::Request { session, user, device, id, request: Request::SendMessage(_) }] => {
+        [ToCore::Request { session, user, device, id, request: Request::SendMessage(_), is_bulk: false }] => {
             assert_eq!((*session, *id), (pair.server.session(), RequestId(8)));
             assert_eq!((user.as_str(), device.as_str()), ("alice", "phone"));
         }
@@ -306,6 +306,7 @@ fn full_core_means_busy_and_loses_no_acknowledgement_or_detach() {
         device: DeviceId::new("phone").unwrap(),
         id: ACKNOWLEDGE_REQUEST,
         request: Request::Acknowledge { up_to: Offset(up_to) },
+        is_bulk: false,
     };
     assert!(pair.server.refuse(&acknowledgement(LAST), START));
     assert!(!pair.server.refuse(&acknowledgement(LAST + 1), START), "the core would refuse it");
@@ -317,6 +318,7 @@ fn full_core_means_busy_and_loses_no_acknowledgement_or_detach() {
         device: DeviceId::new("phone").unwrap(),
         id: ACKNOWLEDGE_REQUEST,
         request: Request::Typing { target: UserId::new("bob").unwrap().into(), on: true },
+        is_bulk: false,
     };
     assert!(!pair.server.refuse(&typing, START), "nobody is told");
     pair.run();

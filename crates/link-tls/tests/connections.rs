@@ -126,7 +126,14 @@ fn edge_finds_a_core_through_another_and_follows_the_vnode_there() {
     register();
     let session = ConnectionId { edge: 0, event_loop: 0, slot: 1, generation: 1 };
     let (user, device, id) = (UserId::new("alice").unwrap(), DeviceId::new("phone").unwrap(), RequestId(7));
-    links.submit(&mut vec![ToCore::Request { session, user, device, id, request: Request::ListDevices }]);
+    links.submit(&mut vec![ToCore::Request {
+        session,
+        user,
+        device,
+        id,
+        request: Request::ListDevices,
+        is_bulk: false,
+    }]);
     assert_eq!(next(&first.routed).epoch, Epoch(1));
 
     let to_edge = next(&second.edges);

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use iris_types::load::{Load, LoadReport};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
 use iris_types::{CellId, DeviceId, Epoch, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
@@ -27,36 +28,26 @@ impl std::fmt::Debug for AccountBytes {
 #[derive(Clone, Debug)]
 pub enum ToCore {
     /// A client wants to log in. The worker answers with `Attached` or a refusal, both with [`RequestId`] 0.
-    Attach {
-        session: ConnectionId,
-        login: Login,
-    },
+    Attach { session: ConnectionId, login: Login },
     /// Registers a session whose connection stayed open while the core lost track of it, for example after a restart or
     /// a lost link. There is no answer, but the worker closes the connection if its device or token was revoked
     /// meanwhile.
-    Register {
-        session: ConnectionId,
-        registration: Registration,
-    },
+    Register { session: ConnectionId, registration: Registration },
     /// The connection of a session has ended.
-    Detach {
-        session: ConnectionId,
-        user: UserId,
-    },
+    Detach { session: ConnectionId, user: UserId },
     Request {
         session: ConnectionId,
         user: UserId,
         device: DeviceId,
         id: RequestId,
         request: Request,
+        /// `true` if the connection has many requests in flight, as a program has and a person has not. Requests of
+        /// other connections may then overtake this one.
+        is_bulk: bool,
     },
     /// A call of the HTTP API about a user's account. `session` belongs to no connection, and is used for this call
     /// alone. The answer is a [`ToEdge::Account`], or a refusal with the id [`ACCOUNT_REQUEST`].
-    Account {
-        session: ConnectionId,
-        user: UserId,
-        call: AccountBytes,
-    },
+    Account { session: ConnectionId, user: UserId, call: AccountBytes },
 }
 
 impl ToCore {
@@ -79,6 +70,12 @@ impl ToCore {
             Self::Register { registration, .. } => &registration.user,
             Self::Detach { user, .. } | Self::Account { user, .. } | Self::Request { user, .. } => user,
         }
+    }
+
+    /// Returns `true` for a request that belongs in a worker's bulk queue.
+    #[must_use]
+    pub const fn is_bulk(&self) -> bool {
+        matches!(self, Self::Request { is_bulk: true, .. })
     }
 
     /// Returns the session that has sent the message.
@@ -171,6 +168,8 @@ pub enum ToEdge {
     /// Network addresses of all cores that are members of the cluster now. An edge in another process links to each of
     /// them.
     Cores(Arc<[String]>),
+    /// Load and room of the sending core, for edges in other processes. Edges of release 0.2 skip it.
+    Load(LoadReport),
 }
 
 impl ToEdge {
@@ -186,7 +185,11 @@ impl ToEdge {
             | Self::Typing { session, .. }
             | Self::Redirect { session, .. }
             | Self::Close { session, .. } => Some(*session),
-            Self::VnodesRestarted(_) | Self::RegisterSessions(_) | Self::Serving(_) | Self::Cores(_) => None,
+            Self::VnodesRestarted(_)
+            | Self::RegisterSessions(_)
+            | Self::Serving(_)
+            | Self::Cores(_)
+            | Self::Load(_) => None,
         }
     }
 }
@@ -227,10 +230,21 @@ pub trait CoreLink: Send + Sync {
     /// Does the same as [`Self::submit`] for logins that were redirected to `cell`. A link to one cell has room for none.
     fn submit_to(&self, _cell: CellId, _batch: &mut Vec<ToCore>) {}
 
-    /// Returns the number of further requests with which the core has no backlog yet. An event loop uses it to slow
-    /// down clients that send much. [`Self::submit`] takes more than this.
+    /// Returns the number of further bulk requests that the core can take before they wait too long. An event loop uses
+    /// it to slow down clients that send much. [`Self::submit`] takes more than this.
     fn room(&self) -> usize {
         usize::MAX
+    }
+
+    /// Returns the highest load among all workers. An event loop asks once in each turn.
+    fn highest_load(&self) -> Load {
+        Load::default()
+    }
+
+    /// Returns the load of the worker that would get `message`. It may take a lock, so an event loop asks only about
+    /// messages that [`Self::highest_load`] would shed.
+    fn load_for(&self, _message: &ToCore) -> Load {
+        self.highest_load()
     }
 
     /// Sends `sessions`, the [`ToCore::Register`] messages with which an event loop answers

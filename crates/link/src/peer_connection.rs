@@ -170,7 +170,8 @@ impl PeerConnection {
                     return Err(LinkError::Credit);
                 }
                 // A frame that is skipped has cost its sender credit, too.
-                return Ok((!kind::OPTIONAL.contains(&kind)).then_some(Incoming::Message { kind, payload }));
+                let is_skipped = kind::OPTIONAL.contains(&kind) && kind != kind::LOAD;
+                return Ok((!is_skipped).then_some(Incoming::Message { kind, payload }));
             }
         }
         Ok(None)

@@ -13,6 +13,7 @@ use iris_link::{
 use iris_types::limits::{
     CORE_MESSAGE_BYTES_MAX, LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS, LINK_SILENCE_MS_MAX, LINK_WINDOW_BYTES,
 };
+use iris_types::load::{Level, Load, LoadReport};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{
     Answer, Attached, ConnectionId, CursorCheck, Login, Registration, Request, RequestId, SendMessage,
@@ -54,6 +55,7 @@ fn request(slot: u32, id: u32, request: Request) -> ToCore {
         device: device(),
         id: RequestId(id),
         request,
+        is_bulk: id.is_multiple_of(2),
     }
 }
 
@@ -234,6 +236,10 @@ fn every_message_to_the_edge_arrives_unchanged() {
         ToEdge::Redirect { session, cell: iris_types::CellId(3) },
         serving(7),
         ToEdge::Cores(["one:1".to_owned(), "[::1]:2".to_owned()].into()),
+        ToEdge::Load(LoadReport {
+            load: Load { level: Level::ShedsSends, refused_percent: 9, wait_ms: 70 },
+            room: 8,
+        }),
     ];
     assert_eq!(format!("{:?}", pair.carry(messages.clone()).1), format!("{messages:?}"));
     let restarted = Arc::new(RestartedVnodes::new(vnodes, self::vnodes()));

@@ -24,6 +24,7 @@ pub mod hidden_text;
 pub mod inbox;
 pub mod keys;
 pub mod limits;
+pub mod load;
 pub mod message;
 pub mod pasted;
 pub mod placement;

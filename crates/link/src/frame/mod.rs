@@ -46,6 +46,8 @@ pub mod kind {
     pub const SYNC_NEEDED: u8 = 14;
     pub const ACCOUNT_ANSWER: u8 = 15;
     pub const REDIRECT: u8 = 16;
+    /// It is among the [`OPTIONAL`] kinds, because release 0.2 does not know it.
+    pub const LOAD: u8 = 129;
 
     /// A part of a message from one core to another. See [`crate::BetweenCores`].
     pub const MESSAGE_PART: u8 = 18;

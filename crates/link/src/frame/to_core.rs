@@ -11,6 +11,9 @@ use iris_types::{DeviceId, Epoch, ErrorCode, VnodeId};
 use super::{FrameError, kind, put_account_bytes, put_frame, put_session, read_account_bytes, read_session};
 use crate::{Routed, ToCore};
 
+/// Number of the tagged field that marks a request as bulk. It is empty.
+const BULK_TAG: u8 = 1;
+
 /// A decoded frame from an edge: a message for a vnode, or a request that has to be refused.
 #[derive(Clone, Debug)]
 pub enum FromEdge {
@@ -61,6 +64,7 @@ pub enum FromEdge {
 ///     4  request id
 ///     1  1: the edge itself has sent the entry at the cursor of this Sync
 ///     r  frame of the client protocol
+///        tagged fields: 1, the request is bulk (empty)
 /// ```
 pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, Routed { epoch, message }: &Routed) {
     let kind = match message {
@@ -95,7 +99,7 @@ pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, Routed { epoch, message }:
                 put_name(out, user.as_bytes());
                 put_account_bytes(out, call);
             }
-            ToCore::Request { user, device, id, request, .. } => {
+            ToCore::Request { user, device, id, request, is_bulk, .. } => {
                 put_name(out, user.as_bytes());
                 put_name(out, device.as_bytes());
                 put_u32(out, id.0);
@@ -104,6 +108,10 @@ pub fn put_message(out: &mut Vec<u8>, vnode: VnodeId, Routed { epoch, message }:
                     Request::ReadInbox { check: CursorCheck::PreviousPage, .. }
                 )));
                 relay::put_request(out, request);
+                if *is_bulk {
+                    out.push(BULK_TAG);
+                    put_u16(out, 0);
+                }
             }
         }
     });
@@ -126,7 +134,7 @@ fn read(kind: u8, payload: &[u8], edge: u32) -> Result<FromEdge, DecodeError> {
     let (vnode, epoch) = (VnodeId(reader.u16()?), Epoch(reader.u64()?));
     let session = read_session(&mut reader, edge)?;
     let user = reader.user()?;
-    let message = match kind {
+    let mut message = match kind {
         kind::DETACH => ToCore::Detach { session, user },
         kind::ACCOUNT_CALL => ToCore::Account { session, user, call: read_account_bytes(&mut reader)? },
         kind::ATTACH => {
@@ -147,9 +155,9 @@ fn read(kind: u8, payload: &[u8], edge: u32) -> Result<FromEdge, DecodeError> {
             match relay::read_request(&mut reader)? {
                 Ok(Request::ReadInbox { after, .. }) if has_entry => {
                     let request = Request::ReadInbox { after, check: CursorCheck::PreviousPage };
-                    ToCore::Request { session, user, device, id, request }
+                    ToCore::Request { session, user, device, id, request, is_bulk: false }
                 }
-                Ok(request) => ToCore::Request { session, user, device, id, request },
+                Ok(request) => ToCore::Request { session, user, device, id, request, is_bulk: false },
                 Err(code) => {
                     reader.finish()?;
                     return Ok(FromEdge::Refused { session, id, code });
@@ -157,7 +165,12 @@ fn read(kind: u8, payload: &[u8], edge: u32) -> Result<FromEdge, DecodeError> {
             }
         }
     };
-    reader.finish()?;
+    reader.finish_with(|tag, _| {
+        if let (BULK_TAG, ToCore::Request { is_bulk, .. }) = (tag, &mut message) {
+            *is_bulk = true;
+        }
+        Ok(())
+    })?;
     Ok(FromEdge::Message { vnode, routed: Routed { epoch, message } })
 }
 

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use iris_protocol::wire::{Reader, put_name, put_u16, put_u32, put_u64};
 use iris_protocol::{DecodeError, relay};
 use iris_types::limits::{CORES_MAX, LINK_SHARED_BODY_BYTES};
+use iris_types::load::{Level, Load, LoadReport};
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{Body, BodyKind, CellId, Epoch, ErrorCode, InboxEntry, InboxItem, VnodeId};
 
@@ -54,6 +55,8 @@ impl Writer {
     /// ```
     ///
     /// Cores has a number of addresses (2), and for each its length (1) and its text.
+    ///
+    /// Load has the level (1), the percentage of refused users (1), the waiting time in milliseconds (4) and the room (4).
     pub fn put(&mut self, out: &mut Vec<u8>, message: &ToEdge) {
         let kind = match message {
             ToEdge::Answer { .. } => kind::ANSWER,
@@ -66,6 +69,7 @@ impl Writer {
             ToEdge::Redirect { .. } => kind::REDIRECT,
             ToEdge::Serving(_) => kind::SERVING,
             ToEdge::Cores(_) => kind::CORES,
+            ToEdge::Load(_) => kind::LOAD,
             ToEdge::VnodesRestarted(_) | ToEdge::RegisterSessions(_) => return,
         };
         put_frame(out, kind, |out| {
@@ -92,6 +96,7 @@ impl Writer {
                     }
                 }
                 ToEdge::Cores(addresses) => put_cores(out, addresses),
+                ToEdge::Load(report) => put_load(out, report),
                 ToEdge::VnodesRestarted(_) | ToEdge::RegisterSessions(_) => {}
             }
         });
@@ -120,7 +125,7 @@ impl MessageReader {
     /// # Errors
     /// [`FrameError`] if a core does not send this kind of frame, or if the layout is wrong.
     pub fn read(&mut self, kind: u8, payload: &[u8]) -> Result<ToEdge, FrameError> {
-        if !matches!(kind, kind::SERVING | kind::CORES | kind::ANSWER..=kind::REDIRECT) {
+        if !matches!(kind, kind::SERVING | kind::CORES | kind::LOAD | kind::ANSWER..=kind::REDIRECT) {
             return Err(FrameError::Kind(kind));
         }
         let mut reader = Reader::new(payload);
@@ -133,6 +138,7 @@ impl MessageReader {
         match kind {
             kind::SERVING => return read_serving(reader),
             kind::CORES => return read_cores(reader),
+            kind::LOAD => return read_load(reader),
             _ => {}
         }
         let session = read_session(reader, OWN)?;
@@ -191,6 +197,19 @@ fn read_cores(reader: &mut Reader<'_>) -> Result<ToEdge, DecodeError> {
         Some(usize::from(reader.u16()?)).filter(|count| *count <= CORES_MAX).ok_or(DecodeError::Value)?;
     let address = |_| str::from_utf8(reader.name()?).map(str::to_owned).map_err(|_| DecodeError::Value);
     Ok(ToEdge::Cores((0..count).map(address).collect::<Result<_, _>>()?))
+}
+
+fn put_load(out: &mut Vec<u8>, LoadReport { load, room }: &LoadReport) {
+    out.extend_from_slice(&[load.level.number(), load.refused_percent]);
+    put_u32(out, load.wait_ms);
+    put_u32(out, *room);
+}
+
+fn read_load(reader: &mut Reader<'_>) -> Result<ToEdge, DecodeError> {
+    // A level that only a newer core knows counts as the highest.
+    let level = Level::from_number(reader.u8()?).unwrap_or(Level::ShedsSends);
+    let load = Load { level, refused_percent: reader.u8()?.min(100), wait_ms: reader.u32()? };
+    Ok(ToEdge::Load(LoadReport { load, room: reader.u32()? }))
 }
 
 fn body_of(entry: &InboxEntry) -> Option<&Body> {

@@ -65,7 +65,14 @@ fn registration(session: ConnectionId) -> ToCore {
 }
 
 fn request(session: ConnectionId, id: u32, request: Request) -> ToCore {
-    ToCore::Request { session, user: user(session), device: device(), id: RequestId(id), request }
+    ToCore::Request {
+        session,
+        user: user(session),
+        device: device(),
+        id: RequestId(id),
+        request,
+        is_bulk: false,
+    }
 }
 
 /// An edge with one event loop. The connections 0 and 1 are logged in at the vnodes 0 and 1, which core A serves.

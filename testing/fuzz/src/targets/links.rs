@@ -108,7 +108,7 @@ fn messages_to_core() -> Vec<ToCore> {
     ];
     messages.extend(Request::samples().into_iter().zip(1..).map(|(request, id)| {
         let (user, device) = (user.clone(), device.clone());
-        ToCore::Request { session, user, device, id: RequestId(id), request }
+        ToCore::Request { session, user, device, id: RequestId(id), request, is_bulk: id == 1 }
     }));
     messages
 }
@@ -125,8 +125,9 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
         .collect();
     let answer = ToEdge::Answer { session, id: RequestId(1), answer: Answer::Done };
     let cores = ToEdge::Cores(["core.example.org:7450".to_owned()].into());
+    let load = ToEdge::Load(iris_types::load::LoadReport::IDLE);
     let mut out = Vec::new();
-    for message in [serving(), cores, answer, ToEdge::Close { session, code: ErrorCode::Busy }] {
+    for message in [serving(), cores, load, answer, ToEdge::Close { session, code: ErrorCode::Busy }] {
         Writer::default().put(&mut out, &message);
     }
     seeds.push(out);

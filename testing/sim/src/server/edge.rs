@@ -196,7 +196,7 @@ pub(super) fn input_of(message: ToCore) -> Input {
         ToCore::Register { session, registration } => Input::Register { session, registration },
         ToCore::Detach { session, user } => Input::Detach { session, user },
         ToCore::Account { .. } => unreachable!("the simulated edge has no HTTP API"),
-        ToCore::Request { session, user, device, id, request } => {
+        ToCore::Request { session, user, device, id, request, .. } => {
             Input::Request { session, user, device, id, request }
         }
     }

@@ -171,6 +171,6 @@ impl World {
         self.recorder.note(|| shortened(format!("THE SERVER INVENTS for {user}: {request:?}")));
         let session = ConnectionId { edge: 0, event_loop: 0, slot: u32::MAX, generation: self.server.life };
         let (id, device) = (RequestId(self.random.u32(1..)), super::ghost());
-        self.submit(ToCore::Request { session, user: user.clone(), device, id, request });
+        self.submit(ToCore::Request { session, user: user.clone(), device, id, request, is_bulk: false });
     }
 }
