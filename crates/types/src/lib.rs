@@ -34,6 +34,7 @@ pub mod receipt;
 pub mod request;
 pub mod storage;
 pub mod text;
+pub mod traces;
 pub mod user;
 
 pub use conversation::{ConversationId, ConversationTitle, Target};

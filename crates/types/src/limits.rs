@@ -20,6 +20,7 @@ mod overload;
 mod references;
 mod restores;
 mod runs;
+mod service_levels;
 mod upgrades;
 
 pub use accounts::*;
@@ -42,6 +43,7 @@ pub use overload::*;
 pub use references::*;
 pub use restores::*;
 pub use runs::*;
+pub use service_levels::*;
 pub use upgrades::*;
 
 // --- names and messages -----------------------------------------------------------------------------------
