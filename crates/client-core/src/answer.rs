@@ -15,6 +15,7 @@ use crate::core::new_message_id;
 use crate::encryption::{Arrival, placeholder};
 use crate::inbox::MissingEntries;
 use crate::link::{AfterRefusal, after_refusal};
+use crate::load::ServerLoad;
 use crate::pending_query::{Fate, SendLookupResult};
 use crate::request::RequestPurpose;
 use crate::{ClientCore, ClientEvent, MessageNumber, Now, Outcome, Output, QueryNumber};
@@ -117,12 +118,13 @@ impl ClientCore {
                 }
                 self.answered(request, answer, now);
             }
-            ConnectionEvent::Presence(presence) => self.outputs.event(ClientEvent::Presence(presence)),
+            ConnectionEvent::Presence(presence) => self.presence_received(presence),
             ConnectionEvent::Typing(typing) => {
                 self.typing_users.received(typing, now.monotonic, &mut self.outputs)
             }
             ConnectionEvent::Drain(hint) => self.link.drain(hint, now.monotonic, &mut self.random),
-            ConnectionEvent::Load { .. } | ConnectionEvent::Pong => {}
+            ConnectionEvent::Load { level } => self.set_load(ServerLoad(level)),
+            ConnectionEvent::Pong => {}
             ConnectionEvent::Closed { refusal, by_server } => self.closed(refusal, by_server, now),
         }
         Ok(())
@@ -469,7 +471,7 @@ impl ClientCore {
     pub(crate) fn retry(&mut self, refusal: Refusal, now: Now) -> RetryDelay {
         // A sync is also repeated after a final refusal, whose reason lasts until an operator acts.
         let cap_ms = if refusal.code.is_retryable() { REQUEST_RETRY_CAP_MS } else { RETRY_CAP_MS };
-        RetryDelay::draw(now.monotonic, refusal.retry_after_ms, cap_ms, &mut self.random)
+        RetryDelay::after_refusal(now.monotonic, refusal.retry_after_ms, cap_ms, &mut self.random)
     }
 }
 

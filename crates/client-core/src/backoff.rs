@@ -4,11 +4,11 @@
 use iris_types::Monotonic;
 use iris_types::limits::RETRY_BASE_MS;
 
-/// Data for the delay of one retry: the current time, the delay that the server asked for, and a random number.
+/// Data for the delay of one retry: the time at which it begins, its limits, and a random number.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RetryDelay {
     from: Monotonic,
-    /// Minimum delay in milliseconds: the retry-after of the server's refusal, or 0 if there is none.
+    /// Minimum delay in milliseconds, for pauses that the client chooses itself.
     least_ms: u32,
     /// Upper limit in milliseconds of the random delay, however many attempts have failed.
     cap_ms: u64,
@@ -18,6 +18,17 @@ pub(crate) struct RetryDelay {
 impl RetryDelay {
     pub(crate) fn draw(from: Monotonic, least_ms: u32, cap_ms: u64, random: &mut fastrand::Rng) -> Self {
         Self { from, least_ms, cap_ms, draw: random.u64(..) }
+    }
+
+    /// Returns the delay after a refusal. The random part is added to the time that the server asks for, because all
+    /// clients that were told the same time would otherwise return together.
+    pub(crate) fn after_refusal(
+        now: Monotonic,
+        retry_after_ms: u32,
+        cap_ms: u64,
+        random: &mut fastrand::Rng,
+    ) -> Self {
+        Self::draw(now.plus_millis(u64::from(retry_after_ms)), 0, cap_ms, random)
     }
 
     /// Returns the time of the next attempt. `before` is the number of failures before the current one. The delay is
@@ -46,7 +57,19 @@ mod tests {
     }
 
     #[test]
-    fn retry_delay_is_at_least_what_the_server_asks_for() {
+    fn random_part_is_added_to_what_the_server_asks_for() {
+        let mut random = fastrand::Rng::with_seed(7);
+        let mut tenths = std::collections::BTreeMap::<u64, u32>::new();
+        for _ in 0..1_000 {
+            let at = RetryDelay::after_refusal(Monotonic(0), 2_000, 60_000, &mut random).at(0).0;
+            assert!((2_000..=2_500).contains(&at), "{at}");
+            *tenths.entry((at - 2_000) / 51).or_default() += 1;
+        }
+        assert!(tenths.values().all(|clients| *clients < 200), "{tenths:?}");
+    }
+
+    #[test]
+    fn retry_delay_is_at_least_its_minimum() {
         let mut random = fastrand::Rng::with_seed(7);
         for _ in 0..100 {
             assert!(RetryDelay::draw(Monotonic(0), 700, 60_000, &mut random).at(1).0 >= 700);

@@ -13,6 +13,7 @@ use crate::encryption::{Encryption, StoredKeys};
 use crate::inbox::Inbox;
 use crate::journal::{Journal, LastMessage};
 use crate::link::Link;
+use crate::load::ServerLoad;
 use crate::outbox::Outbox;
 use crate::pending_query::PendingQueries;
 use crate::read_mark::ReadMarks;
@@ -38,6 +39,7 @@ pub struct ClientCore {
     pub(crate) random: fastrand::Rng,
     pub(crate) clock: ServerClock,
     pub(crate) link: Link,
+    pub(crate) load: ServerLoad,
     pub(crate) requests: Requests,
     pub(crate) outbox: Outbox,
     pub(crate) journal: Journal,
@@ -72,6 +74,7 @@ impl ClientCore {
             random: fastrand::Rng::with_seed(seed),
             clock: ServerClock::default(),
             link: Link::default(),
+            load: ServerLoad::default(),
             requests: Requests::default(),
             outbox,
             journal: Journal::restore(keys),
@@ -225,11 +228,11 @@ impl ClientCore {
     }
 
     /// Tells the other members of `target` that the user has started (`on`) or stopped typing. Does nothing without a
-    /// connection. It can be called at each key press, because the client limits the rate of notices. Sending a message
-    /// also ends the notice.
+    /// connection, or while the server is overloaded. It can be called at each key press, because the client limits the
+    /// rate of notices. Sending a message also ends the notice.
     pub fn typing(&mut self, target: &Target, on: bool, now: Now) {
         let Some(connection) = self.link.ready() else { return }; // The notice would be too late.
-        if self.typing_users.update_own(target, on, now.monotonic) {
+        if !self.load.drops_typing() && self.typing_users.update_own(target, on, now.monotonic) {
             connection.send_typing(target, on);
         }
     }
@@ -288,7 +291,7 @@ impl ClientCore {
             self.outbox.deadline(),
             self.queries.deadline(),
             self.read_marks.deadline().filter(|_| self.inbox.is_accepted()),
-            self.watch.deadline(),
+            self.watch.deadline().filter(|_| !self.load.pauses_presence()),
             self.journal.deadline().filter(|_| self.inbox.is_accepted()),
             self.inbox.deadline().filter(|_| self.may_sync()),
         ];
@@ -352,6 +355,7 @@ impl ClientCore {
     /// Resets everything that belongs to the connection. Unanswered queries and messages are sent again on the next
     /// connection.
     pub(crate) fn forget_connection(&mut self) {
+        self.set_load(ServerLoad::default());
         self.requests.clear();
         self.outbox.connection_lost();
         self.queries.connection_lost();

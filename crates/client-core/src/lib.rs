@@ -45,6 +45,7 @@ mod history;
 mod inbox;
 mod journal;
 mod link;
+mod load;
 mod memory;
 mod notice;
 mod outbox;

@@ -141,8 +141,8 @@ impl Link {
         if self.ready_at.take().is_some_and(stable) {
             self.failures = 0;
         }
-        let least_ms = refusal.map_or(0, |refusal| refusal.retry_after_ms);
-        let at = RetryDelay::draw(now, least_ms, cap_ms, random).at(self.failures);
+        let retry_after_ms = refusal.map_or(0, |refusal| refusal.retry_after_ms);
+        let at = RetryDelay::after_refusal(now, retry_after_ms, cap_ms, random).at(self.failures);
         self.failures = self.failures.saturating_add(1);
         Some(self.leave_at.take().map_or(at, |leave_at| leave_at.max(now)))
     }

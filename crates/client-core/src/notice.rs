@@ -4,6 +4,7 @@ use std::fmt;
 
 use iris_types::{ConversationId, HistoryEntry, Seq, Target, Timestamp, UserId};
 
+use crate::load::ServerLoad;
 use crate::{LostMessage, QueryNumber};
 
 /// News that an application can show or ignore. `Display` gives a sentence for the user.
@@ -53,6 +54,13 @@ pub enum Notice {
     /// and time. No event announces it again, so an application that shows the history adds it there.
     #[non_exhaustive]
     Repeated { with: Target, entry: HistoryEntry },
+    /// The server's overload level has changed. It is 0 without overload and without a connection, and at most 5 so far.
+    ///
+    /// From level 1 the client sends no typing notices. From level 2 it reports watched users as hidden, and watches them
+    /// again afterwards. From level 4 `is_busy` is set: answers and messages may take long, so tell the user. The client
+    /// repeats all requests by itself.
+    #[non_exhaustive]
+    Load { level: u8, is_busy: bool },
 }
 
 /// The place of the line that says that a user's keys have changed. It stands before the first message that is later than both
@@ -103,6 +111,12 @@ impl Notice {
         Self::BroughtBack { group, user, at, is_encrypted }
     }
 
+    /// Returns a [`Self::Load`].
+    #[must_use]
+    pub const fn load(level: u8) -> Self {
+        Self::Load { level, is_busy: ServerLoad(level).is_busy() }
+    }
+
     /// Returns a [`Self::LossEnded`].
     #[must_use]
     pub const fn loss_ended(with: Target) -> Self {
@@ -151,6 +165,9 @@ impl fmt::Display for Notice {
                     "{user} was out of the group, and is listed again since the server was restored: they {reads} read what you write"
                 )
             }
+            Self::Load { is_busy: true, .. } => f.write_str("the server is busy: your messages will be sent"),
+            Self::Load { level: 0, .. } => f.write_str("the server reports no overload"),
+            Self::Load { .. } => f.write_str("the server is under load, and serves messages first"),
             Self::LossEnded { .. } => f.write_str("a loss in a restore of the server is settled"),
             Self::Repeated { entry, .. } => write!(f, "a message of {} is back in the history", entry.from),
         }

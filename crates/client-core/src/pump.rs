@@ -62,7 +62,9 @@ impl ClientCore {
             // A read marker always fits a frame.
             let _ = connection.request(request, &Request::MarkRead(mark));
         }
-        if let Some((number, items)) = self.watch.due(now.monotonic) {
+        if self.load.pauses_presence() {
+            self.watch.postpone(&mut self.outputs);
+        } else if let Some((number, items)) = self.watch.due(now.monotonic) {
             let request = self.requests.start(RequestPurpose::Watch(number), now.monotonic);
             if connection.request(request, &Request::Watch(items)).is_err() {
                 self.requests.answered(request);

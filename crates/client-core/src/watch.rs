@@ -1,14 +1,14 @@
-//! The users whose presence the device watches. The list is sent again on each connection.
+//! The users whose presence the device watches. The list is sent again on each connection, and after an overload.
 
 use iris_types::limits::QUERIES_MAX;
-use iris_types::{Monotonic, PresenceTarget, Refusal};
+use iris_types::{Monotonic, Presence, PresenceState, PresenceTarget, Refusal};
 
 use crate::backoff::RetryDelay;
 use crate::turn_outputs::TurnOutputs;
 use crate::{ClientEvent, QueryError, QueryNumber};
 
-/// Sequence number of a list of watched users, incremented whenever the application sets a new list. It tells answers
-/// for the current list from answers for replaced ones.
+/// Sequence number of a list of watched users, incremented whenever the application sets a new list or an overload
+/// interrupts the watch. It tells answers for the current list from answers for replaced ones.
 pub(crate) type ListNumber = u64;
 
 /// The latest list of users whose presence the device watches, and whether it still has to be sent to the server.
@@ -55,6 +55,28 @@ impl Watch {
     pub(crate) fn connection_lost(&mut self) {
         let is_known = self.items.is_empty() && self.queries.is_empty();
         self.state = if is_known { State::Known } else { State::Due };
+    }
+
+    /// Reports all watched users as hidden, because the server has stopped pushing their presence. The list has to be
+    /// sent again, whatever the server answers to one that is under way.
+    pub(crate) fn interrupt(&mut self, outputs: &mut TurnOutputs) {
+        for item in &self.items {
+            let unknown = Presence { user: item.user.clone(), state: PresenceState::Hidden };
+            outputs.event(ClientEvent::Presence(unknown));
+        }
+        if self.state != State::Known || !self.items.is_empty() {
+            self.number += 1;
+            self.state = State::Due;
+            self.refusals = 0;
+        }
+    }
+
+    /// Answers the waiting queries while the server accepts no list, so that the application need not wait for the end of
+    /// the overload. The list stays due.
+    pub(crate) fn postpone(&mut self, outputs: &mut TurnOutputs) {
+        for (query, _) in self.queries.drain(..) {
+            outputs.event(ClientEvent::Done { query });
+        }
     }
 
     /// Returns the list and its number if it has to be sent now, and records it as sent.

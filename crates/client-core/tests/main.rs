@@ -7,6 +7,7 @@ mod durability;
 mod encryption;
 mod garbage;
 mod groups;
+mod overload;
 mod restored;
 mod sending;
 mod standing;

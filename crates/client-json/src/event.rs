@@ -210,4 +210,10 @@ pub enum Event {
     #[serde(skip_deserializing)]
     #[cfg_attr(test, ts(skip))]
     CannotRead(CannotRead),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Load {
+        level: u8,
+        busy: bool,
+    },
 }

@@ -48,6 +48,7 @@ names! {
     Losses "losses",
     Error "error",
     Disconnected "disconnected",
+    Load "load",
     Encryption "encryption",
     ApprovalRequested "approval_requested",
     DevicesChanged "devices_changed",

@@ -116,6 +116,7 @@ fn every_event_has_the_documented_fields() {
         events.extend(codec().notice(&Notice::cannot_read(with, vec![user("bob")], false)));
     }
     events.extend(events_about_losses());
+    events.extend(codec().notice(&Notice::load(4)));
     for event in &events {
         let line = serde_json::to_value(event).unwrap();
         let (name, fields) = line.as_object().unwrap().iter().next().unwrap();

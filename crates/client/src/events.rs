@@ -52,8 +52,8 @@ impl Update {
 
     const fn is_about_encryption(&self) -> bool {
         matches!(self, Self::Event(Event::Machine(ClientEvent::Encryption(_))) | Self::Notice(_))
-            // A restore can cause thousands of these, which must not push out an alarm.
-            && !matches!(self, Self::Notice(Notice::Repeated { .. }))
+            // A server can cause thousands of these, which must not push out an alarm.
+            && !matches!(self, Self::Notice(Notice::Repeated { .. } | Notice::Load { .. }))
     }
 }
 

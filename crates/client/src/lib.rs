@@ -109,6 +109,8 @@
 //! The client never falls back to plain text by itself. [`ClientEvent::is_old_server`] tells that the server cannot encrypt,
 //! and [`Notice::CannotRead`], from [`Events::next_update`], that the clients of some members cannot.
 //!
+//! [`Notice::Load`] tells that the server is overloaded. The client repeats what the server refuses meanwhile.
+//!
 //! [`ClientEvent::Stopped`] tells that the server has refused the device for good. [`Refusal::reason`] explains a refused
 //! token.
 //!

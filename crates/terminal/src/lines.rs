@@ -16,7 +16,7 @@ use iris_types::Timestamp;
 use crate::ending::{CLIENT_PANICKED, Ended};
 use crate::local_time::LocalTime;
 use crate::names::similar_user;
-use crate::refusal::reason;
+use crate::refusal::{SERVER_BUSY, reason};
 use crate::settings::Settings;
 use crate::tally::Tally;
 use crate::{encryption, input, losses};
@@ -43,6 +43,7 @@ pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events)
         device: settings.device.clone(),
         to: settings.to.clone(),
         connected: false,
+        is_server_busy: false,
         local: LocalTime::of_machine(),
         known: BTreeSet::new(),
         told: BTreeMap::new(),
@@ -96,6 +97,7 @@ struct Screen {
     device: DeviceId,
     to: Option<UserId>,
     connected: bool,
+    is_server_busy: bool,
     local: LocalTime,
     /// Users with whom this user has a direct conversation.
     known: BTreeSet<UserId>,
@@ -256,6 +258,12 @@ impl Screen {
         match update {
             Update::Event(event) => return self.event(event),
             Update::Notice(notice @ iris_client::Notice::Strict { .. }) => print_line!("* {notice}"),
+            Update::Notice(iris_client::Notice::Load { is_busy, .. }) => {
+                if is_busy && !self.is_server_busy {
+                    print_line!("* {SERVER_BUSY}");
+                }
+                self.is_server_busy = is_busy;
+            }
             Update::Notice(notice) => {
                 losses::print(&notice);
                 if let Some((with, words)) = encryption::notice(&notice)

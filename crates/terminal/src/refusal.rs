@@ -3,6 +3,9 @@
 use iris_client::Refusal;
 use iris_types::ErrorCode;
 
+/// Sentences for the user while the server refuses requests because of overload.
+pub(crate) const SERVER_BUSY: &str = "The server is busy. Your messages will be sent.";
+
 /// Returns the reason for a refusal as it is shown to people.
 pub(crate) const fn reason(refusal: Refusal) -> &'static str {
     match refusal.code {

@@ -108,6 +108,8 @@ pub(crate) struct World {
     pub(crate) login_times: Vec<Timestamp>,
     /// `true` while no device can connect.
     pub(crate) is_down: bool,
+    /// Overload level that the server reports. It refuses nothing because of it.
+    pub(crate) level: u8,
     /// Number of requests that the server handles next without sending the answers.
     pub(crate) holds_decisions: usize,
     held: Vec<Decision>,
@@ -132,9 +134,15 @@ impl World {
             nonces: Vec::new(),
             login_times: Vec::new(),
             is_down: false,
+            level: 0,
             holds_decisions: 0,
             held: Vec::new(),
         }
+    }
+
+    /// Lets new connections reach a server without capabilities, like those of the first releases.
+    pub(crate) fn drop_capabilities(&mut self) {
+        Arc::make_mut(&mut self.config).capabilities = iris_protocol::Capabilities(0);
     }
 
     /// Adds a device and returns its index.
@@ -376,6 +384,7 @@ impl World {
         let now = self.now_of(at);
         let mut bytes = Vec::new();
         let Some(session) = &mut self.devices[at].session else { return false };
+        session.connection.report_load(self.level);
         let any = session.connection.transmit(&mut bytes);
         let is_closing = session.connection.is_closing();
         if any {

@@ -42,6 +42,7 @@ impl EventCodec {
                     reason: notice.to_string(),
                 }))
             }
+            Notice::Load { level, is_busy, .. } => Some(Event::Load { level: *level, busy: *is_busy }),
             notice => self.loss(notice),
         }
     }

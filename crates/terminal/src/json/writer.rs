@@ -65,7 +65,10 @@ impl Writer {
                 // A script that does not know the event would wait without a word.
                 if !matches!(
                     notice,
-                    Notice::Repeated { .. } | Notice::LossEnded { .. } | Notice::Strict { .. }
+                    Notice::Repeated { .. }
+                        | Notice::LossEnded { .. }
+                        | Notice::Strict { .. }
+                        | Notice::Load { is_busy: false, .. }
                 ) {
                     print_error!("iris: {notice}");
                 }

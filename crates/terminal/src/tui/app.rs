@@ -48,6 +48,8 @@ pub(super) struct App {
     pub(super) panel: Option<Panel>,
     pub(super) notice: Option<Notice>,
     pub(super) link: Link,
+    /// `true` while the server is so overloaded that the user has to wait.
+    pub(super) is_server_busy: bool,
     pub(super) settings: Settings,
     pub(super) encryption: EncryptionState,
     pub(super) presence: BTreeMap<UserId, PresenceState>,
@@ -114,6 +116,7 @@ impl App {
             panel: None,
             notice: None,
             link: Link::Connecting,
+            is_server_busy: false,
             settings: Settings::default(),
             encryption: EncryptionState::default(),
             presence: BTreeMap::new(),

@@ -65,6 +65,9 @@ fn banner_lines(app: &App, columns: usize) -> Vec<Line<'static>> {
         wrap(sentence, columns.saturating_sub(2)).into_iter().map(|line| Line::from(format!(" {line}")))
     };
     let mut lines: Vec<Line<'static>> = app.banner().iter().flat_map(|sentence| lines_of(sentence)).collect();
+    if app.is_server_busy {
+        lines.extend(lines_of(crate::refusal::SERVER_BUSY));
+    }
     if let Some(news) = app.encryption.news {
         // News is no warning, so it does not have the banner's colours.
         let sentence = format!("{news} (/dismiss hides this)");

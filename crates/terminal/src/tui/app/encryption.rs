@@ -104,6 +104,8 @@ impl App {
             thread.or_insert_with(|| Thread::new(with.clone())).key_changes.clone_from(changes);
         } else if let Notice::Strict { .. } = notice {
             self.show_notice(notice.to_string());
+        } else if let Notice::Load { is_busy, .. } = notice {
+            self.is_server_busy = *is_busy;
         }
         self.loss_notice(notice);
         if let Some((with, words)) = encryption::notice(notice)
