@@ -13,7 +13,7 @@ import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX } from './limits.js';
 import type { Entry, JsonEvents, PresenceState } from './events.js';
 import type { Losses } from './losses.js';
 import { loadMachine, type MachineEvent } from './machine.js';
-import { Notices, type NoticeTypes } from './notices.js';
+import { Notices, type Load, type NoticeTypes } from './notices.js';
 import { withPreview } from './previews.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
@@ -224,6 +224,11 @@ export class Iris {
   /** State of the connection. Changes come as `state` events. */
   get state(): State {
     return this.#tab.state;
+  }
+
+  /** Overload level of the server. Changes come as `load` notices. */
+  get load(): Load {
+    return this.#tab.load;
   }
 
   /** Calls the handler for each event of that name, until the returned function is called. */

@@ -26,6 +26,16 @@ export interface KeyChange {
 /** All places in a conversation at which a user's keys have changed. The list replaces the one before. */
 export type KeysChanged = With & { conversation: string; changes: KeyChange[] };
 
+/**
+ * The server's overload level: 0 without overload and without a connection, and at most 5 so far. From 1, typing notices are
+ * not sent. From 2, watched users are reported like those who show nothing, until the level falls.
+ */
+export interface Load {
+  level: number;
+  /** True from level 4: answers and messages may take long, so tell the user. The client repeats all requests by itself. */
+  busy: boolean;
+}
+
 /** The notices by name. */
 export interface NoticeTypes {
   /** Comes when the list changes, and with each answer of `encryption.conversation` unless it is empty. */
@@ -40,6 +50,8 @@ export interface NoticeTypes {
   loss_ended: LossEnded;
   /** No event announces this message again. `Iris.stored` has it. */
   repeated: Repeated;
+  /** The overload level has changed. `Iris.load` has the current one. */
+  load: Load;
 }
 
 type NoticeHandlers = { [Name in keyof NoticeTypes]: Set<(notice: NoticeTypes[Name]) => void> };
@@ -53,6 +65,7 @@ export class Notices {
     brought_back: new Set(),
     loss_ended: new Set(),
     repeated: new Set(),
+    load: new Set(),
   };
 
   /** Calls the handler for each notice of that name, until the returned function is called. */

@@ -9,6 +9,7 @@ import { asIrisError, IrisError, type PlainError } from './error.js';
 import { entryEvent } from './entries.js';
 import { Host, rememberOutcome, type Calls, type HostOptions, type Told } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
+import type { Load } from './notices.js';
 import type { StoredEntry } from './stores.js';
 import { isOutcome, type NamedEvent, type State } from './types.js';
 
@@ -24,7 +25,7 @@ export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
 
 type Said =
   | { kind: 'join' }
-  | { kind: 'leader'; leader: string; state: State; offset: number }
+  | { kind: 'leader'; leader: string; state: State; offset: number; load?: Load }
   | { kind: 'event'; leader: string; event: NamedEvent; offset: number | undefined }
   | { kind: 'call'; tab: string; id: number; name: keyof Calls; given: unknown }
   | { kind: 'reply'; tab: string; id: number; result?: unknown; error?: PlainError };
@@ -38,6 +39,8 @@ interface Call {
 
 type Heard = { event: NamedEvent; offset: number | undefined } | { upTo: number };
 
+const NO_LOAD: Load = { level: 0, busy: false };
+
 export class Tab {
   readonly #options: TabOptions;
   readonly #id = crypto.randomUUID();
@@ -48,6 +51,7 @@ export class Tab {
   #leader: string | undefined;
   #host: Host | undefined;
   #state: State = { status: 'connecting', reason: null, leads: false, encryption: null };
+  #load = NO_LOAD;
   #heard: Heard[] = [];
   #hearing: Promise<void> | undefined;
   #release: (() => void) | undefined;
@@ -71,6 +75,10 @@ export class Tab {
 
   get state(): State {
     return this.#state;
+  }
+
+  get load(): Load {
+    return this.#load;
   }
 
   call<Name extends keyof Calls>(name: Name, given: Calls[Name]['arguments']): Promise<Calls[Name]['result']> {
@@ -116,6 +124,8 @@ export class Tab {
     this.#leader = this.#id;
     // The last events of the former leader come first.
     await this.#hearing;
+    // The level belonged to the former leader's connection.
+    await this.#tell(loadNotice(NO_LOAD));
     try {
       const tell: HostOptions['tell'] = (event, offset) => {
         this.#say({ kind: 'event', leader: this.#id, event, offset });
@@ -153,7 +163,7 @@ export class Tab {
 
   #announce(): void {
     if (!this.#host) return;
-    this.#say({ kind: 'leader', leader: this.#id, state: this.#host.state, offset: this.#host.offset });
+    this.#say({ kind: 'leader', leader: this.#id, state: this.#host.state, offset: this.#host.offset, load: this.#load });
   }
 
   #say(said: Said): void {
@@ -187,13 +197,14 @@ export class Tab {
     }
   }
 
-  #follow({ leader, state, offset }: Extract<Said, { kind: 'leader' }>): void {
+  #follow({ leader, state, offset, load = NO_LOAD }: Extract<Said, { kind: 'leader' }>): void {
     if (this.#leader === leader || this.#host) return;
     this.#leader = leader;
     // A tab that joins now does not get earlier events. One that was here before gets what it missed.
     this.#told.offset ??= offset;
     this.#enqueue({ upTo: offset });
     this.#enqueue({ event: { name: 'state', value: state }, offset: undefined });
+    this.#enqueue({ event: loadNotice(load), offset: undefined });
     for (const [id, { name, given }] of this.#calls) this.#say({ kind: 'call', tab: this.#id, id, name, given });
     this.#options.leaderChanged();
   }
@@ -239,6 +250,9 @@ export class Tab {
 
   async #tell(event: NamedEvent): Promise<void> {
     if (isOutcome(event)) rememberOutcome(this.#told.outcomes, event.value.number);
+    const load = loadOf(event);
+    if (load?.level === this.#load.level) return;
+    this.#load = load ?? this.#load;
     if (event.name === 'state') {
       const leads = this.#leader === this.#id;
       this.#state = { ...event.value, leads };
@@ -266,4 +280,14 @@ export class Tab {
     if (error) call?.reject(IrisError.from(error));
     else call?.resolve(result);
   }
+}
+
+/** Returns the notice `load`. Notices travel between tabs as events, although `NamedEvent` does not name them. */
+function loadNotice(value: Load): NamedEvent {
+  return { name: 'load', value } as unknown as NamedEvent;
+}
+
+/** Returns the value of the notice `load`, and `undefined` for other news. */
+function loadOf({ name, value }: { name: string; value: unknown }): Load | undefined {
+  return name === 'load' ? (value as Load) : undefined;
 }

@@ -45,6 +45,8 @@ export class App {
   readonly isListed = signal(false);
   /** The browser keeps nothing any more: its storage is full, or was deleted. */
   readonly hasNoStorage = signal(false);
+  /** The server is so overloaded that answers and messages may take long. */
+  readonly isServerBusy = signal(false);
   readonly isSigningOut = signal(false);
   readonly preferences = signal<Preferences>({ notifications: false, sendWithEnter: true });
   readonly list = computed(() => listed(this.chats.value.values(), { filter: this.filter.value, archived: this.showArchived.value }));
@@ -165,6 +167,10 @@ export class App {
       if (on) typing.add(user);
       else typing.delete(user);
       chat.typing.value = typing;
+    });
+    this.isServerBusy.value = iris.load.busy;
+    iris.onNotice('load', ({ busy }) => {
+      this.isServerBusy.value = busy;
     });
     followLosses(this);
     await followOutbox(this);

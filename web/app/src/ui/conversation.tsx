@@ -7,6 +7,7 @@ import { displayName, isSuspended, refreshProfile } from '../model/directory.js'
 import { textOf } from '../model/entry.js';
 import { lastSeen } from '../model/format.js';
 import { fold } from '../model/names.js';
+import { BusyBanner } from './busy.js';
 import { Composer } from './composer.js';
 import { Confirm } from './forms.js';
 import { Icon, Logo } from './icons.js';
@@ -42,6 +43,7 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
       {isSearching && <Search chat={chat} query={query} set={setTyped} close={() => search(false)} />}
       <Timeline key={chat.key} app={app} chat={chat} query={fold(query.trim())} />
       <EncryptedByOthers app={app} chat={chat} />
+      <BusyBanner app={app} />
       <Foot app={app} chat={chat} />
     </section>
   );

@@ -9,6 +9,7 @@ import { isLost, previewOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
 import { ConsoleLink, InviteLink } from './administration.js';
+import { BusyBanner } from './busy.js';
 import { Icon, Logo, Ticks } from './icons.js';
 import { MoveOffer } from './moved.js';
 import { NotificationOffer } from './notifications.js';
@@ -49,6 +50,7 @@ export function Sidebar({ app }: { app: App }) {
         />
       </label>
       <Banner app={app} />
+      {!app.open.value && <BusyBanner app={app} />}
       <MoveOffer app={app} />
       <NotificationOffer app={app} />
       <EncryptionOffer app={app} />
