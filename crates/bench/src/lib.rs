@@ -8,6 +8,7 @@
 
 #![forbid(unsafe_code)]
 
+pub mod chart;
 mod client_pool;
 pub mod clock;
 mod connections;
