@@ -1,6 +1,7 @@
 //! All limits of Iris, with unit and reason.
 
 mod accounts;
+mod breakers;
 mod cells;
 mod clients;
 mod conversation_keys;
@@ -24,6 +25,7 @@ mod service_levels;
 mod upgrades;
 
 pub use accounts::*;
+pub use breakers::*;
 pub use cells::*;
 pub use clients::*;
 pub use conversation_keys::*;
