@@ -1,6 +1,7 @@
 //! A client's connection: its socket, its encryption, its protocol, and incomplete input and output.
 
 mod api;
+mod hello;
 mod output;
 
 use std::net::IpAddr;
@@ -81,11 +82,6 @@ impl Connection {
         self.socket.as_fd()
     }
 
-    /// Returns `true` if the connection is in its TLS handshake, and the client's ClientHello is not complete yet.
-    pub(crate) fn awaits_hello(&self) -> bool {
-        matches!(&self.stage, Stage::Handshake { tls, .. } if tls.awaits_hello())
-    }
-
     pub(crate) fn has_ended(&self) -> bool {
         matches!(self.stage, Stage::Ended)
     }
@@ -98,7 +94,7 @@ impl Connection {
                 let is_deferred = self.reading == Reading::Deferred;
                 (!is_deferred && protocol.may_read(self.unsent.len()), protocol.has_part())
             }
-            _ => (true, false),
+            _ => (!self.is_hello_queued(), false),
         };
         let wanted = Interest::of(may_read, has_part || !self.unsent.is_empty());
         let before = std::mem::replace(&mut self.interest, wanted);

@@ -5,10 +5,10 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use iris_link::ToEdge;
-use iris_protocol::DrainHint;
 use iris_types::ErrorCode;
 use iris_types::request::Answer;
 
+use crate::drain_pace::DrainPace;
 use crate::refusals::Refusals;
 
 /// Refusals for which the server is to blame, and not the client.
@@ -42,6 +42,9 @@ pub struct Statistics {
     pub accepted: u64,
     pub handshakes_done: u64,
     pub handshakes_failed: u64,
+    /// TLS ClientHellos that were answered, and the processor time of these answers in microseconds.
+    pub hellos_answered: u64,
+    pub hello_cpu_us: u64,
     /// Bytes that were read from sockets, counted before they are decrypted.
     pub bytes_received: u64,
     pub bytes_sent: u64,
@@ -70,12 +73,12 @@ pub struct Statistics {
     pub event_loop_cpu_us: Vec<u64>,
 }
 
-/// Order to the event loops to drain: they send `hint` to all clients, asking them to reconnect later, and close the
-/// connections that remain after `grace_ms` milliseconds.
-#[derive(Clone, Copy, Debug)]
+/// Order to the event loops to admit no new clients, and to send the present ones away.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct DrainOrder {
-    pub(crate) hint: DrainHint,
-    pub(crate) grace_ms: u64,
+    pub(crate) pace: DrainPace,
+    /// `true` if the edge stops, so that its listeners are closed. Otherwise the order may be withdrawn.
+    pub(crate) is_final: bool,
 }
 
 /// State that an edge shares with its event loops: the orders to stop or to drain, and the loops' counters.
@@ -108,6 +111,7 @@ macro_rules! summed {
 }
 
 summed! {
+    hellos_answered, hello_cpu_us,
     connections, handshakes_in_flight, sessions, reading_paused, accepted, handshakes_done, handshakes_failed, bytes_received,
     bytes_sent, records_received, records_sent, writes, submitted, refused_busy, rate_limited, websockets, turns,
     output_waiting, closed_slow, reads_deferred, acknowledgements, entries_out, failed_requests
@@ -170,9 +174,13 @@ impl Control {
         self.stopping.load(Ordering::SeqCst)
     }
 
-    pub(crate) fn drain(&self, order: DrainOrder) {
-        self.orders().get_or_insert(order);
-        self.draining.store(true, Ordering::SeqCst);
+    /// Replaces the order to drain, unless it is final. `None` withdraws it.
+    pub(crate) fn set_drain_order(&self, order: Option<DrainOrder>) {
+        let mut current = self.orders();
+        if current.is_none_or(|current| !current.is_final) {
+            *current = order;
+            self.draining.store(order.is_some(), Ordering::SeqCst);
+        }
     }
 
     /// Returns the order to drain, `None` if there is none.

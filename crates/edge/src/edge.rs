@@ -8,11 +8,11 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use iris_link::CoreLink;
-use iris_protocol::DrainHint;
 
 use crate::admission::Admission;
 use crate::config::{EdgeConfig, FailureHandler};
 use crate::control::{Control, DrainOrder};
+use crate::drain_pace::DrainPace;
 use crate::event_loop::EventLoop;
 use crate::inbox::EdgeInbox;
 use crate::listener;
@@ -109,12 +109,25 @@ impl Edge {
         self.admission.set_login_limits(limits);
     }
 
-    /// Accepts no more connections, and asks every client to reconnect later. Connections that are still open after
-    /// `grace` are closed. Returns immediately; use [`Self::wait_until_empty`] to wait until all connections are
-    /// closed.
-    pub fn drain(&self, hint: DrainHint, grace: Duration) {
-        self.control
-            .drain(DrainOrder { hint, grace_ms: u64::try_from(grace.as_millis()).unwrap_or(u64::MAX) });
+    /// Closes the listeners, and asks every client to reconnect later. Returns immediately; use
+    /// [`Self::wait_until_empty`] to wait until all connections are closed.
+    pub fn drain(&self, pace: DrainPace) {
+        self.order_drain(Some(DrainOrder { pace, is_final: true }));
+    }
+
+    /// Asks every client to reconnect, and closes new connections at once until [`Self::admit_clients`] is called. So
+    /// clients move to other edges.
+    pub fn give_up_clients(&self, pace: DrainPace) {
+        self.order_drain(Some(DrainOrder { pace, is_final: false }));
+    }
+
+    /// Ends the effect of [`Self::give_up_clients`], but not that of [`Self::drain`].
+    pub fn admit_clients(&self) {
+        self.order_drain(None);
+    }
+
+    fn order_drain(&self, order: Option<DrainOrder>) {
+        self.control.set_drain_order(order);
         self.wake();
     }
 

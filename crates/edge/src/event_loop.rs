@@ -1,20 +1,22 @@
 //! An event loop. Each turn processes sockets that are ready, messages from the core, and deadlines.
 
 mod accepting;
+mod draining;
 
 use std::io;
+use std::ops::Range;
 use std::os::fd::OwnedFd;
 use std::sync::Arc;
 
 use iris_link::{CoreLink, RestartedVnodes, ToCore, ToEdge};
 use iris_types::limits::LINK_ITEMS_MAX;
 use iris_types::request::ConnectionId;
-use iris_types::{CellId, ErrorCode, Monotonic};
+use iris_types::{CellId, ErrorCode};
 use rustix::event::Timespec;
 use rustix::event::epoll::{self, CreateFlags, Event, EventData, EventFlags};
 use rustix::io::Errno;
-use rustix::time::{ClockId, clock_gettime};
 
+use self::draining::Drain;
 use crate::acceptor::Acceptor;
 use crate::admission::Admission;
 use crate::clock::Clock;
@@ -24,9 +26,10 @@ use crate::control::Control;
 use crate::deadline_scan::DeadlineScan;
 use crate::deferred_reads::{DeferredReads, Reading};
 use crate::handshake_queue::HandshakeQueue;
+use crate::hello_queue::HelloQueue;
 use crate::inbox::EdgeInbox;
 use crate::loop_context::LoopContext;
-use crate::pace::Turn;
+use crate::pace::{HandshakeShare, Turn, thread_cpu_us};
 use crate::refusals::RefusalReason;
 use crate::slab::{Key, Slab};
 use crate::waiting_output::WaitingOutput;
@@ -47,6 +50,8 @@ pub(crate) struct EventLoop {
     epoll: OwnedFd,
     /// Listening sockets. Empty after the order to drain.
     acceptors: Vec<Acceptor>,
+    /// Indexes in `acceptors` of the listeners for which this turn has an event.
+    ready_listeners: Vec<usize>,
     connections_max: usize,
     waiting_output: WaitingOutput,
     inbox: Arc<EdgeInbox>,
@@ -57,15 +62,15 @@ pub(crate) struct EventLoop {
     context: LoopContext,
     deadline_scan: DeadlineScan,
     handshake_queue: HandshakeQueue,
+    hello_queue: HelloQueue,
+    handshake_share: HandshakeShare,
     deferred_reads: DeferredReads,
     /// Number of requests that the current turn can pass on without causing a backlog in the core.
     core_room: usize,
     /// Connections to visit at the end of the current turn, to send their output or to remove them if they have ended.
     flush_queue: Vec<Key>,
     from_core: Vec<ToEdge>,
-    /// End of the grace period of a drain, at which the remaining connections are closed. `None` before a drain, and
-    /// once that time has passed.
-    close_at: Option<Monotonic>,
+    drain: Option<Drain>,
 }
 
 impl EventLoop {
@@ -92,6 +97,7 @@ impl EventLoop {
         Ok(Self {
             number,
             acceptors,
+            ready_listeners: Vec::new(),
             connections_max: (config.connections_max / config.inboxes.len()).max(1),
             waiting_output: WaitingOutput::new(config.output_bytes_max / config.inboxes.len()),
             epoll,
@@ -103,11 +109,13 @@ impl EventLoop {
             deadline_scan: DeadlineScan::new(context.now.monotonic),
             context,
             handshake_queue: HandshakeQueue::default(),
+            hello_queue: HelloQueue::default(),
+            handshake_share: HandshakeShare::default(),
             deferred_reads: DeferredReads::default(),
             core_room: 0,
             flush_queue: Vec::new(),
             from_core: Vec::new(),
-            close_at: None,
+            drain: None,
         })
     }
 
@@ -150,7 +158,9 @@ impl EventLoop {
         let accept = self.acceptors.iter().filter_map(|acceptor| acceptor.resume_at(now)).min();
         let waits_for_core = !self.context.core_batch.to_core.is_empty() || !self.deferred_reads.is_empty();
         let offer = waits_for_core.then(|| now.plus_millis(CORE_RETRY_MS));
-        let until = [deadline_scan, accept, offer, self.close_at].into_iter().flatten().min()?;
+        let hellos = (!self.hello_queue.is_empty()).then(|| now.plus_millis(1));
+        let close = self.drain.and_then(|drain| drain.close_at);
+        let until = [deadline_scan, accept, offer, hellos, close].into_iter().flatten().min()?;
         Some(until.millis_since(now))
     }
 
@@ -158,12 +168,13 @@ impl EventLoop {
     fn turn(&mut self, events: &[Event]) -> io::Result<()> {
         self.context.now = self.clock.now();
         self.context.totals.turns += 1;
-        self.handle_drain_order();
+        self.follow_drain_order();
         self.core_room = self.core.room();
         self.read_deferred();
         for event in events {
             self.handle_event(*event);
         }
+        self.admit_connections();
         self.handle_deadlines();
         self.submit();
         self.handle_inbox();
@@ -177,7 +188,9 @@ impl EventLoop {
     fn handle_event(&mut self, event: Event) {
         match event.data.u64() {
             INBOX => self.handle_wake_up(),
-            token if Key::from_u64(token).generation == 0 => self.accept((token - INBOX - 1) as usize),
+            token if Key::from_u64(token).generation == 0 => {
+                self.ready_listeners.push((token - INBOX - 1) as usize)
+            }
             data => self.handle_socket(Key::from_u64(data), event.flags),
         }
     }
@@ -196,7 +209,9 @@ impl EventLoop {
     fn handle_socket(&mut self, key: Key, flags: EventFlags) {
         let has_room = self.core_has_room();
         let Some(connection) = self.slab.at(key) else { return }; // An earlier event has ended the connection.
-        if flags.contains(EventFlags::IN) && connection.reading == Reading::Deferrable && !has_room {
+        if flags.contains(EventFlags::IN) && connection.queue_hello() {
+            self.hello_queue.add(key, self.context.now.monotonic);
+        } else if flags.contains(EventFlags::IN) && connection.reading == Reading::Deferrable && !has_room {
             connection.reading = Reading::Deferred;
             self.deferred_reads.add(key, self.context.now.monotonic);
             self.context.totals.reads_deferred += 1;
@@ -241,26 +256,18 @@ impl EventLoop {
             self.context.ciphers.forget_unused();
             self.publish_cpu();
         }
-        if self.close_at.is_some_and(|close_at| now >= close_at) {
-            self.close_at = None;
-            self.for_each(|connection, context| connection.close_with(ErrorCode::Draining, context));
-        }
     }
 
-    fn handle_drain_order(&mut self) {
-        if self.acceptors.is_empty() {
-            return;
-        }
-        if let Some(order) = self.control.drain_order() {
-            // Clients that wait at a closed listener are rejected. Another server can use the port from now on.
-            self.acceptors.clear();
-            self.close_at = Some(self.context.now.monotonic.plus_millis(order.grace_ms));
-            self.for_each(|connection, context| connection.drain(order.hint, context));
-        }
+    fn for_each(&mut self, action: impl FnMut(&mut Connection, &mut LoopContext)) {
+        self.for_each_in(0..self.slab.slots(), action);
     }
 
-    fn for_each(&mut self, mut action: impl FnMut(&mut Connection, &mut LoopContext)) {
-        for slot in 0..self.slab.slots() {
+    fn for_each_in(
+        &mut self,
+        slots: Range<usize>,
+        mut action: impl FnMut(&mut Connection, &mut LoopContext),
+    ) {
+        for slot in slots {
             if let Some((key, connection)) = self.slab.in_slot(slot) {
                 action(connection, &mut self.context);
                 self.schedule_flush(key);
@@ -412,10 +419,8 @@ impl EventLoop {
     }
 
     fn publish_cpu(&self) {
-        let used = clock_gettime(ClockId::ThreadCPUTime);
-        let micros = used.tv_sec.unsigned_abs() * 1_000_000 + used.tv_nsec.unsigned_abs() / 1_000;
         if let Some(counters) = self.control.counters(self.number) {
-            counters.set_cpu(micros);
+            counters.set_cpu(thread_cpu_us());
         }
     }
 

@@ -19,9 +19,9 @@ pub(crate) struct HandshakeQueue(VecDeque<(Key, Monotonic)>);
 
 impl HandshakeQueue {
     pub(crate) fn add(&mut self, key: Key, now: Monotonic, slab: &mut Slab) {
-        if self.0.len() >= 2 * HANDSHAKES_IN_FLIGHT_MAX {
+        if self.0.len() >= 4 * HANDSHAKES_IN_FLIGHT_MAX {
             // This removes at least half of the connections, because no more than [`HANDSHAKES_IN_FLIGHT_MAX`] can be
-            // waiting.
+            // waiting, and each is listed at most twice.
             self.0.retain(|(key, _)| is_silent(slab, *key));
         }
         self.0.push_back((key, now));

@@ -24,6 +24,15 @@ pub(crate) enum Interest {
     Both,
 }
 
+/// State of the first read of a TLS handshake, which usually brings the whole ClientHello.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FirstRead {
+    Awaited,
+    /// Input has arrived, and the connection waits in the [`crate::hello_queue::HelloQueue`].
+    Queued,
+    Done,
+}
+
 #[allow(
     clippy::large_enum_variant,
     reason = "nearly every connection is open: another allocation costs more"
@@ -32,6 +41,7 @@ pub(crate) enum Stage {
     Handshake {
         tls: Box<Handshake>,
         until: Monotonic,
+        first_read: FirstRead,
         /// Files and allowed origins of the web listener that accepted the connection, which speaks HTTP after the
         /// handshake unless the client asks for Iris frames. `None` if it came in on the listener for Iris frames.
         site: Option<Arc<Site>>,
@@ -90,6 +100,7 @@ impl Stage {
         };
         let tls = Box::new(Handshake::new(&context.tls).ok()?);
         context.totals.handshakes_in_flight += 1;
-        Some(Self::Handshake { tls, until: context.now.monotonic.plus_millis(HANDSHAKE_MS_MAX), site, proxy })
+        let until = context.now.monotonic.plus_millis(HANDSHAKE_MS_MAX);
+        Some(Self::Handshake { tls, until, first_read: FirstRead::Awaited, site, proxy })
     }
 }

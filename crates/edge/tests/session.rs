@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use iris_edge::DrainPace;
 use iris_link::{CoreLink, ToCore};
 use iris_protocol::client::{ClientEvent, Entry};
 use iris_protocol::server::ServerConfig;
@@ -332,7 +333,7 @@ fn drain_notifies_clients_then_closes_them() {
     let mut shy = connect(&world);
     world.wait_for("two", |statistics| statistics.connections == 2);
     let hint = DrainHint { reconnect_after_ms: 1_000, jitter_ms: 5_000 };
-    world.edge.drain(hint, Duration::from_secs(10));
+    world.edge.drain(DrainPace { hint, spread_ms: 0, grace_ms: 10_000 });
     assert_eq!(alice.wait(|event| matches!(event, ClientEvent::Drain(_))), ClientEvent::Drain(hint));
     assert!(read_to_close(&mut shy).is_empty());
     assert!(std::net::TcpStream::connect(world.address()).is_err());
@@ -342,6 +343,44 @@ fn drain_notifies_clients_then_closes_them() {
     drop(alice);
     assert!(world.edge.wait_until_empty(PATIENCE));
     world.core.wait_for_detach("alice");
+}
+
+#[test]
+fn drain_with_a_spread_serves_each_client_until_its_turn() {
+    let world = World::new();
+    let mut alice = Client::live(&world, "alice", Versions::ALL);
+    let mut carol = Client::live(&world, "carol", Versions::ALL);
+    let mut bob = Client::live(&world, "bob", Versions::ALL);
+    let hint = DrainHint { reconnect_after_ms: 200, jitter_ms: 1_000 };
+    world.edge.drain(DrainPace { hint, spread_ms: 3_000, grace_ms: 5_000 });
+    world.advance_and_look(0);
+    world.advance(1_000);
+    alice.wait(|event| matches!(event, ClientEvent::Drain(_)));
+    one_message(&mut carol, &mut bob, 1);
+    world.advance(2_000);
+    carol.wait(|event| matches!(event, ClientEvent::Drain(_)));
+    bob.wait(|event| matches!(event, ClientEvent::Drain(_)));
+}
+
+#[test]
+fn edge_that_has_given_its_clients_up_admits_none_until_it_is_told_to() {
+    let world = World::new();
+    let mut alice = Client::live(&world, "alice", Versions::ALL);
+    let hint = DrainHint { reconnect_after_ms: 200, jitter_ms: 1_000 };
+    let pace = DrainPace { hint, spread_ms: 0, grace_ms: 5_000 };
+    world.edge.give_up_clients(pace);
+    alice.wait(|event| matches!(event, ClientEvent::Drain(_)));
+    assert!(read_to_close(&mut connect(&world)).is_empty());
+
+    world.edge.admit_clients();
+    assert_eq!(alice.closed_with(), Some(ErrorCode::Draining));
+    let mut bob = Client::live(&world, "bob", Versions::ALL);
+    world.wait_for("two handshakes", |statistics| statistics.hellos_answered == 2);
+
+    // The drain of a stop is not withdrawn.
+    world.edge.drain(pace);
+    world.edge.admit_clients();
+    bob.wait(|event| matches!(event, ClientEvent::Drain(_)));
 }
 
 #[test]

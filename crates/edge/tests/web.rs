@@ -3,7 +3,6 @@
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener};
-use std::time::Duration;
 
 use iris_protocol::client::{ClientEvent, Entry};
 use iris_protocol::{DrainHint, Versions};
@@ -389,7 +388,7 @@ fn drain_closes_browsers_too() {
         fetched.ask(&get("/", &door.host(&world), ""));
         let address = door.address(&world);
         let hint = DrainHint { reconnect_after_ms: 1_000, jitter_ms: 5_000 };
-        world.edge.drain(hint, Duration::from_secs(10));
+        world.edge.drain(iris_edge::DrainPace { hint, spread_ms: 0, grace_ms: 10_000 });
         assert_eq!(alice.wait(|event| matches!(event, ClientEvent::Drain(_))), ClientEvent::Drain(hint));
         assert!(fetched.read_to_close().is_empty());
         assert!(std::net::TcpStream::connect(address).is_err());

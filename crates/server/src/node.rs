@@ -152,7 +152,7 @@ async fn serve(
     run_until_stopped(&mut reported, &mut signals, &credentials, edge.as_ref(), reporter, tasks).await?;
 
     status.enter(Phase::Draining);
-    drain(edge.as_ref(), core.as_ref(), &mut links, &mut reported, reporter).await;
+    drain(&health, edge.as_ref(), core.as_ref(), &mut links, &mut reported, reporter).await;
     if let Some(core) = core {
         core.close(maintenance).await;
     }
@@ -311,6 +311,7 @@ fn announce_start(config: &Config, addresses: &Serving) {
 /// Stops the server cleanly: tells clients to reconnect later, then commits and flushes. Ends the process if that takes
 /// too long, which is safe because acknowledged messages are already durable.
 async fn drain(
+    health: &Health,
     edge: Option<&EdgeNode<'_>>,
     core: Option<&CoreNode>,
     links: &mut Links,
@@ -319,7 +320,7 @@ async fn drain(
 ) {
     let work = async {
         if let Some(edge) = edge {
-            edge.drain().await;
+            edge.drain(health.knows_whole_edge()).await;
         }
         if let Some(core) = core
             && let Err(reason) = core.drain(links, reported).await

@@ -1,28 +1,80 @@
-//! Accepts new connections for an event loop, within its limits of connections and handshakes.
+//! Accepts new connections for an event loop and answers their ClientHellos, within its limits of connections,
+//! handshakes and time.
 
 use std::io;
 use std::os::fd::AsFd as _;
 
+use iris_types::ErrorCode;
 use iris_types::limits::HANDSHAKES_IN_FLIGHT_MAX;
 use rustix::event::epoll::{self, EventData, EventFlags};
 
 use super::EventLoop;
 use crate::connection::Connection;
+use crate::pace::{Slice, thread_cpu_us};
+use crate::refusals::RefusalReason;
 use crate::slab::Key;
 
-/// Greatest number of connections that one turn accepts, so that many new connections do not delay the others.
-const ACCEPTS_PER_TURN: usize = 64;
-
 impl EventLoop {
-    pub(super) fn accept(&mut self, index: usize) {
-        for _ in 0..ACCEPTS_PER_TURN {
-            if !self.has_room() {
-                return;
+    /// Does this turn's work for new connections. Waiting ClientHellos come first, so that they get the free places.
+    pub(super) fn admit_connections(&mut self) {
+        self.close_expired_hellos();
+        self.answer_hellos();
+        while let Some(index) = self.ready_listeners.pop() {
+            self.accept(index);
+        }
+    }
+
+    fn close_expired_hellos(&mut self) {
+        while let Some(key) = self.hello_queue.next_expired(self.context.now.monotonic) {
+            if let Some(connection) = self.slab.at(key) {
+                connection.end(&mut self.context);
+                self.schedule_flush(key);
             }
+        }
+    }
+
+    fn answer_hellos(&mut self) {
+        if self.hello_queue.is_empty() {
+            return;
+        }
+        let Some(slice) = self.handshake_share.begin(iris_types::load::Level::Normal) else { return };
+        while self.has_place() {
+            self.make_room();
+            let Some(key) = self.hello_queue.next_to_answer(self.context.now.monotonic) else { break };
+            self.answer_hello(key);
+            if slice.is_over() || self.hello_queue.is_empty() {
+                break;
+            }
+        }
+        self.handshake_share.end(&slice);
+    }
+
+    fn answer_hello(&mut self, key: Key) {
+        let Some(connection) = self.slab.at(key) else { return }; // The connection has ended while it waited.
+        let cpu_before_us = thread_cpu_us();
+        connection.read_hello(&mut self.context);
+        if connection.awaits_hello() {
+            // The queue of silent connections may have dropped this one while it waited.
+            self.handshake_queue.add(key, self.context.now.monotonic, &mut self.slab);
+        } else if connection.is_in_handshake() {
+            self.context.totals.hellos_answered += 1;
+            self.context.totals.hello_cpu_us += thread_cpu_us() - cpu_before_us;
+        }
+        self.schedule_flush(key);
+    }
+
+    fn accept(&mut self, index: usize) {
+        let slice = Slice::begin();
+        while self.has_room() && !slice.is_over() {
             let now = self.context.now.monotonic;
             let Some(acceptor) = self.acceptors.get_mut(index) else { return }; // The server is stopping.
             // No more clients wait, or the listener pauses after an error and tries again later.
             let Some(socket) = acceptor.accept(now) else { return };
+            if self.drain.is_some() {
+                // The socket is closed before its handshake, so the client tries its next edge.
+                self.context.refusals.count(RefusalReason::Code(ErrorCode::Unavailable));
+                continue;
+            }
             let service = acceptor.service().clone();
             self.context.totals.accepted += 1;
             // The address has too many connections. The refusal is already counted.
@@ -41,15 +93,20 @@ impl EventLoop {
         }
     }
 
-    /// Returns `true` if the loop can accept another connection. It must be below its limit of connections. It must
-    /// also be below its limit of concurrent TLS handshakes, or have a stalled handshake that [`Self::make_room`] can
-    /// close.
+    /// Returns `true` if the loop can accept another connection.
     fn has_room(&mut self) -> bool {
-        self.slab.len() < self.connections_max && (self.has_free_place() || self.next_to_close().is_some())
+        self.slab.len() < self.connections_max && !self.hello_queue.is_full() && self.has_place()
     }
 
+    /// Returns `true` if the loop is below its limit of concurrent TLS handshakes, or has a stalled handshake that
+    /// [`Self::make_room`] can close.
+    fn has_place(&mut self) -> bool {
+        self.has_free_place() || self.next_to_close().is_some()
+    }
+
+    /// A connection gives its place up while its ClientHello waits.
     fn has_free_place(&self) -> bool {
-        self.context.totals.handshakes_in_flight < HANDSHAKES_IN_FLIGHT_MAX as u64
+        self.context.totals.handshakes_in_flight < (HANDSHAKES_IN_FLIGHT_MAX + self.hello_queue.len()) as u64
     }
 
     fn next_to_close(&mut self) -> Option<Key> {

@@ -5,6 +5,7 @@ mod contacts;
 mod database;
 mod exchange;
 mod monitor;
+mod reach;
 
 use std::net::SocketAddr;
 use std::sync::{Arc, OnceLock};

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use iris_admin::messages::cluster::NodeSummary;
 use iris_admin::problem::Problem;
 use iris_types::Monotonic;
-use iris_types::limits::{HEALTH_NODES_MAX, HEALTH_PROBLEMS_MAX, HEALTH_REPORT_MS_MAX};
+use iris_types::limits::{HEALTH_NODES_MAX, HEALTH_PROBLEMS_MAX, HEALTH_REPORT_MS_MAX, REACH_REPORT_MS_MAX};
 use serde::{Deserialize, Serialize};
 
 /// A node and its problems. Nodes of different versions exchange it as JSON, so all fields have defaults.
@@ -20,6 +20,10 @@ pub(crate) struct NodeReport {
     /// Wall clock of a core at the time of its answer, in Unix milliseconds.
     pub(crate) clock_ms: u64,
     pub(crate) problems: Vec<Problem>,
+    /// `true` if the node is a *whole* edge: it serves clients, and reaches the owners of all vnodes of its region.
+    pub(crate) is_whole_edge: bool,
+    /// Names of up to two whole edges that have reported to this node. Two are enough for each edge to find another.
+    pub(crate) whole_edges: Vec<String>,
 }
 
 /// The latest report of this node, and the recent ones of others.
@@ -48,6 +52,25 @@ impl PeerReports {
     /// Returns the other nodes that have reported.
     pub(crate) fn nodes(&self) -> impl Iterator<Item = &NodeSummary> {
         self.others.values().map(|(_, report)| &report.node)
+    }
+
+    /// Returns the value for [`NodeReport::whole_edges`] of this node.
+    pub(crate) fn whole_edges(&self, now: Monotonic) -> Vec<String> {
+        let whole = self.fresh_of_region(now).filter(|report| report.is_whole_edge);
+        whole.take(2).map(|report| report.node.name.clone()).collect()
+    }
+
+    /// Returns `true` if another edge of this region has recently reported that it is whole, to this node or to a core.
+    pub(crate) fn has_other_whole_edge(&self, now: Monotonic) -> bool {
+        self.fresh_of_region(now).any(|report| {
+            report.is_whole_edge || report.whole_edges.iter().any(|name| *name != self.own.node.name)
+        })
+    }
+
+    fn fresh_of_region(&self, now: Monotonic) -> impl Iterator<Item = &NodeReport> {
+        let fresh =
+            self.others.values().filter(move |(arrived, _)| now.millis_since(*arrived) < REACH_REPORT_MS_MAX);
+        fresh.map(|(_, report)| report).filter(|report| report.node.region == self.own.node.region)
     }
 
     /// Adds the problems of other nodes to `own`, and returns the most severe ones. A problem that several nodes of one
@@ -96,6 +119,29 @@ mod tests {
         assert_eq!(listed(&reports), ["on eu-2, eu-3: b", "a", "on us-1: a"]);
         reports.remove_old(Monotonic(HEALTH_REPORT_MS_MAX));
         assert_eq!(listed(&reports), ["a", "on us-1: a"]);
+    }
+
+    #[test]
+    fn edge_learns_from_a_core_of_another_whole_edge_of_its_region() {
+        let mut core = PeerReports { own: report("eu", &[]), ..PeerReports::default() };
+        let mut edge = PeerReports { own: report("eu", &[]), ..PeerReports::default() };
+        edge.own.node.name = "eu-edge-1".to_owned();
+        let start = Monotonic(0);
+        let mut hear = |name: &str, region: &str, is_whole_edge| {
+            core.add(name, NodeReport { is_whole_edge, ..report(region, &[]) }, start);
+            edge.add(
+                "eu-core",
+                NodeReport { whole_edges: core.whole_edges(start), ..report("eu", &[]) },
+                start,
+            );
+            edge.has_other_whole_edge(start)
+        };
+        assert!(!hear("eu-edge-1", "eu", true));
+        assert!(!hear("us-edge-1", "us", true));
+        assert!(!hear("eu-edge-2", "eu", false));
+        assert!(hear("eu-edge-2", "eu", true));
+        let later = Monotonic(REACH_REPORT_MS_MAX);
+        assert!(core.whole_edges(later).is_empty() && !edge.has_other_whole_edge(later));
     }
 
     #[test]

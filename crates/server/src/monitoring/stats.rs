@@ -126,6 +126,7 @@ fn edge_figures(figures: &iris_edge::Statistics) -> Value {
         "accepted": figures.accepted,
         "handshakes_done": figures.handshakes_done,
         "handshakes_failed": figures.handshakes_failed,
+        "hellos_answered": figures.hellos_answered,
         "bytes_received": figures.bytes_received,
         "bytes_sent": figures.bytes_sent,
         "records_received": figures.records_received,

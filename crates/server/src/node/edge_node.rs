@@ -5,23 +5,17 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_edge::{
-    CoreLink, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason, SystemClock, WebAddress,
-    WebListener,
+    CoreLink, DrainPace, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason, SystemClock,
+    WebAddress, WebListener,
 };
 use iris_http_api::{Answers, Api, ApiConfig};
-use iris_protocol::{DrainHint, Versions};
+use iris_protocol::Versions;
 
 use super::plain_web::PlainWeb;
 use crate::config::Config;
 use crate::monitoring::health::Health;
 use crate::monitoring::overview::ServerOverview;
 use crate::storage::{Storage, accepts_unbound};
-
-/// Time that a stopping server waits for its clients to disconnect.
-const DRAIN_GRACE: Duration = Duration::from_secs(5);
-/// Delay after which clients reconnect when the server stops, with a random part so that they do not all come back at
-/// once.
-const DRAIN_HINT: DrainHint = DrainHint { reconnect_after_ms: 200, jitter_ms: 1_000 };
 
 /// The queues through which an edge receives answers and pushes from cores.
 pub(super) struct Inboxes {
@@ -139,11 +133,12 @@ impl<'a> EdgeNode<'a> {
         }
     }
 
-    /// Tells the clients to reconnect later, and waits until all have disconnected, but no longer than [`DRAIN_GRACE`].
+    /// Tells the clients to reconnect later, and waits until all have disconnected or the drain's time is over.
     /// Meanwhile they still receive the answers to their requests.
-    pub(super) async fn drain(&self) {
-        self.edge.drain(DRAIN_HINT, DRAIN_GRACE);
-        let deadline = tokio::time::Instant::now() + DRAIN_GRACE;
+    pub(super) async fn drain(&self, has_other_edges: bool) {
+        let pace = DrainPace::new(&self.edge.statistics(), has_other_edges);
+        self.edge.drain(pace);
+        let deadline = tokio::time::Instant::now() + pace.duration();
         let mut ticks = tokio::time::interval(Duration::from_millis(20));
         while self.edge.statistics().connections > 0 && tokio::time::Instant::now() < deadline {
             ticks.tick().await;

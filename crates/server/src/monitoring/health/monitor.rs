@@ -14,6 +14,7 @@ use tokio::time::MissedTickBehavior;
 
 use super::Health;
 use super::contacts::{Contacts, Outcome, ahead_ms};
+use super::reach::ReachWatch;
 use crate::monitoring::peer_reports::NodeReport;
 
 /// Subjects whose problems this task logs. All others are logged where they arise.
@@ -24,6 +25,7 @@ const LOGGED: [Subject; 5] =
 struct Monitor {
     contacts: Contacts,
     queue: QueueWatch,
+    reach: ReachWatch,
     /// Wall clock at the last look, less the monotonic clock. It changes only if the clock is set.
     clock_origin: Option<Timestamp>,
     /// Texts of the problems that are logged, and have not ended.
@@ -82,13 +84,16 @@ impl Monitor {
         health
             .status
             .post(Subject::Queue, self.queue.look(workers.map(|worker| worker.cell_queue_bytes).sum(), now));
+        self.reach.look(health, now);
 
         let problems = health.own_problems(wall());
         self.log(&problems);
         let cluster = health.node.as_ref().and_then(|node| node.cluster.get().copied());
-        let report = NodeReport { node, cluster, clock_ms: 0, problems };
+        let is_whole_edge = health.is_whole_edge();
         let mut reports = health.status.reports();
         reports.remove_old(now);
+        let whole_edges = reports.whole_edges(now);
+        let report = NodeReport { node, cluster, clock_ms: 0, problems, is_whole_edge, whole_edges };
         let has_changed = reports.own != report;
         reports.own = report;
         has_changed
