@@ -148,7 +148,7 @@ impl Connection {
     }
 
     /// Processes a message from the core.
-    pub(crate) fn handle(&mut self, message: ToEdge, context: &LoopContext) {
+    pub(crate) fn handle(&mut self, message: ToEdge, context: &mut LoopContext) {
         // The session has ended, and the core sent the message before it knew that.
         let Stage::Open { protocol, .. } = &mut self.stage else { return };
         let Some(machine) = protocol.machine() else { return }; // Web pages have no session.
@@ -160,6 +160,7 @@ impl Connection {
             context.admission.logged_in(&reservation, device, context.now.monotonic);
         }
         machine.handle(message);
+        context.core_batch.to_core.extend(machine.follow_up(context.now));
     }
 
     pub(crate) fn machine(&mut self) -> Option<&mut EdgeMachine> {

@@ -316,6 +316,7 @@ impl EventLoop {
     fn handle_inbox(&mut self) {
         let mut items = std::mem::take(&mut self.from_core);
         self.inbox.take(&mut items);
+        let gathered = self.context.core_batch.to_core.len();
         for item in items.drain(..) {
             if let ToEdge::RegisterSessions(vnodes) = &item {
                 self.register_sessions(vnodes);
@@ -332,11 +333,15 @@ impl EventLoop {
             let key = key_of(session);
             if let Some(connection) = self.slab.at(key) {
                 self.context.totals.count(&item);
-                connection.handle(item, &self.context);
+                connection.handle(item, &mut self.context);
                 self.schedule_flush(key);
             }
         }
         self.from_core = items;
+        // The requests for pages that are sent ahead do not wait for the next turn.
+        if self.context.core_batch.to_core.len() > gathered {
+            self.submit();
+        }
     }
 
     /// Registers with the core the sessions of all users who belong to `vnodes`. The owners of these vnodes do not know

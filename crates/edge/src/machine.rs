@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use iris_link::{RestartedVnodes, ToCore, ToEdge};
 use iris_protocol::DrainHint;
-use iris_protocol::server::{ACKNOWLEDGE_REQUEST, ServerConfig, ServerConnection, ServerEvent};
+use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST, ServerConfig, ServerConnection, ServerEvent};
 use iris_types::limits::{BUSY_RETRY_AFTER_MS, DEFERRABLE_REQUESTS_MIN, HOME_REDIRECTS_MAX};
 use iris_types::request::{
     Answer, Attached, ConnectionId, Login, Registration, Request, RequestId, TokenInfo,
@@ -96,6 +96,14 @@ impl EdgeMachine {
         for event in events.drain(..) {
             to_core.extend(self.handle_event(event, now, check));
         }
+        to_core.extend(self.follow_up(now));
+    }
+
+    /// Does the work that follows from an answer of the core. The caller calls it after [`Self::handle`], and sends the
+    /// result to the core: the request for a page of a sync that is sent ahead.
+    pub fn follow_up(&mut self, now: Now) -> Option<ToCore> {
+        let request = self.connection.follow_up(now.monotonic)?;
+        self.request(SYNC_REQUEST, request, now)
     }
 
     /// Processes a message from the core for this connection.

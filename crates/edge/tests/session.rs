@@ -412,3 +412,20 @@ fn event_loop_that_panics_is_reported() {
     assert!(edge.stop().is_err());
     assert_eq!(*failures.lock().unwrap(), ["an event loop of the edge panicked"]);
 }
+
+#[test]
+fn pages_of_a_sync_arrive_ahead_of_their_acknowledgements() {
+    let world = World::new();
+    let mut alice = Client::login(&world, "alice", Versions::ALL);
+    // The core's pages have 16 entries.
+    for number in 1..=40_u32 {
+        alice.send(number, "bob", b"hi");
+        alice.flush();
+        alice.wait(|event| matches!(event, ClientEvent::Sent { .. }));
+    }
+    let mut bob = Client::login(&world, "bob", Versions::ALL);
+    bob.machine.sync(RequestId(1), Offset::ZERO);
+    bob.flush();
+    let end = bob.wait(|event| matches!(event, ClientEvent::PageEnd { live: true, .. }));
+    assert!(matches!(end, ClientEvent::PageEnd { last: Offset(40), .. }), "{end:?}");
+}

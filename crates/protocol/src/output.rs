@@ -2,6 +2,7 @@
 //! answers into one batch frame.
 
 use std::fmt;
+use std::num::NonZeroU16;
 
 use iris_types::limits::{BATCH_ITEMS_MAX, FRAME_PAYLOAD_BYTES_MAX};
 
@@ -22,7 +23,7 @@ const FIRST_BYTES: usize = iris_types::limits::BATCH_CAPACITY_BYTES;
 #[derive(Clone, Copy, Debug)]
 struct OpenBatch {
     start: u32,
-    items: u16,
+    items: NonZeroU16,
 }
 
 impl Output {
@@ -39,17 +40,16 @@ impl Output {
     pub(crate) fn item(&mut self, opcode: u8, item_bytes: usize) -> &mut Vec<u8> {
         let fits = self.open.is_some_and(|open| {
             let payload = self.bytes.len() - open.start as usize - HEADER_BYTES;
-            payload + item_bytes <= FRAME_PAYLOAD_BYTES_MAX && usize::from(open.items) < BATCH_ITEMS_MAX
+            payload + item_bytes <= FRAME_PAYLOAD_BYTES_MAX && usize::from(open.items.get()) < BATCH_ITEMS_MAX
         });
         if !fits {
             self.close_batch();
             // Most batches hold several items. Without this, the buffer would be copied each time it grows.
             self.bytes.reserve(FIRST_BYTES.max(item_bytes + HEADER_BYTES + 2));
-            self.open = Some(OpenBatch { start: self.bytes.len() as u32, items: 0 });
+            self.open = Some(OpenBatch { start: self.bytes.len() as u32, items: NonZeroU16::MIN });
             self.bytes.extend_from_slice(&[opcode, 0, 0, 0, 0]);
-        }
-        if let Some(open) = &mut self.open {
-            open.items += 1;
+        } else if let Some(open) = &mut self.open {
+            open.items = open.items.saturating_add(1);
         }
         &mut self.bytes
     }
@@ -75,7 +75,7 @@ impl Output {
         let start = open.start as usize;
         set_length(&mut self.bytes, start);
         if let Some(count) = self.bytes.get_mut(start + HEADER_BYTES..start + HEADER_BYTES + 2) {
-            count.copy_from_slice(&open.items.to_be_bytes());
+            count.copy_from_slice(&open.items.get().to_be_bytes());
         }
     }
 }

@@ -52,7 +52,7 @@ pub struct Gap {
 /// 0   4  request of the Sync
 /// 4   8  offset of the page's last entry, or of the entry before the page if the page is empty
 /// 12  8  offset of the last entry of the inbox log
-/// 20  1  1: new entries are pushed from now on; 0: the next page comes when the page is acknowledged
+/// 20  1  1: new entries are pushed from now on; 0: another page comes, at the latest when this one is acknowledged
 /// 21     tagged fields
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,6 +7,8 @@ mod garbage;
 mod negatives;
 mod notices;
 mod others;
+mod over_quota;
+mod pages_ahead;
 mod pair;
 mod scripted;
 mod vectors;

@@ -130,7 +130,7 @@ pub const HIDDEN_WATCHERS_MAX: usize = 256;
 pub const PRESENCE_QUERIES_MAX: usize = 65_536;
 /// Milliseconds that a request for the presence of users waits for the vnodes of these users. Then it is refused.
 pub const PRESENCE_QUERY_MS_MAX: u64 = 2_000;
-/// Milliseconds after a user's typing notice during which the server drops repeated ones in that conversation.
+/// Least time in milliseconds between two notices that a user is typing in one conversation. The server drops others.
 pub const TYPING_INTERVAL_MS: u64 = 1_000;
 /// Least time in milliseconds between two stored updates of the time at which a user was last seen.
 pub const LAST_SEEN_INTERVAL_MS: u64 = 60_000;

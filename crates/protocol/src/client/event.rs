@@ -46,7 +46,7 @@ pub enum ClientEvent {
     },
     /// The end of a page of a sync. `last` is the offset of the last entry received so far, `log_end` that of the
     /// newest entry in the inbox. If `live` is `true`, the server pushes new entries from now on. Otherwise it sends
-    /// the next page once the device has stored and acknowledged this one.
+    /// the next page, at the latest when the device has stored and acknowledged this one.
     PageEnd {
         request: RequestId,
         last: Offset,

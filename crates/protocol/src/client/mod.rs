@@ -59,8 +59,8 @@ pub struct ClientConnection {
     /// Offset of the last received inbox entry, which the next entry has to follow. Starting a sync resets it to the
     /// offset after which entries are requested.
     last: Offset,
-    /// Inbox offset up to which no more Acknowledge frames have to be written. Used in protocol version 1, where each
-    /// entry is acknowledged by its own frame.
+    /// Inbox offset up to which no more Acknowledge frames have to be written. It is `last` once the device has stored
+    /// all that it has received.
     acknowledged: Offset,
     /// Highest inbox offset whose acknowledgement is still to be written to `output`, so that one frame covers many
     /// entries. `None` if there is none, and always in protocol version 1, which writes acknowledgements at once.
@@ -140,6 +140,7 @@ impl ClientConnection {
             return;
         }
         if self.version >= 2 {
+            self.acknowledged = self.acknowledged.max(up_to.min(self.last));
             self.to_acknowledge = self.to_acknowledge.max(Some(up_to));
             return;
         }

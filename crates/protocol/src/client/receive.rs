@@ -249,8 +249,8 @@ impl FrameHandler<'_> {
         }
         if live {
             connection.sync_request = None;
-        } else if !connection.page_has_content {
-            // The page has no entries and is not the last one. Nothing has to be stored, so the page is acknowledged at
+        } else if !connection.page_has_content && connection.acknowledged >= last {
+            // The page has no entries and is not the last one. The pages before it are stored, so it is acknowledged at
             // once.
             connection.acknowledge_empty_page(last);
         }

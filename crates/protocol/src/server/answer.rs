@@ -27,6 +27,13 @@ pub(super) fn answer(connection: &mut ServerConnection, id: RequestId, answer: A
 }
 
 fn ready_answer(connection: &mut ServerConnection, id: RequestId, answer: Answer) {
+    // Requests about keys have quotas of their own, and are among the costly ones.
+    if let Answer::Refused { refusal, .. } = &answer
+        && refusal.code == ErrorCode::RateLimited
+        && !connection.costly_in_flight.iter().any(|(costly, _)| *costly == id)
+    {
+        connection.over_quota.refused(refusal.retry_after_ms);
+    }
     settle(connection, id);
     match answer {
         Answer::Attached(_) => {}
@@ -49,6 +56,7 @@ fn ready_answer(connection: &mut ServerConnection, id: RequestId, answer: Answer
 }
 
 fn settle(connection: &mut ServerConnection, id: RequestId) {
+    connection.over_quota.answered(id);
     if id == ACKNOWLEDGE_REQUEST || id == SYNC_REQUEST {
         return;
     }

@@ -2,6 +2,7 @@
 
 mod answer;
 mod notices;
+mod over_quota;
 mod push_flow;
 mod receive;
 
@@ -11,10 +12,11 @@ use bytes::Bytes;
 use iris_types::limits::{
     LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, NONCE_BYTES, OUTPUT_BYTES_MAX, PARTIAL_FRAME_MS_MAX,
 };
-use iris_types::request::{Answer, Attached, Cost, Request, RequestId};
+use iris_types::request::{Answer, Attached, Cost, CursorCheck, Request, RequestId};
 use iris_types::{DeviceId, ErrorCode, InboxEntry, Monotonic, Offset, Presence, Refusal, Timestamp, Typing};
 
 use self::notices::{DeferredPresences, TypingRateLimit};
+use self::over_quota::OverQuota;
 use self::push_flow::{Interrupted, PushDecision, PushFlow};
 use crate::authenticate::Ready;
 use crate::drain::{Closed, Drain};
@@ -91,6 +93,7 @@ pub struct ServerConnection {
     costly_in_flight: Vec<(RequestId, Cost)>,
     deferred: DeferredPresences,
     typing: TypingRateLimit,
+    over_quota: OverQuota,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -128,6 +131,7 @@ impl ServerConnection {
             costly_in_flight: Vec::new(),
             deferred: DeferredPresences::default(),
             typing: TypingRateLimit::default(),
+            over_quota: OverQuota::default(),
         }
     }
 
@@ -162,6 +166,19 @@ impl ServerConnection {
     /// a page of an abandoned sync.
     pub fn answer(&mut self, id: RequestId, answer: Answer) {
         answer::answer(self, id, answer);
+    }
+
+    /// Does the work that follows from earlier input. The edge calls it after [`Self::receive`] and [`Self::answer`].
+    ///
+    /// Starts the wait that a `rate_limited` has named. Returns the request for the next page of a sync, with the id
+    /// [`SYNC_REQUEST`], if that page is to be sent ahead of the device's acknowledgement.
+    pub fn follow_up(&mut self, now: Monotonic) -> Option<Request> {
+        self.over_quota.start_wait(now);
+        if self.stage != Stage::Ready || !self.capabilities.contains(Capabilities::LOAD) {
+            return None;
+        }
+        let after = self.flow.read_ahead(&self.config.limits)?;
+        Some(Request::ReadInbox { after, check: CursorCheck::PreviousPage })
     }
 
     /// Pushes a committed inbox entry to the device, without the body if this device sent the message. If an earlier
@@ -340,6 +357,7 @@ impl ServerConnection {
             + self.partial.heap_bytes()
             + self.flow.heap_bytes()
             + self.deferred.heap_bytes()
+            + self.over_quota.heap_bytes()
             + self.costly_in_flight.capacity() * size_of::<(RequestId, Cost)>()
     }
 

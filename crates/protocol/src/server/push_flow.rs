@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 
 use iris_types::Offset;
+use iris_types::limits::{PAGE_BYTES_MAX, PAGE_ITEMS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::RequestId;
 
@@ -30,8 +31,12 @@ enum Stage {
     /// The core is reading a page for the sync with this request id.
     Reading(RequestId),
     /// The server has sent a page of the sync with this request id, and more pages follow. The next one is read when
-    /// the device has acknowledged this one.
-    PageSent(RequestId),
+    /// the device has acknowledged this one, or earlier by [`PushFlow::read_ahead`].
+    PageSent {
+        request: RequestId,
+        /// `true` if the core had further entries when it read the page, so that the next page is not empty.
+        has_more: bool,
+    },
     Live,
 }
 
@@ -107,7 +112,7 @@ impl PushFlow {
     }
 
     pub(super) fn is_syncing(&self) -> bool {
-        matches!(self.stage, Stage::Reading(_) | Stage::PageSent(_))
+        matches!(self.stage, Stage::Reading(_) | Stage::PageSent { .. })
     }
 
     /// Records that the device has started a sync of the entries after offset `after`, and empties the push window. The
@@ -130,7 +135,7 @@ impl PushFlow {
     /// Gives up the current sync. Returns its request id, `None` if there is no sync.
     pub(super) fn abandon(&mut self) -> Option<RequestId> {
         match self.stage {
-            Stage::Reading(request) | Stage::PageSent(request) => {
+            Stage::Reading(request) | Stage::PageSent { request, .. } => {
                 self.stage = Stage::Idle;
                 Some(request)
             }
@@ -143,7 +148,7 @@ impl PushFlow {
     pub(super) fn interrupt(&mut self) -> Interrupted {
         match std::mem::replace(&mut self.stage, Stage::Idle) {
             Stage::Idle => Interrupted::Nothing,
-            Stage::Reading(request) | Stage::PageSent(request) => Interrupted::Sync(request),
+            Stage::Reading(request) | Stage::PageSent { request, .. } => Interrupted::Sync(request),
             Stage::Live => Interrupted::Pushes,
         }
     }
@@ -176,8 +181,20 @@ impl PushFlow {
     pub(super) fn end_page(&mut self, request: RequestId, log_end: Offset) -> bool {
         self.last_known = self.last_known.max(log_end);
         let is_live = self.last >= self.last_known;
-        self.stage = if is_live { Stage::Live } else { Stage::PageSent(request) };
+        let has_more = self.last < log_end;
+        self.stage = if is_live { Stage::Live } else { Stage::PageSent { request, has_more } };
         is_live
+    }
+
+    /// Continues the sync without waiting for an acknowledgement, if the push window has room for a whole page. Returns
+    /// the offset after which the caller has to request that page from the core.
+    pub(super) fn read_ahead(&mut self, limits: &ServerLimits) -> Option<Offset> {
+        let Stage::PageSent { request, has_more: true } = self.stage else { return None };
+        if !self.window.has_room_for_page(limits) {
+            return None;
+        }
+        self.stage = Stage::Reading(request);
+        Some(self.last)
     }
 
     /// Decides whether the newly committed inbox entry at `offset`, of `bytes` bytes, is sent to the device now. If so,
@@ -227,7 +244,7 @@ impl PushFlow {
         self.acknowledged = self.acknowledged.max(up_to);
         self.window.release(self.last.0.saturating_sub(up_to.0));
         let next_page_after = match self.stage {
-            Stage::PageSent(request) if up_to == self.last => {
+            Stage::PageSent { request, .. } if up_to == self.last => {
                 self.stage = Stage::Reading(request);
                 Some(self.last)
             }
@@ -260,6 +277,11 @@ impl PushWindow {
         self.entry_bytes.is_empty()
             || (self.entry_bytes.len() < limits.window_entries_max as usize
                 && self.bytes as usize + bytes <= limits.window_bytes_max as usize)
+    }
+
+    fn has_room_for_page(&self, limits: &ServerLimits) -> bool {
+        self.entry_bytes.len() + PAGE_ITEMS_MAX <= limits.window_entries_max as usize
+            && self.bytes as usize + PAGE_BYTES_MAX <= limits.window_bytes_max as usize
     }
 
     fn add(&mut self, bytes: usize) {

@@ -143,8 +143,13 @@ impl FrameHandler<'_> {
         self.events.push(ServerEvent::Authenticate { token, device, nonce, at });
     }
 
-    /// Passes a request on to the core. Refuses it if too many requests wait for their answers.
+    /// Passes a request on to the core. Refuses it if too many requests wait for their answers, or if it is a message
+    /// and the user is known to be over the send quota.
     fn submit(&mut self, connection: &mut ServerConnection, id: RequestId, request: Request) {
+        let is_message = matches!(request, Request::SendMessage(_));
+        if is_message && let Some(refusal) = connection.over_quota.refusal(self.now) {
+            return refuse(connection, id, refusal);
+        }
         let cost = request.properties().cost;
         let in_flight_max = match cost {
             Cost::Small => None,
@@ -158,6 +163,9 @@ impl FrameHandler<'_> {
         if has_room(connection, id) {
             if in_flight_max.is_some() {
                 connection.costly_in_flight.push((id, cost));
+            }
+            if is_message {
+                connection.over_quota.passed(id);
             }
             connection.in_flight += 1;
             self.events.push(ServerEvent::Request { id, request });

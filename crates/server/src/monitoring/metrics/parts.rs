@@ -35,7 +35,7 @@ const EDGE_GAUGES: Table<iris_edge::Statistics> = &[
 const WORKER_COUNTERS: Table<iris_worker::Statistics> = &[
     ("iris_messages_in", "New messages that were accepted, including changes of groups.", |s| s.sends),
     ("iris_duplicates", "Repeated messages that got their first answer again.", |s| s.duplicates),
-    ("iris_messages_rate_limited", "Messages that were refused because their senders sent too many.", |s| s.rate_limited),
+    ("iris_messages_rate_limited", "Messages that workers refused because their senders sent too many.", |s| s.rate_limited),
     ("iris_messages_queued", "Messages that were queued for another region.", |s| s.sends_queued),
     ("iris_homes_moved", "Users who were handed over to another region.", |s| s.homes_moved),
     ("iris_forwards_passed_on", "Deliveries that were passed on to the next home of their users.", |s| s.forwards_passed_on),
