@@ -100,8 +100,12 @@ fn typing_is_seen_and_ends() {
         bob.ask("typing", json!({"conversation": conversation, "on": false}), "done");
         alice.wait_until("typing", |typing| typing["on"] == false);
     }
-    // The server does not report the end of typing. The receiving client assumes it after a while.
-    bob.ask("typing", json!({"conversation": direct, "on": true}), "done");
+    // The server does not report the end of typing. The receiving client assumes it after a while. This needs a new
+    // conversation, because the others pass on no further notice within a second.
+    let fields = json!({"name": "Cake", "members": ["bob"], "policy": "admins_add"});
+    let other = alice.ask("group_create", fields, "group")["group"].clone();
+    bob.wait_until("member", |member| member["group"] == other);
+    bob.ask("typing", json!({"conversation": other, "on": true}), "done");
     alice.wait_until("typing", |typing| typing["on"] == true);
     bob.kill();
     alice.wait_until("typing", |typing| typing["on"] == false);

@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 
 use iris_types::request::{ConnectionId, TokenInfo};
 use iris_types::{
-    ConversationId, Cursor, DeviceId, MembershipStatus, Monotonic, Offset, Seq, Target, Timestamp, UserId,
+    ConversationId, Cursor, DeviceId, MembershipStatus, Offset, Seq, Target, Timestamp, UserId,
     VnodeId,
 };
 use iris_vnode::token_bucket::TokenBucket;
 use iris_vnode::{ChunkNumber, StoredItem, UserConversation, UserState};
 
 use crate::commands::{Caller, Waiter};
+use crate::memory::typing_notices::TypingNotices;
 use crate::memory::user_conversation_reads::UserConversationReads;
 use crate::presence::state::{ConnectionSubscriptions, WatchKey, WatcherLease};
 use crate::receipts::recent_entries::RecentEntries;
@@ -60,9 +61,7 @@ pub(crate) struct CachedUser {
     pub(crate) seen: Timestamp,
     /// Send quota: the number of messages that the user may still send. It refills at a fixed rate.
     pub(crate) send_quota: TokenBucket,
-    /// Last typing notice that was passed on: conversation, time, and `true` if the user was typing. It is kept to drop
-    /// repetitions. `None` if there was none since the user was loaded.
-    pub(crate) last_typing: Option<(ConversationId, Monotonic, bool)>,
+    pub(crate) typing_notices: TypingNotices,
     /// User conversations in memory. Boxed, because most users have one or two, and a map allocates room for at least
     /// eleven.
     pub(crate) conversations: BTreeMap<ConversationId, Box<CachedUserConversation>>,
@@ -169,7 +168,7 @@ impl CachedUser {
             watchers: BTreeMap::new(),
             seen: Timestamp(0),
             send_quota: TokenBucket::default(),
-            last_typing: None,
+            typing_notices: TypingNotices::default(),
             conversations: BTreeMap::new(),
             conversation_reads: UserConversationReads::default(),
             pending_list_updates: Vec::new(),

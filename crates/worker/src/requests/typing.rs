@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use iris_types::limits::TYPING_INTERVAL_MS;
 use iris_types::{CellId, ConversationId, Flags, Target, Typing, UserId};
 use iris_vnode::Members;
 
@@ -37,13 +36,9 @@ pub(crate) fn typing(
         return cx.defect("a typing notice of a user who is not in memory");
     };
     let shares_typing = user.state.as_ref().is_some_and(|state| state.settings.typing);
-    let is_repeated = user.last_typing.is_some_and(|(last, at, was_on)| {
-        last == conversation && was_on == on && mono.millis_since(at) < TYPING_INTERVAL_MS
-    });
-    if !shares_typing || is_repeated {
+    if !shares_typing || !user.typing_notices.admit(conversation, on, mono) {
         return;
     }
-    user.last_typing = Some((conversation, mono, on));
     let home = cx.config.vnodes.of_target(&caller.user, &target);
     send_ephemeral(cx, home, Ephemeral::Typing { user: caller.user.clone(), target, on });
 }

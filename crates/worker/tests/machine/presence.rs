@@ -237,6 +237,28 @@ fn typing_notice_reaches_members_who_share_theirs() {
 }
 
 #[test]
+fn alternating_typing_notices_pass_once_per_interval_in_each_conversation() {
+    let mut world = world(1);
+    world.send("alice", "carol", "hello");
+    world.send("carol", "alice", "hello");
+    let say = |world: &mut World, on| {
+        for to in ["bob", "carol"] {
+            world.begin_any("alice", Request::Typing { target: Target::User(user(to)), on });
+            world.run();
+        }
+        std::mem::take(&mut world.typings).len()
+    };
+    // The first notices may only load state.
+    say(&mut world, true);
+    say(&mut world, false);
+    for _ in 0..2 {
+        world.pass(1_000);
+        let shown = [false, true, false, true, false, true].map(|on| say(&mut world, on));
+        assert_eq!(shown, [0, 2, 2, 0, 0, 0]);
+    }
+}
+
+#[test]
 fn typing_notice_is_never_answered() {
     let mut world = world(1);
     let say = |world: &mut World| {
