@@ -158,6 +158,13 @@ impl Recipient {
 }
 
 impl QueuedForward {
+    /// Returns `true` if the forward is an entry for the inbox of `user` alone. It decodes only the first bytes.
+    #[must_use]
+    pub fn is_entry_for(&self, user: &UserId) -> bool {
+        let ([6, _, _, 1, length, rest @ ..] | [1, length, rest @ ..]) = &self.bytes[..] else { return false };
+        rest.get(..usize::from(*length)) == Some(user.as_bytes())
+    }
+
     /// Decodes the forward. If the forward has only a reference to its message's body, `self.body` is attached to that
     /// reference, so that the entry can be pushed.
     ///

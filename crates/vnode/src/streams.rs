@@ -6,8 +6,9 @@
 
 use std::collections::VecDeque;
 
-use iris_types::Position;
+use iris_types::limits::HOT_RECIPIENT_SAMPLES;
 use iris_types::planted::{Bug, is_planted};
+use iris_types::{Position, UserId};
 
 use crate::ChunkNumber;
 use crate::forward::QueuedForward;
@@ -86,6 +87,16 @@ impl Outgoing {
     #[must_use]
     pub const fn backlog(&self) -> u64 {
         self.last.0 - self.confirmed.0
+    }
+
+    /// Returns `true` if most of the unconfirmed forwards are entries for `user`. Examines an evenly spread sample, so
+    /// that the cost does not grow with the backlog.
+    #[must_use]
+    pub fn is_mostly_for(&self, user: &UserId) -> bool {
+        let step = self.queue.len().div_ceil(HOT_RECIPIENT_SAMPLES).max(1);
+        let sample = self.queue.iter().step_by(step);
+        let size = sample.len();
+        2 * sample.filter(|(_, forward)| forward.is_entry_for(user)).count() > size
     }
 
     /// Returns `true` if the queue contains all unconfirmed forwards. Those that could not be read at a start are

@@ -8,7 +8,7 @@ use iris_vnode::streams::{Arrival, Incoming, Outgoing};
 use iris_vnode::{ChunkNumber, Event, Forward, QueuedForward};
 
 use crate::answers::after_commit;
-use crate::commands::QueuedCommand;
+use crate::commands::{ConversationCommand, QueuedCommand};
 use crate::context::Context;
 use crate::delivery::members::members_by_vnode;
 use crate::log::commit::commit;
@@ -55,7 +55,7 @@ pub(crate) fn has_room_for_mark(
 }
 
 /// Returns `true` if each stream that the first queued command of a conversation may need is below its limit of
-/// unconfirmed forwards.
+/// unconfirmed forwards. For a direct message to a hot recipient, the limit is half as high.
 pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> bool {
     let members = members_by_vnode(vnodes, cx, slot);
     let Some(state) = vnodes.conversations.get(slot) else {
@@ -73,7 +73,17 @@ pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: C
             || cx.config.cells.behind(destination).is_some_and(has_room_for_queued)
     };
     match &state.participants {
-        Participants::Direct { homes, .. } => homes.iter().all(|home| has_room(home.vnode)),
+        Participants::Direct { names, homes } => {
+            // A message from another cell is exempt, because its refusal would hold up a whole stream.
+            let is_new_message = state.queue.front().is_some_and(|front| {
+                matches!(front.command, ConversationCommand::Send(_))
+                    && TwinStream::behind(front.caller.session).is_none()
+            });
+            names.iter().zip(homes).all(|(name, home)| {
+                let must_yield = is_new_message && is_hot_recipient(vnodes, cx, source, home.vnode, name);
+                !must_yield && has_room(home.vnode)
+            })
+        }
         Participants::Group { .. } => {
             let mut members = members.iter().flat_map(|homes| homes.iter());
             let mut named = state.queue.front().into_iter().flat_map(QueuedCommand::affected_users);
@@ -81,6 +91,17 @@ pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: C
                 && named.all(|user| has_room(address_of(cx, state.homes.as_deref(), user).vnode))
         }
     }
+}
+
+/// Returns `true` if a stream within this cell is half full, and most of its forwards are for `user`. The other half is
+/// kept for the other users of the destination.
+fn is_hot_recipient(vnodes: &Vnodes, cx: &Context, source: VnodeId, destination: VnodeId, user: &UserId) -> bool {
+    let outgoing = vnodes.get(source).and_then(|hosted| hosted.outgoing.get(&destination));
+    outgoing.is_some_and(|outgoing| {
+        2 * outgoing.backlog() >= cx.config.limits.stream_backlog_max
+            && cx.config.cells.behind(destination).is_none()
+            && outgoing.is_mostly_for(user)
+    })
 }
 
 pub(crate) fn is_stream_full(vnodes: &Vnodes, cx: &Context, source: VnodeId, destination: VnodeId) -> bool {

@@ -254,26 +254,31 @@ fn confirm_is_sent_after_the_commit() {
 }
 
 #[test]
-fn full_stream_refuses_messages_until_it_is_confirmed() {
-    let limits = WorkerLimits { stream_backlog_max: 5, ..WorkerLimits::default() };
+fn hot_recipient_gets_half_of_a_stream_and_a_full_stream_refuses_everybody() {
+    let limits = WorkerLimits { stream_backlog_max: 100, ..WorkerLimits::default() };
     let mut world = World::new(2, limits);
-    let to = names()
-        .into_iter()
-        .find(|name| world_vnode(name).0 % 2 != world_vnode("a").0 % 2 && user(name) > user("a"))
-        .unwrap();
-    let other = std::mem::replace(&mut world.workers[usize::from(world_vnode(&to).0 % 2)], dead());
-    let mut results = Vec::new();
-    for _ in 0..8 {
-        let id = world.id();
-        results.push(world.send_as("a", message(id, &to, "x")).map(|sent| sent.seq.0));
-    }
-    let busy = Err(iris_types::ErrorCode::Busy);
-    assert_eq!(results, [Ok(1), Ok(2), Ok(3), Ok(4), Ok(5), busy, busy, busy]);
-    world.workers[usize::from(world_vnode(&to).0 % 2)] = other;
+    let hot = far_friend();
+    let neighbours = (0..).map(|number| format!("neighbour{number}"));
+    let neighbours: Vec<_> = neighbours.filter(|name| world_vnode(name) == world_vnode(&hot)).take(3).collect();
+    let index = usize::from(world_vnode(&hot).0 % 2);
+    let stalled = std::mem::replace(&mut world.workers[index], dead());
+    let mut accepted = |to: &str, count: usize| {
+        let results = (0..count).map(|_| {
+            let id = world.id();
+            world.send_as("a", message(id, to, "x")).err()
+        });
+        let refusals: Vec<_> = results.flatten().collect();
+        assert!(refusals.iter().all(|code| *code == ErrorCode::Busy), "{refusals:?}");
+        count - refusals.len()
+    };
+    assert_eq!(accepted(&hot, 60), 50);
+    assert_eq!((accepted(&neighbours[0], 30), accepted(&hot, 1)), (30, 0));
+    assert_eq!((accepted(&neighbours[1], 30), accepted(&neighbours[2], 1)), (20, 0));
+    world.workers[index] = stalled;
     world.pass(2_000);
-    world.send("a", &to, "y");
+    world.send("a", &hot, "y");
     world.pass(2_000);
-    assert_eq!(world.inbox(&to, 0).1.len(), 6);
+    assert_eq!((world.texts(&hot).len(), world.texts(&neighbours[1]).len()), (51, 20));
 }
 
 /// Returns a user on the other worker than `a`. The conversation of the two is on the worker of `a`.
