@@ -161,7 +161,9 @@ impl QueuedForward {
     /// Returns `true` if the forward is an entry for the inbox of `user` alone. It decodes only the first bytes.
     #[must_use]
     pub fn is_entry_for(&self, user: &UserId) -> bool {
-        let ([6, _, _, 1, length, rest @ ..] | [1, length, rest @ ..]) = &self.bytes[..] else { return false };
+        let ([6, _, _, 1, length, rest @ ..] | [1, length, rest @ ..]) = &self.bytes[..] else {
+            return false;
+        };
         rest.get(..usize::from(*length)) == Some(user.as_bytes())
     }
 

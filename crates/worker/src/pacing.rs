@@ -27,8 +27,7 @@ pub struct Pacing {
     /// A decision is large if its new rows take at least this many bytes. It may then wait for memory or for a later chunk.
     pub large_decision_bytes: usize,
     /// Bytes of rows from large decisions, such as messages to large groups, after which further ones wait for the next chunk.
-    /// `None` for no limit, as in a cluster, where the release of a vnode would wait for all of them.
-    pub large_rows_per_chunk_bytes: Option<usize>,
+    pub large_rows_per_chunk_bytes: usize,
     /// Bytes of memory tables that one flush writes, unless flushing is urgent. A flush takes at least one vnode.
     pub flush_bytes: usize,
     /// Bytes that the merges of one call read. A call takes at least one merge.
@@ -86,7 +85,7 @@ impl Pacing {
         busy_chunk_bytes: usize::MAX,
         append_interval_ms: 0,
         large_decision_bytes: LARGE_DECISION_BYTES,
-        large_rows_per_chunk_bytes: Some(LARGE_ROWS_PER_CHUNK_BYTES),
+        large_rows_per_chunk_bytes: LARGE_ROWS_PER_CHUNK_BYTES,
         flush_bytes: FLUSH_CYCLE_BYTES_MAX,
         merge_bytes: MERGE_BATCH_BYTES,
         pause_factor: 0,
@@ -99,7 +98,7 @@ impl Pacing {
         busy_chunk_bytes: DATABASE_BUSY_CHUNK_BYTES,
         append_interval_ms: DATABASE_APPEND_INTERVAL_MS,
         large_decision_bytes: LARGE_DECISION_BYTES,
-        large_rows_per_chunk_bytes: None,
+        large_rows_per_chunk_bytes: LARGE_ROWS_PER_CHUNK_BYTES,
         flush_bytes: DATABASE_FLUSH_BYTES,
         merge_bytes: DATABASE_MERGE_BYTES,
         pause_factor: DATABASE_PAUSE_FACTOR,

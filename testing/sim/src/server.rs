@@ -50,9 +50,6 @@ const SMALL_PACING: Pacing = Pacing {
     cached_run_bytes_max: 1_000,
     ..Pacing::DATABASE
 };
-/// Pacing of a single server in which a chunk takes only one or two key events or messages to groups.
-const LARGE_GROUP_PACING: Pacing =
-    Pacing { large_decision_bytes: 800, large_rows_per_chunk_bytes: Some(1_200), ..Pacing::FILES };
 /// Lifetime of a token in milliseconds.
 const TOKEN_LIFE_MS: u64 = 24 * 3_600_000;
 
@@ -109,6 +106,16 @@ struct Process {
     asked_homes: BTreeMap<u64, UserId>,
 }
 
+/// Returns the pacing of the workers. With large groups, a chunk takes only one or two key events or messages to groups.
+fn pacing(options: &Options) -> Pacing {
+    let pacing = if options.is_cluster() { SMALL_PACING } else { Pacing::FILES };
+    if options.large_groups {
+        Pacing { large_decision_bytes: 800, large_rows_per_chunk_bytes: 1_200, ..pacing }
+    } else {
+        pacing
+    }
+}
+
 impl Server {
     pub(crate) fn new(options: &Options) -> Self {
         let versions = if options.server_version_1 { Versions::ONLY_1 } else { Versions::ALL };
@@ -134,13 +141,7 @@ impl Server {
             first_keys: options.holds_first_keys.then_some(|secret| {
                 iris_e2ee::InvitationSecret::from_bytes(secret).invitation(true).encode()
             }),
-            pacing: if options.is_cluster() {
-                SMALL_PACING
-            } else if options.large_groups {
-                LARGE_GROUP_PACING
-            } else {
-                Pacing::FILES
-            },
+            pacing: pacing(options),
             ..WorkerLimits::default()
         };
         Self {

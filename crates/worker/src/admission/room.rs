@@ -2,8 +2,9 @@
 //! few such messages could exhaust a worker's memory. They therefore wait in their conversation's queue until a flush
 //! has freed enough, while other conversations continue.
 //!
-//! Such messages also take long to decide and to apply. So in a single cell on files, each chunk takes only a few of them,
+//! Such messages also take long to decide and to apply. So in a single cell, each chunk takes only a few of them,
 //! from one conversation after the other. Small messages of other conversations then do not wait for a whole burst.
+//! The release of a vnode drops its waiting commands, and the edges repeat them at the next owner.
 
 use iris_types::limits::{FREE_MEMORY_DIVISOR, LONG_QUEUE_COMMANDS, WAITING_BYTES_MAX};
 use iris_vnode::EntryBody;
@@ -97,8 +98,7 @@ fn is_small_decision(cx: &Context, bytes: usize) -> bool {
 pub(crate) fn chunk_takes_large_decisions(cx: &Context) -> bool {
     // A waiting command would hold up a whole stream from another cell or, on a full disk, the reads of its conversation.
     let may_wait = cx.config.cells.count() == 1 && !cx.admission.is_disk_full && cx.log.has_next();
-    let limit = cx.config.limits.pacing.large_rows_per_chunk_bytes.filter(|_| may_wait);
-    limit.is_none_or(|limit| large_row_bytes(cx) < limit)
+    !may_wait || large_row_bytes(cx) < cx.config.limits.pacing.large_rows_per_chunk_bytes
 }
 
 /// Counts a large decision with `bytes` of rows for the open chunk.

@@ -95,7 +95,13 @@ pub(crate) fn has_stream_capacity(vnodes: &mut Vnodes, cx: &mut Context, slot: C
 
 /// Returns `true` if a stream within this cell is half full, and most of its forwards are for `user`. The other half is
 /// kept for the other users of the destination.
-fn is_hot_recipient(vnodes: &Vnodes, cx: &Context, source: VnodeId, destination: VnodeId, user: &UserId) -> bool {
+fn is_hot_recipient(
+    vnodes: &Vnodes,
+    cx: &Context,
+    source: VnodeId,
+    destination: VnodeId,
+    user: &UserId,
+) -> bool {
     let outgoing = vnodes.get(source).and_then(|hosted| hosted.outgoing.get(&destination));
     outgoing.is_some_and(|outgoing| {
         2 * outgoing.backlog() >= cx.config.limits.stream_backlog_max

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use iris_types::request::{ConnectionId, TokenInfo};
 use iris_types::{
-    ConversationId, Cursor, DeviceId, MembershipStatus, Offset, Seq, Target, Timestamp, UserId,
-    VnodeId,
+    ConversationId, Cursor, DeviceId, MembershipStatus, Offset, Seq, Target, Timestamp, UserId, VnodeId,
 };
 use iris_vnode::token_bucket::TokenBucket;
 use iris_vnode::{ChunkNumber, StoredItem, UserConversation, UserState};

@@ -460,7 +460,7 @@ fn key_event_waits_for_room_only_for_parts_that_have_arrived() {
 #[test]
 fn key_event_that_has_waited_for_memory_does_not_wait_again_behind_later_messages() {
     let mut limits = WorkerLimits { dirty_bytes_max: 2 << 20, ..WorkerLimits::default() };
-    (limits.pacing.large_decision_bytes, limits.pacing.large_rows_per_chunk_bytes) = (800, Some(1));
+    (limits.pacing.large_decision_bytes, limits.pacing.large_rows_per_chunk_bytes) = (800, 1);
     let mut world = World::new(1, limits);
     let [group, others @ ..] = [(); 11].map(|()| world.group("a", Policy::ADMINS_ADD, &["b", "c"]));
     world.hold = vec!["flush"];

@@ -4,7 +4,7 @@ use iris_store::memory::DoubtOutcome;
 use iris_store::{Doubt, Runs};
 use iris_types::request::{Answer, Request, RequestId};
 use iris_types::{ChangeGroup, ConversationId, ErrorCode, Policy};
-use iris_worker::{Input, WorkerLimits};
+use iris_worker::{Input, Pacing, WorkerIndex, WorkerLimits, change_plan};
 
 use crate::groups::{names, refs};
 use crate::world::*;
@@ -99,6 +99,36 @@ fn large_groups_take_turns_while_one_keeps_sending() {
         answers.push(count_answers(&world, &single));
     }
     assert_eq!(answers, [0, 0, 1]);
+}
+
+#[test]
+fn release_in_a_cluster_drops_the_messages_that_wait_for_a_chunk_and_the_next_owner_takes_them() {
+    let pacing = Pacing { busy_chunk_bytes: usize::MAX, ..Pacing::DATABASE };
+    let mut world = World::cluster(2, WorkerLimits { pacing, ..WorkerLimits::default() });
+    let names = names(500);
+    let group = world.group(&names[0], Policy::ADMINS_ADD, &refs(&names[1..]));
+    let vnode = world.count().of_group(group);
+    let next = 1 - world.worker_with(vnode);
+    let author =
+        names.iter().find(|name| world.worker_with(world.count().of_user(&user(name))) != next).unwrap();
+    world.say(author, group, "first").unwrap();
+    let messages: Vec<_> = (0..40).map(|_| to_group(world.id(), group, "x")).collect();
+    world.hold = vec!["append"];
+    let sends: Vec<_> = messages.iter().map(|send| world.begin(author, send.clone())).collect();
+    world.run();
+    let to = WorkerIndex(next.try_into().unwrap());
+    change_plan(&world.engine.engine(), |plan| _ = plan.pins.insert(vnode, to)).unwrap();
+    world.pass(1_000);
+    world.release();
+    world.seconds_until(|world| world.owner(vnode) == Some(next));
+    let answered = count_answers(&world, &sends);
+    assert!((1..40).contains(&answered), "{answered} are answered");
+    let repeated: Vec<_> =
+        messages[answered..].iter().map(|send| world.begin(author, send.clone())).collect();
+    world.pass(2_000);
+    let all = [&sends[..answered], &repeated[..]].concat();
+    assert_eq!(seqs(&world, &all), (3..43).collect::<Vec<_>>());
+    assert_eq!(world.texts(&names[499]).len(), 42);
 }
 
 #[test]

@@ -259,7 +259,8 @@ fn hot_recipient_gets_half_of_a_stream_and_a_full_stream_refuses_everybody() {
     let mut world = World::new(2, limits);
     let hot = far_friend();
     let neighbours = (0..).map(|number| format!("neighbour{number}"));
-    let neighbours: Vec<_> = neighbours.filter(|name| world_vnode(name) == world_vnode(&hot)).take(3).collect();
+    let neighbours: Vec<_> =
+        neighbours.filter(|name| world_vnode(name) == world_vnode(&hot)).take(3).collect();
     let index = usize::from(world_vnode(&hot).0 % 2);
     let stalled = std::mem::replace(&mut world.workers[index], dead());
     let mut accepted = |to: &str, count: usize| {
