@@ -11,8 +11,8 @@ use crate::tier::Tier;
 use crate::{build, process};
 
 /// Names of the scenarios that `cargo xtask bench` has in addition to those of `iris bench`.
-pub(crate) const SCENARIOS: [&str; 7] =
-    ["backup", "cluster", "crash", "fill", "moves", "regions", "document"];
+pub(crate) const SCENARIOS: [&str; 8] =
+    ["backup", "cluster", "crash", "fill", "hot-recipient", "moves", "regions", "document"];
 
 const LIMIT: Duration = Duration::from_secs(300);
 

@@ -7,6 +7,7 @@ mod backup;
 mod chaos;
 mod chatters;
 mod cluster;
+mod hot_recipient;
 // The load generator shares the processors with the server, so it gets the faster allocator of `iris bench`.
 #[path = "../../../crates/iris/src/memory.rs"]
 mod memory;
@@ -57,6 +58,12 @@ fn run(scenario: Scenario) -> Result<()> {
             load.program = Some(iris);
             let options = fill::Fill { load, senders, recipients, messages, pairs };
             fill::fill(&options)?.publish(options.load.json.as_deref())
+        }
+        Scenario::HotRecipient(mut options) => {
+            options.load.program = Some(iris);
+            let report = hot_recipient::hot_recipient(&options)?;
+            report.publish(options.load.json.as_deref())?;
+            hot_recipient::check(&report)
         }
         Scenario::Regions(mut options) => {
             options.load.program = Some(iris);

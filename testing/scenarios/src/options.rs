@@ -22,6 +22,8 @@ pub(crate) enum Scenario {
     Crash(Crash),
     /// Fill a server with many users and messages. With --spawn, also measure it after a restart
     Fill(Fill),
+    /// Send many messages to one offline user across three kills, then catch up: losses, peak memory and round trips
+    HotRecipient(HotRecipient),
     /// Delay and cut the links between regions under load: latency, how fast a backlog drains, and that nothing is lost
     Regions(Regions),
     /// Move the homes of 10,000 connected users to other regions under load, and check that no send fails
@@ -83,6 +85,19 @@ pub(crate) struct Fill {
     /// Number of times that a tenth of the messages is sent to an empty server and to the full one (only with `--spawn`)
     #[arg(long, default_value_t = 5)]
     pub(crate) pairs: usize,
+}
+
+#[derive(Debug, Args)]
+#[command(mut_arg("window", |window| window.help("Unacknowledged messages per connection")))]
+pub(crate) struct HotRecipient {
+    #[command(flatten)]
+    pub(crate) load: Load,
+    /// Number of messages. From a million on, the peak of memory is judged, too
+    #[arg(long, default_value_t = 1_000_000)]
+    pub(crate) messages: u64,
+    /// Milliseconds of a round trip of the recipient
+    #[arg(long, default_value_t = 50)]
+    pub(crate) round_trip_ms: u64,
 }
 
 #[derive(Debug, Args)]
