@@ -32,6 +32,7 @@ pub mod planted;
 pub mod presence;
 pub mod receipt;
 pub mod request;
+pub mod shedding;
 pub mod storage;
 pub mod text;
 pub mod traces;

@@ -1,5 +1,6 @@
 //! Inputs of a worker.
 
+use iris_types::load::Level;
 use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId};
 use iris_types::{DeviceId, Format, UserId};
 
@@ -63,6 +64,8 @@ pub enum Input {
     Format(Format),
     /// The disk is nearly full (`true`), or has room again (`false`).
     ReadOnly(bool),
+    /// The worker's level of overload has changed to this one.
+    Level(Level),
     /// An order to drain: the worker accepts no new requests, commits and flushes everything, then outputs
     /// [`crate::output::Output::Drained`]. A member of a cluster first releases its vnodes, and serves each one until
     /// it is released.

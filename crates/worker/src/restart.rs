@@ -45,6 +45,7 @@ impl Worker {
         self.cx.clocks.set_back = old.cx.clocks.set_back;
         self.vnodes.revoked_connections = old.vnodes.revoked_connections;
         self.cx.admission.read_only = old.cx.admission.read_only;
+        self.cx.admission.level = old.cx.admission.level;
         self.cx.lifecycle.drain_requested = old.cx.lifecycle.drain_requested;
         self.cx.format = old.cx.format;
         self.cx.presence_queries = old.cx.presence_queries.emptied();

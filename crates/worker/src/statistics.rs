@@ -1,5 +1,7 @@
 //! Counters and gauges of one worker.
 
+use iris_types::shedding::ShedCounts;
+
 /// Statistics of one worker. Fields marked "gauge" are current values. The others count from the creation of the
 /// worker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,6 +14,8 @@ pub struct Statistics {
     pub rate_limited: u64,
     /// Requests and logins that were refused, for any reason.
     pub refusals: u64,
+    /// Typing notices, changes of presence and receipts that were dropped or delayed because of overload.
+    pub shed: ShedCounts,
     /// Entries that were appended to inboxes.
     pub inbox_entries: u64,
     /// Changes that were sent to another vnode as forwards.

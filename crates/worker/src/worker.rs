@@ -10,6 +10,7 @@ use std::vec::Drain;
 use iris_store::StoreError;
 use iris_types::{Epoch, Format, Monotonic, Timestamp, VnodeId};
 
+use crate::admission::level::set_level;
 use crate::admission::overload::is_overloaded;
 use crate::admission::send_quota::ask_permits_again;
 use crate::calls::blocks::SharedCache;
@@ -146,7 +147,7 @@ impl Worker {
         self.cx.deciding = None;
         let Self { vnodes, membership, cx, .. } = self;
         match input {
-            // A stopped worker keeps these five for its restart and ignores everything else.
+            // A stopped worker keeps these inputs for its restart and ignores everything else.
             Input::Isolations(stored) => cx.defects.set_stored(stored),
             Input::Format(format) => cx.format = cx.format.max(format),
             Input::Limits { messages, group_members_max } => {
@@ -154,6 +155,7 @@ impl Worker {
                     (messages, group_members_max);
             }
             Input::ReadOnly(on) if cx.lifecycle.is_stopped() => cx.admission.read_only = on,
+            Input::Level(level) if cx.lifecycle.is_stopped() => cx.admission.level = level,
             Input::Drain if cx.lifecycle.is_stopped() => cx.lifecycle.drain_requested = true,
             _ if cx.lifecycle.is_stopped() => {}
             Input::Done { call, result } => self.done(call, result),
@@ -168,6 +170,7 @@ impl Worker {
             Input::Unreachable(member) => membership.iter_mut().for_each(|own| own.refused_by(member)),
             Input::Admin { id, command } => admin(vnodes, cx, id, command),
             Input::ReadOnly(on) => set_read_only(cx, on),
+            Input::Level(level) => set_level(vnodes, cx, level),
             Input::Drain => drain(cx, membership.as_deref_mut()),
             Input::Tick => {}
         }

@@ -37,3 +37,12 @@ pub const REFUSED_PERCENT_MAX: u8 = 99;
 pub const OVERLOAD_RETRY_AFTER_MS_MAX: u32 = 5_000;
 /// Milliseconds for which an edge goes by the room that a core has reported. Afterwards only the link's credit limits it.
 pub const REPORTED_ROOM_MS_MAX: u64 = 1_000;
+/// Milliseconds after which other users are chosen for the share whose sends are refused.
+pub const SHED_USERS_INTERVAL_MS: u64 = 10_000;
+/// Milliseconds for which receipts are gathered at the levels that delay them.
+pub const DELAYED_RECEIPTS_MS: u64 = 30_000;
+/// Milliseconds over which a worker spreads delayed receipts and renewals of watches once its level has fallen. All at
+/// once, they could raise the level again.
+pub const CATCH_UP_MS: u64 = 1_000;
+/// Greatest duration in seconds of a drill (1 hour), so that a forgotten one ends by itself.
+pub const DRILL_SECONDS_MAX: u64 = 3_600;

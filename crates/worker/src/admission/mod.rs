@@ -1,5 +1,6 @@
 //! Admission: how much work the worker accepts, and from whom.
 
+pub(crate) mod level;
 pub(crate) mod overload;
 pub(crate) mod room;
 pub(crate) mod send_quota;

@@ -1,6 +1,7 @@
 //! Limits of the work that the worker accepts.
 
 use iris_types::limits::WAITING_BYTES_MAX;
+use iris_types::shedding::Class;
 use iris_types::{ErrorCode, Refusal};
 
 use crate::context::Context;
@@ -9,6 +10,15 @@ use crate::context::Context;
 pub(crate) const BUSY_RETRY_MS: u32 = iris_types::limits::BUSY_RETRY_AFTER_MS;
 
 const STORAGE_FULL_RETRY_MS: u32 = iris_types::limits::STORAGE_FULL_RETRY_AFTER_MS;
+
+/// Returns `true`, and counts the case, if the worker's level of overload sheds work of `class`.
+pub(crate) fn sheds(cx: &mut Context, class: Class) -> bool {
+    let is_shed = class.is_shed_at(cx.admission.level);
+    if is_shed {
+        cx.statistics.shed.count(class);
+    }
+    is_shed
+}
 
 pub(crate) fn has_room_to_wait(cx: &Context) -> bool {
     cx.loading.waiting < cx.config.limits.waiting_max && cx.loading.waiting_bytes < WAITING_BYTES_MAX

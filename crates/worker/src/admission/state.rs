@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 
 use iris_types::limits::SEND_QUOTA_RETRY_MS;
+use iris_types::load::Level;
 use iris_types::{Monotonic, UserId};
 use iris_vnode::{ChunkNumber, Map};
 
@@ -24,6 +25,8 @@ pub(crate) struct Admission {
     pub(crate) read_only: bool,
     /// `true` if the last append to the log failed because the disk was full. The next commit resets it.
     pub(crate) is_disk_full: bool,
+    /// Level of overload, which the driver measures.
+    pub(crate) level: Level,
 }
 
 impl Admission {

@@ -4,16 +4,19 @@
 use std::collections::BTreeMap;
 
 use iris_types::limits::{
-    HIDDEN_WATCHERS_MAX, PRESENCE_QUERY_MS_MAX, REGISTRATION_MS_MAX, WATCH_LEASE_MS, WATCHERS_MAX,
+    CATCH_UP_MS, HIDDEN_WATCHERS_MAX, PRESENCE_QUERY_MS_MAX, REGISTRATION_MS_MAX, WATCH_LEASE_MS,
+    WATCHERS_MAX,
 };
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, ConnectionId};
+use iris_types::shedding::Class;
 use iris_types::{
     Audience, ConversationId, ErrorCode, Flags, MembershipStatus, Monotonic, Presence, PresenceState,
     PresenceTarget, Settings, Timestamp, UserId,
 };
 use iris_vnode::ChunkNumber;
 
+use crate::admission::overload::sheds;
 use crate::answers::{answer_caller, refuse};
 use crate::commands::{Caller, PresenceRequest, UserCommand};
 use crate::context::Context;
@@ -235,12 +238,16 @@ pub(crate) fn presence_received(
     cx.outputs.extend(outputs);
 }
 
-/// Sends the current presence of the user in `slot` to all watchers who may see it.
+/// Sends the current presence of the user in `slot` to all watchers who may see it. Under overload they learn it only
+/// when they renew their watches.
 pub(crate) fn notify_watchers(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let now = cx.clocks.now;
     let mono = cx.clocks.mono;
     let Some(user) = vnodes.users.get_mut(slot) else { return }; // Users who are watched are in memory.
     user.watchers.retain(|_, lease| lease.until > mono);
+    if !user.is_watched() || sheds(cx, Class::Presence) {
+        return;
+    }
     let (of, state) = (user.user.clone(), user.presence(now));
     let may_know = |(key, lease): (&WatchKey, &WatcherLease)| lease.shows.then(|| key.clone());
     let watchers: Vec<_> = user.watchers.iter().filter_map(may_know).collect();
@@ -301,9 +308,22 @@ fn renew_watches(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, all: Vec<
         return;
     }
     plan_renewal(vnodes, cx, slot);
+    if sheds(cx, Class::Presence) {
+        return;
+    }
     for watched in all {
         ask_presence(vnodes, cx, slot, PresenceRequest { watched, lookup: None });
     }
+}
+
+/// Renews all watches within [`CATCH_UP_MS`], so that watchers learn the changes that overload has kept from them.
+pub(crate) fn hurry_renewals(cx: &mut Context) {
+    let now = cx.clocks.mono;
+    let renewals = &mut cx.presence_queries.renewals;
+    *renewals = std::mem::take(renewals)
+        .into_iter()
+        .map(|(at, slot)| (at.min(now.plus_millis(slot.spread(CATCH_UP_MS))), slot))
+        .collect();
 }
 
 /// Restores the watches of a connection that an edge has registered, for example after the worker has restarted. The

@@ -1,19 +1,22 @@
 //! Sets the timers for sending receipts and for committing acknowledgements.
 
-use iris_types::limits::GROUP_RECEIPT_INTERVAL_MS;
+use iris_types::limits::{CATCH_UP_MS, DELAYED_RECEIPTS_MS, GROUP_RECEIPT_INTERVAL_MS};
+use iris_types::shedding::Class;
 use iris_types::{Monotonic, VnodeId};
 use iris_vnode::ChunkNumber;
 use iris_vnode::rows::UnsentReceipts;
 
+use crate::admission::overload::sheds;
 use crate::context::Context;
 use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::state::AckTimer;
 
 /// Schedules receipts for the authors of messages in a group, [`GROUP_RECEIPT_INTERVAL_MS`] from now, unless they are
-/// scheduled already. All receipt markers that arrive until then are reported together.
+/// scheduled already. All receipt markers that arrive until then are reported together. Overload makes the interval longer.
 pub(crate) fn schedule_group_receipts(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) {
-    let at = cx.clocks.mono.plus_millis(GROUP_RECEIPT_INTERVAL_MS);
+    let delay_ms = if sheds(cx, Class::Receipts) { DELAYED_RECEIPTS_MS } else { GROUP_RECEIPT_INTERVAL_MS };
+    let at = cx.clocks.mono.plus_millis(delay_ms);
     if let Some(state) = vnodes.conversations.get_mut(slot)
         && !std::mem::replace(&mut state.has_receipts_scheduled, true)
     {
@@ -41,8 +44,14 @@ pub(crate) fn restore_unsent_receipts(
 
 /// Sets the user's ack timer, which commits the collected acknowledgements. It fires one interval after it last fired,
 /// but not sooner than `acknowledge_interval_ms` from now. A timer that is set to an earlier time is not changed.
+///
+/// Under overload it fires after [`DELAYED_RECEIPTS_MS`]. That causes no reads of the inbox, because an acknowledgement
+/// still makes it fire soon if the user's recent entries are nearly full.
 pub(crate) fn schedule_ack(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let mono = cx.clocks.mono;
+    if sheds(cx, Class::Receipts) {
+        return schedule_ack_by(vnodes, cx, slot, |_| mono.plus_millis(DELAYED_RECEIPTS_MS));
+    }
     let least_ms = cx.config.limits.acknowledge_interval_ms;
     // In a cluster, a burst of receipts delays all messages, because each receipt needs commits on several cores. On a
     // single server it saves writes, because the receipts for one connection leave together.
@@ -73,6 +82,22 @@ pub(crate) fn hurry_group_receipts(cx: &mut Context, groups: &[ConversationRef])
     let due = &mut cx.delivery.group_receipts.due;
     let hurried: Vec<_> = due.extract_if(.., |(at, slot)| *at > now && groups.contains(slot)).collect();
     due.extend(hurried.into_iter().map(|(_, slot)| (now, slot)));
+}
+
+/// Makes all ack timers and the timers of all groups fire within [`CATCH_UP_MS`], because overload no longer delays receipts.
+pub(crate) fn hurry_delayed_receipts(vnodes: &mut Vnodes, cx: &mut Context) {
+    let now = cx.clocks.mono;
+    let users: Vec<UserRef> = cx.delivery.due_acks.0.iter().map(|(_, slot)| *slot).collect();
+    for slot in users {
+        if vnodes.users.get(slot).is_some_and(|user| user.ack_timer.is_due()) {
+            schedule_ack_by(vnodes, cx, slot, |_| now.plus_millis(slot.spread(CATCH_UP_MS)));
+        }
+    }
+    let groups = &mut cx.delivery.group_receipts.due;
+    *groups = std::mem::take(groups)
+        .into_iter()
+        .map(|(at, slot)| (at.min(now.plus_millis(slot.spread(CATCH_UP_MS))), slot))
+        .collect();
 }
 
 fn schedule_ack_by(

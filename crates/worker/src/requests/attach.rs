@@ -2,6 +2,7 @@
 
 use iris_types::limits::LAST_SEEN_INTERVAL_MS;
 use iris_types::request::{ConnectionId, Login};
+use iris_types::shedding::Class;
 use iris_types::{DeviceId, ErrorCode, UserId};
 use iris_vnode::attach;
 
@@ -15,6 +16,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::output::Output;
 use crate::presence::watch::notify_watchers;
 use crate::receipts::recent_entries::RecentEntries;
+use crate::receipts::schedule::hurry_acks;
 use crate::requests::account::end_sessions;
 use crate::requests::user_keys::remove_prekeys;
 use crate::tasks::Effect;
@@ -39,6 +41,12 @@ pub(crate) fn detach(vnodes: &mut Vnodes, cx: &mut Context, session: ConnectionI
     let after = slot.sessions.len();
     count_sessions(vnodes, cx, before, after);
     connection_count_changed(vnodes, cx, user, before, after);
+    // A device without storage continues at its committed cursor, so that must not stay behind for long.
+    if Class::Receipts.is_shed_at(cx.admission.level)
+        && let Some(slot) = vnodes.user_index.get(user).copied()
+    {
+        hurry_acks(vnodes, cx, slot);
+    }
 }
 
 /// Removes a user's sessions because the user's vnode is being released, or the user has moved. Watchers are not told

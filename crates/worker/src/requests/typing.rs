@@ -1,4 +1,4 @@
-//! Typing notices. They are never stored, and are dropped if the worker is busy or the state that they need is not
+//! Typing notices. They are never stored, and are dropped if the worker is overloaded or the state that they need is not
 //! loaded.
 
 use std::collections::BTreeMap;
@@ -7,7 +7,6 @@ use std::sync::Arc;
 use iris_types::{CellId, ConversationId, Flags, Target, Typing, UserId};
 use iris_vnode::Members;
 
-use crate::admission::overload::has_room_to_wait;
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
@@ -46,9 +45,6 @@ pub(crate) fn typing(
 /// Handles a typing notice of `user` at the conversation's vnode, by passing it on to the other members. If the
 /// conversation is not in memory, drops the notice and starts to load the conversation for the next one.
 pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, target: &Target, on: bool) {
-    if !has_room_to_wait(cx) {
-        return;
-    }
     let state = conversation_of(vnodes, cx, user, target).and_then(|slot| vnodes.conversations.get(slot));
     if let Some(state) = state.filter(|state| state.remote_home.is_some()) {
         let message = Ephemeral::Typing { user: user.clone(), target: target.clone(), on };
