@@ -1,8 +1,8 @@
 //! `iris bench`: benchmarks, for operators who have to choose a machine.
 //!
 //! The load generator runs many client cores in one thread over epoll, with real TLS and real tokens ([`generator`]).
-//! The scenarios are in [`load`] (throughput, latency), `connections`, `group`, `presence`, [`crash`] and [`fill`].
-//! The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
+//! The scenarios are in [`load`] (throughput, latency), `connections`, `group`, `presence`, `overload`, [`crash`] and
+//! [`fill`]. The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
 //!
 //! The long-running tests in `testing/scenarios/` use this crate's public modules, too.
 
@@ -27,6 +27,7 @@ pub mod machine;
 pub mod message_tag;
 pub mod options;
 mod order;
+mod overload;
 mod page_reader;
 mod presence;
 mod probe;
@@ -63,6 +64,7 @@ pub fn run(scenario: &Scenario) -> Result<()> {
         Scenario::Connections(arguments) => publish(arguments, connections::connections),
         Scenario::Group(arguments) => publish(arguments, group::group),
         Scenario::Presence(arguments) => publish(arguments, presence::presence),
+        Scenario::Overload(options) => overload::run(options),
         Scenario::Crash(arguments) => crash::run(&arguments.load, arguments.kills),
         Scenario::Fill(arguments) => {
             let Arguments { load, senders, recipients, messages, .. } = arguments.clone();

@@ -17,6 +17,9 @@ pub enum Scenario {
     Group(Arguments),
     /// Measure how long it takes to learn that a user is online or offline
     Presence(Arguments),
+    /// Measure goodput and a person's latency while programs offer up to five times the server's capacity
+    #[command(mut_arg("seconds", seconds_of_overload), mut_arg("window", window_of_overload))]
+    Overload(Overload),
     /// Kill a server again and again under load, and check that no message is lost, duplicated or out of order
     #[command(hide = true, mut_arg("kills", shown))]
     Crash(Arguments),
@@ -97,6 +100,30 @@ pub struct Load {
     /// Sample the server's processor time with `perf` (only for `throughput` and `latency`)
     #[arg(long)]
     pub profile: bool,
+}
+
+/// Options of `overload`.
+#[derive(Debug, Args)]
+pub struct Overload {
+    #[command(flatten)]
+    pub load: Load,
+    /// Number of times that each load is compared with the capacity
+    #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u8).range(1..))]
+    pub pairs: u8,
+    /// Percentage of the time in which the server of --spawn may run, so that this machine can overload it
+    #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u8).range(1..=100))]
+    pub run_percent: u8,
+    /// Draw the result into this file, as SVG
+    #[arg(long)]
+    pub svg: Option<PathBuf>,
+}
+
+fn seconds_of_overload(option: Arg) -> Arg {
+    option.default_value("10").help("Seconds of measurement at each load, over all pairs")
+}
+
+fn window_of_overload(option: Arg) -> Arg {
+    option.help("Unacknowledged messages per connection while the capacity is measured")
 }
 
 /// Options of `document`.

@@ -70,6 +70,23 @@ mod long {
     use super::*;
 
     #[test]
+    fn overload_of_a_slowed_server_loses_nothing_and_is_drawn() {
+        let directory = tempfile::tempdir().unwrap();
+        let arguments = "overload --spawn --pairs 1 --seconds 2 --connections 4 --window 2 --svg chart.svg";
+        let (output, report) = bench(directory.path(), arguments);
+        assert!(output.status.success(), "{report}");
+        assert_eq!(report["lost"], 0);
+        assert_eq!(report["acked"], report["delivered"]);
+        assert!(report["people"]["acked"].as_u64().unwrap() > 0);
+        for load in ["0.5x", "1x", "2x", "5x"] {
+            assert!(report["at"][load]["goodput_ratio"].is_number(), "{report}");
+            assert!(report["at"][load]["person_ms"].is_number(), "{report}");
+        }
+        let chart = std::fs::read_to_string(directory.path().join("chart.svg")).unwrap();
+        assert_eq!(chart.matches("<polyline").count(), 6);
+    }
+
+    #[test]
     fn fill_of_one_sender_measures_a_restart() {
         let directory = tempfile::tempdir().unwrap();
         let arguments = "fill --spawn --senders 1 --recipients 50 --messages 500 --seconds 1 --rate 100";
