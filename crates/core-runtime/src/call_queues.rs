@@ -14,7 +14,6 @@ use iris_worker::{Call, CallId, CallQueue, WorkerIndex, execute};
 use rustix::process::nice;
 
 use crate::event::Event;
-use crate::mailbox::Mailbox;
 use crate::{CoreState, EventHandler, lock, spawn};
 
 /// Number of reader threads per processor, in each of two pools: one reads rows for decisions, the other reads pages.
@@ -195,11 +194,10 @@ pub(crate) fn start(
 }
 
 fn carry_out(job: Job, shared: &CoreState, engine: &Engine) {
-    let (queue, is_for_pages) = (job.call.queue(), job.call.reads_for_pages());
+    let queue = job.call.queue();
     let result = execute(job.call, engine, &shared.block_cache);
     if let Some(mailbox) = shared.mailbox(job.worker) {
         // The mailbox is closed once the core has stopped. Then nobody needs the result.
-        let push = if is_for_pages { Mailbox::push_urgent } else { Mailbox::push_internal };
-        let _ = push(mailbox, Event::Done { call: job.id, queue, result });
+        let _ = mailbox.push_internal(Event::Done { call: job.id, queue, result });
     }
 }

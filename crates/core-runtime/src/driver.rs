@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use iris_link::{AccountBytes, RestartedVnodes, Routed, ToCore, ToEdge};
 use iris_types::limits::INTAKE_PAUSE_MS_MAX;
+use iris_types::load::Level;
 use iris_types::request::ConnectionId;
 use iris_types::{ErrorCode, Monotonic, Timestamp, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall};
@@ -25,19 +26,10 @@ use crate::members::{Member, Peers};
 use crate::notifications::{NotificationWork, TestReply};
 use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
 
-/// Greatest number of requests that a worker processes in one turn. At the end of each turn its outputs are carried
-/// out: calls to the storage engine, answers and pushes.
-const EVENTS_PER_TURN: usize = 1_024; // layout
-/// Greatest number of requests in one turn while few are waiting.
-const EVENTS_PER_SHORT_TURN: usize = 32; // layout
-/// Number of turns over which the waiting requests are divided.
-const TURNS_PER_BACKLOG: usize = 16; // layout
-/// Number of requests after which an urgent event ends the turn. Until then it waits, so that all requests make progress.
-const EVENTS_PER_TURN_MIN: usize = 16; // layout
-/// Number of waiting requests from which on the driver gives priority to results of calls and other internal events. It
+/// Number of requests in a turn from which on the driver gives priority to results of calls and other internal events. It
 /// then carries out the outputs of those events before it passes the requests to the worker, so that the next append to
 /// the log is not delayed.
-const EVENTS_BEHIND_MAX: usize = 64; // layout
+const LONG_TURN_REQUESTS: usize = 64; // layout
 /// Text of the defect that is reported when a worker has panicked. It has no details, because the panic itself has
 /// already printed its message and location.
 const PANIC: &str = "the worker panicked";
@@ -92,6 +84,8 @@ pub(crate) struct Driver {
     /// `true` once the worker has finished its first start. Restarts are not counted in [`Progress`].
     has_been_ready: bool,
     has_drained: bool,
+    /// Level of overload that the worker was last told.
+    level: Level,
 }
 
 impl Driver {
@@ -127,52 +121,39 @@ impl Driver {
             stopped: None,
             has_been_ready: false,
             has_drained: false,
+            level: Level::Normal,
         }
     }
 
     pub(crate) fn run(mut self) {
         let mailbox = Arc::clone(&self.mailbox);
-        let (mut internal, mut requests) = (VecDeque::new(), VecDeque::new());
+        let mut internal = VecDeque::new();
+        let mut requests = VecDeque::new();
         let mut pause = IntakePause::default();
+        let mut measure_at = None;
         self.carry_out();
         while !mailbox.is_closed() {
             let (_, before) = (self.clock)();
             let pause_end = pause.update(self.must_wait(), before);
             let takes = pause_end.is_none() && self.stopped.is_none();
-            let until = self.worker.deadline().into_iter().chain(pause_end).min();
+            let until = [self.worker.deadline(), pause_end, measure_at].into_iter().flatten().min();
             let until = if takes && !requests.is_empty() { Some(before) } else { until };
             let more = (takes && requests.is_empty()).then_some(&mut requests);
-            let urgent = mailbox.take(&mut internal, more, until.map(|until| time_left(until, before)));
+            mailbox.take(&mut internal, more, until.map(|until| time_left(until, before)));
             let (now, mono) = (self.clock)();
-            if urgent > 0 {
-                for event in internal.drain(..urgent) {
-                    // A request waits with the others until the worker has started, instead of being refused.
-                    let is_early = self.stopped.is_some() || self.worker.is_starting();
-                    if is_early && !matches!(event, Event::Done { .. }) && requests.len() < EVENTS_PER_TURN {
-                        requests.push_back(event);
-                    } else {
-                        self.take(event, now, mono);
-                    }
-                }
-                self.carry_out();
-            }
+            measure_at = self.measure_load(now, mono);
             // The result of an append starts the next one. That must not wait until many requests are decided.
-            let is_behind = !internal.is_empty() && requests.len() >= EVENTS_BEHIND_MAX;
+            let goes_first = !internal.is_empty() && requests.len() >= LONG_TURN_REQUESTS;
             while let Some(event) = internal.pop_front() {
                 self.take(event, now, mono);
             }
-            if is_behind {
+            if goes_first {
                 self.carry_out();
             }
-            let waiting = requests.len() + mailbox.waiting();
-            for handled in 0..turn_length(waiting) {
-                let is_interrupted = handled >= EVENTS_PER_TURN_MIN && mailbox.has_urgent();
-                if is_interrupted || self.stopped.is_some() || pause.update(self.must_wait(), mono).is_some()
-                {
-                    break;
-                }
-                // No further request is waiting.
-                let Some(event) = requests.pop_front() else { break };
+            while self.stopped.is_none()
+                && pause.update(self.must_wait(), mono).is_none()
+                && let Some((event, _arrived)) = requests.pop_front()
+            {
                 self.take(event, now, mono);
             }
             if self.worker.deadline().is_some_and(|deadline| deadline <= mono) {
@@ -182,6 +163,27 @@ impl Driver {
             self.restart();
             self.publish();
         }
+    }
+
+    /// Measures the mailbox, and tells the worker and the edges what has changed. Returns the time by which it has to be
+    /// measured again.
+    fn measure_load(&mut self, now: Timestamp, mono: Monotonic) -> Option<Monotonic> {
+        let (is_report_due, load, deadline) =
+            self.mailbox.with_intake(|intake| (intake.measure(mono), intake.load(), intake.deadline()));
+        if is_report_due {
+            self.shared.edges.report_load(|| self.shared.load_report());
+        }
+        let before = std::mem::replace(&mut self.level, load.level);
+        if load.level != before {
+            tracing::warn!(
+                worker = self.index.0,
+                wait_ms = load.wait_ms,
+                "the overload level has changed from {before} to {}",
+                load.level
+            );
+            self.handle(Input::Level(load.level), now, mono);
+        }
+        deadline
     }
 
     /// Returns `true` if requests have to wait in the mailbox, because the worker would refuse them now.
@@ -424,12 +426,6 @@ fn account_answer(session: ConnectionId, answer: AdminAnswer) -> ToEdge {
     ToEdge::Account { session, answer: AccountBytes(answer.of_account_call().encode()) }
 }
 
-/// Returns the greatest number of requests for the next turn. Long turns cost less per request, but nothing interrupts the
-/// commit of their chunks, and their first answers leave late. So turns grow only with the number of `waiting` requests.
-fn turn_length(waiting: usize) -> usize {
-    (waiting / TURNS_PER_BACKLOG).clamp(EVENTS_PER_SHORT_TURN, EVENTS_PER_TURN)
-}
-
 const fn time_left(deadline: Monotonic, now: Monotonic) -> Duration {
     Duration::from_millis(deadline.millis_since(now))
 }
@@ -437,11 +433,6 @@ const fn time_left(deadline: Monotonic, now: Monotonic) -> Duration {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn turns_grow_only_with_a_backlog() {
-        assert_eq!([0, 500, 1_600, 100_000].map(turn_length), [32, 32, 100, 1_024]);
-    }
 
     #[test]
     fn intake_pause_ends_when_memory_stays_full() {

@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
 use iris_link::{EdgeLink, ToEdge};
+use iris_types::load::{Level, LoadReport};
 use iris_types::request::ConnectionId;
 use iris_types::{Epoch, VnodeId};
 use iris_worker::WorkerIndex;
@@ -30,6 +31,8 @@ pub(crate) struct Edges {
     /// Addresses of the members of the cluster. `None` outside a cluster, and before the core has joined it. Its lock
     /// is taken only while that of `serving` is held.
     cores: Mutex<Option<Arc<[String]>>>,
+    /// The last report of the load, if the core is overloaded. Its lock is taken like that of `cores`.
+    overload: Mutex<Option<LoadReport>>,
 }
 
 /// Messages that a worker has gathered for all edges since the last delivery.
@@ -60,6 +63,7 @@ impl Edges {
             next: AtomicU32::new(1),
             serving: Mutex::default(),
             cores: Mutex::default(),
+            overload: Mutex::default(),
         }
     }
 
@@ -70,7 +74,8 @@ impl Edges {
         lock(&self.links).insert(number, Arc::new([Arc::clone(&link)]));
         self.changes.fetch_add(1, Ordering::SeqCst);
         let cores = lock(&self.cores).clone().map(ToEdge::Cores);
-        link.deliver(&mut [list_of(&serving)].into_iter().chain(cores).collect());
+        let load = lock(&self.overload).map(ToEdge::Load);
+        link.deliver(&mut [list_of(&serving)].into_iter().chain(cores).chain(load).collect());
         number
     }
 
@@ -89,6 +94,15 @@ impl Edges {
         if lock(&self.cores).replace(Arc::clone(cores)).as_ref() != Some(cores) {
             self.tell_other_processes(&ToEdge::Cores(Arc::clone(cores)));
         }
+    }
+
+    /// Sends the result of `measure` to the edges in other processes. It is called under a lock, so that the last report is
+    /// the newest, although all workers send some.
+    pub(crate) fn report_load(&self, measure: impl FnOnce() -> LoadReport) {
+        let _order = lock(&self.serving);
+        let report = measure();
+        *lock(&self.overload) = (report.load.level != Level::Normal).then_some(report);
+        self.tell_other_processes(&ToEdge::Load(report));
     }
 
     fn tell_other_processes(&self, message: &ToEdge) {

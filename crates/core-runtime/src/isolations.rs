@@ -14,7 +14,6 @@ use iris_worker::{Isolation, Lift, Revocation};
 
 use crate::CoreState;
 use crate::event::Event;
-use crate::mailbox::Item;
 
 /// Key prefix of the registers in which a restore stores the revocations made after its backup. A core refuses the
 /// users that they name, until the revocations are repeated and removed from the registers.
@@ -29,12 +28,6 @@ pub(crate) enum Order {
     Add(Vec<Isolation>),
     Read(IsolationReply),
     Lift(Lift, IsolationReply),
-}
-
-impl Item for Order {
-    fn bytes(&self) -> usize {
-        size_of::<Self>()
-    }
 }
 
 /// State of the thread that stores new isolations, and passes the stored ones to the workers.

@@ -13,6 +13,7 @@ mod driver;
 mod edges;
 mod event;
 mod isolations;
+mod loads;
 mod mailbox;
 mod members;
 mod notifications;
@@ -28,6 +29,7 @@ use std::thread::JoinHandle;
 
 use iris_link::{CoreLink, EdgeLink, LinkedCore, Routed, ToCore};
 use iris_store::Engine;
+use iris_types::load::Load;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, Format, Monotonic, Timestamp, UserId};
@@ -44,12 +46,11 @@ use crate::edges::Edges;
 use crate::event::Event;
 pub use crate::isolations::{IsolationReply, REVOCATIONS_TO_REPEAT};
 use crate::isolations::{Isolations, Order};
-use crate::mailbox::{Bound, Mailbox};
+use crate::mailbox::Mailbox;
 use crate::members::ClusterState;
 pub use crate::members::{Member, PacketSender};
 pub use crate::notifications::{NotificationHandler, NotificationWork, TestReply};
 use crate::router::Router;
-use iris_types::limits::{BACKLOG_BYTES, BACKLOG_REQUESTS, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 
 /// Function that returns the current time of both clocks: the wall clock, and the monotonic clock.
 pub type CoreClock = Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>;
@@ -102,6 +103,7 @@ pub enum CoreEvent {
 /// A running core. Its threads stop when this value is dropped.
 pub struct Core {
     router: Router,
+    clock: CoreClock,
     shared: Arc<CoreState>,
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
@@ -139,8 +141,7 @@ impl Core {
         if config.seeds.len() < usize::from(workers) {
             return Err(std::io::Error::new(ErrorKind::InvalidInput, "a worker without a seed"));
         }
-        let bound = Bound { items: LINK_ITEMS_MAX, bytes: LINK_BYTES_MAX };
-        let mailbox = |_| Arc::new(Mailbox::new(bound));
+        let mailbox = |_| Arc::new(Mailbox::new());
         let shared = Arc::new(CoreState {
             mailboxes: (0..workers).map(mailbox).collect(),
             edges: Arc::new(Edges::new(config.edges)),
@@ -150,7 +151,7 @@ impl Core {
             block_cache: SharedCache::new(config.block_cache_bytes),
             first_format: config.format,
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
-            isolations: Mailbox::new(bound),
+            isolations: Mailbox::new(),
             on_revocation: OnceLock::new(),
             on_notification: OnceLock::new(),
             answers: Mutex::default(),
@@ -176,7 +177,7 @@ impl Core {
             threads.push(spawn(format!("worker-{index}"), &config.report, move || driver.run())?);
         }
         let router = Router { vnodes: config.vnodes, placement };
-        Ok(Arc::new(Self { router, shared, threads: Mutex::new(threads) }))
+        Ok(Arc::new(Self { router, clock: config.clock, shared, threads: Mutex::new(threads) }))
     }
 
     /// Returns the number of vnodes in the whole deployment.
@@ -290,6 +291,10 @@ impl Core {
         self.shared.statistics.iter().map(|statistics| lock(statistics).clone()).collect()
     }
 
+    fn now(&self) -> Monotonic {
+        (self.clock)().1
+    }
+
     fn administer(&self, user: &UserId, command: AdminCommand, reply: AdminReply) {
         let id = self.shared.new_admin_id();
         lock(&self.shared.answers).insert(id, reply);
@@ -314,18 +319,20 @@ impl Core {
 
 impl CoreLink for Core {
     fn submit(&self, batch: &mut Vec<ToCore>) {
-        self.router.submit(batch, &self.shared.mailboxes);
+        self.router.submit(batch, &self.shared.mailboxes, self.now());
     }
 
-    /// Looks at the shortest queue, so that one slow worker does not slow down the clients of the others.
     fn room(&self) -> usize {
-        let backlog = Bound { items: BACKLOG_REQUESTS, bytes: BACKLOG_BYTES };
-        self.shared
-            .mailboxes
-            .iter()
-            .map(|mailbox| mailbox.room_below(backlog))
-            .max()
-            .unwrap_or(BACKLOG_REQUESTS)
+        self.shared.load_report().room as usize
+    }
+
+    fn highest_load(&self) -> Load {
+        self.shared.load_report().load
+    }
+
+    fn load_for(&self, message: &ToCore) -> Load {
+        let mailbox = self.shared.mailbox(self.router.worker_of(message));
+        mailbox.map_or_else(Load::default, |mailbox| mailbox.with_intake(|intake| intake.load()))
     }
 }
 
@@ -339,7 +346,7 @@ impl LinkedCore for Core {
     }
 
     fn submit_routed(&self, batch: &mut Vec<Routed>) {
-        self.router.submit(batch, &self.shared.mailboxes);
+        self.router.submit(batch, &self.shared.mailboxes, self.now());
     }
 }
 

@@ -4,8 +4,8 @@ use std::borrow::Borrow;
 use std::sync::Arc;
 
 use iris_link::ToCore;
-use iris_types::UserId;
 use iris_types::placement::VnodeCount;
+use iris_types::{Monotonic, UserId};
 use iris_worker::{Placement, WorkerIndex};
 
 use crate::event::Event;
@@ -20,9 +20,9 @@ pub(crate) struct Router {
 
 /// A message from an edge that the router can pass to a worker: `ToCore` from the edge in this process, or `Routed`
 /// from an edge in another process.
-pub(crate) trait Message: Borrow<ToCore> + Clone + Into<Event> {}
+pub(crate) trait Message: Borrow<ToCore> + Into<Event> {}
 
-impl<M: Borrow<ToCore> + Clone + Into<Event>> Message for M {}
+impl<M: Borrow<ToCore> + Into<Event>> Message for M {}
 
 impl Router {
     pub(crate) fn of_user(&self, user: &UserId) -> WorkerIndex {
@@ -34,11 +34,14 @@ impl Router {
 
     /// Sends messages to their workers, in order. Messages for which a worker has no room stay in `batch`. `Register`
     /// and `Detach` are always accepted, because nobody would repeat them.
-    pub(crate) fn submit<M: Message>(&self, batch: &mut Vec<M>, mailboxes: &[Arc<Mailbox<Event>>]) {
+    pub(crate) fn submit<M: Message>(
+        &self,
+        batch: &mut Vec<M>,
+        mailboxes: &[Arc<Mailbox<Event>>],
+        now: Monotonic,
+    ) {
         if let [only] = mailboxes {
-            only.push_while_room(batch);
-            put_always(batch, only);
-            return;
+            return only.push_requests(batch, now);
         }
         let mut parts: Vec<Vec<M>> = mailboxes.iter().map(|_| Vec::new()).collect();
         for item in batch.drain(..) {
@@ -47,24 +50,15 @@ impl Router {
             }
         }
         for (mut part, mailbox) in parts.into_iter().zip(mailboxes) {
-            mailbox.push_while_room(&mut part);
-            put_always(&mut part, mailbox);
+            mailbox.push_requests(&mut part, now);
             batch.append(&mut part);
         }
     }
 
-    fn worker_of(&self, item: &ToCore) -> WorkerIndex {
+    pub(crate) fn worker_of(&self, item: &ToCore) -> WorkerIndex {
         if self.placement.workers() == 1 {
             return WorkerIndex(0);
         }
         self.placement.worker_of(item.home(self.vnodes))
     }
-}
-
-fn put_always<M: Message>(rest: &mut Vec<M>, mailbox: &Mailbox<Event>) {
-    rest.retain(|item| {
-        let is_accepted = matches!(item.borrow(), ToCore::Detach { .. } | ToCore::Register { .. });
-        // If the mailbox is closed, the worker has stopped and has no sessions.
-        is_accepted.then(|| mailbox.push_always(item.clone().into())).is_none()
-    });
 }

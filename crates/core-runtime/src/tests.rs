@@ -6,6 +6,7 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use iris_link::{AccountBytes, ToEdge};
+use iris_types::load::Level;
 use iris_types::request::ConnectionId;
 use iris_types::{ConversationId, Offset, Seq};
 use iris_worker::account::{AccountAnswer, AccountRefusal, NotificationCall, SecretHash};
@@ -72,6 +73,31 @@ fn edge_cannot_make_the_account_calls_of_operators() {
         let refused = AccountAnswer::Refused(refusal).encode();
         assert!(matches!(message, ToEdge::Account { answer, .. } if answer.0 == refused), "{call:?}");
     }
+}
+
+#[test]
+fn drill_reaches_edges_that_link_during_it_and_ends_on_demand() {
+    let core = Core::start(config(Arc::new(|| (Timestamp(1), Monotonic(1))), Arc::new(drop))).unwrap();
+    let link = || {
+        let (inbox, messages) = mpsc::sync_channel(16);
+        core.connect_edge(Arc::new(Inbox(inbox)));
+        messages
+    };
+    let next_level = |messages: &mpsc::Receiver<ToEdge>| loop {
+        if let ToEdge::Load(report) = messages.recv_timeout(Duration::from_secs(10)).unwrap() {
+            return report.load.level;
+        }
+    };
+    let first = link();
+    core.force_level(Level::ShedsReads, 60_000);
+    assert_eq!(core.highest_load(), Load::forced(Level::ShedsReads));
+    assert!(core.loads()[0].is_drill);
+    assert_eq!(next_level(&first), Level::ShedsReads);
+    let second = link();
+    assert_eq!(next_level(&second), Level::ShedsReads);
+    core.force_level(Level::Normal, 0);
+    assert_eq!([&first, &second].map(next_level), [Level::Normal; 2]);
+    core.stop();
 }
 
 #[test]

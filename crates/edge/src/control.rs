@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use iris_link::ToEdge;
 use iris_types::ErrorCode;
+use iris_types::load::Load;
 use iris_types::request::Answer;
 
 use crate::drain_pace::DrainPace;
@@ -98,6 +99,7 @@ pub(crate) struct Control {
 pub(crate) struct Counters {
     shown: Mutex<Statistics>,
     cpu_us: AtomicU64,
+    load: Mutex<Load>,
 }
 
 macro_rules! summed {
@@ -142,6 +144,14 @@ impl Counters {
 
     pub(crate) fn set_cpu(&self, micros: u64) {
         self.cpu_us.store(micros, Ordering::Relaxed);
+    }
+
+    pub(crate) fn set_load(&self, load: Load) {
+        *self.load() = load;
+    }
+
+    fn load(&self) -> MutexGuard<'_, Load> {
+        self.load.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn add_to(&self, sum: &mut Statistics) {
@@ -209,6 +219,10 @@ impl Control {
         let mut sum = Statistics::default();
         self.loops.iter().for_each(|counters| counters.add_to(&mut sum));
         sum
+    }
+
+    pub(crate) fn highest_load(&self) -> Load {
+        self.loops.iter().map(|counters| *counters.load()).fold(Load::default(), Load::higher)
     }
 
     fn is_empty(&self) -> bool {

@@ -6,7 +6,7 @@
 //! other clients are read at once. No read is deferred for longer than [`DEFERRED_READ_MS_MAX`]: after that, the requests
 //! go to the core's queue, or are refused with `busy` if it is full.
 //!
-//! Only a core in the same process reports a backlog. Links to other processes have their own credit.
+//! The core has a backlog while the bulk queues of its workers are full, see [`iris_link::CoreLink::room`].
 
 use std::collections::VecDeque;
 

@@ -8,6 +8,7 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use iris_link::CoreLink;
+use iris_types::load::Load;
 
 use crate::admission::Admission;
 use crate::config::{EdgeConfig, FailureHandler};
@@ -153,6 +154,12 @@ impl Edge {
     #[must_use]
     pub fn statistics(&self) -> Statistics {
         self.control.statistics()
+    }
+
+    /// Returns the highest load that an event loop has measured for itself.
+    #[must_use]
+    pub fn load(&self) -> Load {
+        self.control.highest_load()
     }
 
     /// Returns the number of refused connections and logins for each reason, since the last call.

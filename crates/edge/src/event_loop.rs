@@ -2,12 +2,14 @@
 
 mod accepting;
 mod draining;
+mod load;
 
 use std::io;
 use std::ops::Range;
 use std::os::fd::OwnedFd;
 use std::sync::Arc;
 
+use iris_link::overload::LoopLoad;
 use iris_link::{CoreLink, RestartedVnodes, ToCore, ToEdge};
 use iris_types::limits::LINK_ITEMS_MAX;
 use iris_types::request::ConnectionId;
@@ -65,8 +67,11 @@ pub(crate) struct EventLoop {
     hello_queue: HelloQueue,
     handshake_share: HandshakeShare,
     deferred_reads: DeferredReads,
-    /// Number of requests that the current turn can pass on without causing a backlog in the core.
+    /// Number of requests that the current turn can pass on before the core's bulk queue is full.
     core_room: usize,
+    load: LoopLoad,
+    /// Number of sessions with few requests in flight that the current turn has read.
+    interactive_reads: usize,
     /// Connections to visit at the end of the current turn, to send their output or to remove them if they have ended.
     flush_queue: Vec<Key>,
     from_core: Vec<ToEdge>,
@@ -113,6 +118,8 @@ impl EventLoop {
             handshake_share: HandshakeShare::default(),
             deferred_reads: DeferredReads::default(),
             core_room: 0,
+            load: LoopLoad::default(),
+            interactive_reads: 0,
             flush_queue: Vec::new(),
             from_core: Vec::new(),
             drain: None,
@@ -160,7 +167,10 @@ impl EventLoop {
         let offer = waits_for_core.then(|| now.plus_millis(CORE_RETRY_MS));
         let hellos = (!self.hello_queue.is_empty()).then(|| now.plus_millis(1));
         let close = self.drain.and_then(|drain| drain.close_at);
-        let until = [deadline_scan, accept, offer, hellos, close].into_iter().flatten().min()?;
+        let until = [deadline_scan, accept, offer, hellos, close, self.load.deadline()]
+            .into_iter()
+            .flatten()
+            .min()?;
         Some(until.millis_since(now))
     }
 
@@ -169,7 +179,7 @@ impl EventLoop {
         self.context.now = self.clock.now();
         self.context.totals.turns += 1;
         self.follow_drain_order();
-        self.core_room = self.core.room();
+        self.read_load();
         self.read_deferred();
         for event in events {
             self.handle_event(*event);
@@ -181,6 +191,7 @@ impl EventLoop {
         self.flush()?;
         self.end_slowest();
         self.watch_listeners()?;
+        self.measure_turn();
         self.publish();
         Ok(())
     }
@@ -216,7 +227,9 @@ impl EventLoop {
             self.deferred_reads.add(key, self.context.now.monotonic);
             self.context.totals.reads_deferred += 1;
         } else if flags.contains(EventFlags::IN) {
+            let is_session = connection.machine().is_some_and(|machine| machine.is_ready());
             connection.read(&mut self.context);
+            self.interactive_reads += usize::from(is_session && connection.reading == Reading::Prompt);
         } else if flags.intersects(EventFlags::ERR | EventFlags::HUP) {
             connection.read_or_end(&mut self.context);
         }

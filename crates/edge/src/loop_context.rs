@@ -5,6 +5,7 @@ use std::sync::Arc;
 use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
 use iris_types::ErrorCode;
+use iris_types::load::Load;
 
 use crate::admission::Admission;
 use crate::api::ApiHandler;
@@ -24,6 +25,10 @@ const INPUT_BYTES: usize = iris_types::limits::SOCKET_READ_BYTES;
 /// Data that the connections of one event loop share. The loop lends it to each connection that it processes.
 pub(crate) struct LoopContext {
     pub(crate) now: Now,
+    /// Load of this event loop at the beginning of the turn.
+    pub(crate) own_load: Load,
+    /// The highest load among this event loop and all workers, at the beginning of the turn.
+    pub(crate) load: Load,
     pub(crate) event_loop: u16,
     pub(crate) tls: TlsConfig,
     pub(crate) protocol: Arc<ServerConfig>,
@@ -57,6 +62,8 @@ impl LoopContext {
     ) -> Self {
         Self {
             now: config.clock.now(),
+            own_load: Load::default(),
+            load: Load::default(),
             event_loop,
             tls: config.tls.clone(),
             protocol: Arc::clone(&config.protocol),

@@ -216,6 +216,15 @@ fn requests_carry_session_user_and_device() {
 }
 
 #[test]
+fn requests_are_bulk_once_many_are_in_flight() {
+    let mut pair = Pair::logged_in();
+    for _ in 0..DEFERRABLE_REQUESTS_MIN {
+        pair.send();
+    }
+    assert_eq!(pair.asked().iter().map(ToCore::is_bulk).collect::<Vec<_>>(), [false, false, false, true]);
+}
+
+#[test]
 fn presence_and_typing_reach_the_client() {
     let mut pair = Pair::logged_in();
     let (session, bob) = (pair.server.session(), UserId::new("bob").unwrap());

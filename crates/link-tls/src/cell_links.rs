@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use iris_link::{CoreLink, ToCore, submit_to_cells};
 use iris_types::CellId;
+use iris_types::load::Load;
 use iris_types::placement::Cells;
 
 use crate::EdgeLinks;
@@ -28,6 +29,23 @@ impl CoreLink for CellLinks {
         if let Some(links) = self.links.get(usize::from(cell.0)) {
             links.submit(batch);
         }
+    }
+
+    /// Looks only at the edge's own cell, in which most of its clients are at home.
+    fn room(&self) -> usize {
+        self.links.get(usize::from(self.cells.own().0)).map_or(usize::MAX, |links| links.room())
+    }
+
+    fn highest_load(&self) -> Load {
+        self.links.iter().map(|links| links.highest_load()).fold(Load::default(), Load::higher)
+    }
+
+    /// Asks the cell at which the connection has logged in. Other messages are not shed.
+    fn load_for(&self, message: &ToCore) -> Load {
+        let load_in = |links: &Arc<EdgeLinks>| {
+            links.read_routes(|routes| routes.has_session_of(message).then(|| routes.load_for(message)))?
+        };
+        self.links.iter().find_map(load_in).unwrap_or_default()
     }
 
     fn register(&self, event_loop: u16, cell: CellId, sessions: Vec<ToCore>) {

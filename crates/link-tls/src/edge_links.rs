@@ -9,6 +9,7 @@ use std::time::Duration;
 use iris_link::frame::hello::Hello;
 use iris_link::{CoreLink, EdgeEnd, EdgeLink, LinkError, LinkId, Routes, ToCore, ToEdge, WithRoutes};
 use iris_types::limits::{CORES_MAX, LINK_HEARTBEAT_MS};
+use iris_types::load::Load;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::{CellId, Monotonic};
 use tokio::sync::{Notify, watch};
@@ -113,6 +114,11 @@ impl EdgeLinks {
         self.shared.change(work);
     }
 
+    /// Returns the result of `read` for the routes, or `None` before the first greeting of a core.
+    pub(crate) fn read_routes<R>(&self, read: impl FnOnce(&Routes) -> R) -> Option<R> {
+        lock(&self.shared.state).routes.as_ref().map(read)
+    }
+
     /// Returns the addresses of the cores to which this edge is linked, or tries to connect.
     #[must_use]
     pub fn addresses(&self) -> Vec<String> {
@@ -133,6 +139,19 @@ impl EdgeLinks {
 impl CoreLink for EdgeLinks {
     fn submit(&self, batch: &mut Vec<ToCore>) {
         self.shared.change(|routes, now| routes.submit(batch, now));
+    }
+
+    fn room(&self) -> usize {
+        let now = self.shared.node.now();
+        self.read_routes(|routes| routes.room(now)).unwrap_or(usize::MAX)
+    }
+
+    fn highest_load(&self) -> Load {
+        self.read_routes(Routes::highest_load).unwrap_or_default()
+    }
+
+    fn load_for(&self, message: &ToCore) -> Load {
+        self.read_routes(|routes| routes.load_for(message)).unwrap_or_default()
     }
 
     fn register(&self, event_loop: u16, _: CellId, sessions: Vec<ToCore>) {

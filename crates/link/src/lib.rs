@@ -11,6 +11,7 @@
 //! - [`BetweenCores`]: a connection between two cores.
 //! - [`HeldPackets`], [`Generations`]: the rules for packets between cells, with which a cell can go on with a copy.
 //! - [`LossDetector`]: the rule by which a cell is declared lost without an operator.
+//! - [`overload`]: the request queues of a worker, and the level of overload.
 //! - [`frame`]: messages as bytes.
 //! - [`EdgeQueue`]: a bounded queue of messages that wait for an edge.
 
@@ -26,6 +27,7 @@ mod generations;
 mod held_packets;
 pub mod link;
 mod loss_detector;
+pub mod overload;
 mod peer_connection;
 mod routes;
 

@@ -102,6 +102,20 @@ pub enum Bug {
     ReferenceLeavesCell,
     /// Planted bug: a stream to another cell stays silent after a confirm is overdue.
     CellStreamNotResumed,
+    /// Planted bug: an interactive request overtakes the bulk requests of its own session.
+    OwnBulkOvertaken,
+    /// Planted bug: bulk requests overtake older interactive ones.
+    BulkOvertakes,
+    /// Planted bug: interactive requests may fill whole turns while bulk requests wait.
+    BulkStarved,
+    /// Planted bug: a few requests that wait long count as overload.
+    ShortQueueIsOverload,
+    /// Planted bug: the bulk queue raises the level until sends are refused.
+    BulkShedsSends,
+    /// Planted bug: a level is left again after the shortest time, however often that was too early.
+    LevelHoldConstant,
+    /// Planted bug: the level stays when the overload has ended.
+    LevelNeverFalls,
     /// Planted bug: the client acknowledges entries before it has stored them.
     ClientAcksBeforeStore,
     /// Planted bug: the client gives a retry a new message id.

@@ -37,7 +37,7 @@ impl EventLoop {
         if self.hello_queue.is_empty() {
             return;
         }
-        let Some(slice) = self.handshake_share.begin(iris_types::load::Level::Normal) else { return };
+        let Some(slice) = self.handshake_share.begin(self.context.load.level) else { return };
         while self.has_place() {
             self.make_room();
             let Some(key) = self.hello_queue.next_to_answer(self.context.now.monotonic) else { break };

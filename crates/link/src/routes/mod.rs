@@ -6,6 +6,7 @@
 //! the event loops register the sessions of its users there. Then its unanswered requests are sent again, before newer
 //! ones. If the owner has restored data, the connections are closed instead.
 
+mod loads;
 mod outgoing;
 mod owners;
 
@@ -17,6 +18,7 @@ use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::{Answer, ConnectionId, RequestId, Sent};
 use iris_types::{ErrorCode, Monotonic, Timestamp, VnodeId};
 
+use self::loads::Reported;
 use self::outgoing::{Outgoing, Place, answer_id};
 pub use self::owners::LinkId;
 use self::owners::Owners;
@@ -40,6 +42,7 @@ pub struct Routes {
     /// `ToCore::Register` messages that wait for each link, with their vnodes. They are sent before all other messages.
     registrations: BTreeMap<LinkId, VecDeque<(VnodeId, ToCore)>>,
     outgoing: Outgoing,
+    reports: BTreeMap<LinkId, Reported>,
     /// Messages for the event loops, which wait for `take_messages`.
     to_edge: Vec<ToEdge>,
 }
@@ -82,6 +85,7 @@ impl Routes {
             round: None,
             registrations: BTreeMap::new(),
             outgoing: Outgoing::default(),
+            reports: BTreeMap::new(),
             to_edge: Vec::new(),
         }
     }
@@ -154,6 +158,11 @@ impl Routes {
             }
             ToCore::Register { .. } | ToCore::Request { .. } | ToCore::Account { .. } => {}
         }
+        if let Place::Queued(link) = place
+            && message.is_bulk()
+        {
+            self.use_room(link);
+        }
         // The next owner gets acknowledgements with the registrations, and does not know connections that have ended.
         // Typing notices would come too late.
         if !is_needless {
@@ -197,6 +206,9 @@ impl Routes {
                 self.owners.set_list(link, Arc::clone(list));
                 self.choose_owners(now);
             }
+            ToEdge::Load(report) => {
+                self.reports.insert(link, Reported { report: *report, at: now });
+            }
             ToEdge::Answer { session, id, answer } => {
                 if let Some((vnode, place)) = self.outgoing.answered(link, *session, *id, answer) {
                     // The request has followed the registrations to the present owner, which therefore has them.
@@ -234,6 +246,7 @@ impl Routes {
     /// unanswered requests are held for the next one.
     pub fn link_lost(&mut self, link: LinkId, now: Monotonic) {
         self.owners.remove_list(link);
+        self.reports.remove(&link);
         self.choose_owners(now);
     }
 

@@ -64,6 +64,11 @@ impl Owners {
         self.owners.len()
     }
 
+    /// Returns the links to the cores that serve at least one vnode.
+    pub(super) fn serving_links(&self) -> impl Iterator<Item = LinkId> {
+        self.lists.iter().filter(|(_, list)| !list.is_empty()).map(|(link, _)| *link)
+    }
+
     pub(super) fn set_list(&mut self, link: LinkId, list: Arc<[(VnodeId, Epoch)]>) {
         self.lists.insert(link, list);
     }

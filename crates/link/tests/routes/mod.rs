@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod cells;
+mod loads;
 mod schedules;
 
 use iris_link::{AccountBytes, LinkId, Routes, ToCore, ToEdge};

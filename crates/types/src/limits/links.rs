@@ -4,12 +4,8 @@
 pub const LINK_ITEMS_MAX: usize = 131_072;
 /// Maximum total size in bytes of the requests in the queue from an event loop to a worker.
 pub const LINK_BYTES_MAX: usize = 64 * 1_024 * 1_024;
-/// Number of requests in the queue of every worker at which the core has a backlog. The edge then defers the reads
-/// of connections that send much. A lower number makes batches smaller at full load.
-pub const BACKLOG_REQUESTS: usize = 32_768;
-/// Bytes of requests in the queue of every worker at which the core has a backlog, even if they are few.
-pub const BACKLOG_BYTES: usize = LINK_BYTES_MAX / 2;
-/// Least number of requests in flight with which a connection's next read may be deferred. A person who chats has fewer.
+/// Least number of requests in flight with which a connection's requests are bulk, and its next read may be deferred.
+/// A person who chats has fewer.
 pub const DEFERRABLE_REQUESTS_MIN: u32 = 4;
 /// Milliseconds for which the read of a connection may be deferred. Clients wait longer for the answer to a request or
 /// an ordinary ping.
