@@ -138,10 +138,12 @@ impl ApplicationProtocol {
                 connection.transmit(HTTP_WRITE_BYTES, context.now.monotonic, out);
             }
             Self::Frames { machine, socket: None } => {
+                machine.report_load(context.load.level);
                 machine.transmit(out);
             }
             Self::Frames { machine, socket: Some(socket) } => {
                 context.frames.clear();
+                machine.report_load(context.load.level);
                 machine.transmit(&mut context.frames);
                 if machine.is_closing() {
                     socket.close();

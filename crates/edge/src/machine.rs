@@ -12,6 +12,7 @@ use iris_link::{RestartedVnodes, ToCore, ToEdge};
 use iris_protocol::DrainHint;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST, ServerConfig, ServerConnection, ServerEvent};
 use iris_types::limits::{BUSY_RETRY_AFTER_MS, DEFERRABLE_REQUESTS_MIN, HOME_REDIRECTS_MAX};
+use iris_types::load::Level;
 use iris_types::request::{
     Answer, Attached, ConnectionId, Login, Registration, Request, RequestId, TokenInfo,
 };
@@ -200,6 +201,12 @@ impl EdgeMachine {
     /// Asks the client to reconnect later.
     pub fn drain(&mut self, hint: DrainHint) {
         self.connection.drain(hint);
+    }
+
+    /// Tells the client the overload level if it has changed, but only together with other output. Call it before
+    /// [`Self::transmit`].
+    pub fn report_load(&mut self, level: Level) {
+        self.connection.report_load(level.number());
     }
 
     /// Appends all waiting output to `out`, not encrypted. Returns `true` if there was any.
