@@ -53,6 +53,7 @@ mod routing;
 pub mod statistics;
 mod storage;
 mod takeover;
+mod task_runner;
 mod tasks;
 pub mod worker;
 

@@ -19,16 +19,15 @@ use crate::calls::isolation::Isolation;
 use crate::cluster::membership::Membership;
 use crate::cluster::vnode_moves::Moves;
 use crate::commands::Caller;
-use crate::commands::recipients::recipient_checked;
 use crate::commands::run::{
-    run_commands_that_waited_for_a_chunk, run_commands_that_waited_for_room, run_ready_commands,
+    run_commands_that_waited_for_a_chunk, run_commands_that_waited_for_room,
 };
 use crate::config::{MemberConfig, WorkerConfig};
 use crate::context::Context;
-use crate::delivery::arrivals::{apply_ready_forwards, apply_waiting_forwards};
-use crate::delivery::parked::{deliver_parked, deliver_readable};
+use crate::delivery::arrivals::apply_waiting_forwards;
+use crate::delivery::parked::deliver_readable;
 use crate::delivery::streams::{confirmed, send_confirms, send_frames, take_frame};
-use crate::dispatch::{admin, attach, loaded, refuse_waiter, register, take_ephemeral, take_request, wake};
+use crate::dispatch::{admin, attach, loaded, register, take_ephemeral, take_request};
 use crate::effects::run_effect;
 use crate::input::Input;
 use crate::lifecycle::Phase;
@@ -51,8 +50,6 @@ use crate::references::find::{find_messages, read_held_messages};
 use crate::references::pages::{answer_late_pages, messages_found};
 use crate::references::state::ReferringPages;
 use crate::regions::cells::links::unwrap_message;
-use crate::regions::cells::locations::location_answered;
-use crate::regions::cells::queued::refused_undecided;
 use crate::regions::homes::departure::continue_moves;
 use crate::relays::send::relay_again;
 use crate::relays::state::Relays;
@@ -61,7 +58,7 @@ use crate::restart::forget_result;
 use crate::statistics::Statistics;
 use crate::storage::Storage;
 use crate::takeover::{Takeover, log_is_proven};
-use crate::tasks::Task;
+use crate::task_runner::run_tasks;
 
 /// State machine that holds vnodes and their commit log. See the documentation of the crate.
 #[derive(Debug)]
@@ -465,37 +462,4 @@ fn take_message(
             }
         }
     }
-}
-
-/// Runs the queued tasks, and the tasks that they add, until none is left. Ends early if the worker stops, because its
-/// state may be inconsistent after a defect.
-fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
-    while !cx.lifecycle.is_stopped()
-        && let Some(task) = cx.tasks.pop_front()
-    {
-        cx.deciding = None;
-        match task {
-            Task::RunCommands(slot) => run_ready_commands(vnodes, cx, slot),
-            Task::ApplyForwards { source, destination } => {
-                apply_ready_forwards(vnodes, cx, source, destination)
-            }
-            Task::DeliverParked(needed) => deliver_parked(vnodes, cx, &needed),
-            Task::Wake(slot, waiter) => wake(vnodes, cx, slot, waiter),
-            Task::Refuse { waiter, code, needed } => refuse_waiter(vnodes, cx, waiter, code, &needed),
-            Task::RecipientChecked { command, result } => recipient_checked(vnodes, cx, command, result),
-            Task::QueuedRefused(stream, code) => refused_undecided(vnodes, cx, stream, code),
-            Task::Located { command, user, answer } => location_answered(vnodes, cx, command, user, answer),
-            Task::ResumeMoves => {
-                apply_waiting_forwards(vnodes, cx);
-                deliver_readable(vnodes, cx);
-                continue_moves(vnodes, cx);
-            }
-            Task::Run(effect) => run_effect(vnodes, cx, *effect),
-            Task::Take(ephemeral) => take_ephemeral(vnodes, cx, *ephemeral),
-            Task::FindMessages(query) => find_messages(vnodes, cx, *query),
-            Task::AddMessages(answer) => messages_found(vnodes, cx, answer),
-        }
-    }
-    // A defect in the rest of the turn is not the fault of the last request.
-    cx.deciding = None;
 }
