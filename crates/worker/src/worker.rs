@@ -19,9 +19,7 @@ use crate::calls::isolation::Isolation;
 use crate::cluster::membership::Membership;
 use crate::cluster::vnode_moves::Moves;
 use crate::commands::Caller;
-use crate::commands::run::{
-    run_commands_that_waited_for_a_chunk, run_commands_that_waited_for_room,
-};
+use crate::commands::run::{run_commands_that_waited_for_a_chunk, run_commands_that_waited_for_room};
 use crate::config::{MemberConfig, WorkerConfig};
 use crate::context::Context;
 use crate::delivery::arrivals::apply_waiting_forwards;

@@ -46,6 +46,7 @@ const ACTIONS: Record<string, string> = {
   home: 'Move to another region',
   salvage: 'Salvage from a lost region',
   upgrade: 'End of an upgrade',
+  overload: 'Drill of overload',
 };
 
 const OUTCOMES = { done: '', refused: 'Refused', unknown: 'Result unknown' };
