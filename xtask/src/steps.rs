@@ -72,6 +72,7 @@ const PHASES: &[Phase] = &[
             Step { name: "firefox", from: Full, work: Fixed(web_tests::firefox) },
             Step { name: "cuts between regions", from: Full, work: Fixed(soak::cuts) },
             Step { name: "moves between regions", from: Full, work: Fixed(soak::moves) },
+            Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak) },
             Step { name: "faults in a cluster", from: Full, work: Fixed(chaos::briefly) },
             Step { name: "package on a fresh system", from: Full, work: Fixed(package::try_out) },
             Step { name: "upgrade of the latest release", from: Full, work: Fixed(rust_tests::previous_release) },
@@ -96,7 +97,7 @@ const PHASES: &[Phase] = &[
 
 /// Checks that are separate commands and not steps: benchmarks with limits, because a busy machine must not make the tests
 /// fail.
-pub(crate) const COMMANDS: &[&str] = &["figures"];
+pub(crate) const COMMANDS: &[&str] = &["figures", "bench soak", "bench overload", "bench reconnect"];
 
 /// Time after which all steps are ended. The speed of a shared machine varies twofold.
 const ALL_LIMIT: Duration = Duration::from_secs(85 * 60);

@@ -110,6 +110,14 @@ impl OwnServer {
             Some(program) => program.clone(),
             None => std::env::current_exe().context("cannot find this program's file")?,
         };
+        Self::of_program(program, overrides)
+    }
+
+    /// Does the same as [`Self::new`] for the binary `program`.
+    ///
+    /// # Errors
+    /// The directory cannot be created.
+    pub fn of_program(program: PathBuf, overrides: &str) -> Result<Self> {
         let name = format!("iris-bench-{}", &hexadecimal(&random::<6>()?[..])[..]);
         let folder = std::env::temp_dir().join(name);
         fs::create_dir(&folder).with_context(|| format!("cannot create {}", folder.display()))?;

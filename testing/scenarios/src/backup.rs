@@ -228,7 +228,7 @@ impl Run {
 }
 
 /// Returns `true` if no `iris backup` is running any more, and an error if the last one has failed.
-fn has_ended(running: &mut Option<Child>) -> Result<bool> {
+pub(crate) fn has_ended(running: &mut Option<Child>) -> Result<bool> {
     if let Some(status) = running.as_mut().map(Child::try_wait).transpose()?.flatten() {
         ensure!(status.success(), "`iris backup` failed");
         *running = None;

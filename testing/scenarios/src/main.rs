@@ -1,4 +1,4 @@
-//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | moves | regions | document`.
+//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | moves | regions | soak | document`.
 //!
 //! They are not part of the product. `iris-bench` generates the load, and `iris-checkers` verifies what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
@@ -15,6 +15,7 @@ mod moves;
 mod options;
 mod recorded_clients;
 mod regions;
+mod soak;
 
 use std::process::ExitCode;
 
@@ -37,6 +38,7 @@ fn main() -> ExitCode {
 fn run(scenario: Scenario) -> Result<()> {
     let iris = match &scenario {
         Scenario::Cluster(options::Cluster { iris: Some(iris), .. }) => iris.clone(),
+        Scenario::Soak(options::Soak { iris: Some(iris), .. }) => iris.clone(),
         _ => std::env::current_exe().context("cannot find this program's file")?.with_file_name("iris"),
     };
     if !iris.exists() {
@@ -77,6 +79,7 @@ fn run(scenario: Scenario) -> Result<()> {
             report.publish(options.load.json.as_deref())?;
             moves::check(&report)
         }
+        Scenario::Soak(options) => soak::run(&options, &iris),
         Scenario::Chaos(options) => chaos::run(&options, &iris),
         Scenario::Document(options) => document::write(&options),
     }

@@ -28,6 +28,8 @@ pub(crate) enum Scenario {
     Regions(Regions),
     /// Move the homes of 10,000 connected users to other regions under load, and check that no send fails
     Moves(Moves),
+    /// Let the same users chat for hours, and check that the server's memory and latency do not grow
+    Soak(Soak),
     /// Write a document from the JSON results of benchmarks
     Document(Document),
     /// Cause faults in a cluster of real processes, and check that no message is lost, duplicated or out of order
@@ -120,6 +122,37 @@ pub(crate) struct Moves {
     pub(crate) load: Load,
     #[command(flatten)]
     pub(crate) network: Network,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Soak {
+    /// Length of the run in hours
+    #[arg(long, default_value_t = 1.0)]
+    pub(crate) hours: f64,
+    /// Length of the run in minutes
+    #[arg(long, conflicts_with = "hours")]
+    pub(crate) minutes: Option<f64>,
+    /// Number of connections, with one user each
+    #[arg(long, default_value_t = 5_000, value_parser = clap::value_parser!(u32).range(3..))]
+    pub(crate) connections: u32,
+    /// Messages per second over all connections. After every tenth message a user reconnects
+    #[arg(long, default_value_t = 20.0)]
+    pub(crate) rate: f64,
+    /// Plant a leak: open so many further connections in the course of the run, and never close them
+    #[arg(long, default_value_t = 0, value_name = "COUNT")]
+    pub(crate) leaked_connections: u32,
+    /// A line for the section [worker] of the server, like `vnodes = 256`. Can be repeated
+    #[arg(long, value_name = "SETTING")]
+    pub(crate) worker: Vec<String>,
+    /// The `iris` binary to test, instead of the one beside this program
+    #[arg(long)]
+    pub(crate) iris: Option<PathBuf>,
+    /// Draw memory and latency into this file, as SVG. It is updated during the run
+    #[arg(long, default_value = "target/soak.svg")]
+    pub(crate) plot: PathBuf,
+    /// Write the result and all samples to this file, as JSON
+    #[arg(long)]
+    pub(crate) json: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]

@@ -20,7 +20,7 @@ const END_MS: u64 = 60_000;
 /// Users with one device each, whose index in generator and recorder is that of the user.
 pub(crate) struct RecordedClients {
     clock: Stopwatch,
-    generator: Generator,
+    pub(crate) generator: Generator,
     pub(crate) recorder: Recorder,
     schedule: Schedule,
     random: fastrand::Rng,
@@ -29,7 +29,16 @@ pub(crate) struct RecordedClients {
 
 impl RecordedClients {
     /// Starts `count` users, at least two, who together send `rate` messages a second.
-    pub(crate) fn new(
+    pub(crate) fn new(generator: Generator, clock: Stopwatch, seed: u64, count: usize, rate: f64) -> Result<Self> {
+        let mut clients = Self::stopped(generator, clock, seed, count, rate)?;
+        for index in 0..count {
+            clients.start(index);
+        }
+        Ok(clients)
+    }
+
+    /// Creates the users without starting their clients.
+    pub(crate) fn stopped(
         mut generator: Generator,
         clock: Stopwatch,
         seed: u64,
@@ -41,19 +50,28 @@ impl RecordedClients {
         let (mut recorder, device) = (Recorder::new(clock), DeviceId::new("phone")?);
         for user in &users {
             recorder.add(user, &device);
-            let index = generator.add(user.clone(), device.clone());
-            generator.start(index, Restored::default());
+            generator.add(user.clone(), device.clone());
         }
         let (schedule, random) = (Schedule::new(rate, clock.micros()), fastrand::Rng::with_seed(seed));
         Ok(Self { clock, generator, recorder, schedule, random, users })
     }
 
+    /// Starts a client for the first time.
+    pub(crate) fn start(&mut self, index: usize) {
+        self.generator.start(index, Restored::default());
+    }
+
     /// Kills and starts all clients.
     pub(crate) fn restart(&mut self) {
         for index in 0..self.users.len() {
-            self.generator.kill(index, &mut self.recorder);
-            self.generator.start(index, self.recorder.restart(index));
+            self.restart_one(index);
         }
+    }
+
+    /// Kills and starts one client.
+    pub(crate) fn restart_one(&mut self, index: usize) {
+        self.generator.kill(index, &mut self.recorder);
+        self.generator.start(index, self.recorder.restart(index));
     }
 
     /// Sends the messages that are due, and runs the clients for a moment.
@@ -80,7 +98,13 @@ impl RecordedClients {
     /// Sends a message from a random user to another one.
     fn send(&mut self, intended_us: u64) {
         let from = self.random.usize(..self.users.len());
-        let to = &self.users[(from + self.random.usize(1..self.users.len())) % self.users.len()];
+        let to = (from + self.random.usize(1..self.users.len())) % self.users.len();
+        self.send_between(from, to, intended_us);
+    }
+
+    /// Sends a message from the user with the index `from` to the one with the index `to`.
+    pub(crate) fn send_between(&mut self, from: usize, to: usize, intended_us: u64) {
+        let to = &self.users[to];
         // The time makes each body different.
         let (body, now) =
             (MessageTag { intended_us, sender: 0, number: 0 }.body(&FILLING), self.generator.now());
