@@ -35,7 +35,10 @@ pub(crate) fn connections(load: &Load) -> Result<Report> {
     let login_cpu_us = process::cpu_us(target.pid())? - cpu_before_us;
     pool.one_message_each();
     pool.drain()?;
+    let cpu_before_rest_us = process::cpu_us(target.pid())?;
     pool.run("resting", pool.clock.micros() + IDLE_US, None)?;
+    let rest_cpu_us = process::cpu_us(target.pid())? - cpu_before_rest_us;
+    let connection_seconds = connections as f64 * IDLE_US as f64 / 1e6;
     let (server, kernel) = (process::resident_bytes(target.pid())?, KernelMemory::read()?);
 
     let mut report = Report::new("connections");
@@ -60,7 +63,8 @@ pub(crate) fn connections(load: &Load) -> Result<Report> {
             json!({"before": server_before, "logged_in": server_logged_in, "after": server}),
         )
         .put("kernel_growth", kernel_growth.details)
-        .put("server_cpu_us_per_login", login_cpu_us / count);
+        .put("server_cpu_us_per_login", login_cpu_us / count)
+        .put("server_cpu_us_per_connection_second", rest_cpu_us as f64 / connection_seconds);
     load::put_faults(&mut report, &pool);
     load::put_storage(&mut report, &statistics);
     report.put("server", statistics);

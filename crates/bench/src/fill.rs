@@ -161,6 +161,7 @@ impl Run {
 
     fn fill(&mut self, messages: u64, report: &mut Report) -> Result<()> {
         let cpu_before_us = process::cpu_us(self.target.pid())?;
+        let stored_before = self.stored_bytes()?;
         let from_us = self.clock.micros();
         self.filler.quota = messages;
         (0..self.names.len()).for_each(|index| self.generator.touch(index));
@@ -172,6 +173,8 @@ impl Run {
         let cpu_us = (process::cpu_us(self.target.pid())? - cpu_before_us) as f64;
         let statistics = self.target.statistics()?;
         let run_bytes = statistics.pointer("/worker/run_bytes").and_then(serde_json::Value::as_f64);
+        let stored =
+            self.stored_bytes()?.zip(stored_before).map(|(after, before)| after.saturating_sub(before));
         report
             .put("seconds", seconds)
             .put("connections", self.names.len())
@@ -184,6 +187,7 @@ impl Run {
             .put("last_tenth_to_first", rates.last().zip(rates.first()).map(|(last, first)| last / first))
             .put("server_cpu_us_per_message", cpu_us / acked.max(1.0))
             .put("run_bytes_written_per_message", run_bytes.map(|bytes| bytes / acked.max(1.0)))
+            .put("stored_bytes_per_message", stored.map(|bytes| bytes as f64 / acked.max(1.0)))
             .put("lost", messages - self.filler.tally.acked)
             .put("filled", self.disk_and_memory()?)
             .put("server", statistics.clone());
@@ -438,6 +442,17 @@ impl Run {
 
     fn turn(&mut self, wait_us: u64) -> Result<()> {
         self.generator.turn(self.clock.micros() + wait_us, &mut self.filler)
+    }
+
+    /// Returns the bytes of the run files, and of the rows that are not flushed to them yet. The log does not count,
+    /// because it does not grow with the data. Returns `None` if the data are in a database.
+    fn stored_bytes(&self) -> Result<Option<u64>> {
+        let statistics = self.target.statistics()?;
+        if statistics["store"].is_null() {
+            return Ok(None);
+        }
+        let unflushed = statistics["worker"]["dirty_bytes"].as_u64().unwrap_or(0);
+        Ok(Some(directory_bytes(&self.target.ready.data_dir.join("runs"))? + unflushed))
     }
 
     fn disk_and_memory(&self) -> Result<serde_json::Value> {

@@ -3,6 +3,7 @@
 //! The load generator runs many client cores in one thread over epoll, with real TLS and real tokens ([`generator`]).
 //! The scenarios are in [`load`] (throughput, latency), `connections`, `group`, `presence`, `overload`, [`crash`] and
 //! [`fill`]. The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
+//! [`plan`] turns them into a number of machines.
 //!
 //! The long-running tests in `testing/scenarios/` use this crate's public modules, too.
 
@@ -29,6 +30,7 @@ pub mod options;
 mod order;
 mod overload;
 mod page_reader;
+pub mod plan;
 mod presence;
 mod probe;
 pub mod process;

@@ -24,12 +24,7 @@ pub enum Scenario {
     #[command(hide = true, mut_arg("kills", shown))]
     Crash(Arguments),
     /// Fill a server with many users and messages. With --spawn, also measure it after a restart
-    #[command(
-        hide = true,
-        mut_arg("senders", shown),
-        mut_arg("recipients", shown),
-        mut_arg("messages", shown)
-    )]
+    #[command(mut_arg("senders", shown), mut_arg("recipients", shown), mut_arg("messages", shown))]
     Fill(Arguments),
     /// Write a document from the JSON results of benchmarks
     #[command(hide = true)]

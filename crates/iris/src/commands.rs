@@ -22,6 +22,7 @@ use std::process::ExitCode;
 use anyhow::Result;
 use clap::{Parser, Subcommand};
 use iris_bench::options::Scenario;
+use iris_bench::plan::Plan;
 
 use self::admin::Admin;
 use self::backup::Backup;
@@ -74,6 +75,8 @@ pub(crate) enum Command {
     /// Measure a server under load
     #[command(subcommand)]
     Bench(Scenario),
+    /// Estimate the machines for a number of users, by a formula and from the results of `iris bench`
+    Plan(Plan),
 }
 
 impl Command {
@@ -93,6 +96,7 @@ impl Command {
             Self::Repair(arguments) => repair::run(arguments)?,
             Self::Upgrade(arguments) => upgrade::run(arguments)?,
             Self::Bench(scenario) => iris_bench::run(scenario)?,
+            Self::Plan(arguments) => iris_bench::plan::run(arguments)?,
         }
         Ok(ExitCode::SUCCESS)
     }

@@ -34,6 +34,7 @@ fn fill_reports_and_document_reads_the_report() {
     assert_eq!(report["acked"], 20);
     assert_eq!(report["connections"], 2);
     assert_eq!(report["recipients"], 5);
+    assert!(report["stored_bytes_per_message"].as_f64().unwrap() > 200.0, "{report}");
     assert_fields(&report, "acked_per_second filled lost protocol refusals server server_cpu_us_per_message");
 
     let mut document = iris();
@@ -66,6 +67,18 @@ fn crash_without_kills_reports_and_says_that_it_proves_nothing() {
     );
 }
 
+/// NFR-11.
+#[test]
+fn plan_prints_the_formula_for_five_billion_users() {
+    let output = iris().args(["plan", "--dau", "5000000000"]).output().unwrap();
+    assert!(output.status.success());
+    let text = String::from_utf8(output.stdout).unwrap();
+    let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    for expected in ["edges 7,500 ", "shards (vnodes) 75,000 ", "cores 150,000 ", "EDGES_MAX"] {
+        assert!(words.contains(expected), "no {expected} in\n{text}");
+    }
+}
+
 mod long {
     use super::*;
 
@@ -84,6 +97,36 @@ mod long {
         }
         let chart = std::fs::read_to_string(directory.path().join("chart.svg")).unwrap();
         assert_eq!(chart.matches("<polyline").count(), 6);
+    }
+
+    #[test]
+    fn plan_reads_the_reports_that_the_benchmarks_write() {
+        let directory = tempfile::tempdir().unwrap();
+        let _server = DevServer::start(&directory.path().join("iris-dev"));
+        let mut plan = iris();
+        plan.current_dir(&directory).args([
+            "plan",
+            "--dau",
+            "1000",
+            "--deliveries-per-message",
+            "2",
+            "--measured",
+        ]);
+        for (name, options) in [
+            ("connections", "--connections 20"),
+            ("latency", "--connections 20 --rate 50 --seconds 1"),
+            ("group", "--members 3 --seconds 1"),
+            ("fill", "--senders 2 --recipients 5 --messages 20"),
+        ] {
+            let (output, report) = bench(directory.path(), &format!("{name} {options}"));
+            assert!(output.status.success(), "{name}");
+            std::fs::write(directory.path().join(name), report.to_string()).unwrap();
+            plan.arg(name);
+        }
+        let output = plan.output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        let text = String::from_utf8(output.stdout).unwrap();
+        assert!(text.contains("full reconnect") && !text.contains(" none\n"), "{text}");
     }
 
     #[test]

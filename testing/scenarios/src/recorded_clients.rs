@@ -29,7 +29,13 @@ pub(crate) struct RecordedClients {
 
 impl RecordedClients {
     /// Starts `count` users, at least two, who together send `rate` messages a second.
-    pub(crate) fn new(generator: Generator, clock: Stopwatch, seed: u64, count: usize, rate: f64) -> Result<Self> {
+    pub(crate) fn new(
+        generator: Generator,
+        clock: Stopwatch,
+        seed: u64,
+        count: usize,
+        rate: f64,
+    ) -> Result<Self> {
         let mut clients = Self::stopped(generator, clock, seed, count, rate)?;
         for index in 0..count {
             clients.start(index);

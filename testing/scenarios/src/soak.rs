@@ -113,7 +113,18 @@ impl<'a> Run<'a> {
         let generator = Generator::new(access(&ready, PROTOCOL, CLIENT_WINDOW)?, clock, seed)?;
         let population = Population::log_in(generator, clock, seed, options, length_us)?;
         let samples = Vec::new();
-        Ok(Self { options, iris, clock, server, ready, population, length_us, samples, backup: None, backups: 0 })
+        Ok(Self {
+            options,
+            iris,
+            clock,
+            server,
+            ready,
+            population,
+            length_us,
+            samples,
+            backup: None,
+            backups: 0,
+        })
     }
 
     /// Lets the users chat until the end of the run. Takes the samples and starts the backups.
@@ -145,7 +156,10 @@ impl<'a> Run<'a> {
         let percent = elapsed_us * 100 / self.length_us;
         let acked = self.population.acked();
         let reconnects = self.population.reconnects;
-        print_error!("{percent:>3} %  {sample}  messages {acked}  reconnects {reconnects}  backups {}", self.backups);
+        print_error!(
+            "{percent:>3} %  {sample}  messages {acked}  reconnects {reconnects}  backups {}",
+            self.backups
+        );
         self.samples.push(sample);
         write_plot(&self.options.plot, &self.samples)
     }

@@ -27,6 +27,7 @@ const NOTES: &[(&str, &str)] = &[
     ("iris repair", "It undoes nothing else. See [repair damaged data](how-to/repair-damaged-data.md)."),
     ("iris upgrade", "See [upgrade](how-to/upgrade.md)."),
     ("iris bench", "[Performance](performance.md) has results."),
+    ("iris plan", "See [plan the capacity](how-to/plan-capacity.md)."),
 ];
 
 /// Runs the binary with some arguments, and returns its output.

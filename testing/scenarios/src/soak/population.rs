@@ -67,7 +67,10 @@ impl Population {
             started: size,
             next: (0, 1),
             message_schedule: Schedule::new(options.rate, now_us),
-            reconnect_schedule: Schedule::new((options.rate / MESSAGES_PER_RECONNECT).max(reconnects_min), now_us),
+            reconnect_schedule: Schedule::new(
+                (options.rate / MESSAGES_PER_RECONNECT).max(reconnects_min),
+                now_us,
+            ),
             leak_schedule: Schedule::new(leaked as f64 * 1e6 / length_us as f64, now_us),
             reconnects: 0,
         })

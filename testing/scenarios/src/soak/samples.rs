@@ -139,7 +139,10 @@ pub(super) fn plot(samples: &[Sample]) -> String {
     };
     let latency = Panel {
         y_title: "median, ms".to_owned(),
-        series: vec![series("delivery", |sample| sample.delivery_ms), series("ping", |sample| sample.ping_ms)],
+        series: vec![
+            series("delivery", |sample| sample.delivery_ms),
+            series("ping", |sample| sample.ping_ms),
+        ],
     };
     let title = "Soak test: memory and latency of the server".to_owned();
     Chart { title, x_title: "minutes".to_owned(), panels: vec![memory, latency] }.to_svg()

@@ -33,12 +33,20 @@ pub(super) struct Timed<'a> {
 
 impl Timings {
     pub(super) fn new(clock: Stopwatch, devices: usize) -> Result<Self> {
-        Ok(Self { clock, deliveries: Latency::new()?, pings: Latency::new()?, pinged_us: vec![None; devices] })
+        Ok(Self {
+            clock,
+            deliveries: Latency::new()?,
+            pings: Latency::new()?,
+            pinged_us: vec![None; devices],
+        })
     }
 
     /// Returns the medians, and forgets the times.
     pub(super) fn take_medians(&mut self) -> Result<Medians> {
-        Ok(Medians { delivery_ms: take_median(&mut self.deliveries)?, ping_ms: take_median(&mut self.pings)? })
+        Ok(Medians {
+            delivery_ms: take_median(&mut self.deliveries)?,
+            ping_ms: take_median(&mut self.pings)?,
+        })
     }
 }
 
