@@ -1,4 +1,5 @@
-//! Short benchmarks that fail if a result exceeds what the requirements NFR-1, NFR-6 and NFR-7 allow.
+//! Short benchmarks that fail if a result exceeds what the requirements NFR-1, NFR-2, NFR-6, NFR-7, PRE-1
+//! and PRE-3 allow.
 //!
 //! The limits are so wide that they hold on any machine. `docs/performance.md` comes from separate, longer runs.
 
@@ -43,7 +44,17 @@ const BENCHES: &[Bench] = &[
         arguments: &["latency", "--spawn", "--connections", "200", "--rate", "4000", "--seconds", "10"],
         thresholds: &[
             Threshold { requirement: "NFR-6", figures: &["storage_write_ms.p99"], most: 50.0 },
+            Threshold { requirement: "NFR-2", figures: &["send_to_receive_ms.p99"], most: 100.0 },
             Threshold { requirement: "MSG-4", figures: &["lost", "duplicated", "reordered"], most: 0.0 },
+        ],
+    },
+    Bench {
+        arguments: &["presence", "--spawn", "--seconds", "10"],
+        thresholds: &[
+            Threshold { requirement: "NFR-6", figures: &["lookup_ms.p99"], most: 10.0 },
+            Threshold { requirement: "PRE-1", figures: &["online_seen_ms.max"], most: 2_000.0 },
+            Threshold { requirement: "PRE-1", figures: &["offline_seen_ms.max"], most: 2_000.0 },
+            Threshold { requirement: "PRE-3", figures: &["typing_seen_ms.max"], most: 2_000.0 },
         ],
     },
 ];

@@ -1,38 +1,62 @@
 //! Checks that each requirement is tested (TST-1).
 //!
 //! The table in `docs/development/requirements.md` has a row for each requirement. Its last column names existing
-//! tests as `path::test_name`, or steps of `cargo xtask test` as `step: name`.
+//! tests as `path::test_name`, or steps of `cargo xtask test` as `step: name`. A row may be without a test only if the
+//! list below the table says what is missing.
+
+use std::collections::BTreeSet;
 
 use super::finding::Finding;
 use super::tree::Tree;
 use crate::steps;
 
 const DOCUMENT: &str = "docs/development/requirements.md";
-/// Requirements that must be in the table of `docs/development/requirements.md`.
-const STAGE: &[&str] = &[
-    "MSG-1", "MSG-2", "MSG-3", "MSG-4", "MSG-5", "MSG-6", "MSG-7", "MSG-8", "MSG-9", "MSG-10", "MSG-11",
-    "MSG-12", "MSG-13", "PRE-1", "PRE-2", "PRE-3", "PRE-4", "SEC-1", "SEC-2", "SEC-3", "SEC-5", "SEC-6",
-    "SEC-7", "SEC-8", "SEC-9", "SEC-10", "NFR-1", "NFR-6", "NFR-7", "NFR-8", "ARC-1", "ARC-2", "ARC-3",
-    "ARC-4", "ARC-9", "ARC-10", "ARC-11", "PRO-1", "PRO-2", "PRO-3", "PRO-4", "OPS-1", "OPS-2", "TST-1",
-    "TST-2",
-];
+/// The areas of the requirements, each with its number of ids. Each id must have a row.
+const AREAS: [(&str, u8); 8] =
+    [("MSG", 13), ("PRE", 4), ("SEC", 10), ("NFR", 11), ("ARC", 11), ("PRO", 4), ("OPS", 5), ("TST", 3)];
+/// The area of the wishes beyond the requirements. They need no row.
+const WISHES: &str = "BEY-";
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {
     let Some(text) = tree.text(DOCUMENT) else {
         return vec![Finding::new(DOCUMENT, 0, "is missing")];
     };
     let rows: Vec<(usize, &str, Vec<&str>)> = rows(text);
-    let absent = STAGE.iter().filter(|id| !rows.iter().any(|(_, row, _)| row == *id));
-    let mut findings: Vec<Finding> =
-        absent.map(|id| Finding::new(DOCUMENT, 0, format!("{id} has no row"))).collect();
+    let required = required_ids();
+    let unmet = unmet_ids(text);
+    let mut findings = Vec::new();
+    for id in required.iter().map(String::as_str).chain(unmet.iter().copied()).collect::<BTreeSet<_>>() {
+        if !rows.iter().any(|(_, row, _)| *row == id) {
+            findings.push(Finding::new(DOCUMENT, 0, format!("{id} has no row")));
+        }
+    }
+    let mut seen = BTreeSet::new();
     for (number, id, proofs) in rows {
-        if proofs.is_empty() {
+        if !seen.insert(id) {
+            findings.push(Finding::new(DOCUMENT, number, format!("{id} has a second row")));
+        }
+        if !id.starts_with(WISHES) && !required.iter().any(|known| known == id) {
+            findings.push(Finding::new(DOCUMENT, number, format!("{id} is no requirement")));
+        }
+        if proofs.is_empty() && !unmet.contains(&id) {
             findings.push(Finding::new(DOCUMENT, number, format!("{id} names no test")));
         }
         let wrong = proofs.into_iter().filter_map(|proof| missing(tree, proof));
         findings.extend(wrong.map(|message| Finding::new(DOCUMENT, number, message)));
     }
     findings
+}
+
+fn required_ids() -> Vec<String> {
+    let ids_of =
+        |(area, count): (&'static str, u8)| (1..=count).map(move |number| format!("{area}-{number}"));
+    AREAS.into_iter().flat_map(ids_of).collect()
+}
+
+/// Returns the ids in the list of requirements that are not met in full, whose items begin like `- **NFR-5**`.
+fn unmet_ids(text: &str) -> Vec<&str> {
+    let bold = text.lines().filter_map(|line| line.strip_prefix("- **")?.split("**").next());
+    bold.filter(|id| is_id(id)).collect()
 }
 
 /// Returns each row of the table with its line number, the requirement and its tests.
@@ -93,7 +117,7 @@ mod tests {
 
     /// Returns the errors for a document in which each requirement has the same test.
     fn found(proof: &str) -> Vec<String> {
-        let text: String = STAGE.iter().map(|id| format!("| {id} | what | {proof} |\n")).collect();
+        let text: String = required_ids().iter().map(|id| format!("| {id} | what | {proof} |\n")).collect();
         let mut found = errors(check, &[(DOCUMENT, &text), TEST]);
         found.truncate(1);
         found
@@ -129,6 +153,26 @@ mod tests {
     #[test]
     fn a_requirement_without_a_row_is_found() {
         let found = errors(check, &[(DOCUMENT, "| MSG-1 | what | `step: tidy` |\n")]);
-        assert_eq!(found.len(), STAGE.len() - 1);
+        assert_eq!(found.len(), 60);
+    }
+
+    #[test]
+    fn second_row_and_unknown_id_are_found_and_an_unmet_requirement_needs_no_test() {
+        let found = |more: &str| {
+            let rows: Vec<String> =
+                required_ids().iter().map(|id| format!("| {id} | what | `step: tidy` |")).collect();
+            errors(check, &[(DOCUMENT, &format!("{}\n{more}\n", rows.join("\n")))])
+        };
+        assert_eq!(
+            found("| MSG-1 | what | `step: tidy` |"),
+            [format!("{DOCUMENT}:62: MSG-1 has a second row")]
+        );
+        assert_eq!(
+            found("| MSG-14 | what | `step: tidy` |"),
+            [format!("{DOCUMENT}:62: MSG-14 is no requirement")]
+        );
+        assert_eq!(found("| BEY-1 | what | |"), [format!("{DOCUMENT}:62: BEY-1 names no test")]);
+        assert_eq!(found("| BEY-1 | what | |\n- **BEY-1**: why"), [""; 0]);
+        assert_eq!(found("- **BEY-1**: why").len(), 1);
     }
 }
