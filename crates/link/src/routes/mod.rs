@@ -4,8 +4,10 @@
 //! Each core lists the vnodes that it serves ([`ToEdge::Serving`]), and the edge picks the core with the highest epoch.
 //! While a vnode has no owner, the clients stay connected and its requests are held for a while. When it gets an owner,
 //! the event loops register the sessions of its users there. Then its unanswered requests are sent again, before newer
-//! ones. If the owner has restored data, the connections are closed instead.
+//! ones. If the owner has restored data, the connections are closed instead. Requests are also held while
+//! their owner has stopped answering: see the module `breaker`.
 
+mod breaker;
 mod loads;
 mod outgoing;
 mod owners;
@@ -13,9 +15,11 @@ mod owners;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use iris_protocol::server::ACKNOWLEDGE_REQUEST;
+use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST};
+use iris_types::load::Level;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::{Answer, ConnectionId, RequestId, Sent};
+use iris_types::shedding::Class;
 use iris_types::{ErrorCode, Monotonic, Timestamp, VnodeId};
 
 use self::loads::Reported;
@@ -142,10 +146,22 @@ impl Routes {
         }
     }
 
-    /// Queues one message. Returns it if there is no room.
+    /// Queues one message. Returns it if there is no room, or if its core is stalled and it can be left out.
     fn accept(&mut self, message: ToCore, now: Monotonic) -> Option<ToCore> {
         let vnode = message.home(self.vnodes);
-        let place = self.place(vnode, now);
+        let mut place = self.place(vnode, now);
+        if let (Place::Queued(link), ToCore::Request { session, request, .. }) = (place, &message)
+            && self.outgoing.is_stalled_for(*session, link, now)
+        {
+            if Class::of(request).is_shed_at(Level::ShedsReads) {
+                return Some(message);
+            }
+            // Syncs and acknowledgements pass, because committed messages are always delivered.
+            if answer_id(&message).is_some_and(|id| id != SYNC_REQUEST) {
+                self.outgoing.note_holding(link);
+                place = Place::Held { since: now, sent_to: None };
+            }
+        }
         let is_needless = matches!(place, Place::Held { .. }) && answer_id(&message).is_none();
         match &message {
             // Connections that have ended are never refused: nobody would repeat that.
@@ -166,7 +182,7 @@ impl Routes {
         // The next owner gets acknowledgements with the registrations, and does not know connections that have ended.
         // Typing notices would come too late.
         if !is_needless {
-            self.outgoing.push(message, vnode, place);
+            self.outgoing.push(message, vnode, place, now);
         }
         None
     }
@@ -201,6 +217,9 @@ impl Routes {
 
     /// Processes a message from a core. [`ToEdge::Cores`] is ignored: it is for the caller, which opens the links.
     pub fn receive(&mut self, link: LinkId, message: ToEdge, now: Monotonic) {
+        if matches!(message, ToEdge::Answer { .. } | ToEdge::Account { .. } | ToEdge::Redirect { .. }) {
+            self.resume(link);
+        }
         match &message {
             ToEdge::Serving(list) => {
                 self.owners.set_list(link, Arc::clone(list));
@@ -210,7 +229,7 @@ impl Routes {
                 self.reports.insert(link, Reported { report: *report, at: now });
             }
             ToEdge::Answer { session, id, answer } => {
-                if let Some((vnode, place)) = self.outgoing.answered(link, *session, *id, answer) {
+                if let Some((vnode, place)) = self.outgoing.answered(link, *session, *id, answer, now) {
                     // The request has followed the registrations to the present owner, which therefore has them.
                     if place == Place::Sent(link) {
                         self.owners.renew_lease(vnode);
@@ -222,13 +241,13 @@ impl Routes {
                 }
             }
             ToEdge::Account { session, .. } => {
-                let awaited = self.outgoing.answered(link, *session, ACCOUNT_REQUEST, &Answer::Done);
+                let awaited = self.outgoing.answered(link, *session, ACCOUNT_REQUEST, &Answer::Done, now);
                 self.to_edge.extend(awaited.map(|_| message));
             }
             ToEdge::Redirect { session, .. } => {
                 let is_logging_in = self.sessions.get(session).is_some_and(|known| !known.is_accepted);
                 if is_logging_in
-                    && self.outgoing.answered(link, *session, ACKNOWLEDGE_REQUEST, &Answer::Done).is_some()
+                    && self.outgoing.answered(link, *session, ACKNOWLEDGE_REQUEST, &Answer::Done, now).is_some()
                 {
                     self.end_session(*session);
                     self.to_edge.push(message);
@@ -248,6 +267,7 @@ impl Routes {
         self.owners.remove_list(link);
         self.reports.remove(&link);
         self.choose_owners(now);
+        self.outgoing.forget_link(link);
     }
 
     /// Returns `true` if [`Self::next`] has a message for this link.
@@ -290,6 +310,11 @@ impl Routes {
             self.to_edge.extend(closed.map(|(session, _)| ToEdge::Close { session: *session, code }));
             self.choose_owners(now);
         }
+    }
+
+    /// Queues the requests that the breaker of `link` has held.
+    fn resume(&mut self, link: LinkId) {
+        self.outgoing.resume(link, |vnode| self.owners.of(vnode).is_some_and(|owner| owner.link == link));
     }
 
     fn refuse_expired(&mut self, now: Monotonic) {
@@ -360,6 +385,10 @@ impl Routes {
             self.close_outdated(generation);
         }
         self.outgoing.take_back(&changed, now);
+        // The probes of a breaker may be among the messages that were taken back.
+        for link in self.outgoing.reset_breakers(now) {
+            self.resume(link);
+        }
         // The next owner may come before the caller looks at the deadline.
         self.refuse_expired(now);
         self.registrations.retain(|_, queue| {

@@ -6,16 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST};
-use iris_types::limits::{HELD_REQUEST_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX, LINK_WINDOW_BYTES};
+use iris_types::limits::{HELD_REQUEST_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX, LINK_PROBES_MAX, LINK_WINDOW_BYTES};
 use iris_types::request::{Answer, AnswerKind, ConnectionId, Request, RequestId};
 use iris_types::{Monotonic, VnodeId};
 
+use super::breaker::Breaker;
 use super::owners::{LinkId, OwnerChange};
 use crate::{ACCOUNT_REQUEST, ToCore};
-
-/// Divisor of `LINK_ITEMS_MAX` and `LINK_BYTES_MAX`: messages for vnodes without an owner may take half of each. The
-/// rest is for the other vnodes.
-const HELD_PARTS: usize = 2;
 
 /// Messages of an edge that wait to be sent to a core, or for their answer. They are numbered in the order in which the
 /// edge has submitted them.
@@ -31,6 +28,15 @@ pub(super) struct Outgoing {
     bytes: usize,
     held_bytes: usize,
     queued_bytes: BTreeMap<LinkId, usize>,
+    links: BTreeMap<LinkId, LinkState>,
+}
+
+/// The messages that are queued for a link or were sent over it, and the link's breaker.
+#[derive(Debug, Default)]
+struct LinkState {
+    messages: usize,
+    bytes: usize,
+    breaker: Breaker,
 }
 
 #[derive(Debug)]
@@ -39,6 +45,7 @@ struct Message {
     vnode: VnodeId,
     bytes: usize,
     place: Place,
+    submitted: Monotonic,
     /// Request id of the awaited answer. `None` if this kind of message gets no answer, or if the connection has ended.
     answer: Option<RequestId>,
     /// Time at which the message first waited for its vnode to get an owner, or `None` if it never did. Its timeout
@@ -50,8 +57,8 @@ struct Message {
 /// Progress of a message on its way to a core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Place {
-    /// The vnode has no owner, and the message has waited for one since `since`. `sent_to` is the link of a former
-    /// owner to which the message was sent, and which may still answer.
+    /// The vnode has no owner, or the breaker of its link is open, and the message has waited since `since`. `sent_to` is
+    /// the link of a former owner to which the message was sent, and which may still answer.
     Held {
         since: Monotonic,
         sent_to: Option<LinkId>,
@@ -70,30 +77,46 @@ impl Place {
             Self::Waiting | Self::Queued(_) => None,
         }
     }
+
+    /// Returns the link of the owner for which the message is queued, or to which it was sent.
+    const fn link(self) -> Option<LinkId> {
+        match self {
+            Self::Queued(link) | Self::Sent(link) => Some(link),
+            Self::Held { .. } | Self::Waiting => None,
+        }
+    }
 }
 
 impl Outgoing {
-    /// Returns `true` if the limits allow another message in the state `place`. The queue of each link is short, so
-    /// that clients learn soon that its core is busy.
+    /// Returns `true` if the limits allow another message in the state `place`. Each link, and the held messages
+    /// together, may take only as much as is still free. So slow or absent cores leave room for the others. The queue of
+    /// each link is short, so that clients learn soon that its core is busy.
     pub(super) fn has_room(&self, place: Place) -> bool {
-        let has_share = match place {
-            Place::Held { .. } => {
-                self.held.len() < LINK_ITEMS_MAX / HELD_PARTS && self.held_bytes < LINK_BYTES_MAX / HELD_PARTS
+        let (messages, bytes) = match place {
+            Place::Held { .. } => (self.held.len(), self.held_bytes),
+            Place::Queued(link) if self.queued_bytes.get(&link).is_some_and(|bytes| *bytes >= LINK_WINDOW_BYTES) => {
+                return false;
             }
-            Place::Queued(link) => {
-                self.queued_bytes.get(&link).is_none_or(|bytes| *bytes < LINK_WINDOW_BYTES)
+            Place::Queued(link) | Place::Sent(link) => {
+                self.links.get(&link).map_or((0, 0), |state| (state.messages, state.bytes))
             }
-            Place::Waiting | Place::Sent(_) => true,
+            Place::Waiting => (0, 0),
         };
-        has_share && self.messages.len() < LINK_ITEMS_MAX && self.bytes < LINK_BYTES_MAX
+        self.messages.len() + messages < LINK_ITEMS_MAX && self.bytes + bytes < LINK_BYTES_MAX
     }
 
-    pub(super) fn push(&mut self, content: ToCore, vnode: VnodeId, place: Place) {
+    pub(super) fn push(&mut self, content: ToCore, vnode: VnodeId, place: Place, now: Monotonic) {
+        if let Some(link) = place.link() {
+            let state = self.links.entry(link).or_default();
+            if state.messages == 0 {
+                state.breaker.reset(now);
+            }
+        }
         self.last += 1;
         let heap = if let ToCore::Request { request, .. } = &content { request.heap_bytes() } else { 0 };
         let (bytes, answer) = (size_of::<Message>() + heap, answer_id(&content));
         let held_since = if let Place::Held { since, .. } = place { Some(since) } else { None };
-        self.insert(self.last, Message { content, vnode, bytes, place, answer, held_since });
+        self.insert(self.last, Message { content, vnode, bytes, place, submitted: now, answer, held_since });
     }
 
     pub(super) fn has_queued(&self, link: LinkId) -> bool {
@@ -121,6 +144,7 @@ impl Outgoing {
         session: ConnectionId,
         id: RequestId,
         answer: &Answer,
+        now: Monotonic,
     ) -> Option<(VnodeId, Place)> {
         let mut candidates = self.unanswered.range((session, id, 0)..=(session, id, u64::MAX));
         let answered = candidates.find(|(.., number)| {
@@ -128,17 +152,58 @@ impl Outgoing {
                 message.place.sent_to() == Some(link) && fits(&message.content, answer)
             })
         });
-        answered
-            .copied()
-            .and_then(|(.., number)| self.remove(number))
-            .map(|message| (message.vnode, message.place))
+        let (.., number) = *answered?;
+        let message = self.remove(number)?;
+        if let Some(state) = self.links.get_mut(&link) {
+            state.breaker.answered(message.submitted, now);
+        }
+        Some((message.vnode, message.place))
+    }
+
+    /// Returns `true` if the breaker of `link` is open, and `session` has no probe left there.
+    pub(super) fn is_stalled_for(&self, session: ConnectionId, link: LinkId, now: Monotonic) -> bool {
+        let is_open = self.links.get(&link).is_some_and(|state| state.breaker.is_open(now));
+        let is_at_link = |number: &u64| self.messages.get(number).is_some_and(|message| message.place.link() == Some(link));
+        is_open && self.unanswered_of(session).filter(is_at_link).nth(LINK_PROBES_MAX - 1).is_some()
+    }
+
+    /// Records that a request is held because the breaker of `link` is open.
+    pub(super) fn note_holding(&mut self, link: LinkId) {
+        self.links.entry(link).or_default().breaker.is_holding = true;
+    }
+
+    /// Queues the requests that the breaker of `link` has held. `is_owner` says if the link's core owns a vnode.
+    pub(super) fn resume(&mut self, link: LinkId, is_owner: impl Fn(VnodeId) -> bool) {
+        if !self.links.get_mut(&link).is_some_and(|state| std::mem::take(&mut state.breaker.is_holding)) {
+            return;
+        }
+        for number in self.numbers(|message| matches!(message.place, Place::Held { .. }) && is_owner(message.vnode)) {
+            if let Some(message) = self.remove(number) {
+                self.insert(number, Message { place: Place::Queued(link), held_since: None, ..message });
+            }
+        }
+    }
+
+    /// Closes all breakers without queueing what they have held. Returns their links.
+    pub(super) fn reset_breakers(&mut self, now: Monotonic) -> Vec<LinkId> {
+        self.links.values_mut().for_each(|state| state.breaker.reset(now));
+        self.links.keys().copied().collect()
+    }
+
+    /// Drops the state of a link that is lost, and has no messages any more.
+    pub(super) fn forget_link(&mut self, link: LinkId) {
+        self.links.remove(&link);
+    }
+
+    fn unanswered_of(&self, session: ConnectionId) -> impl Iterator<Item = u64> {
+        let all = (session, RequestId(0), 0)..=(session, RequestId(u32::MAX), u64::MAX);
+        self.unanswered.range(all).map(|(.., number)| *number)
     }
 
     /// Stops waiting for answers to the requests of a closed connection. Requests that are queued for an owner are
     /// still sent once, and the others are dropped.
     pub(super) fn end_session(&mut self, session: ConnectionId) {
-        let all = (session, RequestId(0), 0)..=(session, RequestId(u32::MAX), u64::MAX);
-        let ended: Vec<u64> = self.unanswered.range(all).map(|(.., number)| *number).collect();
+        let ended: Vec<u64> = self.unanswered_of(session).collect();
         for number in ended {
             if let Some(message) = self.remove(number)
                 && matches!(message.place, Place::Waiting | Place::Queued(_))
@@ -193,14 +258,12 @@ impl Outgoing {
         }
     }
 
-    /// Returns the time at which the oldest request that waits for an owner times out. `None` if no request waits for
-    /// an owner.
+    /// Returns the time at which the oldest held request times out. `None` if no request is held.
     pub(super) fn expiry(&self) -> Option<Monotonic> {
         self.held.first().map(|(since, _)| since.plus_millis(HELD_REQUEST_MS_MAX))
     }
 
-    /// Removes a request that has waited too long for its vnode to get an owner. Returns its connection and id, `None`
-    /// if there is no such request.
+    /// Removes a request that was held for too long. Returns its connection and id, `None` if there is no such request.
     pub(super) fn expire(&mut self, now: Monotonic) -> Option<(ConnectionId, RequestId)> {
         self.expiry().filter(|at| *at <= now)?;
         let message = self.remove(self.held.first()?.1)?;
@@ -220,6 +283,11 @@ impl Outgoing {
     fn insert(&mut self, number: u64, message: Message) {
         self.unanswered.extend(message.answer.map(|id| (message.content.session(), id, number)));
         self.bytes += message.bytes;
+        if let Some(link) = message.place.link() {
+            let state = self.links.entry(link).or_default();
+            state.messages += 1;
+            state.bytes += message.bytes;
+        }
         match message.place {
             Place::Held { since, .. } => {
                 self.held.insert((since, number));
@@ -240,6 +308,10 @@ impl Outgoing {
             self.unanswered.remove(&(message.content.session(), id, number));
         }
         self.bytes -= message.bytes;
+        if let Some(state) = message.place.link().and_then(|link| self.links.get_mut(&link)) {
+            state.messages -= 1;
+            state.bytes -= message.bytes;
+        }
         match message.place {
             Place::Held { since, .. } => {
                 self.held.remove(&(since, number));

@@ -4,6 +4,7 @@
 mod cells;
 mod loads;
 mod schedules;
+mod stalls;
 
 use iris_link::{AccountBytes, LinkId, Routes, ToCore, ToEdge};
 use iris_protocol::server::SYNC_REQUEST;

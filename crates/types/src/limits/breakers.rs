@@ -1,10 +1,12 @@
 //! Limits of the circuit breakers, and of the pace at which clients reconnect.
 
-/// Least time in milliseconds for which a core answers none of the requests that wait for it, before an edge stops
-/// sending it more than one request of each connection.
+/// Least time in milliseconds for which a core answers none of the requests that wait for it, before the edge's
+/// breaker opens.
 pub const LINK_STALL_MS_MIN: u64 = 2_000;
 /// Multiple of its usual time to answer for which a core has to answer nothing before it counts as stalled.
 pub const LINK_STALL_FACTOR: u64 = 8;
+/// Number of requests that each connection may have at a core whose breaker is open. A person who chats has fewer.
+pub const LINK_PROBES_MAX: usize = 4;
 /// Milliseconds after which an unfinished append to a log on files counts as a stalled disk.
 pub const APPEND_STALL_MS: u64 = 5_000;
 /// Milliseconds for which an edge may lack vnodes that another edge reaches. Then it gives its clients up. By then the
