@@ -229,6 +229,7 @@ impl Driver {
             Event::Isolations(stored) => Input::Isolations(stored),
             Event::Limits(messages, group_members_max) => Input::Limits { messages, group_members_max },
             Event::Format(format) => Input::Format(format),
+            Event::SilentCells(cells) => Input::SilentCells(cells),
             Event::ReadOnly(on) => Input::ReadOnly(on),
             Event::Drain => Input::Drain,
         };

@@ -25,6 +25,7 @@ pub(crate) enum Event {
     /// New rate of messages, and new greatest size of groups.
     Limits(iris_worker::Rate, usize),
     Format(iris_types::Format),
+    SilentCells(std::collections::BTreeSet<iris_types::CellId>),
     ReadOnly(bool),
     Drain,
 }

@@ -21,7 +21,7 @@ mod router;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
@@ -32,7 +32,7 @@ use iris_store::Engine;
 use iris_types::load::Load;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::TokenInfo;
-use iris_types::{DeviceId, Format, Monotonic, Timestamp, UserId};
+use iris_types::{CellId, DeviceId, Format, Monotonic, Timestamp, UserId};
 use iris_worker::account::AccountCall;
 use iris_worker::{
     AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, Revocation, SharedCache, Statistics,
@@ -262,6 +262,11 @@ impl Core {
     /// Lets the workers write `format`, which the register `cell` has to name already.
     pub fn raise_format(&self, format: Format) {
         self.send_to_all_workers(|| Event::Format(format));
+    }
+
+    /// Tells the workers all cells to which no link is open, so that they refuse the reads that need one of them.
+    pub fn set_silent_cells(&self, cells: &BTreeSet<CellId>) {
+        self.send_to_all_workers(|| Event::SilentCells(cells.clone()));
     }
 
     /// Tells the workers that the disk is nearly full (`on`), or has enough space again.

@@ -12,6 +12,7 @@ mod parts;
 pub mod plain_web;
 pub mod process;
 pub mod region_recovery;
+mod region_links;
 mod regions;
 mod settings;
 mod signals;

@@ -88,6 +88,9 @@ pub struct WorkerLimits {
     /// Milliseconds that a chunk waits for more events before it is appended, when no other chunk is being appended.
     pub linger_ms: u64,
     pub pacing: Pacing,
+    /// Milliseconds after which an unfinished append counts as a stall of the storage. `None` for a database, during
+    /// whose fail-over requests wait instead of being refused.
+    pub append_stall_ms: Option<u64>,
     /// Size in bytes at which a vnode's memory table is flushed.
     pub flush_bytes: usize,
     /// Longest time in milliseconds for which rows stay in a vnode's memory table. Then the table is flushed even if it
@@ -152,6 +155,7 @@ impl Default for WorkerLimits {
             gathered_bytes_max: UNCOMMITTED_BYTES_MAX,
             linger_ms: 0,
             pacing: Pacing::FILES,
+            append_stall_ms: None,
             flush_bytes: FLUSH_BYTES,
             flush_interval_ms: FLUSH_INTERVAL_MS,
             dirty_bytes_max: DIRTY_BYTES_MAX,

@@ -95,6 +95,16 @@ impl Ephemeral {
         }
     }
 
+    /// Returns the address for the answer if this message relays a client's read.
+    pub(crate) fn reader(&self) -> Option<ReplyTo> {
+        match self {
+            Self::Request { asker, request } if request.properties().access == Access::Read => Some(asker.reply_to),
+            Self::Receipts { asker, .. } => Some(asker.reply_to),
+            Self::ForUser { message, .. } => message.reader(),
+            _ => None,
+        }
+    }
+
     /// Returns `false` for a relay that is sent only once. A late copy of a block could undo a later request, and each copy
     /// of a claim would use up a prekey.
     pub(crate) fn may_repeat(&self) -> bool {

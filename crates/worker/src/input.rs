@@ -1,8 +1,10 @@
 //! Inputs of a worker.
 
 use iris_types::load::Level;
+use std::collections::BTreeSet;
+
 use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId};
-use iris_types::{DeviceId, Format, UserId};
+use iris_types::{CellId, DeviceId, Format, UserId};
 
 use crate::admin::{AdminCommand, AdminId};
 use crate::calls::call::{CallId, CallResult};
@@ -62,6 +64,8 @@ pub enum Input {
     },
     /// The format of the data has risen to this one, because an upgrade is finished.
     Format(Format),
+    /// The complete list of the cells to which this core has had no link for a while.
+    SilentCells(BTreeSet<CellId>),
     /// The disk is nearly full (`true`), or has room again (`false`).
     ReadOnly(bool),
     /// The worker's level of overload has changed to this one.

@@ -50,6 +50,7 @@ pub mod repair;
 mod requests;
 pub mod restart;
 mod routing;
+mod stall;
 pub mod statistics;
 mod storage;
 mod takeover;

@@ -1,6 +1,6 @@
 //! Sends a message to the worker that is responsible for it: this one, another one, or one of another cell.
 
-use iris_types::{CellId, UserId, VnodeId};
+use iris_types::{CellId, ErrorCode, UserId, VnodeId};
 
 use crate::config::WorkerIndex;
 use crate::context::Context;
@@ -25,7 +25,8 @@ pub(crate) fn send_ephemeral_to(cx: &mut Context, to: WorkerIndex, ephemeral: Ep
     }
 }
 
-/// Sends an ephemeral message to the owner of `vnode` in `cell`, or in this cell if that is `None`.
+/// Sends an ephemeral message to the owner of `vnode` in `cell`, or in this cell if that is `None`. A client's read for a
+/// silent cell is refused instead.
 pub(crate) fn send_ephemeral_in(
     cx: &mut Context,
     cell: Option<CellId>,
@@ -33,6 +34,13 @@ pub(crate) fn send_ephemeral_in(
     ephemeral: Ephemeral,
 ) {
     match cell {
+        Some(cell)
+            if cx.regions.silent.contains(&cell)
+                && let Some(reply_to) = ephemeral.reader() =>
+        {
+            let answer = Err(ErrorCode::Unavailable.into());
+            send_reply(cx, reply_to, Ephemeral::ReceiptsAnswer { number: reply_to.number, answer });
+        }
         Some(cell) => send_to_cell(cx, cell, Addressee::Vnode(vnode), WorkerMessage::Ephemeral(ephemeral)),
         None => send_ephemeral(cx, vnode, ephemeral),
     }

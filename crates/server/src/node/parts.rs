@@ -7,7 +7,7 @@ use anyhow::Result;
 use iris_core_runtime::{Core, CoreConfig, CoreEvent, EventHandler};
 use iris_edge::EdgeLink;
 use iris_server_files::random;
-use iris_types::limits::MEMBER_LOG_TAIL_BYTES_MAX;
+use iris_types::limits::{APPEND_STALL_MS, MEMBER_LOG_TAIL_BYTES_MAX};
 use iris_worker::{StopReason, WorkerLimits};
 use tokio::sync::mpsc;
 
@@ -30,7 +30,7 @@ pub(super) fn start_core(
     let worker = &config.worker;
     let cell = storage.cell(config)?;
     tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
-    let regions = node.map(|node| node.enter_cell(config, &cell, storage)).transpose()?.flatten();
+    let mut regions = node.map(|node| node.enter_cell(config, &cell, storage)).transpose()?.flatten();
     let members = node.map(|node| node.members(config, storage)).transpose()?.unwrap_or_default();
     let log_tail_bytes_max = if members.is_empty() { u64::MAX } else { MEMBER_LOG_TAIL_BYTES_MAX };
     let count = members.len().max(1);
@@ -67,6 +67,9 @@ pub(super) fn start_core(
     for member in members {
         parts.add(start(Some(member))?);
     }
+    if let Some(regions) = &mut regions {
+        regions.watch_links(config.cells(), parts.all.clone())?;
+    }
     parts.regions = regions;
     parts.watch = parts.gate.start()?;
     Ok(parts)
@@ -86,6 +89,7 @@ fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) ->
         requires_encryption: config.encryption.required,
         first_keys: config.encryption.holds_first_keys().then_some(super::first_keys::of_held_secret),
         pacing: storage.pacing(),
+        append_stall_ms: storage.local().map(|_| APPEND_STALL_MS),
         group_members_max: config.limits.group_members as usize,
         messages: config.limits.messages(),
         ..WorkerLimits::default()

@@ -8,17 +8,19 @@ use std::time::Duration;
 
 use anyhow::Result;
 use iris_admin::problem::{Problem, Subject};
-use iris_core_runtime::{CellSender, CoreClock};
+use iris_core_runtime::{CellSender, Core, CoreClock};
 use iris_link::{CopyProgress, Generations, HeldPackets};
 use iris_link_tls::{CoreSender, Node};
 use iris_store::Engine;
 use iris_store_postgres::RecoveryCopy;
 use iris_types::limits::{COPY_POLL_MS, GENERATIONS_INTERVAL_MS, HELD_PACKET_MS_MAX};
+use iris_types::placement::Cells;
 use iris_types::{CellId, Monotonic};
 use iris_worker::{Cell, Generation};
 
 use super::cluster::node_in;
 use super::process::Reporter;
+use super::region_links;
 use super::region_recovery::{self, Replaced};
 use crate::config::Config;
 use crate::monitoring::status::Status;
@@ -28,7 +30,8 @@ use crate::storage::{Maintenance, Storage};
 pub(super) struct Regions {
     pub(super) generations: Arc<Generations>,
     pub(super) to_cells: CellSender,
-    _threads: Maintenance,
+    senders: Arc<Senders>,
+    threads: Maintenance,
 }
 
 /// For each region, the own one included: a sender, and the configured addresses of the region's cores.
@@ -82,20 +85,35 @@ impl Regions {
         threads.start("generations", move |stop| announce(&known, &to, &engine, has_copy, reporter, stop))?;
         let send: CellSender = match copy {
             Some(copy) => {
-                Releaser::start(copy, senders, Arc::clone(&node.clock), Arc::clone(status), &mut threads)?
+                Releaser::start(copy, Arc::clone(&senders), Arc::clone(&node.clock), Arc::clone(status), &mut threads)?
             }
-            None => Arc::new(move |to, packet| senders.send(to, packet)),
+            None => {
+                let senders = Arc::clone(&senders);
+                Arc::new(move |to, packet| senders.send(to, packet))
+            }
         };
         let own = Arc::clone(&generations);
         Ok(Self {
             generations,
             to_cells: Arc::new(move |to, packet| send(to, own.mark(packet))),
-            _threads: threads,
+            senders,
+            threads,
         })
+    }
+
+    /// Begins to tell the parts of this process's core, which belongs to `cells`, about silent regions.
+    pub(super) fn watch_links(&mut self, cells: Cells, parts: Vec<Arc<Core>>) -> Result<()> {
+        let senders = Arc::clone(&self.senders);
+        let unlinked = move || cells.others().filter(|cell| !senders.reaches(*cell)).collect();
+        self.threads.start("region links", move |stop| region_links::watch(unlinked, &parts, stop))
     }
 }
 
 impl Senders {
+    fn reaches(&self, cell: CellId) -> bool {
+        self.0.get(&cell).is_some_and(|(sender, cores)| sender.reaches_any(cores))
+    }
+
     fn send(&self, to: CellId, message: Vec<u8>) {
         if let Some((sender, cores)) = self.0.get(&to) {
             sender.send_to_any(cores, message);

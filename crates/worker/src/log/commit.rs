@@ -136,7 +136,8 @@ pub(crate) fn start_chunk(cx: &mut Context) {
     cx.log.next_append = cx.config.limits.pacing.next_append(bytes.len(), cx.clocks.mono);
     cx.statistics.chunks += 1;
     cx.statistics.chunk_bytes += bytes.len() as u64;
-    cx.log.in_flight = Some(InFlight { number, at, id, bytes, contents, doubt: InDoubt::Asking });
+    let appended_at = cx.clocks.mono;
+    cx.log.in_flight = Some(InFlight { number, at, id, bytes, contents, doubt: InDoubt::Asking, appended_at });
     repeat_append(cx);
 }
 
@@ -161,6 +162,7 @@ fn repeat_append(cx: &mut Context) {
     let log = cx.log.id;
     let Some(chunk) = cx.log.in_flight.as_mut() else { return cx.defect(NO_APPEND) };
     chunk.doubt = InDoubt::Asking;
+    chunk.appended_at = cx.clocks.mono;
     let work = Work::Append { log, at: chunk.at, chunk: chunk.id, bytes: chunk.bytes.clone() };
     cx.call(work, CallPurpose::Append);
 }

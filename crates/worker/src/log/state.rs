@@ -93,7 +93,9 @@ pub(crate) struct InFlight {
     pub(super) id: ChunkId,
     pub(super) bytes: Bytes,
     pub(crate) contents: ChunkContents,
-    pub(super) doubt: InDoubt,
+    pub(crate) doubt: InDoubt,
+    /// Time at which the chunk was last given to the engine.
+    pub(crate) appended_at: Monotonic,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,5 +1,7 @@
 //! State of the work between regions, and the room in the queues for other cells.
 
+use std::collections::BTreeSet;
+
 use iris_types::limits::PASSED_ON_BYTES_MAX;
 use iris_types::{CellId, VnodeId};
 
@@ -12,6 +14,8 @@ use crate::regions::homes::state::HomeMoves;
 pub(crate) struct Regions {
     pub(crate) streams: CellStreams,
     pub(crate) home_moves: HomeMoves,
+    /// Cells to which this core has no link. Reads that need one of them are refused at once.
+    pub(crate) silent: BTreeSet<CellId>,
 }
 
 impl Regions {

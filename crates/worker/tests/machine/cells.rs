@@ -109,6 +109,21 @@ fn only_the_home_refuses_an_id_as_too_old() {
 }
 
 #[test]
+fn read_that_needs_a_silent_cell_is_refused_at_once_and_messages_are_still_queued() {
+    let (mut regions, anna, bert) = pair(small());
+    regions.send(&bert, &anna, "one");
+    regions.pass(1_000);
+    regions.cut_both_ways(0, 1);
+    regions.home(&bert).tell_all(|| Input::SilentCells([iris_types::CellId(0)].into()));
+    let read = || history(user(&anna).into());
+    assert_eq!(refused(regions.home(&bert).ask(&bert, read())), Some(ErrorCode::Unavailable));
+    assert!(matches!(regions.send(&bert, &anna, "two"), Answer::Queued(_)));
+    regions.home(&bert).tell_all(|| Input::SilentCells([].into()));
+    regions.heal();
+    assert!(matches!(regions.ask(&bert, read()), Answer::HistoryPage(page) if page.entries.len() == 2));
+}
+
+#[test]
 fn full_queues_refuse_only_what_needs_them_and_drain_in_both_directions() {
     let (mut regions, anna, bert) = pair(WorkerLimits { cell_queue_bytes_max: 1_000, ..small() });
     regions.cut_both_ways(0, 1);
