@@ -7,7 +7,7 @@
 use std::collections::VecDeque;
 
 use iris_types::Monotonic;
-use iris_types::limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN};
+use iris_types::limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, HELLO_READS_MAX};
 
 use crate::slab::{Key, Slab};
 
@@ -19,9 +19,10 @@ pub(crate) struct HandshakeQueue(VecDeque<(Key, Monotonic)>);
 
 impl HandshakeQueue {
     pub(crate) fn add(&mut self, key: Key, now: Monotonic, slab: &mut Slab) {
-        if self.0.len() >= 4 * HANDSHAKES_IN_FLIGHT_MAX {
-            // This removes at least half of the connections, because no more than [`HANDSHAKES_IN_FLIGHT_MAX`] can be
-            // waiting, and each is listed at most twice.
+        let entries_each = 1 + usize::from(HELLO_READS_MAX);
+        if self.0.len() >= 2 * entries_each * HANDSHAKES_IN_FLIGHT_MAX {
+            // This removes at least half of the entries, because no more than [`HANDSHAKES_IN_FLIGHT_MAX`] connections
+            // can be silent. Each is added again after a read that leaves its ClientHello incomplete.
             self.0.retain(|(key, _)| is_silent(slab, *key));
         }
         self.0.push_back((key, now));

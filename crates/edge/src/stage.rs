@@ -24,13 +24,13 @@ pub(crate) enum Interest {
     Both,
 }
 
-/// State of the first read of a TLS handshake, which usually brings the whole ClientHello.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum FirstRead {
-    Awaited,
-    /// Input has arrived, and the connection waits in the [`crate::hello_queue::HelloQueue`].
-    Queued,
-    Done,
+/// State of the reads that bring the ClientHello.
+#[derive(Default)]
+pub(crate) struct HelloReads {
+    /// `true` while input has arrived, and the connection waits in the [`crate::hello_queue::HelloQueue`].
+    pub(crate) is_queued: bool,
+    /// Number of reads that have waited there.
+    pub(crate) count: u8,
 }
 
 #[allow(
@@ -41,7 +41,7 @@ pub(crate) enum Stage {
     Handshake {
         tls: Box<Handshake>,
         until: Monotonic,
-        first_read: FirstRead,
+        hello: HelloReads,
         /// Files and allowed origins of the web listener that accepted the connection, which speaks HTTP after the
         /// handshake unless the client asks for Iris frames. `None` if it came in on the listener for Iris frames.
         site: Option<Arc<Site>>,
@@ -101,6 +101,6 @@ impl Stage {
         let tls = Box::new(Handshake::new(&context.tls).ok()?);
         context.totals.handshakes_in_flight += 1;
         let until = context.now.monotonic.plus_millis(HANDSHAKE_MS_MAX);
-        Some(Self::Handshake { tls, until, first_read: FirstRead::Awaited, site, proxy })
+        Some(Self::Handshake { tls, until, hello: HelloReads::default(), site, proxy })
     }
 }

@@ -98,7 +98,9 @@ impl Ephemeral {
     /// Returns the address for the answer if this message relays a client's read.
     pub(crate) fn reader(&self) -> Option<ReplyTo> {
         match self {
-            Self::Request { asker, request } if request.properties().access == Access::Read => Some(asker.reply_to),
+            Self::Request { asker, request } if request.properties().access == Access::Read => {
+                Some(asker.reply_to)
+            }
             Self::Receipts { asker, .. } => Some(asker.reply_to),
             Self::ForUser { message, .. } => message.reader(),
             _ => None,

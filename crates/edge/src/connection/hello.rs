@@ -1,8 +1,10 @@
-//! The first read of a TLS connection. It waits for its turn, because the answer to a ClientHello is expensive.
+//! The reads that bring a ClientHello. They wait for their turn, because the answer is expensive.
+
+use iris_types::limits::HELLO_READS_MAX;
 
 use super::Connection;
 use crate::loop_context::LoopContext;
-use crate::stage::{FirstRead, Stage};
+use crate::stage::Stage;
 
 impl Connection {
     /// Returns `true` if the connection is in its TLS handshake, and waits for the client to complete its ClientHello.
@@ -15,14 +17,15 @@ impl Connection {
     }
 
     pub(crate) fn is_hello_queued(&self) -> bool {
-        matches!(self.stage, Stage::Handshake { first_read: FirstRead::Queued, .. })
+        matches!(&self.stage, Stage::Handshake { hello, .. } if hello.is_queued)
     }
 
-    /// Postpones the read of the input that has arrived, if it is the first of a handshake. Returns `true` in that case.
+    /// Postpones the read of the input that has arrived, if it is a part of the ClientHello. Returns `true` in that case.
     pub(crate) fn queue_hello(&mut self) -> bool {
         match &mut self.stage {
-            Stage::Handshake { first_read, .. } if *first_read == FirstRead::Awaited => {
-                *first_read = FirstRead::Queued;
+            Stage::Handshake { tls, hello, .. } if tls.awaits_hello() && hello.count < HELLO_READS_MAX => {
+                hello.is_queued = true;
+                hello.count += 1;
                 true
             }
             _ => false,
@@ -31,8 +34,8 @@ impl Connection {
 
     /// Performs the read that [`Self::queue_hello`] has postponed.
     pub(crate) fn read_hello(&mut self, context: &mut LoopContext) {
-        if let Stage::Handshake { first_read, .. } = &mut self.stage {
-            *first_read = FirstRead::Done;
+        if let Stage::Handshake { hello, .. } = &mut self.stage {
+            hello.is_queued = false;
             self.read(context);
         }
     }

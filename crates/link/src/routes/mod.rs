@@ -247,7 +247,10 @@ impl Routes {
             ToEdge::Redirect { session, .. } => {
                 let is_logging_in = self.sessions.get(session).is_some_and(|known| !known.is_accepted);
                 if is_logging_in
-                    && self.outgoing.answered(link, *session, ACKNOWLEDGE_REQUEST, &Answer::Done, now).is_some()
+                    && self
+                        .outgoing
+                        .answered(link, *session, ACKNOWLEDGE_REQUEST, &Answer::Done, now)
+                        .is_some()
                 {
                     self.end_session(*session);
                     self.to_edge.push(message);

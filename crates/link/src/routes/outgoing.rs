@@ -6,7 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST};
-use iris_types::limits::{HELD_REQUEST_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX, LINK_PROBES_MAX, LINK_WINDOW_BYTES};
+use iris_types::limits::{
+    HELD_REQUEST_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX, LINK_PROBES_MAX, LINK_WINDOW_BYTES,
+};
 use iris_types::request::{Answer, AnswerKind, ConnectionId, Request, RequestId};
 use iris_types::{Monotonic, VnodeId};
 
@@ -94,7 +96,9 @@ impl Outgoing {
     pub(super) fn has_room(&self, place: Place) -> bool {
         let (messages, bytes) = match place {
             Place::Held { .. } => (self.held.len(), self.held_bytes),
-            Place::Queued(link) if self.queued_bytes.get(&link).is_some_and(|bytes| *bytes >= LINK_WINDOW_BYTES) => {
+            Place::Queued(link)
+                if self.queued_bytes.get(&link).is_some_and(|bytes| *bytes >= LINK_WINDOW_BYTES) =>
+            {
                 return false;
             }
             Place::Queued(link) | Place::Sent(link) => {
@@ -163,7 +167,9 @@ impl Outgoing {
     /// Returns `true` if the breaker of `link` is open, and `session` has no probe left there.
     pub(super) fn is_stalled_for(&self, session: ConnectionId, link: LinkId, now: Monotonic) -> bool {
         let is_open = self.links.get(&link).is_some_and(|state| state.breaker.is_open(now));
-        let is_at_link = |number: &u64| self.messages.get(number).is_some_and(|message| message.place.link() == Some(link));
+        let is_at_link = |number: &u64| {
+            self.messages.get(number).is_some_and(|message| message.place.link() == Some(link))
+        };
         is_open && self.unanswered_of(session).filter(is_at_link).nth(LINK_PROBES_MAX - 1).is_some()
     }
 
@@ -177,7 +183,9 @@ impl Outgoing {
         if !self.links.get_mut(&link).is_some_and(|state| std::mem::take(&mut state.breaker.is_holding)) {
             return;
         }
-        for number in self.numbers(|message| matches!(message.place, Place::Held { .. }) && is_owner(message.vnode)) {
+        for number in
+            self.numbers(|message| matches!(message.place, Place::Held { .. }) && is_owner(message.vnode))
+        {
             if let Some(message) = self.remove(number) {
                 self.insert(number, Message { place: Place::Queued(link), held_since: None, ..message });
             }

@@ -84,9 +84,13 @@ impl Regions {
             (Maintenance::default(), Arc::clone(&generations), Arc::clone(&senders));
         threads.start("generations", move |stop| announce(&known, &to, &engine, has_copy, reporter, stop))?;
         let send: CellSender = match copy {
-            Some(copy) => {
-                Releaser::start(copy, Arc::clone(&senders), Arc::clone(&node.clock), Arc::clone(status), &mut threads)?
-            }
+            Some(copy) => Releaser::start(
+                copy,
+                Arc::clone(&senders),
+                Arc::clone(&node.clock),
+                Arc::clone(status),
+                &mut threads,
+            )?,
             None => {
                 let senders = Arc::clone(&senders);
                 Arc::new(move |to, packet| senders.send(to, packet))

@@ -15,6 +15,9 @@ pub const PARTIAL_EDGE_MS_MAX: u64 = 12_000;
 /// Milliseconds for which a node believes the report that an edge reaches all vnodes. Such a report takes two steps,
 /// which together have to be shorter than [`PARTIAL_EDGE_MS_MAX`].
 pub const REACH_REPORT_MS_MAX: u64 = 5_000;
+/// Milliseconds for which another edge has to reach all vnodes before an edge gives its clients up. After an outage the
+/// edges find the owners at slightly different times.
+pub const WHOLE_EDGE_MS_MIN: u64 = 5_000;
 /// Milliseconds between two looks of a core at its links to other regions.
 pub const REGION_LINK_POLL_MS: u64 = 100;
 
@@ -35,6 +38,9 @@ pub const DRAIN_GRACE_MS: u64 = 5_000;
 pub const HANDSHAKE_TURN_MS: u64 = 8;
 /// Maximum number of ClientHellos that wait for one event loop. Further connections wait in the listen queue.
 pub const HELLOS_WAITING_MAX: usize = 16_384;
+/// Number of reads of an incomplete ClientHello that wait for their turn. A proxy's header and each TCP segment may
+/// take one. Further reads happen at once, so that a slow client stays among those that are closed to make room.
+pub const HELLO_READS_MAX: u8 = 4;
 /// Milliseconds that the oldest ClientHello may wait before an event loop answers the newest ones first.
 pub const HELLO_IN_ORDER_MS_MAX: u64 = 1_000;
 /// Milliseconds after which a waiting ClientHello is not answered, because too little of

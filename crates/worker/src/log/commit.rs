@@ -137,7 +137,8 @@ pub(crate) fn start_chunk(cx: &mut Context) {
     cx.statistics.chunks += 1;
     cx.statistics.chunk_bytes += bytes.len() as u64;
     let appended_at = cx.clocks.mono;
-    cx.log.in_flight = Some(InFlight { number, at, id, bytes, contents, doubt: InDoubt::Asking, appended_at });
+    cx.log.in_flight =
+        Some(InFlight { number, at, id, bytes, contents, doubt: InDoubt::Asking, appended_at });
     repeat_append(cx);
 }
 

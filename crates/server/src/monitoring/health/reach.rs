@@ -6,7 +6,7 @@
 use iris_admin::problem::{Problem, Subject};
 use iris_edge::DrainPace;
 use iris_types::Monotonic;
-use iris_types::limits::PARTIAL_EDGE_MS_MAX;
+use iris_types::limits::{PARTIAL_EDGE_MS_MAX, WHOLE_EDGE_MS_MIN};
 
 use super::Health;
 use crate::monitoring::status::Phase;
@@ -16,6 +16,8 @@ use crate::monitoring::status::Phase;
 pub(super) struct ReachWatch {
     /// Time since which the edge has lacked vnodes. `None` while it reaches all.
     partial_since: Option<Monotonic>,
+    /// Time since which another edge has been whole. `None` while none is.
+    other_whole_since: Option<Monotonic>,
     has_given_up: bool,
 }
 
@@ -44,8 +46,11 @@ impl ReachWatch {
     /// Returns `true` if the clients are better served by another edge.
     fn decide(&mut self, lacks_vnodes: bool, knows_whole_edge: bool, now: Monotonic) -> bool {
         self.partial_since = lacks_vnodes.then(|| self.partial_since.unwrap_or(now));
-        knows_whole_edge
-            && self.partial_since.is_some_and(|since| now.millis_since(since) >= PARTIAL_EDGE_MS_MAX)
+        self.other_whole_since = knows_whole_edge.then(|| self.other_whole_since.unwrap_or(now));
+        let has_lasted =
+            |since: Option<Monotonic>, millis| since.is_some_and(|since| now.millis_since(since) >= millis);
+        has_lasted(self.partial_since, PARTIAL_EDGE_MS_MAX)
+            && has_lasted(self.other_whole_since, WHOLE_EDGE_MS_MIN)
     }
 }
 
@@ -82,9 +87,10 @@ mod tests {
             (LIMIT - 1, true, true, false),
             (LIMIT, true, true, true),
             (LIMIT + 1, true, false, false),
-            (LIMIT + 2, true, true, true),
-            (LIMIT + 3, false, true, false),
-            (2 * LIMIT, true, true, false),
+            (LIMIT + 2, true, true, false),
+            (LIMIT + 2 + WHOLE_EDGE_MS_MIN, true, true, true),
+            (2 * LIMIT, false, true, false),
+            (4 * LIMIT, true, true, false),
         ] {
             assert_eq!(watch.decide(lacks_vnodes, knows_whole_edge, Monotonic(at)), gives_up, "at {at}");
         }
