@@ -70,6 +70,25 @@ impl ClientPool {
         Ok(())
     }
 
+    /// Cuts all connections at once, and waits until all users are logged in again. These cuts do not count as faults.
+    pub(crate) fn reconnect_all(&mut self) -> Result<()> {
+        let intended_us = vec![Some(self.clock.micros()); self.size];
+        self.traffic.logins = Some(Logins { intended_us, latency: Latency::new()? });
+        let disconnects = self.traffic.tally.disconnects;
+        for index in 0..self.size {
+            self.generator.cut(index, &mut self.traffic);
+        }
+        self.traffic.tally.disconnects = disconnects;
+        let mut stall = StallDetector::new(self.clock);
+        while self.traffic.synced < self.size {
+            self.turn(100_000)?;
+            let (synced, size) = (self.traffic.synced, self.size);
+            self.progress.show_line(|| format!("reconnected {synced} of {size}"));
+            stall.test(synced as u64, "logins", &self.traffic.tally)?;
+        }
+        Ok(())
+    }
+
     /// Lets the users send and receive messages until the benchmark's clock reaches `until_us` microseconds. If there
     /// is a `schedule`, a random user sends a message whenever one is due. `phase` is the label for the progress lines.
     pub(crate) fn run(

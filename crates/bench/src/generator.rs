@@ -164,6 +164,16 @@ impl Generator {
         device.connect_at = None;
     }
 
+    /// Closes the connection of a device, as if the network had failed. The device connects again in the next turn,
+    /// without the usual random pause.
+    pub fn cut(&mut self, index: usize, app: &mut impl Application) {
+        let now = self.now();
+        self.connection_lost(index, app);
+        self.run_core(index, app, now);
+        self.devices[index].connect_at = Some(now.monotonic);
+        self.touch(index);
+    }
+
     /// Tells the generator that the server has restarted and now listens at `endpoint`. Devices that are waiting to
     /// reconnect do so immediately.
     pub fn server_is_back(&mut self, endpoint: Endpoint) {

@@ -1,7 +1,7 @@
 //! `iris bench`: benchmarks, for operators who have to choose a machine.
 //!
 //! The load generator runs many client cores in one thread over epoll, with real TLS and real tokens ([`generator`]).
-//! The scenarios are in [`load`] (throughput, latency), `connections`, `group`, `presence`, `overload`, [`crash`] and
+//! The scenarios are in [`load`] (throughput, latency), `connections`, `reconnect`, `group`, `presence`, `overload`, [`crash`] and
 //! [`fill`]. The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
 //! [`plan`] turns them into a number of machines.
 //!
@@ -36,6 +36,7 @@ mod probe;
 pub mod process;
 mod profile;
 pub mod progress;
+mod reconnect;
 pub mod recorder;
 pub mod report;
 pub mod run_seed;
@@ -64,6 +65,7 @@ pub fn run(scenario: &Scenario) -> Result<()> {
         Scenario::Throughput(arguments) => publish(arguments, load::throughput),
         Scenario::Latency(arguments) => publish(arguments, load::latency),
         Scenario::Connections(arguments) => publish(arguments, connections::connections),
+        Scenario::Reconnect(arguments) => publish(arguments, reconnect::reconnect),
         Scenario::Group(arguments) => publish(arguments, group::group),
         Scenario::Presence(arguments) => publish(arguments, presence::presence),
         Scenario::Overload(options) => overload::run(options),

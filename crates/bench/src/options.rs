@@ -13,6 +13,8 @@ pub enum Scenario {
     Latency(Arguments),
     /// Measure connect time and memory of idle connections
     Connections(Arguments),
+    /// Measure how fast all clients are back after they have lost their connections at once
+    Reconnect(Arguments),
     /// Measure messages to a group whose members are all connected
     Group(Arguments),
     /// Measure how long it takes to learn that a user is online or offline

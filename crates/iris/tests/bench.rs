@@ -53,6 +53,16 @@ fn fill_reports_and_document_reads_the_report() {
     assert_eq!(std::fs::read_to_string(&page).unwrap(), manual);
 }
 
+#[test]
+fn reconnect_brings_all_clients_back_with_one_handshake_each() {
+    let directory = tempfile::tempdir().unwrap();
+    let (output, report) = bench(directory.path(), "reconnect --spawn --connections 50");
+    assert!(output.status.success(), "{report}");
+    let handshakes = report["handshakes_per_client"].as_f64().unwrap();
+    assert!((1.0..=1.2).contains(&handshakes), "{report}");
+    assert_eq!(report["server"]["edge"]["sessions"], 50);
+}
+
 /// The step "kills under load" runs the same scenario with kills.
 #[test]
 fn crash_without_kills_reports_and_says_that_it_proves_nothing() {
