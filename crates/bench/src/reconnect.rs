@@ -33,7 +33,8 @@ pub(crate) fn reconnect(load: &Load) -> Result<Report> {
     pool.drain()?;
     let after = target.statistics()?;
 
-    let per_client = |name| anyhow::Ok((counter(&after, name)? - counter(&before, name)?) as f64 / connections as f64);
+    let per_client =
+        |name| anyhow::Ok((counter(&after, name)? - counter(&before, name)?) as f64 / connections as f64);
     let logins = pool.traffic.logins.as_ref().context("nobody logged in")?;
     let mut report = Report::new("reconnect");
     report
@@ -55,5 +56,7 @@ pub(crate) fn reconnect(load: &Load) -> Result<Report> {
 
 /// Returns a counter of the server's edge.
 fn counter(statistics: &Value, name: &str) -> Result<u64> {
-    statistics["edge"][name].as_u64().with_context(|| format!("/stats has no `edge.{name}`: use a server of this version"))
+    statistics["edge"][name]
+        .as_u64()
+        .with_context(|| format!("/stats has no `edge.{name}`: use a server of this version"))
 }

@@ -86,6 +86,8 @@ pub(crate) struct Driver {
     has_drained: bool,
     /// Level of overload that the worker was last told.
     level: Level,
+    /// `true` while an append takes too long, so that all sends are refused.
+    is_stalled: bool,
 }
 
 impl Driver {
@@ -122,6 +124,7 @@ impl Driver {
             has_been_ready: false,
             has_drained: false,
             level: Level::Normal,
+            is_stalled: false,
         }
     }
 
@@ -136,7 +139,9 @@ impl Driver {
             let (_, before) = (self.clock)();
             let pause_end = pause.update(self.must_wait(), before);
             let takes = pause_end.is_none() && self.stopped.is_none();
-            let until = [self.worker.deadline(), pause_end, measure_at].into_iter().flatten().min();
+            let stalls_at = self.worker.stalls_at().filter(|_| !self.is_stalled);
+            let until =
+                [self.worker.deadline(), pause_end, measure_at, stalls_at].into_iter().flatten().min();
             let until = if takes && !requests.is_empty() { Some(before) } else { until };
             let more = (takes && requests.is_empty()).then_some(&mut requests);
             mailbox.take(&mut internal, more, until.map(|until| time_left(until, before)));
@@ -159,10 +164,31 @@ impl Driver {
             if self.worker.deadline().is_some_and(|deadline| deadline <= mono) {
                 self.handle(Input::Tick, now, mono);
             }
+            if self.watch_storage(mono) {
+                measure_at = self.measure_load(now, mono);
+            }
             self.carry_out();
             self.restart();
             self.publish();
         }
+    }
+
+    /// Opens or closes the circuit breaker of the storage. Returns `true` if its state has changed.
+    fn watch_storage(&mut self, mono: Monotonic) -> bool {
+        let is_stalled = self.worker.stalls_at().is_some_and(|at| at <= mono);
+        if is_stalled == std::mem::replace(&mut self.is_stalled, is_stalled) {
+            return false;
+        }
+        self.mailbox.with_intake(|intake| intake.set_stalled(is_stalled));
+        if is_stalled {
+            tracing::error!(
+                worker = self.index.0,
+                "the disk completes no write, so new messages are refused"
+            );
+        } else {
+            tracing::warn!(worker = self.index.0, "the disk answers again");
+        }
+        true
     }
 
     /// Measures the mailbox, and tells the worker and the edges what has changed. Returns the time by which it has to be

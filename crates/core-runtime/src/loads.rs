@@ -11,6 +11,12 @@ impl Core {
         self.shared.mailboxes.iter().map(|mailbox| mailbox.with_intake(|intake| intake.status())).collect()
     }
 
+    /// Returns `true` if a worker has waited too long for an append to its log.
+    #[must_use]
+    pub fn is_stalled(&self) -> bool {
+        self.shared.mailboxes.iter().any(|mailbox| mailbox.with_intake(|intake| intake.is_stalled()))
+    }
+
     /// Keeps all workers at `level` or higher for `duration_ms`, as a drill. [`Level::Normal`] ends an earlier drill.
     pub fn force_level(&self, level: Level, duration_ms: u64) {
         let until = self.now().plus_millis(duration_ms);

@@ -8,6 +8,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use crate::support::DevServer;
+use crate::support::pages::{page, wait_for_metric};
 
 /// strace, attached to all threads of a process. It is detached when this value is dropped.
 struct Strace(Child);
@@ -48,6 +49,32 @@ fn nothing_is_acknowledged_before_its_flush_returns() {
     alice.send("bob", "slow");
     alice.wait_for("sent");
     assert!(started.elapsed() >= delay, "acknowledged after {:?}", started.elapsed());
+}
+
+#[test]
+fn stalled_disk_is_reported_until_it_answers_and_loses_nothing() {
+    const ALERTED: &str = "iris_problems{subject=\"disk\",severity=\"critical\"}";
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let pages = server.ready()["admin_address"].as_str().unwrap().parse().unwrap();
+    let mut alice = server.plain_chat("alice", "a");
+    alice.send("bob", "before");
+    alice.wait_for("sent");
+
+    let strace = Strace::attach(server.pid(), "delay_enter=20000000");
+    alice.send("bob", "stalled");
+    wait_for_metric(pages, ALERTED, |count| count == 1.0);
+    let (code, text) = page(pages, "/readyz");
+    assert!(code == 503 && text.starts_with("waiting: the disk completes no write"), "{code} {text}");
+    alice.send("bob", "refused at first");
+    wait_for_metric(pages, "iris_shed_total{class=\"sends\"}", |count| count >= 1.0);
+
+    drop(strace);
+    wait_for_metric(pages, ALERTED, |count| count == 0.0);
+    assert_eq!(page(pages, "/readyz").0, 200);
+    let mut bob = server.plain_chat("bob", "b");
+    bob.wait_for_text("refused at first");
+    assert_eq!(bob.texts(), ["before", "stalled", "refused at first"]);
 }
 
 #[test]

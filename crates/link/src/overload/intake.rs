@@ -154,4 +154,9 @@ impl<T> Intake<T> {
     pub const fn set_stalled(&mut self, is_stalled: bool) {
         self.is_stalled = is_stalled;
     }
+
+    #[must_use]
+    pub const fn is_stalled(&self) -> bool {
+        self.is_stalled
+    }
 }

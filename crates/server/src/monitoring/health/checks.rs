@@ -31,6 +31,7 @@ impl Health {
         found.extend(self.of_vnodes(phase));
         found.extend(self.cores.first().and_then(|core| core.cluster()).and_then(|view| of_cores(&view)));
         found.extend(self.files.as_ref().and_then(|files| of_disk(files.free_space().ok()?)));
+        found.extend(self.of_stall());
         found.extend(self.of_data());
         if let Some(backups) = self.status.backups() {
             let texts = [backups.backup_problem(now), backups.check_problem(now)];
@@ -79,6 +80,12 @@ impl Health {
                 format!("{} of {all} vnodes have no owner, so some people's messages wait", all - served);
             Problem::critical(Subject::Cluster, &text, SEE_STATUS)
         })
+    }
+
+    fn of_stall(&self) -> Option<Problem> {
+        let remedy = "look at the disk and at the kernel's log (`dmesg`). The server goes on by itself when the disk answers";
+        let is_stalled = self.cores.iter().any(|core| core.is_stalled());
+        is_stalled.then(|| Problem::blocking(Subject::Disk, "the disk completes no write", remedy))
     }
 
     fn of_data(&self) -> Option<Problem> {
