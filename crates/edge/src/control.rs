@@ -8,6 +8,7 @@ use iris_link::ToEdge;
 use iris_types::ErrorCode;
 use iris_types::load::Load;
 use iris_types::request::Answer;
+use iris_types::shedding::ShedCounts;
 
 use crate::drain_pace::DrainPace;
 use crate::refusals::Refusals;
@@ -58,6 +59,8 @@ pub struct Statistics {
     /// those for which the core had no room.
     pub submitted: u64,
     pub refused_busy: u64,
+    /// Requests and typing notices that were refused or dropped because of a level of overload.
+    pub shed: ShedCounts,
     /// Acknowledgements of durable messages that the core has passed to open connections.
     pub acknowledgements: u64,
     /// Inbox entries that the core has passed to open connections, as pushes or in pages.
@@ -116,7 +119,7 @@ summed! {
     hellos_answered, hello_cpu_us,
     connections, handshakes_in_flight, sessions, reading_paused, accepted, handshakes_done, handshakes_failed, bytes_received,
     bytes_sent, records_received, records_sent, writes, submitted, refused_busy, rate_limited, websockets, turns,
-    output_waiting, closed_slow, reads_deferred, acknowledgements, entries_out, failed_requests
+    output_waiting, closed_slow, reads_deferred, acknowledgements, entries_out, shed, failed_requests
 }
 
 impl Statistics {

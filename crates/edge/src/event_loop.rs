@@ -3,6 +3,7 @@
 mod accepting;
 mod draining;
 mod load;
+mod shedding;
 
 use std::io;
 use std::ops::Range;
@@ -291,6 +292,7 @@ impl EventLoop {
     /// Sends the messages collected during this turn to the core. Those for which the core has no room are refused with
     /// `busy`, dropped, or kept for the next turn, depending on their kind.
     fn submit(&mut self) {
+        self.shed_requests();
         if self.context.core_batch.to_core.is_empty() {
             return;
         }
@@ -337,6 +339,9 @@ impl EventLoop {
             }
             if let ToEdge::Redirect { session, cell } = item {
                 self.redirect(session, cell);
+                continue;
+            }
+            if self.sheds_push(&item) {
                 continue;
             }
             let Some(session) = item.session() else {

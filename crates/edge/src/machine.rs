@@ -12,10 +12,11 @@ use iris_link::{RestartedVnodes, ToCore, ToEdge};
 use iris_protocol::DrainHint;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST, ServerConfig, ServerConnection, ServerEvent};
 use iris_types::limits::{BUSY_RETRY_AFTER_MS, DEFERRABLE_REQUESTS_MIN, HOME_REDIRECTS_MAX};
-use iris_types::load::Level;
+use iris_types::load::{Level, Load};
 use iris_types::request::{
     Answer, Attached, ConnectionId, Login, Registration, Request, RequestId, TokenInfo,
 };
+use iris_types::shedding::Class;
 use iris_types::{DeviceId, ErrorCode, Monotonic, PresenceTarget, Refusal, Timestamp, UserId};
 
 use crate::clock::Now;
@@ -140,7 +141,18 @@ impl EdgeMachine {
     /// it again, because the client will not repeat it: the end or registration of a session, or a valid
     /// acknowledgement. Otherwise the client gets the refusal `busy`, except that typing notices are silently dropped.
     pub fn refuse(&mut self, refused: &ToCore, now: Now) -> bool {
-        let refusal = Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS);
+        self.refuse_with(refused, Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS), now)
+    }
+
+    /// Refuses a message of this connection if `load` sheds it, as [`Self::refuse`] does. Returns `true` if so, and the
+    /// caller then drops the message.
+    pub fn shed(&mut self, message: &ToCore, load: Load, now: Now) -> bool {
+        let ToCore::Request { user, request, .. } = message else { return false }; // Only requests have a class.
+        let refusal = Class::of(request).refusal(user, load, now.wall);
+        refusal.is_some_and(|refusal| !self.refuse_with(message, refusal, now))
+    }
+
+    fn refuse_with(&mut self, refused: &ToCore, refusal: Refusal, now: Now) -> bool {
         match refused {
             ToCore::Attach { .. } => {
                 self.login = None;

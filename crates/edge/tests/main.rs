@@ -4,5 +4,6 @@ mod admission;
 mod hostile;
 mod proxies;
 mod session;
+mod shedding;
 mod support;
 mod web;

@@ -4,6 +4,7 @@ use std::sync::{Arc, Condvar, Mutex};
 
 use iris_edge::EdgeInbox;
 use iris_link::{CoreLink, EdgeLink, ToCore, ToEdge};
+use iris_types::load::Load;
 use iris_types::request::{
     Answer, Attached, ConnectionId, InboxPage, Login, Request, RequestId, SendMessage, Sent,
 };
@@ -25,6 +26,8 @@ pub struct FakeCore {
     pub has_backlog: AtomicBool,
     /// The core accepts messages and answers none.
     pub is_silent: AtomicBool,
+    /// Load of the workers of all users but `at-an-idle-worker`.
+    pub load: Mutex<Load>,
 }
 
 #[derive(Default)]
@@ -46,6 +49,7 @@ impl FakeCore {
             is_full: AtomicBool::new(false),
             has_backlog: AtomicBool::new(false),
             is_silent: AtomicBool::new(false),
+            load: Mutex::default(),
         }
     }
 
@@ -96,6 +100,14 @@ impl FakeCore {
 impl CoreLink for FakeCore {
     fn room(&self) -> usize {
         if self.has_backlog.load(Ordering::SeqCst) { 0 } else { usize::MAX }
+    }
+
+    fn highest_load(&self) -> Load {
+        *self.load.lock().unwrap()
+    }
+
+    fn load_for(&self, message: &ToCore) -> Load {
+        if message.user().as_str() == "at-an-idle-worker" { Load::default() } else { self.highest_load() }
     }
 
     fn submit(&self, batch: &mut Vec<ToCore>) {
