@@ -27,6 +27,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: the slowest 1 % of the writes take more than 50 ms"
+      - alert: IrisOverloaded
+        expr: iris_problems{subject="overload", severity="critical"} > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: overload makes the server refuse requests; see docs/runbooks/incident.md"
       - alert: IrisDiskFull
         expr: iris_problems{subject="disk", severity="critical"} > 0
         for: 1m

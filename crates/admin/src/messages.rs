@@ -46,6 +46,11 @@ pub enum AdminRequest {
         conversation: String,
     },
     LiftAll,
+    /// Request for a drill: the node stays at this level of overload or above. Level 0 ends a drill.
+    Overload {
+        level: u8,
+        seconds: u64,
+    },
     Organisation(OrganisationRequest),
     Homes(homes::HomesRequest),
     Salvage(salvage::SalvageRequest),

@@ -34,6 +34,7 @@ pub enum Subject {
     Data,
     Database,
     Disk,
+    Overload,
     /// The messages that wait for other regions.
     Queue,
     RecoveryCopy,
@@ -63,7 +64,7 @@ pub enum Severity {
 
 impl Subject {
     /// The subjects of this version, with their names in metrics and in JSON.
-    pub const NAMES: [(Self, &str); 14] = [
+    pub const NAMES: [(Self, &str); 15] = [
         (Self::Backups, "backups"),
         (Self::Certificate, "certificate"),
         (Self::Clock, "clock"),
@@ -72,6 +73,7 @@ impl Subject {
         (Self::Data, "data"),
         (Self::Database, "database"),
         (Self::Disk, "disk"),
+        (Self::Overload, "overload"),
         (Self::Queue, "queue"),
         (Self::RecoveryCopy, "recovery_copy"),
         (Self::Region, "region"),

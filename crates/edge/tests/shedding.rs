@@ -58,6 +58,7 @@ fn request_for_a_worker_without_overload_is_served() {
     let world = World::new();
     *world.core.load.lock().unwrap() = Load::forced(Level::ShedsSends);
     let send = Request::SendMessage(message("bob", 1, b"hello"));
-    let is_refused = |user| retry_after_ms(&mut Client::login(&world, user, Versions::ALL), 1, &send).is_some();
+    let is_refused =
+        |user| retry_after_ms(&mut Client::login(&world, user, Versions::ALL), 1, &send).is_some();
     assert_eq!(["alice", "at-an-idle-worker"].map(is_refused), [true, false]);
 }

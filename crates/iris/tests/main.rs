@@ -46,6 +46,7 @@ mod screen;
 mod scripts;
 mod server_fixtures;
 mod setup;
+mod shedding;
 mod slow_database;
 mod support;
 mod tokens;

@@ -5,6 +5,7 @@ mod audit;
 mod cluster;
 mod homes;
 mod organisation;
+mod overload;
 mod salvage;
 mod stranded;
 
@@ -221,6 +222,7 @@ impl AdminSocket {
             }
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::Salvage(request) => salvage::act(&self.core, self.engine.clone(), request).await,
+            AdminRequest::Overload { level, seconds } => overload::drill(&self.health.cores, level, seconds),
             AdminRequest::LiftAll => self.lift(Lift::All).await,
             AdminRequest::Upgrade { .. } => Ok(self.deployment.survey().await?.to_string()),
         }

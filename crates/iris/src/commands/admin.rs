@@ -14,10 +14,12 @@ pub(super) mod report;
 mod salvage;
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use anyhow::{Result, bail};
 use clap::Subcommand;
 use iris_admin::messages::AdminRequest;
+use iris_server::config::interval;
 use iris_types::{DeviceId, UserId, pasted};
 
 use self::accounts::Accounts;
@@ -88,6 +90,18 @@ pub(crate) enum Admin {
         /// Give the core its vnodes again
         #[arg(long)]
         undo: bool,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
+    /// Run a drill: force a level of overload on the node that is asked. People notice it as they would real overload
+    Overload {
+        /// 1 drops typing notices, 2 also presence, 3 delays receipts, 4 refuses histories and lists, 5 all new messages.
+        /// 0 ends the drill
+        #[arg(long, value_parser = clap::value_parser!(u8).range(0..=5))]
+        level: u8,
+        /// Time after which the drill ends by itself, such as 30s or 5m, and at most 1h
+        #[arg(long = "for", value_name = "TIME", default_value = "5m", value_parser = interval)]
+        duration: Duration,
         #[command(flatten)]
         server: ServerSelection,
     },
@@ -180,6 +194,9 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Status(status) => cluster::status(status),
         Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
         Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),
+        Admin::Overload { level, duration, server } => {
+            run_request(server, &AdminRequest::Overload { level: *level, seconds: duration.as_secs() })
+        }
         Admin::Isolated { server } => run_request(server, &AdminRequest::ListIsolations),
         Admin::Lift { user: Some(user), server, .. } => {
             run_request(server, &AdminRequest::LiftUser { user: user.to_string() })

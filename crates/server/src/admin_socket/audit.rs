@@ -67,12 +67,13 @@ pub(super) async fn run(
     result
 }
 
-/// Returns `true` for a repair, which the vnode of the audit log may need, for a command that locks an intruder out, and for the
-/// moves of homes, which have to be cancelled while regions are cut off.
+/// Returns `true` for a repair, which the vnode of the audit log may need, for a command that locks an intruder out, for the
+/// end of a drill, and for the moves of homes, which have to be cancelled while regions are cut off.
 fn is_urgent(request: &AdminRequest) -> bool {
     match request {
         AdminRequest::Plan(_)
         | AdminRequest::Homes(_)
+        | AdminRequest::Overload { level: 0, .. }
         | AdminRequest::LiftUser { .. }
         | AdminRequest::LiftConversation { .. }
         | AdminRequest::LiftAll
@@ -119,6 +120,10 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         }
         AdminRequest::LiftUser { user: target } | AdminRequest::LiftConversation { conversation: target } => {
             Action::new("lift").about(target)
+        }
+        AdminRequest::Overload { level: 0, .. } => Action::new("overload").detail("end of the drill"),
+        AdminRequest::Overload { level, seconds } => {
+            Action::new("overload").detail(format_args!("level {level} for {seconds} s"))
         }
         AdminRequest::LiftAll => Action::new("lift").detail("all"),
         AdminRequest::Account { user, change } => account_action(change).about(user),

@@ -5,6 +5,7 @@ mod contacts;
 mod database;
 mod exchange;
 mod monitor;
+mod overload;
 mod reach;
 
 use std::net::SocketAddr;
@@ -26,6 +27,7 @@ use iris_store_local::LocalEngine;
 pub(crate) use self::checks::of_configuration;
 pub(crate) use self::exchange::report_handler;
 pub(crate) use self::monitor::monitor;
+pub(crate) use self::overload::effect_of;
 use super::status::{Phase, Status};
 use crate::config::Config;
 use crate::tls::credentials::Credentials;

@@ -2,6 +2,7 @@
 //!
 //! Every process names all metrics, and gives values for those of its own parts. No label names a user or an address.
 
+mod overload;
 mod page;
 mod parts;
 
@@ -47,6 +48,7 @@ impl Collector for Metrics {
         backups(page, health)?;
         disk(page, health)?;
         cluster(page, health)?;
+        overload::write(page, health)?;
         page.counter(
             "iris_notifications",
             "Notifications by Web Push, by the result of the attempt to send them.",

@@ -33,6 +33,7 @@ impl Health {
         found.extend(self.files.as_ref().and_then(|files| of_disk(files.free_space().ok()?)));
         found.extend(self.of_stall());
         found.extend(self.of_data());
+        found.extend(self.of_overload());
         if let Some(backups) = self.status.backups() {
             let texts = [backups.backup_problem(now), backups.check_problem(now)];
             found.extend(
