@@ -41,7 +41,15 @@ pub(crate) fn fixed(root: &Path, tier: Tier) -> Result<Outcome> {
 
 /// Plants each bug in turn. The simulator's checkers have to detect all of them.
 pub(crate) fn planted_bugs(root: &Path) -> Result<Outcome> {
-    simulate_each(root, &[&["--planted"], &["--encryption", "--planted"], &["--regions", "--planted"]])
+    simulate_each(
+        root,
+        &[
+            &["--planted"],
+            &["--encryption", "--planted"],
+            &["--regions", "--planted"],
+            &["--overload", "--planted"],
+        ],
+    )
 }
 
 /// Runs some seeds twice. Both runs must have the same trace.
@@ -70,6 +78,11 @@ pub(crate) fn encryption(root: &Path, tier: Tier) -> Result<Outcome> {
 /// Runs worlds with several cells.
 pub(crate) fn regions(root: &Path, tier: Tier) -> Result<Outcome> {
     simulate(root, &["--regions", "--seeds", tier.choose("20", "100")])
+}
+
+/// Runs worlds whose server is overloaded.
+pub(crate) fn overload(root: &Path, tier: Tier) -> Result<Outcome> {
+    simulate(root, &["--overload", "--seeds", tier.choose("20", "100")])
 }
 
 /// Runs the simulator once with each list of arguments.

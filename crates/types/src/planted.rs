@@ -116,6 +116,12 @@ pub enum Bug {
     LevelHoldConstant,
     /// Planted bug: the level stays when the overload has ended.
     LevelNeverFalls,
+    /// Planted bug: histories and lists are refused at the first level of overload.
+    ReadsShedFirst,
+    /// Planted bug: overload drops receipts instead of delaying them.
+    DelayedReceiptsDropped,
+    /// Planted bug: after overload, watchers learn the changes that they have missed only at their usual renewal.
+    PresenceNotCaughtUp,
     /// Planted bug: the client acknowledges entries before it has stored them.
     ClientAcksBeforeStore,
     /// Planted bug: the client gives a retry a new message id.

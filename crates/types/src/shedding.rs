@@ -7,6 +7,7 @@ use std::ops::AddAssign;
 use crate::limits::SHED_USERS_INTERVAL_MS;
 use crate::load::{Level, Load};
 use crate::placement::name_hash;
+use crate::planted::{Bug, is_planted};
 use crate::request::{Access, Request};
 use crate::{ErrorCode, Refusal, Timestamp, UserId};
 
@@ -69,6 +70,7 @@ impl Class {
             Self::Typing => Level::ShedsTyping,
             Self::Presence => Level::ShedsPresence,
             Self::Receipts => Level::DelaysReceipts,
+            Self::Reads if is_planted(Bug::ReadsShedFirst) => Level::ShedsTyping,
             Self::Reads => Level::ShedsReads,
             Self::Sends => Level::ShedsSends,
             Self::Essential => return false,

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use iris_types::planted::Bug;
 
 use crate::server::ServerCounters;
-use crate::{CELL_SEEDS_FROM, Report, run};
+use crate::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, Report, run};
 
 /// Planted bugs that the checkers have to detect.
 pub const BUGS: &[Bug] = &[
@@ -68,6 +68,20 @@ pub const CELL_BUGS: &[Bug] = &[
     Bug::CellStreamNotResumed,
 ];
 
+/// Planted bugs that only worlds with overload can detect.
+pub const OVERLOAD_BUGS: &[Bug] = &[
+    Bug::OwnBulkOvertaken,
+    Bug::BulkOvertakes,
+    Bug::BulkStarved,
+    Bug::ShortQueueIsOverload,
+    Bug::BulkShedsSends,
+    Bug::LevelHoldConstant,
+    Bug::LevelNeverFalls,
+    Bug::ReadsShedFirst,
+    Bug::DelayedReceiptsDropped,
+    Bug::PresenceNotCaughtUp,
+];
+
 /// Planted faults that the server has to survive without any client noticing.
 pub const SURVIVED: &[Bug] = &[Bug::ImpossibleState, Bug::DecisionPanics];
 
@@ -89,6 +103,7 @@ pub fn bug_named(name: &str) -> Option<Bug> {
     let of_encryption = crate::encryption::campaign::BUGS.iter().map(|(bug, ..)| bug);
     BUGS.iter()
         .chain(CELL_BUGS)
+        .chain(OVERLOAD_BUGS)
         .chain(SURVIVED)
         .chain(of_encryption)
         .copied()
@@ -122,7 +137,13 @@ pub fn seeds(from: u64, count: u64, bug: Option<Bug>, threads: usize, until_fail
 /// `seeds_max` seeds detects the bug.
 #[must_use]
 pub fn catch(bug: Bug, seeds_max: u64, threads: usize) -> Option<(u64, String)> {
-    let from = if CELL_BUGS.contains(&bug) { CELL_SEEDS_FROM } else { 0 };
+    let from = if CELL_BUGS.contains(&bug) {
+        CELL_SEEDS_FROM
+    } else if OVERLOAD_BUGS.contains(&bug) {
+        OVERLOAD_SEEDS_FROM
+    } else {
+        0
+    };
     let summary = seeds(from + 1, seeds_max, Some(bug), threads, true);
     summary.failures.into_iter().next()
 }

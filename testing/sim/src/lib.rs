@@ -15,6 +15,7 @@
 //! - [`run()`] runs one seed. [`Options`] contains the choices that depend on the seed, and [`Report`] the result.
 //! - [`campaign`] runs many seeds, searches for planted bugs, and checks that a seed always gives the same trace.
 //! - [`encryption`] runs worlds whose devices encrypt, also against a hostile server.
+//! - [`steady_overload`] runs the queues and levels of one worker for ten minutes.
 //! - `world.rs` contains the event loop, `server.rs`, `device.rs` and `network.rs` its parts, `faults.rs` the faults,
 //!   and `inventory.rs` the last phase.
 
@@ -31,9 +32,10 @@ mod quiet_phase;
 mod recorder;
 mod run;
 mod server;
+pub mod steady_overload;
 mod storage;
 mod trace;
 pub mod world;
 
-pub use options::{CELL_SEEDS_FROM, Options};
+pub use options::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, Options};
 pub use run::{Report, run};

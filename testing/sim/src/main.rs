@@ -23,6 +23,9 @@ struct Arguments {
     /// Run worlds with 2 to 5 cells. They have seeds of their own
     #[arg(long)]
     regions: bool,
+    /// Run worlds whose server is overloaded. They have seeds of their own
+    #[arg(long, conflicts_with_all = ["regions", "encryption"])]
+    overload: bool,
     /// Run worlds whose devices encrypt
     #[arg(long)]
     encryption: bool,
@@ -75,6 +78,9 @@ fn main() -> anyhow::Result<ExitCode> {
     }
     if arguments.regions {
         arguments.from += iris_sim::CELL_SEEDS_FROM;
+    }
+    if arguments.overload {
+        arguments.from += iris_sim::OVERLOAD_SEEDS_FROM;
     }
     let bug = match &arguments.bug {
         Some(name) => Some(
@@ -179,7 +185,13 @@ fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bo
 
 fn planted(arguments: &Arguments) -> bool {
     let mut missed = Vec::new();
-    let bugs = if arguments.regions { campaign::CELL_BUGS } else { campaign::BUGS };
+    let bugs = if arguments.regions {
+        campaign::CELL_BUGS
+    } else if arguments.overload {
+        campaign::OVERLOAD_BUGS
+    } else {
+        campaign::BUGS
+    };
     for bug in bugs {
         match campaign::catch(*bug, PLANTED_SEEDS_MAX, arguments.threads) {
             Some((seed, problem)) => println!("{bug:?}: caught by seed {seed}: {problem}"),
@@ -190,7 +202,10 @@ fn planted(arguments: &Arguments) -> bool {
         }
     }
     println!("{} planted bugs caught, missed: {missed:?}", bugs.len() - missed.len());
-    missed.is_empty() && (arguments.regions || campaign::SURVIVED.iter().all(|bug| survived(*bug, arguments)))
+    missed.is_empty()
+        && (arguments.regions
+            || arguments.overload
+            || campaign::SURVIVED.iter().all(|bug| survived(*bug, arguments)))
 }
 
 fn survived(bug: iris_types::planted::Bug, arguments: &Arguments) -> bool {

@@ -5,12 +5,19 @@
 
 use std::fmt;
 
+use iris_types::shedding::Class;
+
 /// First seed of the worlds with several cells.
 pub const CELL_SEEDS_FROM: u64 = 1_000_000_000_000_000;
+/// First seed of the worlds with overload.
+pub const OVERLOAD_SEEDS_FROM: u64 = 5 * CELL_SEEDS_FROM;
 
 /// Maximum time in milliseconds until everything is delivered after the last fault. A client may wait for up to 60 s
 /// before a retry.
 pub(crate) const UNTIL_IDLE_MS_MAX: u64 = 120_000;
+
+/// Maximum time in milliseconds until the level has returned to 0 after an overload of a few seconds.
+const DESCENT_MS_MAX: u64 = 80_000;
 
 /// The choices for one seed. They are printed if the seed fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -122,6 +129,8 @@ pub struct Options {
     pub holds_first_keys: bool,
     /// `true` if a single server treats small groups as large ones, so that their messages wait for later chunks.
     pub large_groups: bool,
+    /// Class of the requests with which a crowd overloads the server during the traffic. `None` if there is no overload.
+    pub flood: Option<Class>,
 }
 
 impl Options {
@@ -192,6 +201,7 @@ impl Options {
             durabilities: apart.u8(..3) == 0,
             critical_directs: apart.u8(..5) == 0,
             holds_first_keys: false,
+            flood: None,
             refuses_unknown: apart.u8(..3) == 0,
             large_groups: apart.u8(..3) == 0,
             shares_ids: apart.u8(..6) == 0,
@@ -203,10 +213,30 @@ impl Options {
     fn spread(self, seed: u64, random: &mut fastrand::Rng) -> Self {
         if (CELL_SEEDS_FROM..2 * CELL_SEEDS_FROM).contains(&seed) {
             self.into_cluster(random).into_cells(random).with_moves_and_outages(seed)
+        } else if (OVERLOAD_SEEDS_FROM..OVERLOAD_SEEDS_FROM + CELL_SEEDS_FROM).contains(&seed) {
+            self.into_overload(random)
         } else if random.u8(..3) == 0 {
             self.into_cluster(random)
         } else {
             Self { move_every_ms: 0, ..self }
+        }
+    }
+
+    /// Returns the choices for one server under overload. Only connections and devices fail, so that the levels have time to
+    /// rise, and no receipt may be left out.
+    fn into_overload(self, random: &mut fastrand::Rng) -> Self {
+        Self {
+            flood: Some([Class::Receipts, Class::Reads, Class::Sends][random.usize(..3)]),
+            stream_backlog_max: 1_000,
+            crash_every_ms: 0,
+            disk_error_every_ms: 0,
+            full_every_ms: 0,
+            drain_every_ms: 0,
+            clock_jump_every_ms: 0,
+            revoke_every_ms: 0,
+            days_every_ms: 0,
+            move_every_ms: 0,
+            ..self
         }
     }
 
@@ -272,7 +302,11 @@ impl Options {
 
     /// Returns the maximum time in milliseconds until everything is delivered after the last fault. A message that is too old
     /// gets a new id only after a search of the history, and each page of that may have to come from another cell.
+    /// After overload, clients are refused until the level has fallen.
     pub(crate) const fn until_idle_ms_max(&self) -> u64 {
+        if self.flood.is_some() {
+            return UNTIL_IDLE_MS_MAX + DESCENT_MS_MAX;
+        }
         if self.cells > 1 && self.days_every_ms > 0 { 3 * UNTIL_IDLE_MS_MAX } else { UNTIL_IDLE_MS_MAX }
     }
 

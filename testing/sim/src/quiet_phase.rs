@@ -35,12 +35,20 @@ impl World {
         // The time is random, so that devices have to renew their watches during it with some seeds only.
         let until = self.now + self.random.u64(1_000..40_000);
         self.pass(until);
+        if self.options.flood.is_some() {
+            self.flood_again();
+        }
         let user = user_name(self.random.usize(..usize::from(self.options.users)));
         let is_theirs = |process: &DeviceProcess| process.user == user && !process.is_retired();
         let theirs: Vec<usize> =
             (0..self.devices.len()).filter(|index| self.devices.get(*index).is_some_and(is_theirs)).collect();
         theirs.iter().for_each(|index| self.sleep_device(*index));
-        self.pass(self.now + KNOWN_MS);
+        if self.is_flooded {
+            self.end_flood();
+            self.pass(self.now + TOLD_MS);
+        } else {
+            self.pass(self.now + KNOWN_MS);
+        }
         self.recorder.observe(Observation::Quiet);
         for index in theirs {
             if let Some(process) = self.devices.get_mut(index) {

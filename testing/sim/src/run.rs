@@ -13,6 +13,7 @@ use crate::faults::DAY_MS;
 use crate::inventory::{Inventory, Repeat};
 use crate::options::UNTIL_IDLE_MS_MAX;
 use crate::server::ServerCounters;
+use crate::steady_overload::Overload;
 use crate::world::{Event, World};
 
 /// Time in milliseconds without any work after which a world counts as quiet. It is longer than any delay with which
@@ -77,6 +78,11 @@ pub fn run(seed: u64, bug: Option<Bug>, lines_max: usize) -> Report {
         world.take_inventory();
     }
     world.audit();
+    if options.flood.is_some()
+        && let Err(problem) = Overload::draw(seed).run(seed)
+    {
+        world.defect(|| problem);
+    }
     plant(None);
     world.report(seed)
 }

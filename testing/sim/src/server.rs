@@ -7,6 +7,7 @@ mod counters;
 mod edge;
 mod members;
 mod operators;
+mod overload;
 mod promises;
 mod recording;
 mod restart;
@@ -82,6 +83,8 @@ struct Process {
     read_only: bool,
     edges: BTreeMap<LinkId, EdgeMachine>,
     gathered: CoreBatch,
+    /// Queues of the workers. Only worlds with overload use them.
+    mailboxes: overload::Mailboxes,
     /// Time at which the last message arrives in the queue to each worker. Later messages must not arrive earlier.
     to_worker_at: Vec<u64>,
     to_edge_at: Vec<u64>,
@@ -235,6 +238,7 @@ impl World {
             read_only: false,
             edges: BTreeMap::new(),
             gathered: CoreBatch::default(),
+            mailboxes: overload::Mailboxes::new(count),
             to_worker_at: vec![0; count],
             to_edge_at: vec![0; count],
             full_inboxes: BTreeMap::new(),

@@ -39,6 +39,8 @@ pub(crate) struct World {
     pub(crate) other_storages: Vec<Storage>,
     /// `true` during the first phase, in which devices send messages and faults happen.
     pub(crate) is_traffic: bool,
+    /// `true` while a crowd overloads the server after the first phase.
+    pub(crate) is_flooded: bool,
     /// Total time in milliseconds by which the wall clock has jumped forward.
     pub(crate) days_ms: u64,
     /// Number of scheduled events that are work, such as bytes that have to arrive. If it is 0, only timers are left.
@@ -155,6 +157,10 @@ pub(crate) enum Event {
         worker: usize,
         session: ConnectionId,
     },
+    /// The workers of an overloaded server take requests from their queues.
+    TakeRequests {
+        life: u32,
+    },
     Fault(Fault),
     FaultEnds(Fault),
 }
@@ -184,6 +190,7 @@ impl World {
             storage,
             other_storages,
             is_traffic: true,
+            is_flooded: false,
             days_ms: 0,
             in_flight: 0,
             active_at: 0,
@@ -284,6 +291,7 @@ impl World {
             Event::FromMember { life, link, message } => self.routes_receive(life, link, message),
             Event::MemberRecovers { life, worker, fault } => self.recover_member(life, worker, fault),
             Event::InboxHasRoom { life, worker, session } => self.inbox_has_room(life, worker, session),
+            Event::TakeRequests { life } => self.take_requests(life),
             Event::Fault(fault) => self.begin_fault(fault),
             Event::FaultEnds(fault) => self.end_fault(fault),
         }
@@ -291,7 +299,7 @@ impl World {
 }
 
 impl Event {
-    pub(crate) const KINDS: usize = 24;
+    pub(crate) const KINDS: usize = 25;
 
     /// Returns `true` if the event is work, and `false` if it is a timer.
     fn is_work(&self) -> bool {
@@ -338,6 +346,7 @@ impl Event {
             Self::ToMember { worker, .. } => (21, *worker as u64),
             Self::FromMember { link, .. } => (22, u64::from(link.0)),
             Self::MemberRecovers { worker, .. } => (23, *worker as u64),
+            Self::TakeRequests { life } => (24, u64::from(*life)),
             Self::Fault(fault) => (18, *fault as u64),
             Self::FaultEnds(fault) => (19, *fault as u64),
         }

@@ -1,8 +1,10 @@
 //! Tests of the simulator itself. A few seeds pass, a seed always gives the same trace, and planted bugs are detected.
 //! The command `iris-sim` runs many more seeds.
 
-use iris_sim::{CELL_SEEDS_FROM, campaign, run};
-use iris_types::planted::Bug;
+use iris_sim::steady_overload::Overload;
+use iris_sim::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, campaign, run};
+use iris_types::planted::{Bug, plant};
+use iris_types::shedding::Class;
 
 #[test]
 fn seeds_without_planted_bugs_pass() {
@@ -16,6 +18,35 @@ fn seeds_with_several_cells_pass() {
     let summary = campaign::seeds(CELL_SEEDS_FROM + 1, 4, None, 2, false);
     assert_eq!(summary.failures, Vec::new());
     assert!(summary.counters.queued > 20, "{summary:?}");
+}
+
+#[test]
+fn seeds_with_overload_pass() {
+    let summary = campaign::seeds(OVERLOAD_SEEDS_FROM + 1, 2, None, 2, false);
+    assert_eq!(summary.failures, Vec::new());
+    assert!(summary.acked > 0 && summary.counters.shed > 0, "{summary:?}");
+}
+
+#[test]
+fn each_rule_of_queues_and_levels_is_needed_under_steady_overload() {
+    let reads = Overload { flood: Some((Class::Reads, 6)), has_programs: true };
+    let programs = Overload { flood: None, has_programs: true };
+    assert_eq!([reads.run(1), programs.run(1)], [Ok(()), Ok(())]);
+    for (bug, overload, problem) in [
+        (Bug::OwnBulkOvertaken, reads, "has overtaken"),
+        (Bug::BulkOvertakes, reads, "has overtaken"),
+        (Bug::BulkStarved, reads, "starve"),
+        (Bug::ShortQueueIsOverload, reads, "a slow worker"),
+        (Bug::BulkShedsSends, programs, "has risen to 5"),
+        (Bug::LevelHoldConstant, reads, "has changed 11 times"),
+        (Bug::LevelNeverFalls, programs, "is still 3"),
+        (Bug::ReadsShedFirst, reads, "Reads is shed"),
+    ] {
+        plant(Some(bug));
+        let result = overload.run(1);
+        plant(None);
+        assert!(result.as_ref().is_err_and(|found| found.contains(problem)), "{bug:?}: {result:?}");
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //! typing notices, pauses presence, and delays receipts.
 
 use iris_types::load::Level;
+use iris_types::planted::{Bug, is_planted};
 use iris_types::shedding::Class;
 
 use crate::context::Context;
@@ -16,7 +17,7 @@ pub(crate) fn set_level(vnodes: &mut Vnodes, cx: &mut Context, level: Level) {
     if is_resumed(Class::Receipts) {
         hurry_delayed_receipts(vnodes, cx);
     }
-    if is_resumed(Class::Presence) {
+    if is_resumed(Class::Presence) && !is_planted(Bug::PresenceNotCaughtUp) {
         hurry_renewals(cx);
     }
 }

@@ -1,6 +1,7 @@
 //! Sets the timers for sending receipts and for committing acknowledgements.
 
 use iris_types::limits::{CATCH_UP_MS, DELAYED_RECEIPTS_MS, GROUP_RECEIPT_INTERVAL_MS};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::shedding::Class;
 use iris_types::{Monotonic, VnodeId};
 use iris_vnode::ChunkNumber;
@@ -50,6 +51,9 @@ pub(crate) fn restore_unsent_receipts(
 pub(crate) fn schedule_ack(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let mono = cx.clocks.mono;
     if sheds(cx, Class::Receipts) {
+        if is_planted(Bug::DelayedReceiptsDropped) {
+            return;
+        }
         return schedule_ack_by(vnodes, cx, slot, |_| mono.plus_millis(DELAYED_RECEIPTS_MS));
     }
     let least_ms = cx.config.limits.acknowledge_interval_ms;

@@ -28,6 +28,8 @@ pub struct ServerCounters {
     pub homes_moved: u64,
     /// Forwards that a former home has passed on.
     pub passed_on: u64,
+    /// Requests of devices that the edge has shed.
+    pub shed: u64,
 }
 
 impl ServerCounters {
@@ -54,7 +56,7 @@ impl ServerCounters {
         }
     }
 
-    fn fields(&mut self) -> [&mut u64; 19] {
+    fn fields(&mut self) -> [&mut u64; 20] {
         [
             &mut self.starts,
             &mut self.crashes,
@@ -75,6 +77,7 @@ impl ServerCounters {
             &mut self.moves,
             &mut self.homes_moved,
             &mut self.passed_on,
+            &mut self.shed,
         ]
     }
 }
