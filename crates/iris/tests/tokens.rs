@@ -1,11 +1,13 @@
-//! What people learn about a token that the server refuses.
+//! What people learn about a token that the server refuses, and the rotation of the token secret.
 #![allow(clippy::unwrap_used)]
 
 use std::fs::{self, File};
 use std::process::Stdio;
 
+use rustix::process::Signal;
+
 use crate::support::configured::Configured;
-use crate::support::{iris, run, wait};
+use crate::support::{Chat, iris, run, wait};
 
 #[test]
 fn client_and_log_explain_a_token_without_a_device() {
@@ -27,4 +29,40 @@ fn client_and_log_explain_a_token_without_a_device() {
     assert!(errors.contains("bad_token") && errors.contains("--device DEVICE"), "{errors}");
     server.stop();
     assert!(server.log().contains("it names no device"), "{}", server.log());
+}
+
+#[test]
+fn old_tokens_work_until_the_previous_secret_is_removed() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = Configured::new(folder.path(), &[]);
+    server.start();
+    let (secret, previous) = (server.file("tokens.secret"), server.file("tokens.secret.verify-only"));
+    let (_, token, _) = run(iris().args(["token", "--user", "alice", "--secret-file"]).arg(&secret));
+    fs::write(server.file("old.token"), token).unwrap();
+    let log_in = || {
+        let mut chat = iris();
+        chat.current_dir(folder.path()).args(["chat", "--json", "--plain", "--as", "alice", "--device", "d"]);
+        chat.args(["--ca", "ca.pem", "--token-file", "old.token", "--state", "state"]);
+        Chat::spawn(chat.arg("--server").arg(server.addresses[0].to_string()))
+    };
+    // The certificate's line comes before the secret is read, so only that of a further reload proves the change.
+    let reload = |earlier: usize| {
+        for times in [earlier + 1, earlier + 2] {
+            server.signal(Signal::HUP);
+            server.wait_for_log("SIGHUP: new connections get", times);
+        }
+    };
+
+    fs::copy(&secret, &previous).unwrap();
+    server.renew_secret("vutsrqponmlkjihgfedcba9876543210");
+    reload(0);
+    let mut alice = log_in();
+    alice.wait_for("synced");
+    assert_eq!(alice.quit().1, Some(0));
+    server.plain_chat_at(server.addresses[0], "bob");
+
+    fs::remove_file(&previous).unwrap();
+    reload(2);
+    let mut alice = log_in();
+    alice.wait_until_any(&["error", "closed", "disconnected"], |fields| fields.to_string().contains("bad_token"));
 }

@@ -138,9 +138,20 @@ pub struct Tls {
 #[serde(deny_unknown_fields)]
 pub struct Tokens {
     pub secret_file: PathBuf,
+    /// File with a secret that verifies tokens, but signs none: see [`Self::previous_secret`].
+    pub previous_secret_file: Option<PathBuf>,
     /// `true` if the server accepts unbound tokens. They have no claim `dev` that names a device, so any device can use
     /// them. Without the key, [`crate::storage::accepts_unbound`] decides.
     pub accept_unbound: Option<bool>,
+}
+
+impl Tokens {
+    /// Returns the file with the previous secret, or `None` if it does not exist. The file has a default name and may be
+    /// missing, so that a rotation needs no change of the configuration, and thus no restart.
+    pub(crate) fn previous_secret(&self) -> Option<PathBuf> {
+        let beside = || self.secret_file.with_added_extension("verify-only");
+        Some(self.previous_secret_file.clone().unwrap_or_else(beside)).filter(|file| file.exists())
+    }
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
@@ -360,8 +371,9 @@ impl Config {
         let acme = self.acme.iter_mut().flat_map(|acme| &mut acme.ca_file);
         let authority =
             self.own_authority.iter_mut().flat_map(|own| [&mut own.certificate_file, &mut own.key_file]);
+        let own = own.into_iter().chain(&mut self.tokens.previous_secret_file);
         let tls = tls.chain(acme).chain(authority).chain(&mut self.notifications.ca_file);
-        for path in own.into_iter().chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
+        for path in own.chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
             *path = folder.join(&*path);
         }
     }

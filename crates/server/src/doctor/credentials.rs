@@ -49,7 +49,8 @@ fn master_key(places: &Places, database: Option<&Engine>) -> Finding {
 
 fn token_secret(places: &Places) -> Finding {
     const WHAT: &str = "token secret";
-    match read_token_secret(&places.tokens.secret_file) {
+    let previous = places.tokens.previous_secret().map(|file| read_token_secret(&file)).transpose();
+    match read_token_secret(&places.tokens.secret_file).and(previous) {
         Ok(_) => Finding::good(WHAT, places.tokens.secret_file.display().to_string()),
         Err(_) if places.is_unused() => Finding::good(WHAT, "is made at the first start"),
         Err(error) => failed(WHAT, &error),

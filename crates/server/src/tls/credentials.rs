@@ -36,30 +36,46 @@ pub(crate) struct Credentials {
     secrets: RwLock<Secrets>,
 }
 
-/// The token secret in both forms that a file with a byte order mark or stray spaces has.
+/// The secret that signs tokens, and the further ones that verify them.
 #[derive(Clone)]
 struct Secrets {
     /// All bytes of the file. Nodes of release 0.2 know only this form, and share tokens and challenges with this node.
     signing: Arc<TokenSecret>,
-    /// The form that a clean copy of the file has, if that differs.
-    trimmed: Option<Arc<TokenSecret>>,
+    /// The form that a clean copy of the file has, if that differs, and both forms of the previous secret.
+    only_verifying: Arc<[TokenSecret]>,
 }
 
 /// Fault of a token secret for which [`read_untrimmed_token_secret`] finds a second form.
 pub const UNTRIMMED_SECRET: &str = "has a byte order mark, stray spaces or typographic dashes";
 
 impl Secrets {
-    fn read(file: &Path) -> Result<Self> {
-        let trimmed = Arc::new(read_token_secret(file)?);
-        let Some(untrimmed) = read_untrimmed_token_secret(file) else {
-            return Ok(Self { signing: trimmed, trimmed: None });
-        };
-        tracing::warn!(
-            "the token secret {} {UNTRIMMED_SECRET}, so nodes with a clean copy refuse the tokens that this one signs\n  \
-             give all nodes the same file",
-            file.display()
-        );
-        Ok(Self { signing: Arc::new(untrimmed), trimmed: Some(trimmed) })
+    fn read(tokens: &Tokens) -> Result<Self> {
+        let file = &tokens.secret_file;
+        let mut signing = read_token_secret(file)?;
+        let mut only_verifying = Vec::new();
+        if let Some(untrimmed) = read_untrimmed_token_secret(file) {
+            tracing::warn!(
+                "the token secret {} {UNTRIMMED_SECRET}, so nodes with a clean copy refuse the tokens that this one signs\n  \
+                 give all nodes the same file",
+                file.display()
+            );
+            only_verifying.push(std::mem::replace(&mut signing, untrimmed));
+        }
+        if let Some(previous) = tokens.previous_secret() {
+            only_verifying.push(read_token_secret(&previous)?);
+            only_verifying.extend(read_untrimmed_token_secret(&previous));
+            tracing::warn!(
+                "tokens that are signed with {} are accepted, too: remove it when they have expired, and send SIGHUP",
+                previous.display()
+            );
+        }
+        Ok(Self { signing: Arc::new(signing), only_verifying: only_verifying.into() })
+    }
+
+    /// Calls `check` with one secret after the other, until one fits the token's signature.
+    fn check<T>(&self, check: impl Fn(&TokenSecret) -> Result<T, TokenError>) -> Result<T, TokenError> {
+        let mut results = std::iter::once(&*self.signing).chain(self.only_verifying.iter()).map(check);
+        results.find(|result| !matches!(result, Err(TokenError::Signature))).unwrap_or(Err(TokenError::Signature))
     }
 }
 
@@ -141,7 +157,7 @@ impl Credentials {
     /// that clients may refuse is taken, because there is no other, and is reported as a problem.
     pub(crate) fn read(config: &Config) -> Result<Self> {
         let role = config.role;
-        let secrets = Secrets::read(&config.tokens.secret_file)?;
+        let secrets = Secrets::read(&config.tokens)?;
         let (clients, given) = match config.tls.as_ref().filter(|_| role.has_edge()) {
             Some(files) if config.renews_certificate() => {
                 (Some(InUse::new(files, read_renewed_certificate(files)?)), None)
@@ -199,17 +215,13 @@ impl Credentials {
         }
     }
 
-    /// Calls `check` with the secret, and with its trimmed form if the token is not signed with the first.
+    /// Returns the result of `check` for the secret with which a token is signed.
     pub(crate) fn check_token<T>(
         &self,
         check: impl Fn(&TokenSecret) -> Result<T, TokenError>,
     ) -> Result<T, TokenError> {
-        let Secrets { signing, trimmed } =
-            self.secrets.read().unwrap_or_else(PoisonError::into_inner).clone();
-        match (check(&signing), trimmed) {
-            (Err(TokenError::Signature), Some(trimmed)) => check(&trimmed),
-            (checked, _) => checked,
-        }
+        let secrets = self.secrets.read().unwrap_or_else(PoisonError::into_inner).clone();
+        secrets.check(check)
     }
 
     /// Reads certificates, private keys and token secret again. If a file cannot be used, reports the reason and keeps the
@@ -261,7 +273,7 @@ impl Credentials {
 
     fn reload_secrets(&self) -> Result<()> {
         *self.secrets.write().unwrap_or_else(PoisonError::into_inner) =
-            Secrets::read(&self.tokens.secret_file)?;
+            Secrets::read(&self.tokens)?;
         Ok(())
     }
 
@@ -393,9 +405,33 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("secret");
         iris_server_files::write_private(&file, SAVED.as_bytes()).unwrap();
-        let secrets = Secrets::read(&file).unwrap();
+        let tokens = Tokens { secret_file: file, previous_secret_file: None, accept_unbound: None };
+        let secrets = Secrets::read(&tokens).unwrap();
         let key_of = |text: &str| *TokenSecret::new(text.as_bytes()).unwrap().web_push_key();
         assert_eq!(*secrets.signing.web_push_key(), key_of(SAVED));
-        assert_eq!(*secrets.trimmed.unwrap().web_push_key(), key_of(SAVED.trim()));
+        assert_eq!(*secrets.only_verifying[0].web_push_key(), key_of(SAVED.trim()));
+    }
+
+    #[test]
+    fn previous_secret_verifies_but_does_not_sign() {
+        const OLD: &str = "0123456789abcdefghijklmnopqrstuv";
+        const NEW: &str = "vutsrqponmlkjihgfedcba9876543210";
+        let folder = tempfile::tempdir().unwrap();
+        let previous = folder.path().join("secret.verify-only");
+        let secret_file = folder.path().join("secret");
+        let tokens = Tokens { secret_file, previous_secret_file: None, accept_unbound: None };
+        let key_of = |text: &str| *TokenSecret::new(text.as_bytes()).unwrap().web_push_key();
+        let accepts = |text: &str| {
+            let fits = |secret: &TokenSecret| *secret.web_push_key() == key_of(text);
+            let check = |secret: &TokenSecret| if fits(secret) { Ok(()) } else { Err(TokenError::Signature) };
+            Secrets::read(&tokens).unwrap().check(check).is_ok()
+        };
+        iris_server_files::write_private(&tokens.secret_file, NEW.as_bytes()).unwrap();
+        assert!(accepts(NEW) && !accepts(OLD));
+        iris_server_files::write_private(&previous, format!("\u{feff}{OLD}\r\n").as_bytes()).unwrap();
+        assert!(accepts(NEW) && accepts(OLD));
+        assert_eq!(*Secrets::read(&tokens).unwrap().signing.web_push_key(), key_of(NEW));
+        iris_server_files::write_private(&previous, b"short").unwrap();
+        assert!(Secrets::read(&tokens).is_err());
     }
 }
