@@ -16,34 +16,93 @@
 
 mod cipher;
 mod file;
+mod key_source;
 mod logs;
 mod registers;
 mod runs;
+mod store_keys;
 
 use std::sync::Arc;
 
+pub use cipher::Randomness;
 pub use file::{decrypt_file, encrypt_file};
+use iris_types::BlockRef;
+pub use store_keys::{
+    PinnedRing, RING_REGISTER, ReadMasterKeys, RingStorage, RotationError, StoreKeys, WriteRing,
+};
 
-use crate::Engine;
-use crate::keys::{DataKey, KeyError};
+use self::key_source::KeySource;
+use self::logs::EncryptedLogs;
+use self::registers::EncryptedRegisters;
+use self::runs::EncryptedRuns;
+use crate::keys::{DataKey, KeyEpoch, KeyError};
+use crate::{Engine, StoreError, Value};
 
-/// A function that fills a buffer with random bytes, for the nonces of encrypted registers. The bytes come from the
-/// operating system, or from a seeded generator in the simulator.
-pub type Randomness = Arc<dyn Fn(&mut [u8]) + Send + Sync>;
-
-/// Returns an engine that encrypts all data before it passes the data to `engine`.
+/// Returns an engine that encrypts all data with one fixed key before it passes the data to `engine`.
 ///
-/// Reading returns [`StoreError::Corrupt`](crate::StoreError::Corrupt) if the data was changed, or was encrypted with
-/// another key.
+/// Reading returns [`StoreError::Corrupt`] if the data was changed, or was encrypted with another key.
 ///
 /// # Errors
 /// [`KeyError::Cipher`] if the cipher refuses the key.
 pub fn encrypt(engine: Engine, key: &DataKey, randomness: Randomness) -> Result<Engine, KeyError> {
     let keys = Arc::new(cipher::Keys::new(key));
     keys.check()?;
+    let keys = KeySource::Fixed(keys);
     Ok(Engine {
-        logs: Arc::new(logs::EncryptedLogs::new(engine.logs, Arc::clone(&keys))),
-        runs: Arc::new(runs::EncryptedRuns::new(engine.runs, Arc::clone(&keys))),
-        registers: Arc::new(registers::EncryptedRegisters::new(engine.registers, keys, randomness)),
+        logs: Arc::new(EncryptedLogs::new(engine.logs, keys.clone())),
+        runs: Arc::new(EncryptedRuns::new(engine.runs, keys.clone())),
+        registers: Arc::new(EncryptedRegisters::new(engine.registers, keys, randomness)),
     })
+}
+
+/// An encrypted store whose keys can be rotated while it is in use.
+#[derive(Clone)]
+pub struct EncryptedStore {
+    keys: Arc<StoreKeys>,
+    logs: Arc<EncryptedLogs>,
+    runs: Arc<EncryptedRuns>,
+    registers: Arc<EncryptedRegisters>,
+}
+
+impl EncryptedStore {
+    /// Returns a store that keeps its encrypted data in `engine`.
+    #[must_use]
+    pub fn new(engine: Engine, keys: StoreKeys) -> Self {
+        let randomness = Arc::clone(&keys.randomness);
+        let keys = Arc::new(keys);
+        let source = KeySource::Rotating(Arc::clone(&keys));
+        Self {
+            keys,
+            logs: Arc::new(EncryptedLogs::new(engine.logs, source.clone())),
+            runs: Arc::new(EncryptedRuns::new(engine.runs, source.clone())),
+            registers: Arc::new(EncryptedRegisters::new(engine.registers, source, randomness)),
+        }
+    }
+
+    /// Returns the engine that encrypts with the current key, and decrypts with any key of the ring.
+    #[must_use]
+    pub fn engine(&self) -> Engine {
+        Engine { logs: self.logs.clone(), runs: self.runs.clone(), registers: self.registers.clone() }
+    }
+
+    #[must_use]
+    pub const fn keys(&self) -> &Arc<StoreKeys> {
+        &self.keys
+    }
+
+    /// Returns the epoch of the key that decrypts a block, and with it the whole run.
+    ///
+    /// # Errors
+    /// As [`crate::Runs::get`].
+    pub fn epoch_of(&self, block: BlockRef) -> Result<KeyEpoch, StoreError> {
+        self.runs.epoch_of(block)
+    }
+
+    /// Returns all registers as they were at one moment, each with the epoch of the key that decrypts it.
+    ///
+    /// # Errors
+    /// As [`crate::Registers::scan`].
+    pub fn registers_with_epochs(&self) -> Result<Vec<(String, Value, KeyEpoch)>, StoreError> {
+        self.registers.with_epochs()
+    }
 }

@@ -14,6 +14,7 @@
 use std::fmt;
 
 use aws_lc_rs::aead::{AES_256_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
+use aws_lc_rs::hmac;
 use zeroize::{Zeroize as _, Zeroizing};
 
 /// Length in bytes of a master key and of a data key.
@@ -22,23 +23,32 @@ pub const KEY_BYTES: usize = 32;
 pub const WRAPPED_KEY_BYTES: usize = 80;
 
 const MAGIC: &[u8; 8] = b"IRISKEY1";
-const NONCE_AT: usize = 20;
-const SEALED_AT: usize = 32;
+pub(crate) const NONCE_AT: usize = 20;
+pub(crate) const SEALED_AT: usize = 32;
 
 /// The operator's key, from a file or the environment. It encrypts only the data key, which encrypts everything else.
+#[derive(Clone, PartialEq, Eq)]
 pub struct MasterKey(Zeroizing<[u8; KEY_BYTES]>);
 
 /// The key from which the keys for all stored data are derived.
-#[derive(Clone)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct DataKey {
     bytes: Zeroizing<[u8; KEY_BYTES]>,
     epoch: KeyEpoch,
 }
 
-/// Number of a data key, beginning with 1. Each piece of encrypted data begins with this number, so that a future
-/// version of Iris with several data keys can tell which one decrypts it.
+/// Number of a data key, beginning with 1. Each piece of encrypted data begins with this number, which tells the
+/// key that decrypts it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct KeyEpoch(pub u32);
+
+impl KeyEpoch {
+    /// Returns the epoch with which a piece of encrypted data begins. Only a decryption proves that it is intact.
+    #[must_use]
+    pub fn of(encrypted: &[u8]) -> Option<Self> {
+        encrypted.first_chunk().map(|bytes| Self(u32::from_be_bytes(*bytes)))
+    }
+}
 
 /// Reason for which a data key cannot be encrypted with the master key, decrypted from its file, or used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -57,7 +67,14 @@ impl MasterKey {
         Self(Zeroizing::new(bytes))
     }
 
-    fn cipher(&self) -> Result<LessSafeKey, KeyError> {
+    /// Returns a value by which nodes can compare their master keys. It reveals nothing about the key.
+    #[must_use]
+    pub fn fingerprint(&self) -> Vec<u8> {
+        let key = hmac::Key::new(hmac::HMAC_SHA256, self.0.as_slice());
+        hmac::sign(&key, b"iris master key fingerprint").as_ref().to_vec()
+    }
+
+    pub(crate) fn cipher(&self) -> Result<LessSafeKey, KeyError> {
         UnboundKey::new(&AES_256_GCM, self.0.as_slice()).map(LessSafeKey::new).map_err(|_| KeyError::Cipher)
     }
 }

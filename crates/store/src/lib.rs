@@ -9,11 +9,13 @@
 //! - [`memory`]: an engine in memory.
 //! - [`encryption`]: encryption at rest, as a layer over any engine.
 //! - [`keys`]: the data key, wrapped by the operator's master key.
+//! - [`key_ring`]: the data keys of a store, of which there are two during a rotation.
 
 #![forbid(unsafe_code)]
 
 pub mod encryption;
 pub mod error;
+pub mod key_ring;
 pub mod keys;
 pub mod logs;
 pub mod memory;

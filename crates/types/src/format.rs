@@ -25,6 +25,8 @@ impl Format {
     pub const NAME_CHANGES: Self = Self(2);
     /// The user handle of a new passkey is encrypted.
     pub const PASSKEY_HANDLES: Self = Self(2);
+    /// The master key and the data key can be rotated.
+    pub const KEY_ROTATION: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self::AUTHOR_IDS;
     /// The newest format that a release has written. It and all earlier ones never change.

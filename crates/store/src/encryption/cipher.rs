@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use aws_lc_rs::aead::{AES_256_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use aws_lc_rs::hkdf::{HKDF_SHA256, KeyType, Prk, Salt};
+use iris_types::{LogId, RunName};
 use zeroize::Zeroize as _;
 
 use crate::StoreError;
@@ -14,6 +15,10 @@ use crate::keys::{DataKey, KEY_BYTES, KeyEpoch, KeyError};
 pub(super) const EPOCH_BYTES: usize = 4;
 pub(super) const NONCE_BYTES: usize = 12;
 pub(super) const TAG_BYTES: usize = 16;
+
+/// A function that fills a buffer with random bytes, for nonces and new keys. The bytes come from the operating system,
+/// or from a seeded generator in the simulator.
+pub type Randomness = Arc<dyn Fn(&mut [u8]) + Send + Sync>;
 
 /// Kind of encrypted data. The number of a kind never changes, because subkeys are derived from it and it is
 /// authenticated with the data: with another number, stored data could not be decrypted.
@@ -25,10 +30,12 @@ pub(super) enum Kind {
     File = 4,
 }
 
-/// The data key, from which the subkeys of logs, runs and registers are derived.
+/// One data key, from which the subkeys of logs, runs and registers are derived.
 pub(super) struct Keys {
     secret: Prk,
     epoch: KeyEpoch,
+    logs: Subkeys,
+    runs: Subkeys,
 }
 
 /// AES-256-GCM cipher for one log, run, register or file. Its key is derived from the data key.
@@ -40,11 +47,7 @@ pub(super) struct Subkey {
 
 /// A cache of the ciphers of recently used logs or runs, by id. It saves deriving their keys from the data key again,
 /// which costs as much as decrypting a few kilobytes.
-pub(super) struct Subkeys {
-    keys: Arc<Keys>,
-    kind: Kind,
-    ready: Mutex<BTreeMap<[u8; 16], Arc<Subkey>>>,
-}
+type Subkeys = Mutex<BTreeMap<[u8; 16], Arc<Subkey>>>;
 
 /// Maximum number of ciphers that a `Subkeys` cache holds. A full cache is emptied. Each cipher takes about 600 bytes.
 const SUBKEYS_MAX: usize = iris_types::limits::CIPHERS_MAX;
@@ -60,7 +63,11 @@ impl KeyType for KeyLength {
 impl Keys {
     pub(super) fn new(key: &DataKey) -> Self {
         let salt = Salt::new(HKDF_SHA256, b"iris at rest 1");
-        Self { secret: salt.extract(key.bytes()), epoch: key.epoch() }
+        Self { secret: salt.extract(key.bytes()), epoch: key.epoch(), logs: Subkeys::default(), runs: Subkeys::default() }
+    }
+
+    pub(super) const fn epoch(&self) -> KeyEpoch {
+        self.epoch
     }
 
     pub(super) fn check(&self) -> Result<(), KeyError> {
@@ -78,21 +85,23 @@ impl Keys {
         let cipher = cipher.map_err(|_| StoreError::Io("the cipher refused a derived key".to_owned()))?;
         Ok(Subkey { cipher, epoch: self.epoch, kind })
     }
-}
 
-impl Subkeys {
-    pub(super) fn new(keys: Arc<Keys>, kind: Kind) -> Self {
-        Self { keys, kind, ready: Mutex::default() }
+    pub(super) fn of_log(&self, log: LogId) -> Result<Arc<Subkey>, StoreError> {
+        self.cached(&self.logs, Kind::Log, log.0)
+    }
+
+    pub(super) fn of_run(&self, run: RunName) -> Result<Arc<Subkey>, StoreError> {
+        self.cached(&self.runs, Kind::Run, run.0)
     }
 
     /// Returns the cipher for the log or run with this id. Derives and caches the cipher if it is not in the cache.
-    pub(super) fn of(&self, id: [u8; 16]) -> Result<Arc<Subkey>, StoreError> {
-        let lock = || self.ready.lock().unwrap_or_else(PoisonError::into_inner);
+    fn cached(&self, cache: &Subkeys, kind: Kind, id: [u8; 16]) -> Result<Arc<Subkey>, StoreError> {
+        let lock = || cache.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(subkey) = lock().get(&id) {
             return Ok(Arc::clone(subkey));
         }
         // Not under the lock: all reads would wait for a merge that loses its processor here.
-        let subkey = Arc::new(self.keys.subkey(self.kind, &id)?);
+        let subkey = Arc::new(self.subkey(kind, &id)?);
         let mut ready = lock();
         let evicted = (ready.len() >= SUBKEYS_MAX).then(|| std::mem::take(&mut *ready));
         ready.insert(id, Arc::clone(&subkey));

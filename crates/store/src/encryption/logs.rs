@@ -5,17 +5,18 @@ use std::sync::Arc;
 
 use iris_types::{ChunkId, LogId, Position};
 
-use super::cipher::{Keys, Kind, NONCE_BYTES, Subkeys};
+use super::cipher::NONCE_BYTES;
+use super::key_source::KeySource;
 use crate::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 
 pub(super) struct EncryptedLogs {
     inner: Arc<dyn Logs>,
-    subkeys: Subkeys,
+    keys: KeySource,
 }
 
 impl EncryptedLogs {
-    pub(super) fn new(inner: Arc<dyn Logs>, keys: Arc<Keys>) -> Self {
-        Self { inner, subkeys: Subkeys::new(keys, Kind::Log) }
+    pub(super) fn new(inner: Arc<dyn Logs>, keys: KeySource) -> Self {
+        Self { inner, keys }
     }
 
     fn encrypt_chunk(
@@ -26,7 +27,8 @@ impl EncryptedLogs {
         bytes: &[u8],
     ) -> Result<Vec<u8>, StoreError> {
         let mut out = Vec::new();
-        self.subkeys.of(log.0)?.encrypt(nonce(at, chunk), &context(log, at, chunk), &[], bytes, &mut out)?;
+        let subkey = self.keys.for_writing().of_log(log)?;
+        subkey.encrypt(nonce(at, chunk), &context(log, at, chunk), &[], bytes, &mut out)?;
         Ok(out)
     }
 }
@@ -61,9 +63,9 @@ impl Logs for EncryptedLogs {
         from: Position,
         visit: &mut dyn FnMut(LogChunk<'_>) -> Result<(), StoreError>,
     ) -> Result<(), StoreError> {
-        let subkey = self.subkeys.of(log.0)?;
         let mut buffer = Vec::new();
         self.inner.replay(log, from, &mut |encrypted| {
+            let subkey = self.keys.for_reading(encrypted.bytes)?.of_log(log)?;
             buffer.clear();
             buffer.extend_from_slice(encrypted.bytes);
             let LogChunk { position, chunk, .. } = encrypted;

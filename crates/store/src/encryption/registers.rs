@@ -6,25 +6,39 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
-use super::Randomness;
-use super::cipher::{EPOCH_BYTES, Keys, Kind, NONCE_BYTES};
+use super::cipher::{EPOCH_BYTES, Keys, Kind, NONCE_BYTES, Randomness};
+use super::key_source::KeySource;
+use super::store_keys::RING_REGISTER;
+use crate::keys::KeyEpoch;
 use crate::{Change, Compared, Registers, StoreError, Value, Version};
 
 pub(super) struct EncryptedRegisters {
     inner: Arc<dyn Registers>,
-    keys: Arc<Keys>,
+    keys: KeySource,
     randomness: Randomness,
 }
 
 impl EncryptedRegisters {
-    pub(super) fn new(inner: Arc<dyn Registers>, keys: Arc<Keys>, randomness: Randomness) -> Self {
+    pub(super) fn new(inner: Arc<dyn Registers>, keys: KeySource, randomness: Randomness) -> Self {
         Self { inner, keys, randomness }
     }
 
-    fn encrypt_change(&self, change: &Change) -> Result<Change, StoreError> {
+    /// Returns all registers as they were at one moment, each with the epoch of the key that decrypts it.
+    pub(super) fn with_epochs(&self) -> Result<Vec<(String, Value, KeyEpoch)>, StoreError> {
+        let mut registers = Vec::new();
+        for (key, value) in self.inner.scan("")?.into_iter().filter(|(key, _)| key != RING_REGISTER) {
+            // A value without an epoch cannot be decrypted.
+            let epoch = KeyEpoch::of(&value.bytes).unwrap_or(KeyEpoch(0));
+            let value = self.decrypt_value(&key, value)?;
+            registers.push((key, value, epoch));
+        }
+        Ok(registers)
+    }
+
+    fn encrypt_change(&self, keys: &Keys, change: &Change) -> Result<Change, StoreError> {
         let mut nonce = [0; NONCE_BYTES];
         (self.randomness)(&mut nonce);
-        let subkey = self.keys.subkey(Kind::Register, change.key.as_bytes())?;
+        let subkey = keys.subkey(Kind::Register, change.key.as_bytes())?;
         let mut out = Vec::new();
         subkey.encrypt(nonce, &context(&change.key, change.version()), &nonce, &change.bytes, &mut out)?;
         Ok(Change { key: change.key.clone(), expected: change.expected, bytes: Bytes::from(out) })
@@ -35,7 +49,7 @@ impl EncryptedRegisters {
         let mut encrypted = Vec::from(value.bytes);
         let nonce = encrypted.get(EPOCH_BYTES..EPOCH_BYTES + NONCE_BYTES).and_then(|at| at.try_into().ok());
         let nonce: [u8; NONCE_BYTES] = nonce.ok_or_else(|| StoreError::Corrupt { what: what() })?;
-        let subkey = self.keys.subkey(Kind::Register, key.as_bytes())?;
+        let subkey = self.keys.for_reading(&encrypted)?.subkey(Kind::Register, key.as_bytes())?;
         let decrypted = subkey.decrypt(nonce, &context(key, value.version), NONCE_BYTES, &mut encrypted);
         let length = decrypted.map(<[u8]>::len).ok_or_else(|| StoreError::Corrupt { what: what() })?;
         let from = EPOCH_BYTES + NONCE_BYTES;
@@ -62,9 +76,13 @@ impl Registers for EncryptedRegisters {
     }
 
     fn compare_and_set(&self, changes: &[Change]) -> Result<Compared, StoreError> {
-        let encrypted =
-            changes.iter().map(|change| self.encrypt_change(change)).collect::<Result<Vec<_>, _>>()?;
-        self.inner.compare_and_set(&encrypted)
+        let write = |ring: Option<Change>| {
+            let keys = self.keys.for_writing();
+            let encrypted = changes.iter().map(|change| self.encrypt_change(&keys, change));
+            self.inner.compare_and_set(&encrypted.chain(ring.map(Ok)).collect::<Result<Vec<_>, StoreError>>()?)
+        };
+        let creates = changes.iter().any(|change| change.expected.is_none());
+        if creates { self.keys.with_ring_unchanged(&write) } else { write(None) }
     }
 }
 

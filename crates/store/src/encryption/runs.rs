@@ -5,7 +5,9 @@ use std::sync::Arc;
 use bytes::Bytes;
 use iris_types::{BlockRef, RunName};
 
-use super::cipher::{EPOCH_BYTES, Keys, Kind, NONCE_BYTES, Subkeys, TAG_BYTES};
+use super::cipher::{EPOCH_BYTES, NONCE_BYTES, TAG_BYTES};
+use super::key_source::KeySource;
+use crate::keys::KeyEpoch;
 use crate::{NewRun, RunInfo, Runs, StoreError};
 
 /// Number of bytes by which a run block grows when it is encrypted: the data key's number and the authentication tag.
@@ -13,16 +15,25 @@ const OVERHEAD_BYTES: u32 = (EPOCH_BYTES + TAG_BYTES) as u32;
 
 pub(super) struct EncryptedRuns {
     inner: Arc<dyn Runs>,
-    subkeys: Subkeys,
+    keys: KeySource,
 }
 
 impl EncryptedRuns {
-    pub(super) fn new(inner: Arc<dyn Runs>, keys: Arc<Keys>) -> Self {
-        Self { inner, subkeys: Subkeys::new(keys, Kind::Run) }
+    pub(super) fn new(inner: Arc<dyn Runs>, keys: KeySource) -> Self {
+        Self { inner, keys }
+    }
+
+    /// Returns the epoch of the key that decrypts a block. All blocks of a run have the same.
+    pub(super) fn epoch_of(&self, block: BlockRef) -> Result<KeyEpoch, StoreError> {
+        let missing = || StoreError::NoSuchRun(block.run);
+        let found = self.inner.get(&[block.with_overhead(OVERHEAD_BYTES)]).pop().ok_or_else(missing)??;
+        let epoch = KeyEpoch::of(&found);
+        self.decrypt(block, found)?;
+        epoch.ok_or_else(missing)
     }
 
     fn encrypt_run(&self, NewRun { vnode, name, blocks }: NewRun) -> Result<NewRun, StoreError> {
-        let subkey = self.subkeys.of(name.0)?;
+        let subkey = self.keys.for_writing().of_run(name)?;
         let encrypt = |(number, plain): (u32, Bytes)| {
             let mut out = Vec::new();
             subkey.encrypt(nonce(number), &context(name, number), &[], &plain, &mut out)?;
@@ -34,7 +45,7 @@ impl EncryptedRuns {
 
     fn decrypt(&self, BlockRef { run, number, .. }: BlockRef, found: Bytes) -> Result<Bytes, StoreError> {
         let mut encrypted = Vec::from(found);
-        let subkey = self.subkeys.of(run.0)?;
+        let subkey = self.keys.for_reading(&encrypted)?.of_run(run)?;
         let decrypted = subkey.decrypt(nonce(number), &context(run, number), 0, &mut encrypted);
         let what = || format!("run {run}, block {number}: cannot be decrypted with the data key");
         let length = decrypted.map(<[u8]>::len).ok_or_else(|| StoreError::Corrupt { what: what() })?;
