@@ -46,6 +46,7 @@ pub enum AdminRequest {
         conversation: String,
     },
     LiftAll,
+    Keys(KeysRequest),
     /// Request for a drill: the node stays at this level of overload or above. Level 0 ends a drill.
     Overload {
         level: u8,
@@ -64,6 +65,15 @@ pub enum AdminRequest {
     Upgrade {
         finish: bool,
     },
+}
+
+/// A request about the keys that encrypt the stored data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum KeysRequest {
+    Show,
+    RotateMaster,
+    RotateData,
 }
 
 /// An operator's change of an account. `link` is the hash of the secret of a new link.

@@ -256,6 +256,7 @@ impl Driver {
             Event::Limits(messages, group_members_max) => Input::Limits { messages, group_members_max },
             Event::Format(format) => Input::Format(format),
             Event::SilentCells(cells) => Input::SilentCells(cells),
+            Event::Rekey(order) => Input::Rekey(order),
             Event::ReadOnly(on) => Input::ReadOnly(on),
             Event::Drain => Input::Drain,
         };

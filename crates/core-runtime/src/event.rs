@@ -26,6 +26,7 @@ pub(crate) enum Event {
     Limits(iris_worker::Rate, usize),
     Format(iris_types::Format),
     SilentCells(std::collections::BTreeSet<iris_types::CellId>),
+    Rekey(iris_worker::Rekey),
     ReadOnly(bool),
     Drain,
 }

@@ -269,6 +269,11 @@ impl Core {
         self.send_to_all_workers(|| Event::SilentCells(cells.clone()));
     }
 
+    /// Tells the workers to stop using the previous data key. Their engine has to write with the new one already.
+    pub fn rekey(&self, order: &iris_worker::Rekey) {
+        self.send_to_all_workers(|| Event::Rekey(order.clone()));
+    }
+
     /// Tells the workers that the disk is nearly full (`on`), or has enough space again.
     pub fn set_read_only(&self, on: bool) {
         self.send_to_all_workers(|| Event::ReadOnly(on));

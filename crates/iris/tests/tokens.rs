@@ -43,7 +43,8 @@ fn old_tokens_work_until_the_previous_secret_is_removed() {
         let mut chat = iris();
         chat.current_dir(folder.path()).args(["chat", "--json", "--plain", "--as", "alice", "--device", "d"]);
         chat.args(["--ca", "ca.pem", "--token-file", "old.token", "--state", "state"]);
-        Chat::spawn(chat.arg("--server").arg(server.addresses[0].to_string()))
+        chat.arg("--server").arg(server.addresses[0].to_string());
+        chat
     };
     // The certificate's line comes before the secret is read, so only that of a further reload proves the change.
     let reload = |earlier: usize| {
@@ -56,13 +57,16 @@ fn old_tokens_work_until_the_previous_secret_is_removed() {
     fs::copy(&secret, &previous).unwrap();
     server.renew_secret("vutsrqponmlkjihgfedcba9876543210");
     reload(0);
-    let mut alice = log_in();
+    let mut alice = Chat::spawn(&mut log_in());
     alice.wait_for("synced");
     assert_eq!(alice.quit().1, Some(0));
     server.plain_chat_at(server.addresses[0], "bob");
 
     fs::remove_file(&previous).unwrap();
     reload(2);
-    let mut alice = log_in();
-    alice.wait_until_any(&["error", "closed", "disconnected"], |fields| fields.to_string().contains("bad_token"));
+    let errors = File::create(server.file("errors")).unwrap();
+    let mut child = log_in().stdin(Stdio::piped()).stdout(Stdio::null()).stderr(errors).spawn().unwrap();
+    let _open_input = child.stdin.take();
+    assert_eq!(wait(child), Some(1));
+    assert!(fs::read_to_string(server.file("errors")).unwrap().contains("bad_token"));
 }

@@ -4,6 +4,7 @@ mod accounts;
 mod audit;
 mod cluster;
 mod homes;
+mod keys;
 mod organisation;
 mod overload;
 mod salvage;
@@ -33,6 +34,7 @@ use crate::backup::revocations::{Recorder, has_revocations_to_repeat, repeat_rev
 use crate::backup::source::{Source, yield_to_clients};
 use crate::config::IN_A_DATABASE;
 use crate::core_operator::CoreOperator;
+use crate::key_rotation::KeyRotation;
 use crate::monitoring::health::Health;
 use crate::monitoring::status::Status;
 use crate::tls::credentials::Credentials;
@@ -48,7 +50,7 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
 /// delay of `until_new_tokens`.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
-/// Time limit for `iris upgrade`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
+/// Time limit for `iris upgrade` and `iris admin keys`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
 const UPGRADE_TIME_LIMIT: Duration = Duration::from_secs(30);
 /// Number of commits that a request may wait for: each of its steps waits for the one under way, and then for its own.
 const COMMITS_PER_REQUEST: u32 = 8; // layout
@@ -70,6 +72,7 @@ pub(crate) struct AdminSocket {
     /// Names of the regions, in the order of their cells.
     pub(crate) regions: Vec<String>,
     pub(crate) deployment: Deployment,
+    pub(crate) keys: Arc<KeyRotation>,
 }
 
 impl AdminSocket {
@@ -223,6 +226,7 @@ impl AdminSocket {
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::Salvage(request) => salvage::act(&self.core, self.engine.clone(), request).await,
             AdminRequest::Overload { level, seconds } => overload::drill(&self.health.cores, level, seconds),
+            AdminRequest::Keys(request) => keys::act(&self.keys, &self.deployment, request).await,
             AdminRequest::LiftAll => self.lift(Lift::All).await,
             AdminRequest::Upgrade { .. } => Ok(self.deployment.survey().await?.to_string()),
         }
@@ -310,7 +314,11 @@ impl AdminSocket {
 }
 
 const fn time_limit(request: &AdminRequest) -> Duration {
-    if matches!(request, AdminRequest::Upgrade { .. }) { UPGRADE_TIME_LIMIT } else { ANSWER_TIME_LIMIT }
+    if matches!(request, AdminRequest::Upgrade { .. } | AdminRequest::Keys(_)) {
+        UPGRADE_TIME_LIMIT
+    } else {
+        ANSWER_TIME_LIMIT
+    }
 }
 
 /// Repairs the running server's run files from the backups in `from`. Then reapplies revocations that were waiting for

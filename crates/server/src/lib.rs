@@ -15,6 +15,7 @@ pub mod backup;
 pub mod config;
 mod core_operator;
 pub mod doctor;
+mod key_rotation;
 mod monitoring;
 pub mod node;
 pub mod setup;

@@ -25,7 +25,9 @@ use anyhow::{Context, Result, bail};
 use iris_core_runtime::{Core, CoreClock};
 use iris_server_files::{random, read_private, wall};
 use iris_store::Engine;
-use iris_store::keys::{DataKey, MasterKey};
+use iris_store::encryption::{EncryptedStore, RingStorage, StoreKeys};
+use iris_store::key_ring::{MasterKeys, OpenRing};
+use iris_store::keys::MasterKey;
 use iris_store_local::LocalEngine;
 use iris_types::Format;
 use iris_types::placement::VnodeCount;
@@ -145,9 +147,14 @@ impl Storage {
 
     /// Returns the store's engine, wrapped in the layer that encrypts and decrypts all data.
     pub(crate) fn engine(&self) -> Engine {
+        self.encrypted().engine()
+    }
+
+    /// Returns the layer of encryption, which has the keys.
+    pub(crate) const fn encrypted(&self) -> &EncryptedStore {
         match self {
-            Self::Files(files) => files.encrypted.clone(),
-            Self::Database(database) => database.encrypted.clone(),
+            Self::Files(files) => &files.encrypted,
+            Self::Database(database) => &database.encrypted,
         }
     }
 
@@ -185,9 +192,9 @@ impl Storage {
         Ok(keys.filter(|key| key != data_key::REGISTER).collect())
     }
 
-    /// Returns the directory in which a server on a database records revocations, and their key. Returns `None` if none is
+    /// Returns the directory in which a server on a database records revocations. Returns `None` if none is
     /// configured, and for files, whose revocations are recorded beside their backups.
-    pub(crate) fn revocations_directory(&self) -> Option<(std::path::PathBuf, iris_store::keys::DataKey)> {
+    pub(crate) fn revocations_directory(&self) -> Option<std::path::PathBuf> {
         match self {
             Self::Files(_) => None,
             Self::Database(database) => database.revocations.clone(),
@@ -235,9 +242,14 @@ impl Storage {
     }
 }
 
-/// Returns an engine that encrypts all data with the data key.
-fn encrypt(engine: Engine, key: &DataKey) -> Result<Engine> {
-    Ok(iris_store::encryption::encrypt(engine, key, randomness())?)
+/// Returns a store that encrypts all data with the keys in `open`, which are kept in `storage`.
+fn encrypt(engine: Engine, open: OpenRing, storage: RingStorage, config: &config::Storage) -> EncryptedStore {
+    if master_key(config).is_ok_and(|configured| configured != open.master) {
+        tracing::warn!("only the previous master key opens the data: run `iris admin keys rotate-master`");
+    }
+    let config = config.clone();
+    let read_master_keys = Box::new(move || master_keys(&config).map_err(|error| format!("{error:#}")));
+    EncryptedStore::new(engine, StoreKeys::new(open, storage, read_master_keys, randomness()))
 }
 
 #[allow(clippy::disallowed_methods, reason = "nonces come from the system")]
@@ -293,7 +305,7 @@ impl Drop for Maintenance {
 /// # Errors
 /// The reason for which a server would not start, with advice.
 pub(crate) fn check_master_key(config: &config::Storage, database: Option<&Engine>) -> Result<bool> {
-    let master = master_key(config)?;
+    let master = master_keys(config)?;
     match (&config.directory, database) {
         (Some(directory), _) if data_key::exists(directory) => {
             data_key::read(directory, &master).map(|_| true)
@@ -301,6 +313,20 @@ pub(crate) fn check_master_key(config: &config::Storage, database: Option<&Engin
         (None, Some(engine)) => Ok(data_key::read_register(engine, &master)?.is_some()),
         _ => Ok(false),
     }
+}
+
+/// Reads the master key, and the previous one if there is any. A previous one that cannot be used is left out with a
+/// warning, because the data may not need it.
+pub(crate) fn master_keys(config: &config::Storage) -> Result<MasterKeys> {
+    let read = |file: std::path::PathBuf| -> Result<MasterKey> {
+        let text = read_private(&file, "previous master key", "remove the file if it is not needed")?;
+        Ok(MasterKey::new(*parse_master_key(&text, &file.display().to_string())?))
+    };
+    let previous = config.previous_master_key().map(read).transpose().unwrap_or_else(|error| {
+        tracing::warn!("the previous master key is not used: {error:#}");
+        None
+    });
+    Ok(MasterKeys { current: master_key(config)?, previous })
 }
 
 pub(crate) fn master_key(config: &config::Storage) -> Result<MasterKey> {

@@ -64,7 +64,7 @@ pub use error::{Finding, OpenError, Reason};
 pub use lossy_files::LossyFiles;
 pub use quarantine::{QuarantineError, QuarantineReport, quarantine};
 pub use real::RealDisk;
-pub use registers::read_registers;
+pub use registers::{read_registers, read_store_id};
 pub use restore::{Backup, RestoreError};
 pub use restore_from_backups::{NeededRuns, RestoreReport};
 pub use scrub::{Damage, Scrub, ScrubStatistics, Turn};

@@ -55,3 +55,11 @@ fn record(change: &Change) -> Result<Record, StoreError> {
 pub fn read_registers(disk: &dyn Disk) -> Result<BTreeMap<String, Value>, OpenError> {
     Ok(FoundJournal::read(disk)??.catalog.registers)
 }
+
+/// Returns the id of a store, or of the store of which `disk` has a backup. Changes and locks nothing.
+///
+/// # Errors
+/// As [`read_registers`].
+pub fn read_store_id(disk: &dyn Disk) -> Result<[u8; 16], OpenError> {
+    Ok(FoundJournal::read(disk)??.store)
+}

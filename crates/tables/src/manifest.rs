@@ -12,7 +12,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_types::RunName;
+use iris_types::{BlockRef, RunName};
 
 use crate::codec::{Reader, put_varint};
 use crate::{ManifestError, MergePlan, Table, Window};
@@ -44,6 +44,15 @@ pub struct RunMeta {
     pub bytes: u64,
     /// Length of the run's last block, which contains the root, in bytes.
     pub root_bytes: u32,
+}
+
+impl RunMeta {
+    /// Returns the position of the run's last block, which contains the root.
+    #[must_use]
+    pub const fn last_block(&self) -> BlockRef {
+        let offset = self.bytes.saturating_sub(self.root_bytes as u64);
+        BlockRef { run: self.name, number: self.blocks.saturating_sub(1), offset, length: self.root_bytes }
+    }
 }
 
 /// The runs of a vnode, ascending by table, window, age and part. Their names are distinct.

@@ -10,6 +10,8 @@
 //! - In *appended* tables a row is written once. When a time window is over, its sequences are merged into a few large
 //!   ones. The size of such a merge is limited, because its result needs disk space before the inputs are deleted.
 
+use std::collections::BTreeSet;
+
 use iris_types::RunName;
 use iris_types::limits::{
     APPENDED_MERGE_RUNS_MIN, CLOSED_MERGE_RATIO_MAX, MERGE_BYTES_MAX, MERGE_RUNS_MAX, POINT_BLOCK_BYTES,
@@ -59,10 +61,17 @@ impl<'a> Parts<'a> {
 /// can run in any order.
 #[must_use]
 pub fn plan_merges(manifest: &Manifest) -> Vec<MergePlan> {
+    plan_merges_rewriting(manifest, &BTreeSet::new())
+}
+
+/// Does the same as [`plan_merges`]. Where no merge is due, also plans one that only rewrites runs in `outdated`.
+#[must_use]
+pub fn plan_merges_rewriting(manifest: &Manifest, outdated: &BTreeSet<RunName>) -> Vec<MergePlan> {
     let groups =
         manifest.runs().chunk_by(|one, other| (one.table, one.window) == (other.table, other.window));
     let today = manifest.runs().iter().map(|run| run.window).max().unwrap_or_default();
-    let mut plans: Vec<MergePlan> = groups.filter_map(|runs| plan_group(runs, today)).collect();
+    let plan = |runs: &[RunMeta]| plan_group(runs, today).or_else(|| plan_rewrite(runs, outdated));
+    let mut plans: Vec<MergePlan> = groups.filter_map(plan).collect();
     plans.sort_by_key(|plan| plan.bytes);
     plans
 }
@@ -106,6 +115,22 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
         level: chosen.iter().map(Parts::level).max().unwrap_or(0).saturating_add(1),
         bytes: weight(chosen),
         has_oldest: chosen.first().and_then(|parts| parts.runs.first()) == Some(first),
+    })
+}
+
+/// Plans the rewrite of the oldest run in `outdated` among `runs`, which are those of one table and window. It takes all
+/// runs of that age, because the parts of the result are numbered anew.
+fn plan_rewrite(runs: &[RunMeta], outdated: &BTreeSet<RunName>) -> Option<MergePlan> {
+    let found = runs.iter().find(|run| outdated.contains(&run.name))?;
+    let inputs = || runs.iter().filter(|run| run.age == found.age);
+    Some(MergePlan {
+        inputs: inputs().map(|run| run.name).collect(),
+        table: found.table,
+        window: found.window,
+        level: found.level,
+        bytes: inputs().map(|run| run.bytes).sum(),
+        has_oldest: runs.first()?.age == found.age,
+        piled_up: 0,
     })
 }
 

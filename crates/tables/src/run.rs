@@ -84,9 +84,7 @@ impl Run {
 
     /// Returns the position of the last block, which contains the root.
     pub(crate) const fn last_block(&self) -> BlockRef {
-        let RunMeta { name, blocks, bytes, root_bytes, .. } = self.meta;
-        let offset = bytes.saturating_sub(root_bytes as u64);
-        BlockRef { run: name, number: blocks.saturating_sub(1), offset, length: root_bytes }
+        self.meta.last_block()
     }
 
     /// Reads the last block. Returns the root of the run and the top node of the index.

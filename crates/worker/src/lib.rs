@@ -68,6 +68,7 @@ pub use calls::execute::execute;
 pub use calls::isolation::{Isolation, Lift, RequestIdentity};
 pub use calls::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_plan, member_index};
 pub use calls::messages::{FoundMessage, MessagesSince};
+pub use calls::rotation::{Rotation, RotationProgress};
 pub use cluster::membership::status::{ClusterStatus, MemberStatus};
 pub use config::{MemberConfig, Placement, WorkerConfig, WorkerIndex, WorkerLimits};
 pub use ephemeral::{Ephemeral, ReplyTo};
@@ -84,4 +85,5 @@ pub use peer_messages::{
 pub use repair::{GiveUp, Loss};
 pub use restart::Restarted;
 pub use statistics::{Histogram, Statistics};
+pub use storage::rekey::Rekey;
 pub use worker::Worker;

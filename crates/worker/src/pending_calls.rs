@@ -80,6 +80,11 @@ impl PendingCalls {
         CallId(self.last + 1)
     }
 
+    /// Returns `true` if a call with a smaller id is unfinished.
+    pub(crate) fn has_any_before(&self, id: CallId) -> bool {
+        self.purposes.keys().any(|pending| *pending < id)
+    }
+
     /// Returns the oldest unfinished call that reads runs.
     pub(crate) fn oldest_reader(&self) -> Option<CallId> {
         self.readers.first().copied()

@@ -2,6 +2,9 @@
 
 use iris_types::shedding::ShedCounts;
 
+use iris_store::keys::KeyEpoch;
+use iris_types::LogId;
+
 /// Statistics of one worker. Fields marked "gauge" are current values. The others count from the creation of the
 /// worker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,6 +42,8 @@ pub struct Statistics {
     pub forwards_passed_on: u64,
     /// Bytes of forwards that other cells have not confirmed (gauge).
     pub cell_queue_bytes: u64,
+    /// The latest epoch before which this worker needs no data key any more, and its log at that time (gauge).
+    pub rekeyed_log: Option<(KeyEpoch, LogId)>,
     pub chunks: u64,
     pub chunk_bytes: u64,
     pub flushes: u64,

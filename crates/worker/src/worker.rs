@@ -168,6 +168,7 @@ impl Worker {
             Input::ReadOnly(on) => set_read_only(cx, on),
             Input::Level(level) => set_level(vnodes, cx, level),
             Input::Drain => drain(cx, membership.as_deref_mut()),
+            Input::Rekey(order) => self.storage.rekey(vnodes, cx, order),
             Input::Tick => {}
         }
         run_tasks(&mut self.vnodes, &mut self.cx);
@@ -272,6 +273,7 @@ impl Worker {
         if cx.lifecycle.is_serving() {
             evict(vnodes, cx);
             moves.proceed(vnodes, cx, storage);
+            storage.rekeying.proceed(vnodes, cx, moves.is_claiming() || !storage.publishing.is_idle());
             storage.maintain_flush(vnodes, cx);
             storage.maintain_runs(vnodes, cx);
             storage.publish(vnodes, cx);

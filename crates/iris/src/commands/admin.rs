@@ -8,6 +8,7 @@ mod cluster;
 mod export;
 pub(super) mod homes;
 mod import;
+mod keys;
 mod organisation;
 mod quarantine;
 pub(super) mod report;
@@ -156,6 +157,8 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Show the keys that encrypt the stored data, and how far their rotation is, or rotate one while the server runs
+    Keys(keys::Keys),
     /// Make and renew the certificates with which the nodes of a cluster know each other
     #[command(subcommand)]
     Certs(Certs),
@@ -210,6 +213,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Import { from, master_key_file, server } => {
             import::run(from, master_key_file.as_deref(), server)
         }
+        Admin::Keys(arguments) => keys::run(arguments),
         Admin::Certs(command) => certs::run(command),
         Admin::Schema => Ok(iris_stdio::print(format_args!("{}", iris_store_postgres::whole_schema()))?),
         Admin::Quarantine { file, accept_loss, server } => quarantine::run(server, file, *accept_loss),

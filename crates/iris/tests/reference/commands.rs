@@ -22,6 +22,7 @@ const NOTES: &[(&str, &str)] = &[
     ),
     ("iris admin", "[Accounts](accounts.md) and [the console](console.md) explain how to manage people."),
     ("iris admin overload", "See [the runbook for incidents](runbooks/incident.md)."),
+    ("iris admin keys", "See [rotate keys](how-to/rotate-keys.md)."),
     ("iris admin import", "See [use PostgreSQL](how-to/use-postgresql.md)."),
     ("iris backup", "See [back up](how-to/back-up.md)."),
     ("iris restore", "See [data recovery](runbooks/data-recovery.md)."),

@@ -101,6 +101,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         | AdminRequest::Audit(_) => return None,
         AdminRequest::Upgrade { finish: true } => Action::new("upgrade"),
         AdminRequest::Organisation(request) => return super::organisation::action(request),
+        AdminRequest::Keys(request) => return super::keys::action(*request),
         AdminRequest::Homes(request) => return super::homes::action(request),
         AdminRequest::Salvage(request) => return super::salvage::action(request),
         AdminRequest::RevokeUser { user } => Action::sign_out().about(user),

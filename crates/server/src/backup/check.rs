@@ -5,7 +5,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::wall;
-use iris_store::keys::MasterKey;
+use iris_store::key_ring::{MasterKeys, OpenRing};
 use iris_store_local::{Backup, BackupFile, RealDisk};
 
 use super::directory::{BackupDirectory, time_of};
@@ -14,7 +14,7 @@ use super::source::NOT_FOR_REGIONS;
 use super::state::Check;
 use crate::config::Config;
 use crate::node::offline_core;
-use crate::storage::{data_key, directory_owner, master_key};
+use crate::storage::{data_key, directory_owner, master_keys};
 
 /// Name of the temporary directory in which `iris backup --check` starts a server on a copy of a backup. Its run files
 /// are hard links to those of the backup, if the file system allows it.
@@ -37,7 +37,7 @@ pub(crate) fn check(directory: &Path, name: Option<&str>, config: &Config) -> Re
     BackupDirectory::open(directory)?;
     let backups = BackupDirectory::make(directory)?;
     let name = backups.choose(name)?;
-    let master = master_key(&config.storage)?;
+    let master = master_keys(&config.storage)?;
     let checked = read_and_start((directory, &backups), &name, &master, config.clone());
     if backups.newest_whole()? == time_of(&name)
         && let Err(error) = (Check { at: wall(), is_good: checked.is_ok() }).write(directory)
@@ -55,12 +55,12 @@ pub(super) fn is_unfinished(directory: &Path) -> bool {
 fn read_and_start(
     (directory, backups): (&Path, &BackupDirectory),
     name: &str,
-    master: &MasterKey,
+    master: &MasterKeys,
     mut config: Config,
 ) -> Result<String> {
     let folder = backups.folder(name);
-    let (key, wrapped) = data_key::read(&folder, master)?;
-    let files = backups.read_list(name, &key)?;
+    let OpenRing { ring, wrapped, .. } = data_key::read(&folder, master)?;
+    let files = backups.read_list(name, &ring)?;
     let own = RealDisk::open(&folder)?;
     let damaged = Backup { shared: &backups.disk, own: &own, files: &files }.damaged_files();
     if !damaged.is_empty() {

@@ -15,17 +15,30 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use iris_server_files::{hexadecimal, random, write_private};
 use iris_store::encryption::{decrypt_file, encrypt_file};
-use iris_store::keys::{DataKey, MasterKey};
-use iris_store_local::{BackupFile, Disk as _, DiskError, RealDisk};
+use iris_store::key_ring::{KeyRing, MasterKeys};
+use iris_store::keys::{DataKey, KeyEpoch};
+use iris_store_local::{BackupFile, Disk as _, DiskError, RealDisk, read_store_id};
 use iris_types::Timestamp;
+
+use crate::storage::data_key;
 
 pub(super) const LIST: &str = "list";
 const FIRST_LINE: &str = "iris backup 1";
 const INCOMPLETE: &str = "-incomplete";
 const TIME: &str = "%Y-%m-%dT%H-%M-%S%.3fZ";
 
-/// Name of each finished backup, with the list of its files, or with an error if that list cannot be read.
-type Lists = Vec<(String, Result<Vec<BackupFile>>)>;
+/// Name of each finished backup, with the list of its files, or with an error if that list is damaged or of another
+/// server. The list is `None` if the backup is of this server, but needs a master key that the server has no more.
+type Lists = Vec<(String, Result<Option<Vec<BackupFile>>>)>;
+
+/// The keys with which a server reads the lists of its backups.
+pub(crate) struct ListKeys {
+    pub(crate) ring: KeyRing,
+    /// Keys that open the rings of backups whose data key the server has removed.
+    pub(crate) masters: MasterKeys,
+    /// Id of the server's store. Another server may have the same master key, so that key proves nothing.
+    pub(crate) store: [u8; 16],
+}
 
 /// The directory that contains all backups.
 pub(crate) struct BackupDirectory {
@@ -139,13 +152,13 @@ impl BackupDirectory {
     ///
     /// # Errors
     /// There are backups, but none of their lists can be read. Then they may belong to another server.
-    pub(crate) fn known(&self, key: &DataKey) -> Result<BTreeSet<BackupFile>> {
+    pub(crate) fn known(&self, keys: &ListKeys) -> Result<BTreeSet<BackupFile>> {
         let (mut known, mut readable, mut last_error) = (BTreeSet::new(), false, None);
-        for (name, list) in self.lists(key)? {
+        for (name, list) in self.lists(keys)? {
             match list {
                 Ok(files) => {
                     readable = true;
-                    known.extend(files);
+                    known.extend(files.into_iter().flatten());
                 }
                 Err(error) => {
                     tracing::warn!("the backup {name} cannot be restored: {error:#}");
@@ -156,15 +169,29 @@ impl BackupDirectory {
         last_error.filter(|_| !readable).map_or(Ok(known), Err)
     }
 
-    fn lists(&self, key: &DataKey) -> Result<Lists> {
+    fn lists(&self, keys: &ListKeys) -> Result<Lists> {
         let read = |name: String| {
-            let list = self.read_list(&name, key);
+            let list = self.read_own_list(&name, keys);
             (name, list)
         };
         Ok(self.names(true)?.into_iter().map(read).collect())
     }
 
-    pub(crate) fn read_list(&self, name: &str, key: &DataKey) -> Result<Vec<BackupFile>> {
+    /// Reads the list of a backup with the server's ring, or else with the backup's own: see [`Lists`].
+    fn read_own_list(&self, name: &str, keys: &ListKeys) -> Result<Option<Vec<BackupFile>>> {
+        let folder = self.folder(name);
+        let is_own =
+            || RealDisk::open(&folder).is_ok_and(|disk| read_store_id(&disk).ok() == Some(keys.store));
+        match self.read_list(name, &keys.ring) {
+            Err(_) if is_own() => {
+                let open = data_key::read(&folder, &keys.masters).ok();
+                open.map(|open| self.read_list(name, &open.ring)).transpose()
+            }
+            list => list.map(Some),
+        }
+    }
+
+    pub(crate) fn read_list(&self, name: &str, ring: &KeyRing) -> Result<Vec<BackupFile>> {
         let file = self.folder(name).join(LIST);
         let advice = || {
             let file = file.display();
@@ -173,6 +200,7 @@ impl BackupDirectory {
             )
         };
         let encrypted = fs::read(&file).with_context(advice)?;
+        let key = KeyEpoch::of(&encrypted).and_then(|epoch| ring.key(epoch)).unwrap_or(&ring.current);
         let text = decrypt_file(key, &context(name), encrypted).with_context(advice)?;
         // The list is intact and of this server, because it could be decrypted.
         String::from_utf8(text).ok().and_then(|text| parse(&text)).with_context(|| {
@@ -193,8 +221,8 @@ impl BackupDirectory {
     /// Removes all backups that are older than the newest `keep` complete ones. Backups marked `-incomplete` do not
     /// count towards `keep`. Also removes run files that no remaining backup needs. Returns the number of removed
     /// backups.
-    pub(crate) fn prune(&self, keep: u32, key: &DataKey) -> Result<usize> {
-        let lists = self.lists(key)?;
+    pub(crate) fn prune(&self, keep: u32, keys: &ListKeys) -> Result<usize> {
+        let lists = self.lists(keys)?;
         let whole = lists.iter().enumerate().filter(|(_, (name, _))| !name.ends_with(INCOMPLETE));
         let oldest = whole.rev().nth((keep as usize).saturating_sub(1)).map_or(0, |(number, _)| number);
         let (old, kept) = lists.split_at(oldest);
@@ -202,7 +230,7 @@ impl BackupDirectory {
         let mut needed = BTreeSet::new();
         for (_, list) in kept {
             // It is unknown which run files this backup needs, so none is removed.
-            let Ok(files) = list else { return Ok(old.len()) };
+            let Ok(Some(files)) = list else { return Ok(old.len()) };
             needed.extend(files.iter().map(|file| file.name.as_str()));
         }
         for short in self.disk.list("runs")? {
@@ -227,10 +255,10 @@ impl BackupDirectory {
 }
 
 /// Returns `true` if `directory` has a finished backup that `master` opens.
-pub(crate) fn has_backup_for(directory: &Path, master: &MasterKey) -> bool {
+pub(crate) fn has_backup_for(directory: &Path, master: &MasterKeys) -> bool {
     let Ok(backups) = BackupDirectory::open(directory) else { return false }; // Its disk may be missing, too.
     let names = backups.names(true).unwrap_or_default();
-    names.iter().rev().any(|name| crate::storage::data_key::read(&backups.folder(name), master).is_ok())
+    names.iter().rev().any(|name| data_key::read(&backups.folder(name), master).is_ok())
 }
 
 /// Returns the name of a backup that is made at the time `at`.
@@ -308,8 +336,9 @@ mod tests {
         assert_eq!(["runs", "2027 photosZ", "2027-1-15T08-00-00.123Z"].map(time_of), [None; 3]);
     }
 
-    fn key() -> DataKey {
-        DataKey::new([7; 32], iris_store::keys::KeyEpoch(1))
+    fn keys() -> ListKeys {
+        let masters = iris_store::keys::MasterKey::new([9; 32]).into();
+        ListKeys { ring: DataKey::new([7; 32], KeyEpoch(1)).into(), masters, store: [1; 16] }
     }
 
     /// Adds a backup that has one run file, which no other backup has. If `is_whole` is `false`, the backup is marked
@@ -323,7 +352,7 @@ mod tests {
         let file = BackupFile { name: format!("runs/{name}"), bytes: 0, sha256: [0; 32] };
         backups.disk.create_directory("runs").unwrap();
         backups.disk.create(&file.name).unwrap();
-        backups.write_list(&name, &[file], &key()).unwrap();
+        backups.write_list(&name, &[file], &keys().ring.current).unwrap();
         name
     }
 
@@ -334,7 +363,7 @@ mod tests {
         let first = add(&backups, 5_000, true);
         let second = add(&backups, 1_000, true);
         assert!(second > first);
-        assert_eq!(backups.prune(1, &key()).unwrap(), 1);
+        assert_eq!(backups.prune(1, &keys()).unwrap(), 1);
         assert_eq!(backups.names(true).unwrap(), [second]);
     }
 
@@ -362,7 +391,7 @@ mod tests {
             .map(|(at, is_whole)| add(&backups, at, is_whole))
             .collect();
         assert_eq!(backups.choose(None).unwrap(), names[3]);
-        assert_eq!(backups.prune(2, &key()).unwrap(), 1);
+        assert_eq!(backups.prune(2, &keys()).unwrap(), 1);
         assert_eq!(backups.names(true).unwrap(), names[1..]);
         assert_eq!(backups.disk.list("runs").unwrap(), names[1..]);
     }
@@ -373,12 +402,12 @@ mod tests {
         let backups = BackupDirectory::make(folder.path()).unwrap();
         let names = [1, 2, 3].map(|at| add(&backups, at, true));
         fs::write(backups.folder(&names[1]).join(LIST), "rot").unwrap();
-        assert_eq!(backups.known(&key()).unwrap().len(), 2);
-        assert_eq!(backups.prune(2, &key()).unwrap(), 1);
+        assert_eq!(backups.known(&keys()).unwrap().len(), 2);
+        assert_eq!(backups.prune(2, &keys()).unwrap(), 1);
         assert_eq!(backups.disk.list("runs").unwrap(), names);
-        assert_eq!(backups.prune(1, &key()).unwrap(), 1);
+        assert_eq!(backups.prune(1, &keys()).unwrap(), 1);
         assert_eq!(backups.disk.list("runs").unwrap(), names[2..]);
         fs::write(backups.folder(&names[2]).join(LIST), "rot").unwrap();
-        assert!(backups.known(&key()).is_err());
+        assert!(backups.known(&keys()).is_err());
     }
 }

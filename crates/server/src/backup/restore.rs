@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
-use iris_server_files::{date, write_private};
+use iris_server_files::{date, random, write_private};
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
 use iris_store_postgres::Lease;
 use iris_types::Timestamp;
@@ -19,10 +19,14 @@ use crate::config;
 use crate::node::region_recovery;
 use crate::storage::directory_owner::{self, LOST_AND_FOUND};
 use crate::storage::restore_mark::UNFINISHED;
-use crate::storage::{Storage, data_key, master_key, missing_data, witness};
+use crate::storage::{Storage, data_key, master_keys, missing_data, witness};
 
 /// Files that may be in a data directory although it counts as empty.
 const NO_DATA: [&str; 3] = ["lock", UNFINISHED, LOST_AND_FOUND];
+
+/// Note on a backup whose key ring cannot be opened.
+const AFTER_ROTATION: &str =
+    "if it is older than the master key, `previous_master_key_file` has to have the key before";
 
 /// The origin of the data that PostgreSQL's tools have put into a database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,12 +126,13 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
 /// Repeats all revocations that are recorded for a database, because the date of its backup is not known. Those that the
 /// backup contains change nothing. Returns a sentence for the operator.
 fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<String> {
-    let Some((directory, key)) = storage.revocations_directory() else {
+    let Some(directory) = storage.revocations_directory() else {
         return Ok(
             "What was revoked since then is valid again: repeat `iris admin revoke` for it.".to_owned()
         );
     };
-    let found = Since::of(&directory).after(Timestamp(0), &key);
+    let ring = storage.encrypted().keys().ring().ring;
+    let found = Since::of(&directory).after(Timestamp(0), &ring, &master_keys(&config.storage)?);
     if !found.revocations.is_empty() {
         revocations::store(&storage.engine(), &found.revocations)?;
     }
@@ -173,17 +178,22 @@ pub fn restore_files(
     directory_owner::check_new(directory)?;
     let name = backups.choose(location.name.as_deref())?;
     let master =
-        master_key(&config.storage).context("a backup needs the master key of the server that made it")?;
+        master_keys(&config.storage).context("a backup needs the master key of the server that made it")?;
     let others = || {
         let names = backups.names(true).unwrap_or_default();
         format!("cannot restore the backup {name}; --at NAME takes another one of: {}", names.join(", "))
     };
-    let (key, wrapped) = data_key::read(&backups.folder(&name), &master).with_context(others)?;
-    let files = backups.read_list(&name, &key).with_context(others)?;
+    let open =
+        data_key::read(&backups.folder(&name), &master).context(AFTER_ROTATION).with_context(others)?;
+    let files = backups.read_list(&name, &open.ring).with_context(others)?;
+    // The restored data must not depend on the previous master key.
+    let is_current = open.master == master.current;
+    let wrapped =
+        if is_current { open.wrapped } else { open.ring.wrap(&master.current, *random::<12>()?)? };
     let own = RealDisk::open(&backups.folder(&name))?;
     let backup = Backup { shared: &backups.disk, own: &own, files: &files };
     let lost = write(&backup, &wrapped, directory, &others)?;
-    let since = Since::of(from).after(time_of(&name).unwrap_or_default(), &key);
+    let since = Since::of(from).after(time_of(&name).unwrap_or_default(), &open.ring, &master);
 
     let generation = finish(config, from, used, &since.revocations, on_unreserved).with_context(others)?;
     Ok(RestoredFiles {

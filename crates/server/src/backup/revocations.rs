@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt as _;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::Duration;
 
@@ -13,7 +14,7 @@ use anyhow::{Context, Result, bail};
 use bytes::Bytes;
 use iris_admin::management::finish_erasure;
 use iris_core_runtime::{Core, REVOCATIONS_TO_REPEAT};
-use iris_store::keys::DataKey;
+use iris_store::encryption::StoreKeys;
 use iris_store::{Change, Compared, Engine};
 use iris_types::limits::{
     BACKUP_DIRECTORIES_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX, REVOCATIONS_RETRY_MS,
@@ -44,7 +45,7 @@ pub(crate) struct Recorder {
 struct Destination {
     /// Function that returns the directories. Those of backups can change while the server runs.
     directories: Box<dyn Fn() -> Result<Vec<PathBuf>> + Send>,
-    key: DataKey,
+    keys: Arc<StoreKeys>,
 }
 
 impl Destination {
@@ -54,10 +55,10 @@ impl Destination {
             let data = source.directory;
             return Some(Self {
                 directories: Box::new(move || directories(&engine, &data)),
-                key: source.key,
+                keys: source.keys,
             });
         }
-        let (directory, key) = storage.revocations_directory()?;
+        let directory = storage.revocations_directory()?;
         // The directory itself is not created, because its disk may not be mounted.
         let prepared = move || {
             if directory.is_dir() {
@@ -66,7 +67,7 @@ impl Destination {
             }
             Ok(vec![directory.clone()])
         };
-        Some(Self { directories: Box::new(prepared), key })
+        Some(Self { directories: Box::new(prepared), keys: Arc::clone(storage.encrypted().keys()) })
     }
 }
 
@@ -160,7 +161,7 @@ fn write(
         let since = Since::of(&directory);
         let revocations = waiting.entry(directory.clone()).or_default();
         revocations.extend_from_slice(new);
-        match if revocations.is_empty() { Ok(()) } else { since.add(revocations, &destination.key) } {
+        match if revocations.is_empty() { Ok(()) } else { since.add(revocations, &destination.keys.ring()) } {
             Ok(()) => revocations.clear(),
             Err(error) => problems.push(format!("{error:#}")),
         }

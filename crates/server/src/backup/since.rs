@@ -3,6 +3,9 @@
 //!
 //! Its files are written only once, so they need no lock, and damage of one harms no other.
 //! `revoked-MILLISECONDS-RANDOM` is a list of revocations, encrypted with the data key. `generation-NUMBER` is empty.
+//!
+//! `key-HEX` is the wrapped key ring under which revocations were written. A backup from before a rotation needs it to
+//! read the revocations after that rotation.
 
 use std::fs;
 use std::io::ErrorKind;
@@ -11,7 +14,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use iris_server_files::{hexadecimal, random, write_private};
 use iris_store::encryption::{decrypt_file, encrypt_file};
-use iris_store::keys::DataKey;
+use iris_store::key_ring::{KeyRing, MasterKeys, OpenRing};
+use iris_store::keys::{DataKey, KeyEpoch};
 use iris_store_local::{Disk as _, RealDisk};
 use iris_types::Timestamp;
 use iris_types::limits::REVOCATIONS_MARGIN_MS;
@@ -19,6 +23,7 @@ use iris_worker::{Cell, Generation, Revocation};
 
 const SINCE: &str = "since";
 const REVOKED: &str = "revoked-";
+const KEY: &str = "key-";
 const GENERATION: &str = "generation-";
 
 /// The folder `since` in a backup directory. It records what must survive a restore: revocations, and the generations
@@ -53,25 +58,36 @@ impl Since {
 
     /// Writes revocations durably to a new encrypted file in the folder. Does not create a missing folder but fails,
     /// because the backup disk may not be mounted.
-    pub(super) fn add(&self, revocations: &[Revocation], key: &DataKey) -> Result<()> {
+    pub(super) fn add(&self, revocations: &[Revocation], open: &OpenRing) -> Result<()> {
+        // The end of a wrapped ring is a part of its tag, which tells it from all others.
+        let tag = open.wrapped.last_chunk::<8>().context("the wrapped key is too short")?;
+        let key_file = self.folder.join(format!("{KEY}{}", hexadecimal(tag).as_str()));
+        if fs::read(&key_file).ok().as_ref() != Some(&open.wrapped) {
+            write_private(&key_file, &open.wrapped)?;
+        }
+        let key = &open.ring.current;
         let newest = revocations.iter().map(|revocation| revocation.at).max().unwrap_or_default();
         let name = format!("{REVOKED}{}-{}", newest.0, hexadecimal(&*random::<8>()?).as_str());
         let bytes = encrypt_file(key, &name, *random::<12>()?, &Revocation::encode_all(revocations))?;
         write_private(&self.folder.join(name), &bytes)
     }
 
-    /// Reads the recorded revocations that may be missing from a backup made at the time `made`.
-    pub(super) fn after(&self, made: Timestamp, key: &DataKey) -> Found {
+    /// Reads the recorded revocations that may be missing from a backup made at the time `made`. `ring` is that of
+    /// the backup.
+    pub(super) fn after(&self, made: Timestamp, ring: &KeyRing, masters: &MasterKeys) -> Found {
         let mut found = Found::default();
         let names = self.names().unwrap_or_else(|error| {
             found.unreadable.push(format!("{error:#}"));
             Vec::new()
         });
+        let open = |name: &String| masters.open(&fs::read(self.folder.join(name)).ok()?).ok();
+        let recorded = names.iter().filter(|name| name.starts_with(KEY)).filter_map(open);
+        let rings = std::iter::once(ring.clone()).chain(recorded.map(|open| open.ring));
+        let keys: Vec<DataKey> =
+            rings.flat_map(|ring| std::iter::once(ring.current).chain(ring.previous)).collect();
         for name in names.iter().filter(|name| is_contained(name, made) == Some(false)) {
             let file = self.folder.join(name);
-            let read =
-                || anyhow::Ok(Revocation::decode_all(decrypt_file(key, name, fs::read(&file)?)?.into())?);
-            match read() {
+            match read_revocations(&file, name, &keys, ring.oldest_epoch()) {
                 Ok(revocations) => found.revocations.extend(revocations),
                 Err(error) => found.unreadable.push(format!("{}: {error:#}", file.display())),
             }
@@ -121,6 +137,22 @@ impl Since {
     }
 }
 
+/// Reads the file with this `name`. Several of `keys` may have its epoch, because a restore begins another history.
+///
+/// Returns nothing if no key has the file's epoch, and the backup's `oldest` key is a later one. The backup was then made
+/// after the removal of that key, and so contains the revocations.
+fn read_revocations(file: &Path, name: &str, keys: &[DataKey], oldest: KeyEpoch) -> Result<Vec<Revocation>> {
+    let encrypted = fs::read(file)?;
+    let epoch = KeyEpoch::of(&encrypted).context("the file is too short")?;
+    let fitting: Vec<&DataKey> = keys.iter().filter(|key| key.epoch() == epoch).collect();
+    if fitting.is_empty() && (KeyEpoch(1)..oldest).contains(&epoch) {
+        return Ok(Vec::new());
+    }
+    let plain = fitting.into_iter().find_map(|key| decrypt_file(key, name, encrypted.clone()).ok());
+    let plain = plain.context("it is damaged, or needs another master key")?;
+    Ok(Revocation::decode_all(plain.into())?)
+}
+
 /// Returns `Some(true)` if a backup made at the time `made` certainly contains all revocations in the file `name`, and
 /// `Some(false)` if it may not. Returns `None` if `name` is not a completely written file of revocations.
 fn is_contained(name: &str, made: Timestamp) -> Option<bool> {
@@ -133,25 +165,53 @@ fn is_contained(name: &str, made: Timestamp) -> Option<bool> {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
+    use iris_store::keys::MasterKey;
     use iris_types::UserId;
     use iris_worker::Revoked;
 
     use super::*;
 
+    fn masters(byte: u8) -> MasterKeys {
+        MasterKey::new([byte; 32]).into()
+    }
+
+    /// Returns a ring with one key, which the master key with the same number wraps.
+    fn ring(epoch: u8) -> OpenRing {
+        let key = DataKey::new([epoch; 32], KeyEpoch(epoch.into()));
+        masters(epoch).open(&key.wrap(&masters(epoch).current, [0; 12]).unwrap()).unwrap()
+    }
+
+    fn of(at: u64) -> [Revocation; 1] {
+        [Revocation { user: UserId::new("bob").unwrap(), at: Timestamp(at), revoked: Revoked::AllTokens }]
+    }
+
+    #[test]
+    fn backup_from_before_a_rotation_gets_the_revocations_after_it() {
+        let folder = tempfile::tempdir().unwrap();
+        let since = Since::of(folder.path());
+        since.make().unwrap();
+        since.add(&of(5), &ring(1)).unwrap();
+        since.add(&of(6), &ring(2)).unwrap();
+        let count = |backup: u8, master: u8| {
+            let found = since.after(Timestamp(0), &ring(backup).ring, &masters(master));
+            (found.revocations.len(), found.unreadable.len())
+        };
+        assert_eq!(count(1, 2), (2, 0));
+        assert_eq!(count(1, 1), (1, 1), "a missing key is reported");
+        assert_eq!(count(2, 2), (1, 0), "a later backup contains the first");
+    }
+
     #[test]
     fn only_revocations_from_long_before_the_oldest_backup_are_left_out_and_removed() {
-        let (folder, key) =
-            (tempfile::tempdir().unwrap(), DataKey::new([7; 32], iris_store::keys::KeyEpoch(1)));
+        let folder = tempfile::tempdir().unwrap();
+        let key = ring(1);
         let since = Since::of(folder.path());
-        let of = |at| {
-            [Revocation { user: UserId::new("bob").unwrap(), at: Timestamp(at), revoked: Revoked::AllTokens }]
-        };
         assert!(since.add(&of(5), &key).is_err(), "the folder is missing");
         since.make().unwrap();
         [5, 6].into_iter().for_each(|at| since.add(&of(at), &key).unwrap());
         let made = Timestamp(6 + REVOCATIONS_MARGIN_MS);
-        assert_eq!(since.after(made, &key).revocations, of(6));
+        assert_eq!(since.after(made, &key.ring, &masters(1)).revocations, of(6));
         since.prune(made).unwrap();
-        assert_eq!(since.after(Timestamp(0), &key).revocations, of(6));
+        assert_eq!(since.after(Timestamp(0), &key.ring, &masters(1)).revocations, of(6));
     }
 }

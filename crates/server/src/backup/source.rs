@@ -3,18 +3,20 @@
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_edge::{Clock, SystemClock};
 use iris_server_files::wall;
 use iris_store::Engine;
-use iris_store::keys::DataKey;
+use iris_store::encryption::StoreKeys;
+use iris_store::key_ring::{MasterKeys, OpenRing};
 use iris_store_local::{BackupFile, BackupTarget, LocalEngine, RealDisk};
 use iris_types::limits::BACKUP_MS_MAX;
 use iris_worker::named_runs;
 
-use super::directory::{self, BackupDirectory};
+use super::directory::{self, BackupDirectory, ListKeys};
 use super::revocations;
 use super::since::Since;
 use crate::storage::{REPAIR, Storage, data_key};
@@ -49,9 +51,8 @@ pub(crate) struct Source {
     pub(crate) encrypted: Engine,
     /// The data directory.
     pub(crate) directory: PathBuf,
-    pub(crate) key: DataKey,
-    /// The data key, encrypted with the master key. Each backup contains it.
-    pub(crate) wrapped: Vec<u8>,
+    /// The keys of the store. Each backup contains their ring, encrypted with the master key.
+    pub(crate) keys: Arc<StoreKeys>,
     /// `true` if a running server uses the store. The summary of a repair then advises a restart, because the server
     /// keeps refusing requests for data that it could not read at startup.
     pub(crate) serves: bool,
@@ -64,14 +65,19 @@ impl Source {
         match storage {
             Storage::Files(files) => Some(Self {
                 engine: files.local.clone(),
-                encrypted: files.encrypted.clone(),
+                encrypted: files.encrypted.engine(),
                 directory: files.directory.clone(),
-                key: files.key.clone(),
-                wrapped: files.wrapped_key.clone(),
+                keys: Arc::clone(files.encrypted.keys()),
                 serves,
             }),
             Storage::Database(_) => None,
         }
+    }
+
+    pub(super) fn list_keys(&self) -> ListKeys {
+        let OpenRing { ring, master, .. } = self.keys.ring();
+        let previous = self.keys.master_keys().ok().and_then(|configured| configured.previous);
+        ListKeys { ring, masters: MasterKeys { current: master, previous }, store: self.engine.store_id() }
     }
 
     /// Makes a backup in the directory `to`. If `keep` is given, removes the oldest backups so that this number
@@ -90,7 +96,7 @@ impl Source {
                 listed(&lost)
             );
         }
-        let removed = keep.map_or(Ok(0), |keep| backups.prune(keep, &self.key))?;
+        let removed = keep.map_or(Ok(0), |keep| backups.prune(keep, &self.list_keys()))?;
         if let Some(oldest) = backups.names(true)?.first().and_then(|name| directory::time_of(name)) {
             Since::of(to).prune(oldest)?;
         }
@@ -104,7 +110,7 @@ impl Source {
             bail!("{} is the data directory: give another one, best on another disk", to.display());
         }
         let backups = BackupDirectory::make(to)?;
-        let known = backups.known(&self.key)?;
+        let known = backups.known(&self.list_keys())?;
         backups.remove_unfinished()?;
         Since::of(to).make()?;
         // This comes first, so that each revocation is in the backup, or is recorded beside it.
@@ -137,8 +143,9 @@ impl Source {
         };
         let (should_stop, give_way) = (&should_stop, &give_way);
         let target = BackupTarget { shared: &backups.disk, own: &own, known, should_stop, give_way };
+        let pinned = self.keys.pin();
         let report = self.engine.back_up(&target)?;
-        data_key::write(&folder, &self.wrapped)?;
+        data_key::write(&folder, &pinned.open.wrapped)?;
         let missing = self.engine.missing_runs(&|| named_runs(&self.encrypted))?;
         let lost: Vec<String> = report
             .damaged
@@ -147,7 +154,7 @@ impl Source {
             .chain(missing.iter().map(|run| format!("run {run}")))
             .collect();
         let name = if lost.is_empty() { name.to_owned() } else { backups.mark_incomplete(name)? };
-        backups.write_list(&name, &report.files, &self.key)?;
+        backups.write_list(&name, &report.files, &pinned.open.ring.current)?;
         let bytes: u64 = report.files.iter().map(|file| file.bytes).sum();
         let mib = |bytes: u64| bytes.div_ceil(1 << 20);
         let copied = format!(

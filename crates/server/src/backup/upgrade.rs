@@ -138,7 +138,7 @@ impl Source {
         let to = std::path::absolute(self.directory.join(OWN_BACKUPS))?;
         let written = self.write_and_log(&to, state);
         // This also removes the run files that a failed backup has copied.
-        match BackupDirectory::make(&to).and_then(|all| all.prune(UPGRADE_BACKUPS_MAX, &self.key)) {
+        match BackupDirectory::make(&to).and_then(|all| all.prune(UPGRADE_BACKUPS_MAX, &self.list_keys())) {
             Ok(0) => {}
             Ok(removed) => tracing::info!(
                 "older backups removed from {}, which keeps the last {UPGRADE_BACKUPS_MAX}: {removed}",

@@ -25,6 +25,8 @@ pub struct Storage {
     pub directory: Option<PathBuf>,
     pub master_key_file: Option<PathBuf>,
     pub master_key_environment: Option<String>,
+    /// File with a master key that only unwraps: see [`Self::previous_master_key`].
+    pub previous_master_key_file: Option<PathBuf>,
     /// Free disk space in bytes below which the server refuses new messages. `None` selects the default: 1 GiB or 5 %
     /// of the disk, whichever is less.
     pub reserve_bytes: Option<u64>,
@@ -88,6 +90,13 @@ impl Storage {
         self.directory.as_deref().context(if self.is_absent() { OF_AN_EDGE } else { IN_A_DATABASE })
     }
 
+    /// Returns the file with the previous master key, or `None` if it does not exist. The file has a default name and may
+    /// be missing, so that a rotation needs no change of the configuration, and thus no restart.
+    pub(crate) fn previous_master_key(&self) -> Option<PathBuf> {
+        let beside = || self.master_key_file.as_ref().map(|file| file.with_added_extension("previous"));
+        self.previous_master_key_file.clone().or_else(beside).filter(|file| file.exists())
+    }
+
     /// Returns `true` if the configuration has no section `[storage]`, which an edge does not need.
     pub fn is_absent(&self) -> bool {
         *self == Self::default()
@@ -99,7 +108,8 @@ impl Storage {
         let database = self.postgres.as_mut().map(|one| {
             [one.password_file.as_mut(), one.ca_file.as_mut(), one.revocations_directory.as_mut()]
         });
-        let own = [self.directory.as_mut(), self.master_key_file.as_mut()];
+        let own =
+            [self.directory.as_mut(), self.master_key_file.as_mut(), self.previous_master_key_file.as_mut()];
         own.into_iter().chain(database.into_iter().flatten()).flatten()
     }
 

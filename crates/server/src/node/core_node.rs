@@ -15,6 +15,7 @@ use super::process::clock_of_the_core;
 use crate::backup::revocations::Recorder;
 use crate::backup::schedule::start_schedule;
 use crate::config::Config;
+use crate::key_rotation::KeyRotation;
 use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage, witness};
 use crate::upgrade;
@@ -24,6 +25,7 @@ use crate::web_push::{self, Outcomes};
 pub(super) struct CoreNode {
     pub(super) recorder: Recorder,
     pub(super) notifications: Arc<Outcomes>,
+    pub(super) keys: Arc<KeyRotation>,
     pub(super) parts: Parts,
     /// The last field, so that it is dropped after the workers have stopped.
     pub(super) storage: Storage,
@@ -57,7 +59,8 @@ impl CoreNode {
         witness::record(config, &storage.cell(config)?);
         let notifications = web_push::start(&config.notifications, &parts.first, &parts.all, on_failure)?;
         let recorder = Recorder::start(&parts.first, &storage)?;
-        Ok(Self { recorder, notifications, parts, storage })
+        let keys = KeyRotation::new(storage.encrypted().clone());
+        Ok(Self { recorder, notifications, keys, parts, storage })
     }
 
     /// Returns the part that carries out the commands of operators.
@@ -68,7 +71,8 @@ impl CoreNode {
     /// Starts the threads that maintain the store, which run until the returned value is dropped, and the schedule of
     /// backups.
     pub(super) fn maintain(&self, config: &Config, status: &Arc<Status>) -> Result<Maintenance> {
-        let maintenance = self.storage.maintain(self.first(), status, clock_of_the_core())?;
+        let mut maintenance = self.storage.maintain(self.first(), status, clock_of_the_core())?;
+        self.keys.start(&self.parts.all, &mut maintenance)?;
         start_schedule(config, &self.storage, status)?;
         Ok(maintenance)
     }

@@ -18,7 +18,7 @@ use crate::upgrade::Deployment;
 /// the pages.
 pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNode>) -> Result<SocketAddr> {
     let address = serve_pages(health).await?;
-    if let Some(CoreNode { parts, storage, recorder, .. }) = core {
+    if let Some(CoreNode { parts, storage, recorder, keys, .. }) = core {
         let socket = bind_admin_socket(&config.admin.socket)?;
         let admin = AdminSocket {
             health: health.clone(),
@@ -29,6 +29,7 @@ pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNo
             configured: config.limits,
             regions: config.regions.iter().map(|region| region.name.clone()).collect(),
             deployment: Deployment::new(config, Arc::clone(&parts.gate)),
+            keys: Arc::clone(keys),
             core: Arc::clone(&parts.first),
             backup: Source::of(storage, true).map(Arc::new),
         };

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use iris_conversion::{LostRun, MovedKind, OLD_FILES, Options, Progress};
 use iris_server_files::wall;
-use iris_store::keys::MasterKey;
+use iris_store::key_ring::MasterKeys;
 
-use super::{data_key, files, master_key, origin, randomness};
+use super::{data_key, files, master_keys, origin, randomness};
 use crate::config;
 
 /// Error for a data directory that has to be converted before it is used.
@@ -22,17 +22,17 @@ pub struct Unconverted(PathBuf);
 /// Refuses a data directory that has to be converted. Changes nothing, and ignores all other problems.
 pub fn check_converted(config: &config::Storage) -> Result<(), Unconverted> {
     let Some(directory) = &config.directory else { return Ok(()) }; // 0.1 knew only files.
-    let key = master_key(config).and_then(|master| data_key::read(directory, &master)).ok();
-    if iris_conversion::is_needed(directory, key.as_ref().map(|(key, _)| key)) {
+    let open = master_keys(config).and_then(|master| data_key::read(directory, &master)).ok();
+    if iris_conversion::is_needed(directory, open.as_ref().map(|open| &open.ring.current)) {
         return Err(Unconverted(directory.clone()));
     }
     Ok(())
 }
 
 /// Refuses a data directory that has to be converted, or of which this is unknown because `master` does not open it.
-pub(super) fn check_before_writing(directory: &Path, master: &MasterKey) -> Result<()> {
-    let key = data_key::exists(directory).then(|| data_key::read(directory, master)).transpose()?;
-    if key.is_some_and(|(key, _)| iris_conversion::is_needed(directory, Some(&key))) {
+pub(super) fn check_before_writing(directory: &Path, master: &MasterKeys) -> Result<()> {
+    let open = data_key::exists(directory).then(|| data_key::read(directory, master)).transpose()?;
+    if open.is_some_and(|open| iris_conversion::is_needed(directory, Some(&open.ring.current))) {
         return Err(Unconverted(directory.to_owned()).into());
     }
     Ok(())
@@ -41,9 +41,9 @@ pub(super) fn check_before_writing(directory: &Path, master: &MasterKey) -> Resu
 /// Converts the data directory, or finishes its conversion.
 pub(super) fn convert(config: &config::Storage) -> Result<()> {
     let directory = config.directory()?;
-    let master = master_key(config)?;
-    let (old_key, _) = data_key::read(directory, &master)?;
-    let (new_key, wrapped_key) = data_key::make(&master)?;
+    let master = master_keys(config)?;
+    let old_key = data_key::read(directory, &master)?.ring.current;
+    let (new_key, wrapped_key) = data_key::make(&master.current)?;
     let options = Options {
         old_key: &old_key,
         new_key: &new_key,

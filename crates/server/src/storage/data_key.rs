@@ -5,8 +5,10 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::{random, write_private};
+use iris_store::encryption::RING_REGISTER;
+use iris_store::key_ring::{MasterKeys, OpenRing};
 use iris_store::keys::{DataKey, KeyEpoch, MasterKey};
-use iris_store::{Change, Compared, Engine};
+use iris_store::{Change, Compared, Engine, Value};
 
 /// Names of the two files that contain the data key.
 const FILES: [&str; 2] = ["keys", "keys.copy"];
@@ -20,38 +22,44 @@ pub(crate) fn exists(directory: &Path) -> bool {
     FILES.iter().any(|name| directory.join(name).exists())
 }
 
-/// Reads and decrypts the data key from the first of its two files that is intact. Returns the key and its encrypted
-/// form.
+/// Reads and decrypts the key ring from one of its two files. If both are intact and differ, takes the one with the newer
+/// data key, so that an old file that was put back cannot displace it.
 ///
 /// # Errors
 /// Both files are missing or damaged, or were encrypted with another master key.
-pub(crate) fn read(directory: &Path, master: &MasterKey) -> Result<(DataKey, Vec<u8>)> {
-    let [first, second] = FILES.map(|name| read_file(&directory.join(name), master));
-    first.or_else(|error| second.map_err(|_| error))
+pub(crate) fn read(directory: &Path, master: &MasterKeys) -> Result<OpenRing> {
+    match FILES.map(|name| read_file(&directory.join(name), master)) {
+        [Ok(first), Ok(second)] if second.ring.current.epoch() > first.ring.current.epoch() => Ok(second),
+        [first, second] => first.or_else(|error| second.map_err(|_| error)),
+    }
 }
 
-fn read_file(file: &Path, master: &MasterKey) -> Result<(DataKey, Vec<u8>)> {
+fn read_file(file: &Path, master: &MasterKeys) -> Result<OpenRing> {
     let wrapped = std::fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
-    let key = DataKey::unwrap(&wrapped, master).with_context(|| {
-        format!("cannot open {} with this master key\n  {PUT_THE_KEY_BACK}", file.display())
-    })?;
-    Ok((key, wrapped))
+    master
+        .open(&wrapped)
+        .with_context(|| format!("cannot open {} with this master key\n  {PUT_THE_KEY_BACK}", file.display()))
 }
 
 /// Reads the data key from the data directory, and rewrites a copy that is missing or damaged. Creates a new key if
-/// there is none and the store is empty. Returns the key and its encrypted form.
+/// there is none and the store is empty.
 ///
 /// # Errors
 /// As [`read`], or a file cannot be written.
-pub(crate) fn read_or_make(
-    directory: &Path,
-    master: &MasterKey,
-    engine: &Engine,
-) -> Result<(DataKey, Vec<u8>)> {
+pub(crate) fn read_or_make(directory: &Path, master: &MasterKeys, engine: &Engine) -> Result<OpenRing> {
     if exists(directory) {
-        let (key, wrapped) = read(directory, master)?;
-        write(directory, &wrapped)?;
-        return Ok((key, wrapped));
+        let open = read(directory, master)?;
+        // This comes before the write, because the file that cannot be opened may be the only one with the later key.
+        let is_later = |value: &Value| KeyEpoch::of(&value.bytes) > Some(open.ring.current.epoch());
+        if engine.registers.scan("")?.iter().any(|(_, value)| is_later(value)) {
+            bail!(
+                "the data key in {} is older than the data\n  use the master key and the files `keys` and `keys.copy` from \
+                 after the last rotation",
+                directory.display()
+            );
+        }
+        write(directory, &open.wrapped)?;
+        return Ok(open);
     }
     // A store that has a log or a run was encrypted with a key, which is missing now.
     if !engine.logs.list()?.is_empty() || !engine.runs.list()?.is_empty() {
@@ -60,9 +68,9 @@ pub(crate) fn read_or_make(
             directory.join(FILES[0]).display()
         );
     }
-    let (key, wrapped) = make(master)?;
+    let (_, wrapped) = make(&master.current)?;
     write(directory, &wrapped)?;
-    Ok((key, wrapped))
+    Ok(master.open(&wrapped)?)
 }
 
 /// Returns a new data key and its encrypted form.
@@ -73,14 +81,14 @@ pub(crate) fn make(master: &MasterKey) -> Result<(DataKey, Vec<u8>)> {
 }
 
 /// Key of the register with the encrypted data key, in a database.
-pub(crate) const REGISTER: &str = "key";
+pub(crate) const REGISTER: &str = RING_REGISTER;
 
 /// Reads the data key from the database. Returns `None` if there is none.
 ///
 /// # Errors
 /// The key was encrypted with another master key, or the database fails.
-pub(crate) fn read_register(engine: &Engine, master: &MasterKey) -> Result<Option<DataKey>> {
-    let key = engine.registers.read(REGISTER)?.map(|wrapped| DataKey::unwrap(&wrapped.bytes, master));
+pub(crate) fn read_register(engine: &Engine, master: &MasterKeys) -> Result<Option<OpenRing>> {
+    let key = engine.registers.read(REGISTER)?.map(|wrapped| master.open(&wrapped.bytes));
     key.transpose().with_context(|| {
         format!("cannot open the data key in the database with this master key\n  {PUT_THE_KEY_BACK}")
     })
@@ -90,7 +98,7 @@ pub(crate) fn read_register(engine: &Engine, master: &MasterKey) -> Result<Optio
 ///
 /// # Errors
 /// The key is missing, or was encrypted with another master key.
-pub(crate) fn read_or_make_register(engine: &Engine, master: &MasterKey) -> Result<DataKey> {
+pub(crate) fn read_or_make_register(engine: &Engine, master: &MasterKeys) -> Result<OpenRing> {
     loop {
         if let Some(key) = read_register(engine, master)? {
             return Ok(key);
@@ -98,11 +106,11 @@ pub(crate) fn read_or_make_register(engine: &Engine, master: &MasterKey) -> Resu
         if !engine.logs.list()?.is_empty() || !engine.runs.list()?.is_empty() {
             bail!("the database has data, but not the data key, without which nobody can read them");
         }
-        let wrapped = DataKey::new(*random::<32>()?, KeyEpoch(1)).wrap(master, *random::<12>()?)?;
-        let change = Change { key: REGISTER.to_owned(), expected: None, bytes: wrapped.to_vec().into() };
+        let (_, wrapped) = make(&master.current)?;
+        let change = Change { key: REGISTER.to_owned(), expected: None, bytes: wrapped.clone().into() };
         // After a conflict, the next round reads the key that another process has made.
         if let Compared::Set = engine.registers.compare_and_set(&[change])? {
-            return Ok(DataKey::unwrap(&wrapped, master)?);
+            return Ok(master.open(&wrapped)?);
         }
     }
 }
@@ -128,12 +136,12 @@ mod tests {
     #[test]
     fn one_damaged_key_file_is_written_again() {
         let engine = iris_store::memory::MemoryEngine::new().engine();
-        let master = MasterKey::new([7; 32]);
+        let master = MasterKeys::from(MasterKey::new([7; 32]));
         for (damaged, bytes) in [(0, None), (1, None), (0, Some("rot")), (1, Some("rot"))] {
             let folder = tempfile::tempdir().unwrap();
             assert!(!exists(folder.path()));
             read_or_make(folder.path(), &master, &engine).unwrap();
-            let (_, wrapped) = read(folder.path(), &master).unwrap();
+            let wrapped = read(folder.path(), &master).unwrap().wrapped;
             let file = folder.path().join(FILES[damaged]);
             match bytes {
                 Some(bytes) => std::fs::write(&file, bytes).unwrap(),
@@ -141,13 +149,54 @@ mod tests {
             }
             read_or_make(folder.path(), &master, &engine).unwrap();
             assert_eq!(std::fs::read(&file).unwrap(), wrapped);
-            assert!(read(folder.path(), &MasterKey::new([8; 32])).is_err());
+            assert!(read(folder.path(), &MasterKey::new([8; 32]).into()).is_err());
         }
     }
+
+    #[test]
+    fn start_completes_a_change_of_the_ring_that_has_reached_only_one_file() {
+        let engine = iris_store::memory::MemoryEngine::new().engine();
+        let [old_master, new_master] = [7, 8].map(|byte| MasterKey::new([byte; 32]));
+        let masters = MasterKeys { current: new_master.clone(), previous: Some(old_master.clone()) };
+        let [first, second] = [1_u8, 2].map(|epoch| DataKey::new([epoch; 32], KeyEpoch(epoch.into())));
+        let both = iris_store::key_ring::KeyRing { current: second.clone(), previous: Some(first.clone()) };
+        let steps = [
+            first.wrap(&old_master, [1; 12]).unwrap().to_vec(),
+            first.wrap(&new_master, [2; 12]).unwrap().to_vec(),
+            both.wrap(&new_master, [3; 12]).unwrap(),
+            second.wrap(&new_master, [4; 12]).unwrap().to_vec(),
+        ];
+        // The last case is an old file that an operator has put back.
+        for (stored, expected) in [([1, 0], 1), ([2, 1], 2), ([3, 2], 3), ([0, 3], 3)] {
+            let folder = tempfile::tempdir().unwrap();
+            let files = FILES.map(|name| folder.path().join(name));
+            for (file, step) in files.iter().zip(stored) {
+                std::fs::write(file, &steps[step]).unwrap();
+            }
+            read_or_make(folder.path(), &masters, &engine).unwrap();
+            assert!(files.iter().all(|file| std::fs::read(file).unwrap() == steps[expected]), "{stored:?}");
+        }
+    }
+
+    #[test]
+    fn outdated_key_file_does_not_replace_the_one_that_the_data_need() {
+        let folder = tempfile::tempdir().unwrap();
+        let engine = iris_store::memory::MemoryEngine::new().engine();
+        let masters = MasterKeys::from(MasterKey::new([7; 32]));
+        read_or_make(folder.path(), &masters, &engine).unwrap();
+        let copy = folder.path().join(FILES[1]);
+        std::fs::write(&copy, "a later key, under another master key").unwrap();
+        let register = Change { key: "cell".to_owned(), expected: None, bytes: vec![0, 0, 0, 2].into() };
+        engine.registers.compare_and_set(&[register]).unwrap();
+        let error = read_or_make(folder.path(), &masters, &engine).unwrap_err();
+        assert!(error.to_string().contains("older than the data"), "{error}");
+        assert_eq!(std::fs::read(&copy).unwrap(), b"a later key, under another master key");
+    }
+
     #[test]
     fn data_key_in_a_register_is_made_once() {
         let engine = iris_store::memory::MemoryEngine::new().engine();
-        let (master, other) = (MasterKey::new([7; 32]), MasterKey::new([8; 32]));
+        let [master, other] = [7, 8].map(|byte| MasterKeys::from(MasterKey::new([byte; 32])));
         read_or_make_register(&engine, &master).unwrap();
         let first = engine.registers.read(REGISTER).unwrap();
         read_or_make_register(&engine, &master).unwrap();

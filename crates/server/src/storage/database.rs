@@ -8,7 +8,7 @@ use anyhow::{Context, Result, bail};
 use iris_core_runtime::CoreClock;
 use iris_server_files::{random, read_pem, read_private, wall};
 use iris_store::Engine;
-use iris_store::keys::DataKey;
+use iris_store::encryption::{EncryptedStore, RingStorage};
 use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine, StandbyServer};
 use iris_types::limits::DATABASE_WAIT_MS_MAX;
 use iris_types::pasted;
@@ -16,7 +16,7 @@ use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use zeroize::Zeroizing;
 
-use super::{Maintenance, data_key, database_watch, encrypt, master_key};
+use super::{Maintenance, data_key, database_watch, encrypt, master_keys};
 use crate::config;
 use crate::monitoring::status::Status;
 
@@ -33,23 +33,25 @@ const CHECK_TIME: Duration = Duration::from_secs(10);
 pub(crate) struct Database {
     pub(super) engine: PostgresEngine,
     lease: Lease,
-    pub(super) encrypted: Engine,
-    /// Directory in which revocations are recorded, and the key that encrypts them.
-    pub(super) revocations: Option<(PathBuf, DataKey)>,
+    pub(super) encrypted: EncryptedStore,
+    /// Directory in which revocations are recorded.
+    pub(super) revocations: Option<PathBuf>,
 }
 
 impl Database {
     pub(super) fn open(config: &config::Storage, postgres: &config::Postgres) -> Result<Self> {
-        let master = master_key(config)?;
+        let master = master_keys(config)?;
         let engine = connect(&login(postgres)?)?;
         take_lease(&engine, postgres.lease)?;
         if postgres.lease == Lease::Shared {
             connect_ahead(&engine)?;
         }
         until_reachable(|| engine.check_commits())?;
-        let key = data_key::read_or_make_register(&engine.engine(), &master)?;
-        let revocations = postgres.revocations_directory.clone().map(|directory| (directory, key.clone()));
-        Ok(Self { encrypted: encrypt(engine.engine(), &key)?, engine, lease: postgres.lease, revocations })
+        let open = data_key::read_or_make_register(&engine.engine(), &master)?;
+        let encrypted =
+            encrypt(engine.engine(), open, RingStorage::Register(engine.engine().registers), config);
+        let revocations = postgres.revocations_directory.clone();
+        Ok(Self { encrypted, engine, lease: postgres.lease, revocations })
     }
 
     /// Returns the engine without the layer of encryption. It reads and writes bytes as they are stored.
@@ -81,8 +83,9 @@ pub(super) fn open_existing(config: &config::Storage, postgres: &config::Postgre
         return Ok(None);
     }
     let engine = PostgresEngine::open(login(postgres)?)?.engine();
-    let key = data_key::read_register(&engine, &master_key(config)?)?;
-    key.map(|key| encrypt(engine, &key)).transpose()
+    let open = data_key::read_register(&engine, &master_keys(config)?)?;
+    let storage = RingStorage::Register(Arc::clone(&engine.registers));
+    Ok(open.map(|open| encrypt(engine, open, storage, config).engine()))
 }
 
 /// Returns `true` if the database has the tables of Iris. Waits for it as a start does, and creates nothing.

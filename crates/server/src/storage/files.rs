@@ -8,13 +8,13 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use iris_core_runtime::{Core, CoreClock};
 use iris_server_files::random;
-use iris_store::Engine;
-use iris_store::keys::DataKey;
+use iris_store::StoreError;
+use iris_store::encryption::{EncryptedStore, RingStorage};
 use iris_store_local::{LocalEngine, RealDisk, Scrub};
 use iris_types::Monotonic;
 use iris_types::limits::{BACKUP_HANGS_MS, BACKUP_MS_MAX};
 
-use super::{Maintenance, REPAIR, conversion, data_key, directory_owner, encrypt, master_key};
+use super::{Maintenance, REPAIR, conversion, data_key, directory_owner, encrypt, master_keys};
 use crate::config;
 use crate::monitoring::status::{Phase, Status};
 
@@ -26,16 +26,14 @@ const ROUNDS_PER_LOOK: u32 = 10;
 /// An open data directory, with its engine and keys.
 pub(crate) struct Files {
     pub(crate) local: LocalEngine,
-    pub(crate) encrypted: Engine,
+    pub(crate) encrypted: EncryptedStore,
     pub(crate) directory: PathBuf,
-    pub(crate) key: DataKey,
-    pub(crate) wrapped_key: Vec<u8>,
 }
 
 impl Files {
     pub(super) fn open(config: &config::Storage, directory: &Path) -> Result<Self> {
         directory_owner::check(directory)?;
-        let master = master_key(config)?;
+        let master = master_keys(config)?;
         conversion::check_before_writing(directory, &master)?;
         if let Some(parent) = directory.parent() {
             std::fs::create_dir_all(parent).with_context(|| format!("cannot create {}", parent.display()))?;
@@ -53,9 +51,13 @@ impl Files {
             );
         }
         // The store is locked for this process, so no other process creates a data key at the same time.
-        let (key, wrapped_key) = data_key::read_or_make(directory, &master, &local.engine())?;
-        let encrypted = encrypt(local.engine(), &key)?;
-        Ok(Self { local, encrypted, directory: directory.to_owned(), key, wrapped_key })
+        let open = data_key::read_or_make(directory, &master, &local.engine())?;
+        let folder = directory.to_owned();
+        let write = move |wrapped: &[u8]| {
+            data_key::write(&folder, wrapped).map_err(|error| StoreError::Io(format!("{error:#}")))
+        };
+        let encrypted = encrypt(local.engine(), open, RingStorage::Files(Box::new(write)), config);
+        Ok(Self { local, encrypted, directory: directory.to_owned() })
     }
 
     /// Starts the threads that maintain the store: one writes the durable mark and checks the free space, and one

@@ -11,7 +11,7 @@ use iris_worker::{Cell, Generation};
 
 use super::restore_mark::check_restored;
 use super::witness::{self, Witness};
-use super::{data_key, database, import_mark, master_key};
+use super::{data_key, database, import_mark, master_keys};
 use crate::backup::directory::has_backup_for;
 use crate::config::Config;
 
@@ -173,7 +173,7 @@ fn dangling_link(directory: &Path) -> Option<&Path> {
 /// Returns the directory of the scheduled backups, if it has one that was made with this server's master key.
 fn own_backups(config: &Config) -> Option<&Path> {
     let directory = config.backup.as_ref()?.directory.as_path();
-    has_backup_for(directory, &master_key(&config.storage).ok()?).then_some(directory)
+    has_backup_for(directory, &master_keys(&config.storage).ok()?).then_some(directory)
 }
 
 fn place(config: &Config) -> String {

@@ -75,7 +75,9 @@ impl Secrets {
     /// Calls `check` with one secret after the other, until one fits the token's signature.
     fn check<T>(&self, check: impl Fn(&TokenSecret) -> Result<T, TokenError>) -> Result<T, TokenError> {
         let mut results = std::iter::once(&*self.signing).chain(self.only_verifying.iter()).map(check);
-        results.find(|result| !matches!(result, Err(TokenError::Signature))).unwrap_or(Err(TokenError::Signature))
+        results
+            .find(|result| !matches!(result, Err(TokenError::Signature)))
+            .unwrap_or(Err(TokenError::Signature))
     }
 }
 
@@ -272,8 +274,7 @@ impl Credentials {
     }
 
     fn reload_secrets(&self) -> Result<()> {
-        *self.secrets.write().unwrap_or_else(PoisonError::into_inner) =
-            Secrets::read(&self.tokens)?;
+        *self.secrets.write().unwrap_or_else(PoisonError::into_inner) = Secrets::read(&self.tokens)?;
         Ok(())
     }
 

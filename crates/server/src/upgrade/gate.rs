@@ -8,6 +8,7 @@ use anyhow::{Context, Result, bail, ensure};
 use iris_core_runtime::Core;
 use iris_link_tls::{Node, QuestionHandler};
 use iris_store::Engine;
+use iris_store::encryption::StoreKeys;
 use iris_store_postgres::{Migration, PostgresEngine};
 use iris_types::Format;
 use iris_types::limits::FORMAT_READ_MS;
@@ -21,6 +22,7 @@ use crate::version::THIS_BUILD;
 /// The parts of a running core that depend on the format of its data.
 pub(crate) struct Gate {
     engine: Engine,
+    keys: Arc<StoreKeys>,
     database: Option<PostgresEngine>,
     /// The parts of the core. They stop when the server does, whoever still has the gate.
     parts: Mutex<Vec<Weak<Core>>>,
@@ -35,6 +37,7 @@ impl Gate {
     pub(crate) fn new(storage: &Storage, node: Option<Node>, format: Format) -> Arc<Self> {
         Arc::new(Self {
             engine: storage.engine(),
+            keys: Arc::clone(storage.encrypted().keys()),
             database: storage.database().cloned(),
             parts: Mutex::default(),
             node,
@@ -137,6 +140,7 @@ impl Gate {
             regions: cell.cells,
             migrations: self.missing_migrations()?,
             members: self.members()?,
+            master_key: self.keys.master_keys().ok().map(|keys| keys.current.fingerprint()),
             linked: self.node.iter().flat_map(|node| node.versions.linked()).map(Process::from).collect(),
         })
     }

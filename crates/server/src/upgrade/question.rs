@@ -35,6 +35,9 @@ pub(super) struct Description {
     pub(super) members: Vec<Member>,
     /// Edges and cores, also standby cores, that are connected to this core.
     pub(super) linked: Vec<Process>,
+    /// Fingerprint of the master key that the core would read now, if it can.
+    #[serde(default)]
+    pub(super) master_key: Option<Vec<u8>>,
 }
 
 /// A running edge or core.

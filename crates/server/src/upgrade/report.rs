@@ -175,8 +175,15 @@ mod tests {
     fn region(name: &str, format: u16) -> Findings {
         let core = process(&format!("{name}-1"), "core", 2);
         let linked = vec![process("edge-1", "edge", 2), process("eu-1", "core", 2)];
-        let description =
-            Description { core, format, regions: 2, migrations: None, members: Vec::new(), linked };
+        let description = Description {
+            core,
+            format,
+            regions: 2,
+            migrations: None,
+            members: Vec::new(),
+            linked,
+            master_key: None,
+        };
         Findings { name: name.to_owned(), described: vec![description], ..Findings::default() }
     }
 

@@ -83,6 +83,16 @@ impl Deployment {
         ))
     }
 
+    /// Returns the names of the running cores that share this core's data, and do not confirm that they have the master
+    /// key with this fingerprint.
+    pub(crate) async fn cores_without_master_key(&self, fingerprint: &[u8]) -> Result<Vec<String>> {
+        let own = self.regions.iter().find(|region| region.is_own).context("this core is in no region")?;
+        let Findings { described, old, absent, .. } = self.survey_region(own).await?;
+        let differing = described.into_iter().filter(|one| one.master_key.as_deref() != Some(fingerprint));
+        let answered = differing.map(|one| one.core).chain(old).map(|core| core.name);
+        Ok(answered.chain(absent.into_iter().filter(|one| one.is_alive).map(|one| one.name)).collect())
+    }
+
     /// Asks this core and the configured ones, and then the other members that these name.
     async fn survey_region(&self, region: &Region) -> Result<Findings> {
         let question = Question { cluster: region.cluster, finish: None };

@@ -63,7 +63,12 @@ impl KeyType for KeyLength {
 impl Keys {
     pub(super) fn new(key: &DataKey) -> Self {
         let salt = Salt::new(HKDF_SHA256, b"iris at rest 1");
-        Self { secret: salt.extract(key.bytes()), epoch: key.epoch(), logs: Subkeys::default(), runs: Subkeys::default() }
+        Self {
+            secret: salt.extract(key.bytes()),
+            epoch: key.epoch(),
+            logs: Subkeys::default(),
+            runs: Subkeys::default(),
+        }
     }
 
     pub(super) const fn epoch(&self) -> KeyEpoch {

@@ -79,7 +79,8 @@ impl Registers for EncryptedRegisters {
         let write = |ring: Option<Change>| {
             let keys = self.keys.for_writing();
             let encrypted = changes.iter().map(|change| self.encrypt_change(&keys, change));
-            self.inner.compare_and_set(&encrypted.chain(ring.map(Ok)).collect::<Result<Vec<_>, StoreError>>()?)
+            self.inner
+                .compare_and_set(&encrypted.chain(ring.map(Ok)).collect::<Result<Vec<_>, StoreError>>()?)
         };
         let creates = changes.iter().any(|change| change.expected.is_none());
         if creates { self.keys.with_ring_unchanged(&write) } else { write(None) }

@@ -90,7 +90,14 @@ impl StoreKeys {
         randomness: Randomness,
     ) -> Self {
         let active = RwLock::new(Active::new(open));
-        Self { active, version: Mutex::default(), backups: RwLock::default(), storage, read_master_keys, randomness }
+        Self {
+            active,
+            version: Mutex::default(),
+            backups: RwLock::default(),
+            storage,
+            read_master_keys,
+            randomness,
+        }
     }
 
     /// Returns the ring as this process knows it.
@@ -253,9 +260,9 @@ impl StoreKeys {
             *version = value.version;
             return Ok(());
         }
-        let found = MasterKeys::from(own.master.clone())
-            .open(&value.bytes)
-            .or_else(|_| (self.read_master_keys)().map_err(StoreError::Io)?.open(&value.bytes).map_err(unusable))?;
+        let found = MasterKeys::from(own.master.clone()).open(&value.bytes).or_else(|_| {
+            (self.read_master_keys)().map_err(StoreError::Io)?.open(&value.bytes).map_err(unusable)
+        })?;
         let current = own.ring.current;
         if found.ring.key(current.epoch()) == Some(&current) || found.ring.oldest_epoch() > current.epoch() {
             *version = value.version;

@@ -237,7 +237,8 @@ pub(crate) fn read_members(engine: &Engine) -> Result<MemberRegisters, StoreErro
     decode_members(engine.registers.scan(PREFIX)?)
 }
 
-fn decode_members(found: Vec<(String, Value)>) -> Result<MemberRegisters, StoreError> {
+/// Decodes the registers of members among `found`, and ignores all others.
+pub(crate) fn decode_members(found: Vec<(String, Value)>) -> Result<MemberRegisters, StoreError> {
     let mut registers = MemberRegisters::default();
     for (key, Value { version, bytes }) in found {
         if key == PLAN {

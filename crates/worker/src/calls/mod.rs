@@ -14,3 +14,4 @@ pub(crate) mod merge;
 pub mod messages;
 pub(crate) mod ownership;
 pub(crate) mod recover;
+pub mod rotation;

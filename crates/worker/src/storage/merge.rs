@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use iris_store::StoreError;
-use iris_tables::{MergePlan, Table, TableError, Window, plan_merges};
+use iris_tables::{MergePlan, Table, TableError, Window, plan_merges_rewriting};
 use iris_types::limits::{
     APPENDED_MERGE_RUNS_MIN, MERGE_BATCH_BYTES, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE, OVERDUE_MERGE_RUNS,
 };
@@ -15,12 +15,14 @@ use iris_types::{Monotonic, VnodeId};
 
 use crate::calls::call::{Merge, Merged, Work};
 use crate::context::Context;
+use crate::lifecycle::Phase;
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::pacing::{Backlog, Progress};
 use crate::pending_calls::CallPurpose;
 use crate::storage::Storage;
 use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
+use crate::storage::rekey::Rekey;
 
 /// Interval in milliseconds at which the worker checks for a new day, on which expiry is due.
 const LOOK_MS: u64 = iris_types::limits::EXPIRY_CHECK_INTERVAL_MS;
@@ -112,6 +114,14 @@ impl Storage {
         !self.merging.concerns(vnode) && !self.expiring.holds(vnode)
     }
 
+    /// Takes an order of a rotation of the data key. A worker that starts or drains ignores it.
+    pub(crate) fn rekey(&mut self, vnodes: &Vnodes, cx: &mut Context, order: Rekey) {
+        if matches!(cx.lifecycle.phase, Phase::Serving) {
+            self.rekeying.take_order(cx, order);
+            self.merging.candidates.extend(vnodes.walk().map(|hosted| hosted.id));
+        }
+    }
+
     pub(crate) fn maintain_runs(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         self.drop_garbage(cx);
         self.expiring.look(cx.clocks.now, cx.clocks.mono);
@@ -148,9 +158,8 @@ impl Storage {
             // The next owner of a vnode merges its runs, unless they are too many for its directory entry.
             let Some(hosted) = vnodes.get(vnode).filter(|_| may_merge) else { continue };
             let is_possible = |plan: &MergePlan| !self.merging.is_blocked(vnode, plan.table, plan.window);
-            plans.extend(
-                plan_merges(hosted.runs.manifest()).into_iter().filter(is_possible).map(|plan| (vnode, plan)),
-            );
+            let planned = plan_merges_rewriting(hosted.runs.manifest(), &self.rekeying.old_runs);
+            plans.extend(planned.into_iter().filter(is_possible).map(|plan| (vnode, plan)));
         }
         self.merging.backlog = backlog_of(&plans);
         let is_overdue = self.merging.backlog.is_overdue();

@@ -5,6 +5,7 @@ pub(crate) mod expiry;
 pub(crate) mod flush;
 pub(crate) mod manifests;
 pub(crate) mod merge;
+pub(crate) mod rekey;
 
 use iris_types::{Monotonic, Timestamp};
 
@@ -13,6 +14,7 @@ use crate::storage::expiry::Expiry;
 use crate::storage::flush::Flusher;
 use crate::storage::manifests::ManifestPublisher;
 use crate::storage::merge::MergeScheduler;
+use crate::storage::rekey::Rekeying;
 
 /// State of the background work on the tables of all vnodes.
 #[derive(Debug)]
@@ -21,6 +23,7 @@ pub(crate) struct Storage {
     pub(crate) merging: MergeScheduler,
     pub(crate) expiring: Expiry,
     pub(crate) publishing: ManifestPublisher,
+    pub(crate) rekeying: Rekeying,
 }
 
 impl Storage {
@@ -30,6 +33,7 @@ impl Storage {
             merging: MergeScheduler::new(mono),
             expiring: Expiry::new(now, mono),
             publishing: ManifestPublisher::default(),
+            rekeying: Rekeying::default(),
         }
     }
 }

@@ -80,12 +80,17 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         proxies: Proxies::default(),
         tls: Some(Tls { certificate_file: files.certificate(), key_file: files.key() }),
         // The links that are printed contain tokens without a device, so that any browser can open them.
-        tokens: Tokens { secret_file: files.secret(), previous_secret_file: None, accept_unbound: Some(true) },
+        tokens: Tokens {
+            secret_file: files.secret(),
+            previous_secret_file: None,
+            accept_unbound: Some(true),
+        },
         storage: Storage {
             directory: Some(files.data()),
             postgres: None,
             master_key_file: Some(files.master_key()),
             master_key_environment: None,
+            previous_master_key_file: None,
             reserve_bytes: None,
             segment_bytes: iris_types::limits::SEGMENT_BYTES,
         },

@@ -37,6 +37,9 @@ pub(super) struct Observed {
     /// The member's newest record, either read from its register or received in a message from the member.
     pub(super) record: MemberRecord,
     version: Version,
+    /// Log and sequence of the record in the register. A rotation of the data key changes only the version, which is no
+    /// sign of life.
+    stored: (LogId, u64),
     /// Time at which this worker first saw the member's latest heartbeat. It is reset after this worker has missed
     /// several of its own heartbeats, because the member may have had the same trouble.
     silent_since: Monotonic,
@@ -90,8 +93,10 @@ impl Detector {
         self.slow_ms = if is_slow { took_ms } else { 0 };
         for (index, (version, record)) in records {
             let known = self.others.remove(&index);
+            let stored = (record.log, record.sequence);
             let member = match known {
-                Some(mut known) if known.version == version => {
+                Some(mut known) if known.stored == stored => {
+                    known.version = version;
                     known.silent_since = if was_away { now } else { known.silent_since };
                     let allowed = if known.is_refusing { REFUSING_HEARTBEATS } else { SUSPECT_HEARTBEATS };
                     known.is_suspect |= began.millis_since(known.silent_since) >= self.allowed_ms(allowed);
@@ -100,7 +105,14 @@ impl Detector {
                 known => {
                     let announced = known.map(|known| known.record).filter(|known| follows(known, &record));
                     let record = announced.unwrap_or(record);
-                    Observed { record, version, silent_since: now, is_refusing: false, is_suspect: false }
+                    Observed {
+                        record,
+                        version,
+                        stored,
+                        silent_since: now,
+                        is_refusing: false,
+                        is_suspect: false,
+                    }
                 }
             };
             self.others.insert(index, member);
@@ -183,6 +195,15 @@ mod tests {
     #[test]
     fn silent_member_is_suspected_sooner_if_it_refuses_connections() {
         assert_eq!((suspected(0..20, false), suspected(0..20, true)), (Some(5), Some(2)));
+    }
+
+    #[test]
+    fn record_that_is_only_encrypted_anew_is_no_heartbeat() {
+        let mut detector = Detector::new(1);
+        (0..9).for_each(|now| detector.heartbeat(records(1), Monotonic(now), Monotonic(now)));
+        let rewritten = Records::from([(OTHER, (Version(2), record(1, 1)))]);
+        detector.heartbeat(rewritten.clone(), Monotonic(9), Monotonic(9));
+        assert!(detector.live_logs(&rewritten).is_empty());
     }
 
     #[test]
