@@ -15,12 +15,31 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }}: the server is not ready; /readyz says why"
-      - alert: IrisRequestsFail
-        expr: rate(iris_requests_failed_total[5m]) + rate(iris_requests_shed_total[5m]) > 0.01 * rate(iris_requests_total[5m])
-        for: 10m
+      # Both burn alerts need ten bad events, because a single one is a large share on a quiet server.
+      - alert: IrisBudgetBurnsFast
+        expr: iris:slo_burn:rate1h > 14.4 and iris:slo_burn:rate5m > 14.4 and sum by (job, slo) (increase(iris:slo_bad:total[1h])) >= 10
+        for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }}: more than 1 % of the requests fail"
+          summary: "{{ $labels.job }}: one hour has used 2 % of the error budget for {{ $labels.slo }}"
+      - alert: IrisBudgetBurns
+        expr: iris:slo_burn:rate6h > 6 and iris:slo_burn:rate30m > 6 and sum by (job, slo) (increase(iris:slo_bad:total[6h])) >= 10
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.job }}: six hours have used 5 % of the error budget for {{ $labels.slo }}"
+      - alert: IrisMessagesLost
+        expr: increase(iris_messages_lost_total[1d]) > 0
+        for: 0m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: a repair or a salvage has reported acknowledged messages as lost"
+      - alert: IrisProbeDown
+        expr: up{job="iris-probe"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: iris probe does not answer; its log says why"
       - alert: IrisWritesSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(iris_storage_write_seconds_bucket[5m]))) > 0.05
         for: 15m
@@ -34,11 +53,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: overload makes the server refuse requests; see docs/runbooks/incident.md"
       - alert: IrisDiskFull
-        expr: iris_problems{subject="disk", severity="critical"} > 0
+        expr: iris_problems{subject="disk", severity="critical"} > 0 and on (instance) iris_disk_free_bytes < iris_disk_reserve_bytes
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }}: the disk is nearly full, and sends are refused"
+      - alert: IrisDiskStalled
+        expr: iris_problems{subject="disk", severity="critical"} > 0 unless on (instance) iris_disk_free_bytes < iris_disk_reserve_bytes
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: the disk completes no write; /readyz says more"
       - alert: IrisDiskFillsUp
         expr: predict_linear(iris_disk_free_bytes[6h], 3 * 86400) < iris_disk_reserve_bytes or on (instance) iris_problems{subject="disk", severity="warning"} > 0
         for: 1h

@@ -50,7 +50,29 @@ pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 /// Installs the missing programs. If that is not allowed, returns the command that installs them.
 pub(crate) fn install(root: &Path, tier: Tier) -> Result<Outcome> {
     let programs = install_programs(&[PROGRAMS, tier.choose(&[], FULL_PROGRAMS)].concat());
-    Ok(programs.and(install_target(root, WASM_TARGET)).and(tools::install(root)?))
+    let tools = tools::install(root)?.and(install_promtool(root)?);
+    Ok(programs.and(install_target(root, WASM_TARGET)).and(tools))
+}
+
+/// Unpacks `promtool` from its Debian package, unless it is there. Installing the package would start a Prometheus.
+fn install_promtool(root: &Path) -> Result<Outcome> {
+    if tools::is_present(root, "promtool") {
+        return Ok(Outcome::PASSED);
+    }
+    if is_root() {
+        let _ = apt(&["update", "--quiet"]);
+    }
+    let directory = tools::promtool_directory(root);
+    std::fs::create_dir_all(&directory)?;
+    // Debian 12 has the program in the package of the server, and later versions in one of its own.
+    let script = "(apt-get download promtool || apt-get download prometheus) && \
+                  dpkg-deb --fsys-tarfile ./*.deb | tar --extract --strip-components=3 ./usr/bin/promtool; rm -f ./*.deb";
+    Command::new("sh").current_dir(directory).args(["-c", script]).status()?;
+    Ok(if tools::is_present(root, "promtool") {
+        Outcome::PASSED
+    } else {
+        Outcome::Skipped("sudo apt-get install --yes prometheus".to_owned())
+    })
 }
 
 /// Installs those programs of a list like [`PROGRAMS`] that are missing.

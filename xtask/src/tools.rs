@@ -48,7 +48,7 @@ pub(crate) fn cargo(root: &Path) -> Command {
     command
 }
 
-fn is_present(root: &Path, tool: &str) -> bool {
+pub(crate) fn is_present(root: &Path, tool: &str) -> bool {
     let mut command = Command::new(tool);
     command.arg("--version").env("PATH", search_path(root)).stdout(Stdio::null()).stderr(Stdio::null());
     command.status().is_ok_and(|status| status.success())
@@ -58,8 +58,14 @@ fn directory(root: &Path) -> PathBuf {
     process::target_directory(root).join("tools")
 }
 
+pub(crate) fn promtool_directory(root: &Path) -> PathBuf {
+    process::target_directory(root).join("promtool")
+}
+
 fn search_path(root: &Path) -> OsString {
     let mut path = directory(root).join("bin").into_os_string();
+    path.push(":");
+    path.push(promtool_directory(root));
     path.push(":");
     path.push(env::var_os("PATH").unwrap_or_default());
     path

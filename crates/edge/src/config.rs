@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
+use iris_types::placement::Cells;
 
 use crate::admission::AdmissionLimits;
 use crate::api::ApiHandler;
@@ -45,5 +46,7 @@ pub struct EdgeConfig {
     /// Greatest number of output bytes that may wait for slow clients, summed over all connections. Above it, the
     /// connections that have been stalled longest are closed. The number is divided equally among the event loops.
     pub output_bytes_max: usize,
+    /// The regions of the deployment, as this edge's own sees them.
+    pub cells: Cells,
     pub on_failure: FailureHandler,
 }

@@ -5,22 +5,13 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use iris_link::ToEdge;
-use iris_types::ErrorCode;
 use iris_types::load::Load;
 use iris_types::request::Answer;
 use iris_types::shedding::ShedCounts;
 
 use crate::drain_pace::DrainPace;
+use crate::indicators::{ArrivalTimes, FAILURES, IndicatorCounts};
 use crate::refusals::Refusals;
-
-/// Refusals for which the server is to blame, and not the client.
-const FAILURES: [ErrorCode; 5] = [
-    ErrorCode::Busy,
-    ErrorCode::StorageFull,
-    ErrorCode::DataCorrupt,
-    ErrorCode::Unavailable,
-    ErrorCode::NotReplicated,
-];
 
 /// Statistics of an edge, summed over its event loops. Unless stated otherwise, each field is a total since the edge
 /// started.
@@ -70,6 +61,7 @@ pub struct Statistics {
     pub failed_requests: u64,
     /// Connections that were refused because their IP address had opened too many connections that did not log in.
     pub rate_limited: u64,
+    pub indicators: IndicatorCounts,
     /// Connections that became WebSockets.
     pub websockets: u64,
     pub turns: u64,
@@ -93,6 +85,7 @@ pub(crate) struct Control {
     orders: Mutex<Option<DrainOrder>>,
     emptied: Condvar,
     pub(crate) refusals: Arc<Refusals>,
+    pub(crate) arrival_times: Arc<ArrivalTimes>,
     loops: Vec<Counters>,
 }
 
@@ -116,6 +109,7 @@ macro_rules! summed {
 }
 
 summed! {
+    indicators,
     hellos_answered, hello_cpu_us,
     connections, handshakes_in_flight, sessions, reading_paused, accepted, handshakes_done, handshakes_failed, bytes_received,
     bytes_sent, records_received, records_sent, writes, submitted, refused_busy, rate_limited, websockets, turns,
@@ -175,6 +169,7 @@ impl Control {
             orders: Mutex::new(None),
             emptied: Condvar::new(),
             refusals: Arc::default(),
+            arrival_times: Arc::default(),
             loops: (0..event_loops).map(|_| Counters::default()).collect(),
         }
     }
@@ -239,6 +234,8 @@ impl Control {
 
 #[cfg(test)]
 mod tests {
+    use iris_types::ErrorCode;
+
     use super::*;
 
     #[test]

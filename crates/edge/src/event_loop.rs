@@ -31,6 +31,7 @@ use crate::deferred_reads::{DeferredReads, Reading};
 use crate::handshake_queue::HandshakeQueue;
 use crate::hello_queue::HelloQueue;
 use crate::inbox::EdgeInbox;
+use crate::indicators::Indicators;
 use crate::loop_context::LoopContext;
 use crate::pace::{HandshakeShare, Turn, thread_cpu_us};
 use crate::refusals::RefusalReason;
@@ -63,6 +64,7 @@ pub(crate) struct EventLoop {
     clock: Arc<dyn Clock>,
     slab: Slab,
     context: LoopContext,
+    indicators: Indicators,
     deadline_scan: DeadlineScan,
     handshake_queue: HandshakeQueue,
     hello_queue: HelloQueue,
@@ -102,6 +104,7 @@ impl EventLoop {
             .collect::<io::Result<_>>()?;
         Ok(Self {
             number,
+            indicators: Indicators::new(Arc::clone(&control.arrival_times), config.cells),
             acceptors,
             ready_listeners: Vec::new(),
             connections_max: (config.connections_max / config.inboxes.len()).max(1),
@@ -190,6 +193,7 @@ impl EventLoop {
         self.submit();
         self.handle_inbox();
         self.flush()?;
+        self.indicators.end_turn(self.context.now, &*self.clock, |key| self.slab.at(key).is_some());
         self.end_slowest();
         self.watch_listeners()?;
         self.measure_turn();
@@ -292,6 +296,7 @@ impl EventLoop {
     /// Sends the messages collected during this turn to the core. Those for which the core has no room are refused with
     /// `busy`, dropped, or kept for the next turn, depending on their kind.
     fn submit(&mut self) {
+        self.indicators.note_requests(&self.context.core_batch.to_core, self.context.now);
         self.shed_requests();
         if self.context.core_batch.to_core.is_empty() {
             return;
@@ -315,6 +320,7 @@ impl EventLoop {
     fn refuse(&mut self, refused: &ToCore) -> bool {
         let key = key_of(refused.session());
         let now = self.context.now;
+        self.indicators.note_busy(refused, now);
         if matches!(refused, ToCore::Attach { .. }) {
             self.context.refusals.count(RefusalReason::Code(ErrorCode::Busy));
         }
@@ -333,6 +339,7 @@ impl EventLoop {
         self.inbox.take(&mut items);
         let gathered = self.context.core_batch.to_core.len();
         for item in items.drain(..) {
+            self.indicators.note_from_core(&item, self.context.now);
             if let ToEdge::RegisterSessions(vnodes) = &item {
                 self.register_sessions(vnodes);
                 continue;
@@ -433,6 +440,7 @@ impl EventLoop {
     fn publish(&mut self) {
         let was_empty = self.context.totals.connections == 0;
         self.context.totals.connections = self.slab.len() as u64;
+        self.context.totals.indicators = self.indicators.counts();
         if let Some(counters) = self.control.counters(self.number) {
             counters.publish(&self.context.totals);
         }

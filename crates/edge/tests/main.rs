@@ -2,6 +2,7 @@
 
 mod admission;
 mod hostile;
+mod indicators;
 mod proxies;
 mod session;
 mod shedding;

@@ -6,6 +6,7 @@ mod backup;
 mod chat;
 mod dev;
 mod doctor;
+mod probe;
 mod repair;
 mod restore;
 mod role;
@@ -29,6 +30,7 @@ use self::backup::Backup;
 use self::chat::Chat;
 use self::dev::arguments::Dev;
 use self::doctor::Doctor;
+use self::probe::Probe;
 use self::repair::Repair;
 use self::restore::Restore;
 use self::serve::Serve;
@@ -64,6 +66,8 @@ pub(crate) enum Command {
     Admin(Admin),
     /// Check machine, configuration and data, and print what to do about each problem
     Doctor(Doctor),
+    /// Send a message through a server every few seconds, and export the results for Prometheus
+    Probe(Probe),
     /// Copy the data while the server runs, or check such a copy
     Backup(Backup),
     /// Write a backup into an empty data directory, or finish the restore of a database
@@ -91,6 +95,7 @@ impl Command {
             Self::Token(arguments) => token::run(arguments)?,
             Self::Admin(command) => admin::run(command)?,
             Self::Doctor(arguments) => doctor::run(arguments)?,
+            Self::Probe(arguments) => probe::run(arguments)?,
             Self::Backup(arguments) => backup::run(arguments)?,
             Self::Restore(arguments) => restore::run(arguments)?,
             Self::Repair(arguments) => repair::run(arguments)?,

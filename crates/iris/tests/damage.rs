@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 
 use crate::support;
+use crate::support::pages::metric;
 use crate::support::{DevServer, iris, run};
 
 const PEOPLE: usize = 6;
@@ -294,6 +295,10 @@ fn advice_about_lost_runs_helps_without_a_backup() {
     assert_eq!(code, Some(0), "{findings}");
     assert!(!files(&server.data().join("quarantine")).is_empty());
     server.restart();
+    let reported = said.split_once(" of them messages").unwrap().0.rsplit(' ').next().unwrap();
+    let admin = server.ready()["admin_address"].as_str().unwrap().parse().unwrap();
+    assert_ne!(reported, "0");
+    assert_eq!(metric(admin, "iris_messages_lost_total"), Some(reported.parse().unwrap()));
     assert_eq!(served(&server, "given up"), PEOPLE);
     let mut chat = server.chat("person1", "a");
     chat.command(&json!({"history": {"with": "person0", "limit": 1}}));

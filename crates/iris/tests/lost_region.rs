@@ -10,6 +10,7 @@ use rustix::process::Signal;
 use serde_json::json;
 
 use crate::support::cluster::Node;
+use crate::support::pages::metric;
 use crate::support::regions::{Deployment, command, user_in};
 use crate::support::{Chat, iris, run};
 
@@ -173,6 +174,7 @@ fn standby_core_takes_a_silent_region_over_and_its_last_messages_are_counted_and
             told.ends_with("lacked 7 messages: 4 are in their conversations again, and 3 are lost.\n"),
             "{told}"
         );
+        assert_eq!(metric(*spare.addresses.last().unwrap(), "iris_messages_lost_total"), Some(3.0));
     }
     ["a2", "g1"].into_iter().for_each(|text| receive(&mut zoe, text));
     assert_eq!(history(&mut bert, first), ["copied", "b1", "a1"].map(|text| json!(text).to_string()));

@@ -2,8 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeSet;
+use std::process::Command;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::support;
 use crate::support::cluster::Cluster;
@@ -11,6 +12,9 @@ use crate::support::configured::Configured;
 use crate::support::pages::{metric, page, wait_for_metric};
 use crate::support::{iris, run};
 
+const DASHBOARD: &str = include_str!("../../../deploy/grafana/dashboard.json");
+const ALERTS: &str = include_str!("../../../deploy/prometheus/alerts.yml");
+const RECORDING_RULES: &str = include_str!("../../../deploy/prometheus/service-levels.yml");
 const TEXT: &str = "the salaries are in the drawer";
 
 /// Starts a server and lets alice send three messages to bob.
@@ -39,11 +43,18 @@ fn metrics_count_a_chat_and_a_refusal_and_name_nobody() {
         ("iris_messages_in_total{worker=\"0\"}", 3.0),
         ("iris_acknowledgements_total", 3.0),
         ("iris_requests_failed_total", 0.0),
+        ("iris_sends_total{result=\"good\"}", 3.0),
+        ("iris_sends_total{result=\"bad\"}", 0.0),
+        ("iris_messages_lost_total", 0.0),
         ("iris_sessions", 2.0),
         ("iris_backup_scheduled", 0.0),
     ] {
         wait_for_metric(admin, name, |value| value == expected);
     }
+    // A loaded machine may deliver late.
+    let late = || metric(admin, "iris_deliveries_total{result=\"bad\"}").unwrap();
+    wait_for_metric(admin, "iris_deliveries_total{result=\"good\"}", |in_time| in_time + late() == 3.0);
+    assert_eq!(metric(admin, "iris_delivery_seconds_bucket{le=\"+Inf\"}"), Some(3.0));
     wait_for_metric(admin, "iris_entries_out_total", |entries| entries >= 3.0);
     wait_for_metric(admin, "iris_storage_write_seconds_bucket{le=\"+Inf\",worker=\"0\"}", |writes| {
         writes >= 3.0
@@ -121,13 +132,46 @@ fn dashboard_and_alerts_name_only_metrics_that_exist() {
         };
         existing.extend(endings.iter().map(|ending| format!("{name}{ending}")));
     }
-    let dashboard = include_str!("../../../deploy/grafana/dashboard.json");
-    serde_json::from_str::<Value>(dashboard).unwrap();
-    for file in [dashboard, include_str!("../../../deploy/prometheus/alerts.yml")] {
-        assert!(names(file).len() > 10);
+    for file in [DASHBOARD, ALERTS, RECORDING_RULES] {
+        assert!(names(file).len() > 3);
         let unknown: Vec<&str> = names(file).into_iter().filter(|name| !existing.contains(*name)).collect();
         assert!(unknown.is_empty(), "{unknown:?}");
     }
+}
+
+/// Runs `promtool` in the folder with the rules.
+fn promtool(arguments: &[&str]) {
+    let mut command = Command::new("promtool");
+    command.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../deploy/prometheus"));
+    let (code, output, errors) = run(command.args(arguments));
+    assert_eq!(code, Some(0), "{output}{errors}");
+}
+
+/// OPS-1, NFR-9.
+#[test]
+fn prometheus_accepts_the_rules_and_they_pass_their_tests() {
+    promtool(&["check", "config", "prometheus.yml"]);
+    promtool(&["test", "rules", "tests.yml"]);
+}
+
+#[test]
+fn queries_of_the_dashboard_are_valid_and_use_only_recorded_series() {
+    let dashboard: Value = serde_json::from_str(DASHBOARD).unwrap();
+    let targets =
+        dashboard["panels"].as_array().unwrap().iter().flat_map(|panel| panel["targets"].as_array().unwrap());
+    let mut rules = Vec::new();
+    for (number, target) in targets.enumerate() {
+        let query = target["expr"].as_str().unwrap().replace("$__rate_interval", "1m");
+        let words = query.split(|letter: char| !letter.is_ascii_alphanumeric() && !"_:".contains(letter));
+        for recorded in words.filter(|word| word.starts_with("iris:")) {
+            assert!(RECORDING_RULES.contains(&format!("record: {recorded}\n")), "{recorded}");
+        }
+        rules.push(json!({"record": format!("query{number}"), "expr": query}));
+    }
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(file.path(), json!({"groups": [{"name": "dashboard", "rules": rules}]}).to_string())
+        .unwrap();
+    promtool(&["check", "rules", file.path().to_str().unwrap()]);
 }
 
 /// OPS-1.

@@ -224,7 +224,9 @@ impl AdminSocket {
                 organisation::act(&self.core, self.configured, request).await
             }
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
-            AdminRequest::Salvage(request) => salvage::act(&self.core, self.engine.clone(), request).await,
+            AdminRequest::Salvage(request) => {
+                salvage::act(&self.core, self.engine.clone(), &self.status, request).await
+            }
             AdminRequest::Overload { level, seconds } => overload::drill(&self.health.cores, level, seconds),
             AdminRequest::Keys(request) => keys::act(&self.keys, &self.deployment, request).await,
             AdminRequest::LiftAll => self.lift(Lift::All).await,

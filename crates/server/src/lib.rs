@@ -24,3 +24,5 @@ pub mod tls;
 mod upgrade;
 mod version;
 mod web_push;
+
+pub use monitoring::serve_probe_metrics;

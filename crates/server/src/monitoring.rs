@@ -7,3 +7,5 @@ pub(crate) mod overview;
 mod peer_reports;
 mod stats;
 pub(crate) mod status;
+
+pub use self::metrics::serve_probe_metrics;

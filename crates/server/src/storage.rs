@@ -8,6 +8,7 @@ pub(crate) mod directory_lock;
 pub(crate) mod directory_owner;
 mod files;
 pub(crate) mod import_mark;
+pub(crate) mod losses;
 mod master_key;
 pub(crate) mod missing_data;
 mod origin;

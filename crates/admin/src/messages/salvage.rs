@@ -10,6 +10,13 @@ pub struct SalvageRequest {
     pub cluster: [u8; 8],
     pub generation: u16,
     pub messages: Vec<OldMessage>,
+    /// Number of all lost messages, for the server's metrics. Only the command's last request has it.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub lost: u64,
+}
+
+const fn is_zero(count: &u64) -> bool {
+    *count == 0
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -43,6 +43,7 @@ impl EventLoop {
         let is_shed = machine.is_some_and(|machine| machine.shed(message, load, now));
         if is_shed {
             self.context.totals.shed.count(class);
+            self.indicators.note_busy(message, now);
             self.schedule_flush(key);
         }
         is_shed

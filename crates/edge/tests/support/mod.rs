@@ -16,6 +16,7 @@ use iris_edge::{
 use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
 use iris_types::limits::RATE_MAX;
+use iris_types::placement::Cells;
 use iris_types::{Monotonic, Timestamp, UserId};
 use rustls_pki_types::CertificateDer;
 
@@ -63,6 +64,7 @@ struct Setup {
     web: Vec<WebListener>,
     admission: AdmissionLimits,
     proxies: Proxies,
+    cells: Cells,
 }
 
 impl Default for Setup {
@@ -79,6 +81,7 @@ impl Default for Setup {
                 failed_logins_per_hour: RATE_MAX,
             },
             proxies: Proxies::default(),
+            cells: Cells::SINGLE,
         }
     }
 }
@@ -134,9 +137,22 @@ impl World {
         Self::start(Setup { admission, proxies, ..Setup::default() }, |core| core)
     }
 
+    /// Starts an edge in one of several regions.
+    pub fn in_region(cells: Cells) -> Self {
+        Self::start(Setup { cells, ..Setup::default() }, |core| core)
+    }
+
     fn start(setup: Setup, wrap: impl FnOnce(Arc<FakeCore>) -> Arc<dyn CoreLink>) -> Self {
-        let Setup { connections_max, output_bytes_max, event_loops, protocol, web, admission, proxies } =
-            setup;
+        let Setup {
+            connections_max,
+            output_bytes_max,
+            event_loops,
+            protocol,
+            web,
+            admission,
+            proxies,
+            cells,
+        } = setup;
         let (authority, tls) = material();
         let inboxes = EdgeInbox::for_loops(event_loops).unwrap();
         let core = Arc::new(FakeCore::new(inboxes.clone()));
@@ -157,6 +173,7 @@ impl World {
             output_bytes_max,
             proxies: Arc::new(proxies),
             admission,
+            cells,
             on_failure: Arc::new(move |reason| failed.lock().unwrap().push(reason)),
         };
         let edge = Edge::start(config, wrap(core.clone())).unwrap();

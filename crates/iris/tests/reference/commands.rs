@@ -24,6 +24,7 @@ const NOTES: &[(&str, &str)] = &[
     ("iris admin overload", "See [the runbook for incidents](runbooks/incident.md)."),
     ("iris admin keys", "See [rotate keys](how-to/rotate-keys.md)."),
     ("iris admin import", "See [use PostgreSQL](how-to/use-postgresql.md)."),
+    ("iris probe", "See [service levels](service-levels.md#probe)."),
     ("iris backup", "See [back up](how-to/back-up.md)."),
     ("iris restore", "See [data recovery](runbooks/data-recovery.md)."),
     ("iris repair", "It undoes nothing else. See [repair damaged data](how-to/repair-damaged-data.md)."),

@@ -1,5 +1,6 @@
 //! The server's side of `iris admin salvage`.
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::{Result, bail};
@@ -22,11 +23,19 @@ use tokio::time::{Instant, timeout_at};
 use super::audit::Unchanged;
 use super::reply_channel;
 use crate::core_operator::CoreOperator;
+use crate::monitoring::status::Status;
 use crate::node::region_recovery;
+use crate::storage::losses;
 
 /// Decides the messages of `request` one after the other, as far as time allows. Returns a [`SalvageReply`] as JSON.
-pub(super) async fn act(core: &Core, engine: Engine, request: SalvageRequest) -> Result<String> {
-    let SalvageRequest { cluster, generation, messages } = request;
+pub(super) async fn act(
+    core: &Core,
+    engine: Engine,
+    status: &Status,
+    request: SalvageRequest,
+) -> Result<String> {
+    let SalvageRequest { cluster, generation, messages, lost } = request;
+    let store = engine.clone();
     let read = move || {
         anyhow::Ok((Cell::read(&engine)?, region_recovery::lacking_since(&engine, Generation(generation))?))
     };
@@ -39,6 +48,11 @@ pub(super) async fn act(core: &Core, engine: Engine, request: SalvageRequest) ->
                 .to_owned()
         )),
     };
+    if lost > 0 {
+        #[allow(clippy::disallowed_methods, reason = "calls of the engine block")]
+        let recording = tokio::task::spawn_blocking(move || losses::record_salvage(&store, generation, lost));
+        status.messages_lost.fetch_add(recording.await??, Ordering::Relaxed);
+    }
     let (until, mut fates) = (Instant::now() + Duration::from_millis(SALVAGE_ANSWER_MS_MAX), Vec::new());
     for message in messages {
         match timeout_at(until, decide(core, message)).await.unwrap_or(Ok(None))? {

@@ -9,7 +9,7 @@ use iris_types::Timestamp;
 use iris_worker::{Cell, CellError, GiveUp, Loss, named_runs};
 
 use crate::config;
-use crate::storage::{Storage, data_key};
+use crate::storage::{Storage, data_key, losses};
 
 /// A step of [`give_up`] that the operator has to know of.
 pub enum Progress<'a> {
@@ -56,6 +56,7 @@ pub fn give_up(
         );
     }
     repair.commit(&engine)?;
+    losses::add_given_up(&engine, repair.loss.messages)?;
     for kept in local.set_aside(&files)? {
         report(Progress::Kept(directory.join(kept)));
     }

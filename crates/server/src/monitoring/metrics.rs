@@ -2,11 +2,13 @@
 //!
 //! Every process names all metrics, and gives values for those of its own parts. No label names a user or an address.
 
+mod indicators;
 mod overload;
 mod page;
 mod parts;
 
 use std::fmt;
+use std::sync::atomic::Ordering;
 
 use iris_admin::problem::{Severity, Subject};
 use iris_server_files::wall;
@@ -16,13 +18,12 @@ use prometheus_client::encoding::{DescriptorEncoder, text};
 use prometheus_client::registry::Registry;
 use rustix::time::{ClockId, clock_gettime};
 
+pub use self::indicators::serve_probe_metrics;
+pub(crate) use self::page::CONTENT_TYPE;
 use self::page::{Page, labelled, plain};
 use super::allocator::allocated_bytes;
 use super::health::{Health, readiness};
 use super::status::Phase;
-
-/// Media type of the page.
-pub(crate) const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 /// Returns the page with the current values.
 pub(crate) fn page(health: Health) -> Result<String, fmt::Error> {
@@ -54,6 +55,7 @@ impl Collector for Metrics {
             "Notifications by Web Push, by the result of the attempt to send them.",
             labelled("result", health.notifications.iter().flat_map(|outcomes| outcomes.counts())),
         )?;
+        service_levels(page, health)?;
         parts::edge(page, health.edge.get())?;
         parts::workers(page, &health.cores.iter().flat_map(|core| core.statistics()).collect::<Vec<_>>())
     }
@@ -79,6 +81,16 @@ fn problems(page: &mut Page<'_>, health: &Health) -> fmt::Result {
         }
     }
     page.gauge("iris_problems", "Problems that this node has found. /problems describes them.", samples)
+}
+
+fn service_levels(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    indicators::write(page, health.edge.get().map(|edge| edge.statistics().indicators))?;
+    let lost = (!health.cores.is_empty()).then(|| health.status.messages_lost.load(Ordering::Relaxed));
+    page.counter(
+        "iris_messages_lost",
+        "Acknowledged messages that a repair or a salvage has reported as lost.",
+        plain(lost),
+    )
 }
 
 fn process(page: &mut Page<'_>, health: &Health) -> fmt::Result {

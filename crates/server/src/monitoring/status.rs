@@ -1,6 +1,7 @@
 //! The state of the server, as operators see it.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::AtomicU64;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -51,6 +52,8 @@ pub(crate) struct Status {
     /// State of the scheduled backups. `None` if there is no schedule.
     backups: Mutex<Option<BackupState>>,
     pub(crate) backup_requests: BackupRequests,
+    /// Acknowledged messages that repairs of the data have given up, or that a salvage through this process has found lost.
+    pub(crate) messages_lost: AtomicU64,
     /// Problems that only one thread can see, by their subject.
     posted: Mutex<BTreeMap<Subject, Vec<Problem>>>,
     reports: Mutex<PeerReports>,
@@ -64,6 +67,7 @@ impl Status {
             slow_commit: Mutex::default(),
             backups: Mutex::new(None),
             backup_requests: BackupRequests::default(),
+            messages_lost: AtomicU64::new(0),
             posted: Mutex::default(),
             reports: Mutex::default(),
         }

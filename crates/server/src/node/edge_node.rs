@@ -110,6 +110,7 @@ impl<'a> EdgeNode<'a> {
             output_bytes_max: iris_types::limits::ALL_OUTPUT_BYTES_MAX,
             proxies: Arc::new(config.proxies.clone().into()),
             admission: config.limits.admission(),
+            cells: config.cells(),
             on_failure,
         };
         let started = Edge::start(edge, core)?;

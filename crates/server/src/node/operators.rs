@@ -4,6 +4,7 @@ use std::fmt::Debug;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use anyhow::{Context, Result};
 
@@ -12,11 +13,16 @@ use crate::admin_socket::AdminSocket;
 use crate::backup::source::Source;
 use crate::config::Config;
 use crate::monitoring::health::{self, Health};
+use crate::storage::losses;
 use crate::upgrade::Deployment;
 
 /// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
 /// the pages.
 pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNode>) -> Result<SocketAddr> {
+    // This precedes the first page, because Prometheus would take a later rise for a new loss.
+    if let Some(core) = core {
+        health.status.messages_lost.store(losses::given_up(&core.storage.engine())?, Ordering::Relaxed);
+    }
     let address = serve_pages(health).await?;
     if let Some(CoreNode { parts, storage, recorder, keys, .. }) = core {
         let socket = bind_admin_socket(&config.admin.socket)?;

@@ -29,10 +29,12 @@ pub(super) fn run(from: &Path, server: &ServerSelection) -> Result<()> {
     let old = ServerSelection { dir: from.to_owned(), config: Some(from.to_owned()) };
     let old = StoppedServer::open(&old.configuration()?, "the lost region", "--from")?;
     let (origin, socket) = (old.contents.origin, server.socket()?);
-    let ask = |messages| {
-        let request = SalvageRequest { cluster: origin.cluster.0, generation: origin.generation.0, messages };
-        Ok(serde_json::from_str::<SalvageReply>(&ask(&socket, &AdminRequest::Salvage(request))?)?)
+    let tell = |messages, lost| -> Result<SalvageReply> {
+        let request =
+            SalvageRequest { cluster: origin.cluster.0, generation: origin.generation.0, messages, lost };
+        Ok(serde_json::from_str(&ask(&socket, &AdminRequest::Salvage(request))?)?)
     };
+    let ask = |messages| tell(messages, 0);
     let SalvageReply { generation, since, .. } = ask(Vec::new())?;
     let engine = old.engine();
     Replaced(Generation(generation)).store(&engine)?;
@@ -48,6 +50,10 @@ pub(super) fn run(from: &Path, server: &ServerSelection) -> Result<()> {
         count.recovered,
         count.lost
     );
+    if count.lost > 0 {
+        tell(Vec::new(), count.lost)
+            .context("the server has not counted the lost messages: repeat the command")?;
+    }
     Ok(())
 }
 

@@ -8,6 +8,9 @@ use prometheus_client::encoding::{
 };
 use prometheus_client::metrics::MetricType;
 
+/// Media type of the page.
+pub(crate) const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
+
 /// Upper bounds of the buckets of a histogram in milliseconds. Each is the end of a bucket of [`Histogram`], so the
 /// counts are exact.
 const BOUNDS: [u64; 13] = [1, 3, 7, 15, 31, 47, 63, 127, 255, 511, 1_023, 4_095, 16_383];
