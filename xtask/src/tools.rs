@@ -41,6 +41,22 @@ pub(crate) fn install(root: &Path) -> Result<Outcome> {
     })
 }
 
+/// Installs `otel-tui`, which contains the OpenTelemetry Collector, unless it is there. Debian has no collector.
+pub(crate) fn install_collector(root: &Path) -> Result<Outcome> {
+    if !is_present(root, "otel-tui") && process::is_present("micromamba", "--version") {
+        let mut package = Command::new("micromamba");
+        package.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
+        package.arg(collector_directory(root)).arg("otel-tui");
+        // The next look tells if it has worked.
+        let _ = process::run(package, INSTALL_LIMIT)?;
+    }
+    Ok(if is_present(root, "otel-tui") {
+        Outcome::PASSED
+    } else {
+        Outcome::Skipped("install otel-tui, for example from conda-forge".to_owned())
+    })
+}
+
 /// Returns the command `cargo`, which finds the tools as its subcommands.
 pub(crate) fn cargo(root: &Path) -> Command {
     let mut command = Command::new("cargo");
@@ -62,10 +78,16 @@ pub(crate) fn promtool_directory(root: &Path) -> PathBuf {
     process::target_directory(root).join("promtool")
 }
 
+fn collector_directory(root: &Path) -> PathBuf {
+    process::target_directory(root).join("collector")
+}
+
 fn search_path(root: &Path) -> OsString {
     let mut path = directory(root).join("bin").into_os_string();
     path.push(":");
     path.push(promtool_directory(root));
+    path.push(":");
+    path.push(collector_directory(root).join("bin"));
     path.push(":");
     path.push(env::var_os("PATH").unwrap_or_default());
     path

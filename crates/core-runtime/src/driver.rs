@@ -24,6 +24,7 @@ use crate::isolations::Order;
 use crate::mailbox::Mailbox;
 use crate::members::{Member, Peers};
 use crate::notifications::{NotificationWork, TestReply};
+use crate::spans::trace_mailbox;
 use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
 
 /// Number of requests in a turn from which on the driver gives priority to results of calls and other internal events. It
@@ -107,6 +108,7 @@ impl Driver {
             }
             None => Worker::new(config, now, mono),
         };
+        let worker = worker.with_sampler(shared.tracer.as_ref().map(|tracer| tracer.sampler));
         Self {
             index,
             worker: worker.with_format(shared.first_format).with_block_cache(shared.block_cache.clone()),
@@ -157,8 +159,11 @@ impl Driver {
             }
             while self.stopped.is_none()
                 && pause.update(self.must_wait(), mono).is_none()
-                && let Some((event, _arrived)) = requests.pop_front()
+                && let Some((event, arrived)) = requests.pop_front()
             {
+                if let Some(tracer) = &self.shared.tracer {
+                    trace_mailbox(tracer, &event, mono.millis_since(arrived), now);
+                }
                 self.take(event, now, mono);
             }
             if self.worker.deadline().is_some_and(|deadline| deadline <= mono) {
@@ -168,6 +173,9 @@ impl Driver {
                 measure_at = self.measure_load(now, mono);
             }
             self.carry_out();
+            if let Some(tracer) = &self.shared.tracer {
+                self.worker.take_spans().for_each(&*tracer.sink);
+            }
             self.restart();
             self.publish();
         }

@@ -18,6 +18,7 @@ mod mailbox;
 mod members;
 mod notifications;
 mod router;
+mod spans;
 #[cfg(test)]
 mod tests;
 
@@ -32,6 +33,7 @@ use iris_store::Engine;
 use iris_types::load::Load;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::TokenInfo;
+use iris_types::traces::Tracer;
 use iris_types::{CellId, DeviceId, Format, Monotonic, Timestamp, UserId};
 use iris_worker::account::AccountCall;
 use iris_worker::{
@@ -82,6 +84,8 @@ pub struct CoreConfig {
     /// has no edge.
     pub edges: Vec<Arc<dyn EdgeLink>>,
     pub report: EventHandler,
+    /// Receiver of the spans of sampled messages. `None` if tracing is off.
+    pub tracer: Option<Tracer>,
     /// Configuration for joining a cluster. If it is set, the core has one worker, whatever `workers` says. `None` for
     /// a core that runs alone and owns all vnodes.
     pub member: Option<Member>,
@@ -116,6 +120,7 @@ pub(crate) struct CoreState {
     pub(crate) to_cells: Option<CellSender>,
     pub(crate) call_queues: CallQueues,
     block_cache: SharedCache,
+    tracer: Option<Tracer>,
     /// Format with which the workers start.
     first_format: Format,
     pub(crate) statistics: Vec<Mutex<Statistics>>,
@@ -149,6 +154,7 @@ impl Core {
             to_cells: config.to_cells,
             call_queues: CallQueues::new(workers),
             block_cache: SharedCache::new(config.block_cache_bytes),
+            tracer: config.tracer,
             first_format: config.format,
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
             isolations: Mailbox::new(),

@@ -27,6 +27,7 @@ fn config(clock: CoreClock, report: EventHandler) -> CoreConfig {
         clock,
         edges: Vec::new(),
         report,
+        tracer: None,
         member: None,
     }
 }

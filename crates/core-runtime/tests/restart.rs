@@ -113,6 +113,7 @@ impl Server {
             seeds: (0..workers).map(|worker| [worker as u8 + 16 * life; 32]).collect(),
             clock: Arc::new(clock),
             edges: vec![Arc::new(Inbox(Mutex::new(inbox)))],
+            tracer: None,
             member: None,
             report: Arc::new(move |event| report.lock().unwrap().send(event).unwrap()),
         });

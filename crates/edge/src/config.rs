@@ -6,6 +6,7 @@ use std::sync::Arc;
 use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
 use iris_types::placement::Cells;
+use iris_types::traces::Tracer;
 
 use crate::admission::AdmissionLimits;
 use crate::api::ApiHandler;
@@ -48,5 +49,7 @@ pub struct EdgeConfig {
     pub output_bytes_max: usize,
     /// The regions of the deployment, as this edge's own sees them.
     pub cells: Cells,
+    /// Receiver of the spans of sampled messages. `None` if tracing is off.
+    pub tracer: Option<Tracer>,
     pub on_failure: FailureHandler,
 }

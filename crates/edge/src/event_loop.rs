@@ -104,7 +104,11 @@ impl EventLoop {
             .collect::<io::Result<_>>()?;
         Ok(Self {
             number,
-            indicators: Indicators::new(Arc::clone(&control.arrival_times), config.cells),
+            indicators: Indicators::new(
+                Arc::clone(&control.arrival_times),
+                config.cells,
+                config.tracer.clone(),
+            ),
             acceptors,
             ready_listeners: Vec::new(),
             connections_max: (config.connections_max / config.inboxes.len()).max(1),

@@ -1,17 +1,20 @@
 //! Service level indicators of one event loop: sends that are answered in time, and live deliveries that are in time.
 //!
 //! Both are counted here and not in the core, because only the edge sees the waits in all queues, and its own refusals.
+//! The same observations give the edge's spans of sampled messages.
 
 mod arrival_times;
 mod counts;
 mod deliveries;
 mod sends;
+mod spans;
 
 use std::sync::Arc;
 
 use iris_link::{ToCore, ToEdge};
 use iris_types::placement::Cells;
 use iris_types::request::{Answer, Request};
+use iris_types::traces::Tracer;
 use iris_types::{ErrorCode, InboxItem};
 
 pub(crate) use self::arrival_times::ArrivalTimes;
@@ -19,6 +22,7 @@ pub use self::counts::IndicatorCounts;
 use self::deliveries::Deliveries;
 pub(crate) use self::sends::FAILURES;
 use self::sends::{EndedSend, Outcome, PendingSends};
+use self::spans::Spans;
 use crate::clock::{Clock, Now};
 use crate::slab::Key;
 
@@ -27,15 +31,18 @@ pub(crate) struct Indicators {
     sends: PendingSends,
     deliveries: Deliveries,
     counts: IndicatorCounts,
+    /// `None` if tracing is off.
+    spans: Option<Spans>,
 }
 
 impl Indicators {
     /// Creates the observer of one event loop. All loops of an edge share `arrival_times`.
-    pub(crate) fn new(arrival_times: Arc<ArrivalTimes>, cells: Cells) -> Self {
+    pub(crate) fn new(arrival_times: Arc<ArrivalTimes>, cells: Cells, tracer: Option<Tracer>) -> Self {
         Self {
             sends: PendingSends::default(),
             deliveries: Deliveries::new(arrival_times, cells),
             counts: IndicatorCounts::default(),
+            spans: tracer.map(Spans::new),
         }
     }
 
@@ -86,6 +93,9 @@ impl Indicators {
                     && pushed.origin.is_none()
                 {
                     self.deliveries.begin(pushed, now);
+                    if let Some(spans) = &mut self.spans {
+                        spans.begin_push(pushed);
+                    }
                 }
             }
             // All connections that wait for an answer are closed.
@@ -102,14 +112,21 @@ impl Indicators {
     /// `clock` if there are deliveries, because a turn under load is long.
     pub(crate) fn end_turn(&mut self, now: Now, clock: &dyn Clock, is_open: impl FnMut(Key) -> bool) {
         if !self.deliveries.is_empty() {
-            self.deliveries.end(clock.now().wall, &mut self.counts);
+            let written_at = clock.now().wall;
+            self.deliveries.end(written_at, &mut self.counts);
+            if let Some(spans) = &mut self.spans {
+                spans.end_pushes(written_at);
+            }
         }
         for send in self.sends.take_overdue(now.monotonic, is_open) {
             self.count(&send, now);
         }
     }
 
-    fn count(&mut self, send: &EndedSend, _now: Now) {
+    fn count(&mut self, send: &EndedSend, now: Now) {
+        if let Some(spans) = &self.spans {
+            spans.end_send(send, now.wall);
+        }
         match send.outcome {
             Outcome::Good => self.counts.good_sends += 1,
             Outcome::Bad(_) => self.counts.bad_sends += 1,

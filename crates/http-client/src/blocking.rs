@@ -1,4 +1,4 @@
-//! Requests to a server of Iris, for callers that block. They never go through the proxy of `HTTPS_PROXY`.
+//! Requests to a server of Iris or to a collector of traces, for callers that block. They never go through the proxy of `HTTPS_PROXY`.
 
 use std::io::{self, ErrorKind};
 use std::net::{SocketAddr, TcpStream, ToSocketAddrs};
@@ -50,6 +50,16 @@ pub fn exchange_over_tls(
         .with_no_client_auth();
     let tls = Tls { connector: Arc::new(config).into(), name: ServerName::try_from(host.to_owned())? };
     exchange((host, port), Some(tls), request, limits)
+}
+
+/// Does the same as [`exchange_over_tls`] over plain HTTP.
+pub fn exchange_without_tls(
+    host: &str,
+    port: u16,
+    request: Request<String>,
+    limits: Limits,
+) -> Result<Response<Result<Bytes>>> {
+    exchange((host, port), None, request, limits)
 }
 
 /// Returns the first line of an answer, like `HTTP/1.1 404 Not Found`, for error messages.

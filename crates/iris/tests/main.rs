@@ -52,6 +52,7 @@ mod shedding;
 mod slow_database;
 mod support;
 mod tokens;
+mod traces;
 mod two_terminals;
 mod upgrade;
 mod web;

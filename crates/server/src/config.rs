@@ -7,6 +7,7 @@ mod notifications;
 mod regions;
 mod release_0_1;
 mod storage;
+mod traces;
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -27,6 +28,7 @@ pub use self::regions::Region;
 pub use self::release_0_1::with_default_logins;
 pub(crate) use self::storage::IN_A_DATABASE;
 pub use self::storage::{OF_AN_EDGE, Postgres, Storage};
+pub use self::traces::Traces;
 
 /// The configuration that `iris serve --print-config` prints. It contains every key with its default and an
 /// explanation.
@@ -70,6 +72,8 @@ pub struct Config {
     #[serde(default)]
     pub notifications: Notifications,
     pub admin: Admin,
+    /// Destination of traces. `None` if tracing is off.
+    pub traces: Option<Traces>,
     #[serde(default)]
     pub users: Users,
     #[serde(default)]
@@ -349,6 +353,7 @@ impl Config {
             self.storage.check()?;
         }
         self.notifications.check()?;
+        self.traces.iter().try_for_each(Traces::check)?;
         self.backup.iter().try_for_each(|backup| backup.check(&self.storage))?;
         if iris_types::placement::VnodeCount::new(self.worker.vnodes).is_none() {
             return Err(("vnodes", "1 to 65536".to_owned()));
@@ -373,6 +378,7 @@ impl Config {
             self.own_authority.iter_mut().flat_map(|own| [&mut own.certificate_file, &mut own.key_file]);
         let own = own.into_iter().chain(&mut self.tokens.previous_secret_file);
         let tls = tls.chain(acme).chain(authority).chain(&mut self.notifications.ca_file);
+        let tls = tls.chain(self.traces.iter_mut().flat_map(|traces| &mut traces.ca_file));
         for path in own.chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
             *path = folder.join(&*path);
         }

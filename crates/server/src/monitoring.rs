@@ -1,4 +1,4 @@
-//! The state of a running server, as operators and their tools see it: problems, metrics and statistics.
+//! The state of a running server, as operators and their tools see it: problems, metrics, statistics and traces.
 
 mod allocator;
 pub(crate) mod health;
@@ -7,5 +7,6 @@ pub(crate) mod overview;
 mod peer_reports;
 mod stats;
 pub(crate) mod status;
+pub(crate) mod traces;
 
 pub use self::metrics::serve_probe_metrics;

@@ -42,6 +42,7 @@ use self::signals::{Signal, Signals};
 use crate::config::Config;
 use crate::monitoring::health::Health;
 use crate::monitoring::status::{Phase, Status};
+use crate::monitoring::traces;
 use crate::storage::directory_lock::DirectoryLock;
 use crate::tls::credentials::Credentials;
 use crate::tls::renewal::Renewal;
@@ -109,6 +110,7 @@ async fn serve(
     let (status, mut signals) = handle_signals(config)?;
     let connections_max = descriptors::connections_max()?;
     let credentials = Arc::new(Credentials::read(config)?);
+    let tracer = traces::start(config, &status)?;
     let (reports, mut reported) = mpsc::channel(64);
     let on_failure = failure_handler(reports.clone());
     let cluster = ClusterNode::open(config, &credentials, &status, Arc::clone(&on_failure), reporter)?;
@@ -118,8 +120,16 @@ async fn serve(
 
     let core = match storage {
         Some(storage) => Some(
-            CoreNode::start(config, storage, &inboxes.queues(), cluster.as_ref(), reports, &on_failure)
-                .await?,
+            CoreNode::start(
+                config,
+                storage,
+                &inboxes.queues(),
+                cluster.as_ref(),
+                reports,
+                &on_failure,
+                tracer.clone(),
+            )
+            .await?,
         ),
         None => None,
     };
@@ -137,7 +147,8 @@ async fn serve(
     let edge = match link_to_cores(core.as_ref(), &links).filter(|_| config.role.has_edge()) {
         Some(to_cores) => {
             let storage = core.as_ref().map(|core| &core.storage);
-            let parts = EdgeParts { plain, storage, connections_max, inboxes, core: to_cores, on_failure };
+            let parts =
+                EdgeParts { plain, storage, connections_max, inboxes, core: to_cores, on_failure, tracer };
             Some(EdgeNode::start(config, &health, parts)?)
         }
         None => None,

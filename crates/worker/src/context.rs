@@ -25,6 +25,7 @@ use crate::presence::state::PresenceQueries;
 use crate::references::state::ReferringPages;
 use crate::regions::state::Regions;
 use crate::relays::state::Relays;
+use crate::spans::Spans;
 use crate::statistics::Statistics;
 use crate::tasks::Tasks;
 
@@ -60,6 +61,7 @@ pub(crate) struct Context {
     pub(crate) outputs: Vec<Output>,
     pub(crate) tasks: Tasks,
     pub(crate) statistics: Statistics,
+    pub(crate) spans: Spans,
 }
 
 impl Context {
@@ -90,6 +92,7 @@ impl Context {
             outputs: Vec::new(),
             tasks: Tasks::new(),
             statistics: Statistics::default(),
+            spans: Spans::default(),
             config,
         }
     }

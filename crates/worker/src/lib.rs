@@ -50,6 +50,7 @@ pub mod repair;
 mod requests;
 pub mod restart;
 mod routing;
+mod spans;
 mod stall;
 pub mod statistics;
 mod storage;

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::vec::Drain;
 
 use iris_store::StoreError;
+use iris_types::traces::{Sampler, Span};
 use iris_types::{Epoch, Format, Monotonic, Timestamp, VnodeId};
 
 use crate::admission::level::set_level;
@@ -107,6 +108,19 @@ impl Worker {
     pub const fn with_format(mut self, format: Format) -> Self {
         self.cx.format = format;
         self
+    }
+
+    /// Lets the worker measure spans for the messages that `sampler` selects. The driver then has to call
+    /// [`Self::take_spans`] after each turn.
+    #[must_use]
+    pub const fn with_sampler(mut self, sampler: Option<Sampler>) -> Self {
+        self.cx.spans.sampler = sampler;
+        self
+    }
+
+    /// Returns the spans that have ended since the last call.
+    pub fn take_spans(&mut self) -> Drain<'_, Span> {
+        self.cx.spans.take()
     }
 
     /// Keeps the late answers that other processes have for an earlier one from matching the queries of this one.

@@ -174,6 +174,7 @@ impl World {
             proxies: Arc::new(proxies),
             admission,
             cells,
+            tracer: None,
             on_failure: Arc::new(move |reason| failed.lock().unwrap().push(reason)),
         };
         let edge = Edge::start(config, wrap(core.clone())).unwrap();

@@ -56,6 +56,7 @@ impl Collector for Metrics {
             labelled("result", health.notifications.iter().flat_map(|outcomes| outcomes.counts())),
         )?;
         service_levels(page, health)?;
+        spans(page, health)?;
         parts::edge(page, health.edge.get())?;
         parts::workers(page, &health.cores.iter().flat_map(|core| core.statistics()).collect::<Vec<_>>())
     }
@@ -90,6 +91,16 @@ fn service_levels(page: &mut Page<'_>, health: &Health) -> fmt::Result {
         "iris_messages_lost",
         "Acknowledged messages that a repair or a salvage has reported as lost.",
         plain(lost),
+    )
+}
+
+fn spans(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let counters = [("exported", &health.status.spans_exported), ("dropped", &health.status.spans_dropped)];
+    let counts = counters.map(|(result, counter)| (result, counter.load(Ordering::Relaxed)));
+    page.counter(
+        "iris_spans",
+        "Spans of sampled messages, by the result of their export.",
+        labelled("result", counts),
     )
 }
 

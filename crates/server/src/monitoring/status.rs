@@ -54,6 +54,8 @@ pub(crate) struct Status {
     pub(crate) backup_requests: BackupRequests,
     /// Acknowledged messages that repairs of the data have given up, or that a salvage through this process has found lost.
     pub(crate) messages_lost: AtomicU64,
+    pub(crate) spans_exported: AtomicU64,
+    pub(crate) spans_dropped: AtomicU64,
     /// Problems that only one thread can see, by their subject.
     posted: Mutex<BTreeMap<Subject, Vec<Problem>>>,
     reports: Mutex<PeerReports>,
@@ -68,6 +70,8 @@ impl Status {
             backups: Mutex::new(None),
             backup_requests: BackupRequests::default(),
             messages_lost: AtomicU64::new(0),
+            spans_exported: AtomicU64::new(0),
+            spans_dropped: AtomicU64::new(0),
             posted: Mutex::default(),
             reports: Mutex::default(),
         }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use anyhow::Result;
 use iris_core_runtime::{Core, CoreEvent};
 use iris_edge::{EdgeLink, FailureHandler};
+use iris_types::traces::Tracer;
 use iris_worker::StopReason;
 use tokio::sync::mpsc;
 
@@ -48,6 +49,7 @@ impl CoreNode {
         cluster: Option<&ClusterNode>,
         reports: mpsc::Sender<CoreEvent>,
         on_failure: &FailureHandler,
+        tracer: Option<Tracer>,
     ) -> Result<Self> {
         // A restore writes files only, and an import has repeated its revocations before it copies them.
         if storage.local().is_some() {
@@ -55,7 +57,7 @@ impl CoreNode {
         }
         // In a cluster, the edge reaches the core of its own process like any other.
         let direct = if cluster.is_none() { inboxes } else { &[] };
-        let parts = start_core(config, &storage, direct, cluster, reports)?;
+        let parts = start_core(config, &storage, direct, cluster, reports, tracer.as_ref())?;
         witness::record(config, &storage.cell(config)?);
         let notifications = web_push::start(&config.notifications, &parts.first, &parts.all, on_failure)?;
         let recorder = Recorder::start(&parts.first, &storage)?;

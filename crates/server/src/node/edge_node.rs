@@ -10,6 +10,7 @@ use iris_edge::{
 };
 use iris_http_api::{Answers, Api, ApiConfig};
 use iris_protocol::Versions;
+use iris_types::traces::Tracer;
 
 use super::plain_web::PlainWeb;
 use crate::config::Config;
@@ -64,6 +65,7 @@ pub(super) struct EdgeParts<'a> {
     /// The way to the cores.
     pub(super) core: Arc<dyn CoreLink>,
     pub(super) on_failure: FailureHandler,
+    pub(super) tracer: Option<Tracer>,
 }
 
 /// The running edge of this process.
@@ -75,7 +77,7 @@ pub(super) struct EdgeNode<'a> {
 impl<'a> EdgeNode<'a> {
     /// Starts the event loops and the HTTP API. `health` keeps the edge, because its pages show the edge's figures.
     pub(super) fn start(config: &Config, health: &'a Arc<Health>, parts: EdgeParts<'_>) -> Result<Self> {
-        let EdgeParts { plain, storage, connections_max, inboxes, core, on_failure } = parts;
+        let EdgeParts { plain, storage, connections_max, inboxes, core, on_failure, tracer } = parts;
         let versions =
             config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));
         let protocol =
@@ -111,6 +113,7 @@ impl<'a> EdgeNode<'a> {
             proxies: Arc::new(config.proxies.clone().into()),
             admission: config.limits.admission(),
             cells: config.cells(),
+            tracer,
             on_failure,
         };
         let started = Edge::start(edge, core)?;

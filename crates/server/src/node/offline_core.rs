@@ -22,7 +22,7 @@ impl OfflineCore {
     /// Starts the core, and waits until it is ready. `advice` follows the reason if a worker refuses to start.
     async fn start(config: &Config, storage: &Storage, advice: Option<&str>) -> Result<Self> {
         let (reports, events) = mpsc::channel(64);
-        let mut core = Self { parts: start_core(config, storage, &[], None, reports)?, events };
+        let mut core = Self { parts: start_core(config, storage, &[], None, reports, None)?, events };
         match core.events.recv().await {
             Some(CoreEvent::Ready) => Ok(core),
             Some(CoreEvent::Stopped(reason)) => match advice {

@@ -8,6 +8,7 @@ use iris_core_runtime::{Core, CoreConfig, CoreEvent, EventHandler};
 use iris_edge::EdgeLink;
 use iris_server_files::random;
 use iris_types::limits::{APPEND_STALL_MS, MEMBER_LOG_TAIL_BYTES_MAX};
+use iris_types::traces::Tracer;
 use iris_worker::{StopReason, WorkerLimits};
 use tokio::sync::mpsc;
 
@@ -26,6 +27,7 @@ pub(super) fn start_core(
     edges: &[Arc<dyn EdgeLink>],
     node: Option<&ClusterNode>,
     reports: mpsc::Sender<CoreEvent>,
+    tracer: Option<&Tracer>,
 ) -> Result<Parts> {
     let worker = &config.worker;
     let cell = storage.cell(config)?;
@@ -53,6 +55,7 @@ pub(super) fn start_core(
             clock: clock_of_the_core(),
             edges: edges.to_vec(),
             member,
+            tracer: tracer.cloned(),
             report: Arc::new(move |event| match event {
                 CoreEvent::Restarted { worker, reason, restarted } => {
                     log_restart(name.as_deref(), worker, &reason, restarted)

@@ -121,6 +121,7 @@ pub(crate) fn act_on_forward(
     from: Option<(VnodeId, Position)>,
     chunk: ChunkNumber,
 ) {
+    cx.spans.note_forward(&forward, chunk);
     let takes = from.map(|(source, position)| Event::ForwardApplied { source, position });
     let forward = if cx.config.cells.count() > 1 {
         pass_on(vnodes, cx, forward, destination, chunk)

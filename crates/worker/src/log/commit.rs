@@ -88,6 +88,7 @@ fn committed(vnodes: &mut Vnodes, cx: &mut Context) {
     cx.log.position = chunk.at;
     cx.log.committed = chunk.number;
     cx.log.last_commit = cx.clocks.mono;
+    cx.spans.note_commit(chunk.number, cx.clocks.now);
     // A chunk takes at least one block on disk.
     cx.log.bytes += chunk.bytes.len().max(CHUNK_BYTES_MIN) as u64;
     for arrived in &chunk.contents.arrivals {

@@ -169,6 +169,7 @@ fn commit_send(
 ) {
     cx.statistics.sends += 1;
     cx.log.note_arrival(caller.arrived);
+    cx.spans.note_decision(event.id, caller.arrived, chunk, &cx.clocks);
     let recipients = match event.authorship {
         Authorship::Direct { .. } => 2,
         Authorship::Group { .. } => {

@@ -98,6 +98,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         backup: None,
         notifications: Notifications::default(),
         admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },
+        traces: None,
         users: Users::default(),
         encryption: Encryption::default(),
         limits: Limits::HIGH,

@@ -52,6 +52,7 @@ pub(crate) fn spread(
     stream: TwinStream,
     chunk: ChunkNumber,
 ) {
+    cx.spans.note_forward(&forward, chunk);
     let vnode = stream.vnode;
     let (count, mut delivered) = (cx.config.vnodes, Vec::new());
     let here = |user: &UserId, version| Address { vnode: count.of_user(user), version };

@@ -37,6 +37,7 @@ pub(super) fn queue_message(
 ) {
     let (id, chunk) = (send.id, cx.log.open_chunk(&cx.config.limits));
     cx.statistics.sends_queued += 1;
+    cx.spans.note_decision(id, caller.arrived, chunk, &cx.clocks);
     consume_quota(vnodes, cx, &caller.user, 2 * send.body.bytes().len());
     let forward =
         Forward::Send { user: caller.user.clone(), device: caller.device.clone(), send: Box::new(send) };
