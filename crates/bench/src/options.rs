@@ -108,7 +108,7 @@ pub struct Overload {
     #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u8).range(1..))]
     pub pairs: u8,
     /// Percentage of the time in which the server of --spawn may run, so that this machine can overload it
-    #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u8).range(1..=100))]
+    #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u8).range(5..=100))]
     pub run_percent: u8,
     /// Draw the result into this file, as SVG
     #[arg(long)]

@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, ensure};
 use iris_http_client::blocking::{read_page, status_line};
+use iris_stdio::print_error;
 use iris_types::limits::REQUESTS_IN_FLIGHT_MAX;
 
 use self::summary::Summary;
@@ -103,6 +104,11 @@ pub(crate) fn run(options: &Overload) -> Result<()> {
     drop(pool);
     put_surroundings(&mut report, &target, load, summary.capacity_per_second(), programs)?;
     let published = report.publish(load.json.as_deref());
+    if !summary.was_offered() {
+        print_error!(
+            "this machine could not offer each load: slow the server down more, for example with --run-percent"
+        );
+    }
     if let Some(path) = &options.svg {
         let svg = summary.chart().to_svg();
         std::fs::write(path, svg).with_context(|| format!("cannot write {}", path.display()))?;

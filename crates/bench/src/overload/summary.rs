@@ -44,6 +44,12 @@ impl Summary {
         self.capacity.median(|sample| Some(sample.capacity)).unwrap_or(0.0)
     }
 
+    /// Returns `true` if the generator has offered at least nine tenths of each load.
+    pub(super) fn was_offered(&self) -> bool {
+        let mut loads = FACTORS.iter().zip(&self.loads);
+        loads.all(|(factor, samples)| samples.median(Sample::offered_ratio) >= Some(0.9 * factor))
+    }
+
     pub(super) fn put(&self, report: &mut Report) {
         let named =
             FACTORS.iter().zip(&self.loads).map(|(factor, samples)| (format!("{factor}x"), samples.json()));

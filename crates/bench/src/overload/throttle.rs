@@ -9,8 +9,10 @@ use rustix::process::{Pid, Signal, kill_process};
 
 use crate::clock::Stopwatch;
 
-/// Microseconds in which the server runs once and is stopped once. A longer stop would look like a standing queue to it.
+/// Microseconds in which the server runs once and is stopped once.
 const PERIOD_US: u64 = 10_000;
+/// Longest stop in microseconds. A longer one would look like a standing queue to the server.
+const STOP_US_MAX: u64 = 15_000;
 
 /// Lets the process run for `run_percent` of the time until `is_over` is set, and leaves it running. It has to be a child
 /// that nobody has waited for, so that its id stays its own.
@@ -20,12 +22,16 @@ pub(super) fn run(pid: u32, run_percent: u8, is_over: &AtomicBool) -> Result<()>
     }
     let pid = Pid::from_raw(i32::try_from(pid)?).context("the server has no process id")?;
     let run_percent = u64::from(run_percent.max(1));
+    let mut owed_us = 0;
     while !is_over.load(Ordering::Relaxed) {
         let running = Stopwatch::start();
         pause(PERIOD_US * run_percent / 100);
         kill_process(pid, Signal::STOP).context("cannot stop the server")?;
-        // On busy processors this thread wakes late. The stop is then longer, too, so that the share stays the same.
-        pause(running.micros() * (100 - run_percent) / run_percent);
+        // On busy processors this thread wakes late. The next stops are then longer, so that the share stays the same.
+        owed_us += running.micros() * (100 - run_percent) / run_percent;
+        let stopped = Stopwatch::start();
+        pause(owed_us.min(STOP_US_MAX));
+        owed_us = owed_us.saturating_sub(stopped.micros());
         kill_process(pid, Signal::CONT).context("cannot continue the server")?;
     }
     Ok(())
