@@ -341,10 +341,13 @@ impl EventLoop {
     fn handle_inbox(&mut self) {
         let mut items = std::mem::take(&mut self.from_core);
         self.inbox.take(&mut items);
-        let gathered = self.context.core_batch.to_core.len();
+        let mut kept = self.context.core_batch.to_core.len();
         for item in items.drain(..) {
             self.indicators.note_from_core(&item, self.context.now);
             if let ToEdge::RegisterSessions(vnodes) = &item {
+                // A registration cancels only the syncs that the link knows of.
+                self.submit_follow_ups(kept);
+                kept = self.context.core_batch.to_core.len();
                 self.register_sessions(vnodes);
                 continue;
             }
@@ -367,8 +370,13 @@ impl EventLoop {
             }
         }
         self.from_core = items;
-        // The requests for pages that are sent ahead do not wait for the next turn.
-        if self.context.core_batch.to_core.len() > gathered {
+        self.submit_follow_ups(kept);
+    }
+
+    /// Submits the requests for pages that are sent ahead, if there are any. They follow the `kept` messages for which
+    /// the core had no room.
+    fn submit_follow_ups(&mut self, kept: usize) {
+        if self.context.core_batch.to_core.len() > kept {
             self.submit();
         }
     }

@@ -161,6 +161,7 @@ impl QueuedForward {
     /// Returns `true` if the forward is an entry for the inbox of `user` alone. It decodes only the first bytes.
     #[must_use]
     pub fn is_entry_for(&self, user: &UserId) -> bool {
+        // Kind 1, or kind 6 with a version and kind 1.
         let ([6, _, _, 1, length, rest @ ..] | [1, length, rest @ ..]) = &self.bytes[..] else {
             return false;
         };

@@ -196,6 +196,16 @@ fn forwards() -> Vec<Forward> {
     forwards
 }
 
+#[test]
+fn recipient_of_an_entry_is_read_from_the_beginning_of_its_forward() {
+    let moved = Forward::Entry { version: 3, to: user("b"), item: InboxItem::Message(inbox_message(false)) };
+    for forward in forwards().into_iter().chain([moved]) {
+        let is_entry = matches!(forward, Forward::Entry { .. });
+        let queued = iris_vnode::QueuedForward::from(forward);
+        assert_eq!(["a", "b", "bb"].map(|name| queued.is_entry_for(&user(name))), [false, is_entry, false]);
+    }
+}
+
 pub(crate) fn message_event(message: &StoredMessage, authorship: Authorship) -> Event {
     let Some(body) = message.body.clone().into_body() else { panic!("no body") };
     Event::Message(MessageEvent {
