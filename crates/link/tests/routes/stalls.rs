@@ -86,9 +86,9 @@ fn stalled_core_leaves_room_for_the_others() {
     edge.0.register(0, Vec::new());
     let revoke = request(session(0), 1, Request::RevokeDevice(RevokeDevice { device: device() }));
     // The core takes all that it is sent. Once the breaker is open, further requests are held.
-    for now in [START, STALLED] {
+    for at in [START, STALLED] {
         let mut taken = 0;
-        while edge.submit_at(revoke.clone(), now) {
+        while edge.submit_at(revoke.clone(), at) {
             edge.0.next(A);
             taken += 1;
         }
