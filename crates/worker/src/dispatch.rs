@@ -2,12 +2,11 @@
 
 use iris_types::keys::KeySubject;
 use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId};
-use iris_types::shedding::Class;
 use iris_types::{ErrorCode, Refusal, UserId};
 use iris_vnode::ChunkNumber;
 
 use crate::admin::{AdminAnswer, AdminCommand, AdminId, GroupCommand};
-use crate::admission::overload::{has_room_to_wait, sheds};
+use crate::admission::overload::has_room_to_wait;
 use crate::admission::send_quota::{grant_permits, permits_granted};
 use crate::answers::{drop_user_command, refuse, refuse_session, refuse_user_command};
 use crate::calls::call::{Loaded, ReadResult};
@@ -173,8 +172,6 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
         return;
     }
     match ephemeral {
-        Ephemeral::Typing { .. } | Ephemeral::SpreadTyping { .. } | Ephemeral::ShowTyping { .. }
-            if sheds(cx, Class::Typing) => {}
         Ephemeral::Receipts { asker, read, shows_reads } => {
             ask_receipts(vnodes, cx, asker.into_caller(RequestId(0), cx.clocks.mono), read, shows_reads);
         }

@@ -4,9 +4,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use iris_types::shedding::Class;
 use iris_types::{CellId, ConversationId, Flags, Target, Typing, UserId};
 use iris_vnode::Members;
 
+use crate::admission::overload::sheds;
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
@@ -45,6 +47,9 @@ pub(crate) fn typing(
 /// Handles a typing notice of `user` at the conversation's vnode, by passing it on to the other members. If the
 /// conversation is not in memory, drops the notice and starts to load the conversation for the next one.
 pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, target: &Target, on: bool) {
+    if sheds(cx, Class::Typing) {
+        return;
+    }
     let state = conversation_of(vnodes, cx, user, target).and_then(|slot| vnodes.conversations.get(slot));
     if let Some(state) = state.filter(|state| state.remote_home.is_some()) {
         let message = Ephemeral::Typing { user: user.clone(), target: target.clone(), on };
@@ -93,6 +98,9 @@ pub(crate) fn spread_typing(cx: &mut Context, others: Vec<UserId>, typing: &Arc<
 /// or have blocked the typing user. If a user's block flag is not in memory, skips that user too, and loads the flag
 /// for the next notice.
 pub(crate) fn show_typing(vnodes: &mut Vnodes, cx: &mut Context, to: &[UserId], typing: &Arc<Typing>) {
+    if sheds(cx, Class::Typing) {
+        return;
+    }
     for user in to {
         let Some(slot) = vnodes.user_index.get(user).copied() else { continue }; // The user is offline.
         let sees = |user: &CachedUser| {
