@@ -144,11 +144,15 @@ impl Since {
 fn read_revocations(file: &Path, name: &str, keys: &[DataKey], oldest: KeyEpoch) -> Result<Vec<Revocation>> {
     let encrypted = fs::read(file)?;
     let epoch = KeyEpoch::of(&encrypted).context("the file is too short")?;
-    let fitting: Vec<&DataKey> = keys.iter().filter(|key| key.epoch() == epoch).collect();
-    if fitting.is_empty() && (KeyEpoch(1)..oldest).contains(&epoch) {
+    // Each key is tried with its own epoch, so that a damaged epoch cannot pass for a removed one.
+    let plain = keys.iter().find_map(|key| {
+        let own_epoch = key.epoch().0.to_be_bytes();
+        decrypt_file(key, name, [own_epoch.as_slice(), encrypted.get(own_epoch.len()..)?].concat()).ok()
+    });
+    let is_removed = (KeyEpoch(1)..oldest).contains(&epoch) && keys.iter().all(|key| key.epoch() != epoch);
+    if plain.is_none() && is_removed {
         return Ok(Vec::new());
     }
-    let plain = fitting.into_iter().find_map(|key| decrypt_file(key, name, encrypted.clone()).ok());
     let plain = plain.context("it is damaged, or needs another master key")?;
     Ok(Revocation::decode_all(plain.into())?)
 }
