@@ -267,3 +267,33 @@ fn server_without_a_cluster_shows_its_problems_but_has_no_cores_to_drain() {
     let (code, _, errors) = run(iris().args(["admin", "drain", "this", "--dir"]).arg(server.directory()));
     assert!(code == Some(1) && errors.contains("not a member of a cluster"), "{errors}");
 }
+
+mod long {
+    use super::*;
+
+    /// SEC-7: the frozen core misses the whole rotation of the data key, and returns when the old one is removed.
+    #[test]
+    fn keys_are_rotated_while_a_core_is_frozen_and_clients_notice_nothing() {
+        let folder = tempfile::tempdir().unwrap();
+        let mut ring = Ring::start(&folder.path().join("dev"), 3, 1);
+        ring.chat_through(|ring| drop(ring.documented("status --until-settled")));
+        let steps = crate::key_rotation::commands("The master key");
+        steps[..2].iter().for_each(|step| crate::key_rotation::follow(ring.server.directory(), step));
+        ring.chat_through(|ring| drop(ring.admin("keys rotate-master").unwrap()));
+        ring.chat_through(|ring| {
+            ring.signal("core-3", Signal::STOP);
+            ring.documented("status --until-settled");
+            ring.admin("keys rotate-data").unwrap();
+        });
+        let deadline = std::time::Instant::now() + 2 * PATIENCE;
+        while !ring.admin("keys").unwrap().contains("data key 2: all data") {
+            assert!(std::time::Instant::now() < deadline, "{:?}", ring.admin("keys"));
+            ring.chat_through(|_| {});
+        }
+        ring.chat_through(|ring| ring.signal("core-3", Signal::CONT));
+        ring.chat_through(|ring| ring.signal("core-2", Signal::KILL));
+        ring.chat_through(|ring| drop(ring.documented("status --until-settled")));
+        let old = "SELECT count(*) FROM iris.register WHERE key <> 'key' AND get_byte(value, 3) <> 2";
+        assert_eq!(query_at(&ring.server.directory().join("cluster/db-1"), old).trim(), "0");
+    }
+}

@@ -26,6 +26,7 @@ mod health;
 mod interface;
 mod invitations;
 mod isolation;
+mod key_rotation;
 mod lost_devices;
 mod lost_region;
 mod metrics;

@@ -21,6 +21,8 @@ mod logs;
 mod registers;
 mod runs;
 mod store_keys;
+#[cfg(test)]
+mod tests;
 
 use std::sync::Arc;
 

@@ -14,6 +14,7 @@ mod formats;
 mod formats_of_cells;
 mod give_up;
 mod quarantine;
+mod rotation;
 mod server;
 mod view;
 

@@ -25,7 +25,7 @@ use iris_worker::{
 pub(crate) const KEYS: &str = "keys";
 /// Noon of a day in 2026, as milliseconds since 1970.
 pub(crate) const NOON: u64 = (20_500 * 24 + 12) * 3_600_000;
-const MASTER: [u8; 32] = [0x4d; 32];
+pub(crate) const MASTER: [u8; 32] = [0x4d; 32];
 pub(crate) const VNODES: u32 = 2;
 
 /// Reason for which a server did not start.
@@ -80,16 +80,20 @@ pub(crate) fn make_keys(disk: &SimDisk) {
     disk.sync_directory("").unwrap();
 }
 
-fn unwrap_keys(disk: &SimDisk) -> Result<DataKey, Refused> {
+pub(crate) fn read_keys(disk: &SimDisk) -> Vec<u8> {
     let file = disk.open(KEYS).unwrap();
     let mut wrapped = vec![0; usize::try_from(file.length().unwrap()).unwrap()];
     file.read_at(0, &mut wrapped).unwrap();
-    DataKey::unwrap(&wrapped, &MasterKey::new(MASTER))
+    wrapped
+}
+
+fn unwrap_keys(disk: &SimDisk) -> Result<DataKey, Refused> {
+    DataKey::unwrap(&read_keys(disk), &MasterKey::new(MASTER))
         .map_err(|error| Refused { by: By::Keys, why: error.to_string() })
 }
 
 /// Returns random bytes that differ in each `life` of a store.
-fn randomness(life: u8) -> Randomness {
+pub(crate) fn randomness(life: u8) -> Randomness {
     let count = AtomicU64::new(0);
     Arc::new(move |bytes: &mut [u8]| {
         bytes.fill(life);
@@ -140,6 +144,22 @@ impl Server {
             Err(other) => panic!("{other}"),
         };
         let engine = encrypt(local.engine(), &unwrap_keys(disk)?, randomness(life)).unwrap();
+        Self::on_engine(local, engine, life, vnodes, limits, cells)
+    }
+
+    /// Starts a server on a store that is open already. `engine` encrypts, and writes to `local`.
+    pub(crate) fn start_on(local: LocalEngine, engine: Engine, life: u8) -> Result<Self, Refused> {
+        Self::on_engine(local, engine, life, VNODES, limits(), Cells::SINGLE)
+    }
+
+    fn on_engine(
+        local: LocalEngine,
+        engine: Engine,
+        life: u8,
+        vnodes: u32,
+        limits: WorkerLimits,
+        cells: Cells,
+    ) -> Result<Self, Refused> {
         let config = WorkerConfig {
             cells,
             vnodes: VnodeCount::new(vnodes).unwrap(),
@@ -213,6 +233,22 @@ impl Server {
         let id = self.begin(from, request);
         self.run();
         self.answer(id)
+    }
+
+    /// Sends a request. Returns `None` if it gets no answer, because the disk has failed.
+    pub(crate) fn try_ask(&mut self, from: &str, request: Request) -> Option<Answer> {
+        let id = self.begin(from, request);
+        self.run();
+        self.answers.iter().any(|(answered, _)| *answered == id).then(|| self.answer(id))
+    }
+
+    pub(crate) fn rekey(&mut self, order: iris_worker::Rekey) {
+        self.tell(Input::Rekey(order));
+        self.run();
+    }
+
+    pub(crate) const fn statistics(&self) -> &iris_worker::Statistics {
+        self.worker.statistics()
     }
 
     /// Sends a request, and stops the worker's work right after its answer.

@@ -120,6 +120,10 @@ fn cluster_is_upgraded_taken_back_upgraded_again_and_finished_under_traffic() {
     // The cores go first.
     cluster.replace(&[CORE_1], &this_program());
     cluster.check_old("core-2, edge-1, edge-2");
+    for rotation in ["rotate-master", "rotate-data"] {
+        let refused = command(&this_program(), &["admin", "keys", rotation], &cluster.configuration(CORE_1));
+        assert!(refused.unwrap_err().contains("finish the upgrade first"));
+    }
     cluster.replace(&[CORE_2, EDGE_1], &this_program());
     cluster.check_old("edge-2");
     cluster.replace(&[EDGE_2], &this_program());

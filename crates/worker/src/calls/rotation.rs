@@ -204,3 +204,122 @@ fn confirmed_logs(bytes: &[u8], epoch: KeyEpoch) -> BTreeSet<LogId> {
     let logs = bytes.strip_prefix(epoch.0.to_be_bytes().as_slice()).unwrap_or_default();
     logs.as_chunks().0.iter().copied().map(LogId).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use bytes::Bytes;
+    use iris_store::NewRun;
+    use iris_store::encryption::{RingStorage, StoreKeys};
+    use iris_store::key_ring::MasterKeys;
+    use iris_store::keys::{DataKey, MasterKey};
+    use iris_store::memory::MemoryEngine;
+    use iris_tables::{Manifest, Table, Window};
+    use iris_types::{Position, VnodeId};
+
+    use super::*;
+    use crate::calls::directory::Owner;
+    use crate::calls::members::{Heartbeat, MemberRecord, heartbeat};
+    use crate::config::WorkerIndex;
+
+    const LOG: LogId = LogId([1; 16]);
+
+    fn store() -> EncryptedStore {
+        let masters = MasterKeys::from(MasterKey::new([9; 32]));
+        let wrapped = DataKey::new([7; 32], KeyEpoch(1)).wrap(&masters.current, [1; 12]).unwrap();
+        let keys = StoreKeys::new(
+            masters.open(&wrapped).unwrap(),
+            RingStorage::Files(Box::new(|_| Ok(()))),
+            Box::new(move || Ok(masters.clone())),
+            Arc::new(|bytes: &mut [u8]| bytes.fill(3)),
+        );
+        EncryptedStore::new(MemoryEngine::new().engine(), keys)
+    }
+
+    fn publish(store: &EncryptedStore, entry: &Entry) {
+        let registers = store.engine().registers;
+        let key = directory::key(VnodeId(0));
+        let expected = registers.read(&key).unwrap().map(|value| value.version);
+        registers.compare_and_set(&[Change { key, expected, bytes: entry.encode() }]).unwrap();
+    }
+
+    /// Returns `true` if the previous key is removed within two rounds, which is enough to rewrite the registers.
+    fn ends(store: &EncryptedStore, rekeyed: &[(KeyEpoch, LogId)], is_silent: bool) -> bool {
+        let mut rotation = Rotation::new(store.clone());
+        for _ in 0..2 {
+            rotation.round(rekeyed, &|_| is_silent).unwrap();
+        }
+        store.keys().ring().ring.previous.is_none()
+    }
+
+    #[test]
+    fn key_stays_until_the_owner_has_published_and_confirmed() {
+        let owner = Owner { log: LOG, checkpoint: Position(1), is_released: false };
+        let entry = Entry { owner, ..Entry::unowned() };
+        let store = store();
+        publish(&store, &entry);
+        store.keys().rotate_data_key().unwrap();
+        assert!(!ends(&store, &[(KeyEpoch(2), LOG)], true), "the entry has the old key");
+        publish(&store, &entry);
+        assert!(ends(&store, &[], true), "the confirmation was stored");
+
+        store.keys().rotate_data_key().unwrap();
+        publish(&store, &entry);
+        assert!(!ends(&store, &[(KeyEpoch(2), LOG)], true), "the confirmation is of the rotation before");
+        assert!(ends(&store, &[(KeyEpoch(3), LOG)], true));
+    }
+
+    #[test]
+    fn key_stays_until_a_member_without_vnodes_has_confirmed_or_is_sealed() {
+        let store = store();
+        let record = MemberRecord {
+            name: "other".to_owned(),
+            address: String::new(),
+            weight: 1,
+            state: MemberState::Active,
+            process: [0; 16],
+            log: LOG,
+            sequence: 1,
+            sessions: 0,
+            log_tail_bytes: 0,
+            vnodes: [].into(),
+        };
+        heartbeat(&Heartbeat { index: WorkerIndex(1), record, is_first: true }, &store.engine()).unwrap();
+        store.keys().rotate_data_key().unwrap();
+        assert!(!ends(&store, &[], false));
+        assert!(ends(&store, &[], true));
+        assert!(store.engine().logs.list().unwrap().iter().any(|info| info.log == LOG && info.sealed));
+        assert_eq!(store.engine().registers.scan("member/").unwrap().len(), 1);
+    }
+
+    #[test]
+    fn key_stays_while_a_run_has_it_or_cannot_be_read() {
+        let store = store();
+        let name = RunName([2; 16]);
+        let run = NewRun { vnode: VnodeId(0), name, blocks: vec![Bytes::from("root")] };
+        store.engine().runs.put(vec![run]).unwrap();
+        store.keys().rotate_data_key().unwrap();
+        let meta = RunMeta {
+            name,
+            table: Table::Users,
+            window: Window(0),
+            level: 0,
+            age: 1,
+            part: 0,
+            rows: 1,
+            blocks: 1,
+            bytes: 4,
+            root_bytes: 4,
+        };
+        publish(&store, &Entry { manifest: Manifest::default().change(&[], [meta]), ..Entry::unowned() });
+        let round = || Rotation::new(store.clone()).round(&[], &|_| true).unwrap().unwrap();
+        let progress = round();
+        assert!(!progress.is_finished && progress.order.old_runs.contains(&name));
+        store.engine().runs.drop_runs(&[name]).unwrap();
+        let progress = round();
+        assert!(!progress.is_finished && progress.damaged_runs == 1);
+        publish(&store, &Entry::unowned());
+        assert!(round().is_finished);
+    }
+}

@@ -41,6 +41,7 @@ const ACTIONS: Record<string, string> = {
   settings: 'Change of limits',
   'back-up': 'Backup',
   'revoke-token': 'Revocation of a token',
+  'rotate-key': 'Rotation of a key',
   plan: 'Change of the cluster',
   lift: 'End of an isolation',
   home: 'Move to another region',
