@@ -2,6 +2,7 @@
 
 use anyhow::{Result, bail};
 use iris_client_core::{ClientEvent, NewMessage, Restored};
+use iris_types::limits::TYPING_INTERVAL_MS;
 use iris_types::request::Request;
 use iris_types::{PresenceState, PresenceTarget, Target as To};
 use serde_json::json;
@@ -168,6 +169,11 @@ fn come_and_go(probe: &mut Probe) -> Result<Seen> {
                 (received.index == 0 && says).then_some(received.at_us)
             })?;
             seen.typing.record_us(at_us.saturating_sub(typed_us));
+        }
+        // The server would drop a further notice within this interval. Its clock counts whole milliseconds.
+        let next_round_us = probe.clock.micros() + (TYPING_INTERVAL_MS + 1) * 1_000;
+        while probe.clock.micros() < next_round_us {
+            probe.turn(20_000)?;
         }
     }
     Ok(seen)
