@@ -49,6 +49,7 @@ mod load;
 mod memory;
 mod notice;
 mod outbox;
+mod overload;
 mod pending_query;
 mod pump;
 mod query;
