@@ -66,6 +66,7 @@ fn older_backup_restores_after_both_keys_are_rotated() {
     let steps = commands("The master key");
     steps[..2].iter().for_each(|step| follow(folder.path(), step));
     assert!(command(&server, "admin keys rotate-data").unwrap_err().contains("rotate-master` first"));
+    assert!(server.doctor().1.contains("only the previous master key opens the data"));
     follow(folder.path(), steps[2]);
     fs::rename(&previous, &kept).unwrap();
     commands("The data key").iter().for_each(|step| follow(folder.path(), step));

@@ -304,16 +304,20 @@ impl Drop for Maintenance {
 /// on PostgreSQL, if the database is usable. Returns `false` if there is no data key to try.
 ///
 /// # Errors
-/// The reason for which a server would not start, with advice.
+/// The reason for which a server would not start with this key alone, with advice.
 pub(crate) fn check_master_key(config: &config::Storage, database: Option<&Engine>) -> Result<bool> {
     let master = master_keys(config)?;
-    match (&config.directory, database) {
-        (Some(directory), _) if data_key::exists(directory) => {
-            data_key::read(directory, &master).map(|_| true)
-        }
-        (None, Some(engine)) => Ok(data_key::read_register(engine, &master)?.is_some()),
-        _ => Ok(false),
+    let open = match (&config.directory, database) {
+        (Some(directory), _) if data_key::exists(directory) => Some(data_key::read(directory, &master)?),
+        (None, Some(engine)) => data_key::read_register(engine, &master)?,
+        _ => None,
+    };
+    if open.as_ref().is_some_and(|open| open.master != master.current) {
+        bail!(
+            "only the previous master key opens the data\n  keep it, and run `iris admin keys rotate-master`"
+        );
     }
+    Ok(open.is_some())
 }
 
 /// Reads the master key, and the previous one if there is any. A previous one that cannot be used is left out with a

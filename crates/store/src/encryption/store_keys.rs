@@ -260,9 +260,7 @@ impl StoreKeys {
             *version = value.version;
             return Ok(());
         }
-        let found = MasterKeys::from(own.master.clone()).open(&value.bytes).or_else(|_| {
-            (self.read_master_keys)().map_err(StoreError::Io)?.open(&value.bytes).map_err(unusable)
-        })?;
+        let found = self.open_changed(&value.bytes, &own)?;
         let current = own.ring.current;
         if found.ring.key(current.epoch()) == Some(&current) || found.ring.oldest_epoch() > current.epoch() {
             *version = value.version;
@@ -279,6 +277,17 @@ impl StoreKeys {
             }
         }
         Err(StoreError::Io("the database lacks the data key with which this core writes".to_owned()))
+    }
+
+    /// Decrypts a ring that has replaced `own`. The previous master key may have leaked, so it brings in no data key.
+    fn open_changed(&self, wrapped: &[u8], own: &OpenRing) -> Result<OpenRing, StoreError> {
+        if let Ok(found) = MasterKeys::from(own.master.clone()).open(wrapped) {
+            return Ok(found);
+        }
+        let masters = (self.read_master_keys)().map_err(StoreError::Io)?;
+        let found = masters.open(wrapped).map_err(unusable)?;
+        let is_trusted = found.master == masters.current || found.ring == own.ring;
+        if is_trusted { Ok(found) } else { Err(unusable(KeyError::WrongMasterKey)) }
     }
 
     fn activate(&self, open: OpenRing) {

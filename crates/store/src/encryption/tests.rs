@@ -34,7 +34,8 @@ fn process(engine: &MemoryEngine, configured: u8) -> EncryptedStore {
     let next = AtomicU8::new(100);
     let randomness = Arc::new(move |bytes: &mut [u8]| bytes.fill(next.fetch_add(1, Ordering::Relaxed)));
     let storage = RingStorage::Register(Arc::clone(&engine.registers));
-    let keys = StoreKeys::new(open, storage, Box::new(move || Ok(master(configured).into())), randomness);
+    let masters = MasterKeys { current: master(configured), previous: Some(master(OLD_MASTER)) };
+    let keys = StoreKeys::new(open, storage, Box::new(move || Ok(masters.clone())), randomness);
     EncryptedStore::new(engine, keys)
 }
 
@@ -129,6 +130,17 @@ fn replaced_master_key_wraps_no_new_key_and_a_missing_one_is_no_damage() {
     set(&first.engine(), "value", b"1");
     assert_eq!(read(&second.engine(), "value").unwrap(), "1");
     assert!(matches!(read(&forgotten.engine(), "value"), Err(StoreError::Io(_))));
+}
+
+#[test]
+fn previous_master_key_brings_no_data_key_into_a_running_process() {
+    let engine = new_engine();
+    let store = process(&engine, NEW_MASTER);
+    store.keys().rotate_master_key(&master(NEW_MASTER)).unwrap();
+    let foreign = DataKey::new([5; 32], KeyEpoch(2)).wrap(&master(OLD_MASTER), [2; 12]).unwrap();
+    set(&engine.engine(), RING_REGISTER, &foreign);
+    assert!(store.keys().refresh().is_err());
+    assert_eq!(store.keys().ring().ring.current.epoch(), KeyEpoch(1));
 }
 
 #[test]
