@@ -1,6 +1,7 @@
 //! An event loop. Each turn processes sockets that are ready, messages from the core, and deadlines.
 
 mod accepting;
+mod delivering;
 mod draining;
 mod load;
 mod shedding;
@@ -197,7 +198,7 @@ impl EventLoop {
         self.submit();
         self.handle_inbox();
         self.flush()?;
-        self.indicators.end_turn(self.context.now, &*self.clock, |key| self.slab.at(key).is_some());
+        self.count_indicators();
         self.end_slowest();
         self.watch_listeners()?;
         self.measure_turn();
@@ -362,12 +363,7 @@ impl EventLoop {
                 self.for_each(|connection, context| connection.handle(item.clone(), context));
                 continue; // The message was for all connections.
             };
-            let key = key_of(session);
-            if let Some(connection) = self.slab.at(key) {
-                self.context.totals.count(&item);
-                connection.handle(item, &mut self.context);
-                self.schedule_flush(key);
-            }
+            self.pass_to_connection(key_of(session), item);
         }
         self.from_core = items;
         self.submit_follow_ups(kept);

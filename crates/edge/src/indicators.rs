@@ -15,7 +15,7 @@ use iris_link::{ToCore, ToEdge};
 use iris_types::placement::Cells;
 use iris_types::request::{Answer, Request};
 use iris_types::traces::Tracer;
-use iris_types::{ErrorCode, InboxItem};
+use iris_types::{ErrorCode, InboxEntry, InboxItem};
 
 pub(crate) use self::arrival_times::ArrivalTimes;
 pub use self::counts::IndicatorCounts;
@@ -24,7 +24,6 @@ pub(crate) use self::sends::FAILURES;
 use self::sends::{EndedSend, Outcome, PendingSends};
 use self::spans::Spans;
 use crate::clock::{Clock, Now};
-use crate::slab::Key;
 
 /// Observer of the messages between one event loop and the core. It changes none of them.
 pub(crate) struct Indicators {
@@ -69,7 +68,7 @@ impl Indicators {
         }
     }
 
-    /// Looks at a message from the core.
+    /// Ends the sends that a message from the core answers or loses.
     #[inline]
     pub(crate) fn note_from_core(&mut self, message: &ToEdge, now: Now) {
         match message {
@@ -87,17 +86,6 @@ impl Indicators {
                 }
                 self.count(&send, now);
             }
-            ToEdge::Push { entry, .. } => {
-                // An entry with an origin is the sender's own copy.
-                if let InboxItem::Message(pushed) = &entry.item
-                    && pushed.origin.is_none()
-                {
-                    self.deliveries.begin(pushed, now);
-                    if let Some(spans) = &mut self.spans {
-                        spans.begin_push(pushed);
-                    }
-                }
-            }
             // All connections that wait for an answer are closed.
             ToEdge::VnodesRestarted(_) => {
                 for send in self.sends.fail_all() {
@@ -108,9 +96,23 @@ impl Indicators {
         }
     }
 
+    /// Begins to time an entry that a connection has put into its output, if it is a message for a recipient.
+    #[inline]
+    pub(crate) fn note_push(&mut self, entry: &InboxEntry, now: Now) {
+        // An entry with an origin is the sender's own copy.
+        if let InboxItem::Message(message) = &entry.item
+            && message.origin.is_none()
+        {
+            self.deliveries.begin(message, now);
+            if let Some(spans) = &mut self.spans {
+                spans.begin_push(message);
+            }
+        }
+    }
+
     /// Counts the deliveries that the turn has written, and the overdue sends of connections that are still open. Reads
     /// `clock` if there are deliveries, because a turn under load is long.
-    pub(crate) fn end_turn(&mut self, now: Now, clock: &dyn Clock, is_open: impl FnMut(Key) -> bool) {
+    pub(crate) fn end_turn(&mut self, now: Now, clock: &dyn Clock, is_open: impl FnMut(u32, u32) -> bool) {
         if !self.deliveries.is_empty() {
             let written_at = clock.now().wall;
             self.deliveries.end(written_at, &mut self.counts);

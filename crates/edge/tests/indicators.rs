@@ -193,3 +193,11 @@ fn delivery_from_another_region_has_more_time() {
     push_to_bob(&world, accepted(&world, &near, 3, DELIVERY_TARGET_MS + 1));
     expect_deliveries(&world, 1, 2);
 }
+
+#[test]
+fn message_for_a_device_that_has_not_synced_is_no_live_delivery() {
+    let world = World::new();
+    let _bob = Client::login(&world, "bob", Versions::ALL);
+    push_to_bob(&world, accepted(&world, &UserId::new("alice").unwrap(), 1, 0));
+    expect_deliveries(&world, 0, 0);
+}

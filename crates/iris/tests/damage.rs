@@ -298,7 +298,10 @@ fn advice_about_lost_runs_helps_without_a_backup() {
     let reported = said.split_once(" of them messages").unwrap().0.rsplit(' ').next().unwrap();
     let admin = server.ready()["admin_address"].as_str().unwrap().parse().unwrap();
     assert_ne!(reported, "0");
-    assert_eq!(metric(admin, "iris_messages_lost_total"), Some(reported.parse().unwrap()));
+    assert_eq!(
+        metric(admin, "iris_messages_lost_total{reported_by=\"repair\"}"),
+        Some(reported.parse().unwrap())
+    );
     assert_eq!(served(&server, "given up"), PEOPLE);
     let mut chat = server.chat("person1", "a");
     chat.command(&json!({"history": {"with": "person0", "limit": 1}}));

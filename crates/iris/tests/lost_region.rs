@@ -174,7 +174,10 @@ fn standby_core_takes_a_silent_region_over_and_its_last_messages_are_counted_and
             told.ends_with("lacked 7 messages: 4 are in their conversations again, and 3 are lost.\n"),
             "{told}"
         );
-        assert_eq!(metric(*spare.addresses.last().unwrap(), "iris_messages_lost_total"), Some(3.0));
+        assert_eq!(
+            metric(*spare.addresses.last().unwrap(), "iris_messages_lost_total{reported_by=\"salvage\"}"),
+            Some(3.0)
+        );
     }
     ["a2", "g1"].into_iter().for_each(|text| receive(&mut zoe, text));
     assert_eq!(history(&mut bert, first), ["copied", "b1", "a1"].map(|text| json!(text).to_string()));

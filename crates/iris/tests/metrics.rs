@@ -45,7 +45,7 @@ fn metrics_count_a_chat_and_a_refusal_and_name_nobody() {
         ("iris_requests_failed_total", 0.0),
         ("iris_sends_total{result=\"good\"}", 3.0),
         ("iris_sends_total{result=\"bad\"}", 0.0),
-        ("iris_messages_lost_total", 0.0),
+        ("iris_messages_lost_total{reported_by=\"repair\"}", 0.0),
         ("iris_sessions", 2.0),
         ("iris_backup_scheduled", 0.0),
     ] {

@@ -34,7 +34,7 @@ use iris_worker::StopReason;
 use tokio::sync::mpsc;
 
 use self::cluster::{ClusterNode, Links};
-use self::core_node::CoreNode;
+use self::core_node::{CoreNode, Outlets};
 use self::edge_node::{EdgeNode, EdgeParts};
 use self::plain_web::PlainWeb;
 use self::process::{HOW_TO_START, Reporter};
@@ -119,18 +119,10 @@ async fn serve(
     let renewal = Renewal::prepare(config, &credentials)?;
 
     let core = match storage {
-        Some(storage) => Some(
-            CoreNode::start(
-                config,
-                storage,
-                &inboxes.queues(),
-                cluster.as_ref(),
-                reports,
-                &on_failure,
-                tracer.clone(),
-            )
-            .await?,
-        ),
+        Some(storage) => {
+            let outlets = Outlets { reports, on_failure: &on_failure, tracer: tracer.as_ref() };
+            Some(CoreNode::start(config, storage, &inboxes.queues(), cluster.as_ref(), outlets).await?)
+        }
         None => None,
     };
     let mut links = match cluster {

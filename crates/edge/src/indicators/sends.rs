@@ -6,7 +6,6 @@ use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{ErrorCode, MessageId, Monotonic};
 
 use crate::clock::Now;
-use crate::slab::Key;
 
 /// Refusals for which the server is to blame, and not the client.
 pub(crate) const FAILURES: [ErrorCode; 6] = [
@@ -85,10 +84,11 @@ impl PendingSends {
 
     /// Ends the sends that are overdue, if a scan is due. Returns only those whose connection is still open: the answers
     /// for a client that has left are dropped on their way, so their absence says nothing about the server.
+    /// `is_open` gets the slot and the generation of a connection.
     pub(super) fn take_overdue(
         &mut self,
         now: Monotonic,
-        mut is_open: impl FnMut(Key) -> bool,
+        mut is_open: impl FnMut(u32, u32) -> bool,
     ) -> Vec<EndedSend> {
         if now < self.next_scan {
             return Vec::new();
@@ -98,7 +98,7 @@ impl PendingSends {
         let overdue = self
             .by_request
             .extract_if(|_, (_, read_at)| is_overdue(*read_at, now))
-            .filter(|((slot, generation, _), _)| is_open(Key { slot: *slot, generation: *generation }))
+            .filter(|((slot, generation, _), _)| is_open(*slot, *generation))
             .map(|(_, (id, read_at))| EndedSend { id, read_at, outcome })
             .collect();
         self.by_request.shrink_to(2 * self.by_request.len());

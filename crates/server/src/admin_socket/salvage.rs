@@ -51,7 +51,7 @@ pub(super) async fn act(
     if lost > 0 {
         #[allow(clippy::disallowed_methods, reason = "calls of the engine block")]
         let recording = tokio::task::spawn_blocking(move || losses::record_salvage(&store, generation, lost));
-        status.messages_lost.fetch_add(recording.await??, Ordering::Relaxed);
+        status.lost_by_salvage.fetch_add(recording.await??, Ordering::Relaxed);
     }
     let (until, mut fates) = (Instant::now() + Duration::from_millis(SALVAGE_ANSWER_MS_MAX), Vec::new());
     for message in messages {

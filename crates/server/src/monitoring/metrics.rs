@@ -86,11 +86,13 @@ fn problems(page: &mut Page<'_>, health: &Health) -> fmt::Result {
 
 fn service_levels(page: &mut Page<'_>, health: &Health) -> fmt::Result {
     indicators::write(page, health.edge.get().map(|edge| edge.statistics().indicators))?;
-    let lost = (!health.cores.is_empty()).then(|| health.status.messages_lost.load(Ordering::Relaxed));
+    // These are two series, because only the second begins at 0 with each start.
+    let counters = [("repair", &health.status.lost_by_repair), ("salvage", &health.status.lost_by_salvage)];
+    let lost = counters.map(|(by, counter)| (by, counter.load(Ordering::Relaxed)));
     page.counter(
         "iris_messages_lost",
         "Acknowledged messages that a repair or a salvage has reported as lost.",
-        plain(lost),
+        labelled("reported_by", lost.into_iter().filter(|_| !health.cores.is_empty())),
     )
 }
 

@@ -52,8 +52,10 @@ pub(crate) struct Status {
     /// State of the scheduled backups. `None` if there is no schedule.
     backups: Mutex<Option<BackupState>>,
     pub(crate) backup_requests: BackupRequests,
-    /// Acknowledged messages that repairs of the data have given up, or that a salvage through this process has found lost.
-    pub(crate) messages_lost: AtomicU64,
+    /// Acknowledged messages that all repairs of the data have given up.
+    pub(crate) lost_by_repair: AtomicU64,
+    /// Acknowledged messages that salvages through this process have found lost.
+    pub(crate) lost_by_salvage: AtomicU64,
     pub(crate) spans_exported: AtomicU64,
     pub(crate) spans_dropped: AtomicU64,
     /// Problems that only one thread can see, by their subject.
@@ -69,7 +71,8 @@ impl Status {
             slow_commit: Mutex::default(),
             backups: Mutex::new(None),
             backup_requests: BackupRequests::default(),
-            messages_lost: AtomicU64::new(0),
+            lost_by_repair: AtomicU64::new(0),
+            lost_by_salvage: AtomicU64::new(0),
             spans_exported: AtomicU64::new(0),
             spans_dropped: AtomicU64::new(0),
             posted: Mutex::default(),

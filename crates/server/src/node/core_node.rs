@@ -32,6 +32,13 @@ pub(super) struct CoreNode {
     pub(super) storage: Storage,
 }
 
+/// The ways by which a core reports to the rest of its server.
+pub(super) struct Outlets<'a> {
+    pub(super) reports: mpsc::Sender<CoreEvent>,
+    pub(super) on_failure: &'a FailureHandler,
+    pub(super) tracer: Option<&'a Tracer>,
+}
+
 impl CoreNode {
     /// Opens the store, and prepares it for this version of Iris, which may take a backup.
     pub(super) fn open_storage(config: &Config) -> Result<Storage> {
@@ -40,24 +47,23 @@ impl CoreNode {
         Ok(storage)
     }
 
-    /// Starts the workers on `storage`. They send [`CoreEvent::Ready`] to `reports` when they have replayed their logs.
+    /// Starts the workers on `storage`. They send [`CoreEvent::Ready`] to `outlets` when they have replayed their logs.
     /// `inboxes` are the queues of this process's edge, and `cluster` is `None` outside a cluster.
     pub(super) async fn start(
         config: &Config,
         storage: Storage,
         inboxes: &[Arc<dyn EdgeLink>],
         cluster: Option<&ClusterNode>,
-        reports: mpsc::Sender<CoreEvent>,
-        on_failure: &FailureHandler,
-        tracer: Option<Tracer>,
+        outlets: Outlets<'_>,
     ) -> Result<Self> {
+        let Outlets { reports, on_failure, tracer } = outlets;
         // A restore writes files only, and an import has repeated its revocations before it copies them.
         if storage.local().is_some() {
             finish_restore(config, &storage).await?;
         }
         // In a cluster, the edge reaches the core of its own process like any other.
         let direct = if cluster.is_none() { inboxes } else { &[] };
-        let parts = start_core(config, &storage, direct, cluster, reports, tracer.as_ref())?;
+        let parts = start_core(config, &storage, direct, cluster, reports, tracer)?;
         witness::record(config, &storage.cell(config)?);
         let notifications = web_push::start(&config.notifications, &parts.first, &parts.all, on_failure)?;
         let recorder = Recorder::start(&parts.first, &storage)?;

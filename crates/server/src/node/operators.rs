@@ -21,7 +21,7 @@ use crate::upgrade::Deployment;
 pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNode>) -> Result<SocketAddr> {
     // This precedes the first page, because Prometheus would take a later rise for a new loss.
     if let Some(core) = core {
-        health.status.messages_lost.store(losses::given_up(&core.storage.engine())?, Ordering::Relaxed);
+        health.status.lost_by_repair.store(losses::given_up(&core.storage.engine())?, Ordering::Relaxed);
     }
     let address = serve_pages(health).await?;
     if let Some(CoreNode { parts, storage, recorder, keys, .. }) = core {
