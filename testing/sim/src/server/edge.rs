@@ -129,11 +129,10 @@ impl World {
         if process.cluster.is_some() {
             return self.submit_to_routes(messages);
         }
+        if self.options.flood.is_some() {
+            return self.submit_under_overload(messages);
+        }
         for message in messages {
-            if self.options.flood.is_some() {
-                self.submit_under_overload(message);
-                continue;
-            }
             let (life, worker) = (self.server.life, self.server.route(&message));
             self.send_to_worker(worker, Event::ToWorker { life, worker, input: input_of(message) });
         }

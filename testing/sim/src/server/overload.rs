@@ -4,11 +4,11 @@
 
 use std::collections::VecDeque;
 
+use iris_link::ToCore;
 use iris_link::overload::{Intake, Ticket};
-use iris_link::{ToCore, ToEdge};
 use iris_types::limits::LEVEL_RELAPSE_MS;
 use iris_types::load::Level;
-use iris_types::request::{Answer, AnswerKind, ConnectionId};
+use iris_types::request::ConnectionId;
 use iris_types::shedding::Class;
 use iris_types::{Monotonic, Timestamp, UserId};
 use iris_worker::Input;
@@ -61,27 +61,27 @@ impl Mailbox {
 }
 
 impl World {
-    /// Sheds a message from the edge, or queues it for its worker.
-    pub(super) fn submit_under_overload(&mut self, message: ToCore) {
-        let life = self.server.life;
+    /// Sheds the messages from the edge as an event loop does, and queues the others for their workers.
+    pub(super) fn submit_under_overload(&mut self, messages: Vec<ToCore>) {
         let now = self.server_now();
-        let worker = self.server.route(&message);
-        let Some(process) = &mut self.server.process else { return }; // The server is down.
-        let intake = &mut process.mailboxes.workers[worker].intake;
-        if let ToCore::Request { session, user, id, request, .. } = &message
-            && let Some(refusal) = Class::of(request).refusal(user, intake.load(), now.wall)
-        {
-            self.server.counters.shed += 1;
-            if request.properties().answer != AnswerKind::None {
-                let answer = Answer::Refused { refusal, server_time: now.wall };
-                let message = ToEdge::Answer { session: *session, id: *id, answer };
-                self.schedule(self.now, Event::ToEdge { life, message });
+        let mut refused = Vec::new();
+        for message in messages {
+            let worker = self.server.route(&message);
+            let Some(process) = &mut self.server.process else { return }; // The server is down.
+            let intake = &mut process.mailboxes.workers[worker].intake;
+            let ticket = Ticket::of(&message);
+            let machine = process.edges.get_mut(&ticket.session.slot);
+            if machine.is_some_and(|machine| machine.shed(&message, intake.load(), now)) {
+                refused.push(ticket.session.slot);
+            } else {
+                intake.push(Some(message), ticket, now.monotonic);
+                self.schedule_intake(self.now);
             }
-            return;
         }
-        let ticket = Ticket::of(&message);
-        intake.push(Some(message), ticket, now.monotonic);
-        self.schedule_intake(self.now);
+        self.server.counters.shed += refused.len() as u64;
+        for link in refused {
+            self.flush_edge(link);
+        }
     }
 
     /// Lets each worker take the requests for a turn, and tells it its level. The turns go on, and keep the world from
