@@ -202,6 +202,9 @@ impl Driver {
     /// Measures the mailbox, and tells the worker and the edges what has changed. Returns the time by which it has to be
     /// measured again.
     fn measure_load(&mut self, now: Timestamp, mono: Monotonic) -> Option<Monotonic> {
+        if self.worker.is_starting() {
+            self.mailbox.with_intake(|intake| intake.excuse_interval());
+        }
         let (is_report_due, load, deadline) =
             self.mailbox.with_intake(|intake| (intake.measure(mono), intake.load(), intake.deadline()));
         if is_report_due {

@@ -87,6 +87,11 @@ impl Detector {
         Some(Interval { interactive, bulk, duration_ms })
     }
 
+    /// Treats the current interval as one in which both queues were empty.
+    pub(super) fn excuse_interval(&mut self) {
+        self.smallest = Some((Backlog::default(), Backlog::default()));
+    }
+
     /// Returns the time from which an observation ends the current interval.
     pub(super) const fn interval_end(&self) -> Monotonic {
         self.began.plus_millis(LOAD_INTERVAL_MS)

@@ -99,6 +99,11 @@ impl<T> Intake<T> {
         is_due
     }
 
+    /// Keeps the current interval from counting as overload, because the requests wait for the worker's start.
+    pub fn excuse_interval(&mut self) {
+        self.detector.excuse_interval();
+    }
+
     fn end_interval(&mut self, interval: Interval, now: Monotonic) {
         let pressure = interval.interactive_pressure().or(interval.bulk_pressure(self.bulk_capacity));
         self.levels.update(pressure, now);

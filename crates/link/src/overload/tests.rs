@@ -106,6 +106,17 @@ fn stalled_process_with_a_queue_that_then_shrinks_is_no_overload() {
 }
 
 #[test]
+fn requests_that_wait_for_the_start_of_the_worker_are_no_overload() {
+    let mut intake = Intake::default();
+    add(&mut intake, 0..5_000, ticket(1, false));
+    for interval in 1..30 {
+        intake.excuse_interval();
+        intake.measure(Monotonic(100 * interval));
+    }
+    assert_eq!(intake.load(), Load::default());
+}
+
+#[test]
 fn level_rises_every_300_ms_and_falls_every_5_s() {
     let mut intake = Intake::default();
     add(&mut intake, 0..300, ticket(1, false));
