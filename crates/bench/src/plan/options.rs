@@ -11,7 +11,7 @@ pub struct Plan {
     #[arg(long, required_unless_present = "partitioning", value_parser = clap::value_parser!(u64).range(1..))]
     pub(super) dau: Option<u64>,
     /// Percentage of these users who are connected at the peak
-    #[arg(long, default_value_t = 10.0, value_parser = positive)]
+    #[arg(long, default_value_t = 10.0, value_parser = percentage)]
     pub(super) concurrent_percent: f64,
     /// Connections of one edge, for the formula
     #[arg(long, default_value_t = 100_000.0, value_parser = positive)]
@@ -66,6 +66,11 @@ pub struct Plan {
 fn positive(text: &str) -> Result<f64, &'static str> {
     let number = not_negative(text).ok().filter(|number| *number > 0.0);
     number.ok_or("give a number above 0, like 12 or 1.5")
+}
+
+fn percentage(text: &str) -> Result<f64, &'static str> {
+    let number = positive(text).ok().filter(|number| *number <= 100.0);
+    number.ok_or("give a number above 0 and at most 100, without a percent sign")
 }
 
 fn not_negative(text: &str) -> Result<f64, &'static str> {

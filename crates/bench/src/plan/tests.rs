@@ -144,6 +144,7 @@ fn senseless_options_are_refused() {
     {
         assert!(parse(arguments).is_err(), "{arguments}");
     }
+    assert!(parse("--dau 9 --concurrent-percent 101").is_err());
     assert!(parse("--partitioning").is_ok());
 }
 
