@@ -33,7 +33,7 @@ export { createInvitation, type Invitation } from './invitation.js';
 export { Iris, type Options, type Sending, type UnnamedOptions } from './iris.js';
 export type { BroughtBack, LossEnded, Losses, Lost, Repeated } from './losses.js';
 export { loadMachine } from './machine.js';
-export type { CannotRead, KeyChange, KeysChanged, NoticeTypes } from './notices.js';
+export type { CannotRead, KeyChange, KeysChanged, Load, NoticeTypes } from './notices.js';
 export { newRecoveryKey } from './recovery.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';

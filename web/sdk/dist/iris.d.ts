@@ -4,7 +4,7 @@ import { Encryption, type EncryptionOptions } from './encryption.js';
 import { Groups, Presence } from './features.js';
 import type { Entry } from './events.js';
 import type { Losses } from './losses.js';
-import { type NoticeTypes } from './notices.js';
+import { type Load, type NoticeTypes } from './notices.js';
 import type { OpenSocket } from './transport.js';
 import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outcome, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
 export interface Options {
@@ -98,6 +98,8 @@ export declare class Iris {
     can(command: string): boolean;
     /** State of the connection. Changes come as `state` events. */
     get state(): State;
+    /** Overload level of the server. Changes come as `load` notices. */
+    get load(): Load;
     /** Calls the handler for each event of that name, until the returned function is called. */
     on<Name extends EventName>(name: Name, handler: Handler<Name>): () => void;
     /** Calls the handler for each notice of that name, until the returned function is called. */

@@ -135,6 +135,10 @@ export class Iris {
     get state() {
         return this.#tab.state;
     }
+    /** Overload level of the server. Changes come as `load` notices. */
+    get load() {
+        return this.#tab.load;
+    }
     /** Calls the handler for each event of that name, until the returned function is called. */
     on(name, handler) {
         return this.#emitter.on(name, handler);

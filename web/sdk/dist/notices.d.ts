@@ -24,6 +24,15 @@ export type KeysChanged = With & {
     conversation: string;
     changes: KeyChange[];
 };
+/**
+ * The server's overload level: 0 without overload and without a connection, and at most 5 so far. From 1, typing notices are
+ * not sent. From 2, watched users are reported like those who show nothing, until the level falls.
+ */
+export interface Load {
+    level: number;
+    /** True from level 4: answers and messages may take long, so tell the user. The client repeats all requests by itself. */
+    busy: boolean;
+}
 /** The notices by name. */
 export interface NoticeTypes {
     /** Comes when the list changes, and with each answer of `encryption.conversation` unless it is empty. */
@@ -38,6 +47,8 @@ export interface NoticeTypes {
     loss_ended: LossEnded;
     /** No event announces this message again. `Iris.stored` has it. */
     repeated: Repeated;
+    /** The overload level has changed. `Iris.load` has the current one. */
+    load: Load;
 }
 /** The handlers of notices. */
 export declare class Notices {

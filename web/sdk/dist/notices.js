@@ -11,6 +11,7 @@ export class Notices {
         brought_back: new Set(),
         loss_ended: new Set(),
         repeated: new Set(),
+        load: new Set(),
     };
     /** Calls the handler for each notice of that name, until the returned function is called. */
     on(name, handler) {

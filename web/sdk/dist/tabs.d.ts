@@ -5,6 +5,7 @@
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
  */
 import { type Calls, type HostOptions } from './host.js';
+import type { Load } from './notices.js';
 import { type NamedEvent, type State } from './types.js';
 export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
     /** The browser's locks. Without them this is the only tab. */
@@ -19,6 +20,7 @@ export declare class Tab {
     #private;
     constructor(options: TabOptions);
     get state(): State;
+    get load(): Load;
     call<Name extends keyof Calls>(name: Name, given: Calls[Name]['arguments']): Promise<Calls[Name]['result']>;
     /** Waits until nothing is left to be sent, at most `deadlineMs`. Returns the number of sends that are left. */
     close(deadlineMs: number): Promise<number>;

@@ -9,6 +9,7 @@ import { entryEvent } from './entries.js';
 import { Host, rememberOutcome } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
 import { isOutcome } from './types.js';
+const NO_LOAD = { level: 0, busy: false };
 export class Tab {
     #options;
     #id = crypto.randomUUID();
@@ -19,6 +20,7 @@ export class Tab {
     #leader;
     #host;
     #state = { status: 'connecting', reason: null, leads: false, encryption: null };
+    #load = NO_LOAD;
     #heard = [];
     #hearing;
     #release;
@@ -42,6 +44,9 @@ export class Tab {
     }
     get state() {
         return this.#state;
+    }
+    get load() {
+        return this.#load;
     }
     call(name, given) {
         if (this.#leaving.signal.aborted)
@@ -90,6 +95,8 @@ export class Tab {
         this.#leader = this.#id;
         // The last events of the former leader come first.
         await this.#hearing;
+        // The level belonged to the former leader's connection.
+        await this.#tell(loadNotice(NO_LOAD));
         try {
             const tell = (event, offset) => {
                 this.#say({ kind: 'event', leader: this.#id, event, offset });
@@ -128,7 +135,7 @@ export class Tab {
     #announce() {
         if (!this.#host)
             return;
-        this.#say({ kind: 'leader', leader: this.#id, state: this.#host.state, offset: this.#host.offset });
+        this.#say({ kind: 'leader', leader: this.#id, state: this.#host.state, offset: this.#host.offset, load: this.#load });
     }
     #say(said) {
         if (this.#leaving.signal.aborted && said.kind !== 'reply')
@@ -164,7 +171,7 @@ export class Tab {
                 break;
         }
     }
-    #follow({ leader, state, offset }) {
+    #follow({ leader, state, offset, load = NO_LOAD }) {
         if (this.#leader === leader || this.#host)
             return;
         this.#leader = leader;
@@ -172,6 +179,7 @@ export class Tab {
         this.#told.offset ??= offset;
         this.#enqueue({ upTo: offset });
         this.#enqueue({ event: { name: 'state', value: state }, offset: undefined });
+        this.#enqueue({ event: loadNotice(load), offset: undefined });
         for (const [id, { name, given }] of this.#calls)
             this.#say({ kind: 'call', tab: this.#id, id, name, given });
         this.#options.leaderChanged();
@@ -218,6 +226,10 @@ export class Tab {
     async #tell(event) {
         if (isOutcome(event))
             rememberOutcome(this.#told.outcomes, event.value.number);
+        const load = loadOf(event);
+        if (load?.level === this.#load.level)
+            return;
+        this.#load = load ?? this.#load;
         if (event.name === 'state') {
             const leads = this.#leader === this.#id;
             this.#state = { ...event.value, leads };
@@ -244,4 +256,12 @@ export class Tab {
         else
             call?.resolve(result);
     }
+}
+/** Returns the notice `load`. Notices travel between tabs as events, although `NamedEvent` does not name them. */
+function loadNotice(value) {
+    return { name: 'load', value };
+}
+/** Returns the value of the notice `load`, and `undefined` for other news. */
+function loadOf({ name, value }) {
+    return name === 'load' ? value : undefined;
 }
