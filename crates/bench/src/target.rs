@@ -97,6 +97,8 @@ pub struct OwnServer {
     kept: bool,
     /// Argument with which `iris dev` starts further processes, like `--cluster=3`. `None` for a single server.
     pub processes: Option<String>,
+    /// Further environment variables of the server, each with its value.
+    pub environment: Vec<(&'static str, &'static str)>,
 }
 
 impl OwnServer {
@@ -121,7 +123,8 @@ impl OwnServer {
         let name = format!("iris-bench-{}", &hexadecimal(&random::<6>()?[..])[..]);
         let folder = std::env::temp_dir().join(name);
         fs::create_dir(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-        let own = Self { program, folder, child: None, kept: false, processes: None };
+        let own =
+            Self { program, folder, child: None, kept: false, processes: None, environment: Vec::new() };
         fs::write(own.overrides(), overrides)?;
         Ok(own)
     }
@@ -166,6 +169,7 @@ impl OwnServer {
             .args(["--listen", "127.0.0.1:0", "--no-accounts", "--overrides"])
             .arg(self.overrides())
             .args(&self.processes)
+            .envs(self.environment.iter().copied())
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(log)

@@ -129,7 +129,7 @@ pub(crate) struct Soak {
     /// Length of the run in hours
     #[arg(long, default_value_t = 1.0)]
     pub(crate) hours: f64,
-    /// Length of the run in minutes
+    /// Length of the run in minutes. A run of less than 20 can fail because the caches are still filling
     #[arg(long, conflicts_with = "hours")]
     pub(crate) minutes: Option<f64>,
     /// Number of connections, with one user each

@@ -39,6 +39,9 @@ const WORKER: [&str; 6] = [
     "state_cache_bytes = 131072",
     "block_cache_bytes = 524288",
 ];
+/// Turns the thread caches of jemalloc off. It counts their free objects as allocated, which moves the figure by several
+/// percent.
+const WITHOUT_THREAD_CACHES: (&str, &str) = ("_RJEM_MALLOC_CONF", "tcache:false");
 /// Number of samples of a run, unless they would be closer than [`SAMPLE_US_MIN`].
 const SAMPLES: u64 = 240;
 const SAMPLE_US_MIN: u64 = 500_000;
@@ -107,6 +110,7 @@ impl<'a> Run<'a> {
         let length_us = (minutes * 60e6) as u64;
         write_plot(&options.plot, &[])?;
         let mut server = OwnServer::of_program(iris.to_owned(), &overrides(&options.worker))?;
+        server.environment.push(WITHOUT_THREAD_CACHES);
         let ready = server.start()?;
         let clock = Stopwatch::start();
         let seed = seed()?;

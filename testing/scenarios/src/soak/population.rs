@@ -80,12 +80,13 @@ impl Population {
     pub(super) fn chat_until(&mut self, until_us: u64) -> Result<()> {
         while self.clock.micros() < until_us {
             let now_us = self.clock.micros();
-            while self.message_schedule.due(now_us).is_some() {
-                self.write(now_us);
-            }
             while self.reconnect_schedule.due(now_us).is_some() {
                 self.clients.restart_one(self.reconnects % self.size);
                 self.reconnects += 1;
+            }
+            // Messages follow the kills, because a client stores a message only in its next turn.
+            while self.message_schedule.due(now_us).is_some() {
+                self.write(now_us);
             }
             while self.started < self.clients.users.len() && self.leak_schedule.due(now_us).is_some() {
                 self.clients.start(self.started);
