@@ -37,9 +37,11 @@ impl EventLoop {
         if self.hello_queue.is_empty() {
             return;
         }
+        // Under overload, the connected clients get as much time as the last handshakes have taken.
         let Some(slice) = self.handshake_share.begin(self.context.load.level) else { return };
         while self.has_place() {
             self.make_room();
+            // No further ClientHello waits.
             let Some(key) = self.hello_queue.next_to_answer(self.context.now.monotonic) else { break };
             self.answer_hello(key);
             if slice.is_over() || self.hello_queue.is_empty() {
