@@ -1,6 +1,8 @@
-//! The users of the soak test. They form a ring, and each one writes to its two neighbours.
+//! The users of the soak test. They form a ring, and each one writes to the next.
 //!
 //! All users and conversations exist before the first sample, so the server has no reason to need more memory later.
+//! Nobody answers, because the server keeps up to 16 ranges of a user's own messages between unread ones. These would
+//! take hours to reach that limit.
 
 use anyhow::{Result, ensure};
 use iris_bench::clock::Stopwatch;
@@ -34,8 +36,8 @@ pub(super) struct Population {
     size: usize,
     /// Number of users whose clients have been started.
     started: usize,
-    /// Author and recipient of the next message. The author is typing.
-    next: (usize, usize),
+    /// Author of the next message, who is typing.
+    next_author: usize,
     message_schedule: Schedule,
     reconnect_schedule: Schedule,
     leak_schedule: Schedule,
@@ -43,7 +45,7 @@ pub(super) struct Population {
 }
 
 impl Population {
-    /// Logs the users in, each of whom writes to both neighbours. `length_us` is the length of the run that follows.
+    /// Logs the users in, each of whom writes a first message. `length_us` is the length of the run that follows.
     pub(super) fn log_in(
         generator: Generator,
         clock: Stopwatch,
@@ -65,7 +67,7 @@ impl Population {
             random: fastrand::Rng::with_seed(seed),
             size,
             started: size,
-            next: (0, 1),
+            next_author: 0,
             message_schedule: Schedule::new(options.rate, now_us),
             reconnect_schedule: Schedule::new(
                 (options.rate / MESSAGES_PER_RECONNECT).max(reconnects_min),
@@ -121,13 +123,11 @@ impl Population {
 
     /// Sends the message that was being typed, and lets a random user begin to type the next one.
     fn write(&mut self, now_us: u64) {
-        let (author, recipient) = self.next;
-        self.clients.send_between(author, recipient, now_us);
+        self.clients.send_between(self.next_author, successor(self.next_author, self.size), now_us);
 
         let author = self.random.usize(..self.size);
-        let recipient = neighbours(author, self.size)[self.random.usize(..2)];
-        self.next = (author, recipient);
-        let target = Target::from(&self.clients.users[recipient]);
+        self.next_author = author;
+        let target = Target::from(&self.clients.users[successor(author, self.size)]);
         if let Some(core) = self.clients.generator.core(author) {
             core.typing(&target, true, self.clock.now());
             self.clients.generator.touch(author);
@@ -150,9 +150,7 @@ fn start_ring(clients: &mut RecordedClients, clock: Stopwatch, size: usize) -> R
         ensure!(now_us < LOGINS_US_MAX, "the logins do not finish: {tally:?}");
         while started < size.min(tally.synced + LOGINS_AT_ONCE) && schedule.due(now_us).is_some() {
             clients.start(started);
-            for neighbour in neighbours(started, size) {
-                clients.send_between(started, neighbour, now_us);
-            }
+            clients.send_between(started, successor(started, size), now_us);
             started += 1;
         }
         clients.generator.turn(now_us + schedule.wait_us(now_us).min(TURN_US), &mut clients.recorder)?;
@@ -160,6 +158,6 @@ fn start_ring(clients: &mut RecordedClients, clock: Stopwatch, size: usize) -> R
     }
 }
 
-const fn neighbours(index: usize, size: usize) -> [usize; 2] {
-    [(index + 1) % size, (index + size - 1) % size]
+const fn successor(index: usize, size: usize) -> usize {
+    (index + 1) % size
 }
