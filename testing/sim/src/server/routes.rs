@@ -2,6 +2,8 @@
 
 use iris_link::{LinkId, RestartedVnodes, Routed, ToCore, ToEdge, submit_to_cells};
 use iris_types::CellId;
+use iris_types::load::Level;
+use iris_types::shedding::Class;
 use iris_worker::{Input, ServedVnodes};
 
 use super::edge::input_of;
@@ -70,10 +72,26 @@ impl World {
                 work(&mut cluster.routes[usize::from(cell.0)], now)
             });
         }
-        if !messages.is_empty() {
-            self.defect(|| "the routes have no room for a few requests".to_owned());
-        }
         self.flush_routes();
+        for message in &messages {
+            self.refuse_for_routes(message);
+        }
+    }
+
+    /// Refuses a message that the routes have returned, as an event loop does. They always have room here, so only a circuit
+    /// breaker may return one, and only of the classes that it sheds.
+    fn refuse_for_routes(&mut self, message: &ToCore) {
+        let is_shed = |request| Class::of(request).is_shed_at(Level::ShedsReads);
+        if !matches!(message, ToCore::Request { request, .. } if is_shed(request)) {
+            return self.defect(|| "the routes have no room for a few requests".to_owned());
+        }
+        let now = self.server_now();
+        let link = message.session().slot;
+        if let Some(machine) = self.server.process.as_mut().and_then(|process| process.edges.get_mut(&link)) {
+            machine.refuse(message, now);
+            self.server.counters.shed += 1;
+            self.flush_edge(link);
+        }
     }
 
     /// Repeats the login of a connection in another cell, as an event loop does.
