@@ -152,6 +152,7 @@ async function appOf(server) {
     on: (name, handler) => handlers.set(name, handler),
     onNotice: (name, handler) => handlers.set(name, handler),
     encryption: { isOn: true },
+    load: { level: 0, busy: false },
     page: (of, question) => server.page(of, question),
     conversations: async () => {
       const { seq, from, sent_at, text } = server.entry(server.last);
