@@ -72,6 +72,7 @@ const PHASES: &[Phase] = &[
             Step { name: "firefox", from: Full, work: Fixed(web_tests::firefox) },
             Step { name: "cuts between regions", from: Full, work: Fixed(soak::cuts) },
             Step { name: "moves between regions", from: Full, work: Fixed(soak::moves) },
+            Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak) },
             Step { name: "faults in a cluster", from: Full, work: Fixed(chaos::briefly) },
             Step { name: "package on a fresh system", from: Full, work: Fixed(package::try_out) },
             Step { name: "upgrade of the latest release", from: Full, work: Fixed(rust_tests::previous_release) },
@@ -84,6 +85,7 @@ const PHASES: &[Phase] = &[
             Step { name: "same seed, same trace", from: Standard, work: Scaled(seeds::determinism) },
             Step { name: "seeds with encryption", from: Standard, work: Scaled(seeds::encryption) },
             Step { name: "seeds with regions", from: Standard, work: Scaled(seeds::regions) },
+            Step { name: "seeds with overload", from: Standard, work: Scaled(seeds::overload) },
             Step { name: "planted bugs", from: Full, work: Fixed(seeds::planted_bugs) },
             Step { name: "tests of many worlds", from: Full, work: Fixed(rust_tests::many_worlds) },
             Step { name: "fuzz", from: Full, work: Fixed(fuzz::briefly) },
@@ -96,7 +98,8 @@ const PHASES: &[Phase] = &[
 
 /// Checks that are separate commands and not steps: benchmarks with limits, because a busy machine must not make the tests
 /// fail.
-pub(crate) const COMMANDS: &[&str] = &["figures"];
+pub(crate) const COMMANDS: &[&str] =
+    &["figures", "bench soak", "bench hot-recipient", "bench overload", "bench reconnect"];
 
 /// Time after which all steps are ended. The speed of a shared machine varies twofold.
 const ALL_LIMIT: Duration = Duration::from_secs(85 * 60);

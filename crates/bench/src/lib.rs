@@ -1,13 +1,15 @@
 //! `iris bench`: benchmarks, for operators who have to choose a machine.
 //!
 //! The load generator runs many client cores in one thread over epoll, with real TLS and real tokens ([`generator`]).
-//! The scenarios are in [`load`] (throughput, latency), `connections`, `group`, `presence`, [`crash`] and [`fill`].
-//! The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
+//! The scenarios are in [`load`] (throughput, latency), `connections`, `reconnect`, `group`, `presence`, `overload`, [`crash`] and
+//! [`fill`]. The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
+//! [`plan`] turns them into a number of machines.
 //!
 //! The long-running tests in `testing/scenarios/` use this crate's public modules, too.
 
 #![forbid(unsafe_code)]
 
+pub mod chart;
 mod client_pool;
 pub mod clock;
 mod connections;
@@ -26,12 +28,15 @@ pub mod machine;
 pub mod message_tag;
 pub mod options;
 mod order;
+mod overload;
 mod page_reader;
+pub mod plan;
 mod presence;
 mod probe;
 pub mod process;
 mod profile;
 pub mod progress;
+mod reconnect;
 pub mod recorder;
 pub mod report;
 pub mod run_seed;
@@ -60,8 +65,10 @@ pub fn run(scenario: &Scenario) -> Result<()> {
         Scenario::Throughput(arguments) => publish(arguments, load::throughput),
         Scenario::Latency(arguments) => publish(arguments, load::latency),
         Scenario::Connections(arguments) => publish(arguments, connections::connections),
+        Scenario::Reconnect(arguments) => publish(arguments, reconnect::reconnect),
         Scenario::Group(arguments) => publish(arguments, group::group),
         Scenario::Presence(arguments) => publish(arguments, presence::presence),
+        Scenario::Overload(options) => overload::run(options),
         Scenario::Crash(arguments) => crash::run(&arguments.load, arguments.kills),
         Scenario::Fill(arguments) => {
             let Arguments { load, senders, recipients, messages, .. } = arguments.clone();

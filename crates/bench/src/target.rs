@@ -97,6 +97,8 @@ pub struct OwnServer {
     kept: bool,
     /// Argument with which `iris dev` starts further processes, like `--cluster=3`. `None` for a single server.
     pub processes: Option<String>,
+    /// Further environment variables of the server, each with its value.
+    pub environment: Vec<(&'static str, &'static str)>,
 }
 
 impl OwnServer {
@@ -110,10 +112,19 @@ impl OwnServer {
             Some(program) => program.clone(),
             None => std::env::current_exe().context("cannot find this program's file")?,
         };
+        Self::of_program(program, overrides)
+    }
+
+    /// Does the same as [`Self::new`] for the binary `program`.
+    ///
+    /// # Errors
+    /// The directory cannot be created.
+    pub fn of_program(program: PathBuf, overrides: &str) -> Result<Self> {
         let name = format!("iris-bench-{}", &hexadecimal(&random::<6>()?[..])[..]);
         let folder = std::env::temp_dir().join(name);
         fs::create_dir(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-        let own = Self { program, folder, child: None, kept: false, processes: None };
+        let own =
+            Self { program, folder, child: None, kept: false, processes: None, environment: Vec::new() };
         fs::write(own.overrides(), overrides)?;
         Ok(own)
     }
@@ -158,6 +169,7 @@ impl OwnServer {
             .args(["--listen", "127.0.0.1:0", "--no-accounts", "--overrides"])
             .arg(self.overrides())
             .args(&self.processes)
+            .envs(self.environment.iter().copied())
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(log)

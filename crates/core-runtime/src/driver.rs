@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use iris_link::{AccountBytes, RestartedVnodes, Routed, ToCore, ToEdge};
 use iris_types::limits::INTAKE_PAUSE_MS_MAX;
+use iris_types::load::Level;
 use iris_types::request::ConnectionId;
 use iris_types::{ErrorCode, Monotonic, Timestamp, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall};
@@ -23,21 +24,13 @@ use crate::isolations::Order;
 use crate::mailbox::Mailbox;
 use crate::members::{Member, Peers};
 use crate::notifications::{NotificationWork, TestReply};
+use crate::spans::trace_mailbox;
 use crate::{CoreClock, CoreEvent, CoreState, EventHandler, lock};
 
-/// Greatest number of requests that a worker processes in one turn. At the end of each turn its outputs are carried
-/// out: calls to the storage engine, answers and pushes.
-const EVENTS_PER_TURN: usize = 1_024; // layout
-/// Greatest number of requests in one turn while few are waiting.
-const EVENTS_PER_SHORT_TURN: usize = 32; // layout
-/// Number of turns over which the waiting requests are divided.
-const TURNS_PER_BACKLOG: usize = 16; // layout
-/// Number of requests after which an urgent event ends the turn. Until then it waits, so that all requests make progress.
-const EVENTS_PER_TURN_MIN: usize = 16; // layout
-/// Number of waiting requests from which on the driver gives priority to results of calls and other internal events. It
+/// Number of requests in a turn from which on the driver gives priority to results of calls and other internal events. It
 /// then carries out the outputs of those events before it passes the requests to the worker, so that the next append to
 /// the log is not delayed.
-const EVENTS_BEHIND_MAX: usize = 64; // layout
+const LONG_TURN_REQUESTS: usize = 64; // layout
 /// Text of the defect that is reported when a worker has panicked. It has no details, because the panic itself has
 /// already printed its message and location.
 const PANIC: &str = "the worker panicked";
@@ -92,6 +85,10 @@ pub(crate) struct Driver {
     /// `true` once the worker has finished its first start. Restarts are not counted in [`Progress`].
     has_been_ready: bool,
     has_drained: bool,
+    /// Level of overload that the worker was last told.
+    level: Level,
+    /// `true` while an append takes too long, so that all sends are refused.
+    is_stalled: bool,
 }
 
 impl Driver {
@@ -111,6 +108,7 @@ impl Driver {
             }
             None => Worker::new(config, now, mono),
         };
+        let worker = worker.with_sampler(shared.tracer.as_ref().map(|tracer| tracer.sampler));
         Self {
             index,
             worker: worker.with_format(shared.first_format).with_block_cache(shared.block_cache.clone()),
@@ -127,61 +125,102 @@ impl Driver {
             stopped: None,
             has_been_ready: false,
             has_drained: false,
+            level: Level::Normal,
+            is_stalled: false,
         }
     }
 
     pub(crate) fn run(mut self) {
         let mailbox = Arc::clone(&self.mailbox);
-        let (mut internal, mut requests) = (VecDeque::new(), VecDeque::new());
+        let mut internal = VecDeque::new();
+        let mut requests = VecDeque::new();
         let mut pause = IntakePause::default();
+        let mut measure_at = None;
         self.carry_out();
         while !mailbox.is_closed() {
             let (_, before) = (self.clock)();
             let pause_end = pause.update(self.must_wait(), before);
             let takes = pause_end.is_none() && self.stopped.is_none();
-            let until = self.worker.deadline().into_iter().chain(pause_end).min();
+            let stalls_at = self.worker.stalls_at().filter(|_| !self.is_stalled);
+            let until =
+                [self.worker.deadline(), pause_end, measure_at, stalls_at].into_iter().flatten().min();
             let until = if takes && !requests.is_empty() { Some(before) } else { until };
             let more = (takes && requests.is_empty()).then_some(&mut requests);
-            let urgent = mailbox.take(&mut internal, more, until.map(|until| time_left(until, before)));
+            mailbox.take(&mut internal, more, until.map(|until| time_left(until, before)));
             let (now, mono) = (self.clock)();
-            if urgent > 0 {
-                for event in internal.drain(..urgent) {
-                    // A request waits with the others until the worker has started, instead of being refused.
-                    let is_early = self.stopped.is_some() || self.worker.is_starting();
-                    if is_early && !matches!(event, Event::Done { .. }) && requests.len() < EVENTS_PER_TURN {
-                        requests.push_back(event);
-                    } else {
-                        self.take(event, now, mono);
-                    }
-                }
-                self.carry_out();
-            }
+            measure_at = self.measure_load(now, mono);
             // The result of an append starts the next one. That must not wait until many requests are decided.
-            let is_behind = !internal.is_empty() && requests.len() >= EVENTS_BEHIND_MAX;
+            let goes_first = !internal.is_empty() && requests.len() >= LONG_TURN_REQUESTS;
             while let Some(event) = internal.pop_front() {
                 self.take(event, now, mono);
             }
-            if is_behind {
+            if goes_first {
                 self.carry_out();
             }
-            let waiting = requests.len() + mailbox.waiting();
-            for handled in 0..turn_length(waiting) {
-                let is_interrupted = handled >= EVENTS_PER_TURN_MIN && mailbox.has_urgent();
-                if is_interrupted || self.stopped.is_some() || pause.update(self.must_wait(), mono).is_some()
-                {
-                    break;
+            while self.stopped.is_none()
+                && pause.update(self.must_wait(), mono).is_none()
+                && let Some((event, arrived)) = requests.pop_front()
+            {
+                if let Some(tracer) = &self.shared.tracer {
+                    trace_mailbox(tracer, &event, mono.millis_since(arrived), now);
                 }
-                // No further request is waiting.
-                let Some(event) = requests.pop_front() else { break };
                 self.take(event, now, mono);
             }
             if self.worker.deadline().is_some_and(|deadline| deadline <= mono) {
                 self.handle(Input::Tick, now, mono);
             }
+            if self.watch_storage(mono) {
+                measure_at = self.measure_load(now, mono);
+            }
             self.carry_out();
+            if let Some(tracer) = &self.shared.tracer {
+                self.worker.take_spans().for_each(&*tracer.sink);
+            }
             self.restart();
             self.publish();
         }
+    }
+
+    /// Opens or closes the circuit breaker of the storage. Returns `true` if its state has changed.
+    fn watch_storage(&mut self, mono: Monotonic) -> bool {
+        let is_stalled = self.worker.stalls_at().is_some_and(|at| at <= mono);
+        if is_stalled == std::mem::replace(&mut self.is_stalled, is_stalled) {
+            return false;
+        }
+        self.mailbox.with_intake(|intake| intake.set_stalled(is_stalled));
+        if is_stalled {
+            tracing::error!(
+                worker = self.index.0,
+                "the disk completes no write, so new messages are refused"
+            );
+        } else {
+            tracing::warn!(worker = self.index.0, "the disk answers again");
+        }
+        true
+    }
+
+    /// Measures the mailbox, and tells the worker and the edges what has changed. Returns the time by which it has to be
+    /// measured again.
+    fn measure_load(&mut self, now: Timestamp, mono: Monotonic) -> Option<Monotonic> {
+        if self.worker.is_starting() {
+            self.mailbox.with_intake(|intake| intake.excuse_interval());
+        }
+        let (is_report_due, load, deadline) =
+            self.mailbox.with_intake(|intake| (intake.measure(mono), intake.load(), intake.deadline()));
+        if is_report_due {
+            self.shared.edges.report_load(|| self.shared.load_report());
+        }
+        let before = std::mem::replace(&mut self.level, load.level);
+        if load.level != before {
+            tracing::warn!(
+                worker = self.index.0,
+                wait_ms = load.wait_ms,
+                "the overload level has changed from {before} to {}",
+                load.level
+            );
+            self.handle(Input::Level(load.level), now, mono);
+        }
+        deadline
     }
 
     /// Returns `true` if requests have to wait in the mailbox, because the worker would refuse them now.
@@ -227,6 +266,8 @@ impl Driver {
             Event::Isolations(stored) => Input::Isolations(stored),
             Event::Limits(messages, group_members_max) => Input::Limits { messages, group_members_max },
             Event::Format(format) => Input::Format(format),
+            Event::SilentCells(cells) => Input::SilentCells(cells),
+            Event::Rekey(order) => Input::Rekey(order),
             Event::ReadOnly(on) => Input::ReadOnly(on),
             Event::Drain => Input::Drain,
         };
@@ -238,7 +279,7 @@ impl Driver {
             ToCore::Attach { session, login } => Input::Attach { session, login },
             ToCore::Register { session, registration } => Input::Register { session, registration },
             ToCore::Detach { session, user } => Input::Detach { session, user },
-            ToCore::Request { session, user, device, id, request } => {
+            ToCore::Request { session, user, device, id, request, .. } => {
                 Input::Request { session, user, device, id, request }
             }
             ToCore::Account { session, user, call } => {
@@ -424,12 +465,6 @@ fn account_answer(session: ConnectionId, answer: AdminAnswer) -> ToEdge {
     ToEdge::Account { session, answer: AccountBytes(answer.of_account_call().encode()) }
 }
 
-/// Returns the greatest number of requests for the next turn. Long turns cost less per request, but nothing interrupts the
-/// commit of their chunks, and their first answers leave late. So turns grow only with the number of `waiting` requests.
-fn turn_length(waiting: usize) -> usize {
-    (waiting / TURNS_PER_BACKLOG).clamp(EVENTS_PER_SHORT_TURN, EVENTS_PER_TURN)
-}
-
 const fn time_left(deadline: Monotonic, now: Monotonic) -> Duration {
     Duration::from_millis(deadline.millis_since(now))
 }
@@ -437,11 +472,6 @@ const fn time_left(deadline: Monotonic, now: Monotonic) -> Duration {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn turns_grow_only_with_a_backlog() {
-        assert_eq!([0, 500, 1_600, 100_000].map(turn_length), [32, 32, 100, 1_024]);
-    }
 
     #[test]
     fn intake_pause_ends_when_memory_stays_full() {

@@ -13,14 +13,16 @@ mod driver;
 mod edges;
 mod event;
 mod isolations;
+mod loads;
 mod mailbox;
 mod members;
 mod notifications;
 mod router;
+mod spans;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
@@ -28,9 +30,11 @@ use std::thread::JoinHandle;
 
 use iris_link::{CoreLink, EdgeLink, LinkedCore, Routed, ToCore};
 use iris_store::Engine;
+use iris_types::load::Load;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::TokenInfo;
-use iris_types::{DeviceId, Format, Monotonic, Timestamp, UserId};
+use iris_types::traces::Tracer;
+use iris_types::{CellId, DeviceId, Format, Monotonic, Timestamp, UserId};
 use iris_worker::account::AccountCall;
 use iris_worker::{
     AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, Revocation, SharedCache, Statistics,
@@ -44,12 +48,11 @@ use crate::edges::Edges;
 use crate::event::Event;
 pub use crate::isolations::{IsolationReply, REVOCATIONS_TO_REPEAT};
 use crate::isolations::{Isolations, Order};
-use crate::mailbox::{Bound, Mailbox};
+use crate::mailbox::Mailbox;
 use crate::members::ClusterState;
 pub use crate::members::{Member, PacketSender};
 pub use crate::notifications::{NotificationHandler, NotificationWork, TestReply};
 use crate::router::Router;
-use iris_types::limits::{BACKLOG_BYTES, BACKLOG_REQUESTS, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 
 /// Function that returns the current time of both clocks: the wall clock, and the monotonic clock.
 pub type CoreClock = Arc<dyn Fn() -> (Timestamp, Monotonic) + Send + Sync>;
@@ -81,6 +84,8 @@ pub struct CoreConfig {
     /// has no edge.
     pub edges: Vec<Arc<dyn EdgeLink>>,
     pub report: EventHandler,
+    /// Receiver of the spans of sampled messages. `None` if tracing is off.
+    pub tracer: Option<Tracer>,
     /// Configuration for joining a cluster. If it is set, the core has one worker, whatever `workers` says. `None` for
     /// a core that runs alone and owns all vnodes.
     pub member: Option<Member>,
@@ -102,6 +107,7 @@ pub enum CoreEvent {
 /// A running core. Its threads stop when this value is dropped.
 pub struct Core {
     router: Router,
+    clock: CoreClock,
     shared: Arc<CoreState>,
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
@@ -114,6 +120,7 @@ pub(crate) struct CoreState {
     pub(crate) to_cells: Option<CellSender>,
     pub(crate) call_queues: CallQueues,
     block_cache: SharedCache,
+    tracer: Option<Tracer>,
     /// Format with which the workers start.
     first_format: Format,
     pub(crate) statistics: Vec<Mutex<Statistics>>,
@@ -139,8 +146,7 @@ impl Core {
         if config.seeds.len() < usize::from(workers) {
             return Err(std::io::Error::new(ErrorKind::InvalidInput, "a worker without a seed"));
         }
-        let bound = Bound { items: LINK_ITEMS_MAX, bytes: LINK_BYTES_MAX };
-        let mailbox = |_| Arc::new(Mailbox::new(bound));
+        let mailbox = |_| Arc::new(Mailbox::new());
         let shared = Arc::new(CoreState {
             mailboxes: (0..workers).map(mailbox).collect(),
             edges: Arc::new(Edges::new(config.edges)),
@@ -148,9 +154,10 @@ impl Core {
             to_cells: config.to_cells,
             call_queues: CallQueues::new(workers),
             block_cache: SharedCache::new(config.block_cache_bytes),
+            tracer: config.tracer,
             first_format: config.format,
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
-            isolations: Mailbox::new(bound),
+            isolations: Mailbox::new(),
             on_revocation: OnceLock::new(),
             on_notification: OnceLock::new(),
             answers: Mutex::default(),
@@ -176,7 +183,7 @@ impl Core {
             threads.push(spawn(format!("worker-{index}"), &config.report, move || driver.run())?);
         }
         let router = Router { vnodes: config.vnodes, placement };
-        Ok(Arc::new(Self { router, shared, threads: Mutex::new(threads) }))
+        Ok(Arc::new(Self { router, clock: config.clock, shared, threads: Mutex::new(threads) }))
     }
 
     /// Returns the number of vnodes in the whole deployment.
@@ -263,6 +270,16 @@ impl Core {
         self.send_to_all_workers(|| Event::Format(format));
     }
 
+    /// Tells the workers all cells to which no link is open, so that they refuse the reads that need one of them.
+    pub fn set_silent_cells(&self, cells: &BTreeSet<CellId>) {
+        self.send_to_all_workers(|| Event::SilentCells(cells.clone()));
+    }
+
+    /// Tells the workers to stop using the previous data key. Their engine has to write with the new one already.
+    pub fn rekey(&self, order: &iris_worker::Rekey) {
+        self.send_to_all_workers(|| Event::Rekey(order.clone()));
+    }
+
     /// Tells the workers that the disk is nearly full (`on`), or has enough space again.
     pub fn set_read_only(&self, on: bool) {
         self.send_to_all_workers(|| Event::ReadOnly(on));
@@ -290,6 +307,10 @@ impl Core {
         self.shared.statistics.iter().map(|statistics| lock(statistics).clone()).collect()
     }
 
+    fn now(&self) -> Monotonic {
+        (self.clock)().1
+    }
+
     fn administer(&self, user: &UserId, command: AdminCommand, reply: AdminReply) {
         let id = self.shared.new_admin_id();
         lock(&self.shared.answers).insert(id, reply);
@@ -314,18 +335,20 @@ impl Core {
 
 impl CoreLink for Core {
     fn submit(&self, batch: &mut Vec<ToCore>) {
-        self.router.submit(batch, &self.shared.mailboxes);
+        self.router.submit(batch, &self.shared.mailboxes, self.now());
     }
 
-    /// Looks at the shortest queue, so that one slow worker does not slow down the clients of the others.
     fn room(&self) -> usize {
-        let backlog = Bound { items: BACKLOG_REQUESTS, bytes: BACKLOG_BYTES };
-        self.shared
-            .mailboxes
-            .iter()
-            .map(|mailbox| mailbox.room_below(backlog))
-            .max()
-            .unwrap_or(BACKLOG_REQUESTS)
+        self.shared.load_report().room as usize
+    }
+
+    fn highest_load(&self) -> Load {
+        self.shared.load_report().load
+    }
+
+    fn load_for(&self, message: &ToCore) -> Load {
+        let mailbox = self.shared.mailbox(self.router.worker_of(message));
+        mailbox.map_or_else(Load::default, |mailbox| mailbox.with_intake(|intake| intake.load()))
     }
 }
 
@@ -339,7 +362,7 @@ impl LinkedCore for Core {
     }
 
     fn submit_routed(&self, batch: &mut Vec<Routed>) {
-        self.router.submit(batch, &self.shared.mailboxes);
+        self.router.submit(batch, &self.shared.mailboxes, self.now());
     }
 }
 

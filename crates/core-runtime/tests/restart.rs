@@ -113,6 +113,7 @@ impl Server {
             seeds: (0..workers).map(|worker| [worker as u8 + 16 * life; 32]).collect(),
             clock: Arc::new(clock),
             edges: vec![Arc::new(Inbox(Mutex::new(inbox)))],
+            tracer: None,
             member: None,
             report: Arc::new(move |event| report.lock().unwrap().send(event).unwrap()),
         });
@@ -162,7 +163,7 @@ impl Server {
 
     fn request(&self, user: &UserId, slot: u32, request: Request) {
         let (session, user, id) = (session(slot), user.clone(), RequestId(1));
-        self.submit(ToCore::Request { session, user, device: device(), id, request });
+        self.submit(ToCore::Request { session, user, device: device(), id, request, is_bulk: false });
     }
 
     fn send(&self, user: &UserId, slot: u32, number: u8) {

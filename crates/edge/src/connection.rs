@@ -1,6 +1,7 @@
 //! A client's connection: its socket, its encryption, its protocol, and incomplete input and output.
 
 mod api;
+mod hello;
 mod output;
 
 use std::net::IpAddr;
@@ -81,11 +82,6 @@ impl Connection {
         self.socket.as_fd()
     }
 
-    /// Returns `true` if the connection is in its TLS handshake, and the client's ClientHello is not complete yet.
-    pub(crate) fn awaits_hello(&self) -> bool {
-        matches!(&self.stage, Stage::Handshake { tls, .. } if tls.awaits_hello())
-    }
-
     pub(crate) fn has_ended(&self) -> bool {
         matches!(self.stage, Stage::Ended)
     }
@@ -98,7 +94,7 @@ impl Connection {
                 let is_deferred = self.reading == Reading::Deferred;
                 (!is_deferred && protocol.may_read(self.unsent.len()), protocol.has_part())
             }
-            _ => (true, false),
+            _ => (!self.is_hello_queued(), false),
         };
         let wanted = Interest::of(may_read, has_part || !self.unsent.is_empty());
         let before = std::mem::replace(&mut self.interest, wanted);
@@ -152,7 +148,7 @@ impl Connection {
     }
 
     /// Processes a message from the core.
-    pub(crate) fn handle(&mut self, message: ToEdge, context: &LoopContext) {
+    pub(crate) fn handle(&mut self, message: ToEdge, context: &mut LoopContext) {
         // The session has ended, and the core sent the message before it knew that.
         let Stage::Open { protocol, .. } = &mut self.stage else { return };
         let Some(machine) = protocol.machine() else { return }; // Web pages have no session.
@@ -164,6 +160,7 @@ impl Connection {
             context.admission.logged_in(&reservation, device, context.now.monotonic);
         }
         machine.handle(message);
+        context.core_batch.to_core.extend(machine.follow_up(context.now));
     }
 
     pub(crate) fn machine(&mut self) -> Option<&mut EdgeMachine> {

@@ -5,20 +5,13 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use iris_link::ToEdge;
-use iris_protocol::DrainHint;
-use iris_types::ErrorCode;
+use iris_types::load::Load;
 use iris_types::request::Answer;
+use iris_types::shedding::ShedCounts;
 
+use crate::drain_pace::DrainPace;
+use crate::indicators::{ArrivalTimes, FAILURES, IndicatorCounts};
 use crate::refusals::Refusals;
-
-/// Refusals for which the server is to blame, and not the client.
-const FAILURES: [ErrorCode; 5] = [
-    ErrorCode::Busy,
-    ErrorCode::StorageFull,
-    ErrorCode::DataCorrupt,
-    ErrorCode::Unavailable,
-    ErrorCode::NotReplicated,
-];
 
 /// Statistics of an edge, summed over its event loops. Unless stated otherwise, each field is a total since the edge
 /// started.
@@ -42,6 +35,9 @@ pub struct Statistics {
     pub accepted: u64,
     pub handshakes_done: u64,
     pub handshakes_failed: u64,
+    /// TLS ClientHellos that were answered, and the processor time of these answers in microseconds.
+    pub hellos_answered: u64,
+    pub hello_cpu_us: u64,
     /// Bytes that were read from sockets, counted before they are decrypted.
     pub bytes_received: u64,
     pub bytes_sent: u64,
@@ -54,6 +50,8 @@ pub struct Statistics {
     /// those for which the core had no room.
     pub submitted: u64,
     pub refused_busy: u64,
+    /// Requests and typing notices that were refused or dropped because of a level of overload.
+    pub shed: ShedCounts,
     /// Acknowledgements of durable messages that the core has passed to open connections.
     pub acknowledgements: u64,
     /// Inbox entries that the core has passed to open connections, as pushes or in pages.
@@ -63,6 +61,7 @@ pub struct Statistics {
     pub failed_requests: u64,
     /// Connections that were refused because their IP address had opened too many connections that did not log in.
     pub rate_limited: u64,
+    pub indicators: IndicatorCounts,
     /// Connections that became WebSockets.
     pub websockets: u64,
     pub turns: u64,
@@ -70,12 +69,12 @@ pub struct Statistics {
     pub event_loop_cpu_us: Vec<u64>,
 }
 
-/// Order to the event loops to drain: they send `hint` to all clients, asking them to reconnect later, and close the
-/// connections that remain after `grace_ms` milliseconds.
-#[derive(Clone, Copy, Debug)]
+/// Order to the event loops to admit no new clients, and to send the present ones away.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct DrainOrder {
-    pub(crate) hint: DrainHint,
-    pub(crate) grace_ms: u64,
+    pub(crate) pace: DrainPace,
+    /// `true` if the edge stops, so that its listeners are closed. Otherwise the order may be withdrawn.
+    pub(crate) is_final: bool,
 }
 
 /// State that an edge shares with its event loops: the orders to stop or to drain, and the loops' counters.
@@ -86,6 +85,7 @@ pub(crate) struct Control {
     orders: Mutex<Option<DrainOrder>>,
     emptied: Condvar,
     pub(crate) refusals: Arc<Refusals>,
+    pub(crate) arrival_times: Arc<ArrivalTimes>,
     loops: Vec<Counters>,
 }
 
@@ -95,6 +95,7 @@ pub(crate) struct Control {
 pub(crate) struct Counters {
     shown: Mutex<Statistics>,
     cpu_us: AtomicU64,
+    load: Mutex<Load>,
 }
 
 macro_rules! summed {
@@ -108,9 +109,11 @@ macro_rules! summed {
 }
 
 summed! {
+    indicators,
+    hellos_answered, hello_cpu_us,
     connections, handshakes_in_flight, sessions, reading_paused, accepted, handshakes_done, handshakes_failed, bytes_received,
     bytes_sent, records_received, records_sent, writes, submitted, refused_busy, rate_limited, websockets, turns,
-    output_waiting, closed_slow, reads_deferred, acknowledgements, entries_out, failed_requests
+    output_waiting, closed_slow, reads_deferred, acknowledgements, entries_out, shed, failed_requests
 }
 
 impl Statistics {
@@ -140,6 +143,14 @@ impl Counters {
         self.cpu_us.store(micros, Ordering::Relaxed);
     }
 
+    pub(crate) fn set_load(&self, load: Load) {
+        *self.load() = load;
+    }
+
+    fn load(&self) -> MutexGuard<'_, Load> {
+        self.load.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn add_to(&self, sum: &mut Statistics) {
         sum.add(&self.shown());
         sum.event_loop_cpu_us.push(self.cpu_us.load(Ordering::Relaxed));
@@ -158,6 +169,7 @@ impl Control {
             orders: Mutex::new(None),
             emptied: Condvar::new(),
             refusals: Arc::default(),
+            arrival_times: Arc::default(),
             loops: (0..event_loops).map(|_| Counters::default()).collect(),
         }
     }
@@ -170,9 +182,13 @@ impl Control {
         self.stopping.load(Ordering::SeqCst)
     }
 
-    pub(crate) fn drain(&self, order: DrainOrder) {
-        self.orders().get_or_insert(order);
-        self.draining.store(true, Ordering::SeqCst);
+    /// Replaces the order to drain, unless it is final. `None` withdraws it.
+    pub(crate) fn set_drain_order(&self, order: Option<DrainOrder>) {
+        let mut current = self.orders();
+        if current.is_none_or(|current| !current.is_final) {
+            *current = order;
+            self.draining.store(order.is_some(), Ordering::SeqCst);
+        }
     }
 
     /// Returns the order to drain, `None` if there is none.
@@ -203,6 +219,10 @@ impl Control {
         sum
     }
 
+    pub(crate) fn highest_load(&self) -> Load {
+        self.loops.iter().map(|counters| *counters.load()).fold(Load::default(), Load::higher)
+    }
+
     fn is_empty(&self) -> bool {
         self.loops.iter().all(|counters| counters.shown().connections == 0)
     }
@@ -214,6 +234,8 @@ impl Control {
 
 #[cfg(test)]
 mod tests {
+    use iris_types::ErrorCode;
+
     use super::*;
 
     #[test]

@@ -1,20 +1,26 @@
 //! An event loop. Each turn processes sockets that are ready, messages from the core, and deadlines.
 
 mod accepting;
+mod delivering;
+mod draining;
+mod load;
+mod shedding;
 
 use std::io;
+use std::ops::Range;
 use std::os::fd::OwnedFd;
 use std::sync::Arc;
 
+use iris_link::overload::LoopLoad;
 use iris_link::{CoreLink, RestartedVnodes, ToCore, ToEdge};
 use iris_types::limits::LINK_ITEMS_MAX;
 use iris_types::request::ConnectionId;
-use iris_types::{CellId, ErrorCode, Monotonic};
+use iris_types::{CellId, ErrorCode};
 use rustix::event::Timespec;
 use rustix::event::epoll::{self, CreateFlags, Event, EventData, EventFlags};
 use rustix::io::Errno;
-use rustix::time::{ClockId, clock_gettime};
 
+use self::draining::Drain;
 use crate::acceptor::Acceptor;
 use crate::admission::Admission;
 use crate::clock::Clock;
@@ -24,9 +30,11 @@ use crate::control::Control;
 use crate::deadline_scan::DeadlineScan;
 use crate::deferred_reads::{DeferredReads, Reading};
 use crate::handshake_queue::HandshakeQueue;
+use crate::hello_queue::HelloQueue;
 use crate::inbox::EdgeInbox;
+use crate::indicators::Indicators;
 use crate::loop_context::LoopContext;
-use crate::pace::Turn;
+use crate::pace::{HandshakeShare, Turn, thread_cpu_us};
 use crate::refusals::RefusalReason;
 use crate::slab::{Key, Slab};
 use crate::waiting_output::WaitingOutput;
@@ -47,6 +55,8 @@ pub(crate) struct EventLoop {
     epoll: OwnedFd,
     /// Listening sockets. Empty after the order to drain.
     acceptors: Vec<Acceptor>,
+    /// Indexes in `acceptors` of the listeners for which this turn has an event.
+    ready_listeners: Vec<usize>,
     connections_max: usize,
     waiting_output: WaitingOutput,
     inbox: Arc<EdgeInbox>,
@@ -55,17 +65,21 @@ pub(crate) struct EventLoop {
     clock: Arc<dyn Clock>,
     slab: Slab,
     context: LoopContext,
+    indicators: Indicators,
     deadline_scan: DeadlineScan,
     handshake_queue: HandshakeQueue,
+    hello_queue: HelloQueue,
+    handshake_share: HandshakeShare,
     deferred_reads: DeferredReads,
-    /// Number of requests that the current turn can pass on without causing a backlog in the core.
+    /// Number of requests that the current turn can pass on before the core's bulk queue is full.
     core_room: usize,
+    load: LoopLoad,
+    /// Number of sessions with few requests in flight that the current turn has read.
+    interactive_reads: usize,
     /// Connections to visit at the end of the current turn, to send their output or to remove them if they have ended.
     flush_queue: Vec<Key>,
     from_core: Vec<ToEdge>,
-    /// End of the grace period of a drain, at which the remaining connections are closed. `None` before a drain, and
-    /// once that time has passed.
-    close_at: Option<Monotonic>,
+    drain: Option<Drain>,
 }
 
 impl EventLoop {
@@ -91,7 +105,13 @@ impl EventLoop {
             .collect::<io::Result<_>>()?;
         Ok(Self {
             number,
+            indicators: Indicators::new(
+                Arc::clone(&control.arrival_times),
+                config.cells,
+                config.tracer.clone(),
+            ),
             acceptors,
+            ready_listeners: Vec::new(),
             connections_max: (config.connections_max / config.inboxes.len()).max(1),
             waiting_output: WaitingOutput::new(config.output_bytes_max / config.inboxes.len()),
             epoll,
@@ -103,11 +123,15 @@ impl EventLoop {
             deadline_scan: DeadlineScan::new(context.now.monotonic),
             context,
             handshake_queue: HandshakeQueue::default(),
+            hello_queue: HelloQueue::default(),
+            handshake_share: HandshakeShare::default(),
             deferred_reads: DeferredReads::default(),
             core_room: 0,
+            load: LoopLoad::default(),
+            interactive_reads: 0,
             flush_queue: Vec::new(),
             from_core: Vec::new(),
-            close_at: None,
+            drain: None,
         })
     }
 
@@ -150,7 +174,12 @@ impl EventLoop {
         let accept = self.acceptors.iter().filter_map(|acceptor| acceptor.resume_at(now)).min();
         let waits_for_core = !self.context.core_batch.to_core.is_empty() || !self.deferred_reads.is_empty();
         let offer = waits_for_core.then(|| now.plus_millis(CORE_RETRY_MS));
-        let until = [deadline_scan, accept, offer, self.close_at].into_iter().flatten().min()?;
+        let hellos = (!self.hello_queue.is_empty()).then(|| now.plus_millis(1));
+        let close = self.drain.and_then(|drain| drain.close_at);
+        let until = [deadline_scan, accept, offer, hellos, close, self.load.deadline()]
+            .into_iter()
+            .flatten()
+            .min()?;
         Some(until.millis_since(now))
     }
 
@@ -158,18 +187,21 @@ impl EventLoop {
     fn turn(&mut self, events: &[Event]) -> io::Result<()> {
         self.context.now = self.clock.now();
         self.context.totals.turns += 1;
-        self.handle_drain_order();
-        self.core_room = self.core.room();
+        self.follow_drain_order();
+        self.read_load();
         self.read_deferred();
         for event in events {
             self.handle_event(*event);
         }
+        self.admit_connections();
         self.handle_deadlines();
         self.submit();
         self.handle_inbox();
         self.flush()?;
+        self.count_indicators();
         self.end_slowest();
         self.watch_listeners()?;
+        self.measure_turn();
         self.publish();
         Ok(())
     }
@@ -177,7 +209,9 @@ impl EventLoop {
     fn handle_event(&mut self, event: Event) {
         match event.data.u64() {
             INBOX => self.handle_wake_up(),
-            token if Key::from_u64(token).generation == 0 => self.accept((token - INBOX - 1) as usize),
+            token if Key::from_u64(token).generation == 0 => {
+                self.ready_listeners.push((token - INBOX - 1) as usize)
+            }
             data => self.handle_socket(Key::from_u64(data), event.flags),
         }
     }
@@ -196,12 +230,16 @@ impl EventLoop {
     fn handle_socket(&mut self, key: Key, flags: EventFlags) {
         let has_room = self.core_has_room();
         let Some(connection) = self.slab.at(key) else { return }; // An earlier event has ended the connection.
-        if flags.contains(EventFlags::IN) && connection.reading == Reading::Deferrable && !has_room {
+        if flags.contains(EventFlags::IN) && connection.queue_hello() {
+            self.hello_queue.add(key, self.context.now.monotonic);
+        } else if flags.contains(EventFlags::IN) && connection.reading == Reading::Deferrable && !has_room {
             connection.reading = Reading::Deferred;
             self.deferred_reads.add(key, self.context.now.monotonic);
             self.context.totals.reads_deferred += 1;
         } else if flags.contains(EventFlags::IN) {
+            let is_session = connection.machine().is_some_and(|machine| machine.is_ready());
             connection.read(&mut self.context);
+            self.interactive_reads += usize::from(is_session && connection.reading == Reading::Prompt);
         } else if flags.intersects(EventFlags::ERR | EventFlags::HUP) {
             connection.read_or_end(&mut self.context);
         }
@@ -241,26 +279,18 @@ impl EventLoop {
             self.context.ciphers.forget_unused();
             self.publish_cpu();
         }
-        if self.close_at.is_some_and(|close_at| now >= close_at) {
-            self.close_at = None;
-            self.for_each(|connection, context| connection.close_with(ErrorCode::Draining, context));
-        }
     }
 
-    fn handle_drain_order(&mut self) {
-        if self.acceptors.is_empty() {
-            return;
-        }
-        if let Some(order) = self.control.drain_order() {
-            // Clients that wait at a closed listener are rejected. Another server can use the port from now on.
-            self.acceptors.clear();
-            self.close_at = Some(self.context.now.monotonic.plus_millis(order.grace_ms));
-            self.for_each(|connection, context| connection.drain(order.hint, context));
-        }
+    fn for_each(&mut self, action: impl FnMut(&mut Connection, &mut LoopContext)) {
+        self.for_each_in(0..self.slab.slots(), action);
     }
 
-    fn for_each(&mut self, mut action: impl FnMut(&mut Connection, &mut LoopContext)) {
-        for slot in 0..self.slab.slots() {
+    fn for_each_in(
+        &mut self,
+        slots: Range<usize>,
+        mut action: impl FnMut(&mut Connection, &mut LoopContext),
+    ) {
+        for slot in slots {
             if let Some((key, connection)) = self.slab.in_slot(slot) {
                 action(connection, &mut self.context);
                 self.schedule_flush(key);
@@ -271,6 +301,8 @@ impl EventLoop {
     /// Sends the messages collected during this turn to the core. Those for which the core has no room are refused with
     /// `busy`, dropped, or kept for the next turn, depending on their kind.
     fn submit(&mut self) {
+        self.indicators.note_requests(&self.context.core_batch.to_core, self.context.now);
+        self.shed_requests();
         if self.context.core_batch.to_core.is_empty() {
             return;
         }
@@ -293,6 +325,7 @@ impl EventLoop {
     fn refuse(&mut self, refused: &ToCore) -> bool {
         let key = key_of(refused.session());
         let now = self.context.now;
+        self.indicators.note_busy(refused, now);
         if matches!(refused, ToCore::Attach { .. }) {
             self.context.refusals.count(RefusalReason::Code(ErrorCode::Busy));
         }
@@ -309,8 +342,13 @@ impl EventLoop {
     fn handle_inbox(&mut self) {
         let mut items = std::mem::take(&mut self.from_core);
         self.inbox.take(&mut items);
+        let mut kept = self.context.core_batch.to_core.len();
         for item in items.drain(..) {
+            self.indicators.note_from_core(&item, self.context.now);
             if let ToEdge::RegisterSessions(vnodes) = &item {
+                // A registration cancels only the syncs that the link knows of.
+                self.submit_follow_ups(kept);
+                kept = self.context.core_batch.to_core.len();
                 self.register_sessions(vnodes);
                 continue;
             }
@@ -318,18 +356,25 @@ impl EventLoop {
                 self.redirect(session, cell);
                 continue;
             }
+            if self.sheds_push(&item) {
+                continue;
+            }
             let Some(session) = item.session() else {
                 self.for_each(|connection, context| connection.handle(item.clone(), context));
                 continue; // The message was for all connections.
             };
-            let key = key_of(session);
-            if let Some(connection) = self.slab.at(key) {
-                self.context.totals.count(&item);
-                connection.handle(item, &self.context);
-                self.schedule_flush(key);
-            }
+            self.pass_to_connection(key_of(session), item);
         }
         self.from_core = items;
+        self.submit_follow_ups(kept);
+    }
+
+    /// Submits the requests for pages that are sent ahead, if there are any. They follow the `kept` messages for which
+    /// the core had no room.
+    fn submit_follow_ups(&mut self, kept: usize) {
+        if self.context.core_batch.to_core.len() > kept {
+            self.submit();
+        }
     }
 
     /// Registers with the core the sessions of all users who belong to `vnodes`. The owners of these vnodes do not know
@@ -403,6 +448,7 @@ impl EventLoop {
     fn publish(&mut self) {
         let was_empty = self.context.totals.connections == 0;
         self.context.totals.connections = self.slab.len() as u64;
+        self.context.totals.indicators = self.indicators.counts();
         if let Some(counters) = self.control.counters(self.number) {
             counters.publish(&self.context.totals);
         }
@@ -412,10 +458,8 @@ impl EventLoop {
     }
 
     fn publish_cpu(&self) {
-        let used = clock_gettime(ClockId::ThreadCPUTime);
-        let micros = used.tv_sec.unsigned_abs() * 1_000_000 + used.tv_nsec.unsigned_abs() / 1_000;
         if let Some(counters) = self.control.counters(self.number) {
-            counters.set_cpu(micros);
+            counters.set_cpu(thread_cpu_us());
         }
     }
 

@@ -10,11 +10,13 @@ use std::sync::Arc;
 
 use iris_link::{RestartedVnodes, ToCore, ToEdge};
 use iris_protocol::DrainHint;
-use iris_protocol::server::{ACKNOWLEDGE_REQUEST, ServerConfig, ServerConnection, ServerEvent};
-use iris_types::limits::{BUSY_RETRY_AFTER_MS, HOME_REDIRECTS_MAX};
+use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST, ServerConfig, ServerConnection, ServerEvent};
+use iris_types::limits::{BUSY_RETRY_AFTER_MS, DEFERRABLE_REQUESTS_MIN, HOME_REDIRECTS_MAX};
+use iris_types::load::{Level, Load};
 use iris_types::request::{
     Answer, Attached, ConnectionId, Login, Registration, Request, RequestId, TokenInfo,
 };
+use iris_types::shedding::Class;
 use iris_types::{DeviceId, ErrorCode, Monotonic, PresenceTarget, Refusal, Timestamp, UserId};
 
 use crate::clock::Now;
@@ -96,6 +98,14 @@ impl EdgeMachine {
         for event in events.drain(..) {
             to_core.extend(self.handle_event(event, now, check));
         }
+        to_core.extend(self.follow_up(now));
+    }
+
+    /// Does the work that follows from an answer of the core. The caller calls it after [`Self::handle`], and sends the
+    /// result to the core: the request for a page of a sync that is sent ahead.
+    pub fn follow_up(&mut self, now: Now) -> Option<ToCore> {
+        let request = self.connection.follow_up(now.monotonic)?;
+        self.request(SYNC_REQUEST, request, now)
     }
 
     /// Processes a message from the core for this connection.
@@ -111,7 +121,7 @@ impl EdgeMachine {
             // The event loop calls `register` or `redirect`.
             ToEdge::RegisterSessions(_) | ToEdge::Redirect { .. } => {}
             // These are for the links to the cores.
-            ToEdge::Serving(_) | ToEdge::Cores(_) => {}
+            ToEdge::Serving(_) | ToEdge::Cores(_) | ToEdge::Load(_) => {}
             // Only the HTTP API makes such calls.
             ToEdge::Account { .. } => {}
         }
@@ -131,7 +141,18 @@ impl EdgeMachine {
     /// it again, because the client will not repeat it: the end or registration of a session, or a valid
     /// acknowledgement. Otherwise the client gets the refusal `busy`, except that typing notices are silently dropped.
     pub fn refuse(&mut self, refused: &ToCore, now: Now) -> bool {
-        let refusal = Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS);
+        self.refuse_with(refused, Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS), now)
+    }
+
+    /// Refuses a message of this connection if `load` sheds it, as [`Self::refuse`] does. Returns `true` if so, and the
+    /// caller then drops the message.
+    pub fn shed(&mut self, message: &ToCore, load: Load, now: Now) -> bool {
+        let ToCore::Request { user, request, .. } = message else { return false }; // Only requests have a class.
+        let refusal = Class::of(request).refusal(user, load, now.wall);
+        refusal.is_some_and(|refusal| !self.refuse_with(message, refusal, now))
+    }
+
+    fn refuse_with(&mut self, refused: &ToCore, refusal: Refusal, now: Now) -> bool {
         match refused {
             ToCore::Attach { .. } => {
                 self.login = None;
@@ -192,6 +213,12 @@ impl EdgeMachine {
     /// Asks the client to reconnect later.
     pub fn drain(&mut self, hint: DrainHint) {
         self.connection.drain(hint);
+    }
+
+    /// Tells the client the overload level if it has changed, but only together with other output. Call it before
+    /// [`Self::transmit`].
+    pub fn report_load(&mut self, level: Level) {
+        self.connection.report_load(level.number());
     }
 
     /// Appends all waiting output to `out`, not encrypted. Returns `true` if there was any.
@@ -299,7 +326,8 @@ impl EdgeMachine {
             login.watched = watched.clone().into();
         }
         let (user, device) = (login.user.clone(), login.device.clone());
-        Some(ToCore::Request { session: self.session, user, device, id, request })
+        let is_bulk = self.requests_in_flight() >= DEFERRABLE_REQUESTS_MIN;
+        Some(ToCore::Request { session: self.session, user, device, id, request, is_bulk })
     }
 
     fn answer(&mut self, id: RequestId, answer: Answer) {

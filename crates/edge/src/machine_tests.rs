@@ -207,12 +207,21 @@ fn requests_carry_session_user_and_device() {
     let mut pair = Pair::logged_in();
     pair.send();
     match &pair.asked()[..] {
-        [ToCore::Request { session, user, device, id, request: Request::SendMessage(_) }] => {
+        [ToCore::Request { session, user, device, id, request: Request::SendMessage(_), is_bulk: false }] => {
             assert_eq!((*session, *id), (pair.server.session(), RequestId(8)));
             assert_eq!((user.as_str(), device.as_str()), ("alice", "phone"));
         }
         other => panic!("{other:?}"),
     }
+}
+
+#[test]
+fn requests_are_bulk_once_many_are_in_flight() {
+    let mut pair = Pair::logged_in();
+    for _ in 0..DEFERRABLE_REQUESTS_MIN {
+        pair.send();
+    }
+    assert_eq!(pair.asked().iter().map(ToCore::is_bulk).collect::<Vec<_>>(), [false, false, false, true]);
 }
 
 #[test]
@@ -306,6 +315,7 @@ fn full_core_means_busy_and_loses_no_acknowledgement_or_detach() {
         device: DeviceId::new("phone").unwrap(),
         id: ACKNOWLEDGE_REQUEST,
         request: Request::Acknowledge { up_to: Offset(up_to) },
+        is_bulk: false,
     };
     assert!(pair.server.refuse(&acknowledgement(LAST), START));
     assert!(!pair.server.refuse(&acknowledgement(LAST + 1), START), "the core would refuse it");
@@ -317,6 +327,7 @@ fn full_core_means_busy_and_loses_no_acknowledgement_or_detach() {
         device: DeviceId::new("phone").unwrap(),
         id: ACKNOWLEDGE_REQUEST,
         request: Request::Typing { target: UserId::new("bob").unwrap().into(), on: true },
+        is_bulk: false,
     };
     assert!(!pair.server.refuse(&typing, START), "nobody is told");
     pair.run();

@@ -2,7 +2,9 @@
 
 mod admission;
 mod hostile;
+mod indicators;
 mod proxies;
 mod session;
+mod shedding;
 mod support;
 mod web;

@@ -34,6 +34,7 @@ fn fill_reports_and_document_reads_the_report() {
     assert_eq!(report["acked"], 20);
     assert_eq!(report["connections"], 2);
     assert_eq!(report["recipients"], 5);
+    assert!(report["stored_bytes_per_message"].as_f64().unwrap() > 200.0, "{report}");
     assert_fields(&report, "acked_per_second filled lost protocol refusals server server_cpu_us_per_message");
 
     let mut document = iris();
@@ -52,6 +53,16 @@ fn fill_reports_and_document_reads_the_report() {
     assert_eq!(std::fs::read_to_string(&page).unwrap(), manual);
 }
 
+#[test]
+fn reconnect_brings_all_clients_back_with_one_handshake_each() {
+    let directory = tempfile::tempdir().unwrap();
+    let (output, report) = bench(directory.path(), "reconnect --spawn --connections 50");
+    assert!(output.status.success(), "{report}");
+    let handshakes = report["handshakes_per_client"].as_f64().unwrap();
+    assert!((1.0..=1.2).contains(&handshakes), "{report}");
+    assert_eq!(report["server"]["edge"]["sessions"], 50);
+}
+
 /// The step "kills under load" runs the same scenario with kills.
 #[test]
 fn crash_without_kills_reports_and_says_that_it_proves_nothing() {
@@ -66,8 +77,67 @@ fn crash_without_kills_reports_and_says_that_it_proves_nothing() {
     );
 }
 
+/// NFR-11.
+#[test]
+fn plan_prints_the_formula_for_five_billion_users() {
+    let output = iris().args(["plan", "--dau", "5000000000"]).output().unwrap();
+    assert!(output.status.success());
+    let text = String::from_utf8(output.stdout).unwrap();
+    let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    for expected in ["edges 7,500 ", "shards (vnodes) 75,000 ", "cores 150,000 ", "EDGES_MAX"] {
+        assert!(words.contains(expected), "no {expected} in\n{text}");
+    }
+}
+
 mod long {
     use super::*;
+
+    #[test]
+    fn overload_of_a_slowed_server_loses_nothing_and_is_drawn() {
+        let directory = tempfile::tempdir().unwrap();
+        let arguments = "overload --spawn --pairs 1 --seconds 2 --connections 4 --window 2 --svg chart.svg";
+        let (output, report) = bench(directory.path(), arguments);
+        assert!(output.status.success(), "{report}");
+        assert_eq!(report["lost"], 0);
+        assert_eq!(report["acked"], report["delivered"]);
+        assert!(report["people"]["acked"].as_u64().unwrap() > 0);
+        for load in ["0.5x", "1x", "2x", "5x"] {
+            assert!(report["at"][load]["goodput_ratio"].is_number(), "{report}");
+            assert!(report["at"][load]["person_ms"].is_number(), "{report}");
+        }
+        let chart = std::fs::read_to_string(directory.path().join("chart.svg")).unwrap();
+        assert_eq!(chart.matches("<polyline").count(), 6);
+    }
+
+    #[test]
+    fn plan_reads_the_reports_that_the_benchmarks_write() {
+        let directory = tempfile::tempdir().unwrap();
+        let _server = DevServer::start(&directory.path().join("iris-dev"));
+        let mut plan = iris();
+        plan.current_dir(&directory).args([
+            "plan",
+            "--dau",
+            "1000",
+            "--deliveries-per-message",
+            "2",
+            "--measured",
+        ]);
+        for (name, options) in [
+            ("connections", "--connections 20"),
+            ("latency", "--connections 20 --rate 50 --seconds 1"),
+            ("group", "--members 3 --seconds 1"),
+            ("fill", "--senders 2 --recipients 5 --messages 20"),
+        ] {
+            let (output, report) = bench(directory.path(), &format!("{name} {options}"));
+            assert!(output.status.success(), "{name}");
+            std::fs::write(directory.path().join(name), report.to_string()).unwrap();
+            plan.arg(name);
+        }
+        let output = plan.output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        let text = String::from_utf8(output.stdout).unwrap();
+        assert!(text.contains("full reconnect") && !text.contains(" none\n"), "{text}");
+    }
 
     #[test]
     fn fill_of_one_sender_measures_a_restart() {

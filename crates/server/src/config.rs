@@ -7,6 +7,7 @@ mod notifications;
 mod regions;
 mod release_0_1;
 mod storage;
+mod traces;
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -27,6 +28,7 @@ pub use self::regions::Region;
 pub use self::release_0_1::with_default_logins;
 pub(crate) use self::storage::IN_A_DATABASE;
 pub use self::storage::{OF_AN_EDGE, Postgres, Storage};
+pub use self::traces::Traces;
 
 /// The configuration that `iris serve --print-config` prints. It contains every key with its default and an
 /// explanation.
@@ -70,6 +72,8 @@ pub struct Config {
     #[serde(default)]
     pub notifications: Notifications,
     pub admin: Admin,
+    /// Destination of traces. `None` if tracing is off.
+    pub traces: Option<Traces>,
     #[serde(default)]
     pub users: Users,
     #[serde(default)]
@@ -138,9 +142,20 @@ pub struct Tls {
 #[serde(deny_unknown_fields)]
 pub struct Tokens {
     pub secret_file: PathBuf,
+    /// File with a secret that verifies tokens, but signs none: see [`Self::previous_secret`].
+    pub previous_secret_file: Option<PathBuf>,
     /// `true` if the server accepts unbound tokens. They have no claim `dev` that names a device, so any device can use
     /// them. Without the key, [`crate::storage::accepts_unbound`] decides.
     pub accept_unbound: Option<bool>,
+}
+
+impl Tokens {
+    /// Returns the file with the previous secret, or `None` if it does not exist. The file has a default name and may be
+    /// missing, so that a rotation needs no change of the configuration, and thus no restart.
+    pub(crate) fn previous_secret(&self) -> Option<PathBuf> {
+        let beside = || self.secret_file.with_added_extension("verify-only");
+        Some(self.previous_secret_file.clone().unwrap_or_else(beside)).filter(|file| file.exists())
+    }
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq)]
@@ -338,6 +353,7 @@ impl Config {
             self.storage.check()?;
         }
         self.notifications.check()?;
+        self.traces.iter().try_for_each(Traces::check)?;
         self.backup.iter().try_for_each(|backup| backup.check(&self.storage))?;
         if iris_types::placement::VnodeCount::new(self.worker.vnodes).is_none() {
             return Err(("vnodes", "1 to 65536".to_owned()));
@@ -360,8 +376,10 @@ impl Config {
         let acme = self.acme.iter_mut().flat_map(|acme| &mut acme.ca_file);
         let authority =
             self.own_authority.iter_mut().flat_map(|own| [&mut own.certificate_file, &mut own.key_file]);
+        let own = own.into_iter().chain(&mut self.tokens.previous_secret_file);
         let tls = tls.chain(acme).chain(authority).chain(&mut self.notifications.ca_file);
-        for path in own.into_iter().chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
+        let tls = tls.chain(self.traces.iter_mut().flat_map(|traces| &mut traces.ca_file));
+        for path in own.chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
             *path = folder.join(&*path);
         }
     }

@@ -11,6 +11,7 @@ mod operators;
 mod parts;
 pub mod plain_web;
 pub mod process;
+mod region_links;
 pub mod region_recovery;
 mod regions;
 mod settings;
@@ -33,7 +34,7 @@ use iris_worker::StopReason;
 use tokio::sync::mpsc;
 
 use self::cluster::{ClusterNode, Links};
-use self::core_node::CoreNode;
+use self::core_node::{CoreNode, Outlets};
 use self::edge_node::{EdgeNode, EdgeParts};
 use self::plain_web::PlainWeb;
 use self::process::{HOW_TO_START, Reporter};
@@ -41,6 +42,7 @@ use self::signals::{Signal, Signals};
 use crate::config::Config;
 use crate::monitoring::health::Health;
 use crate::monitoring::status::{Phase, Status};
+use crate::monitoring::traces;
 use crate::storage::directory_lock::DirectoryLock;
 use crate::tls::credentials::Credentials;
 use crate::tls::renewal::Renewal;
@@ -108,6 +110,7 @@ async fn serve(
     let (status, mut signals) = handle_signals(config)?;
     let connections_max = descriptors::connections_max()?;
     let credentials = Arc::new(Credentials::read(config)?);
+    let tracer = traces::start(config, &status)?;
     let (reports, mut reported) = mpsc::channel(64);
     let on_failure = failure_handler(reports.clone());
     let cluster = ClusterNode::open(config, &credentials, &status, Arc::clone(&on_failure), reporter)?;
@@ -116,10 +119,10 @@ async fn serve(
     let renewal = Renewal::prepare(config, &credentials)?;
 
     let core = match storage {
-        Some(storage) => Some(
-            CoreNode::start(config, storage, &inboxes.queues(), cluster.as_ref(), reports, &on_failure)
-                .await?,
-        ),
+        Some(storage) => {
+            let outlets = Outlets { reports, on_failure: &on_failure, tracer: tracer.as_ref() };
+            Some(CoreNode::start(config, storage, &inboxes.queues(), cluster.as_ref(), outlets).await?)
+        }
         None => None,
     };
     let mut links = match cluster {
@@ -136,7 +139,8 @@ async fn serve(
     let edge = match link_to_cores(core.as_ref(), &links).filter(|_| config.role.has_edge()) {
         Some(to_cores) => {
             let storage = core.as_ref().map(|core| &core.storage);
-            let parts = EdgeParts { plain, storage, connections_max, inboxes, core: to_cores, on_failure };
+            let parts =
+                EdgeParts { plain, storage, connections_max, inboxes, core: to_cores, on_failure, tracer };
             Some(EdgeNode::start(config, &health, parts)?)
         }
         None => None,
@@ -152,7 +156,7 @@ async fn serve(
     run_until_stopped(&mut reported, &mut signals, &credentials, edge.as_ref(), reporter, tasks).await?;
 
     status.enter(Phase::Draining);
-    drain(edge.as_ref(), core.as_ref(), &mut links, &mut reported, reporter).await;
+    drain(&health, edge.as_ref(), core.as_ref(), &mut links, &mut reported, reporter).await;
     if let Some(core) = core {
         core.close(maintenance).await;
     }
@@ -311,6 +315,7 @@ fn announce_start(config: &Config, addresses: &Serving) {
 /// Stops the server cleanly: tells clients to reconnect later, then commits and flushes. Ends the process if that takes
 /// too long, which is safe because acknowledged messages are already durable.
 async fn drain(
+    health: &Health,
     edge: Option<&EdgeNode<'_>>,
     core: Option<&CoreNode>,
     links: &mut Links,
@@ -319,7 +324,7 @@ async fn drain(
 ) {
     let work = async {
         if let Some(edge) = edge {
-            edge.drain().await;
+            edge.drain(health.knows_whole_edge()).await;
         }
         if let Some(core) = core
             && let Err(reason) = core.drain(links, reported).await

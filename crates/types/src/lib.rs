@@ -24,6 +24,7 @@ pub mod hidden_text;
 pub mod inbox;
 pub mod keys;
 pub mod limits;
+pub mod load;
 pub mod message;
 pub mod pasted;
 pub mod placement;
@@ -31,8 +32,10 @@ pub mod planted;
 pub mod presence;
 pub mod receipt;
 pub mod request;
+pub mod shedding;
 pub mod storage;
 pub mod text;
+pub mod traces;
 pub mod user;
 
 pub use conversation::{ConversationId, ConversationTitle, Target};

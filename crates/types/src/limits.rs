@@ -1,6 +1,7 @@
 //! All limits of Iris, with unit and reason.
 
 mod accounts;
+mod breakers;
 mod cells;
 mod clients;
 mod conversation_keys;
@@ -11,17 +12,21 @@ mod durability;
 mod e2ee;
 mod health;
 mod journal;
+mod key_rotation;
 mod links;
 mod members;
 mod memory;
 mod notifications;
 mod operation;
+mod overload;
 mod references;
 mod restores;
 mod runs;
+mod service_levels;
 mod upgrades;
 
 pub use accounts::*;
+pub use breakers::*;
 pub use cells::*;
 pub use clients::*;
 pub use conversation_keys::*;
@@ -32,14 +37,17 @@ pub use durability::*;
 pub use e2ee::*;
 pub use health::*;
 pub use journal::*;
+pub use key_rotation::*;
 pub use links::*;
 pub use members::*;
 pub use memory::*;
 pub use notifications::*;
 pub use operation::*;
+pub use overload::*;
 pub use references::*;
 pub use restores::*;
 pub use runs::*;
+pub use service_levels::*;
 pub use upgrades::*;
 
 // --- names and messages -----------------------------------------------------------------------------------
@@ -124,7 +132,7 @@ pub const HIDDEN_WATCHERS_MAX: usize = 256;
 pub const PRESENCE_QUERIES_MAX: usize = 65_536;
 /// Milliseconds that a request for the presence of users waits for the vnodes of these users. Then it is refused.
 pub const PRESENCE_QUERY_MS_MAX: u64 = 2_000;
-/// Milliseconds after a user's typing notice during which the server drops repeated ones in that conversation.
+/// Least time in milliseconds between two notices that a user is typing in one conversation. The server drops others.
 pub const TYPING_INTERVAL_MS: u64 = 1_000;
 /// Least time in milliseconds between two stored updates of the time at which a user was last seen.
 pub const LAST_SEEN_INTERVAL_MS: u64 = 60_000;

@@ -1,13 +1,17 @@
 //! Inputs of a worker.
 
+use iris_types::load::Level;
+use std::collections::BTreeSet;
+
 use iris_types::request::{ConnectionId, Login, Registration, Request, RequestId};
-use iris_types::{DeviceId, Format, UserId};
+use iris_types::{CellId, DeviceId, Format, UserId};
 
 use crate::admin::{AdminCommand, AdminId};
 use crate::calls::call::{CallId, CallResult};
 use crate::calls::isolation::Isolation;
 use crate::config::WorkerIndex;
 use crate::peer_messages::WorkerMessage;
+use crate::storage::rekey::Rekey;
 
 /// An input for a worker.
 #[derive(Debug)]
@@ -61,8 +65,14 @@ pub enum Input {
     },
     /// The format of the data has risen to this one, because an upgrade is finished.
     Format(Format),
+    /// The complete list of the cells to which this core has had no link for a while.
+    SilentCells(BTreeSet<CellId>),
+    /// The data key is being rotated.
+    Rekey(Rekey),
     /// The disk is nearly full (`true`), or has room again (`false`).
     ReadOnly(bool),
+    /// The worker's level of overload has changed to this one.
+    Level(Level),
     /// An order to drain: the worker accepts no new requests, commits and flushes everything, then outputs
     /// [`crate::output::Output::Drained`]. A member of a cluster first releases its vnodes, and serves each one until
     /// it is released.

@@ -1,5 +1,10 @@
 //! Counters and gauges of one worker.
 
+use iris_types::shedding::ShedCounts;
+
+use iris_store::keys::KeyEpoch;
+use iris_types::LogId;
+
 /// Statistics of one worker. Fields marked "gauge" are current values. The others count from the creation of the
 /// worker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,6 +17,8 @@ pub struct Statistics {
     pub rate_limited: u64,
     /// Requests and logins that were refused, for any reason.
     pub refusals: u64,
+    /// Typing notices, changes of presence and receipts that were dropped or delayed because of overload.
+    pub shed: ShedCounts,
     /// Entries that were appended to inboxes.
     pub inbox_entries: u64,
     /// Changes that were sent to another vnode as forwards.
@@ -35,6 +42,8 @@ pub struct Statistics {
     pub forwards_passed_on: u64,
     /// Bytes of forwards that other cells have not confirmed (gauge).
     pub cell_queue_bytes: u64,
+    /// The latest epoch before which this worker needs no data key any more, and its log at that time (gauge).
+    pub rekeyed_log: Option<(KeyEpoch, LogId)>,
     pub chunks: u64,
     pub chunk_bytes: u64,
     pub flushes: u64,

@@ -8,8 +8,10 @@ use std::collections::BTreeSet;
 use std::vec::Drain;
 
 use iris_store::StoreError;
+use iris_types::traces::{Sampler, Span};
 use iris_types::{Epoch, Format, Monotonic, Timestamp, VnodeId};
 
+use crate::admission::level::set_level;
 use crate::admission::overload::is_overloaded;
 use crate::admission::send_quota::ask_permits_again;
 use crate::calls::blocks::SharedCache;
@@ -18,16 +20,13 @@ use crate::calls::isolation::Isolation;
 use crate::cluster::membership::Membership;
 use crate::cluster::vnode_moves::Moves;
 use crate::commands::Caller;
-use crate::commands::recipients::recipient_checked;
-use crate::commands::run::{
-    run_commands_that_waited_for_a_chunk, run_commands_that_waited_for_room, run_ready_commands,
-};
+use crate::commands::run::{run_commands_that_waited_for_a_chunk, run_commands_that_waited_for_room};
 use crate::config::{MemberConfig, WorkerConfig};
 use crate::context::Context;
-use crate::delivery::arrivals::{apply_ready_forwards, apply_waiting_forwards};
-use crate::delivery::parked::{deliver_parked, deliver_readable};
+use crate::delivery::arrivals::apply_waiting_forwards;
+use crate::delivery::parked::deliver_readable;
 use crate::delivery::streams::{confirmed, send_confirms, send_frames, take_frame};
-use crate::dispatch::{admin, attach, loaded, refuse_waiter, register, take_ephemeral, take_request, wake};
+use crate::dispatch::{admin, attach, loaded, register, take_ephemeral, take_request};
 use crate::effects::run_effect;
 use crate::input::Input;
 use crate::lifecycle::Phase;
@@ -50,8 +49,6 @@ use crate::references::find::{find_messages, read_held_messages};
 use crate::references::pages::{answer_late_pages, messages_found};
 use crate::references::state::ReferringPages;
 use crate::regions::cells::links::unwrap_message;
-use crate::regions::cells::locations::location_answered;
-use crate::regions::cells::queued::refused_undecided;
 use crate::regions::homes::departure::continue_moves;
 use crate::relays::send::relay_again;
 use crate::relays::state::Relays;
@@ -60,7 +57,7 @@ use crate::restart::forget_result;
 use crate::statistics::Statistics;
 use crate::storage::Storage;
 use crate::takeover::{Takeover, log_is_proven};
-use crate::tasks::Task;
+use crate::task_runner::run_tasks;
 
 /// State machine that holds vnodes and their commit log. See the documentation of the crate.
 #[derive(Debug)]
@@ -113,6 +110,19 @@ impl Worker {
         self
     }
 
+    /// Lets the worker measure spans for the messages that `sampler` selects. The driver then has to call
+    /// [`Self::take_spans`] after each turn.
+    #[must_use]
+    pub const fn with_sampler(mut self, sampler: Option<Sampler>) -> Self {
+        self.cx.spans.sampler = sampler;
+        self
+    }
+
+    /// Returns the spans that have ended since the last call.
+    pub fn take_spans(&mut self) -> Drain<'_, Span> {
+        self.cx.spans.take()
+    }
+
     /// Keeps the late answers that other processes have for an earlier one from matching the queries of this one.
     fn number_queries_at_random(&mut self) {
         let (first, cx) = (self.cx.names.first_number(), &mut self.cx);
@@ -146,14 +156,16 @@ impl Worker {
         self.cx.deciding = None;
         let Self { vnodes, membership, cx, .. } = self;
         match input {
-            // A stopped worker keeps these five for its restart and ignores everything else.
+            // A stopped worker keeps these inputs for its restart and ignores everything else.
             Input::Isolations(stored) => cx.defects.set_stored(stored),
+            Input::SilentCells(cells) => cx.regions.silent = cells,
             Input::Format(format) => cx.format = cx.format.max(format),
             Input::Limits { messages, group_members_max } => {
                 (cx.config.limits.messages, cx.config.limits.group_members_max) =
                     (messages, group_members_max);
             }
             Input::ReadOnly(on) if cx.lifecycle.is_stopped() => cx.admission.read_only = on,
+            Input::Level(level) if cx.lifecycle.is_stopped() => cx.admission.level = level,
             Input::Drain if cx.lifecycle.is_stopped() => cx.lifecycle.drain_requested = true,
             _ if cx.lifecycle.is_stopped() => {}
             Input::Done { call, result } => self.done(call, result),
@@ -168,7 +180,9 @@ impl Worker {
             Input::Unreachable(member) => membership.iter_mut().for_each(|own| own.refused_by(member)),
             Input::Admin { id, command } => admin(vnodes, cx, id, command),
             Input::ReadOnly(on) => set_read_only(cx, on),
+            Input::Level(level) => set_level(vnodes, cx, level),
             Input::Drain => drain(cx, membership.as_deref_mut()),
+            Input::Rekey(order) => self.storage.rekey(vnodes, cx, order),
             Input::Tick => {}
         }
         run_tasks(&mut self.vnodes, &mut self.cx);
@@ -273,6 +287,7 @@ impl Worker {
         if cx.lifecycle.is_serving() {
             evict(vnodes, cx);
             moves.proceed(vnodes, cx, storage);
+            storage.rekeying.proceed(vnodes, cx, moves.is_claiming() || !storage.publishing.is_idle());
             storage.maintain_flush(vnodes, cx);
             storage.maintain_runs(vnodes, cx);
             storage.publish(vnodes, cx);
@@ -462,37 +477,4 @@ fn take_message(
             }
         }
     }
-}
-
-/// Runs the queued tasks, and the tasks that they add, until none is left. Ends early if the worker stops, because its
-/// state may be inconsistent after a defect.
-fn run_tasks(vnodes: &mut Vnodes, cx: &mut Context) {
-    while !cx.lifecycle.is_stopped()
-        && let Some(task) = cx.tasks.pop_front()
-    {
-        cx.deciding = None;
-        match task {
-            Task::RunCommands(slot) => run_ready_commands(vnodes, cx, slot),
-            Task::ApplyForwards { source, destination } => {
-                apply_ready_forwards(vnodes, cx, source, destination)
-            }
-            Task::DeliverParked(needed) => deliver_parked(vnodes, cx, &needed),
-            Task::Wake(slot, waiter) => wake(vnodes, cx, slot, waiter),
-            Task::Refuse { waiter, code, needed } => refuse_waiter(vnodes, cx, waiter, code, &needed),
-            Task::RecipientChecked { command, result } => recipient_checked(vnodes, cx, command, result),
-            Task::QueuedRefused(stream, code) => refused_undecided(vnodes, cx, stream, code),
-            Task::Located { command, user, answer } => location_answered(vnodes, cx, command, user, answer),
-            Task::ResumeMoves => {
-                apply_waiting_forwards(vnodes, cx);
-                deliver_readable(vnodes, cx);
-                continue_moves(vnodes, cx);
-            }
-            Task::Run(effect) => run_effect(vnodes, cx, *effect),
-            Task::Take(ephemeral) => take_ephemeral(vnodes, cx, *ephemeral),
-            Task::FindMessages(query) => find_messages(vnodes, cx, *query),
-            Task::AddMessages(answer) => messages_found(vnodes, cx, answer),
-        }
-    }
-    // A defect in the rest of the turn is not the fault of the last request.
-    cx.deciding = None;
 }

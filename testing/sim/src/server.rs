@@ -7,6 +7,7 @@ mod counters;
 mod edge;
 mod members;
 mod operators;
+mod overload;
 mod promises;
 mod recording;
 mod restart;
@@ -50,9 +51,6 @@ const SMALL_PACING: Pacing = Pacing {
     cached_run_bytes_max: 1_000,
     ..Pacing::DATABASE
 };
-/// Pacing of a single server in which a chunk takes only one or two key events or messages to groups.
-const LARGE_GROUP_PACING: Pacing =
-    Pacing { large_decision_bytes: 800, large_rows_per_chunk_bytes: Some(1_200), ..Pacing::FILES };
 /// Lifetime of a token in milliseconds.
 const TOKEN_LIFE_MS: u64 = 24 * 3_600_000;
 
@@ -85,6 +83,8 @@ struct Process {
     read_only: bool,
     edges: BTreeMap<LinkId, EdgeMachine>,
     gathered: CoreBatch,
+    /// Queues of the workers. Only worlds with overload use them.
+    mailboxes: overload::Mailboxes,
     /// Time at which the last message arrives in the queue to each worker. Later messages must not arrive earlier.
     to_worker_at: Vec<u64>,
     to_edge_at: Vec<u64>,
@@ -107,6 +107,16 @@ struct Process {
     revocations: BTreeMap<u64, (UserId, u64)>,
     /// Users whose homes an operator has asked for, by the id of the question.
     asked_homes: BTreeMap<u64, UserId>,
+}
+
+/// Returns the pacing of the workers. With large groups, a chunk takes only one or two key events or messages to groups.
+fn pacing(options: &Options) -> Pacing {
+    let pacing = if options.is_cluster() { SMALL_PACING } else { Pacing::FILES };
+    if options.large_groups {
+        Pacing { large_decision_bytes: 800, large_rows_per_chunk_bytes: 1_200, ..pacing }
+    } else {
+        pacing
+    }
 }
 
 impl Server {
@@ -134,13 +144,7 @@ impl Server {
             first_keys: options.holds_first_keys.then_some(|secret| {
                 iris_e2ee::InvitationSecret::from_bytes(secret).invitation(true).encode()
             }),
-            pacing: if options.is_cluster() {
-                SMALL_PACING
-            } else if options.large_groups {
-                LARGE_GROUP_PACING
-            } else {
-                Pacing::FILES
-            },
+            pacing: pacing(options),
             ..WorkerLimits::default()
         };
         Self {
@@ -234,6 +238,7 @@ impl World {
             read_only: false,
             edges: BTreeMap::new(),
             gathered: CoreBatch::default(),
+            mailboxes: overload::Mailboxes::new(count),
             to_worker_at: vec![0; count],
             to_edge_at: vec![0; count],
             full_inboxes: BTreeMap::new(),

@@ -8,16 +8,19 @@ mod cluster;
 mod export;
 pub(super) mod homes;
 mod import;
+mod keys;
 mod organisation;
 mod quarantine;
 pub(super) mod report;
 mod salvage;
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use anyhow::{Result, bail};
 use clap::Subcommand;
 use iris_admin::messages::AdminRequest;
+use iris_server::config::interval;
 use iris_types::{DeviceId, UserId, pasted};
 
 use self::accounts::Accounts;
@@ -91,6 +94,18 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Run a drill: force a level of overload on the node that is asked. People notice it as they would real overload
+    Overload {
+        /// 1 drops typing notices, 2 also presence, 3 delays receipts, 4 refuses histories and lists, 5 all new messages.
+        /// 0 ends the drill
+        #[arg(long, value_parser = clap::value_parser!(u8).range(0..=5))]
+        level: u8,
+        /// Time after which the drill ends by itself, such as 30s or 5m, and at most 1h
+        #[arg(long = "for", value_name = "TIME", default_value = "5m", value_parser = interval)]
+        duration: Duration,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
     /// List the users, conversations and requests that are refused because they have met a defect of Iris
     Isolated {
         #[command(flatten)]
@@ -142,6 +157,8 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Show the keys that encrypt the stored data, and how far their rotation is, or rotate one while the server runs
+    Keys(keys::Keys),
     /// Make and renew the certificates with which the nodes of a cluster know each other
     #[command(subcommand)]
     Certs(Certs),
@@ -180,6 +197,9 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Status(status) => cluster::status(status),
         Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
         Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),
+        Admin::Overload { level, duration, server } => {
+            run_request(server, &AdminRequest::Overload { level: *level, seconds: duration.as_secs() })
+        }
         Admin::Isolated { server } => run_request(server, &AdminRequest::ListIsolations),
         Admin::Lift { user: Some(user), server, .. } => {
             run_request(server, &AdminRequest::LiftUser { user: user.to_string() })
@@ -193,6 +213,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Import { from, master_key_file, server } => {
             import::run(from, master_key_file.as_deref(), server)
         }
+        Admin::Keys(arguments) => keys::run(arguments),
         Admin::Certs(command) => certs::run(command),
         Admin::Schema => Ok(iris_stdio::print(format_args!("{}", iris_store_postgres::whole_schema()))?),
         Admin::Quarantine { file, accept_loss, server } => quarantine::run(server, file, *accept_loss),

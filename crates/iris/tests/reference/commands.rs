@@ -21,12 +21,16 @@ const NOTES: &[(&str, &str)] = &[
          JSON](chat-json.md).",
     ),
     ("iris admin", "[Accounts](accounts.md) and [the console](console.md) explain how to manage people."),
+    ("iris admin overload", "See [the runbook for incidents](runbooks/incident.md)."),
+    ("iris admin keys", "See [rotate keys](how-to/rotate-keys.md)."),
     ("iris admin import", "See [use PostgreSQL](how-to/use-postgresql.md)."),
+    ("iris probe", "See [service levels](service-levels.md#probe)."),
     ("iris backup", "See [back up](how-to/back-up.md)."),
     ("iris restore", "See [data recovery](runbooks/data-recovery.md)."),
     ("iris repair", "It undoes nothing else. See [repair damaged data](how-to/repair-damaged-data.md)."),
     ("iris upgrade", "See [upgrade](how-to/upgrade.md)."),
     ("iris bench", "[Performance](performance.md) has results."),
+    ("iris plan", "See [plan the capacity](how-to/plan-capacity.md)."),
 ];
 
 /// Runs the binary with some arguments, and returns its output.

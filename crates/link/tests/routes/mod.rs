@@ -2,7 +2,9 @@
 #![allow(clippy::unwrap_used, clippy::panic)]
 
 mod cells;
+mod loads;
 mod schedules;
+mod stalls;
 
 use iris_link::{AccountBytes, LinkId, Routes, ToCore, ToEdge};
 use iris_protocol::server::SYNC_REQUEST;
@@ -65,7 +67,14 @@ fn registration(session: ConnectionId) -> ToCore {
 }
 
 fn request(session: ConnectionId, id: u32, request: Request) -> ToCore {
-    ToCore::Request { session, user: user(session), device: device(), id: RequestId(id), request }
+    ToCore::Request {
+        session,
+        user: user(session),
+        device: device(),
+        id: RequestId(id),
+        request,
+        is_bulk: false,
+    }
 }
 
 /// An edge with one event loop. The connections 0 and 1 are logged in at the vnodes 0 and 1, which core A serves.

@@ -46,7 +46,7 @@ pub enum ClientEvent {
     },
     /// The end of a page of a sync. `last` is the offset of the last entry received so far, `log_end` that of the
     /// newest entry in the inbox. If `live` is `true`, the server pushes new entries from now on. Otherwise it sends
-    /// the next page once the device has stored and acknowledged this one.
+    /// the next page, at the latest when the device has stored and acknowledged this one.
     PageEnd {
         request: RequestId,
         last: Offset,
@@ -70,6 +70,10 @@ pub enum ClientEvent {
     Typing(Typing),
     /// The server is about to stop, and refuses new requests. The client reconnects after the time in the hint.
     Drain(DrainHint),
+    /// The server's overload level has changed. Each connection begins at level 0.
+    Load {
+        level: u8,
+    },
     Pong,
     /// The connection has ended, and the transport has to be closed. This is always the last event. If `by_server` is
     /// `false`, the client ended it, because the server violated the protocol (`bad_frame`, `wrong_state`) or was

@@ -110,6 +110,7 @@ impl FrameHandler<'_> {
             ServerFrame::Refused(refused) => self.refused(refused),
             ServerFrame::Pong(_) => self.event(ClientEvent::Pong),
             ServerFrame::Drain(drain) => self.event(ClientEvent::Drain(drain.hint)),
+            ServerFrame::Load(load) => self.event(ClientEvent::Load { level: load.level }),
             ServerFrame::Hello(_) | ServerFrame::Ready(_) | ServerFrame::Closed(_) => Err(WRONG_STATE),
         }
     }
@@ -248,8 +249,8 @@ impl FrameHandler<'_> {
         }
         if live {
             connection.sync_request = None;
-        } else if !connection.page_has_content {
-            // The page has no entries and is not the last one. Nothing has to be stored, so the page is acknowledged at
+        } else if !connection.page_has_content && connection.acknowledged >= last {
+            // The page has no entries and is not the last one. The pages before it are stored, so it is acknowledged at
             // once.
             connection.acknowledge_empty_page(last);
         }

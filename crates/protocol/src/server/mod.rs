@@ -2,6 +2,7 @@
 
 mod answer;
 mod notices;
+mod over_quota;
 mod push_flow;
 mod receive;
 
@@ -11,15 +12,17 @@ use bytes::Bytes;
 use iris_types::limits::{
     LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, NONCE_BYTES, OUTPUT_BYTES_MAX, PARTIAL_FRAME_MS_MAX,
 };
-use iris_types::request::{Answer, Attached, Cost, Request, RequestId};
+use iris_types::request::{Answer, Attached, Cost, CursorCheck, Request, RequestId};
 use iris_types::{DeviceId, ErrorCode, InboxEntry, Monotonic, Offset, Presence, Refusal, Timestamp, Typing};
 
 use self::notices::{DeferredPresences, TypingRateLimit};
+use self::over_quota::OverQuota;
 use self::push_flow::{Interrupted, PushDecision, PushFlow};
 use crate::authenticate::Ready;
 use crate::drain::{Closed, Drain};
 use crate::entry::EntryEncoder;
 use crate::framing::PartialFrame;
+use crate::load::Load;
 use crate::output::Output;
 use crate::read_inbox::SyncNeeded;
 use crate::refusal::Refused;
@@ -70,6 +73,10 @@ pub struct ServerConnection {
     stage: Stage,
     /// Protocol version in use, 0 until the client has sent its Hello.
     version: u8,
+    /// Capabilities that both sides have, none until the client has sent its Hello.
+    capabilities: Capabilities,
+    /// Overload level that the client knows of.
+    reported_level: u8,
     is_draining: bool,
     closed_with: Option<ErrorCode>,
     /// Device that the client has named in its login. `None` until the Authenticate frame arrives.
@@ -86,6 +93,7 @@ pub struct ServerConnection {
     costly_in_flight: Vec<(RequestId, Cost)>,
     deferred: DeferredPresences,
     typing: TypingRateLimit,
+    over_quota: OverQuota,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,6 +117,8 @@ impl ServerConnection {
             config: Arc::clone(config),
             stage: Stage::Opened,
             version: 0,
+            capabilities: Capabilities::default(),
+            reported_level: 0,
             is_draining: false,
             closed_with: None,
             device: None,
@@ -121,6 +131,7 @@ impl ServerConnection {
             costly_in_flight: Vec::new(),
             deferred: DeferredPresences::default(),
             typing: TypingRateLimit::default(),
+            over_quota: OverQuota::default(),
         }
     }
 
@@ -155,6 +166,19 @@ impl ServerConnection {
     /// a page of an abandoned sync.
     pub fn answer(&mut self, id: RequestId, answer: Answer) {
         answer::answer(self, id, answer);
+    }
+
+    /// Does the work that follows from earlier input. The edge calls it after [`Self::receive`] and [`Self::answer`].
+    ///
+    /// Starts the wait that a `rate_limited` has named. Returns the request for the next page of a sync, with the id
+    /// [`SYNC_REQUEST`], if that page is to be sent ahead of the device's acknowledgement.
+    pub fn follow_up(&mut self, now: Monotonic) -> Option<Request> {
+        self.over_quota.start_wait(now);
+        if self.stage != Stage::Ready || !self.capabilities.contains(Capabilities::LOAD) {
+            return None;
+        }
+        let after = self.flow.read_ahead(&self.config.limits)?;
+        Some(Request::ReadInbox { after, check: CursorCheck::PreviousPage })
     }
 
     /// Pushes a committed inbox entry to the device, without the body if this device sent the message. If an earlier
@@ -243,6 +267,16 @@ impl ServerConnection {
         }
     }
 
+    /// Tells the client the overload level if it has changed, but only together with other output, so that a change
+    /// wakes no idle device. The edge calls it before [`Self::transmit`].
+    pub fn report_load(&mut self, level: u8) {
+        let is_due = level != self.reported_level && self.output.len() > 0;
+        if is_due && self.stage == Stage::Ready && self.capabilities.contains(Capabilities::LOAD) {
+            self.reported_level = level;
+            Load { level }.encode(self.output.frames());
+        }
+    }
+
     /// Moves all waiting output to `out`. Returns `true` if there was any.
     pub fn transmit(&mut self, out: &mut Vec<u8>) -> bool {
         // Presences are deferred only while the output is not empty, so they follow it.
@@ -323,6 +357,7 @@ impl ServerConnection {
             + self.partial.heap_bytes()
             + self.flow.heap_bytes()
             + self.deferred.heap_bytes()
+            + self.over_quota.heap_bytes()
             + self.costly_in_flight.capacity() * size_of::<(RequestId, Cost)>()
     }
 

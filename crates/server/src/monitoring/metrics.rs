@@ -2,10 +2,13 @@
 //!
 //! Every process names all metrics, and gives values for those of its own parts. No label names a user or an address.
 
+mod indicators;
+mod overload;
 mod page;
 mod parts;
 
 use std::fmt;
+use std::sync::atomic::Ordering;
 
 use iris_admin::problem::{Severity, Subject};
 use iris_server_files::wall;
@@ -15,12 +18,12 @@ use prometheus_client::encoding::{DescriptorEncoder, text};
 use prometheus_client::registry::Registry;
 use rustix::time::{ClockId, clock_gettime};
 
+pub use self::indicators::serve_probe_metrics;
+pub(crate) use self::page::CONTENT_TYPE;
 use self::page::{Page, labelled, plain};
+use super::allocator::allocated_bytes;
 use super::health::{Health, readiness};
 use super::status::Phase;
-
-/// Media type of the page.
-pub(crate) const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 /// Returns the page with the current values.
 pub(crate) fn page(health: Health) -> Result<String, fmt::Error> {
@@ -46,11 +49,14 @@ impl Collector for Metrics {
         backups(page, health)?;
         disk(page, health)?;
         cluster(page, health)?;
+        overload::write(page, health)?;
         page.counter(
             "iris_notifications",
             "Notifications by Web Push, by the result of the attempt to send them.",
             labelled("result", health.notifications.iter().flat_map(|outcomes| outcomes.counts())),
         )?;
+        service_levels(page, health)?;
+        spans(page, health)?;
         parts::edge(page, health.edge.get())?;
         parts::workers(page, &health.cores.iter().flat_map(|core| core.statistics()).collect::<Vec<_>>())
     }
@@ -76,6 +82,28 @@ fn problems(page: &mut Page<'_>, health: &Health) -> fmt::Result {
         }
     }
     page.gauge("iris_problems", "Problems that this node has found. /problems describes them.", samples)
+}
+
+fn service_levels(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    indicators::write(page, health.edge.get().map(|edge| edge.statistics().indicators))?;
+    // These are two series, because only the second begins at 0 with each start.
+    let counters = [("repair", &health.status.lost_by_repair), ("salvage", &health.status.lost_by_salvage)];
+    let lost = counters.map(|(by, counter)| (by, counter.load(Ordering::Relaxed)));
+    page.counter(
+        "iris_messages_lost",
+        "Acknowledged messages that a repair or a salvage has reported as lost.",
+        labelled("reported_by", lost.into_iter().filter(|_| !health.cores.is_empty())),
+    )
+}
+
+fn spans(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let counters = [("exported", &health.status.spans_exported), ("dropped", &health.status.spans_dropped)];
+    let counts = counters.map(|(result, counter)| (result, counter.load(Ordering::Relaxed)));
+    page.counter(
+        "iris_spans",
+        "Spans of sampled messages, by the result of their export.",
+        labelled("result", counts),
+    )
 }
 
 fn process(page: &mut Page<'_>, health: &Health) -> fmt::Result {
@@ -104,6 +132,11 @@ fn process(page: &mut Page<'_>, health: &Health) -> fmt::Result {
         "process_cpu_seconds",
         "Processor time of the process.",
         plain([used.tv_sec as f64 + used.tv_nsec as f64 / 1e9]),
+    )?;
+    page.gauge(
+        "iris_allocated_bytes",
+        "Memory that the process has allocated and not freed.",
+        plain(allocated_bytes()),
     )?;
     page.gauge("process_resident_memory_bytes", "Resident memory of the process.", plain(resident_bytes()))
 }

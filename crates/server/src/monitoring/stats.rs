@@ -5,6 +5,7 @@ use iris_store_local::LocalEngine;
 use iris_worker::{Histogram, Statistics};
 use serde_json::{Value, json};
 
+use super::allocator::allocated_bytes;
 use super::health::Health;
 
 /// Returns the current values of all counters. A section is `null` if this process lacks that part of the server, and
@@ -16,6 +17,7 @@ pub(crate) fn all(health: &Health) -> Value {
         "edge": health.edge.get().map(|edge| edge_figures(&edge.statistics())),
         "store": health.files.as_ref().map(store_figures),
         "links": health.links.as_ref().map(|links| link_figures(links.status())),
+        "process": {"allocated_bytes": allocated_bytes()},
     })
 }
 
@@ -124,6 +126,7 @@ fn edge_figures(figures: &iris_edge::Statistics) -> Value {
         "accepted": figures.accepted,
         "handshakes_done": figures.handshakes_done,
         "handshakes_failed": figures.handshakes_failed,
+        "hellos_answered": figures.hellos_answered,
         "bytes_received": figures.bytes_received,
         "bytes_sent": figures.bytes_sent,
         "records_received": figures.records_received,

@@ -1,6 +1,7 @@
 //! The state of the server, as operators see it.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::AtomicU64;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -51,6 +52,12 @@ pub(crate) struct Status {
     /// State of the scheduled backups. `None` if there is no schedule.
     backups: Mutex<Option<BackupState>>,
     pub(crate) backup_requests: BackupRequests,
+    /// Acknowledged messages that all repairs of the data have given up.
+    pub(crate) lost_by_repair: AtomicU64,
+    /// Acknowledged messages that salvages through this process have found lost.
+    pub(crate) lost_by_salvage: AtomicU64,
+    pub(crate) spans_exported: AtomicU64,
+    pub(crate) spans_dropped: AtomicU64,
     /// Problems that only one thread can see, by their subject.
     posted: Mutex<BTreeMap<Subject, Vec<Problem>>>,
     reports: Mutex<PeerReports>,
@@ -64,6 +71,10 @@ impl Status {
             slow_commit: Mutex::default(),
             backups: Mutex::new(None),
             backup_requests: BackupRequests::default(),
+            lost_by_repair: AtomicU64::new(0),
+            lost_by_salvage: AtomicU64::new(0),
+            spans_exported: AtomicU64::new(0),
+            spans_dropped: AtomicU64::new(0),
             posted: Mutex::default(),
             reports: Mutex::default(),
         }

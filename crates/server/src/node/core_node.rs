@@ -5,6 +5,7 @@ use std::sync::Arc;
 use anyhow::Result;
 use iris_core_runtime::{Core, CoreEvent};
 use iris_edge::{EdgeLink, FailureHandler};
+use iris_types::traces::Tracer;
 use iris_worker::StopReason;
 use tokio::sync::mpsc;
 
@@ -15,6 +16,7 @@ use super::process::clock_of_the_core;
 use crate::backup::revocations::Recorder;
 use crate::backup::schedule::start_schedule;
 use crate::config::Config;
+use crate::key_rotation::KeyRotation;
 use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage, witness};
 use crate::upgrade;
@@ -24,9 +26,17 @@ use crate::web_push::{self, Outcomes};
 pub(super) struct CoreNode {
     pub(super) recorder: Recorder,
     pub(super) notifications: Arc<Outcomes>,
+    pub(super) keys: Arc<KeyRotation>,
     pub(super) parts: Parts,
     /// The last field, so that it is dropped after the workers have stopped.
     pub(super) storage: Storage,
+}
+
+/// The ways by which a core reports to the rest of its server.
+pub(super) struct Outlets<'a> {
+    pub(super) reports: mpsc::Sender<CoreEvent>,
+    pub(super) on_failure: &'a FailureHandler,
+    pub(super) tracer: Option<&'a Tracer>,
 }
 
 impl CoreNode {
@@ -37,27 +47,28 @@ impl CoreNode {
         Ok(storage)
     }
 
-    /// Starts the workers on `storage`. They send [`CoreEvent::Ready`] to `reports` when they have replayed their logs.
+    /// Starts the workers on `storage`. They send [`CoreEvent::Ready`] to `outlets` when they have replayed their logs.
     /// `inboxes` are the queues of this process's edge, and `cluster` is `None` outside a cluster.
     pub(super) async fn start(
         config: &Config,
         storage: Storage,
         inboxes: &[Arc<dyn EdgeLink>],
         cluster: Option<&ClusterNode>,
-        reports: mpsc::Sender<CoreEvent>,
-        on_failure: &FailureHandler,
+        outlets: Outlets<'_>,
     ) -> Result<Self> {
+        let Outlets { reports, on_failure, tracer } = outlets;
         // A restore writes files only, and an import has repeated its revocations before it copies them.
         if storage.local().is_some() {
             finish_restore(config, &storage).await?;
         }
         // In a cluster, the edge reaches the core of its own process like any other.
         let direct = if cluster.is_none() { inboxes } else { &[] };
-        let parts = start_core(config, &storage, direct, cluster, reports)?;
+        let parts = start_core(config, &storage, direct, cluster, reports, tracer)?;
         witness::record(config, &storage.cell(config)?);
         let notifications = web_push::start(&config.notifications, &parts.first, &parts.all, on_failure)?;
         let recorder = Recorder::start(&parts.first, &storage)?;
-        Ok(Self { recorder, notifications, parts, storage })
+        let keys = KeyRotation::new(storage.encrypted().clone());
+        Ok(Self { recorder, notifications, keys, parts, storage })
     }
 
     /// Returns the part that carries out the commands of operators.
@@ -68,7 +79,8 @@ impl CoreNode {
     /// Starts the threads that maintain the store, which run until the returned value is dropped, and the schedule of
     /// backups.
     pub(super) fn maintain(&self, config: &Config, status: &Arc<Status>) -> Result<Maintenance> {
-        let maintenance = self.storage.maintain(self.first(), status, clock_of_the_core())?;
+        let mut maintenance = self.storage.maintain(self.first(), status, clock_of_the_core())?;
+        self.keys.start(&self.parts.all, &mut maintenance)?;
         start_schedule(config, &self.storage, status)?;
         Ok(maintenance)
     }

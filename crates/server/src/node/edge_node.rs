@@ -5,23 +5,18 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_edge::{
-    CoreLink, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason, SystemClock, WebAddress,
-    WebListener,
+    CoreLink, DrainPace, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason, SystemClock,
+    WebAddress, WebListener,
 };
 use iris_http_api::{Answers, Api, ApiConfig};
-use iris_protocol::{DrainHint, Versions};
+use iris_protocol::Versions;
+use iris_types::traces::Tracer;
 
 use super::plain_web::PlainWeb;
 use crate::config::Config;
 use crate::monitoring::health::Health;
 use crate::monitoring::overview::ServerOverview;
 use crate::storage::{Storage, accepts_unbound};
-
-/// Time that a stopping server waits for its clients to disconnect.
-const DRAIN_GRACE: Duration = Duration::from_secs(5);
-/// Delay after which clients reconnect when the server stops, with a random part so that they do not all come back at
-/// once.
-const DRAIN_HINT: DrainHint = DrainHint { reconnect_after_ms: 200, jitter_ms: 1_000 };
 
 /// The queues through which an edge receives answers and pushes from cores.
 pub(super) struct Inboxes {
@@ -70,6 +65,7 @@ pub(super) struct EdgeParts<'a> {
     /// The way to the cores.
     pub(super) core: Arc<dyn CoreLink>,
     pub(super) on_failure: FailureHandler,
+    pub(super) tracer: Option<Tracer>,
 }
 
 /// The running edge of this process.
@@ -81,7 +77,7 @@ pub(super) struct EdgeNode<'a> {
 impl<'a> EdgeNode<'a> {
     /// Starts the event loops and the HTTP API. `health` keeps the edge, because its pages show the edge's figures.
     pub(super) fn start(config: &Config, health: &'a Arc<Health>, parts: EdgeParts<'_>) -> Result<Self> {
-        let EdgeParts { plain, storage, connections_max, inboxes, core, on_failure } = parts;
+        let EdgeParts { plain, storage, connections_max, inboxes, core, on_failure, tracer } = parts;
         let versions =
             config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));
         let protocol =
@@ -116,6 +112,8 @@ impl<'a> EdgeNode<'a> {
             output_bytes_max: iris_types::limits::ALL_OUTPUT_BYTES_MAX,
             proxies: Arc::new(config.proxies.clone().into()),
             admission: config.limits.admission(),
+            cells: config.cells(),
+            tracer,
             on_failure,
         };
         let started = Edge::start(edge, core)?;
@@ -139,11 +137,12 @@ impl<'a> EdgeNode<'a> {
         }
     }
 
-    /// Tells the clients to reconnect later, and waits until all have disconnected, but no longer than [`DRAIN_GRACE`].
+    /// Tells the clients to reconnect later, and waits until all have disconnected or the drain's time is over.
     /// Meanwhile they still receive the answers to their requests.
-    pub(super) async fn drain(&self) {
-        self.edge.drain(DRAIN_HINT, DRAIN_GRACE);
-        let deadline = tokio::time::Instant::now() + DRAIN_GRACE;
+    pub(super) async fn drain(&self, has_other_edges: bool) {
+        let pace = DrainPace::new(&self.edge.statistics(), has_other_edges);
+        self.edge.drain(pace);
+        let deadline = tokio::time::Instant::now() + pace.duration();
         let mut ticks = tokio::time::interval(Duration::from_millis(20));
         while self.edge.statistics().connections > 0 && tokio::time::Instant::now() < deadline {
             ticks.tick().await;

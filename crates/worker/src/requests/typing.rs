@@ -1,14 +1,14 @@
-//! Typing notices. They are never stored, and are dropped if the worker is busy or the state that they need is not
+//! Typing notices. They are never stored, and are dropped if the worker is overloaded or the state that they need is not
 //! loaded.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use iris_types::limits::TYPING_INTERVAL_MS;
+use iris_types::shedding::Class;
 use iris_types::{CellId, ConversationId, Flags, Target, Typing, UserId};
 use iris_vnode::Members;
 
-use crate::admission::overload::has_room_to_wait;
+use crate::admission::overload::sheds;
 use crate::commands::Caller;
 use crate::config::WorkerIndex;
 use crate::context::Context;
@@ -37,13 +37,9 @@ pub(crate) fn typing(
         return cx.defect("a typing notice of a user who is not in memory");
     };
     let shares_typing = user.state.as_ref().is_some_and(|state| state.settings.typing);
-    let is_repeated = user.last_typing.is_some_and(|(last, at, was_on)| {
-        last == conversation && was_on == on && mono.millis_since(at) < TYPING_INTERVAL_MS
-    });
-    if !shares_typing || is_repeated {
+    if !shares_typing || !user.typing_notices.admit(conversation, on, mono) {
         return;
     }
-    user.last_typing = Some((conversation, mono, on));
     let home = cx.config.vnodes.of_target(&caller.user, &target);
     send_ephemeral(cx, home, Ephemeral::Typing { user: caller.user.clone(), target, on });
 }
@@ -51,7 +47,7 @@ pub(crate) fn typing(
 /// Handles a typing notice of `user` at the conversation's vnode, by passing it on to the other members. If the
 /// conversation is not in memory, drops the notice and starts to load the conversation for the next one.
 pub(crate) fn typing_in(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, target: &Target, on: bool) {
-    if !has_room_to_wait(cx) {
+    if sheds(cx, Class::Typing) {
         return;
     }
     let state = conversation_of(vnodes, cx, user, target).and_then(|slot| vnodes.conversations.get(slot));
@@ -102,6 +98,9 @@ pub(crate) fn spread_typing(cx: &mut Context, others: Vec<UserId>, typing: &Arc<
 /// or have blocked the typing user. If a user's block flag is not in memory, skips that user too, and loads the flag
 /// for the next notice.
 pub(crate) fn show_typing(vnodes: &mut Vnodes, cx: &mut Context, to: &[UserId], typing: &Arc<Typing>) {
+    if sheds(cx, Class::Typing) {
+        return;
+    }
     for user in to {
         let Some(slot) = vnodes.user_index.get(user).copied() else { continue }; // The user is offline.
         let sees = |user: &CachedUser| {

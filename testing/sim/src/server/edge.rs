@@ -129,6 +129,9 @@ impl World {
         if process.cluster.is_some() {
             return self.submit_to_routes(messages);
         }
+        if self.options.flood.is_some() {
+            return self.submit_under_overload(messages);
+        }
         for message in messages {
             let (life, worker) = (self.server.life, self.server.route(&message));
             self.send_to_worker(worker, Event::ToWorker { life, worker, input: input_of(message) });
@@ -196,7 +199,7 @@ pub(super) fn input_of(message: ToCore) -> Input {
         ToCore::Register { session, registration } => Input::Register { session, registration },
         ToCore::Detach { session, user } => Input::Detach { session, user },
         ToCore::Account { .. } => unreachable!("the simulated edge has no HTTP API"),
-        ToCore::Request { session, user, device, id, request } => {
+        ToCore::Request { session, user, device, id, request, .. } => {
             Input::Request { session, user, device, id, request }
         }
     }

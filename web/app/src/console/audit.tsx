@@ -41,11 +41,13 @@ const ACTIONS: Record<string, string> = {
   settings: 'Change of limits',
   'back-up': 'Backup',
   'revoke-token': 'Revocation of a token',
+  'rotate-key': 'Rotation of a key',
   plan: 'Change of the cluster',
   lift: 'End of an isolation',
   home: 'Move to another region',
   salvage: 'Salvage from a lost region',
   upgrade: 'End of an upgrade',
+  overload: 'Drill of overload',
 };
 
 const OUTCOMES = { done: '', refused: 'Refused', unknown: 'Result unknown' };
