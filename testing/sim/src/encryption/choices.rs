@@ -54,9 +54,11 @@ impl Choices {
         let key_backup =
             random.u8(..8) > 0 && !is_planted(Bug::ExporterKept) && !is_planted(Bug::TransactionSplit);
         let has_changes = key_backup && !is_hostile;
+        // Ordinary worlds rarely lose a device that has written.
+        let is_harsh = seed >= HARSH_SEEDS_FROM || is_planted(Bug::LostDeviceUnmarked);
         let mut choices = Self {
             server,
-            is_harsh: has_changes && seed >= HARSH_SEEDS_FROM,
+            is_harsh: has_changes && is_harsh,
             key_backup,
             device_changes: if has_changes { random.u8(..=4) } else { 0 },
             groups_per_cent: [0, 20, 35, 50][random.usize(usize::from(is_hostile)..4)],
