@@ -63,7 +63,8 @@ impl ClientPool {
                 started += 1;
             }
             self.turn(if started < self.size { schedule.wait_us(self.clock.micros()) } else { 100_000 })?;
-            let (synced, size) = (self.traffic.synced, self.size);
+            let synced = self.traffic.synced;
+            let size = self.size;
             self.progress.show_line(|| format!("logged in {synced} of {size}"));
             stall.test(synced as u64, "logins", &self.traffic.tally)?;
         }
@@ -82,7 +83,8 @@ impl ClientPool {
         let mut stall = StallDetector::new(self.clock);
         while self.traffic.synced < self.size {
             self.turn(100_000)?;
-            let (synced, size) = (self.traffic.synced, self.size);
+            let synced = self.traffic.synced;
+            let size = self.size;
             self.progress.show_line(|| format!("reconnected {synced} of {size}"));
             stall.test(synced as u64, "logins", &self.traffic.tally)?;
         }

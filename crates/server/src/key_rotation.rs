@@ -86,7 +86,8 @@ impl KeyRotation {
             let bytes: u64 = iris_worker::runs(&self.store.engine())?.iter().map(|run| run.bytes).sum();
             return Ok(format!("{text}\ndata key {}: all data, with {bytes} bytes in runs", epoch.0));
         };
-        let (old, new) = (previous.epoch().0, epoch.0);
+        let old = previous.epoch().0;
+        let new = epoch.0;
         match &*self.last_round() {
             Some(Ok(progress)) if progress.order.epoch == epoch => {
                 let RotationProgress { new_bytes, old_bytes, old_logs, damaged_runs, .. } = progress;
