@@ -97,8 +97,12 @@ impl ClientCore {
     pub(crate) fn encryption_logged_in(&mut self, attached: Attached, now: Now) {
         self.set_old_server(false);
         let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        users.logged_in(attached.cursor, self.inbox.is_behind(attached.cursor), &mut cx);
+        let (users, keys, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
+        let is_behind = self.inbox.is_behind(attached.cursor);
+        users.logged_in(attached.cursor, is_behind, &mut cx);
+        if is_behind {
+            keys.database_restored();
+        }
         self.check_key_logs(now);
     }
 

@@ -1,14 +1,16 @@
 //! Boxes: a message is readable without its author, by the user key or by an invitation key.
 
-use iris_client_core::{EncryptionConfig, EncryptionEvent, EncryptionQuery, MemoryDatabase, Notice};
+use iris_client_core::{
+    EncryptionConfig, EncryptionEvent, EncryptionQuery, MemoryDatabase, NewMessage, Notice,
+};
 use iris_e2ee::InvitationSecret;
 use iris_types::limits::{INVITATION_KEY_USED_MS, USER_KEY_REREAD_MS};
-use iris_types::{GroupChange, Policy};
+use iris_types::{GroupChange, MessageId, Policy};
 
 use super::account::{add, create_recovery_key, stored};
 use super::chat::{approved, change, create_group, history, say, to, waits, world_of};
 use super::contacts::contact;
-use crate::world::{World, user};
+use crate::world::{World, message, user};
 
 const ALICE: usize = 0;
 const BOB: usize = 1;
@@ -122,6 +124,43 @@ fn invited_user_reads_the_welcome_of_an_author_who_is_gone() {
     world.calm();
     say(&mut world, ALICE, &to("bob"), "good morning");
     assert_eq!((reaches(&world, ALICE).len(), changed_keys(&world)), (1, 0));
+}
+
+#[test]
+fn chosen_id_that_is_sent_again_after_a_restart_names_the_invited_user_again() {
+    let mut world = world_of(&["alice"]);
+    invite_bob(&mut world, 1);
+    let id = Some(MessageId::from_parts(world.server.now, [7; 10]));
+    for _ in 0..2 {
+        world.restart(ALICE);
+        world.devices[ALICE].notices.clear();
+        world.send(ALICE, NewMessage { id, ..message("bob", "welcome") });
+        world.calm();
+        assert_eq!(reaches(&world, ALICE), [(vec![], vec!["bob".to_owned()])]);
+    }
+}
+
+#[test]
+fn restored_device_does_not_name_a_user_whom_its_original_has_reached() {
+    let mut world = world_of(&["alice"]);
+    let secret = invite_bob(&mut world, 1);
+    say(&mut world, ALICE, &to("bob"), "welcome");
+    world.send(ALICE, message("bob", "good morning"));
+    world.run_until(|world| stored(world, ALICE, "c/outbox/2").is_some());
+    let copy = world.devices[ALICE].database.clone();
+    world.turn_off(ALICE);
+    bob_follows_link(&mut world, secret);
+    say(&mut world, BOB, &to("alice"), "thanks");
+    world.restart(ALICE);
+    world.calm();
+    assert_eq!(history(&mut world, BOB, &to("alice")), ["welcome", "thanks", "good morning"]);
+
+    world.devices[ALICE].database = copy;
+    world.restart(ALICE);
+    world.devices[ALICE].notices.clear();
+    world.calm();
+    assert_eq!(world.devices[ALICE].ids_unsent(), []);
+    assert_eq!(reaches(&world, ALICE), []);
 }
 
 #[test]

@@ -101,6 +101,7 @@ impl Conversation {
         for user in reach.first_keys.keys() {
             w.users.use_invitation(user, &mut w.cx);
         }
+        self.boxes.is_outdated = false;
         let last = self.last();
         let reaches = &mut self.boxes.reaches;
         // The server may have lost key events.
@@ -168,7 +169,7 @@ impl Field for Boxes {
 
     fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
         let tags = (0..reader.count(MLS_GROUP_DEVICES_MAX)?).map(|_| Field::get(reader).map(BoxTag));
-        Ok(Self { tags: tags.try_collect_tree()?, reaches: Field::get(reader)? })
+        Ok(Self { tags: tags.try_collect_tree()?, reaches: Field::get(reader)?, is_outdated: false })
     }
 }
 

@@ -163,6 +163,11 @@ impl ConversationKeys {
         self.pages.clear();
     }
 
+    /// Records that the database is an earlier copy: the server has seen this device in a later state.
+    pub(super) fn database_restored(&mut self) {
+        self.all.values_mut().for_each(|conversation| conversation.boxes.is_outdated = true);
+    }
+
     /// Returns a conversation for a change, which is stored at the end of the turn.
     fn conversation(&mut self, id: ConversationId, target: &Target) -> &mut Conversation {
         self.touched.insert(id);

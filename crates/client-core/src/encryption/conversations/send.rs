@@ -263,10 +263,10 @@ impl ClientCore {
     /// Deletes the ciphertext of a message that has left the outbox. Returns the body for the local database.
     pub(crate) fn encrypted_settled(&mut self, unsent: &UnsentMessage, outcome: Outcome) -> Option<Body> {
         let mut ciphertext = self.set_ciphertext(unsent.number, None);
+        ciphertext.take_if(|it| matches!(outcome, Outcome::Sent { seq, .. } if seq <= it.after));
         if matches!(outcome, Outcome::Sent { .. }) {
             self.report_reach(unsent, ciphertext.as_ref().and_then(|it| it.body.key_event()));
         }
-        ciphertext.take_if(|it| matches!(outcome, Outcome::Sent { seq, .. } if seq <= it.after));
         if let Some(keys) = self.conversation_keys() {
             ciphertext.take_if(|_| keys.has_several_refusals(unsent.number));
             keys.refused_in_queue.retain(|number| *number != unsent.number);

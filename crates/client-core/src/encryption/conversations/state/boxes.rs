@@ -14,6 +14,8 @@ pub(crate) struct Boxes {
     pub(crate) tags: BTreeSet<BoxTag>,
     /// The reach of this device's messages from each of these key events on.
     pub(crate) reaches: BTreeMap<KeyEventNumber, Reach>,
+    /// `true` if the reaches are from an earlier copy of the database, and lack what the device has sent since. Not stored.
+    pub(crate) is_outdated: bool,
 }
 
 /// The other members who have no box for a user key.
@@ -31,12 +33,16 @@ impl Boxes {
     }
 
     /// Returns the notice for a sent message that names the key event `named`, unless all members have a box for a user key.
+    /// `named` is `None` if the device does not have the committed bytes. The latest reach then stands in, unless it is outdated.
     pub(crate) fn notice(
         &self,
         number: MessageNumber,
         with: &Target,
         named: Option<KeyEventNumber>,
     ) -> Option<Notice> {
+        if named.is_none() && self.is_outdated {
+            return None;
+        }
         let (_, reach) = self.reaches.range(..=named.unwrap_or(KeyEventNumber(u64::MAX))).next_back()?;
         let first_keys = reach.first_keys.iter().map(|(user, is_held)| FirstKey::new(user.clone(), *is_held));
         let without_keys = reach.without_keys.iter().cloned().collect();
