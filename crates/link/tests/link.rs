@@ -355,7 +355,9 @@ fn core_that_processes_nothing_makes_the_edge_refuse_requests() {
         taken += 1;
     }
     let window = LINK_WINDOW_BYTES / 32_768;
-    assert!((2 * window - 8..=2 * window).contains(&(taken as usize)), "{taken}: sent and waiting");
+    // The first refusal hits a bulk request, which leaves an eighth of the queue free.
+    let most = 2 * window - window / 8;
+    assert!((most - 8..=most).contains(&(taken as usize)), "{taken}: sent and waiting");
     assert!(sent.len() < LINK_WINDOW_BYTES + 40_000);
     // Whatever is full: an ended connection is always accepted.
     assert_eq!(pair.submit(vec![send(0), ToCore::Detach { session: session(9), user: user("alice") }]), 1);

@@ -9,9 +9,8 @@ use iris_types::load::{Level, Load, LoadStatus};
 use super::detector::{Detector, Interval};
 use super::levels::Levels;
 use super::queues::{Queues, Ticket};
+use super::usable;
 
-/// Divisor of the limits on memory that gives the part which bulk requests leave free for interactive ones.
-const RESERVE_DIVISOR: usize = 8; // layout
 /// Number of reports that the edges get while the worker takes as many requests as its bulk queue holds.
 const REPORTS_PER_CAPACITY: usize = 4; // layout
 
@@ -61,9 +60,8 @@ impl<T> Intake<T> {
     /// Returns `true` if the limits on memory allow another request of this kind, whatever its size.
     #[must_use]
     pub fn accepts(&self, is_bulk: bool) -> bool {
-        let share = |limit: usize| if is_bulk { limit - limit / RESERVE_DIVISOR } else { limit };
         let bytes = self.queues.interactive.bytes + self.queues.bulk.bytes;
-        self.waiting() < share(LINK_ITEMS_MAX) && bytes < share(LINK_BYTES_MAX)
+        self.waiting() < usable(LINK_ITEMS_MAX, is_bulk) && bytes < usable(LINK_BYTES_MAX, is_bulk)
     }
 
     /// Adds a request that arrives at `now`. The caller asks [`Self::accepts`] first, unless nobody would repeat it.

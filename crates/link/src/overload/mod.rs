@@ -18,6 +18,14 @@ pub use self::intake::Intake;
 use self::levels::Levels;
 pub use self::queues::Ticket;
 
+/// Divisor of a limit on memory that gives the part which bulk requests leave free for interactive ones.
+const RESERVE_DIVISOR: usize = 8; // layout
+
+/// Returns the part of a queue's limit that a request may use, so that programs are refused before people are.
+pub(crate) const fn usable(limit: usize, is_bulk: bool) -> usize {
+    if is_bulk { limit - limit / RESERVE_DIVISOR } else { limit }
+}
+
 /// The load of an event loop. Its queue is the set of ready sockets, and these wait for the length of a turn.
 #[derive(Debug, Default)]
 pub struct LoopLoad {

@@ -167,7 +167,7 @@ impl Routes {
             // Connections that have ended are never refused: nobody would repeat that.
             ToCore::Detach { session, .. } => self.end_session(*session),
             ToCore::Request { session, .. } if self.is_outdated(*session) => return None,
-            _ if !is_needless && !self.outgoing.has_room(place) => return Some(message),
+            _ if !is_needless && !self.outgoing.has_room(place, message.is_bulk()) => return Some(message),
             ToCore::Attach { session, .. } => {
                 let new = Session { home: vnode, is_accepted: false, generation: 0, is_outdated: false };
                 self.sessions.insert(*session, new);

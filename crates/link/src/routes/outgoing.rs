@@ -14,6 +14,7 @@ use iris_types::{Monotonic, VnodeId};
 
 use super::breaker::Breaker;
 use super::owners::{LinkId, OwnerChange};
+use crate::overload::usable;
 use crate::{ACCOUNT_REQUEST, ToCore};
 
 /// Messages of an edge that wait to be sent to a core, or for their answer. They are numbered in the order in which the
@@ -92,13 +93,12 @@ impl Place {
 impl Outgoing {
     /// Returns `true` if the limits allow another message in the state `place`. Each link, and the held messages
     /// together, may take only as much as is still free. So slow or absent cores leave room for the others. The queue of
-    /// each link is short, so that clients learn soon that its core is busy.
-    pub(super) fn has_room(&self, place: Place) -> bool {
+    /// each link is short, so that clients learn soon that its core is busy. Bulk requests leave a part of each limit free.
+    pub(super) fn has_room(&self, place: Place, is_bulk: bool) -> bool {
+        let queued_max = usable(LINK_WINDOW_BYTES, is_bulk);
         let (messages, bytes) = match place {
             Place::Held { .. } => (self.held.len(), self.held_bytes),
-            Place::Queued(link)
-                if self.queued_bytes.get(&link).is_some_and(|bytes| *bytes >= LINK_WINDOW_BYTES) =>
-            {
+            Place::Queued(link) if self.queued_bytes.get(&link).is_some_and(|bytes| *bytes >= queued_max) => {
                 return false;
             }
             Place::Queued(link) | Place::Sent(link) => {
@@ -106,7 +106,8 @@ impl Outgoing {
             }
             Place::Waiting => (0, 0),
         };
-        self.messages.len() + messages < LINK_ITEMS_MAX && self.bytes + bytes < LINK_BYTES_MAX
+        self.messages.len() + messages < usable(LINK_ITEMS_MAX, is_bulk)
+            && self.bytes + bytes < usable(LINK_BYTES_MAX, is_bulk)
     }
 
     pub(super) fn push(&mut self, content: ToCore, vnode: VnodeId, place: Place, now: Monotonic) {

@@ -41,3 +41,27 @@ fn bulk_requests_use_up_the_reported_room_until_the_report_is_old() {
     assert_eq!(edge.0.room(START.plus_millis(REPORTED_ROOM_MS_MAX - 1)), 1);
     assert_eq!(edge.0.room(START.plus_millis(REPORTED_ROOM_MS_MAX)), usize::MAX);
 }
+
+#[test]
+fn bulk_requests_leave_room_for_interactive_ones() {
+    for core_takes_them in [false, true] {
+        let mut edge = Edge::new();
+        let session = session(0);
+        let bulk = ToCore::Request {
+            session,
+            user: user(session),
+            device: device(),
+            id: RequestId(1),
+            request: Request::ListDevices,
+            is_bulk: true,
+        };
+        while edge.submit(bulk.clone()) {
+            if core_takes_them {
+                edge.0.next(A);
+            }
+        }
+        for id in 1..=1_000 {
+            assert!(edge.submit(request(super::session(1), id, Request::ListDevices)));
+        }
+    }
+}
