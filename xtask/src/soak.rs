@@ -45,7 +45,8 @@ pub(crate) fn planted_leak(root: &Path) -> Result<Outcome> {
     let folder = std::env::temp_dir().join(format!("iris-soak-{}", std::process::id()));
     let result = folder.join("soak.json");
     let mut command = Command::new(build::program(root, "iris-scenarios")?);
-    command.current_dir(root).args("soak --minutes 1 --connections 100 --leaked-connections 600".split(' '));
+    let arguments = "soak --minutes 1 --connections 100 --rate 20 --leaked-connections 600";
+    command.current_dir(root).args(arguments.split(' '));
     command.arg("--plot").arg(folder.join("soak.svg")).arg("--json").arg(&result);
     let has_failed = process::run(command, LIMIT)?.is_failed();
     let report: Value = serde_json::from_slice(&fs::read(&result).context("the soak test has no result")?)?;

@@ -129,15 +129,16 @@ pub(crate) struct Soak {
     /// Length of the run in hours
     #[arg(long, default_value_t = 1.0)]
     pub(crate) hours: f64,
-    /// Length of the run in minutes. A run of less than 20 can fail because the caches are still filling
+    /// Length of the run in minutes. A short run needs few connections, or its warm-up overloads the server
     #[arg(long, conflicts_with = "hours")]
     pub(crate) minutes: Option<f64>,
     /// Number of connections, with one user each
     #[arg(long, default_value_t = 5_000, value_parser = clap::value_parser!(u32).range(3..))]
     pub(crate) connections: u32,
-    /// Messages per second over all connections. After every tenth message a user reconnects
-    #[arg(long, default_value_t = 20.0)]
-    pub(crate) rate: f64,
+    /// Messages per second over all connections. After every tenth message a user reconnects [default: enough for 18
+    /// messages of each user in a quarter of the run, and at least 20]
+    #[arg(long)]
+    pub(crate) rate: Option<f64>,
     /// Plant a leak: open so many further connections in the course of the run, and never close them
     #[arg(long, default_value_t = 0, value_name = "COUNT")]
     pub(crate) leaked_connections: u32,

@@ -48,6 +48,11 @@ const SAMPLES: u64 = 240;
 const SAMPLE_US_MIN: u64 = 500_000;
 /// Number of backups of a run. Each quarter has the same number.
 const BACKUPS: u64 = 12;
+/// Messages of each user in the first quarter. A connected user's memory grows with the first reconnect, and with the
+/// first nine messages received, which would look like a leak later on. Authors are chosen at random, so this is twice that.
+const WARM_UP_MESSAGES: f64 = 18.0;
+/// Messages per second of a long run.
+const RATE_MIN: f64 = 20.0;
 const PROTOCOL: u8 = 2;
 
 /// Runs the scenario with the binary `iris`, and prints its report.
@@ -57,14 +62,14 @@ const PROTOCOL: u8 = 2;
 pub(crate) fn run(options: &Soak, iris: &Path) -> Result<()> {
     let mut run = Run::start(options, iris)?;
     run.measure()?;
-    let Run { server, ready, population, samples, backups, length_us, .. } = run;
+    let Run { server, ready, population, samples, backups, length_us, rate, .. } = run;
     let growth = Growth::of(&samples, length_us as f64 / 1e6);
     let mut report = Report::new("soak");
     report
         .put("seconds", length_us / 1_000_000)
         .put("connections", options.connections)
         .put("leaked_connections", options.leaked_connections)
-        .put("rate", options.rate)
+        .put("rate", rate)
         .put("reconnects", population.reconnects)
         .put("backups", backups)
         .put("quarters", json!(growth))
@@ -95,6 +100,8 @@ struct Run<'a> {
     ready: Ready,
     population: Population,
     length_us: u64,
+    /// Messages per second.
+    rate: f64,
     samples: Vec<Sample>,
     /// The `iris backup` that is running.
     backup: Option<Child>,
@@ -107,7 +114,8 @@ impl<'a> Run<'a> {
     fn start(options: &'a Soak, iris: &'a Path) -> Result<Self> {
         let minutes = options.minutes.unwrap_or(options.hours * 60.0);
         ensure!(minutes.is_finite() && minutes > 0.0, "--hours and --minutes: give a number above 0");
-        ensure!(options.rate.is_finite() && options.rate > 0.0, "--rate: give a number above 0");
+        let rate = options.rate.unwrap_or_else(|| default_rate(options.connections, minutes));
+        ensure!(rate.is_finite() && rate > 0.0, "--rate: give a number above 0");
         let length_us = (minutes * 60e6) as u64;
         write_plot(&options.plot, &[])?;
         let mut server = OwnServer::of_program(iris.to_owned(), &overrides(&options.worker))?;
@@ -116,7 +124,7 @@ impl<'a> Run<'a> {
         let clock = Stopwatch::start();
         let seed = seed()?;
         let generator = Generator::new(access(&ready, PROTOCOL, CLIENT_WINDOW)?, clock, seed)?;
-        let population = Population::log_in(generator, clock, seed, options, length_us)?;
+        let population = Population::log_in(generator, clock, seed, options, length_us, rate)?;
         let samples = Vec::new();
         Ok(Self {
             options,
@@ -126,6 +134,7 @@ impl<'a> Run<'a> {
             ready,
             population,
             length_us,
+            rate,
             samples,
             backup: None,
             backups: 0,
@@ -180,6 +189,12 @@ impl<'a> Run<'a> {
     }
 }
 
+/// Returns the messages per second with which the first quarter warms all users up.
+fn default_rate(connections: u32, minutes: f64) -> f64 {
+    let quarter_seconds = minutes * 60.0 / 4.0;
+    RATE_MIN.max(WARM_UP_MESSAGES * f64::from(connections) / quarter_seconds)
+}
+
 /// Returns the server's settings as TOML: [`WORKER`], with the lines in `given` instead of those for the same keys.
 fn overrides(given: &[String]) -> String {
     let is_given = |line: &str| given.iter().any(|other| key_of(other) == key_of(line));
@@ -204,6 +219,11 @@ fn write_plot(path: &Path, samples: &[Sample]) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn shorter_run_has_a_higher_rate() {
+        assert_eq!([default_rate(5_000, 60.0), default_rate(5_000, 24.0 * 60.0)], [100.0, 20.0]);
+    }
 
     #[test]
     fn given_setting_replaces_the_one_with_its_key() {

@@ -1,6 +1,6 @@
 //! The users of the soak test. They form a ring, and each one writes to the next.
 //!
-//! All users and conversations exist before the first sample, so the server has no reason to need more memory later.
+//! All users and conversations exist before the first sample, so after the warm-up the server needs no more memory.
 //! Nobody answers, because the server keeps up to 16 ranges of a user's own messages between unread ones. These would
 //! take hours to reach that limit.
 
@@ -45,17 +45,19 @@ pub(super) struct Population {
 }
 
 impl Population {
-    /// Logs the users in, each of whom writes a first message. `length_us` is the length of the run that follows.
+    /// Logs the users in, each of whom writes a first message. `length_us` is the length of the run that follows,
+    /// and `rate` its messages per second.
     pub(super) fn log_in(
         generator: Generator,
         clock: Stopwatch,
         seed: u64,
         options: &Soak,
         length_us: u64,
+        rate: f64,
     ) -> Result<Self> {
         let size = options.connections as usize;
         let leaked = options.leaked_connections as usize;
-        let mut clients = RecordedClients::stopped(generator, clock, seed, size + leaked, options.rate)?;
+        let mut clients = RecordedClients::stopped(generator, clock, seed, size + leaked, rate)?;
         start_ring(&mut clients, clock, size)?;
         // Each user has to reconnect before its token ends.
         let reconnects_min = 2.0 * size as f64 / TOKEN_LIFETIME_S_MAX as f64;
@@ -68,11 +70,8 @@ impl Population {
             size,
             started: size,
             next_author: 0,
-            message_schedule: Schedule::new(options.rate, now_us),
-            reconnect_schedule: Schedule::new(
-                (options.rate / MESSAGES_PER_RECONNECT).max(reconnects_min),
-                now_us,
-            ),
+            message_schedule: Schedule::new(rate, now_us),
+            reconnect_schedule: Schedule::new((rate / MESSAGES_PER_RECONNECT).max(reconnects_min), now_us),
             leak_schedule: Schedule::new(leaked as f64 * 1e6 / length_us as f64, now_us),
             reconnects: 0,
         })
