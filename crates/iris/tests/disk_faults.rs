@@ -58,6 +58,7 @@ fn stalled_disk_is_reported_until_it_answers_and_loses_nothing() {
     let server = DevServer::start(&folder.path().join("dev"));
     let pages = server.ready()["admin_address"].as_str().unwrap().parse().unwrap();
     let mut alice = server.plain_chat("alice", "a");
+    let mut bob = server.plain_chat("bob", "b");
     alice.send("bob", "before");
     alice.wait_for("sent");
 
@@ -72,7 +73,6 @@ fn stalled_disk_is_reported_until_it_answers_and_loses_nothing() {
     drop(strace);
     wait_for_metric(pages, ALERTED, |count| count == 0.0);
     assert_eq!(page(pages, "/readyz").0, 200);
-    let mut bob = server.plain_chat("bob", "b");
     bob.wait_for_text("refused at first");
     assert_eq!(bob.texts(), ["before", "stalled", "refused at first"]);
 }
