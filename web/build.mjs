@@ -5,6 +5,7 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFi
 import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
+import { LANGUAGES, catalogue, englishDefinition, problems } from './catalogues.mjs';
 
 /** Size of the WebAssembly module as browsers load it: with Brotli, which all accept where the web client runs. */
 const MODULE_BYTES_MAX = 700_000;
@@ -35,6 +36,7 @@ await build({
   jsx: 'automatic',
   jsxImportSource: 'preact',
   alias: { '@iris/sdk': join(here, 'sdk/src/index.ts') },
+  define: englishDefinition(),
   legalComments: 'none',
   charset: 'utf8',
 });
@@ -60,13 +62,22 @@ await build({
   bundle: true,
   minify: true,
   format: 'iife',
+  define: englishDefinition(),
   target: ['es2022', 'chrome111', 'firefox113', 'safari16.4'],
   charset: 'utf8',
 });
 
+for (const language of LANGUAGES.filter((language) => language !== 'en')) {
+  writeFileSync(join(app, `assets/words-${language}.txt`), catalogue(language));
+}
+for (const problem of problems()) {
+  console.error(`app/locales/${problem}`);
+  process.exitCode = 1;
+}
+
 // Styles, scripts and the module go over the wire compressed. The server takes `x.gz` and `x.br` as variants of `x`.
 const assets = join(app, 'assets');
-for (const file of readdirSync(assets).filter((name) => /\.(css|js|wasm)$/.test(name))) {
+for (const file of readdirSync(assets).filter((name) => /\.(css|js|txt|wasm)$/.test(name))) {
   writeFileSync(join(assets, `${file}.gz`), gzipSync(readFileSync(join(assets, file)), { level: 9 }));
 }
 const module = join(assets, 'iris_client_web_bg.wasm');

@@ -1,5 +1,6 @@
 // The parts of the web client that need no page, for the tests in Node.
 import { build } from 'esbuild';
+import { englishDefinition } from '../catalogues.mjs';
 
 const MODEL = new URL('../app/src/model/', import.meta.url).pathname;
 /** Takes the place of the SDK, which tests of the whole model set as `globalThis.sdk`. */
@@ -18,7 +19,7 @@ export async function model(name) {
     bundle: true,
     format: 'esm',
     write: false,
-    define: { 'import.meta.url': '"http://localhost/assets/iris.js"' },
+    define: { 'import.meta.url': '"http://localhost/assets/iris.js"', ...englishDefinition() },
     plugins: [SDK],
   });
   return import(`data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString('base64')}`);

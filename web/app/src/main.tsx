@@ -1,5 +1,6 @@
 /** The page: signs in, starts the client, shows the chats. */
 
+import './load-words.js';
 import { computed, effect, signal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect } from 'preact/hooks';

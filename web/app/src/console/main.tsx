@@ -1,5 +1,6 @@
 /** The console for owners and administrators. It is a page of its own, which opens no connection and sees no message. */
 
+import '../load-words.js';
 import { signal } from '@preact/signals';
 import { render } from 'preact';
 import { sentenceOf } from '../model/api.js';
