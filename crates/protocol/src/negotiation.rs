@@ -46,6 +46,8 @@ impl Capabilities {
     /// Bit 0: the client understands the frame Load, and accepts pages of a sync before it has acknowledged the earlier
     /// ones.
     pub const LOAD: Self = Self(1);
+    /// Bit 1: the client understands attributes and stubs. A server offers it once its data can store them.
+    pub const ATTRIBUTES: Self = Self(2);
     /// All capabilities that this code supports.
     pub const ALL: Self = Self::LOAD;
 

@@ -185,13 +185,22 @@ impl Flags {
     pub const ARCHIVED: Self = Self(4);
     /// The user has blocked the other member of a direct conversation. Only [`crate::request::BlockUser`] changes it.
     pub const BLOCKED: Self = Self(8);
-    /// Flags that [`crate::request::SetFlags`] can change.
+    /// While the conversation is muted, a mention of the user causes no notification either. Only a server that offers
+    /// attributes lets [`crate::request::SetFlags`] change it.
+    pub const MENTIONS_MUTED: Self = Self(16);
+    /// Flags that [`crate::request::SetFlags`] can change on every server.
     pub const SETTABLE: Self = Self(7);
+
+    /// Returns `true` if these are only flags of [`Self::SETTABLE`] and [`Self::MENTIONS_MUTED`].
+    #[must_use]
+    pub const fn is_settable(self) -> bool {
+        !self.has(Self::BLOCKED)
+    }
 
     /// Returns the flags with these bits. `None` if a bit without a meaning is set.
     #[must_use]
     pub const fn from_bits(bits: u8) -> Option<Self> {
-        if bits < 16 { Some(Self(bits)) } else { None }
+        if bits < 32 { Some(Self(bits)) } else { None }
     }
 
     #[must_use]

@@ -14,6 +14,7 @@
 #![forbid(unsafe_code)]
 
 mod answer;
+pub mod attributes;
 pub mod conversation;
 pub mod counter;
 pub mod durability;
@@ -34,10 +35,12 @@ pub mod receipt;
 pub mod request;
 pub mod shedding;
 pub mod storage;
+mod stub;
 pub mod text;
 pub mod traces;
 pub mod user;
 
+pub use attributes::{Attributes, FileId, InvalidAttributes, RemovedMessage, Timer};
 pub use conversation::{ConversationId, ConversationTitle, Target};
 pub use counter::{CellId, Epoch, KeyEventNumber, Monotonic, Offset, Position, Seq, Timestamp, VnodeId};
 pub use durability::Durability;
@@ -55,5 +58,6 @@ pub use message::{Body, BodyKind, MessageId};
 pub use presence::{Audience, Presence, PresenceState, PresenceTarget, Settings, SettingsChange, Typing};
 pub use receipt::{GroupReceipt, Receipt, ReceiptMarkers, ReceiptPage};
 pub use storage::{BlockRef, ChunkId, LogId, RunName};
+pub use stub::Stub;
 pub use text::{DeviceLabel, GroupDescription, GroupTitle, InvalidText};
 pub use user::{DeviceId, DeviceSummary, InvalidName, UserId};

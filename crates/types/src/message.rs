@@ -1,11 +1,12 @@
 //! Message ids and bodies.
 
 use std::fmt;
+use std::sync::Arc;
 
 use bytes::Bytes;
 
 use crate::limits::{BODY_BYTES_MAX, ENCRYPTED_BODY_BYTES_MAX, PREVIEW_BYTES_MAX};
-use crate::{KeyEventNumber, Timestamp};
+use crate::{Attributes, KeyEventNumber, Timestamp, attributes};
 
 /// Id of a message: a UUID version 7 (RFC 9562 section 5.7). The sender's device creates it for the first attempt and
 /// keeps it for all retries.
@@ -119,11 +120,14 @@ impl BodyKind {
     }
 }
 
-/// Kind and content of a message. The content has 1 to [`BodyKind::bytes_max`] bytes. For the kinds of text it is valid UTF-8.
+/// Kind, content and attributes of a message. The content has 1 to [`BodyKind::bytes_max`] bytes. For the kinds of text it
+/// is valid UTF-8.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Body {
     kind: BodyKind,
     bytes: Bytes,
+    /// `None` if the message has no attributes, so that an ordinary message pays for one pointer only.
+    attributes: Option<Arc<Attributes>>,
 }
 
 /// Reason why bytes are not a valid body.
@@ -154,12 +158,32 @@ impl Body {
         {
             return Err(InvalidBody::NotUtf8 { at: error.valid_up_to() });
         }
-        Ok(Self { kind, bytes })
+        Ok(Self { kind, bytes, attributes: None })
     }
 
     /// Wraps an encoded [`crate::Change`] in a body. It skips the checks of `new`, because such bytes are always valid.
     pub(crate) const fn of_change(bytes: Bytes) -> Self {
-        Self { kind: BodyKind::CHANGE, bytes }
+        Self { kind: BodyKind::CHANGE, bytes, attributes: None }
+    }
+
+    /// Returns the body with `attributes` instead of those that it has.
+    #[must_use]
+    pub fn with_attributes(mut self, attributes: Attributes) -> Self {
+        self.attributes = (!attributes.is_empty()).then(|| Arc::new(attributes));
+        self
+    }
+
+    /// Returns the attributes, which are empty for an ordinary message.
+    #[must_use]
+    #[inline]
+    pub fn attributes(&self) -> &Attributes {
+        self.attributes.as_deref().unwrap_or(&attributes::NONE)
+    }
+
+    #[must_use]
+    #[inline]
+    pub const fn has_attributes(&self) -> bool {
+        self.attributes.is_some()
     }
 
     #[must_use]
@@ -204,7 +228,7 @@ impl Body {
             // The preview of other kinds is empty, but no body is.
             _ => self.bytes.get(..self.preview().len().max(1)).unwrap_or_default(),
         };
-        Self { kind: self.kind, bytes: Bytes::copy_from_slice(bytes) }
+        Self { kind: self.kind, bytes: Bytes::copy_from_slice(bytes), attributes: self.attributes.clone() }
     }
 
     /// Returns the text, or `None` for other kinds of bodies.
@@ -223,6 +247,8 @@ impl fmt::Debug for Body {
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used)]
+
     use super::*;
 
     #[test]
@@ -252,7 +278,7 @@ mod tests {
     fn shortened_body_has_the_same_preview() {
         let long = "ä".repeat(5_000);
         for (kind, text) in [(0, "x"), (0, &long), (1, "x"), (1, &long), (2, "x"), (2, &long)] {
-            let body = Body { kind: BodyKind(kind), bytes: Bytes::copy_from_slice(text.as_bytes()) };
+            let body = Body::new(BodyKind(kind), Bytes::copy_from_slice(text.as_bytes())).unwrap();
             let short = body.shortened();
             assert_eq!((short.kind, short.preview()), (body.kind, body.preview()));
             assert!(!short.bytes.is_empty() && (kind == 0 || short.bytes.len() <= PREVIEW_BYTES_MAX));

@@ -1,0 +1,30 @@
+//! Limits of attributes, edits, reactions, disappearing messages and files.
+
+/// Maximum number of messages that one message removes. A message with all its edits fits.
+pub const REMOVES_MAX: usize = 32;
+/// Maximum number of edits of one message, so that one deletion can name them all.
+pub const EDITS_MAX: usize = 30;
+/// Maximum number of users whom one message notifies through a mute.
+pub const MENTIONS_MAX: usize = 32;
+/// Maximum number of one user's reactions to one message.
+pub const REACTIONS_MAX: usize = 8;
+/// Maximum length in bytes of one reaction. The longest emoji sequences fit.
+pub const REACTION_BYTES_MAX: usize = 64;
+/// Shortest timer for disappearing messages, in seconds (1 hour). Time counts from sending, so recipients who are
+/// offline would miss most messages with a shorter one.
+pub const TIMER_SECONDS_MIN: u32 = 3_600;
+/// Longest timer for disappearing messages, in seconds (90 days).
+pub const TIMER_SECONDS_MAX: u32 = 90 * 24 * 3_600;
+/// Shortest retention that an organisation can set, in days. Inbox entries live that long.
+pub const RETENTION_DAYS_MIN: u32 = 30;
+/// Maximum number of removal rows of one vnode, which are kept in memory. The purge starts at half of it.
+pub const REMOVAL_ROWS_MAX: usize = 16_384;
+
+/// Maximum size in bytes of a file before it is encrypted (100 MiB).
+pub const FILE_BYTES_MAX: u64 = 100 * 1_024 * 1_024;
+/// Size in bytes of each encrypted part of a file but the last, including its authentication tag (1 MiB).
+pub const FILE_PART_BYTES: usize = 1_024 * 1_024;
+/// Maximum size in bytes of a thumbnail, which travels inside its message.
+pub const THUMBNAIL_BYTES_MAX: usize = 16 * 1_024;
+/// Maximum number of pixels of a picture that a device decodes.
+pub const PICTURE_PIXELS_MAX: u64 = 50_000_000;
