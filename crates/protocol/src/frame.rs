@@ -275,6 +275,8 @@ fn encode_key_request(id: RequestId, request: &KeyRequest, out: &mut Vec<u8>) {
         KeyRequest::PutKeyEvent(fields) => put(opcode::PUT_KEY_EVENT, id, fields, out),
         KeyRequest::PutKeyEventPart(fields) => put(opcode::PUT_KEY_EVENT_PART, id, fields, out),
         KeyRequest::ReadKeyEvent(fields) => put(opcode::READ_KEY_EVENT, id, fields, out),
+        KeyRequest::CreateFile(fields) => put(opcode::CREATE_FILE, id, fields, out),
+        KeyRequest::OpenFile(fields) => put(opcode::OPEN_FILE, id, fields, out),
         KeyRequest::AppendDeviceList(fields) => put(opcode::APPEND_DEVICE_LIST, id, fields, out),
         KeyRequest::ReadDeviceList(fields) => put(opcode::READ_DEVICE_LIST, id, fields, out),
         KeyRequest::PutPrekeys(fields) => put(opcode::PUT_PREKEYS, id, fields, out),
@@ -294,6 +296,8 @@ fn decode_key_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, KeyReque
         opcode::PUT_KEY_EVENT => read(payload, KeyRequest::PutKeyEvent),
         opcode::PUT_KEY_EVENT_PART => read(payload, KeyRequest::PutKeyEventPart),
         opcode::READ_KEY_EVENT => read(payload, KeyRequest::ReadKeyEvent),
+        opcode::CREATE_FILE => read(payload, KeyRequest::CreateFile),
+        opcode::OPEN_FILE => read(payload, KeyRequest::OpenFile),
         opcode::APPEND_DEVICE_LIST => read(payload, KeyRequest::AppendDeviceList),
         opcode::READ_DEVICE_LIST => read(payload, KeyRequest::ReadDeviceList),
         opcode::PUT_PREKEYS => read(payload, KeyRequest::PutPrekeys),
@@ -318,6 +322,7 @@ fn encode_key_answer(id: RequestId, answer: &KeyAnswer, out: &mut Vec<u8>) {
         KeyAnswer::KeyLog(fields) => put(opcode::KEY_LOG, id, fields, out),
         KeyAnswer::PrekeyCount(fields) => put(opcode::PREKEY_COUNT, id, fields, out),
         KeyAnswer::SharedValues(fields) => put(opcode::SHARED_VALUES, id, fields, out),
+        KeyAnswer::File(fields) => put(opcode::FILE_TICKET, id, fields, out),
     }
 }
 
@@ -330,6 +335,7 @@ fn decode_key_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, KeyAnswer
         opcode::KEY_LOG => read(payload, KeyAnswer::KeyLog),
         opcode::PREKEY_COUNT => read(payload, KeyAnswer::PrekeyCount),
         opcode::SHARED_VALUES => read(payload, KeyAnswer::SharedValues),
+        opcode::FILE_TICKET => read(payload, KeyAnswer::File),
         unknown => Err(DecodeError::UnknownOpcode(unknown)),
     }
 }

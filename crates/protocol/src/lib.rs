@@ -21,6 +21,7 @@ pub mod client;
 pub mod create_group;
 pub mod drain;
 pub mod entry;
+pub mod files;
 pub mod frame;
 mod framing;
 pub mod hello;

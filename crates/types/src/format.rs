@@ -27,6 +27,8 @@ impl Format {
     pub const PASSKEY_HANDLES: Self = Self(2);
     /// The master key and the data key can be rotated.
     pub const KEY_ROTATION: Self = Self(2);
+    /// Conversations have files.
+    pub const FILES: Self = Self(2);
     /// Messages have attributes, and can be removed.
     pub const ATTRIBUTES: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.

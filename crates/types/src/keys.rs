@@ -1,4 +1,4 @@
-//! Requests and answers about the keys of end-to-end encryption, as plain data.
+//! Requests and answers about the keys of end-to-end encryption and the tickets of files, as plain data.
 //!
 //! The server stores the bytes in them without reading them, and clients check all of them. `docs/e2ee.md` has their
 //! layouts.
@@ -18,18 +18,21 @@ pub use user_keys::{
 
 use bytes::Bytes;
 
+use crate::files::{CreateFile, FileRefusal, FileTicket, OpenFile};
 use crate::limits::NAME_BYTES_MAX;
 use crate::placement::VnodeCount;
 use crate::request::{Access, AnswerKind, Cost, Properties};
 use crate::{DeviceId, KeyEventNumber, Target, Timestamp, UserId, VnodeId};
 
-/// A request about keys. The conversation's vnode decides the first four, and a user's vnode the others.
+/// A request about keys, or for a ticket. The conversation's vnode decides the first six, and a user's vnode the others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyRequest {
     PutKeyEvent(PutKeyEvent),
     PutKeyEventPart(PutKeyEventPart),
     ReadKeyLog(ReadKeyLog),
     ReadKeyEvent(ReadKeyEvent),
+    CreateFile(CreateFile),
+    OpenFile(OpenFile),
     AppendDeviceList(AppendDeviceList),
     ReadDeviceList(ReadDeviceList),
     PutPrekeys(PutPrekeys),
@@ -61,6 +64,8 @@ impl KeyRequest {
             Self::PutKeyEventPart(_) => "put_key_event_part",
             Self::ReadKeyLog(_) => "read_key_log",
             Self::ReadKeyEvent(_) => "read_key_event",
+            Self::CreateFile(_) => "create_file",
+            Self::OpenFile(_) => "open_file",
             Self::AppendDeviceList(_) => "append_device_list",
             Self::ReadDeviceList(_) => "read_device_list",
             Self::PutPrekeys(_) => "put_prekeys",
@@ -79,6 +84,8 @@ impl KeyRequest {
             Self::PutKeyEvent(PutKeyEvent { target, .. })
             | Self::PutKeyEventPart(PutKeyEventPart { target, .. })
             | Self::ReadKeyLog(ReadKeyLog { target, .. })
+            | Self::CreateFile(CreateFile { target, .. })
+            | Self::OpenFile(OpenFile { target, .. })
             | Self::ReadKeyEvent(ReadKeyEvent { target, .. }) => KeySubject::Conversation(target),
             Self::ReadDeviceList(ReadDeviceList { user, .. })
             | Self::ClaimPrekeys(ClaimPrekeys { user, .. }) => KeySubject::User(user),
@@ -112,6 +119,8 @@ impl KeyRequest {
             Self::PutKeyBackup(_) => (Keys(KeyAnswerKind::KeyBackup), Write),
             Self::ReadKeyLog(_) => (Keys(KeyAnswerKind::KeyLog), Read),
             Self::ReadKeyEvent(_) => (Keys(KeyAnswerKind::KeyEventBytes), Read),
+            Self::CreateFile(_) => (Keys(KeyAnswerKind::File), Write),
+            Self::OpenFile(_) => (Keys(KeyAnswerKind::File), Read),
             Self::ReadDeviceList(_) => (Keys(KeyAnswerKind::DeviceList), Read),
             Self::PutPrekeys(_) => (Keys(KeyAnswerKind::PrekeyCount), Write),
             Self::ClaimPrekeys(_) => (Keys(KeyAnswerKind::Prekeys), Write),
@@ -141,6 +150,8 @@ impl KeyRequest {
             Self::PutSharedValue(value) => value.name.len() + value.bytes.len(),
             Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_)
+            | Self::CreateFile(_)
+            | Self::OpenFile(_)
             | Self::ReadDeviceList(_)
             | Self::ReadKeyBackup(_)
             | Self::ReadSharedValues { .. } => 0,
@@ -162,6 +173,8 @@ pub enum KeyAnswer {
     /// Records of one conversation, descending by key event.
     KeyBackup(Vec<KeyBackupRecord>),
     SharedValues(SharedValuePage),
+    /// Answer to [`KeyRequest::CreateFile`] and [`KeyRequest::OpenFile`].
+    File(Result<FileTicket, FileRefusal>),
 }
 
 /// Kind of a [`KeyAnswer`].
@@ -174,6 +187,7 @@ pub enum KeyAnswerKind {
     Prekeys,
     KeyBackup,
     SharedValues,
+    File,
 }
 
 impl KeyAnswer {
@@ -187,6 +201,7 @@ impl KeyAnswer {
             Self::Prekeys(_) => KeyAnswerKind::Prekeys,
             Self::KeyBackup(_) => KeyAnswerKind::KeyBackup,
             Self::SharedValues(_) => KeyAnswerKind::SharedValues,
+            Self::File(_) => KeyAnswerKind::File,
         }
     }
 }

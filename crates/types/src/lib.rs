@@ -19,6 +19,7 @@ pub mod conversation;
 pub mod counter;
 pub mod durability;
 pub mod error;
+pub mod files;
 pub mod format;
 pub mod group;
 pub mod hidden_text;

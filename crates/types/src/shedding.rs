@@ -4,6 +4,7 @@
 
 use std::ops::AddAssign;
 
+use crate::keys::KeyRequest;
 use crate::limits::SHED_USERS_INTERVAL_MS;
 use crate::load::{Level, Load};
 use crate::placement::name_hash;
@@ -43,6 +44,7 @@ impl Class {
             Request::Watch(_) | Request::ReadPresence(_) => Self::Presence,
             Request::ReadReceipts(_) => Self::Receipts,
             Request::ReadHistory(_) | Request::ListConversations(_) | Request::ReadSettings => Self::Reads,
+            Request::Keys(KeyRequest::OpenFile(_)) => Self::Reads,
             Request::Keys(keys) if keys.properties().access == Access::Write => Self::Sends,
             Request::SendMessage(_)
             | Request::CreateGroup(_)

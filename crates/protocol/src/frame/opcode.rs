@@ -39,6 +39,8 @@ pub const READ_KEY_BACKUP: u8 = 0x22;
 pub const READ_KEY_LOG: u8 = 0x25;
 pub const PUT_SHARED_VALUE: u8 = 0x26;
 pub const READ_SHARED_VALUES: u8 = 0x27;
+pub const CREATE_FILE: u8 = 0x30;
+pub const OPEN_FILE: u8 = 0x31;
 
 pub const SERVER_HELLO: u8 = 0x81;
 pub const READY: u8 = 0x82;
@@ -88,6 +90,7 @@ pub const LOAD: u8 = 0xab;
 pub const KEY_NOTICE: u8 = 0xb1;
 pub const QUEUED_SENT: u8 = 0xb3;
 pub const QUEUED_REFUSED: u8 = 0xb4;
+pub const FILE_TICKET: u8 = 0xc0;
 /// Opcodes for kinds of entries that later versions may add. Such frames begin with the entry's offset, so that
 /// older clients can count and acknowledge entries that they do not understand.
 pub const LATER_ENTRIES: std::ops::RangeInclusive<u8> = 0xb0..=0xbf;
@@ -95,7 +98,7 @@ pub const LATER_ENTRIES: std::ops::RangeInclusive<u8> = 0xb0..=0xbf;
 /// Returns `true` if `opcode` is that of a known frame from server to client.
 #[must_use]
 pub const fn is_of_server(opcode: u8) -> bool {
-    matches!(opcode, SERVER_HELLO..=KEY_BACKUP | KEY_LOG..=LOAD | KEY_NOTICE | QUEUED_SENT | QUEUED_REFUSED)
+    matches!(opcode, SERVER_HELLO..=KEY_BACKUP | KEY_LOG..=LOAD | KEY_NOTICE | QUEUED_SENT | QUEUED_REFUSED | FILE_TICKET)
 }
 
 /// Returns `false` if `opcode` is that of a batch frame and the protocol `version` is below 2, which introduced

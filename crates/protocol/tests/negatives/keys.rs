@@ -49,6 +49,7 @@ fn at_bound(mut request: KeyRequest, field: usize, over: usize) -> Option<KeyReq
         (KeyRequest::PutSharedValue(value), 1) => value.name = sized(1 - over),
         (KeyRequest::PutSharedValue(value), 2) => value.bytes = sized(l::SHARED_VALUE_BYTES_MAX + over),
         (KeyRequest::ReadSharedValues { after }, 0) => *after = sized(l::SHARED_VALUE_NAME_BYTES_MAX + over),
+        (KeyRequest::CreateFile(create), 0) => create.size = 1 - over as u64,
         _ => return None,
     }
     Some(request)

@@ -1,13 +1,14 @@
 //! The frames about keys as JSON, and back.
 
 use bytes::Bytes;
+use iris_types::files::{CreateFile, FileRefusal, FileTicket, OpenFile};
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyEvent,
     KeyEventKind, KeyLogFrom, KeyLogPage, KeyNotice, KeyRequest, PrekeyCount, PutKeyEvent, PutKeyEventPart,
     PutPrekeys, ReadDeviceList, ReadKeyBackup, ReadKeyEvent, ReadKeyLog, RevocationCause, SharedValue,
     SharedValuePage,
 };
-use iris_types::{ConversationId, DeviceId, KeyEventNumber, Seq, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, FileId, KeyEventNumber, Seq, Timestamp, UserId};
 use serde_json::{Value, json};
 
 use super::items::{Fields, hex, target_to_json, unhex};
@@ -66,6 +67,12 @@ pub(crate) fn request_to_json(request: &KeyRequest) -> (&'static str, Value) {
         }
         KeyRequest::PutSharedValue(value) => ("PutSharedValue", value_to_json(value)),
         KeyRequest::ReadSharedValues { after } => ("ReadSharedValues", json!({"after": hex(after)})),
+        KeyRequest::CreateFile(CreateFile { target, file, size }) => {
+            ("CreateFile", json!({"target": target_to_json(target), "file": file.to_string(), "size": size}))
+        }
+        KeyRequest::OpenFile(OpenFile { target, file }) => {
+            ("OpenFile", json!({"target": target_to_json(target), "file": file.to_string()}))
+        }
     }
 }
 
@@ -130,6 +137,15 @@ pub(crate) fn request_from_json(name: &str, fields: &Fields<'_>) -> KeyRequest {
         }),
         "PutSharedValue" => KeyRequest::PutSharedValue(value_from_json(fields)),
         "ReadSharedValues" => KeyRequest::ReadSharedValues { after: fields.bytes("after") },
+        "CreateFile" => KeyRequest::CreateFile(CreateFile {
+            target: fields.target("target"),
+            file: FileId::from_bytes(fields.array("file")),
+            size: fields.u64("size"),
+        }),
+        "OpenFile" => KeyRequest::OpenFile(OpenFile {
+            target: fields.target("target"),
+            file: FileId::from_bytes(fields.array("file")),
+        }),
         other => panic!("frame {other}"),
     }
 }
@@ -160,6 +176,12 @@ pub(crate) fn answer_to_json(answer: &KeyAnswer) -> (&'static str, Value) {
             ("Prekeys", json!({"items": items.iter().map(item).collect::<Value>()}))
         }
         KeyAnswer::KeyBackup(records) => ("KeyBackup", records_to_json(records)),
+        KeyAnswer::File(Ok(FileTicket { size, ticket })) => {
+            ("FileTicket", json!({"reason": 0, "size": size, "ticket": ticket}))
+        }
+        KeyAnswer::File(Err(refusal)) => {
+            ("FileTicket", json!({"reason": *refusal as u8, "size": 0, "ticket": ""}))
+        }
         KeyAnswer::SharedValues(page) => {
             let items: Value = page.values.iter().map(value_to_json).collect();
             ("SharedValues", json!({"more": page.more, "items": items}))
@@ -201,6 +223,10 @@ pub(crate) fn answer_from_json(name: &str, fields: &Fields<'_>) -> KeyAnswer {
             let values = fields.list("items").map(|item| value_from_json(&item)).collect();
             KeyAnswer::SharedValues(SharedValuePage { values, more: fields.flag("more") })
         }
+        "FileTicket" => KeyAnswer::File(match FileRefusal::from_number(fields.u8("reason")) {
+            Some(refusal) => Err(refusal),
+            None => Ok(FileTicket { size: fields.u64("size"), ticket: fields.text("ticket").to_owned() }),
+        }),
         other => panic!("answer {other}"),
     }
 }

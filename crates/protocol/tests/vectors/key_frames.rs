@@ -4,6 +4,7 @@ use bytes::Bytes;
 use iris_protocol::batch::BatchItem;
 use iris_protocol::entry::Entry;
 use iris_protocol::{ClientFrame, ServerFrame};
+use iris_types::files::FileRefusal;
 use iris_types::keys::{
     ClaimedPrekey, DeviceListPage, KeyAnswer, KeyLogFrom, KeyNotice, KeyRequest, PrekeyCount, ReadDeviceList,
     ReadKeyLog, RevocationCause,
@@ -24,8 +25,12 @@ pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
             wants_first_key: true,
         }),
     ];
+    // The requests for tickets come last, so that the released vectors keep their ids.
+    let (tickets, keys): (Vec<_>, Vec<_>) = KeyRequest::samples()
+        .into_iter()
+        .partition(|sample| matches!(sample, KeyRequest::CreateFile(_) | KeyRequest::OpenFile(_)));
     (70..)
-        .zip(KeyRequest::samples().into_iter().chain(others))
+        .zip(keys.into_iter().chain(others).chain(tickets))
         .map(|(id, keys)| request(id, Request::Keys(keys)))
 }
 
@@ -35,11 +40,14 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
         KeyAnswer::PrekeyCount(PrekeyCount { next: 0, left: 0, signed: None }),
         KeyAnswer::Prekeys(vec![ClaimedPrekey { device, signed, one_time: None }]),
     ];
+    let (tickets, keys): (Vec<_>, Vec<_>) =
+        KeyAnswer::samples().into_iter().partition(|sample| matches!(sample, KeyAnswer::File(_)));
     let answers = (70..).zip(
-        KeyAnswer::samples()
-            .into_iter()
+        keys.into_iter()
             .chain(others)
-            .chain(tagged_device_lists().map(KeyAnswer::DeviceList)),
+            .chain(tagged_device_lists().map(KeyAnswer::DeviceList))
+            .chain(tickets)
+            .chain([KeyAnswer::File(Err(FileRefusal::UserQuota))]),
     );
     let notices =
         [(50, None), (51, Some(user("bob").into())), (52, Some(group().into()))].map(|(offset, target)| {

@@ -7,11 +7,13 @@ use super::{
     KeyEventKind, KeyLogFrom, KeyLogPage, KeyRequest, PrekeyCount, PutKeyEvent, PutKeyEventPart, PutPrekeys,
     ReadDeviceList, ReadKeyBackup, ReadKeyEvent, ReadKeyLog, SharedValue, SharedValuePage,
 };
+use crate::files::{CreateFile, FileTicket, OpenFile};
 use crate::request::valid;
-use crate::{ConversationId, DeviceId, KeyEventNumber, Seq, Target, Timestamp, UserId};
+use crate::{ConversationId, DeviceId, FileId, KeyEventNumber, Seq, Target, Timestamp, UserId};
 
 const GROUP: ConversationId = ConversationId([7; 16]);
 const NUMBER: KeyEventNumber = KeyEventNumber(3);
+const FILE: FileId = FileId::from_bytes([4; 16]);
 const BYTES: Bytes = Bytes::from_static(&[0x00, 0xff, 0x80]);
 /// SHA-256 of [`BYTES`].
 const HASH: [u8; 32] = [
@@ -64,6 +66,8 @@ impl KeyRequest {
             Self::ReadKeyBackup(ReadKeyBackup { conversation: GROUP, up_to: NUMBER, limit: 10 }),
             Self::PutSharedValue(VALUE),
             Self::ReadSharedValues { after: Bytes::from_static(b"name") },
+            Self::CreateFile(CreateFile { target: Target::Group(GROUP), file: FILE, size: 1_500_000 }),
+            Self::OpenFile(OpenFile { target: Target::Group(GROUP), file: FILE }),
         ]
     }
 }
@@ -99,6 +103,7 @@ impl KeyAnswer {
             Self::Prekeys(vec![ClaimedPrekey { device, signed: BYTES, one_time: Some(BYTES) }]),
             Self::KeyBackup(vec![RECORD]),
             Self::SharedValues(SharedValuePage { values: vec![VALUE], more: true }),
+            Self::File(Ok(FileTicket { size: 1_500_000, ticket: "a.ticket".to_owned() })),
         ]
     }
 }

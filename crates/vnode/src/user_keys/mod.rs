@@ -121,6 +121,8 @@ pub fn decide(
         KeyRequest::PutKeyEvent(_)
         | KeyRequest::PutKeyEventPart(_)
         | KeyRequest::ReadKeyLog(_)
+        | KeyRequest::CreateFile(_)
+        | KeyRequest::OpenFile(_)
         | KeyRequest::ReadKeyEvent(_) => Err(ErrorCode::WrongState.into()),
     }
 }
