@@ -78,3 +78,12 @@ pub const CLIENT_CACHE_BYTES: usize = 8 * 1_024 * 1_024;
 pub const CLIENT_READ_BYTES: usize = 64 * 1_024;
 /// Milliseconds that a client has to write its remaining output before it closes the connection.
 pub const DISCONNECT_MS_MAX: u64 = 1_000;
+/// Maximum number of uploads and downloads that wait or run in a client.
+pub const TRANSFERS_MAX: usize = 256;
+/// Maximum time in milliseconds for one request of a transfer. A part of 1 MiB takes that long at 28 kbit/s.
+pub const FILE_REQUEST_MS_MAX: u64 = 300_000;
+/// Maximum number of times that an upload asks which parts the server lacks. The second answer is normally empty. A third
+/// is needed if the server has collected the upload during a long interruption.
+pub const UPLOAD_ROUNDS_MAX: u32 = 3;
+/// Maximum number of names that a download tries in a folder: `a.txt`, `a (2).txt` and so on.
+pub const SAVED_NAMES_MAX: u32 = 1_000;
