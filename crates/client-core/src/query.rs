@@ -128,7 +128,7 @@ fn check_request(request: &Request) -> Result<(), QueryError> {
         Request::ReadPresence(items) if items.is_empty() || items.len() > WATCHED_MAX => {
             Err(QueryError::Watched)
         }
-        Request::SetFlags(set) if set.mask == Flags::default() || !Flags::SETTABLE.has(set.mask) => {
+        Request::SetFlags(set) if set.mask == Flags::default() || !set.mask.is_settable() => {
             Err(QueryError::Flags)
         }
         Request::Keys(_) => Err(QueryError::NotPlain),

@@ -59,7 +59,14 @@ fn queued_refused(offset: u64, id: MessageId, code: ErrorCode) -> Entry {
 
 fn own_entry(offset: u64, id: MessageId) -> ServerFrame {
     let (offset, conversation, seq) = (Offset(offset), conversation(), Seq(offset));
-    ServerFrame::Entry(Entry::OwnSent(OwnSent { offset, id, conversation, seq, sent_at: START }))
+    ServerFrame::Entry(Entry::OwnSent(OwnSent {
+        offset,
+        id,
+        conversation,
+        seq,
+        sent_at: START,
+        expires_at: None,
+    }))
 }
 
 impl Device {

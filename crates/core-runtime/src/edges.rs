@@ -1,13 +1,13 @@
 //! The edges that are linked to the core, and the messages that a worker has gathered for them.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU16, AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
 use iris_link::{EdgeLink, ToEdge};
 use iris_types::load::{Level, LoadReport};
 use iris_types::request::ConnectionId;
-use iris_types::{Epoch, VnodeId};
+use iris_types::{Epoch, Format, VnodeId};
 use iris_worker::WorkerIndex;
 
 use crate::lock;
@@ -33,6 +33,8 @@ pub(crate) struct Edges {
     cores: Mutex<Option<Arc<[String]>>>,
     /// The last report of the load, if the core is overloaded. Its lock is taken like that of `cores`.
     overload: Mutex<Option<LoadReport>>,
+    /// Number of the format of the data. It changes only while the lock of `serving` is held.
+    format: AtomicU16,
 }
 
 /// Messages that a worker has gathered for all edges since the last delivery.
@@ -64,6 +66,7 @@ impl Edges {
             serving: Mutex::default(),
             cores: Mutex::default(),
             overload: Mutex::default(),
+            format: AtomicU16::new(Format::FIRST.0),
         }
     }
 
@@ -75,7 +78,8 @@ impl Edges {
         self.changes.fetch_add(1, Ordering::SeqCst);
         let cores = lock(&self.cores).clone().map(ToEdge::Cores);
         let load = lock(&self.overload).map(ToEdge::Load);
-        link.deliver(&mut [list_of(&serving)].into_iter().chain(cores).chain(load).collect());
+        let format = Some(self.format()).filter(|format| *format > Format::FIRST).map(ToEdge::Format);
+        link.deliver(&mut format.into_iter().chain([list_of(&serving)]).chain(cores).chain(load).collect());
         number
     }
 
@@ -103,6 +107,18 @@ impl Edges {
         let report = measure();
         *lock(&self.overload) = (report.load.level != Level::Normal).then_some(report);
         self.tell_other_processes(&ToEdge::Load(report));
+    }
+
+    pub(crate) fn format(&self) -> Format {
+        Format(self.format.load(Ordering::SeqCst))
+    }
+
+    /// Records the format of the data. If it has risen, tells the edges in other processes.
+    pub(crate) fn raise_format(&self, format: Format) {
+        let _order = lock(&self.serving);
+        if self.format.fetch_max(format.0, Ordering::SeqCst) < format.0 {
+            self.tell_other_processes(&ToEdge::Format(format));
+        }
     }
 
     fn tell_other_processes(&self, message: &ToEdge) {

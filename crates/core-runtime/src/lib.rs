@@ -163,6 +163,7 @@ impl Core {
             answers: Mutex::default(),
             next_admin: AtomicU64::new(1),
         });
+        shared.edges.raise_format(config.format);
         let isolations = Isolations::read(&config.engine, &shared).map_err(std::io::Error::other)?;
         let mut threads = call_queues::start(&shared, &config.engine, &config.report)?;
         threads.push(spawn("isolations".to_owned(), &config.report, move || isolations.run())?);
@@ -268,6 +269,7 @@ impl Core {
     /// Lets the workers write `format`, which the register `cell` has to name already.
     pub fn raise_format(&self, format: Format) {
         self.send_to_all_workers(|| Event::Format(format));
+        self.shared.edges.raise_format(format);
     }
 
     /// Tells the workers all cells to which no link is open, so that they refuse the reads that need one of them.
@@ -340,6 +342,10 @@ impl CoreLink for Core {
 
     fn room(&self) -> usize {
         self.shared.load_report().room as usize
+    }
+
+    fn format(&self) -> Format {
+        self.shared.edges.format()
     }
 
     fn highest_load(&self) -> Load {

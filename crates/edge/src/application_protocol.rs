@@ -34,7 +34,7 @@ pub(crate) enum ApplicationProtocol {
 
 impl ApplicationProtocol {
     pub(crate) fn frames(session: ConnectionId, context: &LoopContext) -> Self {
-        Self::Frames { machine: EdgeMachine::new(&context.protocol, session, context.now), socket: None }
+        Self::Frames { machine: EdgeMachine::new(&context.protocol(), session, context.now), socket: None }
     }
 
     pub(crate) fn http(site: Arc<Site>, proxy: Option<Proxy>, context: &LoopContext) -> Self {
@@ -108,7 +108,7 @@ impl ApplicationProtocol {
         socket: Option<Box<WebSocket>>,
         context: &mut LoopContext,
     ) -> Self {
-        let mut machine = EdgeMachine::new(&context.protocol, session, context.now);
+        let mut machine = EdgeMachine::new(&context.protocol(), session, context.now);
         match context.admission.upgrade(reservation, context.now.monotonic) {
             Some(upgraded) => *reservation = upgraded,
             None => {

@@ -3,9 +3,10 @@
 use std::sync::Arc;
 
 use iris_http::proxy::Proxies;
+use iris_protocol::Capabilities;
 use iris_protocol::server::ServerConfig;
-use iris_types::ErrorCode;
 use iris_types::load::Load;
+use iris_types::{ErrorCode, Format};
 
 use crate::admission::Admission;
 use crate::api::ApiHandler;
@@ -31,7 +32,9 @@ pub(crate) struct LoopContext {
     pub(crate) load: Load,
     pub(crate) event_loop: u16,
     pub(crate) tls: TlsConfig,
-    pub(crate) protocol: Arc<ServerConfig>,
+    /// Format of the data, at the beginning of the turn.
+    pub(crate) format: Format,
+    protocol: Arc<ServerConfig>,
     pub(crate) check: Arc<TokenCheck>,
     pub(crate) api: ApiHandler,
     /// Queue of this event loop, in which the HTTP API puts its responses.
@@ -66,6 +69,7 @@ impl LoopContext {
             load: Load::default(),
             event_loop,
             tls: config.tls.clone(),
+            format: Format::FIRST,
             protocol: Arc::clone(&config.protocol),
             check: Arc::clone(&config.token_check),
             api: Arc::clone(&config.api),
@@ -82,6 +86,16 @@ impl LoopContext {
             totals: Statistics::default(),
         }
     }
+
+    /// Returns the settings of the protocol for a new connection. They offer attributes once the data can store them.
+    pub(crate) fn protocol(&self) -> Arc<ServerConfig> {
+        if self.format >= Format::ATTRIBUTES {
+            return Arc::clone(&self.protocol);
+        }
+        let capabilities = self.protocol.capabilities.without(Capabilities::ATTRIBUTES);
+        Arc::new(ServerConfig { capabilities, ..ServerConfig::clone(&self.protocol) })
+    }
+
     /// Counts a connection that is refused because its address has too many connections.
     pub(crate) fn count_rate_limited(&mut self) {
         self.totals.rate_limited += 1;

@@ -121,7 +121,7 @@ impl EdgeMachine {
             // The event loop calls `register` or `redirect`.
             ToEdge::RegisterSessions(_) | ToEdge::Redirect { .. } => {}
             // These are for the links to the cores.
-            ToEdge::Serving(_) | ToEdge::Cores(_) | ToEdge::Load(_) => {}
+            ToEdge::Serving(_) | ToEdge::Cores(_) | ToEdge::Load(_) | ToEdge::Format(_) => {}
             // Only the HTTP API makes such calls.
             ToEdge::Account { .. } => {}
         }

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use iris_link::{CoreLink, ToCore, submit_to_cells};
-use iris_types::CellId;
 use iris_types::load::Load;
 use iris_types::placement::Cells;
+use iris_types::{CellId, Format};
 
 use crate::EdgeLinks;
 
@@ -34,6 +34,11 @@ impl CoreLink for CellLinks {
     /// Looks only at the edge's own cell, in which most of its clients are at home.
     fn room(&self) -> usize {
         self.links.get(usize::from(self.cells.own().0)).map_or(usize::MAX, |links| links.room())
+    }
+
+    /// Takes the newest format, because a cell that cannot be reached reports none. The other cells follow within seconds.
+    fn format(&self) -> Format {
+        self.links.iter().map(|links| links.format()).max().unwrap_or(Format::FIRST)
     }
 
     fn highest_load(&self) -> Load {

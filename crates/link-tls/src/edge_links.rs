@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -11,7 +12,7 @@ use iris_link::{CoreLink, EdgeEnd, EdgeLink, LinkError, LinkId, Routes, ToCore, 
 use iris_types::limits::{CORES_MAX, LINK_HEARTBEAT_MS};
 use iris_types::load::Load;
 use iris_types::placement::{Cells, VnodeCount};
-use iris_types::{CellId, Monotonic};
+use iris_types::{CellId, Format, Monotonic};
 use tokio::sync::{Notify, watch};
 
 use crate::connection::{self, End, PeerError, Retries, Stream};
@@ -45,6 +46,8 @@ struct Shared {
     inboxes: Vec<Arc<dyn EdgeLink>>,
     /// Flag that becomes `true` when the first greeting of a core arrives.
     has_greeted: watch::Sender<bool>,
+    /// Number of the newest format of the data that a core has reported.
+    format: AtomicU16,
     state: Mutex<State>,
 }
 
@@ -97,7 +100,9 @@ impl EdgeLinks {
         let thread = Thread::start("edge-links", &node)?;
         let state = Mutex::new(State { batches: vec![Vec::new(); inboxes.len()], ..State::default() });
         let (tasks, has_greeted) = (thread.tasks(), watch::Sender::new(false));
-        let shared = Arc::new(Shared { node, cells, tasks, configured: cores, inboxes, has_greeted, state });
+        let format = AtomicU16::new(Format::FIRST.0);
+        let shared =
+            Arc::new(Shared { node, cells, tasks, configured: cores, inboxes, has_greeted, format, state });
         shared.dial_new(&mut lock(&shared.state));
         shared.tasks.spawn(Arc::clone(&shared).keep_deadlines());
         Ok(Self { shared, _thread: thread })
@@ -144,6 +149,10 @@ impl CoreLink for EdgeLinks {
     fn room(&self) -> usize {
         let now = self.shared.node.now();
         self.read_routes(|routes| routes.room(now)).unwrap_or(usize::MAX)
+    }
+
+    fn format(&self) -> Format {
+        Format(self.shared.format.load(Ordering::SeqCst))
     }
 
     fn highest_load(&self) -> Load {
@@ -261,7 +270,7 @@ impl Shared {
     /// already, or if it has another number of vnodes than the first core.
     fn add_link(
         &self,
-        &Hello { process, cluster, .. }: &Hello,
+        &Hello { process, cluster, versions: (required, _), .. }: &Hello,
         vnodes: VnodeCount,
         wake: Arc<Notify>,
     ) -> Result<LinkId, LinkError> {
@@ -284,6 +293,8 @@ impl Shared {
         state.last_link = state.last_link.wrapping_add(1);
         let id = LinkId(state.last_link);
         state.links.insert(id, Link { wake, members: Arc::new([]), process, open: watch::Sender::new(()) });
+        // The first clients come before the first message of the core.
+        self.format.fetch_max(required.into(), Ordering::SeqCst);
         self.has_greeted.send_replace(true);
         Ok(id)
     }
@@ -322,8 +333,10 @@ impl End for OpenLink<'_> {
         }
         let Some(id) = self.id else { return Ok(()) }; // The greeting is not complete.
         for message in &self.received {
-            if let ToEdge::Cores(members) = message {
-                self.shared.set_members(id, members);
+            match message {
+                ToEdge::Cores(members) => self.shared.set_members(id, members),
+                ToEdge::Format(format) => _ = self.shared.format.fetch_max(format.0, Ordering::SeqCst),
+                _ => {}
             }
         }
         self.shared

@@ -8,7 +8,9 @@ use bytes::Bytes;
 use iris_types::load::{Load, LoadReport};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
-use iris_types::{CellId, DeviceId, Epoch, ErrorCode, InboxEntry, Offset, Presence, Typing, UserId, VnodeId};
+use iris_types::{
+    CellId, DeviceId, Epoch, ErrorCode, Format, InboxEntry, Offset, Presence, Typing, UserId, VnodeId,
+};
 
 /// Request id with which a [`ToCore::Account`] is refused.
 pub const ACCOUNT_REQUEST: RequestId = RequestId(1);
@@ -170,6 +172,8 @@ pub enum ToEdge {
     Cores(Arc<[String]>),
     /// Load and room of the sending core, for edges in other processes. Edges of release 0.2 skip it.
     Load(LoadReport),
+    /// Format of the data, for edges in other processes. A core sends it unless that is the first format.
+    Format(Format),
 }
 
 impl ToEdge {
@@ -189,6 +193,7 @@ impl ToEdge {
             | Self::RegisterSessions(_)
             | Self::Serving(_)
             | Self::Cores(_)
+            | Self::Format(_)
             | Self::Load(_) => None,
         }
     }
@@ -234,6 +239,12 @@ pub trait CoreLink: Send + Sync {
     /// it to slow down clients that send much. [`Self::submit`] takes more than this.
     fn room(&self) -> usize {
         usize::MAX
+    }
+
+    /// Returns the format of the data, which decides the capabilities that clients are offered. An event loop asks once
+    /// in each turn.
+    fn format(&self) -> Format {
+        Format::NEWEST
     }
 
     /// Returns the highest load among all workers. An event loop asks once in each turn.

@@ -9,6 +9,7 @@ use iris_types::{
     QueuedResult,
 };
 
+use crate::attributes::{attributes_len, finish_body, put_attributes, read_attributes};
 use crate::frame::{opcode, put_frame};
 use crate::keys::key_log::{notice_len, put_notice, read_notice};
 use crate::queued::{QueuedRefused, QueuedSent, put_result, result_len};
@@ -176,10 +177,18 @@ impl Entry {
         }
     }
 
-    /// Reads an inbox entry of the given `kind` that fills all of `reader`. Tagged fields after the entry are skipped.
+    /// Reads an inbox entry of the given `kind` that fills all of `reader`, with its tagged fields.
     pub(crate) fn whole(kind: EntryKind, mut reader: Reader<'_>) -> Result<Self, DecodeError> {
-        let entry = Self::read(kind, &mut reader)?;
-        reader.finish()?;
+        let mut entry = Self::read(kind, &mut reader)?;
+        match &mut entry {
+            Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
+                finish_body(reader, &mut message.body)?;
+            }
+            Self::OwnSent(own) => {
+                own.expires_at = read_attributes(reader)?.map_err(|_| DecodeError::Value)?.expires_at;
+            }
+            _ => reader.finish()?,
+        }
         Ok(entry)
     }
 
@@ -262,7 +271,7 @@ impl<'a> EntryEncoder<'a> {
             InboxItem::Message(message)
                 if message.origin.is_some()
                     && message.origin.as_ref() == device
-                    && message.body.kind() != BodyKind::CHANGE =>
+                    && (message.body.kind() != BodyKind::CHANGE || message.body.as_stub().is_some()) =>
             {
                 Self::Own(OwnSent {
                     offset: entry.offset,
@@ -270,9 +279,31 @@ impl<'a> EntryEncoder<'a> {
                     seq: message.seq,
                     id: message.id,
                     sent_at: message.sent_at,
+                    expires_at: message.body.attributes().expires_at,
                 })
             }
             _ => Self::Whole(entry),
+        }
+    }
+
+    /// Returns `true` if the entry has tagged fields, and so needs a frame of its own.
+    pub(crate) fn has_tagged_fields(&self) -> bool {
+        match self {
+            Self::Own(own) => own.expires_at.is_some(),
+            Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
+                message.body.has_attributes()
+            }
+            Self::Whole(_) => false,
+        }
+    }
+
+    /// Returns `true` if the device would get the stub of a removed message.
+    pub(crate) fn is_stub(&self) -> bool {
+        match self {
+            Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
+                message.body.as_stub().is_some()
+            }
+            _ => false,
         }
     }
 
@@ -286,9 +317,10 @@ impl<'a> EntryEncoder<'a> {
     /// Returns the encoded size of the entry in bytes, without the header of a frame or of a Batch item.
     pub(crate) fn len(&self) -> usize {
         match self {
-            Self::Own(_) => OWN_BYTES,
+            Self::Own(OwnSent { expires_at: None, .. }) => OWN_BYTES,
+            Self::Own(own) => OWN_BYTES + own.tagged_fields().len(),
             Self::Whole(entry) => match &entry.item {
-                InboxItem::Message(message) => message_len(message),
+                InboxItem::Message(message) => message_len(message) + attributes_len(&message.body),
                 InboxItem::Receipt(receipt) => receipt_len(receipt),
                 InboxItem::GroupReceipt(_) => GROUP_RECEIPT_BYTES,
                 InboxItem::State(_) => STATE_BYTES,
@@ -307,12 +339,31 @@ impl<'a> EntryEncoder<'a> {
 
     /// Appends the entry as a frame.
     pub(crate) fn encode(&self, out: &mut Vec<u8>) {
-        put_frame(out, self.kind().opcode(), |out| self.put(out));
+        put_frame(out, self.kind().opcode(), |out| {
+            self.put(out);
+            self.put_tagged_fields(out);
+        });
     }
 
-    /// Appends the entry as an item of a Batch.
+    /// Appends the entry as an item of a Batch. An item without a length cannot have tagged fields.
     pub(crate) fn put_item(&self, out: &mut Vec<u8>) {
-        put_item(out, self.kind().number(), |out| self.put(out));
+        let number = self.kind().number();
+        put_item(out, number, |out| {
+            self.put(out);
+            if has_length(number) {
+                self.put_tagged_fields(out);
+            }
+        });
+    }
+
+    fn put_tagged_fields(&self, out: &mut Vec<u8>) {
+        match self {
+            Self::Own(own) => out.extend(own.tagged_fields()),
+            Self::Whole(InboxEntry { item: InboxItem::Message(message), .. }) => {
+                put_attributes(out, &message.body)
+            }
+            Self::Whole(_) => {}
+        }
     }
 
     fn put(&self, out: &mut Vec<u8>) {

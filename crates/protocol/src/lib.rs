@@ -13,6 +13,7 @@
 #![forbid(unsafe_code)]
 
 pub mod acknowledge;
+mod attributes;
 pub mod authenticate;
 pub mod batch;
 pub mod block_user;

@@ -49,7 +49,7 @@ impl Capabilities {
     /// Bit 1: the client understands attributes and stubs. A server offers it once its data can store them.
     pub const ATTRIBUTES: Self = Self(2);
     /// All capabilities that this code supports.
-    pub const ALL: Self = Self::LOAD;
+    pub const ALL: Self = Self(Self::LOAD.0 | Self::ATTRIBUTES.0);
 
     #[must_use]
     pub const fn contains(self, other: Self) -> bool {
@@ -59,6 +59,11 @@ impl Capabilities {
     #[must_use]
     pub const fn common(self, other: Self) -> Self {
         Self(self.0 & other.0)
+    }
+
+    #[must_use]
+    pub const fn without(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
     }
 }
 

@@ -4,6 +4,7 @@ use iris_types::limits::FRAME_PAYLOAD_BYTES_MAX;
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory, RequestId};
 use iris_types::{ConversationId, ErrorCode, HistoryEntry, Seq};
 
+use crate::attributes::{finish_body, put_attributes};
 use crate::frame::{opcode, put_frame};
 use crate::payload::{Fields, Payload};
 use crate::wire::{
@@ -49,7 +50,8 @@ impl Payload for ReadHistory {
     }
 }
 
-/// A HistoryEntry frame: one message of a requested page of history, in version 1 of the protocol.
+/// A HistoryEntry frame: one message of a requested page of history. Version 2 of the protocol uses it only for
+/// messages with attributes.
 ///
 /// ```text
 /// 0    4  request
@@ -61,7 +63,7 @@ impl Payload for ReadHistory {
 /// 37+f 1  kind of the body
 /// 38+f 2  length of the body, b
 /// 40+f b  body
-///         tagged fields
+///         tagged fields: 16 to 22 = attributes
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HistoryItem {
@@ -101,37 +103,44 @@ pub struct HistoryEnd {
 const ENTRY_BYTES_MIN: usize = 36;
 
 /// Appends all frames of a page of history: the messages, and then HistoryEnd. The messages are in HistoryEntry frames
-/// in protocol version 1, and in HistoryBatch frames in version 2.
+/// in protocol version 1, and in HistoryBatch frames in version 2 unless they have attributes.
 pub(crate) fn encode_page(version: u8, request: RequestId, page: &HistoryPage, out: &mut Vec<u8>) {
-    if version == 1 {
-        page.entries.iter().for_each(|entry| {
-            put_frame(out, opcode::HISTORY_ENTRY, |out| {
-                put_u32(out, request.0);
-                put_entry(out, entry);
-            });
-        });
-    } else {
-        let mut entries = page.entries.as_slice();
-        while let Some((fitting, rest)) = split_fitting(entries) {
-            encode_batch(request, fitting, out);
-            entries = rest;
-        }
+    let mut entries = page.entries.as_slice();
+    while let Some((first, after_first)) = entries.split_first() {
+        entries = match split_fitting(entries).filter(|_| version > 1) {
+            Some((fitting, rest)) => {
+                encode_batch(request, fitting, out);
+                rest
+            }
+            None => {
+                encode_entry(request, first, out);
+                after_first
+            }
+        };
     }
     HistoryEnd { request, conversation: page.conversation, more: page.more }.encode(out);
 }
 
 /// Splits `entries` into the leading messages that fit one HistoryBatch frame, and the rest. Returns `None` if
-/// `entries` is empty.
+/// there are none, because the first message has attributes.
 fn split_fitting(entries: &[HistoryEntry]) -> Option<(&[HistoryEntry], &[HistoryEntry])> {
     let mut bytes = 6;
     let count = entries
         .iter()
         .take_while(|entry| {
             bytes += entry_len(entry);
-            bytes <= FRAME_PAYLOAD_BYTES_MAX
+            bytes <= FRAME_PAYLOAD_BYTES_MAX && !entry.body.has_attributes()
         })
         .count();
     if count == 0 { None } else { entries.split_at_checked(count) }
+}
+
+fn encode_entry(request: RequestId, entry: &HistoryEntry, out: &mut Vec<u8>) {
+    put_frame(out, opcode::HISTORY_ENTRY, |out| {
+        put_u32(out, request.0);
+        put_entry(out, entry);
+        put_attributes(out, &entry.body);
+    });
 }
 
 fn encode_batch(request: RequestId, entries: &[HistoryEntry], out: &mut Vec<u8>) {
@@ -166,16 +175,13 @@ pub(crate) fn read_entry(reader: &mut Reader<'_>) -> Result<HistoryEntry, Decode
 
 impl HistoryItem {
     pub(crate) fn encode(&self, out: &mut Vec<u8>) {
-        put_frame(out, opcode::HISTORY_ENTRY, |out| {
-            put_u32(out, self.request.0);
-            put_entry(out, &self.entry);
-        });
+        encode_entry(self.request, &self.entry, out);
     }
 
     pub(crate) fn decode(payload: &[u8]) -> Result<Self, DecodeError> {
         let mut reader = Reader::new(payload);
-        let item = Self { request: reader.request()?, entry: read_entry(&mut reader)? };
-        reader.finish()?;
+        let mut item = Self { request: reader.request()?, entry: read_entry(&mut reader)? };
+        finish_body(reader, &mut item.entry.body)?;
         Ok(item)
     }
 }

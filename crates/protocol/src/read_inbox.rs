@@ -2,8 +2,8 @@
 
 use iris_types::request::{CursorCheck, Request, RequestId};
 use iris_types::{
-    ConversationId, ConversationTitle, Cursor, Fingerprint, InboxMessage, MessageId, Offset, Seq, Timestamp,
-    UserId,
+    Attributes, ConversationId, ConversationTitle, Cursor, Fingerprint, InboxMessage, MessageId, Offset, Seq,
+    Timestamp, UserId,
 };
 
 use crate::frame::{opcode, put_frame};
@@ -20,7 +20,7 @@ const TAG_FINGERPRINT: u8 = 1;
 /// 24  8  seq
 /// 32  16 message id
 /// 48  8  time of the commit, Unix milliseconds
-/// 56     tagged fields
+/// 56     tagged fields: 19 = the attribute `expires_at`
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OwnSent {
@@ -29,10 +29,12 @@ pub struct OwnSent {
     pub seq: Seq,
     pub id: MessageId,
     pub sent_at: Timestamp,
+    /// Time at which the message disappears. The server may have set it, so the device cannot know it from its body.
+    pub expires_at: Option<Timestamp>,
 }
 
 /// Frame that tells a syncing device the first and last offset of inbox entries that expired before it got them. The
-/// server sends it before the entries of a page.
+/// server sends it in a page. A client without [`crate::Capabilities::ATTRIBUTES`] also gets it in place of stubs.
 ///
 /// ```text
 /// 0   8  first offset
@@ -100,6 +102,7 @@ pub(crate) fn message_len(message: &InboxMessage) -> usize {
 /// 58+f+w 1  kind of the body
 /// 59+f+w 2  length of the body, b
 /// 61+f+w b  body
+///           tagged fields, which the caller appends: 16 to 21 = attributes
 /// ```
 pub(crate) fn put_message(out: &mut Vec<u8>, offset: Offset, message: &InboxMessage) {
     put_u64(out, offset.0);
@@ -195,7 +198,15 @@ impl OwnSent {
             seq: reader.seq()?,
             id: reader.message_id()?,
             sent_at: reader.timestamp()?,
+            expires_at: None,
         })
+    }
+
+    /// Returns the tagged fields of the frame.
+    pub(crate) fn tagged_fields(&self) -> Vec<u8> {
+        let mut attributes = Attributes::new();
+        attributes.expires_at = self.expires_at;
+        attributes.encode()
     }
 }
 

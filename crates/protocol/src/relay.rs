@@ -8,11 +8,12 @@ use iris_types::{
     DeviceId, ErrorCode, Fingerprint, InboxEntry, InboxItem, Presence, PresenceTarget, Refusal, Typing,
 };
 
+use crate::attributes::finish_body;
 use crate::entry::{Entry, EntryEncoder};
 use crate::frame::{ClientFrame, ServerFrame, encode_answer, encode_request};
 use crate::read_history;
 use crate::refusal::{put_code, read_code};
-use crate::wire::{DecodeError, Reader, put_name, put_u16, put_u32, put_u64};
+use crate::wire::{DecodeError, Reader, put_long, put_name, put_u16, put_u32, put_u64};
 use crate::{presence, typing};
 
 /// Placeholder request id in the client-protocol frames that pass between edge and core. The link carries the real id
@@ -29,6 +30,7 @@ mod kind {
     pub(super) const REFUSED: u8 = 2;
     pub(super) const INBOX_PAGE: u8 = 3;
     pub(super) const HISTORY_PAGE: u8 = 4;
+    pub(super) const HISTORY_PAGE_WITH_ATTRIBUTES: u8 = 5;
 }
 
 /// Appends a request for the link from edge to core, encoded as the frame that a client would send.
@@ -109,10 +111,11 @@ pub fn read_watched(reader: &mut Reader<'_>) -> Result<Vec<PresenceTarget>, Deco
 /// A page of a history:
 ///
 /// ```text
-/// 0   1  4
+/// 0   1  4, or 5 if a message has attributes
 /// 1   16 conversation
 /// 17  1  1 when there are more entries
-/// 18  2  number of entries, each as in the frame HistoryBatch
+/// 18  2  number of entries, each as in the frame HistoryBatch; after a 5, each with the length (2) of its attributes
+///        and these
 /// ```
 pub fn put_answer(out: &mut Vec<u8>, answer: &Answer) {
     match answer {
@@ -137,11 +140,17 @@ pub fn put_answer(out: &mut Vec<u8>, answer: &Answer) {
             page.entries.iter().for_each(|entry| put_entry(out, entry));
         }
         Answer::HistoryPage(page) => {
-            out.push(kind::HISTORY_PAGE);
+            let has_attributes = page.entries.iter().any(|entry| entry.body.has_attributes());
+            out.push(if has_attributes { kind::HISTORY_PAGE_WITH_ATTRIBUTES } else { kind::HISTORY_PAGE });
             out.extend_from_slice(&page.conversation.0);
             out.push(u8::from(page.more));
             put_u16(out, page.entries.len() as u16);
-            page.entries.iter().for_each(|entry| read_history::put_entry(out, entry));
+            for entry in &page.entries {
+                read_history::put_entry(out, entry);
+                if has_attributes {
+                    put_long(out, &entry.body.attributes().encode());
+                }
+            }
         }
         answer => {
             out.push(kind::FRAME);
@@ -176,9 +185,15 @@ pub fn read_answer(reader: &mut Reader<'_>) -> Result<Answer, DecodeError> {
             let entries = reader.list(ENTRY_BYTES_MIN, |reader| read_entry(reader).map(Into::into))?;
             Answer::InboxPage(InboxPage { after, gap, entries, last })
         }
-        kind::HISTORY_PAGE => {
+        layout @ (kind::HISTORY_PAGE | kind::HISTORY_PAGE_WITH_ATTRIBUTES) => {
             let (conversation, more) = (reader.conversation()?, reader.flag()?);
-            let entries = reader.list(ENTRY_BYTES_MIN, read_history::read_entry)?;
+            let entries = reader.list(ENTRY_BYTES_MIN, |reader| {
+                let mut entry = read_history::read_entry(reader)?;
+                if layout == kind::HISTORY_PAGE_WITH_ATTRIBUTES {
+                    finish_body(Reader::new(reader.long()?), &mut entry.body)?;
+                }
+                Ok(entry)
+            })?;
             Answer::HistoryPage(HistoryPage { conversation, entries, more })
         }
         _ => return Err(DecodeError::Value),

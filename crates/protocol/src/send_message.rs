@@ -4,6 +4,7 @@ use bytes::Bytes;
 use iris_types::request::{RequestId, SendMessage, Sent};
 use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Offset};
 
+use crate::attributes::{put_attributes, read_attributes};
 use crate::frame::{opcode, put_frame};
 use crate::payload::{Fields, Payload};
 use crate::wire::{
@@ -28,7 +29,7 @@ const GUARANTEED: u8 = 2;
 /// 21+p+t 1  kind of the body; 1 is text, 2 encrypted; 0, which only the server writes, and local kinds are refused
 /// 22+p+t 2  length of the body, b
 /// 24+p+t b  body
-///           tagged fields: 1 = durability (1 byte): 1 best effort, 2 guaranteed
+///           tagged fields: 1 = durability (1 byte): 1 best effort, 2 guaranteed; 16 to 21 = attributes
 /// ```
 impl Payload for SendMessage {
     fn put(&self, out: &mut Vec<u8>) {
@@ -78,6 +79,7 @@ pub(crate) fn encode(request: RequestId, message: &SendMessage, out: &mut Vec<u8
     put_frame(out, opcode::SEND_MESSAGE, |out| {
         put_send(out, request, message);
         put_durability(out, message.durability);
+        put_attributes(out, &message.body);
     });
 }
 
@@ -85,7 +87,14 @@ pub(crate) fn encode(request: RequestId, message: &SendMessage, out: &mut Vec<u8
 pub(crate) fn decode(payload: &[u8]) -> Result<(RequestId, SendMessage), DecodeError> {
     let mut reader = Reader::new(payload);
     let (request, mut send) = (reader.request()?, SendMessage::read(&mut reader)?);
-    set_durability(&mut send, read_durability(reader)?);
+    if !reader.is_empty() {
+        set_durability(&mut send, read_durability(reader.clone())?);
+        let attributes = read_attributes(reader)?.ok().filter(|attributes| attributes.check().is_ok());
+        send = send.and_then(|send| {
+            let body = send.body.with_attributes(attributes.ok_or(ErrorCode::InvalidBody)?);
+            Ok(SendMessage { body, ..send })
+        });
+    }
     send.map(|send| (request, send)).map_err(|code| refused(request, code))
 }
 
@@ -132,7 +141,7 @@ const SEND_BYTES_MIN: usize = 25;
 /// Appends a SendBatch frame: the number of items (2 bytes), then the items. Items that hold an error code instead of a
 /// message are left out. The caller has to check that the frame does not exceed the maximum size.
 ///
-/// The frame has one durability for all items: the greatest that one of them asks for.
+/// The frame has one durability for all items: the greatest that one of them asks for. It has no attributes.
 pub(crate) fn encode_batch(items: &[BatchedSend], out: &mut Vec<u8>) {
     let sends = || items.iter().filter_map(|(request, send)| Some((*request, send.as_ref().ok()?)));
     put_frame(out, opcode::SEND_BATCH, |out| {

@@ -30,7 +30,7 @@ impl Payload for SetFlags {
 
 fn check(target: RawTarget<'_>, mask: u8, values: u8) -> Result<SetFlags, ErrorCode> {
     let settable = |bits| {
-        let flags = Flags::from_bits(bits).filter(|flags| Flags::SETTABLE.has(*flags));
+        let flags = Flags::from_bits(bits).filter(|flags| flags.is_settable());
         flags.ok_or(ErrorCode::BadFrame)
     };
     Ok(SetFlags { target: target.check()?, mask: settable(mask)?, values: settable(values)? })
@@ -44,7 +44,7 @@ fn check(target: RawTarget<'_>, mask: u8, values: u8) -> Result<SetFlags, ErrorC
 /// 8   16 conversation
 /// 24  8  read up to this seq
 /// 32  8  unread messages
-/// 40  1  flags: 1 muted, 2 pinned, 4 archived, 8 blocked
+/// 40  1  flags: 1 muted, 2 pinned, 4 archived, 8 blocked, 16 mentions muted
 /// 41  8  time, Unix milliseconds
 /// ```
 pub(crate) fn put_state(out: &mut Vec<u8>, offset: Offset, state: &ConversationState) {
@@ -71,6 +71,6 @@ pub(crate) fn read_state(reader: &mut Reader<'_>) -> Result<ConversationState, D
 
 /// Reads the flags of a conversation. Bits that only a newer server knows are ignored.
 pub(crate) fn read_flags(reader: &mut Reader<'_>) -> Result<Flags, DecodeError> {
-    let known = Flags::SETTABLE.bits() | Flags::BLOCKED.bits();
+    let known = Flags::SETTABLE.bits() | Flags::BLOCKED.bits() | Flags::MENTIONS_MUTED.bits();
     Flags::from_bits(reader.u8()? & known).ok_or(DecodeError::Value)
 }

@@ -73,6 +73,10 @@ impl<'a> Reader<'a> {
         Self { rest: payload }
     }
 
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.rest.is_empty()
+    }
+
     pub fn bytes(&mut self, count: usize) -> Result<&'a [u8], DecodeError> {
         let (field, rest) = self.rest.split_at_checked(count).ok_or(DecodeError::Truncated)?;
         self.rest = rest;

@@ -4,13 +4,13 @@
 //! is left out. Frames, stored rows and the databases of devices all use this layout.
 //!
 //! ```text
-//! 2  quiet: empty
-//! 3  removes: for each message its seq (8) and id (16)
-//! 4  timer: seconds (4), 0 turns it off
-//! 5  expires_at: Unix milliseconds (8)
-//! 6  file: id (16)
-//! 7  mentions: for each user the length of the name (1) and the name
-//! 8  current_timer: seconds (4)
+//! 16  quiet: empty
+//! 17  removes: for each message its seq (8) and id (16)
+//! 18  timer: seconds (4), 0 turns it off
+//! 19  expires_at: Unix milliseconds (8)
+//! 20  file: id (16)
+//! 21  mentions: for each user the length of the name (1) and the name
+//! 22  current_timer: seconds (4)
 //! ```
 
 use std::fmt;
@@ -18,13 +18,13 @@ use std::fmt;
 use crate::limits::{MENTIONS_MAX, REMOVES_MAX, TIMER_SECONDS_MAX, TIMER_SECONDS_MIN};
 use crate::{ConversationId, MessageId, Seq, Timestamp, UserId};
 
-const TAG_QUIET: u8 = 2;
-const TAG_REMOVES: u8 = 3;
-const TAG_TIMER: u8 = 4;
-const TAG_EXPIRES_AT: u8 = 5;
-const TAG_FILE: u8 = 6;
-const TAG_MENTIONS: u8 = 7;
-const TAG_CURRENT_TIMER: u8 = 8;
+const TAG_QUIET: u8 = 16;
+const TAG_REMOVES: u8 = 17;
+const TAG_TIMER: u8 = 18;
+const TAG_EXPIRES_AT: u8 = 19;
+const TAG_FILE: u8 = 20;
+const TAG_MENTIONS: u8 = 21;
+const TAG_CURRENT_TIMER: u8 = 22;
 
 /// Attributes of a message. They are not signed, so a reader acts on the signed content instead.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -301,7 +301,7 @@ mod tests {
         assert_eq!(Attributes::decode(&[]), Ok(Attributes::new()));
         assert_eq!(Attributes::decode(&bytes[..bytes.len() - 1]), Err(InvalidAttributes));
         for bad in
-            [&[2, 0][..], &[2, 0, 1, 0], &[2, 0, 0, 2, 0, 0], &[3, 0, 1, 0], &[7, 0, 1, 0], &[99, 0, 0]]
+            [&[16, 0][..], &[16, 0, 1, 0], &[16, 0, 0, 16, 0, 0], &[17, 0, 1, 0], &[21, 0, 1, 0], &[99, 0, 0]]
         {
             assert_eq!(Attributes::decode(bad), Err(InvalidAttributes), "{bad:?}");
         }

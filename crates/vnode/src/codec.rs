@@ -6,9 +6,15 @@
 
 use bytes::{BufMut, Bytes};
 use iris_types::{
-    Body, BodyKind, ConversationId, ConversationTitle, DeviceId, DeviceLabel, Epoch, GroupTitle, MessageId,
-    Offset, Position, Seq, Timestamp, UserId, VnodeId,
+    Attributes, Body, BodyKind, ConversationId, ConversationTitle, DeviceId, DeviceLabel, Epoch, GroupTitle,
+    MessageId, Offset, Position, Seq, Timestamp, UserId, VnodeId,
 };
+
+/// Bytes that precede the attributes of a body. No body and no reference to one begins with them, because none is empty.
+///
+/// Attributes stand before their body, and not at the end of the value, because rows, events, forwards and packets
+/// contain bodies in many places.
+const ATTRIBUTES_MARK: [u8; 3] = [0; 3];
 
 /// Error for stored bytes that cannot be decoded. It names the kind of value, for example "group row", and never
 /// contains the data.
@@ -234,10 +240,26 @@ impl Reader {
         self.bytes(length)
     }
 
-    /// Reads a message body.
+    /// Reads a message body with its attributes.
     pub fn body(&mut self) -> Result<Body, Malformed> {
+        let attributes = self.attributes()?;
         let kind = BodyKind(self.u8()?);
-        Body::new(kind, self.sized()?).map_err(|_| self.malformed())
+        let body = Body::new(kind, self.sized()?).map_err(|_| self.malformed())?;
+        Ok(match attributes {
+            Some(attributes) => body.with_attributes(attributes),
+            None => body,
+        })
+    }
+
+    /// Reads the attributes that precede a body or a reference to one. `None` if there are none.
+    #[inline]
+    pub(crate) fn attributes(&mut self) -> Result<Option<Attributes>, Malformed> {
+        if !self.bytes.starts_with(&ATTRIBUTES_MARK) {
+            return Ok(None);
+        }
+        self.bytes(ATTRIBUTES_MARK.len())?;
+        let attributes = Attributes::decode(&self.sized()?).ok().filter(|attributes| !attributes.is_empty());
+        attributes.map(Some).ok_or(self.malformed())
     }
 }
 
@@ -331,14 +353,24 @@ pub fn put_sent_at(into: &mut impl BufMut, id: MessageId, sent_at: Timestamp) {
     put_difference(into, sent_at.0.wrapping_sub(id.timestamp().0).cast_signed());
 }
 
-/// Writes a message body: kind (1 byte), length, bytes.
+/// Writes attributes, which must not be empty: three zero bytes, length, [`Attributes::encode`].
+#[cold]
+pub(crate) fn put_attributes(into: &mut impl BufMut, attributes: &Attributes) {
+    into.put_slice(&ATTRIBUTES_MARK);
+    put_sized(into, &attributes.encode());
+}
+
+/// Writes a message body: its attributes if it has any, kind (1 byte), length, bytes.
 pub fn put_body(into: &mut impl BufMut, body: &Body) {
     put_body_without_bytes(into, body);
     into.put_slice(body.bytes());
 }
 
-/// Writes the kind and the length of a message body. The caller has to append the body's bytes.
+/// Writes a message body up to its bytes, which the caller has to append.
 pub fn put_body_without_bytes(into: &mut impl BufMut, body: &Body) {
+    if body.has_attributes() {
+        put_attributes(into, body.attributes());
+    }
     into.put_u8(body.kind().0);
     put_varint(into, body.bytes().len() as u64);
 }

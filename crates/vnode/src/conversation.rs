@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use iris_types::keys::KeyEventKind;
 use iris_types::{
-    BodyKind, ConversationId, ErrorCode, KeyEventNumber, MessageId, ReceiptMarkers, Seq, UserId,
+    BodyKind, ConversationId, ErrorCode, KeyEventNumber, MessageId, ReceiptMarkers, Seq, Timer, UserId,
 };
 
 use crate::codec::{Malformed, Reader, put_varint};
@@ -172,6 +172,7 @@ pub struct Direct {
     /// member has sent none. It saves a lookup when the next message names it as its predecessor.
     pub last_ids: [Option<MessageId>; 2],
     pub members: DirectMembers,
+    pub timer: Timer,
 }
 
 /// Receipt markers and flags of each member of a direct conversation, the one whose name sorts first at index 0.
@@ -193,7 +194,13 @@ impl Conversation {
     /// none.
     #[must_use]
     pub fn new(id: ConversationId, lower: UserId, higher: UserId, last: Seq) -> Self {
-        let direct = Direct { lower, higher, last_ids: [None, None], members: DirectMembers::default() };
+        let direct = Direct {
+            lower,
+            higher,
+            last_ids: [None, None],
+            members: DirectMembers::default(),
+            timer: Timer::OFF,
+        };
         Self::of(id, Members::Direct(direct), last)
     }
 

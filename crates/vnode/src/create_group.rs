@@ -3,7 +3,7 @@
 use bytes::BufMut;
 use iris_types::{
     Change, CreateGroup, ErrorCode, GroupDescription, GroupTitle, MembershipStatus, Policy, ReceiptMarkers,
-    Role, Timestamp, UserId,
+    Role, Timer, Timestamp, UserId,
 };
 use sha2::{Digest, Sha256};
 
@@ -61,6 +61,7 @@ pub fn decide(
         policy: create.policy,
         created_at: now,
         request,
+        timer: Timer::OFF,
     };
     let mut group = Group::new(info);
     let mut recipients = Vec::with_capacity(others.len() + 1);

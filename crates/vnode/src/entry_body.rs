@@ -2,12 +2,15 @@
 //! inbox entry for it. Entries of a short message contain a copy of its body. Entries of a longer one refer to the
 //! message in its conversation. So may the author's own entry: see [`crate::deliver::may_omit_body`].
 //!
-//! Layout of a copy: kind 1, length, bytes. Of a reference: kind 1, 0, length. No body is empty.
+//! Layout of a copy: kind 1, length, bytes. Of a reference: kind 1, 0, length. No body is empty. The message's attributes
+//! precede both, if it has any.
+
+use std::sync::Arc;
 
 use bytes::BufMut;
-use iris_types::{Body, BodyKind, InboxItem, InboxMessage};
+use iris_types::{Attributes, Body, BodyKind, InboxItem, InboxMessage};
 
-use crate::codec::{Malformed, Reader, put_body, put_varint};
+use crate::codec::{Malformed, Reader, put_attributes, put_body, put_varint};
 
 /// An inbox item in a stored row or a forward. A message may contain a reference instead of its body.
 pub type StoredItem = InboxItem<EntryBody>;
@@ -21,12 +24,14 @@ pub enum EntryBody {
     Reference(BodyReference),
 }
 
-/// Reference to a message body that is stored only in its conversation, not in the inbox entry. It has the body's kind
-/// and length.
+/// Reference to a message body that is stored only in its conversation, not in the inbox entry. It has the body's kind,
+/// length and attributes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BodyReference {
     pub kind: BodyKind,
     pub length: u32,
+    /// `None` if the message has no attributes.
+    pub attributes: Option<Arc<Attributes>>,
     /// The body itself if it is still in memory, so that the entry can be pushed to connected devices. It is not stored
     /// with the reference. `None` if the body has to be read from its conversation.
     pub at_hand: Option<Body>,
@@ -50,6 +55,17 @@ impl EntryBody {
         match self {
             Self::Copy(body) => Some(body),
             Self::Reference(reference) => reference.at_hand,
+        }
+    }
+
+    /// Returns the attributes of the message, which are empty for an ordinary one.
+    #[must_use]
+    #[inline]
+    pub fn attributes(&self) -> &Attributes {
+        static NONE: Attributes = Attributes::new();
+        match self {
+            Self::Copy(body) => body.attributes(),
+            Self::Reference(reference) => reference.attributes.as_deref().unwrap_or(&NONE),
         }
     }
 
@@ -78,7 +94,10 @@ impl EntryBody {
     pub(crate) fn put(&self, into: &mut impl BufMut) {
         match self {
             Self::Copy(body) => put_body(into, body),
-            Self::Reference(BodyReference { kind, length, .. }) => {
+            Self::Reference(BodyReference { kind, length, attributes, .. }) => {
+                if let Some(attributes) = attributes {
+                    put_attributes(into, attributes);
+                }
                 into.put_slice(&[kind.0, 0]);
                 put_varint(into, (*length).into());
             }
@@ -86,16 +105,23 @@ impl EntryBody {
     }
 
     pub(crate) fn read(reader: &mut Reader) -> Result<Self, Malformed> {
+        let attributes = reader.attributes()?;
         let kind = BodyKind(reader.u8()?);
         let bytes = reader.sized()?;
         if !bytes.is_empty() {
-            return Body::new(kind, bytes).map(Self::Copy).map_err(|_| reader.malformed());
+            let body = Body::new(kind, bytes).map_err(|_| reader.malformed())?;
+            return Ok(Self::Copy(body.with_attributes(attributes.unwrap_or_default())));
         }
         let length = reader.count()?;
         if length == 0 || length as usize > kind.bytes_max() {
             return Err(reader.malformed());
         }
-        Ok(Self::Reference(BodyReference { kind, length, at_hand: None }))
+        Ok(Self::Reference(BodyReference {
+            kind,
+            length,
+            attributes: attributes.map(Arc::new),
+            at_hand: None,
+        }))
     }
 }
 
@@ -105,7 +131,8 @@ impl BodyReference {
     pub fn to(body: &Body) -> Self {
         // A body fits a frame.
         let length = u32::try_from(body.bytes().len()).unwrap_or(u32::MAX);
-        Self { kind: body.kind(), length, at_hand: None }
+        let attributes = body.has_attributes().then(|| Arc::new(body.attributes().clone()));
+        Self { kind: body.kind(), length, attributes, at_hand: None }
     }
 
     /// Returns `true` if kind and length are those of `body`.

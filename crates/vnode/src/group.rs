@@ -1,6 +1,7 @@
 //! State of a group in memory: its settings, and all current, former and invited members.
 //!
-//! Layouts. [`GroupInfo`]: created-at, policy 1, title, length of the description, description, hash 16. [`Member`]:
+//! Layouts. [`GroupInfo`]: created-at, policy 1, title, length of the description, description, hash 16; tagged
+//! field 1: seconds of the timer. [`Member`]:
 //! membership 1 (0: gone, 1 to 3: the role, 4: invited), since seq, receipt markers (delivered, read), number of
 //! periods, each: first seq, last seq (0 while the user is a member); tagged field 1: end of the key log (last, created).
 
@@ -9,9 +10,10 @@ use std::collections::BTreeMap;
 use bytes::{BufMut, Bytes};
 use iris_types::{
     ErrorCode, GroupDescription, GroupTitle, KeyEventNumber, MessageId, Policy, ReceiptMarkers, Role, Seq,
-    Timestamp, UserId,
+    Timer, Timestamp, UserId,
 };
 
+use crate::attributes::{put_timer, read_timer};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_sized, put_tagged, put_varint};
 use crate::conversation::KeyLogEnd;
 
@@ -45,6 +47,7 @@ pub struct GroupInfo {
     /// Hash of the request that created the group, to recognise retries of that request. The message about the creation
     /// is not enough for this, because it contains only the title.
     pub request: [u8; 16],
+    pub timer: Timer,
 }
 
 /// A current or former member, or an invited user.
@@ -62,8 +65,8 @@ pub struct Member {
 }
 
 /// Seq of a member's last message in a group, and the counts in the last receipt that was sent for it: how many other
-/// members had received and read it. A new receipt is due when the counts change. Changes of the group do not count as
-/// messages here.
+/// members had received and read it. A new receipt is due when the counts change. Changes of the group and quiet
+/// messages do not count here.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LastSent {
     /// Seq of the member's last message. [`Seq::ZERO`] if the member wrote nothing.
@@ -175,6 +178,7 @@ impl GroupInfo {
         put_name(&mut bytes, self.title.as_bytes());
         put_sized(&mut bytes, self.description.as_bytes());
         bytes.put_slice(&self.request);
+        put_timer(&mut bytes, self.timer);
         Bytes::from(bytes)
     }
 
@@ -189,8 +193,8 @@ impl GroupInfo {
         let title = reader.title()?;
         let description = GroupDescription::from_bytes(&reader.sized()?).map_err(|_| Malformed(layout))?;
         let request = reader.array()?;
-        reader.end()?;
-        Ok(Self { title, description, policy, created_at, request })
+        let timer = read_timer(reader.tagged())?;
+        Ok(Self { title, description, policy, created_at, request, timer })
     }
 }
 

@@ -19,6 +19,7 @@
 pub mod account;
 pub mod acknowledge;
 pub mod attach;
+pub mod attributes;
 pub mod block_user;
 pub mod change_group;
 pub mod codec;

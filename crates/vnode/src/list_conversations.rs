@@ -159,6 +159,7 @@ impl Item {
                 })
             }
         };
+        let last_seq = state.as_ref().map_or(last_seq, |state| state.newest(last_seq));
         let (read, unread, flags) = match &state {
             Some(state) => (state.read, state.unread(last_seq), state.flags),
             None => (Seq::ZERO, last_seq.0, Flags::default()),

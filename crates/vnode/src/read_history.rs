@@ -2,7 +2,7 @@
 
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory};
-use iris_types::{ConversationId, ErrorCode, Seq, UserId};
+use iris_types::{ConversationId, ErrorCode, Seq, Timer, UserId};
 
 use crate::conversation::Members;
 use crate::page::{Row, take_dense};
@@ -18,6 +18,8 @@ pub struct Plan {
     pub limit: usize,
     /// `true` if the user may read further messages beyond `end`, from another period of membership in the group.
     pub has_more_periods: bool,
+    /// Timer of the conversation, and the seq of its newest message, which tells it. `None` if the timer is off.
+    pub timer: Option<(Seq, Timer)>,
 }
 
 /// Returns the range of messages to read for the requested page of the history, or `None` if the page is empty. Users
@@ -32,17 +34,19 @@ pub fn plan(
 ) -> Result<Option<Plan>, ErrorCode> {
     let visible = visible(conversation, user)?;
     let limit = usize::from(request.limit).clamp(1, PAGE_ITEMS_MAX);
+    let timer =
+        Some((conversation.committed, conversation.timer())).filter(|(_, timer)| *timer != Timer::OFF);
     let backward = |from: Seq| {
         let index = visible.iter().rposition(|(first, _)| *first <= from)?;
         let (first, last) = visible.get(index)?;
         let (first, end) = (from.min(*last), *first);
-        Some(Plan { first, end, is_ascending: false, limit, has_more_periods: index > 0 })
+        Some(Plan { first, end, is_ascending: false, limit, has_more_periods: index > 0, timer })
     };
     let forward = |from: Seq| {
         let index = visible.iter().position(|(_, last)| *last >= from)?;
         let (first, end) = *visible.get(index)?;
         let has_more_periods = index + 1 < visible.len();
-        Some(Plan { first: first.max(from), end, is_ascending: true, limit, has_more_periods })
+        Some(Plan { first: first.max(from), end, is_ascending: true, limit, has_more_periods, timer })
     };
     Ok(match request.from {
         HistoryFrom::Latest => backward(Seq(u64::MAX)),
@@ -88,6 +92,13 @@ pub fn page(
     let reached = entries.last().map(|entry| entry.seq).ok_or(ErrorCode::DataCorrupt)?;
     if !plan.is_ascending {
         entries.reverse();
+    }
+    if let (Some(last), Some((newest, timer))) = (entries.last_mut(), plan.timer)
+        && last.seq == newest
+    {
+        let mut attributes = last.body.attributes().clone();
+        attributes.current_timer = Some(timer);
+        last.body = last.body.clone().with_attributes(attributes);
     }
     Ok(HistoryPage { conversation, entries, more: reached != plan.end || plan.has_more_periods })
 }

@@ -7,6 +7,7 @@ use iris_types::request::{SendMessage, Sent};
 use iris_types::{Body, Durability, ErrorCode, MessageId, Seq, Timestamp};
 
 use crate::ChunkNumber;
+use crate::attributes::{check_attributes, is_retry_of, stamp};
 use crate::conversation::{AcceptedMessage, Author, Conversation, UncommittedSend};
 use crate::events::{Authorship, MessageEvent};
 use crate::key_log::check_body;
@@ -84,7 +85,7 @@ pub fn decide(
     chunk: ChunkNumber,
 ) -> Decision {
     // Before all other checks, because a retry gets the first answer even if it would be refused now.
-    let is_same = |first: &MessageRow| first.body == send.body;
+    let is_same = |first: &MessageRow| is_retry_of(&first.body, &send.body);
     let id_key = match compare_id(conversation, author, send.id, &lookups, is_same) {
         IdCheck::New(id_key) => id_key,
         IdCheck::Duplicate { sent, after } => return Decision::Duplicate { sent, after },
@@ -97,12 +98,13 @@ pub fn decide(
         .and_then(|authorship| {
             check_body(conversation, &send.body, lookups.requires_encryption).map(|()| authorship)
         })
+        .and_then(|authorship| check_attributes(conversation, author, &send.body).map(|()| authorship))
         .and_then(|authorship| check_previous(conversation, author, send, &lookups).map(|()| authorship))
         .and_then(|authorship| Ok((authorship, conversation.last.next().ok_or(ErrorCode::Unavailable)?)));
     match checked {
         Ok((authorship, seq)) => {
-            let (event, sent) =
-                append(conversation, authorship, send.id, id_key, &send.body, (seq, now), chunk);
+            let body = stamp(conversation, &send.body, now);
+            let (event, sent) = append(conversation, authorship, send.id, id_key, &body, (seq, now), chunk);
             Decision::New { event, sent }
         }
         Err(code) => Decision::Refused { code, after: conversation.last_change },

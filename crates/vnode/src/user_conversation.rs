@@ -1,18 +1,20 @@
 //! State of a conversation for one of its members: messages read, and flags.
 //!
-//! The state changes only when the member writes, reads or sets a flag. Messages of others do not change it: the unread
-//! ones are all messages after the read marker without the member's own.
+//! The state changes only when the member writes, reads or sets a flag, and with a quiet message. Other messages do not
+//! change it: the unread ones are all messages after the read marker without the member's own and the quiet ones.
 //!
 //! Layout, integers as varints ([`crate::codec`]): read marker, messages written, number of older own messages, the
 //! last of these, flags 1, number of ranges of own messages after the read marker, then the ranges, ascending. Each
 //! range: distance of its first message from the end of the range before (or from the read marker), number of messages
-//! that follow the first.
+//! that follow the first. Tagged field 1: seq of the last quiet message.
 
 use bytes::{BufMut, Bytes};
 use iris_types::limits::OWN_RANGES_MAX;
 use iris_types::{Flags, Seq};
 
-use crate::codec::{Malformed, Reader, put_varint};
+use crate::codec::{Malformed, Reader, put_tagged, put_varint};
+
+const LAST_QUIET_TAG: u64 = 1;
 
 /// State of a conversation for one member: the read marker, the flags, and the member's own messages, which are left
 /// out of the unread count.
@@ -23,7 +25,7 @@ pub struct UserConversation {
     /// Number of all messages that the member wrote in the conversation.
     pub messages_written: u64,
     /// Ranges of the messages after the read marker that the member wrote, ascending, each as its first and last seq.
-    /// These messages do not count as unread.
+    /// These messages do not count as unread. Quiet messages of others are among them.
     own_ranges: Vec<(Seq, Seq)>,
     /// Number of messages that the member wrote after the read marker and before the first of [`Self::own_ranges`].
     /// Their seqs are not known, because at most [`OWN_RANGES_MAX`] ranges are kept.
@@ -31,6 +33,8 @@ pub struct UserConversation {
     /// Seq of the last message that `older_own` counts.
     older_own_last: Seq,
     pub flags: Flags,
+    /// Seq of the last quiet message, 0 if there is none. The conversation list has only the last other message.
+    last_quiet: Seq,
 }
 
 impl UserConversation {
@@ -52,6 +56,24 @@ impl UserConversation {
     /// do not ascend could not be read back.
     pub fn add_own_message(&mut self, seq: Seq) {
         self.messages_written = self.messages_written.saturating_add(1);
+        self.leave_out(seq);
+    }
+
+    /// Records the quiet message `seq`, which does not count as unread. Only its author (`is_own`) has written it.
+    pub fn add_quiet_message(&mut self, seq: Seq, is_own: bool) {
+        self.messages_written = self.messages_written.saturating_add(is_own.into());
+        self.last_quiet = self.last_quiet.max(seq);
+        self.leave_out(seq);
+    }
+
+    /// Returns the seq of the conversation's newest message if `listed` is that of its row in the conversation list.
+    #[must_use]
+    pub fn newest(&self, listed: Seq) -> Seq {
+        listed.max(self.last_quiet)
+    }
+
+    /// Leaves the message `seq` out of the unread count.
+    fn leave_out(&mut self, seq: Seq) {
         match self.own_ranges.last_mut() {
             None if seq <= self.read => {}
             Some((_, last)) if seq <= *last => {}
@@ -85,10 +107,11 @@ impl UserConversation {
         true
     }
 
-    /// Returns the number of unread messages if `last` is the last message of the conversation.
+    /// Returns the number of unread messages up to the message `last`.
     #[must_use]
     pub fn unread(&self, last: Seq) -> u64 {
-        let own: u64 = self.own_ranges.iter().map(|(first, last)| last.0 - first.0 + 1).sum();
+        let ranges = self.own_ranges.iter().take_while(|(first, _)| *first <= last);
+        let own: u64 = ranges.map(|(first, end)| end.0.min(last.0) - first.0 + 1).sum();
         last.0.saturating_sub(self.read.0).saturating_sub(own).saturating_sub(self.older_own)
     }
 
@@ -136,6 +159,11 @@ impl UserConversation {
             put_varint(&mut bytes, last.0 - first.0);
             before = last.0;
         }
+        if self.last_quiet != Seq::ZERO {
+            let mut field = Vec::new();
+            put_varint(&mut field, self.last_quiet.0);
+            put_tagged(&mut bytes, LAST_QUIET_TAG, &field);
+        }
         Bytes::from(bytes)
     }
 
@@ -159,8 +187,15 @@ impl UserConversation {
             own_ranges.push((Seq(first), Seq(last)));
             before = last;
         }
-        reader.end()?;
-        let conversation = Self { read, messages_written, own_ranges, older_own, older_own_last, flags };
+        let mut tagged = reader.tagged();
+        let mut last_quiet = Seq::ZERO;
+        if let Some(mut field) = tagged.take(LAST_QUIET_TAG)? {
+            last_quiet = field.seq()?;
+            field.end()?;
+        }
+        tagged.end()?;
+        let conversation =
+            Self { read, messages_written, own_ranges, older_own, older_own_last, flags, last_quiet };
         if conversation.is_sound() { Ok(conversation) } else { Err(Malformed(layout)) }
     }
 }
@@ -169,7 +204,7 @@ impl UserConversation {
 mod tests {
     use super::*;
 
-    /// Compares the unread count with a recount after every step. `messages` contains `true` for own messages.
+    /// Compares the unread count with a recount after every step. `messages` contains `true` for own and quiet messages.
     #[test]
     fn unread_count_equals_a_recount_after_any_steps() -> Result<(), Malformed> {
         for seed in 0..200_u64 {
@@ -180,11 +215,15 @@ mod tests {
                 (state >> 33) % below
             };
             for _ in 0..60 {
-                match next(4) {
+                match next(5) {
                     0 => messages.push(false),
                     1 => {
                         messages.push(true);
                         conversation.add_own_message(Seq(messages.len() as u64));
+                    }
+                    2 => {
+                        messages.push(true);
+                        conversation.add_quiet_message(Seq(messages.len() as u64), false);
                     }
                     _ => {
                         let up_to = next(messages.len() as u64 + 1);
@@ -220,7 +259,7 @@ mod tests {
             &[5, 9, 1, 5, 0, 0][..],
             &[5, 9, 3, 7, 0, 0],
             &[5, 9, 2, 7, 0, 1, 2, 0],
-            &[5, 9, 0, 0, 16, 0],
+            &[5, 9, 0, 0, 32, 0],
             &[5, 9, 0, 0, 0, 1, 0, 0],
             &[5, 9, 2, 7, 0, 2, 3, 0],
         ] {

@@ -116,6 +116,8 @@ pub struct Arrival {
     pub seq: Seq,
     /// Offset of the message in the user's inbox.
     pub offset: Offset,
+    /// Seq of this message if it mentions the user, otherwise 0.
+    pub mention: Seq,
     pub from: UserId,
     pub with: ConversationTitle,
     /// `true` if a device of the user was connected when the message arrived.

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use iris_tables::Table;
-use iris_types::{ConversationId, GroupDescription, Policy, Role, Seq, Timestamp};
+use iris_types::{ConversationId, GroupDescription, Policy, Role, Seq, Timer, Timestamp};
 use iris_vnode::Malformed;
 use iris_vnode::codec::{Reader, put_varint};
 use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPeriod};
@@ -77,6 +77,7 @@ fn read_group(value: &mut Reader, request: [u8; 16]) -> Result<GroupInfo, Malfor
         title: value.title()?,
         description: GroupDescription::from_bytes(&value.rest()).map_err(|_| value.malformed())?,
         request,
+        timer: Timer::OFF,
     })
 }
 

@@ -3,9 +3,10 @@
 use super::EventLoop;
 
 impl EventLoop {
-    /// Reads the loads and the core's room at the beginning of a turn.
+    /// Reads the loads, and the core's room and format, at the beginning of a turn.
     pub(super) fn read_load(&mut self) {
         self.core_room = self.core.room();
+        self.context.format = self.core.format();
         self.context.own_load = self.load.load();
         self.context.load = self.context.own_load.higher(self.core.highest_load());
     }

@@ -48,6 +48,8 @@ pub mod kind {
     pub const REDIRECT: u8 = 16;
     /// It is among the [`OPTIONAL`] kinds, because release 0.2 does not know it.
     pub const LOAD: u8 = 129;
+    /// Release 0.2 never gets it, because only data of a later format cause it.
+    pub const FORMAT: u8 = 19;
 
     /// A part of a message from one core to another. See [`crate::BetweenCores`].
     pub const MESSAGE_PART: u8 = 18;

@@ -11,7 +11,7 @@ use iris_protocol::{DecodeError, relay};
 use iris_types::limits::{CORES_MAX, LINK_SHARED_BODY_BYTES};
 use iris_types::load::{Level, Load, LoadReport};
 use iris_types::request::{ConnectionId, RequestId};
-use iris_types::{Body, BodyKind, CellId, Epoch, ErrorCode, InboxEntry, InboxItem, VnodeId};
+use iris_types::{Body, BodyKind, CellId, Epoch, ErrorCode, Format, InboxEntry, InboxItem, VnodeId};
 
 use super::{FrameError, kind, put_account_bytes, put_frame, put_session, read_account_bytes, read_session};
 use crate::ToEdge;
@@ -57,6 +57,8 @@ impl Writer {
     /// Cores has a number of addresses (2), and for each its length (1) and its text.
     ///
     /// Load has the level (1), the percentage of refused users (1), the waiting time in milliseconds (4) and the room (4).
+    ///
+    /// Format has its number (2).
     pub fn put(&mut self, out: &mut Vec<u8>, message: &ToEdge) {
         let kind = match message {
             ToEdge::Answer { .. } => kind::ANSWER,
@@ -70,6 +72,7 @@ impl Writer {
             ToEdge::Serving(_) => kind::SERVING,
             ToEdge::Cores(_) => kind::CORES,
             ToEdge::Load(_) => kind::LOAD,
+            ToEdge::Format(_) => kind::FORMAT,
             ToEdge::VnodesRestarted(_) | ToEdge::RegisterSessions(_) => return,
         };
         put_frame(out, kind, |out| {
@@ -97,6 +100,7 @@ impl Writer {
                 }
                 ToEdge::Cores(addresses) => put_cores(out, addresses),
                 ToEdge::Load(report) => put_load(out, report),
+                ToEdge::Format(format) => put_u16(out, format.0),
                 ToEdge::VnodesRestarted(_) | ToEdge::RegisterSessions(_) => {}
             }
         });
@@ -125,7 +129,10 @@ impl MessageReader {
     /// # Errors
     /// [`FrameError`] if a core does not send this kind of frame, or if the layout is wrong.
     pub fn read(&mut self, kind: u8, payload: &[u8]) -> Result<ToEdge, FrameError> {
-        if !matches!(kind, kind::SERVING | kind::CORES | kind::LOAD | kind::ANSWER..=kind::REDIRECT) {
+        if !matches!(
+            kind,
+            kind::SERVING | kind::CORES | kind::LOAD | kind::FORMAT | kind::ANSWER..=kind::REDIRECT
+        ) {
             return Err(FrameError::Kind(kind));
         }
         let mut reader = Reader::new(payload);
@@ -139,6 +146,7 @@ impl MessageReader {
             kind::SERVING => return read_serving(reader),
             kind::CORES => return read_cores(reader),
             kind::LOAD => return read_load(reader),
+            kind::FORMAT => return reader.u16().map(Format).map(ToEdge::Format),
             _ => {}
         }
         let session = read_session(reader, OWN)?;

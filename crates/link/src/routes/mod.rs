@@ -215,7 +215,7 @@ impl Routes {
         }
     }
 
-    /// Processes a message from a core. [`ToEdge::Cores`] is ignored: it is for the caller, which opens the links.
+    /// Processes a message from a core. [`ToEdge::Cores`] and [`ToEdge::Format`] are ignored: they are for the caller.
     pub fn receive(&mut self, link: LinkId, message: ToEdge, now: Monotonic) {
         if matches!(message, ToEdge::Answer { .. } | ToEdge::Account { .. } | ToEdge::Redirect { .. }) {
             self.resume(link);

@@ -38,8 +38,8 @@ impl ClientConnection {
             return;
         }
         self.sends_unanswered += 1;
-        // All items of a SendBatch have the same durability, so only those with the default share frames.
-        if self.version == 1 || message.durability != Durability::Quorum {
+        // All items of a SendBatch have the same durability, and none has attributes.
+        if self.version == 1 || message.durability != Durability::Quorum || message.body.has_attributes() {
             send_message::encode(id, message, self.output.frames());
         } else {
             put_send(self.output.item(opcode::SEND_BATCH, send_len(message)), id, message);

@@ -90,9 +90,9 @@ fn put_sent(connection: &mut ServerConnection, id: RequestId, mut sent: Sent) {
 }
 
 /// Appends an inbox entry to `output`: as a frame of its own in protocol version 1, as an item of a Batch frame in
-/// version 2.
+/// version 2 unless it has tagged fields.
 pub(super) fn put_entry(output: &mut Output, version: u8, entry: &EntryEncoder<'_>) {
-    if version == 1 {
+    if version == 1 || entry.has_tagged_fields() {
         entry.encode(output.frames());
     } else {
         entry.put_item(output.item(opcode::BATCH, entry.item_len()));
@@ -104,12 +104,23 @@ fn put_page(connection: &mut ServerConnection, page: &InboxPage) {
     if let Some((first, last)) = page.gap {
         put_gap(connection, first, last);
     }
-    for entry in &page.entries {
+    // Consecutive stubs that the client would not understand become one gap.
+    let mut first_hidden = None;
+    for (index, entry) in page.entries.iter().enumerate() {
         let outgoing = EntryEncoder::of(entry, connection.device.as_ref());
         if !connection.flow.push_of_page(entry.offset, outgoing.len()) {
             return abandon_sync(connection, ErrorCode::DataCorrupt.into(), Timestamp(0));
         }
-        put_entry(&mut connection.output, connection.version, &outgoing);
+        if !connection.hides(entry) {
+            put_entry(&mut connection.output, connection.version, &outgoing);
+            continue;
+        }
+        let first = first_hidden.take().unwrap_or(entry.offset);
+        if page.entries.get(index + 1).is_some_and(|next| connection.hides(next)) {
+            first_hidden = Some(first);
+        } else {
+            put_gap(connection, first, entry.offset);
+        }
     }
     let live = connection.flow.end_page(request, page.last);
     let last = connection.flow.last();

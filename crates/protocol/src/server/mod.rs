@@ -73,7 +73,8 @@ pub struct ServerConnection {
     stage: Stage,
     /// Protocol version in use, 0 until the client has sent its Hello.
     version: u8,
-    /// Capabilities that both sides have, none until the client has sent its Hello.
+    /// Capabilities that both sides have, none until the client has sent its Hello. Attributes are among them even if the
+    /// server has not offered them yet, because its upgrade may be finished while the connection is open.
     capabilities: Capabilities,
     /// Overload level that the client knows of.
     reported_level: u8,
@@ -187,6 +188,10 @@ impl ServerConnection {
     pub fn push(&mut self, entry: &Arc<InboxEntry>) {
         if self.stage != Stage::Ready {
             return;
+        }
+        if self.hides(entry) {
+            // Only a page can have a gap.
+            return self.need_sync(entry.offset);
         }
         let outgoing = EntryEncoder::of(entry, self.device.as_ref());
         if self.decide_push(entry.offset, outgoing.len()) == PushDecision::Push {
@@ -359,6 +364,12 @@ impl ServerConnection {
             + self.deferred.heap_bytes()
             + self.over_quota.heap_bytes()
             + self.costly_in_flight.capacity() * size_of::<(RequestId, Cost)>()
+    }
+
+    /// Returns `true` if the client gets a gap in place of `entry`, because that has a stub and the client knows none.
+    fn hides(&self, entry: &InboxEntry) -> bool {
+        !self.capabilities.contains(Capabilities::ATTRIBUTES)
+            && EntryEncoder::of(entry, self.device.as_ref()).is_stub()
     }
 
     fn forget_presences(&mut self) {

@@ -230,7 +230,8 @@ fn greet(connection: &mut ServerConnection, hello: ClientHello) {
     };
     let capabilities: Capabilities = connection.config.capabilities.common(hello.capabilities);
     connection.version = version;
-    connection.capabilities = capabilities;
+    connection.capabilities =
+        Capabilities(capabilities.0 | hello.capabilities.common(Capabilities::ATTRIBUTES).0);
     connection.stage = Stage::Greeted;
     ServerHello { version, capabilities }.encode(connection.output.frames());
 }

@@ -173,6 +173,7 @@ fn own(offset: u64) -> Entry {
         seq: Seq(offset + 30),
         id: id(offset as u8),
         sent_at: Timestamp(START + 3_000),
+        expires_at: None,
     })
 }
 

@@ -56,6 +56,7 @@ pub(crate) fn entry_to_json(entry: &Entry) -> (&'static str, Value) {
                 seq: *seq,
                 id: *id,
                 sent_at: *sent_at,
+                expires_at: None,
             };
             ("QueuedSent", own_to_json(&own))
         }
@@ -85,7 +86,7 @@ pub(crate) fn entry_from_json(name: &str, fields: &Fields<'_>) -> Entry {
     let item = match name {
         "OwnSent" => return Entry::OwnSent(own_from_json(fields)),
         "QueuedSent" => {
-            let OwnSent { offset, conversation, seq, id, sent_at } = own_from_json(fields);
+            let OwnSent { offset, conversation, seq, id, sent_at, .. } = own_from_json(fields);
             return Entry::QueuedSent(QueuedSent { offset, id, conversation, seq, sent_at });
         }
         "QueuedRefused" => {
@@ -293,6 +294,7 @@ fn own_from_json(fields: &Fields<'_>) -> OwnSent {
         seq: Seq(fields.u64("seq")),
         id: fields.id("id"),
         sent_at: Timestamp(fields.u64("sent_at")),
+        expires_at: fields.0["expires_at"].as_u64().map(Timestamp),
     }
 }
 

@@ -29,8 +29,9 @@ pub(super) struct Notifier {
 impl Notifier {
     /// Returns a notification for each device that has to be told of a message.
     pub(super) async fn prepare(&self, arrival: &Arrival) -> Vec<Notification> {
-        let Arrival { user, conversation, seq, offset, from, with, .. } = arrival.clone();
-        let select = AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset });
+        let Arrival { user, conversation, seq, offset, mention, from, with, .. } = arrival.clone();
+        let select =
+            AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset, mention });
         let Some(AccountAnswer::Audience(audience)) = self.call(&user, select, API_CALL_MS_MAX).await else {
             self.outcomes.count(Outcome::Dropped);
             self.outcomes.explain("this core", "a user's subscriptions could not be read");

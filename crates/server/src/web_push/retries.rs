@@ -125,6 +125,7 @@ mod tests {
             conversation: ConversationId([chat; 16]),
             seq: Seq(seq),
             offset: Offset(seq),
+            mention: Seq::ZERO,
             from: user.clone(),
             with: user.clone().into(),
             user,

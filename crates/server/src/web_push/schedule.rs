@@ -32,13 +32,16 @@ struct Waiting {
 
 impl Schedule {
     /// Adds a message. Returns `false` if this or an older message is dropped, because too many wait.
-    pub(super) fn add(&mut self, arrival: Box<Arrival>, now: Monotonic) -> bool {
+    pub(super) fn add(&mut self, mut arrival: Box<Arrival>, now: Monotonic) -> bool {
         let (user, is_new) = (arrival.user.clone(), !self.users.contains_key(&arrival.user));
         if self.arrivals >= ARRIVALS_MAX || is_new && self.users.len() >= ARRIVALS_MAX {
             return false;
         }
         let waiting = self.users.entry(user.clone()).or_default();
         let own = &mut waiting.arrivals;
+        // The notification of this message may take the place of those before it, so it keeps their mention.
+        let earlier = own.iter().filter(|(_, one)| one.conversation == arrival.conversation);
+        arrival.mention = earlier.fold(arrival.mention, |mention, (_, one)| mention.max(one.mention));
         let replaced = (0..own.len()).filter(|at| own[*at].1.conversation == arrival.conversation).nth(1);
         let is_full = replaced.is_none() && own.len() >= ARRIVALS_OF_USER_MAX;
         match replaced.or(is_full.then_some(0)) {
@@ -118,6 +121,7 @@ mod tests {
             conversation,
             seq: Seq(seq),
             offset: Offset(seq),
+            mention: Seq::ZERO,
             from,
             with,
             is_user_connected,

@@ -21,7 +21,8 @@ pub enum NotificationCall {
     /// edge gets only the results.
     Test { secret: SecretHash },
     /// Reads the subscriptions of the devices that have to be told of the message `seq`, which the inbox has at `offset`.
-    Select { conversation: ConversationId, seq: Seq, offset: Offset },
+    /// `mention` is the seq of the last message up to that one which mentions the user, or 0.
+    Select { conversation: ConversationId, seq: Seq, offset: Offset, mention: Seq },
     /// Removes a subscription that its push service does not know any more.
     Forget { subscription: Subscription },
 }
@@ -149,9 +150,10 @@ impl Audience {
         (state, user): (&UserState, &UserId),
         conversation: &UserConversation,
         (seq, offset): (Seq, Offset),
+        mention: Seq,
         now: Timestamp,
     ) -> Self {
-        let is_wanted = conversation.read < seq && !is_silenced(conversation);
+        let is_wanted = conversation.read < seq && !is_silenced(conversation, conversation.read < mention);
         let has_it = |device: &DeviceId| {
             let device = state.devices.as_ref().and_then(|devices| devices.device(device));
             device.is_some_and(|device| device.acknowledged >= offset)
@@ -163,8 +165,11 @@ impl Audience {
     }
 }
 
-/// Returns `true` if the user has muted the conversation, or has blocked its other member.
+/// Returns `true` if the user has blocked the other member of the conversation, or has muted it. A mention gets through a
+/// mute unless the user has muted mentions, too.
 #[must_use]
-pub const fn is_silenced(conversation: &UserConversation) -> bool {
-    conversation.flags.bits() & (Flags::MUTED.bits() | Flags::BLOCKED.bits()) != 0
+pub const fn is_silenced(conversation: &UserConversation, is_mentioned: bool) -> bool {
+    let flags = conversation.flags;
+    let gets_through = is_mentioned && !flags.has(Flags::MENTIONS_MUTED);
+    flags.has(Flags::BLOCKED) || flags.has(Flags::MUTED) && !gets_through
 }

@@ -34,6 +34,7 @@ impl MessageEvent {
         row.write_to(put, Table::Conversations, none);
         if let Authorship::Group { author } = &self.authorship
             && self.body.kind() != BodyKind::CHANGE
+            && !self.body.attributes().quiet
         {
             let key = rows::last_sent_key(self.conversation, author.as_bytes());
             let sent = LastSent { seq: self.seq, delivered: 0, read: 0 };
@@ -127,6 +128,9 @@ fn put_last_message_row(
     message: &StoredMessage,
     standing: MembershipStatus,
 ) {
+    if message.body.attributes().quiet {
+        return; // The user conversation records its seq.
+    }
     row.key(|bytes| rows::put_list_key(bytes, user, message.conversation, ListRowKind::LastMessage));
     row.value(|bytes| ConversationListRow::of(message, standing).put(bytes));
     row.write_to(put, Table::ConversationLists, Window::default());

@@ -4,10 +4,11 @@ use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
 use iris_types::{
-    Body, ConversationId, ErrorCode, HistoryEntry, MessageId, ReceiptMarkers, Seq, Timestamp, UserId,
+    Body, ConversationId, ErrorCode, HistoryEntry, MessageId, ReceiptMarkers, Seq, Timer, Timestamp, UserId,
 };
 
 use super::build;
+use crate::attributes::{put_timer, read_timer};
 use crate::codec::{
     Malformed, Reader, TaggedFields, put_body_without_bytes, put_name, put_sent_at, put_tagged, put_varint,
 };
@@ -240,10 +241,11 @@ pub fn direct_members_value(direct: &Direct) -> Bytes {
             put_varint(bytes, side.marks.read.0);
             bytes.put_u8(u8::from(side.blocks) | u8::from(side.was_suspended) << 1);
         }
+        put_timer(bytes, direct.timer);
     })
 }
 
-pub fn read_direct_members(value: Bytes) -> Result<DirectMembers, Malformed> {
+pub fn read_direct_members(value: Bytes) -> Result<(DirectMembers, Timer), Malformed> {
     let mut reader = Reader::new(value, "direct members row");
     let mut side = || {
         let marks = ReceiptMarkers { delivered: reader.seq()?, read: reader.seq()? };
@@ -255,8 +257,7 @@ pub fn read_direct_members(value: Bytes) -> Result<DirectMembers, Malformed> {
         }
     };
     let members = [side()?, side()?];
-    reader.end()?;
-    Ok(members)
+    Ok((members, read_timer(reader.tagged())?))
 }
 
 /// Returns the range of keys of a conversation's rows in the table Conversations. Its messages are in the table
@@ -291,8 +292,8 @@ pub fn read_members(rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<(Membe
                 Some(_) => return Err(Malformed("users in a conversation's head")),
             };
             let [lower, higher] = names;
-            let members = members.unwrap_or_default();
-            Ok((Members::Direct(Direct { lower, higher, last_ids: [None, None], members }), last))
+            let (members, timer) = members.unwrap_or_default();
+            Ok((Members::Direct(Direct { lower, higher, last_ids: [None, None], members, timer }), last))
         }
         (None, Some((last, None))) => {
             let group = read_roster(rows.collect())?;

@@ -21,7 +21,7 @@
 //! | Users         | user, 0, 11                             | [`crate::home::HomeRow`]; only of users who have moved or are moving |
 //! | UserKeys      | user, 0, part 1, and so on              | see `user_keys/rows.rs` |
 //! | Conversations | conversation 16, 1                      | last seq, lower name, higher name; of a group: last seq, 0 |
-//! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, flags 1 (1: blocks, 2: was suspended) |
+//! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, flags 1 (1: blocks, 2: was suspended); tagged field 1: timer |
 //! | Conversations | conversation 16, 3                      | [`crate::group::GroupInfo`] |
 //! | Conversations | conversation 16, 4, user                | [`crate::group::Member`] |
 //! | Conversations | conversation 16, 5, user                | last message of the member, without changes: seq, receipt sent for it: delivered, read |

@@ -5,7 +5,7 @@ use iris_types::keys::RevocationCause;
 use iris_types::{
     Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, Fingerprint, Flags,
     Format, GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy,
-    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timestamp, VnodeId,
+    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timer, Timestamp, VnodeId,
 };
 use iris_vnode::codec::put_tagged;
 use iris_vnode::conversation::{Direct, DirectMember};
@@ -92,6 +92,7 @@ pub(crate) fn info() -> GroupInfo {
         policy: Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY),
         created_at: Timestamp(NOW),
         request: [9; 16],
+        timer: Timer::OFF,
     }
 }
 
@@ -127,7 +128,7 @@ fn direct() -> Direct {
         was_suspended: false,
     };
     let members = [side(5, 4, false), side(7, 6, true)];
-    Direct { lower: user("a"), higher: user("b"), last_ids: [None, None], members }
+    Direct { lower: user("a"), higher: user("b"), last_ids: [None, None], members, timer: Timer::OFF }
 }
 
 pub(crate) const SETTINGS: Settings =
@@ -409,7 +410,10 @@ fn encoded_rows_decode_to_the_same_values() {
     assert_eq!(GroupInfo::decode(info().encode()), Ok(info()));
     assert_eq!(UserConversation::decode(user_conversation().encode()), Ok(user_conversation()));
     assert_eq!(settings::decode(settings::encode(SETTINGS)), Ok(SETTINGS));
-    assert_eq!(rows::read_direct_members(rows::direct_members_value(&direct())), Ok(direct().members));
+    assert_eq!(
+        rows::read_direct_members(rows::direct_members_value(&direct())),
+        Ok((direct().members, Timer::OFF))
+    );
     assert_eq!(rows::split_inbox_key(&key), Some((&b"a"[..], Offset(9))));
     for part in [rows::ListRowKind::LastMessage, rows::ListRowKind::UserConversation] {
         let key = rows::list_key(&user("a"), GROUP, part);
@@ -422,7 +426,7 @@ fn encoded_rows_decode_to_the_same_values() {
 fn rows_with_a_field_of_a_newer_version_are_refused() {
     let newer = |row: Bytes| {
         let mut bytes = row.to_vec();
-        put_tagged(&mut bytes, 1, &[1]);
+        put_tagged(&mut bytes, 99, &[1]);
         Bytes::from(bytes)
     };
     let item = |item: &StoredItem| item::decode(newer(item::encode(item)), &user("a")).is_err();

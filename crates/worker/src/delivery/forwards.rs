@@ -1,10 +1,10 @@
 //! Forwards: the state that they need, and what they do at their destination.
 
 use iris_types::{ConversationId, ErrorCode, InboxItem, Position, Target, UserId, VnodeId};
-use iris_vnode::{ChunkNumber, Event, Forward, Recipient};
+use iris_vnode::{ChunkNumber, Event, Forward};
 
 use crate::context::Context;
-use crate::delivery::inbox::{append_entry, append_group_entries, push_entry};
+use crate::delivery::inbox::{append_entry, append_group_entries, changes_user_conversation, push_entry};
 use crate::delivery::unreadable::{is_given_up, rows_failed};
 use crate::loading::conversations::conversation_of;
 use crate::loading::user_conversations::missing_user_conversation;
@@ -51,15 +51,29 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
             None => drop(rows_failed(cx, &NeededRows::User(user.clone()), ErrorCode::DataCorrupt)),
         }
     }
-    let own = match forward {
-        Forward::Entry { to, item: InboxItem::Message(message), .. } if message.from == *to => {
-            Some((&message.from, message.conversation))
+    let mut need = |user: &UserId, conversation: ConversationId| {
+        if let Some(slot) = vnodes.user_index.get(user).copied()
+            && vnodes.is_user_loaded(slot)
+            && !is_given_up(cx, || NeededRows::UserConversation(user.clone(), conversation))
+            && let Some(conversation) = missing_user_conversation(vnodes, cx, slot, &[conversation])
+        {
+            missing = MissingState::UserConversation(slot, conversation);
+        }
+    };
+    match forward {
+        Forward::Entry { to, item: InboxItem::Message(message), .. }
+            if changes_user_conversation(message, to) =>
+        {
+            need(to, message.conversation);
         }
         Forward::Group { message, recipients } => {
-            let is_own = |one: &Recipient| one.user == message.from && !one.is_joining;
-            recipients.iter().any(is_own).then_some((&message.from, message.conversation))
+            for recipient in recipients {
+                if changes_user_conversation(message, &recipient.user) && !recipient.is_joining {
+                    need(&recipient.user, message.conversation);
+                }
+            }
         }
-        Forward::Block { user, other, .. } => Some((user, ConversationId::direct(user, other))),
+        Forward::Block { user, other, .. } => need(user, ConversationId::direct(user, other)),
         Forward::ReceiptMarkers { user, target, .. } => {
             return missing_conversation(vnodes, cx, user, target);
         }
@@ -68,15 +82,7 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
         | Forward::PassedOn(_)
         | Forward::Probe(_)
         | Forward::ConversationHome { .. }
-        | Forward::Move(_) => None,
-    };
-    if let Some((user, conversation)) = own
-        && let Some(slot) = vnodes.user_index.get(user).copied()
-        && vnodes.is_user_loaded(slot)
-        && !is_given_up(cx, || NeededRows::UserConversation(user.clone(), conversation))
-        && let Some(conversation) = missing_user_conversation(vnodes, cx, slot, &[conversation])
-    {
-        missing = MissingState::UserConversation(slot, conversation);
+        | Forward::Move(_) => {}
     }
     if cx.config.cells.count() > 1 && matches!(missing, MissingState::Nothing) {
         let waits = match forward {

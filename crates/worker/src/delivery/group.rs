@@ -46,6 +46,7 @@ pub(crate) fn deliver_group_message(
         return Vec::new();
     };
     if event.body.kind() != BodyKind::CHANGE
+        && !event.body.attributes().quiet
         && let Some(member) = group.roster.get_mut(author)
     {
         member.last_sent = LastSent { seq: event.seq, delivered: 0, read: 0 };

@@ -96,6 +96,7 @@ pub(crate) fn append_entry(
             standing: MembershipStatus::Member,
             is_joining: false,
             is_own: message.from == name,
+            is_quiet: message.body.attributes().quiet,
         }),
         _ => None,
     };
@@ -162,6 +163,7 @@ pub(crate) fn append_group_entries(
     }
     cx.statistics.inbox_entries += entries.len() as u64;
     let (conversation, seq, author) = (message.conversation, message.seq, message.from.clone());
+    let is_quiet = message.body.attributes().quiet;
     let updates: Vec<(UserRef, ListUpdate)> = delivered
         .iter()
         .zip(&entries)
@@ -169,7 +171,7 @@ pub(crate) fn append_group_entries(
             let GroupEntry { recipient, .. } = entry;
             let is_own = recipient.user == author;
             let (standing, is_joining) = (recipient.standing, recipient.is_joining);
-            (one.slot, ListUpdate { conversation, seq, standing, is_joining, is_own })
+            (one.slot, ListUpdate { conversation, seq, standing, is_joining, is_own, is_quiet })
         })
         .collect();
     let positions = delivered.iter().map(|one| CommittedPosition::Entry(one.slot, one.entry.offset()));
@@ -236,15 +238,22 @@ pub(crate) fn push_entry(
     after_commit(cx, chunk, Effect::Push { slot, entry, except });
 }
 
+/// Returns `true` if the delivery of `message` to `user` changes the user conversation, which then has to be loaded.
+/// That is so for the user's own messages and for quiet ones, because neither count as unread.
+#[inline]
+pub(crate) fn changes_user_conversation(message: &StoredMessage, user: &UserId) -> bool {
+    message.from == *user || message.body.attributes().quiet
+}
+
 impl Vnodes {
     /// Returns `true` if the item can be appended to the user's inbox at once ([`CachedUser::takes_entries`]). For a
-    /// message that the user wrote, the user conversation has to be loaded as well.
+    /// message that [`changes_user_conversation`], the user conversation has to be loaded as well.
     fn is_ready_for(&self, slot: UserRef, version: u16, item: &StoredItem) -> bool {
         let is_ready = |user: &&CachedUser| user.takes_entries(version);
         // The entry goes through the stream.
         let Some(user) = self.users.get(slot).filter(is_ready) else { return false };
         match item {
-            InboxItem::Message(message) if message.from == user.user => {
+            InboxItem::Message(message) if changes_user_conversation(message, &user.user) => {
                 user.conversations.contains_key(&message.conversation)
             }
             _ => true,
@@ -255,7 +264,7 @@ impl Vnodes {
         let slot = self.user_index.get(&recipient.user).and_then(|slot| self.users.get(*slot));
         let is_ready = |user: &&CachedUser| user.takes_entries(recipient.version);
         let Some(user) = slot.filter(is_ready) else { return false }; // The entry goes through the stream.
-        let needs_conversation = message.from == recipient.user && !recipient.is_joining;
+        let needs_conversation = changes_user_conversation(message, &recipient.user) && !recipient.is_joining;
         !needs_conversation || user.conversations.contains_key(&message.conversation)
     }
 }

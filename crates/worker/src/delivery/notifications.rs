@@ -3,7 +3,7 @@
 //! The worker keeps no timer for this and sends nothing itself. The driver decides when to notify, and then asks for the
 //! devices ([`crate::requests::notifications`]).
 
-use iris_types::{BodyKind, Offset};
+use iris_types::{BodyKind, Offset, Seq};
 use iris_vnode::account::is_silenced;
 use iris_vnode::{ChunkNumber, EntryBody, StoredMessage};
 
@@ -29,6 +29,7 @@ pub(crate) fn note_arrival(
             conversation: message.conversation,
             seq: message.seq,
             offset,
+            mention: if is_mentioned(user, message) { message.seq } else { Seq::ZERO },
             from: message.from.clone(),
             with: message.with.clone(),
             is_user_connected: !user.sessions.is_empty(),
@@ -44,6 +45,11 @@ fn is_news(user: &CachedUser, message: &StoredMessage, is_joining: bool) -> bool
     };
     // This only saves work: the flags are checked again, and loaded if necessary, when the notification is due.
     let known = user.conversations.get(&message.conversation);
-    let is_silent = known.is_some_and(|known| is_silenced(&known.state));
-    message.from != user.user && (is_joining || kind != BodyKind::CHANGE && !is_silent)
+    let is_silent = known.is_some_and(|known| is_silenced(&known.state, is_mentioned(user, message)));
+    let is_quiet = message.body.attributes().quiet;
+    message.from != user.user && (is_joining || kind != BodyKind::CHANGE && !is_quiet && !is_silent)
+}
+
+fn is_mentioned(user: &CachedUser, message: &StoredMessage) -> bool {
+    message.body.attributes().mentions.contains(&user.user)
 }

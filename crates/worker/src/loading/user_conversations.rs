@@ -39,6 +39,7 @@ pub(crate) struct ListUpdate {
     pub(crate) standing: MembershipStatus,
     pub(crate) is_joining: bool,
     pub(crate) is_own: bool,
+    pub(crate) is_quiet: bool,
 }
 
 /// Makes `command` wait until the user conversation for `conversation` is loaded. The caller must have started that
@@ -248,7 +249,7 @@ pub(crate) fn update_conversation_list(
     message: ListUpdate,
     chunk: ChunkNumber,
 ) -> bool {
-    let ListUpdate { conversation, seq, standing, is_joining, is_own } = message;
+    let ListUpdate { conversation, seq, standing, is_joining, is_own, is_quiet } = message;
     let listed = CachedListRow { last: seq, standing };
     let committed = cx.log.committed;
     let Some(user) = vnodes.users.get_mut(slot) else {
@@ -275,7 +276,12 @@ pub(crate) fn update_conversation_list(
         }
     };
     // A user conversation that cannot be read is not loaded, and remains unchanged.
-    if is_own && own_before.is_some() && !is_planted(Bug::OwnMessagesCountedAsUnread) {
+    if is_quiet && own_before.is_some() {
+        change_user_conversation(vnodes, cx, slot, conversation, chunk, |state| {
+            state.add_quiet_message(seq, is_own);
+            true
+        });
+    } else if is_own && own_before.is_some() && !is_planted(Bug::OwnMessagesCountedAsUnread) {
         change_user_conversation(vnodes, cx, slot, conversation, chunk, |state| {
             state.add_own_message(seq);
             true
@@ -308,7 +314,9 @@ impl Vnodes {
         found: Vec<Row>,
     ) -> Result<(), ErrorCode> {
         let (listed, state) = rows::read_list_item(found).map_err(|_| ErrorCode::DataCorrupt)?;
-        let stored = listed.map(|listed| CachedListRow { last: listed.last, standing: listed.standing });
+        let state = state.unwrap_or_default();
+        let stored =
+            listed.map(|listed| CachedListRow { last: state.newest(listed.last), standing: listed.standing });
         if let Some(user) = self.users.get_mut(slot) {
             // Changes that are newer than the rows that were read.
             let update =
@@ -319,7 +327,7 @@ impl Vnodes {
                 Some(update) => (Some(update.listed), update.last_change),
                 None => (stored, ChunkNumber::default()),
             };
-            let known = CachedUserConversation { state: state.unwrap_or_default(), listed, last_change };
+            let known = CachedUserConversation { state, listed, last_change };
             user.conversations.insert(conversation, Box::new(known));
         }
         Ok(())

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use iris_store::StoreError;
 use iris_tables::{MemTable, Table, Window};
 use iris_types::{
-    ConversationId, GroupDescription, MembershipStatus, ReceiptMarkers, Role, Seq, UserId, VnodeId,
+    ConversationId, GroupDescription, MembershipStatus, ReceiptMarkers, Role, Seq, Timer, UserId, VnodeId,
 };
 use iris_vnode::codec::put_varint;
 use iris_vnode::group::{GroupInfo, Member, Membership, MembershipPeriod};
@@ -61,7 +61,14 @@ fn correct_one(
     let new = |title| {
         let (description, policy) =
             (GroupDescription::new("").ok()?, traces.policy.value().unwrap_or_default());
-        Some(GroupInfo { title, description, policy, created_at: draft.now, request: [0; 16] })
+        Some(GroupInfo {
+            title,
+            description,
+            policy,
+            created_at: draft.now,
+            request: [0; 16],
+            timer: Timer::OFF,
+        })
     };
     let mut found = draft.scan(vnode, Table::Conversations, &rows::conversation_range(id))?;
     let Some(mut info) = info.or_else(|| title.clone().and_then(new)) else {

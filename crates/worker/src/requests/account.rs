@@ -77,8 +77,8 @@ pub(crate) fn run_account_call(
         AccountCall::RetireDevice { device } => {
             revoke_device(vnodes, cx, slot, id, &user, &device, RevocationCause::Retired)
         }
-        AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset }) => {
-            select_audience(vnodes, cx, (slot, id), (conversation, seq, offset));
+        AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset, mention }) => {
+            select_audience(vnodes, cx, (slot, id), (conversation, seq, offset), mention);
         }
         call => decide_call(vnodes, cx, slot, id, call),
     }

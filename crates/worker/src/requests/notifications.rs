@@ -18,6 +18,7 @@ pub(crate) fn select_audience(
     cx: &mut Context,
     (slot, id): (UserRef, AdminId),
     (conversation, seq, offset): (ConversationId, Seq, Offset),
+    mention: Seq,
 ) {
     ensure_user_conversation(vnodes, cx, slot, conversation);
     let Some((user, state)) = vnodes.users.get(slot).and_then(|user| Some((user, user.state.as_ref()?)))
@@ -25,11 +26,13 @@ pub(crate) fn select_audience(
         return cx.defect("a notification of a user who is not loaded");
     };
     let Some(known) = user.conversations.get(&conversation) else {
-        let call = AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset });
+        let call =
+            AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset, mention });
         let command = AdminCommand::Account { user: user.user.clone(), call: Box::new(call) };
         return wait_with(vnodes, cx, slot, conversation, UserCommand::Admin { id, command });
     };
-    let audience = Audience::of_message((state, &user.user), &known.state, (seq, offset), cx.clocks.now);
+    let audience =
+        Audience::of_message((state, &user.user), &known.state, (seq, offset), mention, cx.clocks.now);
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Audience(audience)));
     after_commit(cx, known.last_change.max(state.devices_last_change), Effect::Admin { id, answer });
 }

@@ -34,8 +34,10 @@ pub(crate) fn run_history(
         return cx.defect("a page of the history of a conversation that is not loaded");
     };
     let (id, vnode, seen) = (state.id, state.vnode, conversation.last_change);
-    // Pages have committed messages only. The permission to read those of a group has to be committed, too.
-    let may_read = chunk_for_read(cx, conversation, conversation.group_change_chunk());
+    // Pages have committed messages only. The permission to read those of a group has to be committed, too, and
+    // so has the timer.
+    let needed = conversation.group_change_chunk().max(conversation.timer_chunk());
+    let may_read = chunk_for_read(cx, conversation, needed);
     let plan = match read_history::plan(conversation, &caller.user, read) {
         Ok(Some(plan)) => plan,
         Ok(None) => {

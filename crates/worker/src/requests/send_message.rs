@@ -2,7 +2,7 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, SendMessage, Sent};
-use iris_types::{ConversationTitle, Durability, ErrorCode, InboxItem, QueuedOutcome, UserId};
+use iris_types::{ConversationTitle, Durability, ErrorCode, Format, InboxItem, QueuedOutcome, UserId};
 use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::send_message::{Decision, DedupLookup, decide, free_id_key};
 use iris_vnode::{Author, ChunkNumber, EntryBody, Event, StoredMessage};
@@ -26,6 +26,10 @@ use crate::regions::cells::state::{RefusedMessage, TwinStream, is_stand_in};
 use crate::tasks::Effect;
 
 pub(crate) fn send_message(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, send: SendMessage) {
+    if send.body.has_attributes() && cx.format < Format::ATTRIBUTES {
+        // An edge may learn of the new format a moment before this worker.
+        return refuse(cx, &caller, ErrorCode::Unavailable, ChunkNumber::default());
+    }
     let target = send.to.clone();
     conversation_change(vnodes, cx, caller, &target, ConversationCommand::Send(send));
 }
@@ -178,14 +182,19 @@ fn commit_send(
         }
     };
     consume_quota(vnodes, cx, &caller.user, event.body.bytes().len() * recipients);
+    let expires = event.body.attributes().expires_at.is_some();
+    if event.body.has_attributes() {
+        act_on_attributes(vnodes, cx, slot, &event);
+    }
     let delivered = match event.authorship.clone() {
         Authorship::Direct { lower, higher, .. } => {
             deliver_direct_message(vnodes, cx, slot, caller, event, [lower, higher], chunk)
         }
         Authorship::Group { .. } => deliver_group_message(vnodes, cx, slot, Some(caller), event, None, chunk),
     };
-    // Only an answer that leaves with the commit can take the place of the entry in the sender's inbox.
-    let replaces_entry = sent.durability == Durability::Quorum && !is_stand_in(caller.session);
+    // Only an answer that leaves with the commit can take the place of the entry in the sender's inbox. Only the
+    // entry tells when a message expires.
+    let replaces_entry = sent.durability == Durability::Quorum && !expires && !is_stand_in(caller.session);
     let own = vnodes.user_index.get(&caller.user).copied().filter(|_| replaces_entry);
     let is_own = |delivered: &&DeliveredEntry| Some(delivered.slot) == own;
     let offset = delivered.iter().find(is_own).map(|delivered| delivered.entry.offset());
@@ -194,6 +203,20 @@ fn commit_send(
     for delivered in delivered {
         let except = (Some(delivered.slot) == own).then_some(caller.session);
         push_entry(cx, delivered, except, chunk);
+    }
+}
+
+/// Commits the changes that the attributes of a new message cause in its conversation. The message follows in the same
+/// chunk.
+#[cold]
+fn act_on_attributes(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, message: &MessageEvent) {
+    if let Some(timer) = message.body.attributes().timer
+        && let Some(state) = vnodes.conversations.get_mut(slot)
+        && let Some(event) =
+            state.conversation.as_mut().and_then(|conversation| conversation.set_timer(timer))
+    {
+        let vnode = state.vnode;
+        commit(vnodes, cx, vnode, event, None);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Handles the request that sets or clears a user's flags for a conversation: muted, pinned, archived.
 
-use iris_types::ErrorCode;
 use iris_types::request::{Answer, Request, SetFlags};
+use iris_types::{ErrorCode, Flags, Format};
 use iris_vnode::ChunkNumber;
 
 use crate::admission::overload::change_refusal;
@@ -16,6 +16,9 @@ use crate::memory::vnodes::Vnodes;
 pub(crate) fn set_flags(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, caller: Caller, set: SetFlags) {
     if let Some(refusal) = change_refusal(cx) {
         return refuse(cx, &caller, refusal, ChunkNumber::default());
+    }
+    if set.mask.has(Flags::MENTIONS_MUTED) && cx.format < Format::ATTRIBUTES {
+        return refuse(cx, &caller, ErrorCode::BadFrame, ChunkNumber::default());
     }
     let conversation = set.target.conversation(&caller.user);
     if let Some(missing) = missing_user_conversation(vnodes, cx, slot, &[conversation]) {

@@ -63,8 +63,11 @@ fn from_ben(world: &mut World) -> Arrival {
 
 /// Returns the names of the selected devices, joined, and the number of unread messages.
 fn selected(world: &mut World, arrival: &Arrival) -> (String, u32) {
-    let Arrival { conversation, seq, offset, .. } = *arrival;
-    match call(world, AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset })) {
+    let Arrival { conversation, seq, offset, mention, .. } = *arrival;
+    match call(
+        world,
+        AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset, mention }),
+    ) {
         AccountAnswer::Audience(audience) => {
             (audience.subscribed.iter().map(|one| one.device.as_str()).collect(), audience.unread)
         }

@@ -7,7 +7,7 @@ use iris_types::keys::{KeyAnswer, KeyEvent, KeyNotice};
 use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, DeviceId, DeviceLabel, Epoch, Fingerprint,
     GroupDescription, GroupTitle, InboxItem, InboxMessage, MembershipStatus, MessageId, Offset, Policy,
-    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timestamp, UserId, VnodeId,
+    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timer, Timestamp, UserId, VnodeId,
 };
 use iris_vnode::devices::{Cursors, Device};
 use iris_vnode::events::{
@@ -206,6 +206,7 @@ fn group_events() -> Option<Vec<Event>> {
         policy: Policy::ADMINS_ADD,
         created_at: message.sent_at,
         request: [6; 16],
+        timer: Timer::OFF,
     };
     let memberships = vec![
         MembershipPeriod { first: Seq(1), last: Some(Seq(2)) },

@@ -30,7 +30,7 @@ variants!(NotificationCall:
     1 Subscribe { secret, subscription },
     2 Unsubscribe { secret },
     3 Test { secret },
-    4 Select { conversation, seq, offset },
+    4 Select { conversation, seq, offset, mention },
     5 Forget { subscription },
     6 Find { secret, endpoint }
 );

@@ -1,0 +1,113 @@
+//! Rules for the attributes of a message: the right to set the timer, the time of expiry, and the comparison of retries.
+
+use iris_types::{Body, ErrorCode, Role, Stub, Timer, Timestamp};
+
+use crate::codec::{Malformed, TaggedFields, put_tagged, put_varint};
+use crate::conversation::{Author, Conversation, Members};
+use crate::{ChunkNumber, Event, rows};
+
+/// Tag of the timer in the row of a group, and in that of the members of a direct conversation.
+const TIMER_TAG: u64 = 1;
+
+/// Checks that `author`, who may write in the conversation, has the rights that the attributes of `body` need.
+pub(crate) fn check_attributes(
+    conversation: &Conversation,
+    author: &Author,
+    body: &Body,
+) -> Result<(), ErrorCode> {
+    if body.attributes().timer.is_some()
+        && let (Some(group), Author::Member(user)) = (conversation.group(), author)
+        && group.role(user) == Some(Role::Member)
+    {
+        return Err(ErrorCode::NotAllowed);
+    }
+    Ok(())
+}
+
+/// Returns `body` as the conversation stores it: with the end that the timer gives it, unless its sender has set an
+/// earlier one. A change of the timer never expires. A quiet message has the end of its target, which its sender knows.
+pub(crate) fn stamp(conversation: &Conversation, body: &Body, now: Timestamp) -> Body {
+    let sent = body.attributes();
+    let Some(end) = conversation.timer().end(now).filter(|_| !sent.quiet && sent.timer.is_none()) else {
+        return body.clone();
+    };
+    let mut stamped = sent.clone();
+    stamped.expires_at = Some(sent.expires_at.map_or(end, |own| own.min(end)));
+    body.clone().with_attributes(stamped)
+}
+
+/// Returns `true` if `retry` is the body with which the message `stored` was sent.
+///
+/// The server may have set or lowered `expires_at`, and may have replaced the body by a stub. Mentions are not
+/// compared, because a client leaves them out for a server that has not finished its upgrade.
+pub(crate) fn is_retry_of(stored: &Body, retry: &Body) -> bool {
+    let first = stored.attributes();
+    let again = retry.attributes();
+    let has_same_content = match stored.as_stub() {
+        Some(stub) => stub == Stub::of(retry),
+        None => stored.kind() == retry.kind() && stored.bytes() == retry.bytes() && first.file == again.file,
+    };
+    let has_same_end =
+        again.expires_at.is_none_or(|end| first.expires_at.is_some_and(|stored| stored <= end));
+    has_same_content
+        && has_same_end
+        && (first.quiet, first.timer) == (again.quiet, again.timer)
+        && first.removes == again.removes
+}
+
+impl Conversation {
+    #[must_use]
+    pub fn timer(&self) -> Timer {
+        match &self.members {
+            Members::Direct(direct) => direct.timer,
+            Members::Group(group) => group.info.timer,
+            Members::NotCreated => Timer::OFF,
+        }
+    }
+
+    /// Returns the chunk that commits the current timer. Answers that tell the timer wait for it.
+    #[must_use]
+    pub fn timer_chunk(&self) -> ChunkNumber {
+        let change =
+            self.uncommitted.iter().rfind(|send| send.accepted.message.body.attributes().timer.is_some());
+        change.map_or_else(ChunkNumber::default, |change| change.chunk)
+    }
+
+    /// Sets the timer, and returns the event that stores it. The caller commits it together with the message that has
+    /// the attribute `timer`. `None` for a group that does not exist.
+    pub fn set_timer(&mut self, timer: Timer) -> Option<Event> {
+        match &mut self.members {
+            Members::Direct(direct) => {
+                direct.timer = timer;
+                Some(Event::DirectMembers {
+                    conversation: self.id,
+                    members: rows::direct_members_value(direct),
+                })
+            }
+            Members::Group(group) => {
+                group.info.timer = timer;
+                Some(Event::Group { group: self.id, info: group.info.encode() })
+            }
+            Members::NotCreated => None,
+        }
+    }
+}
+
+/// Appends a timer that is on to a row, as a tagged field with its seconds.
+pub(crate) fn put_timer(bytes: &mut Vec<u8>, timer: Timer) {
+    if let Some(seconds) = timer.seconds() {
+        let mut field = Vec::new();
+        put_varint(&mut field, seconds.into());
+        put_tagged(bytes, TIMER_TAG, &field);
+    }
+}
+
+/// Reads the tagged fields at the end of a row that [`put_timer`] has completed.
+pub(crate) fn read_timer(mut tagged: TaggedFields) -> Result<Timer, Malformed> {
+    let field = tagged.take(TIMER_TAG)?;
+    tagged.end()?;
+    let Some(mut field) = field else { return Ok(Timer::OFF) };
+    let timer = Timer::from_seconds(field.count()?).filter(|timer| *timer != Timer::OFF);
+    field.end()?;
+    timer.ok_or(field.malformed())
+}
