@@ -8,12 +8,15 @@
 
 import { IrisError } from './error.js';
 import type { Entry, With } from './events.js';
+import { FILE_STORES, FileStore } from './files/store.js';
 import { decryptKey, encryptKey, makeStorageKey, type StoredKey } from './keys.js';
 import { openEngine, readHeritage, type Heritage } from './layouts.js';
+import { PASSING_EVENTS_MAX } from './limits.js';
 import type { Recognised, Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
-import { answer } from './requests.js';
+import { answer, completion } from './requests.js';
 import { applyOne, eventOf, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
 import type { FailedSend, KnownSend, StoredEntry, Waiting } from './stores.js';
+import type { NamedEvent } from './types.js';
 
 /** The right to write. Each tab that begins to lead takes the next number. */
 interface Leadership {
@@ -22,6 +25,7 @@ interface Leadership {
 }
 
 export class Database {
+  readonly files = new FileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
   readonly #engine: IDBDatabase;
   /** `former` may have ids. */
   #hasFormer = true;
@@ -35,8 +39,8 @@ export class Database {
   }
 
   /** Opens the database of a device. Creates it, or converts one of an earlier release. */
-  static async open(factory: IDBFactory, user: string, device: string, locks?: LockManager): Promise<Database> {
-    const engine = await openEngine(factory, databaseName(user, device), user, locks);
+  static async open(factory: IDBFactory, user: string, device: string, locks?: LockManager, mayUpgrade = true): Promise<Database> {
+    const engine = await openEngine(factory, databaseName(user, device), user, locks, mayUpgrade);
     return new Database(engine, await readHeritage(engine));
   }
 
@@ -202,6 +206,22 @@ export class Database {
     return answer<KnownSend | undefined>(store.index('key').get(key));
   }
 
+  /** Stores an event of the moment that no application has seen. The oldest make room. */
+  async keepUnseen(event: NamedEvent): Promise<void> {
+    await this.#write((transaction) => {
+      const counters = transaction.objectStore('counters');
+      const request = counters.get('unseen') as IDBRequest<NamedEvent[] | undefined>;
+      request.onsuccess = () => counters.put([...(request.result ?? []), event].slice(-PASSING_EVENTS_MAX), 'unseen');
+    });
+  }
+
+  /** Removes the events of {@link keepUnseen}, and returns them. */
+  async takeUnseen(): Promise<NamedEvent[]> {
+    const unseen = await answer<NamedEvent[] | undefined>(this.#store('counters').get('unseen'));
+    if (unseen) await this.#write((transaction) => transaction.objectStore('counters').delete('unseen'));
+    return unseen ?? [];
+  }
+
   close(): void {
     this.#engine.close();
   }
@@ -211,9 +231,9 @@ export class Database {
   }
 
   /** Throws if the database was deleted, or the browser has closed it. */
-  #transaction(names: readonly string[], mode: IDBTransactionMode): IDBTransaction {
+  #transaction(names: readonly string[], mode: IDBTransactionMode, durability: IDBTransactionDurability = 'strict'): IDBTransaction {
     try {
-      return this.#engine.transaction(names, mode, { durability: 'strict' });
+      return this.#engine.transaction(names, mode, { durability });
     } catch (error) {
       throw new IrisError('database_failed', error instanceof Error ? error.message : String(error));
     }
@@ -243,13 +263,6 @@ export class Database {
 
 function replaced(): IrisError {
   return new IrisError('replaced', 'another tab has taken over this device');
-}
-
-function completion(transaction: IDBTransaction): Promise<void> {
-  return new Promise((resolve, reject) => {
-    transaction.oncomplete = () => resolve();
-    transaction.onabort = () => reject(new IrisError('database_failed', transaction.error?.message ?? 'aborted'));
-  });
 }
 
 /** Returns the name of a device's database. */

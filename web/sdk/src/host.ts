@@ -4,12 +4,18 @@ import type { Database } from './database.js';
 import { Driver, type DriverOptions } from './driver.js';
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import { IrisError } from './error.js';
+import type { With } from './events.js';
+import type { Remote } from './files/remote.js';
+import type { Upload } from './files/store.js';
+import { Uploader } from './files/uploader.js';
 import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
 import { entryEvent } from './entries.js';
 import type { Losses } from './losses.js';
 import {
   Machine,
+  type Command,
   type EventsOutput,
+  type Given,
   type MachineEvent,
   type Mark,
   type OldServerWaits,
@@ -17,6 +23,7 @@ import {
   type Report,
 } from './machine.js';
 import type { FailedSend } from './stores.js';
+import type { Transfer } from './transfers.js';
 import { messageOf, outcomeEvent, type NamedEvent, type NewMessage, type State } from './types.js';
 
 /** Events that a tab has received already. A new leader continues from there. */
@@ -31,6 +38,10 @@ export interface HostOptions {
   user: string;
   device: string;
   database: Database;
+  remote: Remote;
+  /** Confirms no events, and leaves uploads alone. */
+  isBackground: boolean;
+  fetchHistory: boolean;
   url: string;
   token: DriverOptions['token'];
   openSocket: DriverOptions['openSocket'];
@@ -45,9 +56,15 @@ export interface HostOptions {
 export interface Calls {
   send: {
     /** `key` names the send. `id`: of a message that another device may have sent already. */
-    arguments: { key: string; message: NewMessage; id?: string | null };
+    arguments: { key: string; message: NewMessage & Given; id?: string | null };
     result: number;
   };
+  /** Takes up newly stored uploads. */
+  uploads: { arguments: Record<string, never>; result: Transfer[] };
+  cancelUpload: { arguments: { id: string }; result: null };
+  resumeUpload: { arguments: { id: string }; result: null };
+  /** Asks for a ticket to download a file, or to upload one of `size` encrypted bytes. */
+  ticket: { arguments: { place: With; id: string; size?: number }; result: string };
   /** A command with an answer: the events that answer it. */
   ask: { arguments: { command: string; fields: Record<string, unknown> }; result: MachineEvent[] };
   /** A command without an answer. */
@@ -59,6 +76,9 @@ export interface Calls {
   waits: { arguments: Record<string, never>; result: SendWaits[] };
   nudge: { arguments: Record<string, never>; result: null };
 }
+
+/** Makes a call at the tab that leads. */
+export type Call = <Name extends keyof Calls>(name: Name, given: Calls[Name]['arguments']) => Promise<Calls[Name]['result']>;
 
 interface Question {
   resolve: (events: MachineEvent[]) => void;
@@ -76,9 +96,16 @@ interface Queued {
 /** Events of the moment that are dropped last. */
 const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'keys_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
 
+/** Events of the moment that a client in the background stores for the next leader, because they would not come again. */
+const KEPT_FOR_APPLICATION: readonly string[] = ['alarm', 'identity_changed', 'contact_changed', 'members_confirmed', 'encrypted'];
+
+/** Notices that describe a state. They do not wait in the queue, where they could be dropped. */
+const IMMEDIATE: readonly string[] = ['timeline_changed', 'fetching', 'transfer'];
+
 export class Host {
   readonly #options: HostOptions;
   readonly #driver: Driver;
+  readonly #uploader: Uploader;
   readonly #questions = new Map<number, Question>();
   readonly #accepting = new Map<number, { resolve: (number: number) => void; reject: (error: IrisError) => void }>();
   /** The reasons why messages of the outbox wait, for tabs that come later. */
@@ -99,6 +126,15 @@ export class Host {
       connectFailed: (error) => this.#change({ reason: error.plain() }),
       databaseFailed: (error) => this.#stopped(error),
     });
+    const keyOf = ({ file }: Upload): string => `file:${file.id}`;
+    this.#uploader = new Uploader({
+      store: options.database.files,
+      remote: options.remote,
+      askTicket: ({ target, file, sealedSize }) => this.#ticket({ place: 'to' in target ? { with: target.to } : target, id: file.id, size: sealedSize }),
+      isSent: async (upload) => (await options.database.sendOf(keyOf(upload))) !== undefined,
+      send: (upload) => this.#send({ key: keyOf(upload), message: { ...upload.target, ...upload.message, file: upload.file } }),
+      tell: (value) => this.#queueEvent({ name: 'transfer', value } as unknown as NamedEvent, undefined, null),
+    });
   }
 
   /** Goes on where the former leader ended. */
@@ -106,16 +142,22 @@ export class Host {
     const { database, told } = options;
     const restored = await database.restore();
     const machine = new Machine(options.user, options.device, restored, options.encryption);
+    if (options.fetchHistory) machine.fetchHistory();
     const host = new Host(options, machine);
     host.#queueEvent({ name: 'state', value: host.#state }, undefined, null);
     // An application has processed everything up to here: this one, or one before it.
     const first = restored.undelivered[0];
     const taken = first ? first.offset - 1 : restored.cursor;
-    if (told.offset === undefined) told.offset = taken;
+    // A client in the background gets only what is new to the device.
+    told.offset ??= options.isBackground ? restored.cursor : taken;
     // The former leader's application has processed these, but this tab did not receive them.
     if (told.offset < restored.base && restored.base <= taken) host.#tellRestored(restored.base, null);
     const missed = await database.receivedBetween(told.offset, taken);
     for (const { offset, ...entry } of missed) host.#tellEntry(entryEvent(entry), offset, null);
+    if (!options.isBackground) {
+      for (const event of await database.takeUnseen()) host.#queueEvent(event, undefined, null);
+      await host.#uploader.load();
+    }
     host.#driver.start();
     return host;
   }
@@ -134,6 +176,16 @@ export class Host {
     switch (name) {
       case 'send':
         return this.#send(given);
+      case 'uploads':
+        return this.#uploader.load();
+      case 'cancelUpload':
+        await this.#uploader.cancel((given as Calls['cancelUpload']['arguments']).id);
+        return null;
+      case 'resumeUpload':
+        await this.#uploader.resume((given as Calls['resumeUpload']['arguments']).id);
+        return null;
+      case 'ticket':
+        return this.#ticket(given);
       case 'ask':
         return this.#ask(given);
       case 'say': {
@@ -171,6 +223,7 @@ export class Host {
   }
 
   async stop(): Promise<void> {
+    this.#uploader.stop();
     this.#rejectAll(new IrisError('closed', 'the client was closed', true));
     await this.#driver.stop();
   }
@@ -179,11 +232,28 @@ export class Host {
     // A change of the leader repeats calls, but the message is sent once.
     const known = await this.#options.database.sendOf(key);
     if (known) return known.number;
-    const { ref, ...fields } = message;
-    const number = this.#driver.command({ send: { ...fields, id }, ref: { key, ref } });
-    await new Promise<number>((resolve, reject) => this.#accepting.set(number, { resolve, reject }));
+    const { ref, command, ...fields } = message;
+    if (command) {
+      const { to, ...rest } = fields as { to?: string };
+      return this.#accept({ [command]: { ...rest, with: to }, ref: { key } });
+    }
+    const number = await this.#accept({ send: { ...fields, id }, ref: { key, ref } });
     this.#queueEvent({ name: 'stored', value: { ...message, number, queued: false, failed: null } }, undefined, null);
     return number;
+  }
+
+  /** Runs a command that adds to the outbox. Resolves with the number when that is durable. */
+  #accept(command: Command): Promise<number> {
+    const number = this.#driver.command(command);
+    return new Promise((resolve, reject) => this.#accepting.set(number, { resolve, reject }));
+  }
+
+  async #ticket({ place, id, size }: Calls['ticket']['arguments']): Promise<string> {
+    // Questions that wait for a connection would take the room of others.
+    if (this.#state.status === 'connecting') throw new IrisError('unavailable', 'there is no connection', true);
+    const [answer] = await this.#ask({ command: 'file_ticket', fields: { place, id, size } });
+    if (!answer || !('file_ticket' in answer)) throw new IrisError('bad_frame', 'no ticket among the answers');
+    return answer.file_ticket.ticket;
   }
 
   #ask({ command, fields }: Calls['ask']['arguments']): Promise<MachineEvent[]> {
@@ -309,6 +379,7 @@ export class Host {
   }
 
   #stopped(error: IrisError): void {
+    this.#uploader.stop();
     this.#change({ status: 'stopped', reason: error.plain() });
     this.#rejectAll(error);
   }
@@ -325,6 +396,11 @@ export class Host {
   }
 
   #queueEvent(event: NamedEvent | undefined, offset: number | undefined, mark: Mark | null): void {
+    if (event && IMMEDIATE.includes(event.name)) {
+      void this.#options.tell(event, undefined);
+      return;
+    }
+    if (event && this.#options.isBackground && KEPT_FOR_APPLICATION.includes(event.name)) this.#options.database.keepUnseen(event).catch(console.error);
     if (isPassing({ offset, mark }) && ++this.#passing > PASSING_EVENTS_MAX) {
       const minor = this.#queue.findIndex((queued) => isPassing(queued) && !MAJOR.includes(queued.event?.name));
       const oldest = minor >= 0 ? minor : this.#queue.findIndex(isPassing);
@@ -341,7 +417,7 @@ export class Host {
     for (let next = this.#queue.shift(); next; next = this.#queue.shift()) {
       if (isPassing(next)) this.#passing -= 1;
       if (next.event) await this.#options.tell(next.event, next.offset);
-      if (next.mark) this.#driver.handled(next.mark);
+      if (next.mark && !this.#options.isBackground) this.#driver.handled(next.mark);
     }
     this.#isTelling = false;
     this.#turned();

@@ -4,20 +4,27 @@ import { Database, deleteDatabase, devicesOf } from './database.js';
 import * as old from './deprecated.js';
 import { forgetDeviceName, ownDeviceName } from './device-name.js';
 import { Emitter, type Handler } from './emitter.js';
-import { Encryption, type EncryptionOptions } from './encryption.js';
+import { Encryption } from './encryption.js';
 import { IrisError } from './error.js';
 import { Groups, Presence } from './features.js';
+import { Files } from './files.js';
+import { Remote } from './files/remote.js';
 import { takeOver } from './former.js';
 import type { Calls } from './host.js';
-import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX } from './limits.js';
+import type { MessagePointer, SearchBatch, TimelinePage, TimelineQuestion } from './items.js';
+import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX, WINDOW_ITEMS } from './limits.js';
 import type { Entry, JsonEvents, PresenceState } from './events.js';
 import type { Losses } from './losses.js';
-import { loadMachine, type MachineEvent } from './machine.js';
+import { loadMachine, type Given, type LaterAnswers, type MachineEvent } from './machine.js';
 import { Notices, type Load, type NoticeTypes } from './notices.js';
+import type { Options, UnnamedOptions } from './options.js';
+import { pointerOf } from './pointer.js';
 import { withPreview } from './previews.js';
+import { onReturn } from './returns.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
-import type { OpenSocket, SocketLike } from './transport.js';
+import { isSamePlace, Timeline } from './timeline.js';
+import type { SocketLike } from './transport.js';
 import { messageOf, outcomeEvent } from './types.js';
 import type {
   Device,
@@ -36,48 +43,6 @@ import type {
   With,
 } from './types.js';
 
-export interface Options {
-  /** `wss://…/ws`; `ws:` only where the server allows it. */
-  url: string;
-  user: string;
-  /** Name of this installation, the same at each start. See the protocol's section 8. */
-  device: string;
-  /** Returns a token that is valid now. Called before each connection. */
-  token: () => string | Promise<string>;
-  /**
-   * Messages are encrypted end to end unless this is `false`. Such a client writes plain text, and can neither read nor write
-   * in encrypted conversations. Among tabs, the option of the one that holds the connection counts.
-   *
-   * A device whose database is from release 0.1 stays in plain text until it is once given options, if only `{}`.
-   */
-  encryption?: EncryptionOptions | false;
-  /**
-   * `true`: the first encrypted message of a group waits while some of its users have no client that encrypts, because it would
-   * shut them out. The app then has to ask its user, and to answer with {@link Encryption.allowPlain}. The notice `cannot_read`
-   * names these users either way.
-   */
-  waitForOldClients?: boolean;
-  /**
-   * The text behind `&key=` in the user's invitation link, with which the device reads the messages from before the first
-   * sign-in. Pass it at each start until the status of encryption has been `ready`. It must never reach the server.
-   */
-  invitationKey?: string | undefined;
-  /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
-  wasm?: BufferSource | URL | string;
-  /** Address of `ticker.js`. The default is the file beside this one. */
-  ticker?: URL | string;
-  /** Parts of a browser, for environments that lack them. Without locks this must be the only client of the device. */
-  indexedDB?: IDBFactory;
-  locks?: LockManager | null;
-  openSocket?: OpenSocket;
-}
-
-/** Options of {@link Iris.connectUnnamed}. */
-export interface UnnamedOptions extends Omit<Options, 'device' | 'token'> {
-  /** Returns a token that is valid now for this device. Called before each connection. */
-  token: (device: string) => string | Promise<string>;
-}
-
 /** A send in the outbox. */
 export interface Sending {
   number: number;
@@ -90,6 +55,8 @@ interface Waiting {
   resolve: (outcome: Outcome) => void;
 }
 
+type Answers = JsonEvents & LaterAnswers;
+
 const encoder = new TextEncoder();
 
 /** A device of a user. */
@@ -98,6 +65,7 @@ export class Iris {
   readonly groups: Groups;
   readonly presence: Presence;
   readonly encryption: Encryption;
+  readonly files: Files;
   /** The user's devices. */
   readonly devices = {
     list: async (): Promise<Device[]> => (await this.#ask('devices', 'devices', {})).items.map(old.addToDevice),
@@ -117,6 +85,7 @@ export class Iris {
   readonly #tab: Tab;
   readonly #commands: ReadonlySet<string>;
   readonly #waiting = new Map<number, Waiting>();
+  readonly #closed = new AbortController();
   readonly #leave: () => void;
   readonly #factory: IDBFactory;
   readonly #locks: LockManager | undefined;
@@ -148,9 +117,13 @@ export class Iris {
     const locks = locksOf(options);
     this.#factory = options.indexedDB ?? indexedDB;
     this.#locks = locks;
+    const remote = new Remote(options.url, options.fetch ?? ((url, request) => fetch(url, request)));
     this.#tab = new Tab({
       ...options,
+      isBackground: options.background === true,
+      fetchHistory: options.fetchHistory === true,
       database,
+      remote,
       encryption: encryption && { ...encryption, waitForOldClients: options.waitForOldClients === true, invitationKey: options.invitationKey },
       locks,
       channel: locks ? new BroadcastChannel(database.heritage.tabs) : undefined,
@@ -159,6 +132,7 @@ export class Iris {
       emit: (event) => this.#emit(event),
       leaderChanged: () => void this.#lookUp(),
     });
+    this.files = new Files(database.files, remote, (name, given) => this.#tab.call(name, given), this.#closed.signal);
     this.#leave = onReturn(() => void this.#tab.call('nudge', {}).catch(() => undefined));
   }
 
@@ -172,7 +146,7 @@ export class Iris {
     // Only JavaScript can leave the name out: `Options` requires it, because released programs read it from there.
     if (options.device === undefined) return Iris.connectUnnamed(options);
     await loadMachine(options.wasm);
-    const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options));
+    const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options), options.background !== true);
     if (options.encryption) await database.endPlain();
     return new Iris(options.user, options.device, options, database);
   }
@@ -249,15 +223,71 @@ export class Iris {
   /** Sends a message, connected or not. When it resolves the message is in the local database. */
   async send(given: NewMessage): Promise<Sending> {
     const message = old.fromOldMessage(given);
-    const { text, ref } = message;
+    const { text, ref, reply_to } = message;
     const key = crypto.randomUUID();
     if (ref !== undefined && encoder.encode(JSON.stringify(ref)).length > REFERENCE_BYTES_MAX) {
       throw new IrisError('bad_command', `ref: at most ${REFERENCE_BYTES_MAX} bytes of JSON`);
     }
     this.#askForPersistence();
-    const whole = text === undefined ? message : { ...message, text: wellFormed(text) };
+    const whole = { ...message, ...(text !== undefined && { text: wellFormed(text) }), ...(reply_to && { reply_to: pointerOf(reply_to) }) };
     const number = await this.#tab.call('send', { key, message: whole });
     return { number, done: this.#done(number, key) };
+  }
+
+  /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
+  async edit(place: With, message: MessagePointer, text: string): Promise<Sending> {
+    return this.#change(place, { command: 'edit', message: pointerOf(message), text: wellFormed(text) });
+  }
+
+  /** Sets all of this user's reactions to a message: at most 8, or none. */
+  async react(place: With, message: MessagePointer, emoji: readonly string[]): Promise<Sending> {
+    return this.#change(place, { command: 'react', message: pointerOf(message), emoji: [...emoji] });
+  }
+
+  /** Deletes a message for everybody. Its author and the admins of its group may do so. */
+  async delete(place: With, message: MessagePointer): Promise<Sending> {
+    return this.#change(place, { command: 'delete', message: pointerOf(message) });
+  }
+
+  /** Lets later messages disappear after 1 hour to 90 days, or with `null` stay. In a group only admins may do so. */
+  async setTimer(place: With, seconds: number | null): Promise<Sending> {
+    return this.#change(place, { command: 'timer', seconds });
+  }
+
+  /** Opens a window on the timeline of a conversation. Close it when it is no longer shown. */
+  timeline(place: With, { limit = WINDOW_ITEMS }: { limit?: number } = {}): Timeline {
+    const watch = (changed: () => void): (() => void) => {
+      const ends = [
+        this.onNotice('timeline_changed', (notice) => isSamePlace(notice, place) && changed()),
+        // Changes may have been missed between two leaders, and each leader begins with this event.
+        this.on('state', changed),
+      ];
+      return (): void => {
+        for (const end of ends) end();
+      };
+    };
+    return new Timeline({ read: (question) => this.items(place, question), watch }, limit);
+  }
+
+  /** Reads a part of a timeline from the device, connected or not. */
+  async items(place: With, question: TimelineQuestion = {}): Promise<TimelinePage> {
+    return this.#ask('timeline', 'timeline', { ...placeOf(place), ...question });
+  }
+
+  /**
+   * Searches the stored items of one conversation or of all, regardless of case and accents. Each batch is read when it is asked
+   * for, so leaving the loop ends the search. `limit` bounds the hits of all batches together.
+   */
+  async *search(text: string, { place, limit }: { place?: With; limit?: number } = {}): AsyncGenerator<SearchBatch, void> {
+    let left = limit ?? Number.MAX_SAFE_INTEGER;
+    let after: string | null | undefined;
+    while (after !== null && left > 0) {
+      const fields = { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(left, PAGE_ITEMS_MAX), after };
+      const { next, ...batch }: Answers['found'] = await this.#ask('found', 'search', fields);
+      yield batch;
+      left -= batch.hits.length;
+      after = next;
+    }
   }
 
   /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
@@ -345,8 +375,8 @@ export class Iris {
     return this.#ask('receipts', 'receipts', { ...withTarget(target), seq });
   }
 
-  /** Changes the user's flags for a conversation. Those that are left out stay. */
-  async flag(target: Target, flags: { mute?: boolean; pin?: boolean; archive?: boolean }): Promise<void> {
+  /** Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set. */
+  async flag(target: Target, flags: { mute?: boolean; mute_mentions?: boolean; pin?: boolean; archive?: boolean }): Promise<void> {
     await this.#ask('done', 'flag', { ...withTarget(target), ...flags });
   }
 
@@ -379,6 +409,7 @@ export class Iris {
    */
   async close(deadlineMs = 1_000): Promise<number> {
     this.#leave();
+    this.#closed.abort();
     const unsettled = await this.#tab.close(deadlineMs);
     this.#emitter.end();
     this.#database.close();
@@ -388,6 +419,13 @@ export class Iris {
   async #emit(event: NamedEvent): Promise<void> {
     if (this.#notices.deliver(event)) return;
     for (const each of old.withOldEvents(event)) await this.#emitter.emit(each);
+  }
+
+  async #change(place: With, given: Given): Promise<Sending> {
+    const key = crypto.randomUUID();
+    const target = 'with' in place ? { to: place.with } : { group: place.group };
+    const number = await this.#tab.call('send', { key, message: { ...target, ...given } });
+    return { number, done: this.#done(number, key) };
   }
 
   /** Asks the browser not to delete the keys when space is short. Some ask the user, so it waits for the first message. */
@@ -407,11 +445,11 @@ export class Iris {
   }
 
   /** Runs a command. Returns the fields of the event that answers it. */
-  async #ask<Name extends keyof JsonEvents>(
+  async #ask<Name extends keyof Answers>(
     event: Name,
     command: string,
     fields: Record<string, unknown>,
-  ): Promise<JsonEvents[Name]> {
+  ): Promise<Answers[Name]> {
     return fieldsOf(event, await this.#events(command, fields));
   }
 
@@ -457,10 +495,10 @@ function locksOf({ locks }: Options): LockManager | undefined {
 }
 
 /** Returns the fields of the event of that name. */
-function fieldsOf<Name extends keyof JsonEvents>(name: Name, events: MachineEvent[]): JsonEvents[Name] {
-  const found = events.map((event) => (event as Partial<JsonEvents>)[name]).find((fields) => fields !== undefined);
+function fieldsOf<Name extends keyof Answers>(name: Name, events: MachineEvent[]): Answers[Name] {
+  const found = events.map((event) => (event as Partial<Answers>)[name]).find((fields) => fields !== undefined);
   if (found === undefined) throw new IrisError('bad_frame', `no ${name} among the answers`);
-  return found as JsonEvents[Name];
+  return found as Answers[Name];
 }
 
 function entriesOf(event: MachineEvent): Entry[] {
@@ -468,24 +506,12 @@ function entriesOf(event: MachineEvent): Entry[] {
   return 'member' in event ? [event.member] : [];
 }
 
+/** Returns only the field that names the conversation, so that a hit or a summary will do as a place. */
+function placeOf(place: With): With {
+  return 'with' in place ? { with: place.with } : { group: place.group };
+}
+
 /** Names the conversation of a target in a question about it. */
 function withTarget(target: Target): With {
   return 'to' in target ? { with: target.to } : target;
-}
-
-/** Events of the browser after which a connection may be dead, or may be possible again. */
-const RETURNS = ['online', 'focus', 'pageshow'] as const;
-
-/** Calls `back` when the network or the person is back, until the returned function is called. */
-function onReturn(back: () => void): () => void {
-  if (typeof document === 'undefined') return () => undefined;
-  const shown = () => {
-    if (document.visibilityState === 'visible') back();
-  };
-  for (const name of RETURNS) addEventListener(name, back);
-  document.addEventListener('visibilitychange', shown);
-  return () => {
-    for (const name of RETURNS) removeEventListener(name, back);
-    document.removeEventListener('visibilitychange', shown);
-  };
 }

@@ -6,14 +6,16 @@
  * | 1 | release 0.1 |
  * | 2 | no release; it is refused |
  * | 3 | no release; it is layout 4 without keys |
- * | 4 | releases from 0.2 on |
+ * | 4 | release 0.2; it is layout 5 without timeline and files |
+ * | 5 | later releases |
  */
 
 import { asIrisError, IrisError } from './error.js';
+import { FILE_STORES } from './files/store.js';
 import { convertLayout1, stopOldTab } from './layout1.js';
 import { answer } from './requests.js';
 
-const LAYOUT = 4;
+const LAYOUT = 5;
 
 /** Properties of a database that depend on the layout with which it began. */
 export interface Heritage {
@@ -24,11 +26,12 @@ export interface Heritage {
 }
 
 /**
- * Opens a database in the present layout.
+ * Opens a database in the present layout. Unless `mayUpgrade` is set, it has to have that layout already.
  *
  * @throws `unsupported` for an unknown layout, `database_failed` otherwise. The database is unchanged then.
  */
-export async function openEngine(factory: IDBFactory, name: string, user: string, locks: LockManager | undefined): Promise<IDBDatabase> {
+export async function openEngine(factory: IDBFactory, name: string, user: string, locks: LockManager | undefined, mayUpgrade: boolean): Promise<IDBDatabase> {
+  if (!mayUpgrade) return openUnchanged(factory, name);
   const opening = factory.open(name, LAYOUT);
   let found = LAYOUT;
   let failure: IrisError | undefined;
@@ -50,6 +53,19 @@ export async function openEngine(factory: IDBFactory, name: string, user: string
   return engine;
 }
 
+/** Asks for no layout, because that request alone would make the tabs of an earlier release close their database. */
+async function openUnchanged(factory: IDBFactory, name: string): Promise<IDBDatabase> {
+  const opening = factory.open(name);
+  opening.onupgradeneeded = (): void => opening.transaction?.abort();
+  const engine = await answer(opening).catch(() => undefined);
+  if (engine?.version !== LAYOUT) {
+    engine?.close();
+    throw new IrisError('unsupported', 'the local database is missing or has another layout: open the application first');
+  }
+  engine.onversionchange = (): void => engine.close();
+  return engine;
+}
+
 export async function readHeritage(engine: IDBDatabase): Promise<Heritage> {
   const stored = await answer<Heritage | undefined>(engine.transaction('counters').objectStore('counters').get('heritage'));
   return stored ?? { isPlain: false, tabs: engine.name };
@@ -64,10 +80,11 @@ async function upgrade(transaction: IDBTransaction, from: number, user: string):
     await convertLayout1(transaction, user);
     // No name of a user or a device has a slash.
     transaction.objectStore('counters').put({ isPlain: true, tabs: `${engine.name}/converted` } satisfies Heritage, 'heritage');
-  } else if (from !== 3) {
+  } else if (from !== 3 && from !== 4) {
     throw unknownLayout(`a version of Iris that was not released (layout ${from})`);
   }
-  engine.createObjectStore('keys');
+  if (from < 4) engine.createObjectStore('keys');
+  for (const name of ['timeline', ...FILE_STORES]) engine.createObjectStore(name);
 }
 
 /** Creates the stores of layout 3. */

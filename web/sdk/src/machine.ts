@@ -6,10 +6,14 @@
  */
 
 import type { EncryptionOptions, SendWaits } from './encryption.js';
+import { IrisError } from './error.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
+import type { SearchBatch, TimelinePage } from './items.js';
 import type { Losses } from './losses.js';
 import type { CannotRead } from './notices.js';
+import type { Outgoing } from './types.js';
 import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
+import * as module from './wasm/iris_client_web.js';
 
 /** Kept with a send. */
 export interface SendReference {
@@ -22,7 +26,21 @@ export interface SendReference {
 /** A send that waits because the server cannot encrypt. */
 export type OldServerWaits = Target & Pick<SendWaits, 'outbox_number' | 'reason'> & { name: 'old_server' };
 
-export type MachineEvent = JsonEvent<SendReference> | { send_waits: OldServerWaits } | { cannot_read: CannotRead };
+/** Answers that `JsonEvents` does not have, because released programs may rely on knowing all of its names. */
+export interface LaterAnswers {
+  timeline: TimelinePage;
+  found: SearchBatch & { next: string | null };
+  file_ticket: { ticket: string };
+}
+
+export type MachineEvent =
+  | JsonEvent<SendReference>
+  | { [Name in keyof LaterAnswers]: Pick<LaterAnswers, Name> }[keyof LaterAnswers]
+  | { send_waits: OldServerWaits }
+  | { cannot_read: CannotRead };
+
+/** The fields of a command without its conversation, and its name unless that is `send`. */
+export type Given = Pick<Outgoing, 'command' | 'text' | 'reply_to' | 'file' | 'message' | 'emoji' | 'seconds'>;
 
 /** An unsettled send. */
 export type Unsent = Target &
@@ -34,6 +52,10 @@ export type Unsent = Target &
     durability?: Durability;
     /** The server has the message, which waits for another region. */
     queued?: true;
+    /** The command that has made a message whose `kind` and `bytes` only the machine understands. */
+    given?: Given;
+    /** Opaque. */
+    attributes?: string;
     ref?: SendReference;
   };
 
@@ -186,8 +208,14 @@ export function machineCommands(): ReadonlySet<string> {
   return new Set(commands());
 }
 
-export function withEntropy<T>(use: (bytes: Uint8Array) => T): T {
-  const bytes = crypto.getRandomValues(new Uint8Array(ENTROPY_BYTES));
+/** Throws the error with which the machine would refuse the fields of a send. */
+export function checkSend(send: Command): void {
+  const refusal = module.check(JSON.stringify({ send }));
+  if (refusal !== undefined) throw IrisError.refused(JSON.parse(refusal) as Refusal);
+}
+
+export function withEntropy<T>(use: (bytes: Uint8Array) => T, length = ENTROPY_BYTES): T {
+  const bytes = crypto.getRandomValues(new Uint8Array(length));
   try {
     return use(bytes);
   } finally {
@@ -225,6 +253,11 @@ export class Machine {
 
   stored(token: number, { repeated, kept }: Recognised): void {
     this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept));
+  }
+
+  /** Fetches the history of all conversations from now on, one page at a time. */
+  fetchHistory(): void {
+    this.#bound.fetchHistory();
   }
 
   /** Checks a connection that may be dead. */

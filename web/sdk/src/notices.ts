@@ -4,7 +4,9 @@
  */
 
 import type { With } from './events.js';
+import type { Fetching, TimelineChanged } from './items.js';
 import type { BroughtBack, LossEnded, Lost, Repeated } from './losses.js';
+import type { Transfer } from './transfers.js';
 
 /** Users of a conversation whose clients do not encrypt. `reason` is a sentence for the user. */
 export type CannotRead = With & {
@@ -52,6 +54,12 @@ export interface NoticeTypes {
   repeated: Repeated;
   /** The overload level has changed. `Iris.load` has the current one. */
   load: Load;
+  /** Items of a timeline are new, changed or gone. `Iris.timeline` follows these notices. */
+  timeline_changed: TimelineChanged;
+  /** A page of history was fetched. */
+  fetching: Fetching;
+  /** An upload has begun, made progress, or ended. `Iris.files.uploads` has those that have not ended. */
+  transfer: Transfer;
 }
 
 type NoticeHandlers = { [Name in keyof NoticeTypes]: Set<(notice: NoticeTypes[Name]) => void> };
@@ -66,6 +74,9 @@ export class Notices {
     loss_ended: new Set(),
     repeated: new Set(),
     load: new Set(),
+    timeline_changed: new Set(),
+    fetching: new Set(),
+    transfer: new Set(),
   };
 
   /** Calls the handler for each notice of that name, until the returned function is called. */

@@ -9,3 +9,11 @@ export function answer<T>(request: IDBRequest<T>): Promise<T> {
     request.onerror = (): void => reject(new IrisError('database_failed', request.error?.message ?? 'failed'));
   });
 }
+
+/** Resolves when the transaction is committed. */
+export function completion(transaction: IDBTransaction): Promise<void> {
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve();
+    transaction.onabort = () => reject(new IrisError('database_failed', transaction.error?.message ?? 'aborted'));
+  });
+}

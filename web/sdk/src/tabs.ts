@@ -3,6 +3,8 @@
  * The others send it their calls and receive its events over a BroadcastChannel. When the leader is closed, another tab
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
+ *
+ * A client in the background leads only if the lock is free, tells the others nothing, and gives way when one of them comes.
  */
 
 import { asIrisError, IrisError, type PlainError } from './error.js';
@@ -48,6 +50,8 @@ export class Tab {
   readonly #calls = new Map<number, Call>();
   readonly #leaving = new AbortController();
   #lastCall = 0;
+  /** Another tab has joined while this client in the background has the lock. */
+  #isWanted = false;
   #leader: string | undefined;
   #host: Host | undefined;
   #state: State = { status: 'connecting', reason: null, leads: false, encryption: null };
@@ -55,7 +59,7 @@ export class Tab {
   #heard: Heard[] = [];
   #hearing: Promise<void> | undefined;
   #release: (() => void) | undefined;
-  #led: Promise<void> = Promise.resolve();
+  #led: Promise<unknown> = Promise.resolve();
 
   constructor(options: TabOptions) {
     this.#options = options;
@@ -67,7 +71,8 @@ export class Tab {
       return;
     }
     const name = database.heritage.tabs;
-    this.#led = locks.request(name, { signal: this.#leaving.signal }, () => this.#lead()).catch((error: unknown) => {
+    const how = options.isBackground ? { ifAvailable: true } : { signal: this.#leaving.signal };
+    this.#led = locks.request(name, how, (lock) => lock && this.#lead()).catch((error: unknown) => {
       // The tab was closed before it was its turn.
       if (!this.#leaving.signal.aborted) void this.#stopped(asIrisError(error));
     });
@@ -128,7 +133,7 @@ export class Tab {
     await this.#tell(loadNotice(NO_LOAD));
     try {
       const tell: HostOptions['tell'] = (event, offset) => {
-        this.#say({ kind: 'event', leader: this.#id, event, offset });
+        if (!this.#options.isBackground) this.#say({ kind: 'event', leader: this.#id, event, offset });
         return this.#tell(event);
       };
       this.#host = await Host.start({ ...this.#options, told: this.#told, tell });
@@ -146,7 +151,12 @@ export class Tab {
     this.#options.leaderChanged();
     await new Promise<void>((resolve) => {
       this.#release = resolve;
+      if (this.#isWanted) resolve();
     });
+    if (!this.#isWanted || this.#leaving.signal.aborted) return;
+    this.#host = undefined;
+    this.#leader = undefined;
+    await host.stop();
   }
 
   async #stopped(error: IrisError): Promise<void> {
@@ -162,7 +172,7 @@ export class Tab {
   }
 
   #announce(): void {
-    if (!this.#host) return;
+    if (!this.#host || this.#options.isBackground) return;
     this.#say({ kind: 'leader', leader: this.#id, state: this.#host.state, offset: this.#host.offset, load: this.#load });
   }
 
@@ -181,6 +191,7 @@ export class Tab {
     switch (said.kind) {
       case 'join':
         this.#announce();
+        this.#giveWay();
         break;
       case 'leader':
         this.#follow(said);
@@ -195,6 +206,12 @@ export class Tab {
         if (said.tab === this.#id) this.#take(said);
         break;
     }
+  }
+
+  #giveWay(): void {
+    if (!this.#options.isBackground || this.#leader !== this.#id) return;
+    this.#isWanted = true;
+    this.#release?.();
   }
 
   #follow({ leader, state, offset, load = NO_LOAD }: Extract<Said, { kind: 'leader' }>): void {
@@ -263,7 +280,7 @@ export class Tab {
   }
 
   #serve({ tab, id, name, given }: Extract<Said, { kind: 'call' }>): void {
-    if (!this.#host) return;
+    if (!this.#host || this.#options.isBackground) return;
     this.#host.call(name, given as never).then(
       (result) => this.#say({ kind: 'reply', tab, id, result }),
       (error: unknown) => {

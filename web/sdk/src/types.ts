@@ -2,9 +2,10 @@
 
 import type { OldEvents, OldNewMessage, OldOutcome, OldOutgoing, OldPage } from './deprecated.js';
 import type { EncryptionEvents, EncryptionStatus } from './encryption.js';
-import type { Committed, Content, Durability, Entry, Failed, JsonEvents, Refusal, Taken, Target } from './events.js';
+import type { Committed, Content, Durability, Entry, Failed, FileInfo, JsonEvents, Refusal, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
-import type { Outcome as StoredOutcome, Unsent } from './machine.js';
+import type { MessagePointer } from './items.js';
+import type { Given, Outcome as StoredOutcome, Unsent } from './machine.js';
 
 export type {
   Alarm,
@@ -24,12 +25,14 @@ export type {
   Durability,
   Entry,
   Failed,
+  FileInfo,
   Flags,
   Group,
   Last,
   Marks,
   Member,
   Message,
+  MessageReference,
   Policy,
   PresenceState,
   Receipts,
@@ -45,7 +48,14 @@ export type {
 } from './events.js';
 
 /** The fields of a send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
-type Send = Target & Content & { durability?: Durability; ref?: unknown };
+type Send = Target & Content & {
+  durability?: Durability;
+  ref?: unknown;
+  /** A message of the same conversation. */
+  reply_to?: MessagePointer;
+  /** Set by `Files.upload`. A file belongs to one message, so upload it again to forward it. */
+  file?: FileInfo;
+};
 
 /** A message to send. */
 export type NewMessage = Send & OldNewMessage;
@@ -56,6 +66,11 @@ export type Outgoing = Send & OldOutgoing & {
   /** The server has the message, which waits for another region. */
   queued: boolean;
   failed: Refusal | null;
+  /** Set unless it is a message. The next three fields, and `text`, are then those of this command. */
+  command?: 'edit' | 'react' | 'delete' | 'timer';
+  message?: MessagePointer;
+  emoji?: string[];
+  seconds?: number | null;
 };
 
 /** The outcome of a send: a `sent`, an `accepted` or an `error` event. */
@@ -147,8 +162,10 @@ export function isOutcome(event: NamedEvent): event is OutcomeEvent {
 }
 
 /** Returns the message of an unsettled send, with the application's own reference. */
-export function messageOf({ number: _, id: __, id_given: ___, queued: ____, ref, ...message }: Unsent): NewMessage {
-  return { ...message, ref: ref?.ref };
+export function messageOf({ number: _, id: __, id_given: ___, queued: ____, attributes: _____, ref, given, ...message }: Unsent): NewMessage & Given {
+  if (!given) return { ...message, ref: ref?.ref };
+  const { kind: _kind, bytes: _bytes, ...rest } = message;
+  return { ...rest, ...given, ref: ref?.ref };
 }
 
 /** Returns the event for the outcome of a send, with the application's own reference. */

@@ -1,0 +1,118 @@
+/**
+ * Files in the local database: unfinished uploads, and copies of what was sent or downloaded.
+ *
+ * Parts are stored encrypted, as the server has them, and their key is only in the message. Any tab may write them.
+ */
+
+import { IrisError, type PlainError } from '../error.js';
+import type { Target } from '../events.js';
+import type { MessagePointer } from '../items.js';
+import { COPIES_BYTES_MAX, COPIES_MAX, UPLOADS_MAX } from '../limits.js';
+import { answer, completion } from '../requests.js';
+import type { Sealed } from './cipher.js';
+
+/** `parts` has bytes by id and number, `copies` a {@link Copy} for each id in `parts`, and `uploads` an {@link Upload} by id. */
+export const FILE_STORES = ['parts', 'copies', 'uploads'] as const;
+
+/** A file whose message is not in the outbox yet. */
+export interface Upload extends Sealed {
+  target: Target;
+  message: { text?: string; reply_to?: MessagePointer; ref?: unknown };
+  /** Later uploads have greater numbers. */
+  order: number;
+  /** The reason why it has failed. It is not continued then. */
+  error?: PlainError;
+}
+
+interface Copy {
+  id: string;
+  bytes: number;
+  usedAt: number;
+}
+
+export class FileStore {
+  readonly #begin: (mode: IDBTransactionMode, durability?: IDBTransactionDurability) => IDBTransaction;
+
+  /** `begin` starts a transaction over {@link FILE_STORES}. */
+  constructor(begin: (mode: IDBTransactionMode, durability?: IDBTransactionDurability) => IDBTransaction) {
+    this.#begin = begin;
+  }
+
+  async part(id: string, part: number): Promise<Uint8Array | undefined> {
+    return answer<Uint8Array | undefined>(this.#begin('readonly').objectStore('parts').get([id, part]));
+  }
+
+  /** Stores a part. Parts come in ascending order. Only those of an upload have to survive a power cut. */
+  async putPart(id: string, part: number, bytes: Uint8Array, durability: IDBTransactionDurability): Promise<void> {
+    const transaction = this.#begin('readwrite', durability);
+    const copies = transaction.objectStore('copies');
+    const known = copies.get(id) as IDBRequest<Copy | undefined>;
+    const former = transaction.objectStore('parts').getKey([id, part]);
+    former.onsuccess = (): void => {
+      if (former.result !== undefined) return;
+      transaction.objectStore('parts').put(bytes, [id, part]);
+      copies.put({ id, bytes: (known.result?.bytes ?? 0) + bytes.length, usedAt: Date.now() } satisfies Copy, id);
+    };
+    await completion(transaction);
+  }
+
+  /** Marks a copy as used, and deletes those that were used longest ago until the others are within the bounds. */
+  async use(id: string): Promise<void> {
+    const transaction = this.#begin('readwrite', 'relaxed');
+    const done = completion(transaction);
+    const uploads = transaction.objectStore('uploads').getAllKeys();
+    const all = transaction.objectStore('copies').getAll() as IDBRequest<Copy[]>;
+    all.onsuccess = (): void => {
+      const used = all.result.find((copy) => copy.id === id);
+      if (used) transaction.objectStore('copies').put({ ...used, usedAt: Date.now() } satisfies Copy, id);
+      const others = all.result.filter((copy) => copy !== used && !uploads.result.includes(copy.id));
+      let bytes = used?.bytes ?? 0;
+      for (const [at, copy] of others.sort((one, other) => other.usedAt - one.usedAt).entries()) {
+        bytes += copy.bytes;
+        if (bytes > COPIES_BYTES_MAX || at + 1 >= COPIES_MAX) dropCopy(transaction, copy.id);
+      }
+    };
+    await done;
+  }
+
+  /** Deletes the parts of a file, and its upload if it has one. */
+  async drop(id: string): Promise<void> {
+    const transaction = this.#begin('readwrite');
+    dropCopy(transaction, id);
+    transaction.objectStore('uploads').delete(id);
+    await completion(transaction);
+  }
+
+  /** Returns the unfinished uploads, the oldest first. */
+  async uploads(): Promise<Upload[]> {
+    const all = await answer<Upload[]>(this.#begin('readonly').objectStore('uploads').getAll());
+    return all.sort((one, other) => one.order - other.order);
+  }
+
+  /** Returns the number for the next upload, or throws `busy` if there are too many. */
+  async nextOrder(): Promise<number> {
+    const all = await this.uploads();
+    if (all.length >= UPLOADS_MAX) throw new IrisError('busy', `${UPLOADS_MAX} files wait to be sent: wait for them, or cancel some`, true);
+    return (all.at(-1)?.order ?? 0) + 1;
+  }
+
+  async putUpload(upload: Upload): Promise<void> {
+    const transaction = this.#begin('readwrite');
+    transaction.objectStore('uploads').put(upload, upload.file.id);
+    await completion(transaction);
+  }
+
+  /** Ends an upload. Its parts stay as a copy, so that the sender need not download them. */
+  async finishUpload(id: string): Promise<void> {
+    const transaction = this.#begin('readwrite');
+    transaction.objectStore('uploads').delete(id);
+    await completion(transaction);
+    await this.use(id);
+  }
+}
+
+/** Deletes the parts of a file in a transaction that includes {@link FILE_STORES}. */
+export function dropCopy(transaction: IDBTransaction, id: string): void {
+  transaction.objectStore('parts').delete(IDBKeyRange.bound([id], [id, []]));
+  transaction.objectStore('copies').delete(id);
+}

@@ -1,0 +1,18 @@
+/** Notices when the network or the person is back. */
+
+/** Events of the browser after which a connection may be dead, or may be possible again. */
+const RETURNS = ['online', 'focus', 'pageshow'] as const;
+
+/** Calls `back` when the network or the person is back, until the returned function is called. */
+export function onReturn(back: () => void): () => void {
+  if (typeof document === 'undefined') return (): void => undefined;
+  const shown = (): void => {
+    if (document.visibilityState === 'visible') back();
+  };
+  for (const name of RETURNS) addEventListener(name, back);
+  document.addEventListener('visibilitychange', shown);
+  return (): void => {
+    for (const name of RETURNS) removeEventListener(name, back);
+    document.removeEventListener('visibilitychange', shown);
+  };
+}
