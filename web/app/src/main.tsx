@@ -14,6 +14,7 @@ import { takeAccountLink } from './model/link.js';
 import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
 import { chooseUser, hasLink, reloadSignedOut, signIn, takeSignedOut, type LinkKey } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
+import { t } from './model/words.js';
 import { Welcome } from './ui/account.js';
 import { ApprovalNotice, NotApproved } from './ui/approval.js';
 import { ScannedCode } from './ui/code.js';
@@ -36,7 +37,7 @@ function Root() {
 
 function Loading() {
   return (
-    <main class="screen" aria-label="Starting" aria-busy="true">
+    <main class="screen" aria-label={t('main-starting')} aria-busy="true">
       <Logo size={64} />
     </main>
   );

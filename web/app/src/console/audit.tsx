@@ -1,6 +1,7 @@
 /** The audit log: who has done what to whom, and from where. */
 
 import { useState } from 'preact/hooks';
+import { t } from '../model/words.js';
 import { Form, useAttempts } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { download } from './csv.js';
@@ -27,46 +28,46 @@ type Filter = Partial<Record<'actor' | 'target' | 'action', string | undefined>>
 
 /** The names of the actions that the console knows. It shows others as the server names them. */
 const ACTIONS: Record<string, string> = {
-  invite: 'Invitation',
-  recover: 'Recovery link',
-  rename: 'Change of name',
-  role: 'Change of role',
-  suspend: 'Suspension',
-  resume: 'Resumption',
-  erase: 'Erasure',
-  'revoke-device': 'Lost or stolen device',
-  'retire-device': 'Sign-out of a device',
-  'sign-out': 'Sign-out everywhere',
-  'group-owner': 'New owner of a group',
-  settings: 'Change of limits',
-  'back-up': 'Backup',
-  'revoke-token': 'Revocation of a token',
-  'rotate-key': 'Rotation of a key',
-  plan: 'Change of the cluster',
-  lift: 'End of an isolation',
-  home: 'Move to another region',
-  salvage: 'Salvage from a lost region',
-  upgrade: 'End of an upgrade',
-  overload: 'Drill of overload',
+  invite: t('console-invitation'),
+  recover: t('console-recovery-link'),
+  rename: t('console-change-of-name'),
+  role: t('console-change-of-role'),
+  suspend: t('console-suspension'),
+  resume: t('console-resumption'),
+  erase: t('console-erasure'),
+  'revoke-device': t('console-lost-or-stolen-device'),
+  'retire-device': t('console-sign-out-of-device'),
+  'sign-out': t('console-sign-out-everywhere'),
+  'group-owner': t('console-new-owner-of-group'),
+  settings: t('console-change-of-limits'),
+  'back-up': t('console-backup'),
+  'revoke-token': t('console-revocation-of-token'),
+  'rotate-key': t('console-rotation-of-key'),
+  plan: t('console-change-of-cluster'),
+  lift: t('console-end-of-isolation'),
+  home: t('console-move-to-another-region'),
+  salvage: t('console-salvage-from-lost-region'),
+  upgrade: t('console-end-of-upgrade'),
+  overload: t('console-drill-of-overload'),
 };
 
-const OUTCOMES = { done: '', refused: 'Refused', unknown: 'Result unknown' };
+const OUTCOMES = { done: '', refused: t('console-refused'), unknown: t('console-result-unknown') };
 
 export function Audit({ target }: { target: string }) {
   const [filter, setFilter] = useState<Filter>({ target: target || undefined });
   const list = useList((before) => read(filter, before), JSON.stringify(filter));
   return (
     <>
-      <Heading title="Audit log" about="Every change by an administrator, in the console or on the server. Nobody can edit it.">
+      <Heading title={t('console-audit-log')} about={t('console-every-change-by-administrator')}>
         <Export filter={filter} />
       </Heading>
       <Filters target={target} apply={setFilter} />
       <Loaded answer={list}>
         {({ items, next }) => (
           <>
-            {items.length === 0 && <p class="card empty" role="status">{next === null ? 'No entry matches.' : 'No recent entry matches.'}</p>}
+            {items.length === 0 && <p class="card empty" role="status">{next === null ? t('console-no-entry-matches') : t('console-no-recent-entry-matches')}</p>}
             {items.length > 0 && <Entries entries={items} />}
-            {next !== null && <WorkButton work={list.more}>Show older entries</WorkButton>}
+            {next !== null && <WorkButton work={list.more}>{t('console-show-older-entries')}</WorkButton>}
           </>
         )}
       </Loaded>
@@ -80,17 +81,17 @@ function Filters({ target, apply }: { target: string; apply: (filter: Filter) =>
   return (
     <Form class="filters" attempts={useAttempts()} submit={submit}>
       <label>
-        By
-        <input class="field" name="actor" placeholder="User name" autocapitalize="off" autocomplete="off" />
+        {t('console-by')}
+        <input class="field" name="actor" placeholder={t('user-name')} autocapitalize="off" autocomplete="off" />
       </label>
       <label>
-        About
-        <input class="field" name="target" placeholder="User name" autocapitalize="off" autocomplete="off" defaultValue={target} />
+        {t('console-about')}
+        <input class="field" name="target" placeholder={t('user-name')} autocapitalize="off" autocomplete="off" defaultValue={target} />
       </label>
       <label>
-        Action
+        {t('console-action')}
         <select class="field" name="action">
-          <option value="">All</option>
+          <option value="">{t('console-all')}</option>
           {Object.entries(ACTIONS).map(([action, name]) => (
             <option key={action} value={action}>
               {name}
@@ -99,7 +100,7 @@ function Filters({ target, apply }: { target: string; apply: (filter: Filter) =>
         </select>
       </label>
       <button type="submit" class="button">
-        Filter
+        {t('console-filter')}
       </button>
     </Form>
   );
@@ -110,7 +111,7 @@ function Entries({ entries }: { entries: Entry[] }) {
     <table class="card table entries">
       <thead>
         <tr>
-          {['Action', 'About', 'By', 'Time'].map((name) => (
+          {[t('console-action'), t('console-about'), t('console-by'), t('console-time')].map((name) => (
             <th key={name} scope="col">
               {name}
             </th>
@@ -126,7 +127,7 @@ function Entries({ entries }: { entries: Entry[] }) {
             </th>
             <td>{target}</td>
             <td>
-              {actor ?? 'A command'} <small>{from}</small>
+              {actor ?? t('console-a-command')} <small>{from}</small>
             </td>
             <td>
               <time dateTime={new Date(at).toISOString()}>{dateAndTime(at)}</time>
@@ -155,7 +156,7 @@ function Export({ filter }: { filter: Filter }) {
   };
   return (
     <WorkButton work={save}>
-      <Icon name="download" size={18} /> {start === undefined ? 'Save as CSV' : 'There are older entries: save them, too'}
+      <Icon name="download" size={18} /> {start === undefined ? t('console-save-as-csv') : t('console-there-older-entries-save')}
     </WorkButton>
   );
 }

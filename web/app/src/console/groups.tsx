@@ -3,12 +3,13 @@
 import { useState } from 'preact/hooks';
 import { displayName } from '../model/directory.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from '../ui/forms.js';
 import { Avatar } from '../ui/parts.js';
+import { rich } from '../ui/rich.js';
 import { Loaded, useList } from './loading.js';
 import { Heading, WorkButton } from './parts.js';
 import { ask } from './server.js';
-import { count } from './words.js';
 
 interface Group {
   group: string;
@@ -25,11 +26,11 @@ export function Groups() {
   });
   return (
     <>
-      <Heading title="Groups without an owner" about="When an owner is suspended, a member normally takes over. Here you choose one if that has not happened." />
+      <Heading title={t('console-groups-without-owner')} about={t('console-when-owner-suspended-member')} />
       <Loaded answer={list}>
         {({ items, next }) => (
           <>
-            {items.length === 0 && <p class="card empty">{next === null ? 'Every group has an owner.' : 'All groups so far have an owner.'}</p>}
+            {items.length === 0 && <p class="card empty">{next === null ? t('console-every-group-has-owner') : t('console-all-groups-so-far')}</p>}
             {items.length > 0 && (
               <ul class="card rows">
                 {items.map((group) => (
@@ -38,17 +39,17 @@ export function Groups() {
                     <div class="row-text">
                       <strong>{group.title}</strong>
                       <p>
-                        {count(group.members, 'member')}. {group.owner === null ? 'It has no owner.' : `Its owner, ${group.owner}, cannot sign in.`}
+                        {t('console-member-count', { count: group.members })}. {group.owner === null ? t('console-it-has-no-owner') : t('console-its-owner-cannot-sign', { owner: group.owner })}
                       </p>
                     </div>
                     <button type="button" class="button button-quiet" onClick={() => choose(group)}>
-                      Choose an owner<span class="unseen"> for {group.title}</span>
+                      {rich('console-choose-owner', { group: <span class="unseen"> {t('console-for', { title: group.title })}</span> })}
                     </button>
                   </li>
                 ))}
               </ul>
             )}
-            {next !== null && <WorkButton work={list.more}>Look at more groups</WorkButton>}
+            {next !== null && <WorkButton work={list.more}>{t('console-look-at-more-groups')}</WorkButton>}
           </>
         )}
       </Loaded>
@@ -67,16 +68,16 @@ function NewOwner({ group, title, owner, changed, close }: Group & { changed: ()
     await ask('groups/set-owner', { group, target });
     await changed();
     close();
-    say(`${displayName(target)} owns ${title}`);
+    say(t('console-owns', { name: displayName(target), title }));
   };
   return (
-    <FormDialog title={`New owner of ${title}`} close={close}>
+    <FormDialog title={t('console-new-owner-of', { title })} close={close}>
       <Loaded answer={list}>
         {({ items, next }) => (
           <Form attempts={attempts} submit={(value) => setOwner(value('target'))}>
-            <p>The owner can remove members and change the group. All members see your choice.</p>
+            <p>{t('console-owner-can-remove-members')}</p>
             <label>
-              Member
+              {t('member')}
               <select class="field" name="target" required>
                 {items.map((user) => (
                   <option key={user} value={user}>
@@ -85,9 +86,9 @@ function NewOwner({ group, title, owner, changed, close }: Group & { changed: ()
                 ))}
               </select>
             </label>
-            {next !== null && <WorkButton work={list.more}>List more members</WorkButton>}
+            {next !== null && <WorkButton work={list.more}>{t('console-list-more-members')}</WorkButton>}
             <button type="submit" class="button">
-              Make owner
+              {t('console-make-owner')}
             </button>
           </Form>
         )}

@@ -3,6 +3,7 @@
 import { effect, signal } from '@preact/signals';
 import { ApiError } from '../model/api.js';
 import { LIST_CHARACTERS_MAX, PEOPLE_MAX, type Person, readPastedList } from '../model/pasted-list.js';
+import { t } from '../model/words.js';
 import { completeLink, keptLink, newInvitation } from './invitations.js';
 import { ask } from './server.js';
 
@@ -66,10 +67,10 @@ export function keepInHistory(): () => void {
 export async function preview(): Promise<void> {
   const list = readPastedList(invitations.value.text);
   if (!list) {
-    const limits = `${PEOPLE_MAX.toLocaleString()} people and ${LIST_CHARACTERS_MAX.toLocaleString()} characters`;
-    throw new ApiError('bad_request', `A list has at most ${limits}. Paste it in parts.`);
+    const limits = t('console-people-and-characters', { people: PEOPLE_MAX, characters: LIST_CHARACTERS_MAX });
+    throw new ApiError('bad_request', t('console-list-at-most-paste', { limits }));
   }
-  if (list.people.length === 0) throw new ApiError('bad_request', 'No name or address was found. Write one person on each line.');
+  if (list.people.length === 0) throw new ApiError('bad_request', t('console-no-name-or-address'));
   const guests: Guest[] = [];
   for (let first = 0; first < list.people.length; first += PREVIEW_BATCH) {
     guests.push(...(await check(list.people.slice(first, first + PREVIEW_BATCH))));
@@ -93,7 +94,7 @@ export function problemsOf(guests: readonly Guest[]): (string | undefined)[] {
   const taken = new Set<string | undefined>();
   return guests.map(({ user, problem }) => {
     if (problem !== undefined) return problem;
-    if (taken.has(user)) return 'Somebody above gets this user name. If this is another person, choose another one.';
+    if (taken.has(user)) return t('console-somebody-above-gets-user');
     taken.add(user);
     return undefined;
   });
@@ -139,7 +140,7 @@ async function check(people: readonly Person[]): Promise<Guest[]> {
 
 function problemOf({ user, code, detail = '', taken_by }: Result): string {
   if (code !== 'exists') return detail;
-  return `The user name ${user} is taken${taken_by === undefined ? '' : ` by ${taken_by}`}. If this is another person, choose another one.`;
+  return t('console-user-name-taken-if', { user, by: taken_by == null ? '' : t('console-by-name', { name: taken_by }) });
 }
 
 function replace(guest: Guest, others: Guest[]): void {

@@ -3,6 +3,7 @@
 import { createInvitation, type Invitation } from '@iris/sdk';
 import { ApiError } from '../model/api.js';
 import { KeptLinks } from '../model/kept-links.js';
+import { t } from '../model/words.js';
 import { ask, me, type User } from './server.js';
 
 /** The text behind `#link=`, and the time for which it works. */
@@ -39,7 +40,7 @@ export async function sendAgain(user: string): Promise<Link> {
   } catch (error) {
     if (!(error instanceof ApiError) || !['invalid_link', 'exists'].includes(error.code)) throw error;
     kept().delete(user);
-    throw new ApiError(error.code, 'The link that this browser has kept was used or replaced meanwhile.');
+    throw new ApiError(error.code, t('console-link-browser-kept-used'));
   }
 }
 

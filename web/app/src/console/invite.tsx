@@ -1,6 +1,7 @@
 /** Invitations: a pasted list becomes a preview, and then a table of links. */
 
 import { useEffect } from 'preact/hooks';
+import { t } from '../model/words.js';
 import { Form, useAttempts } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { IconButton } from '../ui/parts.js';
@@ -9,13 +10,13 @@ import { change, invitations, keepInHistory, linkOf, preview } from './guests.js
 import { Heading, LinkField, Subheading, copy } from './parts.js';
 import { Preview } from './preview.js';
 import { addressOf } from './server.js';
-import { count, duration } from './words.js';
+import { duration } from './words.js';
 
 export function Invite() {
   useEffect(keepInHistory, []);
   return (
     <>
-      <Heading title="Invite people" about="Each person gets a link, chooses a passkey or a password with it, and stays signed in." />
+      <Heading title={t('invite-people')} about={t('console-each-person-gets-link')} />
       {invitations.value.guests.length > 0 ? <Preview /> : <List />}
       <Links />
     </>
@@ -28,7 +29,7 @@ function List() {
   return (
     <Form class="card form" attempts={attempts} submit={preview}>
       <label>
-        Names, one on each line
+        {t('console-names-one-on-each')}
         <textarea
           class="field"
           name="names"
@@ -42,10 +43,10 @@ function List() {
         />
       </label>
       <p id="names-hint" class="hint">
-        You can also paste the recipients of a mail, or rows of a spreadsheet with or without their header. You see the accounts before they are made.
+        {t('console-can-also-paste-recipients')}
       </p>
       <button type="submit" class="button">
-        {attempts.isBusy && <span class="spinner" aria-hidden="true" />} Check the list
+        {attempts.isBusy && <span class="spinner" aria-hidden="true" />} {t('console-check-list')}
       </button>
     </Form>
   );
@@ -62,26 +63,26 @@ function Links() {
   const titles = ['name', 'user', 'link', ...(hasAddresses ? ['email'] : [])];
   const rows = people.map(({ name, user, link, address = '' }) => [name, user, link, address].slice(0, titles.length));
   return (
-    <section aria-label="Links" class="stack">
+    <section aria-label={t('console-links')} class="stack">
       <div class="heading">
         <div>
-          <Subheading key={guests.length === 0} isQuiet={guests.length > 0}>{count(rows.length, 'link')}</Subheading>
-          <p>Send each one in a way that only its person reads: it also opens the messages written before their first sign-in. It works once, within {duration(lifeS)}. Until then, this browser can show it again under Users.</p>
+          <Subheading key={guests.length === 0} isQuiet={guests.length > 0}>{t('console-link-count', { count: rows.length })}</Subheading>
+          <p>{t('console-send-each-one-in', { duration: duration(lifeS) })}</p>
         </div>
         <div class="row-actions">
           <button type="button" class="button button-quiet" onClick={() => copy(rows.map((row) => row.map(withoutFormula).join('\t')).join('\n'))}>
-            <Icon name="copy" size={18} /> Copy all
+            <Icon name="copy" size={18} /> {t('console-copy-all')}
           </button>
           <button type="button" class="button button-quiet" onClick={() => download('iris-invitations.csv', [titles, ...rows])}>
-            <Icon name="download" size={18} /> Save as CSV
+            <Icon name="download" size={18} /> {t('console-save-as-csv')}
           </button>
         </div>
       </div>
       <table class="card table links">
         <thead>
           <tr>
-            <th scope="col">Person</th>
-            <th scope="col">Link</th>
+            <th scope="col">{t('console-person')}</th>
+            <th scope="col">{t('console-link')}</th>
           </tr>
         </thead>
         <tbody>
@@ -92,8 +93,8 @@ function Links() {
               </th>
               <td>
                 <div class="with-button">
-                  <LinkField label={`Link for ${name}`} address={link} />
-                  <IconButton icon="copy" label={`Copy the link for ${name}`} onClick={() => copy(link)} />
+                  <LinkField label={t('console-link-for', { name })} address={link} />
+                  <IconButton icon="copy" label={t('console-copy-link-for', { name })} onClick={() => copy(link)} />
                 </div>
               </td>
             </tr>

@@ -1,6 +1,7 @@
 /** The name of the organisation, and the limits with their defaults and reasons. */
 
 import { say } from '../model/voice.js';
+import { hasWords, t } from '../model/words.js';
 import { Form, useAttempts } from '../ui/forms.js';
 import { Loaded, useAnswer } from './loading.js';
 import { Heading } from './parts.js';
@@ -33,20 +34,20 @@ export function Limits() {
     const name = value('name').trim() || null;
     const isOn = value('password_recovery') !== '';
     const recovery = isOn === shown.password_recovery ? {} : { password_recovery: isOn };
-    if (edited.length === 0 && name === shown.name && isOn === shown.password_recovery) return say('Nothing has changed');
+    if (edited.length === 0 && name === shown.name && isOn === shown.password_recovery) return say(t('console-nothing-has-changed'));
     answer.set(await ask<Settings>('settings/change', { limits, ...recovery, ...(name === shown.name ? {} : { name }) }));
-    say('Saved');
+    say(t('console-saved'));
   };
   return (
     <>
-      <Heading title="Limits" about="Changes apply to everybody within seconds. An empty field means the default." />
+      <Heading title={t('console-limits')} about={t('console-changes-apply-everybody-within')} />
       <Loaded answer={answer}>
         {(settings) => (
           <Form class="stack" attempts={attempts} submit={(value) => save(settings, value)}>
             <div class="card row">
               <div class="row-text">
-                <label for="name">Name of the organisation</label>
-                <p>People see it when they sign in.</p>
+                <label for="name">{t('console-name-of-organisation')}</label>
+                <p>{t('console-people-see-when-they')}</p>
               </div>
               <input key={settings.name} id="name" name="name" class="field field-name" maxLength={100} defaultValue={settings.name ?? ''} />
             </div>
@@ -57,16 +58,15 @@ export function Limits() {
             </div>
             <div class="card row">
               <div class="row-text">
-                <label for="password_recovery">Passwords bring messages back</label>
+                <label for="password_recovery">{t('console-passwords-bring-messages-back')}</label>
                 <p>
-                  People who lose all devices sign in, and have their messages. But so does whoever steals a password, or guesses one with a copy of the
-                  server’s data. Without this, everybody is asked to write down a recovery key, unless a passkey does the job.
+                  {t('console-people-who-lose-all')}
                 </p>
               </div>
               <input key={settings.password_recovery} id="password_recovery" name="password_recovery" type="checkbox" class="switch" defaultChecked={settings.password_recovery} />
             </div>
             <button type="submit" class="button">
-              Save
+              {t('save')}
             </button>
           </Form>
         )}
@@ -76,13 +76,16 @@ export function Limits() {
 }
 
 function LimitRow({ limit }: { limit: Limit }) {
-  const { key, title, reason, min, max } = limit;
+  const { key, min, max } = limit;
+  // The server's own words are in English.
+  const title = hasWords(`limit-${key}`) ? t(`limit-${key}`) : limit.title;
+  const reason = hasWords(`limit-${key}-reason`) ? t(`limit-${key}-reason`) : limit.reason;
   return (
     <div class="row">
       <div class="row-text">
         <label for={key}>{title}</label>
         <p id={`${key}-reason`}>
-          {reason} The default is {limit.default.toLocaleString()}.
+          {t('console-default-is', { reason, value: limit.default })}
         </p>
       </div>
       <input

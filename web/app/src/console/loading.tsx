@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { sentenceOf } from '../model/api.js';
+import { t } from '../model/words.js';
 import { Icon } from '../ui/icons.js';
 
 /** Requests for one step through a list. The server may answer with empty pages while it searches. */
@@ -65,11 +66,11 @@ export function Loaded<T>({ answer, children }: { answer: Answer<T>; children: (
         <Icon name="alert" />
         <p>{answer.problem}</p>
         <button type="button" class="button button-quiet" onClick={() => void answer.reload()}>
-          Try again
+          {t('try-again')}
         </button>
       </div>
     );
   }
-  if (answer.value === undefined) return <span class="skeleton skeleton-block" role="status" aria-label="Loading" />;
+  if (answer.value === undefined) return <span class="skeleton skeleton-block" role="status" aria-label={t('console-loading')} />;
   return <>{children(answer.value)}</>;
 }

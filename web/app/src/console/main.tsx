@@ -7,6 +7,7 @@ import { sentenceOf } from '../model/api.js';
 import { followClock } from '../model/clock.js';
 import { openDirectory } from '../model/directory.js';
 import { question } from '../model/reauthentication.js';
+import { t } from '../model/words.js';
 import { Icon, Logo } from '../ui/icons.js';
 import { Reauthentication } from '../ui/reauthentication.js';
 import { followTheme } from '../ui/theme.js';
@@ -23,11 +24,11 @@ import { Users } from './users.js';
 import { ROLES } from './words.js';
 
 const SECTIONS = [
-  { name: 'overview', title: 'Overview', icon: 'pulse' },
-  { name: 'users', title: 'Users', icon: 'person' },
-  { name: 'groups', title: 'Groups', icon: 'people' },
-  { name: 'limits', title: 'Limits', icon: 'settings' },
-  { name: 'audit', title: 'Audit log', icon: 'list' },
+  { name: 'overview', title: t('console-overview'), icon: 'pulse' },
+  { name: 'users', title: t('console-users'), icon: 'person' },
+  { name: 'groups', title: t('console-groups'), icon: 'people' },
+  { name: 'limits', title: t('console-limits'), icon: 'settings' },
+  { name: 'audit', title: t('console-audit-log'), icon: 'list' },
 ];
 
 /** The fragment of the address: the name of a page, and sometimes a slash and a user name. */
@@ -40,12 +41,12 @@ function Console() {
     <div class="console">
       <header class="console-head">
         <Logo />
-        <strong>Console</strong>
+        <strong>{t('console')}</strong>
         <a class="link" href="/">
-          <Icon name="back" size={16} /> Chats
+          <Icon name="back" size={16} /> {t('console-chats')}
         </a>
       </header>
-      <nav aria-label="Console">
+      <nav aria-label={t('console')}>
         {SECTIONS.map((section) => (
           <a key={section.name} href={`#${section.name}`} aria-current={section.name === current ? 'page' : undefined}>
             <Icon name={section.icon} /> {section.title}
@@ -90,15 +91,15 @@ function Closed({ title, text }: { title: string; text: string }) {
       <h1>{title}</h1>
       <p>{text}</p>
       <a class="button" href="/">
-        Go to the chats
+        {t('console-go-to-chats')}
       </a>
     </main>
   );
 }
 
 async function open() {
-  if (!(await findUser())) return <Closed title="Sign in first" text="The console needs the account of an owner or administrator." />;
-  if (me.role === 'standard') return <Closed title="This page is for administrators" text={`An owner can give ${me.user} that role.`} />;
+  if (!(await findUser())) return <Closed title={t('console-sign-in-first')} text={t('console-console-needs-account-owner')} />;
+  if (me.role === 'standard') return <Closed title={t('console-this-page-is-for')} text={t('console-owner-can-give-that', { user: me.user })} />;
   openDirectory(me.user);
   // After a failure the next visit deletes them.
   dropUsedLinks().catch(() => undefined);
@@ -114,5 +115,5 @@ addEventListener('hashchange', () => {
   document.querySelector('main')?.scrollTo(0, 0);
 });
 void open()
-  .catch((error: unknown) => <Closed title="The console cannot start" text={sentenceOf(error)} />)
+  .catch((error: unknown) => <Closed title={t('console-console-cannot-start')} text={sentenceOf(error)} />)
   .then((page) => render(page, document.getElementById('app') ?? document.body));

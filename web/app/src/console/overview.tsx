@@ -2,11 +2,12 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { locale, t } from '../model/words.js';
 import { Icon } from '../ui/icons.js';
 import { Loaded, useAnswer } from './loading.js';
 import { Heading, WithCode, WorkButton } from './parts.js';
 import { ask } from './server.js';
-import { ago, count, date, duration, size } from './words.js';
+import { ago, date, duration, size } from './words.js';
 
 /** Pause between two requests for the state, and that while a requested backup is made. */
 const [REFRESH_MS, BACKUP_REFRESH_MS] = [5_000, 500];
@@ -27,11 +28,11 @@ interface State {
 }
 
 const PHASES: Record<string, string> = {
-  starting: 'Iris is starting',
-  serving: 'Iris is running',
-  read_only: 'Iris refuses new messages',
-  waiting: 'Iris waits for its database',
-  draining: 'Iris is stopping',
+  starting: t('console-iris-is-starting'),
+  serving: t('console-iris-is-running'),
+  read_only: t('console-iris-refuses-new-messages'),
+  waiting: t('console-iris-waits-for-its'),
+  draining: t('console-iris-is-stopping'),
 };
 
 export function Overview() {
@@ -45,9 +46,9 @@ export function Overview() {
   }, [value]);
   return (
     <>
-      <Heading title="Overview">
+      <Heading title={t('console-overview')}>
         <a class="button" href="#invite">
-          <Icon name="plus" size={18} /> Invite people
+          <Icon name="plus" size={18} /> {t('invite-people')}
         </a>
       </Heading>
       <Loaded answer={answer}>
@@ -65,16 +66,16 @@ export function Overview() {
 
 function Summary({ state: { phase, problems, cluster } }: { state: State }) {
   const isWell = problems.length === 0;
-  const none = cluster ? `The node ${cluster.node} and its cores see no problem.` : 'Nothing needs your attention.';
+  const none = cluster ? t('console-node-cores-see-no', { node: cluster.node }) : t('console-nothing-needs-your-attention');
   return (
-    <section class="card" aria-label="State">
+    <section class="card" aria-label={t('console-state')}>
       <div class="summary">
         <span class={`summary-mark ${isWell ? 'is-well' : 'is-unwell'}`}>
           <Icon name={isWell ? 'check' : 'alert'} size={24} />
         </span>
         <div role="status">
           <h2>{PHASES[phase] ?? phase}</h2>
-          <p>{isWell ? none : `${count(problems.length, 'thing needs', 'things need')} your attention.`}</p>
+          <p>{isWell ? none : t('console-thing-needs-things-need', { count: problems.length })}</p>
         </div>
       </div>
       {problems.map(({ text, remedy }) => (
@@ -92,18 +93,18 @@ function Summary({ state: { phase, problems, cluster } }: { state: State }) {
 }
 
 function Figures({ state: { users_online, devices_online, messages_last_minute, cluster } }: { state: State }) {
-  const here = cluster ? ` at ${cluster.node}` : '';
-  const figure = (number: number, one: string, several: string) => (
+  const here = cluster ? t('console-at', { node: cluster.node }) : '';
+  const figure = (number: number, id: string) => (
     <li class="card">
-      <strong>{number.toLocaleString()}</strong> {number === 1 ? one : several}
+      <strong>{number.toLocaleString(locale())}</strong> {t(id, { count: number })}
       {here}
     </li>
   );
   return (
     <ul class="figures">
-      {users_online !== null && figure(users_online, 'person is online', 'people are online')}
-      {figure(devices_online, 'device is connected', 'devices are connected')}
-      {figure(messages_last_minute, 'message in the last minute', 'messages in the last minute')}
+      {users_online !== null && figure(users_online, 'console-people-online')}
+      {figure(devices_online, 'console-devices-connected')}
+      {figure(messages_last_minute, 'console-messages-last-minute')}
     </ul>
   );
 }
@@ -113,26 +114,26 @@ function Facts({ state, backUp }: { state: State; backUp: () => Promise<void> })
   return (
     <div class="card rows">
       {cluster && (
-        <Fact icon="server" title="Cluster">
-          The figures are those of the node {cluster.node}, which has {count(cluster.links, 'link')} to cores. The problems include those that the cores report.
+        <Fact icon="server" title={t('console-cluster')}>
+          {t('console-figures-those-node-which', { node: cluster.node, count: cluster.links })}
         </Fact>
       )}
-      <Fact icon="disk" title="Disk">
+      <Fact icon="disk" title={t('console-disk')}>
         {disk
-          ? `${size(disk.free_bytes)} are free. Below ${size(disk.reserve_bytes)}, new messages are refused.`
-          : `This node ${state.has_files ? 'cannot read how much room is left' : 'does not keep the data, so it does not know how much room is left'}.`}
+          ? t('console-free-below-new-messages', { free: size(disk.free_bytes), reserve: size(disk.reserve_bytes) })
+          : t(state.has_files ? 'console-disk-unreadable' : 'console-disk-elsewhere')}
       </Fact>
       {certificate && (
-        <Fact icon="lock" title="Certificate">
-          {certificate.ends_at > now ? 'It is valid until' : 'It ended on'} {date(certificate.ends_at)}.{' '}
-          {certificate.renews ? 'The server renews it by itself.' : 'You have to renew it yourself.'}
+        <Fact icon="lock" title={t('console-certificate')}>
+          {certificate.ends_at > now ? t('console-it-is-valid-until') : t('console-it-ended-on')} {date(certificate.ends_at)}.{' '}
+          {certificate.renews ? t('console-server-renews-it-by') : t('console-renew-yourself')}
         </Fact>
       )}
-      <Fact icon="archive" title="Backups" action={backups && <WorkButton work={backUp}>{backups.requested ? 'Backing up…' : 'Back up now'}</WorkButton>}>
+      <Fact icon="archive" title={t('console-backups')} action={backups && <WorkButton work={backUp}>{backups.requested ? t('console-backing-up') : t('console-back-up-now')}</WorkButton>}>
         {aboutBackups(state)}
       </Fact>
-      <Fact icon="info" title="Version">
-        This is Iris {state.version}.
+      <Fact icon="info" title={t('console-version')}>
+        {t('console-this-is-iris', { version: state.version })}
       </Fact>
     </div>
   );
@@ -154,9 +155,9 @@ function Fact(props: { icon: string; title: string; action?: ComponentChildren; 
 }
 
 function aboutBackups({ backups, has_files, now }: State): string {
-  if (!backups) return has_files ? 'None are scheduled.' : 'This node does not keep the data, so it does not know about their backups.';
+  if (!backups) return has_files ? t('console-none-are-scheduled') : t('console-node-does-not-keep');
   const { every_s, newest_at, check } = backups;
-  const made = newest_at === null ? 'There is none yet.' : `The last one was made ${ago(newest_at, now)}.`;
-  const checked = check ? `The last check ${check.good ? 'succeeded' : 'failed'} ${ago(check.at, now)}.` : 'None has been checked yet.';
-  return `One is due every ${duration(every_s).replace(/^1 /, '')}. ${made} ${checked}`;
+  const made = newest_at === null ? t('console-there-is-none-yet') : t('console-last-one-was-made', { ago: ago(newest_at, now) });
+  const checked = check ? t('console-last-check-succeeded-failed', { result: check.good ? 'good' : 'bad', ago: ago(check.at, now) }) : t('console-none-has-been-checked');
+  return t('console-one-is-due-every', { every: duration(every_s), made, checked });
 }

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { Problem, useAttempts } from '../ui/forms.js';
 
 /** The heading of a page. It takes the focus, so that the keyboard and screen readers begin there. */
@@ -55,8 +56,8 @@ export function LinkField({ label, address }: { label: string; address: string }
 
 export function copy(text: string): void {
   navigator.clipboard.writeText(text).then(
-    () => say('Copied'),
-    () => say('This browser refuses to copy. Select the link, and copy it yourself.'),
+    () => say(t('copied')),
+    () => say(t('console-browser-refuses-copy-select')),
   );
 }
 

@@ -4,11 +4,11 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { NAME_CHARACTERS_MAX } from '../model/pasted-list/person.js';
 import { cut, say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from '../ui/forms.js';
 import { IconButton } from '../ui/parts.js';
 import { change, correct, type Guest, invitations, inviteAll, leaveOut, problemsOf } from './guests.js';
 import { Subheading } from './parts.js';
-import { count } from './words.js';
 
 /** Lines without a person that are shown, and characters of each. */
 const LEFT_OUT_SHOWN_MAX = 20;
@@ -21,24 +21,24 @@ export function Preview(): JSX.Element {
   const problems = problemsOf(guests);
   const ready = problems.filter((problem) => problem === undefined).length;
   const refused = guests.length - ready;
-  const submit = async () => say(`${count(await inviteAll(), 'link is', 'links are')} made`);
+  const submit = async () => say(t('console-link-is-links-are', { count: await inviteAll() }));
   return (
-    <section aria-label="Preview" class="stack">
+    <section aria-label={t('console-preview')} class="stack">
       <div class="heading">
         <div>
-          <Subheading>{ready === 0 ? `${count(refused, 'person has', 'people have')} no link` : `${count(ready, 'account')} will be made`}</Subheading>
+          <Subheading>{ready === 0 ? t('console-person-people-no-link', { count: refused }) : t('console-account-accounts-will-be', { count: ready })}</Subheading>
           <p>
-            Look at the user names: they never change. {refused > 0 && `Correct or leave out the ${refused === 1 ? 'one' : refused} marked in red.`}
+            {t('console-look-at-user-names', { more: refused > 0 ? t('console-correct-marked', { count: refused }) : '' })}
           </p>
         </div>
       </div>
       <Form attempts={attempts} submit={submit}>
         <div class="row-actions">
           <button type="submit" class="button" disabled={ready === 0}>
-            {attempts.isBusy && <span class="spinner" aria-hidden="true" />} Make the links
+            {attempts.isBusy && <span class="spinner" aria-hidden="true" />} {t('console-make-links')}
           </button>
           <button type="button" class="button button-quiet" disabled={attempts.isBusy} onClick={() => change({ guests: [] })}>
-            {text === '' ? 'Leave them out' : 'Back to the list'}
+            {text === '' ? t('console-leave-them-out') : t('console-back-to-list')}
           </button>
         </div>
       </Form>
@@ -50,8 +50,8 @@ export function Preview(): JSX.Element {
               <p>{[guest.user, guest.address].filter(Boolean).join(' · ')}</p>
               {problems[at] !== undefined && <p class="is-danger">{problems[at]}</p>}
             </div>
-            <IconButton icon="compose" label={`Correct ${guest.name}`} disabled={attempts.isBusy} onClick={() => edit(guest)} />
-            <IconButton icon="close" label={`Leave out ${guest.name}`} disabled={attempts.isBusy} onClick={() => leaveOut(guest)} />
+            <IconButton icon="compose" label={t('console-correct', { name: guest.name })} disabled={attempts.isBusy} onClick={() => edit(guest)} />
+            <IconButton icon="close" label={t('leave-out', { name: guest.name })} disabled={attempts.isBusy} onClick={() => leaveOut(guest)} />
           </li>
         ))}
       </ul>
@@ -66,7 +66,7 @@ function LeftOut({ lines }: { lines: readonly string[] }): JSX.Element {
   return (
     <div class="card row">
       <div class="row-text">
-        <strong>{count(lines.length, 'line is', 'lines are')} not taken for a person</strong>
+        <strong>{t('console-line-lines-not-taken', { count: lines.length })}</strong>
         <p class="left-out">{[...shown, ...(lines.length > shown.length ? ['…'] : [])].join('\n')}</p>
       </div>
     </div>
@@ -76,21 +76,21 @@ function LeftOut({ lines }: { lines: readonly string[] }): JSX.Element {
 function Correction({ guest, close }: { guest: Guest; close: () => void }): JSX.Element {
   const submit = (value: (name: string) => string) => correct(guest, value('name').trim(), value('user').trim().toLowerCase()).then(close);
   return (
-    <FormDialog title="Correct the names" close={close}>
+    <FormDialog title={t('console-correct-names')} close={close}>
       <Form attempts={useAttempts()} submit={submit}>
         <label>
-          Name
+          {t('console-name')}
           <input class="field" name="name" required dir="auto" autocomplete="off" maxLength={NAME_CHARACTERS_MAX} defaultValue={guest.name} />
         </label>
         <label>
-          User name
+          {t('user-name')}
           <input class="field" name="user" autocomplete="off" autocapitalize="off" spellcheck={false} aria-describedby="user-hint" defaultValue={guest.user ?? ''} />
         </label>
         <p id="user-hint" class="hint">
-          Small letters a to z, digits and . _ @ + -. If this is empty, it follows from the name.
+          {t('console-small-letters-z-digits')}
         </p>
         <button type="submit" class="button">
-          Use these names
+          {t('console-use-these-names')}
         </button>
       </Form>
     </FormDialog>

@@ -1,8 +1,9 @@
 /** Sentences about what brings a user's messages back. */
 
+import { t } from '../model/words.js';
 import type { User } from './server.js';
 
-const NAMES = { password: 'the password', passkey: 'a passkey', written_key: 'a recovery key' };
+const NAMES = { password: t('console-password'), passkey: t('console-a-passkey'), written_key: t('console-recovery-key') };
 
 /** Returns `true` if the user has begun, and nothing is known that brings the messages back. */
 export function lacksRecovery({ state, ways_back }: User): boolean {
@@ -10,17 +11,17 @@ export function lacksRecovery({ state, ways_back }: User): boolean {
 }
 
 export function aboutRecovery(user: User): string {
-  if (lacksRecovery(user)) return `If ${user.name} loses all devices, the messages are lost too. Iris tells ${user.name} how to change that.`;
+  if (lacksRecovery(user)) return t('console-if-loses-all-devices', { name: user.name });
   if (!user.ways_back?.length) return '';
-  return `After the loss of all devices, ${user.ways_back.map((way) => NAMES[way]).join(' or ')} brings the messages back.`;
+  return t('console-after-loss-all-devices', { ways: user.ways_back.map((way) => NAMES[way]).join(t('or')) });
 }
 
 /** Returns what a recovery link does, and what it cannot do. */
 export function aboutRecoveryLink({ name, ways_back }: User): string {
-  const key = ways_back?.includes('written_key') ? ', or the recovery key' : '';
-  const instead = ways_back?.some((way) => way !== 'written_key') ? ` If ${name} can still sign in, that brings them back, and no link is needed.` : '';
+  const key = ways_back?.includes('written_key') ? t('console-or-recovery-key') : '';
+  const instead = ways_back?.some((way) => way !== 'written_key') ? t('console-if-can-still-sign', { name }) : '';
   return (
-    'Whoever has the link gets this account. Using it replaces the password and the passkeys, and signs out all devices. ' +
-    `The link does not bring back earlier messages: that takes a device on which ${name} has read them${key}. Otherwise they are gone for good.${instead}`
+    t('console-whoever-link-gets-account') +
+    t('console-link-does-not-bring', { name, key, instead })
   );
 }

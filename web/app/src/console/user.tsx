@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Role } from '../model/reauthentication.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { Confirm, FormDialog, type Confirmation } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { Avatar } from '../ui/parts.js';
@@ -14,7 +15,7 @@ import { Heading, LinkField, WorkButton, copy } from './parts.js';
 import { aboutRecovery, aboutRecoveryLink } from './recovery.js';
 import { addressOf, ask, me, type User } from './server.js';
 import { Tags, aboutPresence } from './users.js';
-import { ROLES, ago, count, dateAndTime, duration } from './words.js';
+import { ROLES, ago, dateAndTime, duration } from './words.js';
 
 interface Device {
   device: string;
@@ -38,9 +39,9 @@ interface Context {
 }
 
 const RIGHTS: Record<Role, string> = {
-  standard: 'A standard user chats, and cannot open the console.',
-  administrator: 'An administrator uses the console, and can take over every account but those of owners with a recovery link.',
-  owner: 'An owner can do everything in the console, also erase accounts and take your own role away. An open link of this account ends.',
+  standard: t('console-standard-user-chats-cannot'),
+  administrator: t('console-administrator-uses-console-can'),
+  owner: t('console-owner-can-do-everything'),
 };
 
 export function UserPage({ target }: { target: string }) {
@@ -60,10 +61,10 @@ export function UserPage({ target }: { target: string }) {
   return (
     <>
       <a class="link" href="#users">
-        <Icon name="back" size={16} /> Users
+        <Icon name="back" size={16} /> {t('console-users')}
       </a>
       <Heading title={answer.value?.name ?? target}>
-        {answer.value && (answer.value.role !== 'owner' || me.role === 'owner') && <Button label="Change the name" onClick={() => setRenaming(true)} />}
+        {answer.value && (answer.value.role !== 'owner' || me.role === 'owner') && <Button label={t('console-change-name')} onClick={() => setRenaming(true)} />}
       </Heading>
       <Loaded answer={answer}>
         {(account) => {
@@ -73,9 +74,9 @@ export function UserPage({ target }: { target: string }) {
             <>
               <Card account={account} />
               <Devices {...context} isProtected={isProtected} />
-              <h2 class="section-title">Access</h2>
-              {isProtected && <p class="card empty">Only an owner can change the account of an owner.</p>}
-              {target === me.user && <p class="card empty">Nobody changes their own role or suspends themselves, so an owner always remains.</p>}
+              <h2 class="section-title">{t('console-access')}</h2>
+              {isProtected && <p class="card empty">{t('console-only-owner-can-change')}</p>}
+              {target === me.user && <p class="card empty">{t('console-nobody-changes-their-own')}</p>}
               {!isProtected && target !== me.user && <Access {...context} makeLink={makeLink} />}
             </>
           );
@@ -84,10 +85,10 @@ export function UserPage({ target }: { target: string }) {
       {confirmation && <Confirm {...confirmation} close={() => confirm(undefined)} />}
       {isRenaming && (
         <RenameDialog
-          title="Change the name"
+          title={t('console-change-name')}
           user={target}
           name={answer.value?.name ?? ''}
-          save={(name) => change('rename', 'The name is changed', { name })()}
+          save={(name) => change('rename', t('console-name-is-changed'), { name })()}
           close={() => setRenaming(false)}
         />
       )}
@@ -98,7 +99,7 @@ export function UserPage({ target }: { target: string }) {
 
 function Card({ account }: { account: Account }) {
   const { user, name, online, password, passkeys, link_expires_at } = account;
-  const methods = [...(password ? ['a password'] : []), ...(passkeys > 0 ? [count(passkeys, 'passkey')] : [])];
+  const methods = [...(password ? [t('console-with-password')] : []), ...(passkeys > 0 ? [t('console-with-passkeys', { count: passkeys })] : [])];
   return (
     <div class="card row">
       <Avatar name={name} size="l" online={online} />
@@ -107,12 +108,12 @@ function Card({ account }: { account: Account }) {
           {user} · {aboutPresence(account)}
         </strong>
         <p>
-          {methods.length > 0 ? `Signs in with ${methods.join(' or ')}.` : 'Has not chosen a password or passkey yet.'}
-          {link_expires_at !== null && ` A link is open until ${dateAndTime(link_expires_at)}.`}
+          {methods.length > 0 ? t('console-signs-in-with', { methods: methods.join(t('or')) }) : t('console-not-chosen-password-or')}
+          {link_expires_at !== null && t('console-link-is-open-until', { time: dateAndTime(link_expires_at) })}
         </p>
         {aboutRecovery(account) !== '' && <p>{aboutRecovery(account)}</p>}
         <a class="link" href={`#audit/${user}`}>
-          Changes of this account
+          {t('console-changes-of-this-account')}
         </a>
       </div>
       <Tags user={account} />
@@ -123,52 +124,52 @@ function Card({ account }: { account: Account }) {
 function Devices({ account: { name, devices }, confirm, change, isProtected }: Context & { isProtected: boolean }) {
   const retire = ({ device, label }: Device) =>
     confirm({
-      title: `Sign out ${label ?? device}?`,
+      title: t('console-sign-out', { device: label ?? device }),
       text:
-        `This is for a device that ${name} no longer uses. It gets no new messages, and a browser deletes its copy when it next connects. The messages written on it stay as they are. ` +
-        'If somebody else may have it, choose “Lost or stolen” instead: you cannot choose that later.',
-      verb: 'Sign out this device',
-      work: change('revoke-device', 'The device is signed out', { device, lost: false }),
+        t('console-for-device-no-longer', { name }) +
+        t('console-if-somebody-else-may'),
+      verb: t('console-sign-out-this-device'),
+      work: change('revoke-device', t('console-device-is-signed-out'), { device, lost: false }),
     });
   const revoke = ({ device, label }: Device) =>
     confirm({
-      title: `Is ${label ?? device} lost or stolen?`,
+      title: t('console-is-lost-or-stolen', { device: label ?? device }),
       text:
-        `The device is locked out at once. When ${name} next opens Iris on another device, everybody also sees a warning on all messages written on this one, even those that ${name} wrote. ` +
-        `This cannot be undone. If ${name} merely no longer uses it, choose “Sign out” instead.`,
-      verb: 'Revoke as lost or stolen',
-      work: change('revoke-device', 'The device is locked out', { device, lost: true }),
+        t('console-device-locked-out-at', { name }) +
+        t('console-cannot-be-undone-if', { name }),
+      verb: t('revoke-as-lost-or'),
+      work: change('revoke-device', t('console-device-is-locked-out'), { device, lost: true }),
     });
   const signOut = () =>
     confirm({
-      title: `Sign ${name} out everywhere?`,
-      text: `Every device has to sign in again, and keeps its messages. ${name} can then revoke a lost one as lost or stolen. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.`,
-      verb: 'Sign out everywhere',
-      work: change('sign-out', 'All devices are signed out'),
+      title: t('console-sign-out-everywhere-question', { name }),
+      text: t('console-every-device-sign-in', { name }),
+      verb: t('console-sign-out-everywhere-text'),
+      work: change('sign-out', t('console-all-devices-are-signed')),
     });
   return (
     <>
-      <h2 class="section-title">Devices</h2>
-      {devices.length === 0 && <p class="card empty">{name} has no device.</p>}
+      <h2 class="section-title">{t('devices')}</h2>
+      {devices.length === 0 && <p class="card empty">{t('console-has-no-device', { name })}</p>}
       {devices.length > 0 && (
         <ul class="card rows">
           {devices.map((device) => (
             <Action key={device.device} title={device.label ?? device.device} text={aboutDevice(device)}>
               {!isProtected && (
                 <>
-                  <button type="button" class="button button-quiet" aria-label={`Sign out ${device.label ?? device.device}`} onClick={() => retire(device)}>
-                    Sign out
+                  <button type="button" class="button button-quiet" aria-label={t('console-sign-out-device', { device: device.label ?? device.device })} onClick={() => retire(device)}>
+                    {t('sign-out')}
                   </button>
-                  <button type="button" class="button button-quiet is-danger" aria-label={`Lost or stolen: ${device.label ?? device.device}`} onClick={() => revoke(device)}>
-                    Lost or stolen
+                  <button type="button" class="button button-quiet is-danger" aria-label={t('console-lost-or-stolen', { device: device.label ?? device.device })} onClick={() => revoke(device)}>
+                    {t('console-lost-or-stolen-text')}
                   </button>
                 </>
               )}
             </Action>
           ))}
           {!isProtected && (
-            <Action title="All devices" text="For when you do not know which one is lost.">
-              <Button label="Sign out everywhere" onClick={signOut} />
+            <Action title={t('console-all-devices')} text={t('console-for-when-do-not')}>
+              <Button label={t('console-sign-out-everywhere-text')} onClick={signOut} />
             </Action>
           )}
         </ul>
@@ -178,8 +179,8 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
 }
 
 function aboutDevice({ online, last_login_at, session }: Device): string {
-  const seen = online ? 'Connected.' : last_login_at ? `Last connected ${ago(last_login_at)}.` : 'Never connected.';
-  return `${seen} ${session ? `Signed in since ${dateAndTime(session.created_at)}.` : 'Signed out, or uses a token.'}`;
+  const seen = online ? t('console-connected') : last_login_at ? t('console-last-connected', { ago: ago(last_login_at) }) : t('console-never-connected');
+  return `${seen} ${session ? t('console-signed-in-since', { time: dateAndTime(session.created_at) }) : t('console-signed-out-or-uses')}`;
 }
 
 function Access(props: Context & { makeLink: MakeLink }) {
@@ -188,18 +189,18 @@ function Access(props: Context & { makeLink: MakeLink }) {
   if (state === 'suspended') return <Suspended {...props} />;
   const recover = () =>
     confirm({
-      title: `Make a link for ${name}?`,
+      title: t('console-make-link-for', { name }),
       text: aboutRecoveryLink(account),
-      verb: 'Make the link',
+      verb: t('console-make-link'),
       isHarmless: true,
       work: () => makeLink(() => ask<Link>('recover', { target: account.user })),
     });
   const suspend = () =>
     confirm({
-      title: `Suspend ${name}?`,
-      text: `${name} is signed out everywhere at once, cannot sign in, leaves all groups and is no longer found. The messages stay. You can undo this, but groups have to add ${name} anew.`,
-      verb: 'Suspend',
-      work: change('suspend', `${name} is suspended`),
+      title: t('console-suspend', { name }),
+      text: t('console-signed-out-everywhere-at', { name }),
+      verb: t('console-suspend-text'),
+      work: change('suspend', t('console-is-suspended', { name })),
     });
   return (
     <ul class="card rows">
@@ -207,12 +208,12 @@ function Access(props: Context & { makeLink: MakeLink }) {
       {state === 'invited' ? (
         <Invitation {...props} />
       ) : (
-        <Action title="Recovery" text="For somebody who cannot sign in any more.">
-          <Button label="Make a recovery link" onClick={recover} />
+        <Action title={t('recovery')} text={t('console-for-somebody-who-cannot')}>
+          <Button label={t('console-make-recovery-link')} onClick={recover} />
         </Action>
       )}
-      <Action title="Suspension" text="For somebody who leaves.">
-        <Button label="Suspend" isDanger onClick={suspend} />
+      <Action title={t('console-suspension')} text={t('console-for-somebody-who-leaves')}>
+        <Button label={t('console-suspend-text')} isDanger onClick={suspend} />
       </Action>
     </ul>
   );
@@ -222,19 +223,19 @@ function Invitation({ account: { user, name }, confirm, makeLink }: Context & { 
   const isKept = canSendAgain(user);
   const replace = () =>
     confirm({
-      title: `Replace the link for ${name}?`,
-      text: `The former link ends. ${name} can then read the messages written so far only once their author or another member is online. Whoever has the new link gets this account.`,
-      verb: 'Replace the link',
+      title: t('console-replace-link-for', { name }),
+      text: t('console-former-link-ends-can', { name }),
+      verb: t('console-replace-link'),
       isHarmless: true,
       work: () => makeLink(() => replaceLink(user)),
     });
   const text = isKept
-    ? 'Send the link again if it has expired or was mislaid. Replace it if somebody else may have it.'
-    : 'Only the browser that has made the link can send it again. Here you can replace it.';
+    ? t('console-send-link-again-if')
+    : t('console-only-browser-made-link');
   return (
-    <Action title="Invitation" text={text}>
-      {isKept && <WorkButton work={() => makeLink(() => sendAgain(user))}>Send again</WorkButton>}
-      <Button label="Replace" onClick={replace} />
+    <Action title={t('console-invitation')} text={text}>
+      {isKept && <WorkButton work={() => makeLink(() => sendAgain(user))}>{t('console-send-again')}</WorkButton>}
+      <Button label={t('console-replace')} onClick={replace} />
     </Action>
   );
 }
@@ -243,16 +244,16 @@ function Roles({ account: { name, role }, confirm, change }: Context) {
   const offered = (['standard', 'administrator', 'owner'] as const).filter((one) => one !== role && (one !== 'owner' || me.role === 'owner'));
   const give = (wanted: Role) =>
     confirm({
-      title: `Make ${name} ${ROLES[wanted].toLowerCase()}?`,
-      text: `${RIGHTS[wanted]} The change applies at once.`,
-      verb: 'Change the role',
+      title: t('console-make-owner-administrator-standard', { name, role: wanted }),
+      text: t('console-change-applies-at-once', { rights: RIGHTS[wanted] }),
+      verb: t('console-change-role'),
       isHarmless: true,
-      work: change('role', 'The role is changed', { role: wanted }),
+      work: change('role', t('console-role-is-changed'), { role: wanted }),
     });
   return (
-    <Action title="Role" text={`${ROLES[role]}.`}>
+    <Action title={t('console-role')} text={`${ROLES[role]}.`}>
       {offered.map((one) => (
-        <Button key={one} label={`Make ${ROLES[one].toLowerCase()}`} onClick={() => give(one)} />
+        <Button key={one} label={t('console-make-owner-administrator-standard-user', { role: one })} onClick={() => give(one)} />
       ))}
     </Action>
   );
@@ -261,31 +262,31 @@ function Roles({ account: { name, role }, confirm, change }: Context) {
 function Suspended({ account: { user, name }, confirm, change }: Context) {
   const resume = () =>
     confirm({
-      title: `Let ${name} in again?`,
-      text: `The password and the passkeys work again, and the direct chats are there. Groups have to add ${name} anew.`,
-      verb: 'Resume',
+      title: t('console-let-in-again', { name }),
+      text: t('console-password-passkeys-work-again', { name }),
+      verb: t('console-resume'),
       isHarmless: true,
-      work: change('resume', `${name} can sign in again`),
+      work: change('resume', t('console-can-sign-in-again', { name })),
     });
   const erase = () =>
     confirm({
-      title: `Erase ${name}?`,
-      text: 'This cannot be undone. Name, password, passkeys, devices and inbox are deleted. Others keep the messages, from “Former colleague”. The user name is never given out again.',
-      verb: 'Erase for ever',
+      title: t('console-erase', { name }),
+      text: t('console-cannot-be-undone-name'),
+      verb: t('console-erase-for-ever'),
       word: user,
       work: async () => {
         await ask('users/erase', { target: user });
         location.replace('#users');
-        say(`${name} is erased`);
+        say(t('console-is-erased', { name }));
       },
     });
   return (
     <ul class="card rows">
-      <Action title="Suspension" text={`${name} cannot sign in.`}>
-        <Button label="Resume" onClick={resume} />
+      <Action title={t('console-suspension')} text={t('console-cannot-sign-in', { name })}>
+        <Button label={t('console-resume')} onClick={resume} />
       </Action>
-      <Action title="Erasure" text="An owner can erase an account 30 days after its suspension.">
-        {me.role === 'owner' && <Button label="Erase" isDanger onClick={erase} />}
+      <Action title={t('console-erasure')} text={t('console-owner-can-erase-account')}>
+        {me.role === 'owner' && <Button label={t('console-erase-text')} isDanger onClick={erase} />}
       </Action>
     </ul>
   );
@@ -294,12 +295,12 @@ function Suspended({ account: { user, name }, confirm, change }: Context) {
 function NewLink({ link, expires_in_s, close }: Link & { close: () => void }) {
   const isInvitation = link.includes('&key=');
   return (
-    <FormDialog title={isInvitation ? 'The link is ready' : 'The link is made'} close={close}>
+    <FormDialog title={isInvitation ? t('console-link-is-ready') : t('console-link-is-made')} close={close}>
       <div class="form">
-        <p>It works once, within {duration(expires_in_s)}{isInvitation ? '' : ', and is not shown again'}. Send it in a way that only its person reads.</p>
-        <LinkField label="Link" address={addressOf(link)} />
+        <p>{t('console-works-once-within-send', { duration: duration(expires_in_s), once: isInvitation ? '' : t('console-and-is-not-shown') })}</p>
+        <LinkField label={t('console-link')} address={addressOf(link)} />
         <button type="button" class="button" autofocus onClick={() => copy(addressOf(link))}>
-          <Icon name="copy" size={18} /> Copy the link
+          <Icon name="copy" size={18} /> {t('console-copy-link')}
         </button>
       </div>
     </FormDialog>

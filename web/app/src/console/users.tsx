@@ -1,6 +1,7 @@
 /** The list of all accounts, and the search in it. */
 
 import { useEffect, useState } from 'preact/hooks';
+import { t } from '../model/words.js';
 import { Icon } from '../ui/icons.js';
 import { Avatar } from '../ui/parts.js';
 import { Loaded, useList } from './loading.js';
@@ -12,7 +13,7 @@ import { ROLES, ago } from './words.js';
 /** Pause in typing after which the server is asked. */
 const PAUSE_MS = 200;
 
-const STATES: Record<User['state'], string> = { invited: 'Invited', active: 'Active', suspended: 'Suspended' };
+const STATES: Record<User['state'], string> = { invited: t('invited'), active: t('console-active'), suspended: t('console-suspended') };
 
 export function Users() {
   const [typed, setTyped] = useState('');
@@ -27,21 +28,21 @@ export function Users() {
   }, text);
   return (
     <>
-      <Heading title="Users">
+      <Heading title={t('console-users')}>
         <a class="button" href="#invite">
-          <Icon name="plus" size={18} /> Invite people
+          <Icon name="plus" size={18} /> {t('invite-people')}
         </a>
       </Heading>
       <label class="search">
         <Icon name="search" size={17} />
-        <input type="search" placeholder="Search" aria-label="Search users" autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />
+        <input type="search" placeholder={t('console-search')} aria-label={t('console-search-users')} autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />
       </label>
       <Loaded answer={list}>
         {({ items, next }) => (
           <>
             {items.length > 0 && <ul class="card rows">{items.map((user) => <UserRow key={user.user} user={user} />)}</ul>}
-            {items.length === 0 && <p class="card empty" role="status">Nobody here has such a name.</p>}
-            {next !== null && <WorkButton work={list.more}>Show more</WorkButton>}
+            {items.length === 0 && <p class="card empty" role="status">{t('nobody-here-has-such')}</p>}
+            {next !== null && <WorkButton work={list.more}>{t('show-more')}</WorkButton>}
           </>
         )}
       </Loaded>
@@ -71,7 +72,7 @@ export function Tags({ user }: { user: User }) {
   return (
     <span class="tags">
       {role !== 'standard' && <span class="tag tag-role">{ROLES[role]}</span>}
-      {lacksRecovery(user) && <span class="tag is-unwell">No recovery</span>}
+      {lacksRecovery(user) && <span class="tag is-unwell">{t('console-no-recovery')}</span>}
       <span class={`tag tag-${state}`}>{STATES[state]}</span>
     </span>
   );
@@ -79,5 +80,5 @@ export function Tags({ user }: { user: User }) {
 
 export function aboutPresence({ online, last_seen_at }: User): string {
   if (online) return 'online';
-  return last_seen_at === null ? 'never seen' : `last seen ${ago(last_seen_at)}`;
+  return last_seen_at === null ? t('console-never-seen') : t('console-last-seen', { ago: ago(last_seen_at) });
 }

@@ -2,6 +2,7 @@
 
 import { now as present } from '../model/clock.js';
 import type { Role } from '../model/reauthentication.js';
+import { locale, t } from '../model/words.js';
 
 const UNITS = [
   ['day', 86_400],
@@ -9,24 +10,19 @@ const UNITS = [
   ['minute', 60],
 ] as const;
 
-const day = new Intl.DateTimeFormat(undefined, { dateStyle: 'long' });
-const moment = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+const day = new Intl.DateTimeFormat(locale(), { dateStyle: 'long' });
+const moment = new Intl.DateTimeFormat(locale(), { dateStyle: 'medium', timeStyle: 'short' });
 
-export const ROLES: Record<Role, string> = { standard: 'Standard user', administrator: 'Administrator', owner: 'Owner' };
+export const ROLES: Record<Role, string> = { standard: t('console-standard-user'), administrator: t('console-administrator'), owner: t('owner') };
 
-/** Returns a number with its noun: "1 device", "2 devices". */
-export function count(number: number, one: string, several = `${one}s`): string {
-  return `${number.toLocaleString()} ${number === 1 ? one : several}`;
-}
-
-/** Returns a length of time in its largest whole unit. */
+/** Returns a length of time in its largest whole unit, in the form that follows “within” and “ago”. */
 export function duration(seconds: number): string {
   const [unit, length] = UNITS.find(([, least]) => seconds >= least) ?? ['second', 1];
-  return count(Math.floor(seconds / length), unit);
+  return t(`console-duration-${unit}`, { count: Math.floor(seconds / length) });
 }
 
 export function ago(at: number, now = present()): string {
-  return now - at < 60_000 ? 'just now' : `${duration((now - at) / 1000)} ago`;
+  return now - at < 60_000 ? t('console-just-now') : t('console-ago', { duration: duration((now - at) / 1000) });
 }
 
 export function date(at: number): string {
@@ -39,5 +35,5 @@ export function dateAndTime(at: number): string {
 
 export function size(bytes: number): string {
   const [unit, length] = bytes >= 2 ** 40 ? ['TiB', 2 ** 40] : bytes >= 2 ** 30 ? ['GiB', 2 ** 30] : ['MiB', 2 ** 20];
-  return `${(bytes / length).toLocaleString(undefined, { maximumFractionDigits: bytes / length < 10 ? 1 : 0 })} ${unit}`;
+  return `${(bytes / length).toLocaleString(locale(), { maximumFractionDigits: bytes / length < 10 ? 1 : 0 })} ${unit}`;
 }

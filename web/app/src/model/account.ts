@@ -5,6 +5,7 @@ import { ApiError, post, type Granted } from './api.js';
 import { newDevice, type Profile, type Session } from './profile.js';
 import type { Proved } from './proofs.js';
 import { chooseUser } from './signin.js';
+import { t } from './words.js';
 
 /**
  * Signs in with a proof: a link, a password or a passkey. A user who was here before keeps the device and its messages.
@@ -44,11 +45,11 @@ export class Tokens {
   /** Returns a token with at least half of its life before it. */
   async #ofAccount(): Promise<string> {
     if (this.#kept && Math.abs(Date.now() - this.#kept.at) < this.#kept.lifeMs / 2) return this.#kept.token;
-    if (this.ended.value !== '') throw new ApiError(this.ended.value, 'The session has ended.');
+    if (this.ended.value !== '') throw new ApiError(this.ended.value, t('account-session-has-ended'));
     const { user, device } = this.session;
     try {
       const { token, expires_in_s, device: granted } = await post<Granted>('token', { user, device });
-      if (granted !== device) throw new ApiError('no_session', 'The cookie belongs to another device.');
+      if (granted !== device) throw new ApiError('no_session', t('account-cookie-belongs-to-another'));
       this.#kept = { token, at: Date.now(), lifeMs: expires_in_s * 1000 };
       return token;
     } catch (error) {

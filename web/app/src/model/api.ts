@@ -2,6 +2,7 @@
 
 import { explain, explainCode } from './errors.js';
 import { harmless } from './hidden.js';
+import { hasWords, t } from './words.js';
 
 /** A refusal of the API, or a failure to reach it. Its message is a sentence for people. */
 export class ApiError extends Error {
@@ -46,7 +47,13 @@ export async function post<T>(path: string, body: object): Promise<T> {
   const answer = (await response?.text().then(parse).catch(() => undefined)) as (T & { code?: string; detail?: string }) | undefined;
   if (response?.ok && answer) return answer;
   const code = answer?.code ?? 'unavailable';
-  throw new ApiError(code, OF_PROTOCOL.includes(code) ? explainCode(code) : (answer?.detail ?? explainCode(code)), { ...answer });
+  throw new ApiError(code, refusalText(code, answer?.detail), { ...answer });
+}
+
+/** Returns the sentence for a refusal. The server's own `detail` is in English, so it comes after the catalogue. */
+function refusalText(code: string, detail: string | undefined): string {
+  if (hasWords(`api-${code}`)) return t(`api-${code}`);
+  return OF_PROTOCOL.includes(code) || detail === undefined ? explainCode(code) : detail;
 }
 
 function parse(text: string): unknown {

@@ -3,33 +3,35 @@
 import type { Change } from '@iris/sdk';
 import { displayName } from './directory.js';
 import { harmless } from './hidden.js';
+import { type Variables, t } from './words.js';
 
 /** Describes a change that the user `by` made, for the user `me`. */
 export function changeText(change: Change, by: string, me: string): string {
-  const who = by === me ? 'You' : displayName(by);
-  const whom = (user: string) => (user === me ? 'you' : displayName(user));
+  // A sentence about the reader has other forms, so the catalogue learns who is meant.
+  const actor = { who: displayName(by), by: by === me ? 'me' : 'other' };
+  const about = (user: string): Variables => ({ ...actor, whom: displayName(user), to: user === me ? 'me' : 'other' });
   switch (change.change) {
     case 'created':
-      return `${who} created the group “${harmless(change.name)}”`;
+      return t('change-created', { ...actor, title: harmless(change.name) });
     case 'invited':
-      return `${who} invited ${whom(change.user)}`;
+      return t('change-invited', about(change.user));
     case 'added':
-      return `${who} added ${whom(change.user)}`;
+      return t('change-added', about(change.user));
     case 'joined':
-      return `${who} joined`;
+      return t('change-joined', actor);
     case 'removed':
-      return `${who} removed ${whom(change.user)}`;
+      return t('change-removed', about(change.user));
     case 'left':
-      return change.owner === undefined ? `${who} left` : `${who} left; ${whom(change.owner)} ${change.owner === me ? 'are' : 'is'} the owner now`;
+      return change.owner === undefined ? t('change-left', actor) : t('change-left-with-successor', about(change.owner));
     case 'renamed':
-      return `${who} renamed the group to “${harmless(change.name)}”`;
+      return t('change-renamed', { ...actor, title: harmless(change.name) });
     case 'described':
-      return change.description === '' ? `${who} removed the description` : `${who} changed the description`;
+      return t(change.description === '' ? 'change-description-removed' : 'change-described', actor);
     case 'role':
-      return `${who} made ${whom(change.user)} ${change.role}`;
+      return t('change-role', { ...about(change.user), role: t('group-role', { role: change.role }) });
     case 'policy':
-      return `${who} changed what members may do`;
+      return t('change-policy', actor);
     default:
-      return `${who} changed the group`;
+      return t('change-other', actor);
   }
 }

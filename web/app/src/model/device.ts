@@ -1,6 +1,7 @@
 /** A name for this browser in the lists of devices, by which people tell a lost phone from their laptop. */
 
 import type { Iris } from '@iris/sdk';
+import { t } from './words.js';
 
 // Most browsers claim to be several, so the first match counts.
 const BROWSERS = [['Edg', 'Edge'], ['Firefox', 'Firefox'], ['FxiOS', 'Firefox'], ['Chrome', 'Chrome'], ['CriOS', 'Chrome'], ['Safari', 'Safari']];
@@ -9,7 +10,7 @@ const SYSTEMS = [['iPhone', 'iPhone'], ['iPad', 'iPad'], ['Android', 'Android'],
 /** Names this device like "Firefox on Android", unless it has a name. */
 export async function labelDevice(iris: Iris): Promise<void> {
   const find = (names: string[][]) => names.find(([mark = '']) => navigator.userAgent.includes(mark))?.[1];
-  const [browser, system] = [find(BROWSERS) ?? 'Browser', find(SYSTEMS)];
+  const [browser, system] = [find(BROWSERS) ?? t('device-browser'), find(SYSTEMS)];
   const own = (await iris.devices.list()).find(({ current }) => current);
-  if (own && !own.label) await iris.devices.rename(own.device, system === undefined ? browser : `${browser} on ${system}`);
+  if (own && !own.label) await iris.devices.rename(own.device, system === undefined ? browser : t('device-on', { browser, system }));
 }

@@ -1,13 +1,14 @@
 /** Times, names and colours as people see them. */
 
 import { now } from './clock.js';
+import { locale, t } from './words.js';
 
-const clock = new Intl.DateTimeFormat(undefined, { hour: 'numeric', minute: '2-digit' });
-const weekday = new Intl.DateTimeFormat(undefined, { weekday: 'long' });
-const date = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short' });
-const dateWithYear = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short', year: 'numeric' });
-const longDate = new Intl.DateTimeFormat(undefined, { weekday: 'long', day: 'numeric', month: 'long' });
-const full = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeStyle: 'short' });
+const clock = new Intl.DateTimeFormat(locale(), { hour: 'numeric', minute: '2-digit' });
+const weekday = new Intl.DateTimeFormat(locale(), { weekday: 'long' });
+const date = new Intl.DateTimeFormat(locale(), { day: 'numeric', month: 'short' });
+const dateWithYear = new Intl.DateTimeFormat(locale(), { day: 'numeric', month: 'short', year: 'numeric' });
+const longDate = new Intl.DateTimeFormat(locale(), { weekday: 'long', day: 'numeric', month: 'long' });
+const full = new Intl.DateTimeFormat(locale(), { dateStyle: 'full', timeStyle: 'short' });
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -28,7 +29,7 @@ export function timeOfDay(ms: number): string {
 export function shortTime(ms: number): string {
   const days = daysAgo(ms);
   if (days <= 0) return clock.format(ms);
-  if (days === 1) return 'Yesterday';
+  if (days === 1) return t('format-yesterday');
   if (days < 7) return weekday.format(ms);
   return days < 300 ? date.format(ms) : dateWithYear.format(ms);
 }
@@ -36,8 +37,8 @@ export function shortTime(ms: number): string {
 /** For the line between two days. */
 export function dayName(ms: number): string {
   const days = daysAgo(ms);
-  if (days <= 0) return 'Today';
-  if (days === 1) return 'Yesterday';
+  if (days <= 0) return t('format-today');
+  if (days === 1) return t('format-yesterday');
   if (days < 7) return weekday.format(ms);
   return days < 300 ? longDate.format(ms) : dateWithYear.format(ms);
 }
@@ -48,9 +49,9 @@ export function fullTime(ms: number): string {
 
 export function lastSeen(ms: number): string {
   const minutes = Math.floor((now() - ms) / 60_000);
-  if (minutes < 1) return 'last seen just now';
-  if (minutes < 60) return `last seen ${minutes} min ago`;
-  return `last seen ${daysAgo(ms) === 0 ? `at ${timeOfDay(ms)}` : shortTime(ms)}`;
+  if (minutes < 1) return t('format-last-seen-just-now');
+  if (minutes < 60) return t('format-last-seen-min-ago', { minutes });
+  return t('format-last-seen', { when: daysAgo(ms) === 0 ? t('format-at', { time: timeOfDay(ms) }) : shortTime(ms) });
 }
 
 /** One or two letters for a picture. */

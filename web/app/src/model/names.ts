@@ -1,8 +1,10 @@
 /** Names of people as they are typed: with other capitals, blanks around them, or in wide letters. */
 
+import { t } from './words.js';
+
 /** What the protocol calls a name. */
 const NAME = /^[A-Za-z0-9._@+-]{1,64}$/;
-export const NAME_RULE = 'Names have 1 to 64 letters, digits or . _ @ + -';
+export const NAME_RULE = t('names-names-1-64-letters');
 
 export function isName(text: unknown): text is string {
   return typeof text === 'string' && NAME.test(text);
@@ -52,13 +54,13 @@ export function findPerson(typed: string, known: readonly string[]): Typed {
 export function aboutName(typed: Typed): string {
   switch (typed.is) {
     case 'ambiguous':
-      return `There is more than one: ${typed.users.join(', ')}. Choose one.`;
+      return t('names-there-more-than-one', { users: typed.users.join(', ') });
     case 'searching':
-      return 'Searching…';
+      return t('names-searching');
     case 'nobody':
-      return 'Nobody here has such a name.';
+      return t('nobody-here-has-such');
     case 'unknown':
-      return `You do not know anybody called ${typed.user} yet. Check each letter, also capitals: Iris cannot tell whether there is such a person.`;
+      return t('names-do-not-know-anybody', { user: typed.user });
     default:
       return NAME_RULE;
   }

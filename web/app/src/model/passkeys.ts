@@ -4,6 +4,7 @@ import { ApiError, post } from './api.js';
 import { decode, encode } from './base64url.js';
 import { isName } from './names.js';
 import type { Proof } from './proofs.js';
+import { t } from './words.js';
 
 /** ES256, EdDSA and RS256, by their numbers in COSE. */
 const ALGORITHMS = [-7, -8, -257];
@@ -78,7 +79,7 @@ export async function userOfPasskey(handle: string, passkey: object): Promise<st
 async function ceremony<T>(asked: Promise<Credential | null>): Promise<{ id: string; response: T; prf: AuthenticationExtensionsPRFOutputs | undefined }> {
   // Browsers do not tell a refusal from a missing passkey.
   const credential = (await asked.catch(() => null)) as PublicKeyCredential | null;
-  if (!credential) throw new ApiError('no_passkey', 'The browser gave no passkey. Try again, or use a password.');
+  if (!credential) throw new ApiError('no_passkey', t('passkeys-browser-gave-no-passkey'));
   return { id: credential.id, response: credential.response as T, prf: prfOf(credential) };
 }
 

@@ -3,6 +3,7 @@
 import { ApiError, post } from './api.js';
 import { isConverted, rememberConversion } from './conversion.js';
 import { PASSWORD, type Proof, type Proved } from './proofs.js';
+import { t } from './words.js';
 
 export interface PasswordJob {
   user: string;
@@ -41,7 +42,7 @@ export async function provePassword(user: string, typed: string, mayBeOld: boole
   };
   const { wrap } = await send({ sign_in_secret: signInSecret, old_hash_proof: oldHashProofs?.client }).then(accepted, (error: unknown) => {
     if (!(error instanceof ApiError) || error.code !== 'old_password') throw error;
-    if (!oldHashProofs || error.fields.old_hash_proof !== oldHashProofs.server) throw new ApiError('wrong_password', 'The user name or the password is wrong.');
+    if (!oldHashProofs || error.fields.old_hash_proof !== oldHashProofs.server) throw new ApiError('wrong_password', t('password-user-name-or-password'));
     return send({ password: typed });
   });
   return { credential: PASSWORD, wrappingKey, signInSecret, wrap };
@@ -54,7 +55,7 @@ async function derive(job: PasswordJob): Promise<Derived> {
     worker.onmessage = ({ data }: MessageEvent<PasswordResult>) => resolve(data);
     worker.onerror = (event) => {
       event.preventDefault();
-      reject(new ApiError('no_derivation', 'This browser could not check the password. Check your connection, close other tabs, and try again.'));
+      reject(new ApiError('no_derivation', t('password-browser-could-not-check')));
     };
     worker.postMessage(job);
   }).finally(() => worker.terminate());

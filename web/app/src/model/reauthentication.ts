@@ -4,6 +4,7 @@ import { signal } from '@preact/signals';
 import { ApiError, post } from './api.js';
 import { rememberConversion } from './conversion.js';
 import { passOn, type Proof } from './proofs.js';
+import { t } from './words.js';
 
 export type Role = 'owner' | 'administrator' | 'standard';
 
@@ -86,7 +87,7 @@ export async function askForProof(user: string, wish: Wish, known?: OwnAccount):
     };
     question.value = { ...wish, user, account, answer };
   });
-  if (given === 'closed') throw new ApiError(REQUIRED, 'This needs your password or passkey.');
+  if (given === 'closed') throw new ApiError(REQUIRED, t('reauthentication-needs-password-or-passkey'));
   return given === 'skipped' ? undefined : given;
 }
 

@@ -10,6 +10,7 @@ import { createPasskey, proveNewPasskey } from './passkeys.js';
 import { choosePassword } from './password.js';
 import { PASSWORD, type Proof, type Proved, takeProofs } from './proofs.js';
 import { askForProof, makeFresh, postFresh, type Wish } from './reauthentication.js';
+import { t } from './words.js';
 import { tidyRecoveryKey, wrap } from './wraps.js';
 
 /** Interval at which a browser that waits for approval looks for a wrap. Nothing announces one. */
@@ -80,8 +81,8 @@ export class Recovery {
 
   /** Asks for a credential that has a wrap, and approves this browser with it. */
   async approve(): Promise<void> {
-    await this.#prove({ credentials: this.state.value?.wrapped ?? [], reason: 'This opens your messages in this browser.' });
-    if (this.#unapproved) throw new ApiError('not_opened', 'That has not opened your messages. Try one of the other ways.');
+    await this.#prove({ credentials: this.state.value?.wrapped ?? [], reason: t('recovery-opens-messages-in-browser') });
+    if (this.#unapproved) throw new ApiError('not_opened', t('recovery-not-opened-messages-try'));
   }
 
   /** Approves this browser with a key that the person has written down. */
@@ -94,7 +95,7 @@ export class Recovery {
 
   /** Asks for any credential that can have a wrap. The key is then made and wrapped by itself. */
   setUp(): Promise<void> {
-    return this.#prove({ credentials: this.wrappable.value, reason: 'After this, signing in on a new device brings your messages back.' });
+    return this.#prove({ credentials: this.wrappable.value, reason: t('recovery-after-signing-in-on') });
   }
 
   /** Gets the recovery key from a wrap, if there is one. Returns `true` if the key is in memory then. */
@@ -135,7 +136,7 @@ export class Recovery {
     }
     if (this.#ring.proved.includes(credential)) await this.#step(() => this.#complete());
     else await this.#prove({ credentials: [credential] });
-    if (!this.state.value?.wrapped.includes(credential)) throw new ApiError('not_wrapped', 'It signs you in, but cannot bring your messages back in this browser.');
+    if (!this.state.value?.wrapped.includes(credential)) throw new ApiError('not_wrapped', t('recovery-signs-in-but-cannot'));
   }
 
   /** Resets the identity. An account then gets a new recovery key and its wrap. */
@@ -167,7 +168,7 @@ export class Recovery {
 
   /** Gets what a change of the credentials needs. Returns `true` if that includes the recovery key. */
   async prepareChange(): Promise<boolean> {
-    const isUnlocked = await this.unlock('I do not have it any more');
+    const isUnlocked = await this.unlock(t('recovery-i-do-not-any'));
     this.#isWrapGivenUp = !isUnlocked;
     await makeFresh(this.#app.user);
     return isUnlocked;
@@ -201,8 +202,8 @@ export class Recovery {
   async #proveWrapped(endsPassword: boolean): Promise<void> {
     for (const credential of this.wrapped.value) {
       if (this.#ring.proved.includes(credential) || (endsPassword && credential === PASSWORD)) continue;
-      const reason = `Give this ${credential === PASSWORD ? 'password' : 'passkey'} once, so that it still brings your messages back afterwards.`;
-      await this.#prove({ credentials: [credential], reason, skip: 'Not now' }).catch(() => undefined);
+      const reason = t('recovery-give-password-passkey-once', { kind: credential === PASSWORD ? 'password' : 'passkey' });
+      await this.#prove({ credentials: [credential], reason, skip: t('not-now') }).catch(() => undefined);
     }
   }
 

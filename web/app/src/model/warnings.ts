@@ -2,6 +2,7 @@
 
 import type { Alarm } from '@iris/sdk';
 import { displayName } from './directory.js';
+import { language, t } from './words.js';
 
 /** Warnings that a browser keeps for a user. The oldest make room. */
 const WARNINGS_MAX = 500;
@@ -32,53 +33,51 @@ export function withWarning(warnings: readonly Warning[], warning: Warning): rea
 /** Says what has happened, and what the person has to do. */
 export function warningText({ name, user }: Pick<Warning, 'name' | 'user'>, me: string): string {
   const isMe = user === me;
-  const who = isMe ? 'you' : displayName(user);
-  const whose = isMe ? 'your' : `${who}’s`;
+  const who = displayName(user);
+  const person = isMe ? 'me' : 'other';
   switch (name) {
     case 'identity_changed':
       return isMe
-        ? 'Your keys have changed. That happens when you get a new password by a link, or start over. If that was you, you do not have to do anything.'
-        : `${whose} keys have changed. That happens after a forgotten password, a new invitation or a fresh start. You do not have to do anything.`;
+        ? t('warnings-keys-changed-happens-when')
+        : t('warnings-keys-changed-happens-after', { name: who });
     case 'new_device':
-      return `${who} has added a device.`;
+      return t('warnings-has-added-device', { name: who });
     case 'device_list_forked':
-      return `The server gives conflicting information about ${whose} devices. Iris ignores it. Write nothing confidential until whoever runs the server has explained this.`;
+      return t('warnings-server-gives-conflicting-information', { person, name: who });
     case 'device_list_cut':
-      return `The server gives outdated information about ${whose} devices. Iris ignores it. Ask whoever runs the server whether it was restored from a backup.`;
+      return t('warnings-server-gives-outdated-information', { person, name: who });
     case 'invalid_key_event':
-      return `Iris has blocked an attempt in ${whose} name to change who can read this chat. Tell whoever runs the server.`;
+      return t('warnings-iris-blocked-attempt-in', { person, name: who });
     case 'forged_message':
-      return `A message in ${whose} name is forged, so Iris does not show it. Tell whoever runs the server.`;
+      return t('warnings-message-in-name-forged', { person, name: who });
     case 'plain_text':
-      return `A message in ${whose} name came without encryption. Anybody could have written it, so Iris does not show it. Tell whoever runs the server.`;
+      return t('warnings-message-in-name-came', { person, name: who });
     case 'transcript_mismatch':
       return isMe
-        ? 'Your devices were not shown the same messages in this chat. Compare them to see what is missing.'
-        : `You and ${who} were not shown the same messages in this chat. Ask them in person or on a call what is missing.`;
+        ? t('warnings-devices-were-not-shown')
+        : t('warnings-were-not-shown-same', { name: who });
     case 'not_admitted':
-      return `The server has listed ${who} as a member, although no member had let them in. They cannot read this chat until a member admits them.`;
+      return t('warnings-server-listed-as-member', { person, name: who });
   }
 }
 
 export function cannotReadText(users: readonly string[]): string {
-  return `${namesOf(users)} cannot read encrypted messages until they update Iris or turn encryption on.`;
+  return t('warnings-cannot-read-encrypted-messages', { names: namesOf(users) });
 }
 
 /** The server can lie about who holds an invitation's key, so links and keys that it holds get the same words. */
 export function firstKeysText(users: readonly string[]): string {
-  const verb = users.length === 1 ? 'has' : 'have';
-  return `${namesOf(users)} ${verb} not signed in yet, and will find your messages here. Until their first sign-in, whoever has invited them or runs the server may be able to read this.`;
+  return t('warnings-not-signed-in-yet', { names: namesOf(users), count: users.length });
 }
 
 export function withoutKeysText(users: readonly string[]): string {
-  const verb = users.length === 1 ? 'is' : 'are';
-  return `${namesOf(users)} ${verb} not set up for encrypted messages. They get yours once they have signed in or updated Iris, and you are online.`;
+  return t('warnings-not-set-up-for', { names: namesOf(users), count: users.length });
 }
 
 /** Returns display names as a part of a sentence: “Ann, Bob, Cem and 4 others”. */
 export function namesOf(users: readonly string[]): string {
   const named = users.length > NAMED_MAX + 1 ? users.slice(0, NAMED_MAX) : users;
   const parts = named.map(displayName);
-  if (named.length < users.length) parts.push(`${users.length - named.length} others`);
-  return new Intl.ListFormat('en-GB').format(parts);
+  if (named.length < users.length) parts.push(t('warnings-others', { count: users.length - named.length }));
+  return new Intl.ListFormat(language() === 'en' ? 'en-GB' : language()).format(parts);
 }

@@ -6,8 +6,10 @@ import { joinWithPasskey, joinWithPassword, signInWithPasskey, signInWithPasswor
 import { dropAccountLink, isKeyDamaged, readLink, type LinkOwner } from '../model/link.js';
 import { hasPasskeys } from '../model/passkeys.js';
 import type { Profile, Session } from '../model/profile.js';
+import { t } from '../model/words.js';
 import { Form, Problem, useAttempts } from './forms.js';
 import { Logo } from './icons.js';
+import { rich } from './rich.js';
 
 interface Props {
   profile: Profile;
@@ -36,19 +38,19 @@ export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: st
     >
       {hasPasskeys() && (
         <button type="button" class="button" onClick={() => attempts.attempt(withPasskey)}>
-          Sign in with a passkey
+          {t('account-sign-in-with-passkey')}
         </button>
       )}
       <label>
-        User name
+        {t('user-name')}
         <input ref={userField} class="field" name="user" required autocomplete="username" autocapitalize="off" spellcheck={false} defaultValue={user} />
       </label>
       <label>
-        Password
+        {t('account-password')}
         <input class="field" name="password" type="password" required autocomplete="current-password" />
       </label>
       <button type="submit" class="button">
-        Sign in with the password
+        {t('account-sign-in-with-password')}
       </button>
     </Form>
   );
@@ -70,7 +72,7 @@ export function Welcome({ link, profile, signedIn }: Props & { link: string }) {
     return signedIn(...results);
   };
   return (
-    <main class="screen" aria-label="Welcome" aria-busy={!owner}>
+    <main class="screen" aria-label={t('account-welcome')} aria-busy={!owner}>
       <Logo size={64} />
       {owner instanceof ApiError ? (
         <Unopened error={owner} again={read} />
@@ -84,10 +86,10 @@ export function Welcome({ link, profile, signedIn }: Props & { link: string }) {
 function Incomplete({ goOn }: { goOn: () => void }) {
   return (
     <>
-      <h1>The end of this link is missing</h1>
-      <p>Copy the whole link from your invitation, and open it again. Without its end, messages that were written to you so far show only once their authors are online.</p>
+      <h1>{t('account-end-link-missing')}</h1>
+      <p>{t('account-copy-whole-link-from')}</p>
       <button type="button" class="button button-quiet" onClick={goOn}>
-        Go on without it
+        {t('account-go-on-without-it')}
       </button>
     </>
   );
@@ -97,10 +99,10 @@ function Unopened({ error, again }: { error: ApiError; again: () => void }) {
   const isInvalid = error.code === 'invalid_link';
   return (
     <>
-      <h1>{isInvalid ? 'This link does not work any more' : 'This link cannot be checked now'}</h1>
-      <p>{isInvalid ? 'A link works once, and not for long. If you have used it, sign in. Otherwise ask for a new one.' : error.message}</p>
+      <h1>{isInvalid ? t('account-link-does-not-work') : t('account-link-cannot-be-checked')}</h1>
+      <p>{isInvalid ? t('account-link-works-once-not') : error.message}</p>
       <button type="button" class="button" onClick={isInvalid ? () => location.reload() : again}>
-        {isInvalid ? 'Go on' : 'Try again'}
+        {isInvalid ? t('account-go-on') : t('try-again')}
       </button>
     </>
   );
@@ -113,14 +115,12 @@ function EarlierMessages({ owner, profile, signedIn }: Props & { owner: LinkOwne
   return (
     <>
       <p>
-        <strong>This link does not bring back your earlier messages.</strong> If you still have a device on which you have read them, open the link
-        there, or sign in there next. {ways.includes('written_key') && 'Your recovery key brings them back too. '}
-        Otherwise they are gone for good.
+        {rich('account-if-still-device-on', { warning: <strong>{t('account-link-does-not-bring')}</strong>, key: ways.includes('written_key') && t('account-recovery-key-brings-them') })}
       </p>
       {ways.includes('passkey') && hasPasskeys() && (
         <>
           <button type="button" class="button button-quiet" onClick={() => attempt(() => signInWithPasskey(profile, owner.user).then(signedIn))}>
-            I still have my passkey: keep my messages
+            {t('account-i-still-my-passkey')}
           </button>
           <Problem text={problem} />
         </>
@@ -135,32 +135,32 @@ function Choice({ link, owner, profile, signedIn }: Props & { link: string; owne
   const organisation = useOrganisation();
   return (
     <>
-      <h1>{recovery ? `Welcome back, ${name}` : `Welcome, ${name}`}</h1>
+      <h1>{recovery ? t('account-welcome-back', { name }) : `Welcome, ${name}`}</h1>
       <p>
         {recovery
-          ? 'Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.'
-          : `Choose how you sign in${organisation === null ? '' : ` to ${organisation}`}. You then stay signed in on this device.`}
+          ? t('account-choose-how-sign-in')
+          : t('account-choose-how-sign-in-then', { where: organisation === null ? '' : t('account-to', { organisation }) })}
       </p>
       {recovery && <EarlierMessages owner={owner} profile={profile} signedIn={signedIn} />}
       <Form class="screen-form" attempts={attempts} submit={(value) => joinWithPassword(profile, user, link, value('password')).then(signedIn)}>
         {hasPasskeys() && (
           <>
             <button type="button" class="button" onClick={() => attempts.attempt(() => joinWithPasskey(profile, user, name, link).then(signedIn))}>
-              Use a passkey
+              {t('account-use-passkey')}
             </button>
-            <p class="hint">Your fingerprint, face or screen lock, with nothing to remember. Your device may ask twice. Or choose a password:</p>
+            <p class="hint">{t('account-fingerprint-face-or-screen')}</p>
           </>
         )}
         <label>
-          Your user name
+          {t('account-your-user-name')}
           <input class="field" name="user" readOnly autocomplete="username" value={user} />
         </label>
         <label>
-          New password, at least 12 characters
+          {t('new-password-at-least')}
           <input class="field" name="password" type="password" required autocomplete="new-password" />
         </label>
         <button type="submit" class="button">
-          Use this password
+          {t('use-this-password')}
         </button>
       </Form>
     </>

@@ -8,9 +8,11 @@ import type { App } from '../model/app.js';
 import { codeLink, type SignInCode } from '../model/code.js';
 import { postFresh, readAccount } from '../model/reauthentication.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { APPROVED, Approve } from './approval.js';
 import { FormDialog } from './forms.js';
 import { QrCode } from './qr.js';
+import { rich } from './rich.js';
 
 interface Props {
   app: App;
@@ -59,12 +61,12 @@ function ShowCode({ app, close }: Props): JSX.Element | null {
   };
   if (offer === undefined) return null;
   return (
-    <FormDialog title="Add a device" close={close}>
+    <FormDialog title={t('add-device')} close={close}>
       <div class="form adding">
         {offer === 'expired' ? <Expired ask={ask} /> : <Ways user={app.user} code={offer.code} minutes={Math.round(offer.expires_in_s / 60)} />}
         {app.keys.asking.value.length > 0 && (
           <button type="button" class="link" onClick={approve}>
-            The device shows a code already
+            {t('adding-device-shows-code-already')}
           </button>
         )}
       </div>
@@ -75,9 +77,9 @@ function ShowCode({ app, close }: Props): JSX.Element | null {
 function Expired({ ask }: { ask: () => Promise<void> }): JSX.Element {
   return (
     <>
-      <p role="status">The code has run out.</p>
+      <p role="status">{t('adding-code-has-run-out')}</p>
       <button type="button" class="button" onClick={() => void ask()}>
-        Show a new code
+        {t('adding-show-new-code')}
       </button>
     </>
   );
@@ -88,14 +90,14 @@ function Ways({ user, code, minutes }: SignInCode & { minutes: number }): JSX.El
   return (
     <>
       {movedTo.value !== undefined && <ThisBrowser user={user} link={link} />}
-      <p>Scan this with the camera of your phone.</p>
-      <QrCode text={link} label="QR code that signs your phone in" />
+      <p>{t('adding-scan-with-camera-phone')}</p>
+      <QrCode text={link} label={t('adding-qr-code-signs-phone')} />
       <p class="form-note">
-        Or open {presentOrigin()} on the new device, choose “Use a code from another device”, and type your user name, {user}, and:
+        {t('adding-or-open-on-new', { address: presentOrigin(), user })}
       </p>
       <p class="digits sign-in-code">{code}</p>
       <p class="hint">
-        It works once, within {minutes} minutes, also for <code>iris sign-in</code> in a terminal. Show it to nobody: it signs in as you.
+        {rich('adding-works-once-within-minutes', { minutes, command: <code>iris sign-in</code> })}
       </p>
     </>
   );
@@ -108,12 +110,12 @@ function ThisBrowser({ user, link }: { user: string; link: string }): JSX.Elemen
   useEffect(() => void readAccount(user).then(({ password }) => setHasPassword(password), console.error), [user]);
   return (
     <>
-      <p>Open the new address and sign in. Then come back to this tab, and type the code that you see there.</p>
-      {!hasPassword && <p class="form-note">Your passkey works only at this old address. Choose a password in Settings before you go.</p>}
+      <p>{t('adding-open-new-address-sign')}</p>
+      {!hasPassword && <p class="form-note">{t('adding-passkey-works-only-at')}</p>}
       <a class="button" href={link} target="_blank" rel="noreferrer">
-        Open {movedTo.value}
+        {t('adding-open', { address: movedTo.value ?? '' })}
       </a>
-      <h3>Another device</h3>
+      <h3>{t('adding-another-device')}</h3>
     </>
   );
 }

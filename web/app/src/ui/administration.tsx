@@ -4,6 +4,7 @@ import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { readAccount } from '../model/reauthentication.js';
+import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 
 const CONSOLE = '/console.html';
@@ -22,7 +23,7 @@ export function ConsoleLink({ app }: { app: App }) {
   if (!isAdministrator.value) return null;
   return (
     <a class="archive-link" href={CONSOLE}>
-      <Icon name="shield" size={18} /> Console
+      <Icon name="shield" size={18} /> {t('console')}
     </a>
   );
 }
@@ -32,7 +33,7 @@ export function InviteLink() {
   if (!isAdministrator.value) return null;
   return (
     <a class="button" href={`${CONSOLE}#invite`}>
-      <Icon name="people" size={18} /> Invite people
+      <Icon name="people" size={18} /> {t('invite-people')}
     </a>
   );
 }

@@ -5,6 +5,7 @@ import type { Device, EncryptionStatus } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { deviceName } from '../model/keys.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { ConsoleLink } from './administration.js';
 import { Form, FormDialog, Problem, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
@@ -15,22 +16,22 @@ import { Voice } from './voice.js';
 
 type Outside = Extract<EncryptionStatus, { status: 'waiting_for_approval' | 'removed' }>;
 
-export const APPROVED = 'The new device can read your messages now';
+export const APPROVED = t('approval-new-device-can-read');
 
 /** Takes the place of the chats on a device that cannot decrypt. */
 export function NotApproved({ app, status }: { app: App; status: Outside }) {
   const close = () => (app.dialog.value = 'none');
   return (
-    <main class="screen approval" aria-label="Approval of this browser">
+    <main class="screen approval" aria-label={t('approval-approval-of-this-browser')}>
       <span class="screen-icon">
         <Icon name="lock" size={36} />
       </span>
       {status.status === 'removed' ? <Removed app={app} isReset={status.identity_reset} /> : <Code app={app} status={status} />}
-      {app.state.value.status === 'connecting' && <p role="status">No connection to the server. Trying again.</p>}
+      {app.state.value.status === 'connecting' && <p role="status">{t('approval-no-connection-server-trying')}</p>}
       <OtherWaysIn app={app} />
       <OtherWays app={app} hasRecoveryKey={status.status === 'removed' || status.has_recovery_key} />
       <button type="button" class="link" onClick={() => void app.signOut()}>
-        Sign out of this browser
+        {t('sign-out-of-this')}
       </button>
       <ConsoleLink app={app} />
       {app.dialog.value === 'resetIdentity' ? <ResetIdentity app={app} close={close} /> : app.dialog.value === 'signOut' ? <SignOut app={app} close={close} /> : <Voice />}
@@ -47,19 +48,19 @@ function Code({ app, status }: { app: App; status: Extract<Outside, { code: stri
   if (approvers.length === 0) {
     return (
       <>
-        <h1>Your messages are locked</h1>
-        <p>Only your own devices can read them, and you have none left that could let this browser in.</p>
-        <FormerAddress>To get your messages</FormerAddress>
+        <h1>{t('approval-your-messages-are-locked')}</h1>
+        <p>{t('approval-only-own-devices-can')}</p>
+        <FormerAddress>{t('approval-to-get-your-messages')}</FormerAddress>
       </>
     );
   }
   return (
     <>
-      <h1>Approve this browser</h1>
-      <p>Only devices that you have approved can read your messages. Type this code into Iris on a device that has them:</p>
+      <h1>{t('approval-approve-this-browser')}</h1>
+      <p>{t('approval-only-devices-approved-can')}</p>
       <p class="digits approval-code">{code}</p>
-      <p class="hint">{names.length > 0 ? `Iris is open on: ${names.join(', ')}` : 'If that device was signed out, sign in there first.'}</p>
-      <FormerAddress>To type the code</FormerAddress>
+      <p class="hint">{names.length > 0 ? t('approval-iris-is-open-on', { devices: names.join(', ') }) : t('approval-if-device-signed-out')}</p>
+      <FormerAddress>{t('approval-to-type-code')}</FormerAddress>
     </>
   );
 }
@@ -67,19 +68,19 @@ function Code({ app, status }: { app: App; status: Extract<Outside, { code: stri
 function OtherWays({ app, hasRecoveryKey }: { app: App; hasRecoveryKey: boolean }) {
   const attempts = useAttempts();
   return (
-    <section class="other-ways" aria-label="Without another device">
-      <h2>Lost your other devices?</h2>
+    <section class="other-ways" aria-label={t('approval-without-another-device')}>
+      <h2>{t('approval-lost-your-other-devices')}</h2>
       {hasRecoveryKey && (
         <Form class="screen-form" attempts={attempts} submit={(value) => app.recovery.useWrittenKey(value('key'))}>
-          <CodeField label="Your recovery key, if you have written it down" name="key" />
+          <CodeField label={t('approval-recovery-key-if-written')} name="key" />
           <button type="submit" class="button button-quiet">
-            Use the recovery key
+            {t('approval-use-recovery-key')}
           </button>
         </Form>
       )}
-      <p class="hint">{hasRecoveryKey ? 'Otherwise you' : 'You'} can go on without your earlier messages. Your chats and groups stay.</p>
+      <p class="hint">{t('approval-otherwise-can-go-on', { key: hasRecoveryKey ? 'yes' : 'no' })}</p>
       <button type="button" class="link" onClick={() => (app.dialog.value = 'resetIdentity')}>
-        Start over with new keys
+        {t('start-over-with-new')}
       </button>
     </section>
   );
@@ -89,14 +90,14 @@ function Removed({ app, isReset }: { app: App; isReset: boolean }) {
   const { attempt, problem } = useAttempts();
   return (
     <>
-      <h1>This browser is not approved any more</h1>
+      <h1>{t('approval-browser-not-approved-any')}</h1>
       <p>
         {isReset
-          ? 'Somebody has chosen “Start over” on another device that is signed in as you. If that was not you, tell whoever runs this server, change your password, and start over here.'
-          : 'It was removed from your devices, so it cannot read new messages. Another of your devices can approve it again.'}
+          ? t('approval-somebody-chosen-start-over')
+          : t('approval-removed-from-devices-so')}
       </p>
       <button type="button" class="button" onClick={() => attempt(() => app.iris.encryption.requestApproval())}>
-        {isReset ? 'That was me: ask for approval' : 'Ask for approval'}
+        {isReset ? t('approval-me-ask-for-approval') : t('approval-ask-for-approval')}
       </button>
       <Problem text={problem} />
     </>
@@ -108,21 +109,21 @@ export function ApprovalNotice({ app }: { app: App }) {
   const { asking, postponed } = app.keys;
   const device = asking.value.find((one) => !postponed.value.includes(one.device));
   if (!device || !app.keys.isReady.value || app.panel.value === 'devices' || app.dialog.value === 'addDevice') return null;
-  const refuse = () => app.run(() => app.iris.encryption.refuse(device.device), 'The device is signed out. If it was not yours, change your password.').then(() => app.keys.readDevices());
+  const refuse = () => app.run(() => app.iris.encryption.refuse(device.device), t('approval-device-signed-out-if')).then(() => app.keys.readDevices());
   return (
     <div class="notice notice-approval" role="alert">
       <div>
-        <strong>“{deviceName(device)}” has signed in as you</strong>
-        <p>If that was you, type the code that it shows, and it gets your messages. If not, refuse it.</p>
+        <strong>{t('approval-has-signed-in-as', { device: deviceName(device) })}</strong>
+        <p>{t('approval-if-type-code-shows')}</p>
       </div>
       <button type="button" class="button" onClick={() => (app.dialog.value = 'approve')}>
-        Type its code
+        {t('approval-type-its-code')}
       </button>
       <button type="button" class="link" onClick={() => void refuse()}>
-        Refuse
+        {t('approval-refuse')}
       </button>
       <button type="button" class="link" onClick={() => (postponed.value = [...postponed.value, device.device])}>
-        Later
+        {t('approval-later')}
       </button>
     </div>
   );
@@ -138,16 +139,15 @@ export function Approve({ app, close }: { app: App; close: () => void }) {
     say(APPROVED);
   };
   return (
-    <FormDialog title="Approve a device" close={close}>
+    <FormDialog title={t('approval-approve-device')} close={close}>
       <Form attempts={attempts} submit={(value) => approve(value('code'))}>
         <p class="form-note">
-          Your new device shows a code. Type it here, and that device can read all your messages, also the old ones. Never type a code that somebody
-          has sent or told you.
+          {t('approval-new-device-shows-code')}
         </p>
-        <CodeField label="Code on the new device" name="code" autofocus />
+        <CodeField label={t('approval-code-on-new-device')} name="code" autofocus />
         <div class="dialog-buttons">
           <button type="submit" class="button">
-            Approve
+            {t('approve')}
           </button>
         </div>
       </Form>

@@ -4,6 +4,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { dropCodeLink, type SignInCode, signInWithCode, signInWithTypedCode } from '../model/code.js';
 import type { Profile, Session } from '../model/profile.js';
+import { t } from '../model/words.js';
 import { Form, useAttempts } from './forms.js';
 import { Logo } from './icons.js';
 
@@ -21,17 +22,17 @@ export function ScannedCode({ scanned, profile, signedIn }: Props & { scanned: S
     await signedIn(session);
   };
   return (
-    <main class="screen" aria-label="Sign in with a code">
+    <main class="screen" aria-label={t('code-sign-in-with-code')}>
       <Logo size={64} />
-      <h1>Sign in as {scanned.user}?</h1>
-      <p>Go on only if you are {scanned.user}, and this code comes from a device of your own.</p>
+      <h1>{t('code-sign-in-as', { user: scanned.user })}</h1>
+      <p>{t('code-go-on-only-if', { user: scanned.user })}</p>
       <Form class="screen-form" attempts={attempts} submit={submit}>
         <button type="submit" class="button">
-          Sign in on this device
+          {t('code-sign-in-on-this')}
         </button>
       </Form>
       <a class="link" href="/" onClick={dropCodeLink}>
-        Cancel
+        {t('cancel')}
       </a>
     </main>
   );
@@ -44,7 +45,7 @@ export function OrWithCode({ children, ...props }: Props & { user?: string; chil
     <>
       {isChosen ? <CodeForm {...props} /> : children}
       <button type="button" class="link other-way" onClick={() => setChosen(!isChosen)}>
-        {isChosen ? 'Use a passkey or password instead' : 'Use a code from another device'}
+        {isChosen ? t('code-use-passkey-or-password') : t('code-use-code-from-another')}
       </button>
     </>
   );
@@ -56,17 +57,17 @@ function CodeForm({ profile, signedIn, user = '' }: Props & { user?: string }): 
     signInWithTypedCode(profile, { user: value('user').trim(), code: value('code') }).then(signedIn);
   return (
     <Form class="screen-form" attempts={attempts} submit={submit}>
-      <p>On a device on which you use Iris, choose Devices, then “Add a device”.</p>
+      <p>{t('code-on-device-on-which')}</p>
       <label>
-        User name
+        {t('user-name')}
         <input class="field" name="user" required autocomplete="username" autocapitalize="off" spellcheck={false} defaultValue={user} />
       </label>
       <label>
-        Code from the other device
+        {t('code-code-from-other-device')}
         <input class="field" name="code" required autocomplete="off" autocapitalize="off" spellcheck={false} />
       </label>
       <button type="submit" class="button">
-        Sign in with the code
+        {t('code-sign-in-with-code-text')}
       </button>
     </Form>
   );

@@ -3,6 +3,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { displayName, hasDirectory, isSuspended, listColleagues } from '../model/directory.js';
+import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 import { PersonName } from './names.js';
 import { Avatar } from './parts.js';
@@ -43,7 +44,7 @@ export function PickEverybody({ add }: { add: () => void }): JSX.Element {
       <span class="avatar avatar-s avatar-icon">
         <Icon name="people" />
       </span>
-      Everybody
+      {t('colleagues-everybody')}
       <Icon name="plus" size={18} />
     </button>
   );

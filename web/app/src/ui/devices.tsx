@@ -7,6 +7,7 @@ import type { App } from '../model/app.js';
 import { fullTime, shortTime } from '../model/format.js';
 import { deviceName } from '../model/keys.js';
 import { warningText } from '../model/warnings.js';
+import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 import { IconButton, SidePanel } from './parts.js';
 import { RecoverySettings } from './recovery.js';
@@ -18,8 +19,8 @@ interface LineProps {
 
 const STATES: Record<DeviceKeys['state'], string> = {
   approved: '',
-  asks_for_approval: 'Waits for your approval. ',
-  without_keys: 'Cannot read your messages. ',
+  asks_for_approval: t('devices-waits-for-your-approval'),
+  without_keys: t('devices-cannot-read-your-messages'),
 };
 
 export function Devices({ app, close }: { app: App; close: () => void }) {
@@ -28,14 +29,14 @@ export function Devices({ app, close }: { app: App; close: () => void }) {
   const signedIn = useSignedIn(app, devices);
   useEffect(() => void app.keys.readDevices(), []);
   return (
-    <SidePanel title="Devices" close={close}>
-      <p class="hint">You use Iris on these devices. Remove any that you have lost, no longer use or do not know.</p>
+    <SidePanel title={t('devices')} close={close}>
+      <p class="hint">{t('devices-use-iris-on-these')}</p>
       {warning && (
         <p class="hint is-wrong">
           {fullTime(warning.at)}: {warningText(warning, app.user)}
         </p>
       )}
-      {!devices && <span class="skeleton skeleton-block" role="status" aria-label="Loading devices" />}
+      {!devices && <span class="skeleton skeleton-block" role="status" aria-label={t('devices-loading-devices')} />}
       <ul class="device-list">
         {devices?.map((device) => (
           <DeviceLine key={device.device} app={app} device={device} isSignedOut={signedIn?.includes(device.device) === false} />
@@ -43,7 +44,7 @@ export function Devices({ app, close }: { app: App; close: () => void }) {
       </ul>
       {app.session.isAccount && (
         <button type="button" class="row-button" onClick={() => (app.dialog.value = 'addDevice')}>
-          <Icon name="devices" /> Add a device
+          <Icon name="devices" /> {t('add-device')}
         </button>
       )}
       {app.keys.isReady.value && <RecoverySettings app={app} />}
@@ -69,19 +70,19 @@ function DeviceLine({ app, device, isSignedOut }: LineProps & { isSignedOut: boo
       <Icon name="devices" />
       <div class="device-text">
         <DeviceName app={app} device={device} />
-        <small title={session ? `First seen ${fullTime(session.registered_at)}` : undefined}>
-          {current && <em>This browser. </em>}
-          {isSignedOut && session?.online === false && <em>Signed out. </em>}
+        <small title={session ? t('devices-first-seen', { time: fullTime(session.registered_at) }) : undefined}>
+          {current && <em>{t('devices-this-browser')} </em>}
+          {isSignedOut && session?.online === false && <em>{t('devices-signed-out')} </em>}
           {app.keys.isOn && STATES[state]}
-          {!session ? 'It will leave this list by itself.' : session.online ? <span class="is-online">Connected</span> : `Last here ${shortTime(session.last_login)}`}
+          {!session ? t('devices-will-leave-list-by') : session.online ? <span class="is-online">{t('devices-connected')}</span> : t('devices-last-here', { time: shortTime(session.last_login) })}
         </small>
       </div>
       {state === 'asks_for_approval' && !current && (
         <button type="button" class="button" onClick={() => (app.dialog.value = 'approve')}>
-          Approve
+          {t('approve')}
         </button>
       )}
-      <IconButton icon="trash" label={`Revoke ${deviceName(device)}`} pressed={isSure} onClick={() => setSure(!isSure)} />
+      <IconButton icon="trash" label={t('devices-revoke', { device: deviceName(device) })} pressed={isSure} onClick={() => setSure(!isSure)} />
       {isSure && <Removal app={app} device={device} />}
     </li>
   );
@@ -92,23 +93,23 @@ function Removal({ app, device }: LineProps) {
   const { current, state } = device;
   const revoke = async (lost: boolean) => {
     const { encryption } = app.iris;
-    await app.run(() => (state === 'asks_for_approval' ? encryption.refuse(device.device) : app.keys.revoke(device.device, lost)), 'The device is removed');
+    await app.run(() => (state === 'asks_for_approval' ? encryption.refuse(device.device) : app.keys.revoke(device.device, lost)), t('devices-device-is-removed'));
     await app.keys.readDevices();
   };
   if (current) {
-    return <Way label="Sign out" text="This deletes the copy of your messages in this browser." act={() => app.signOut()} />;
+    return <Way label={t('sign-out')} text={t('devices-deletes-copy-messages-in')} act={() => app.signOut()} />;
   }
-  if (state !== 'approved') return <Way label="Revoke for ever" text="The device is signed out." act={() => revoke(false)} />;
+  if (state !== 'approved') return <Way label={t('devices-revoke-for-ever')} text={t('devices-device-is-signed-out')} act={() => revoke(false)} />;
   return (
     <>
       <Way
-        label="Revoke for ever"
-        text="If you no longer use it: the device is signed out and gets no new messages. Nobody else notices."
+        label={t('devices-revoke-for-ever')}
+        text={t('devices-if-no-longer-use')}
         act={() => revoke(false)}
       />
       <Way
-        label="Revoke as lost or stolen"
-        text="If somebody else may have it: the same, and everybody sees a warning on all messages written on it, also your own. You cannot choose this later."
+        label={t('revoke-as-lost-or')}
+        text={t('devices-if-somebody-else-may')}
         isDanger
         act={() => revoke(true)}
       />
@@ -134,13 +135,13 @@ function DeviceName({ app, device }: LineProps) {
     const wanted = (label ?? '').trim();
     setLabel(undefined);
     if (wanted === '' || wanted === device.session?.label) return;
-    await app.run(() => app.iris.devices.rename(device.device, wanted), 'Renamed');
+    await app.run(() => app.iris.devices.rename(device.device, wanted), t('renamed'));
     await app.keys.readDevices();
   };
-  if (!device.session) return <span class="device-name">A device that was signed out</span>;
+  if (!device.session) return <span class="device-name">{t('devices-device-that-was-signed')}</span>;
   if (label === undefined) {
     return (
-      <button type="button" class="device-name" title="Rename" onClick={() => setLabel(device.session?.label ?? '')}>
+      <button type="button" class="device-name" title={t('rename')} onClick={() => setLabel(device.session?.label ?? '')}>
         {deviceName(device)}
       </button>
     );
@@ -149,7 +150,7 @@ function DeviceName({ app, device }: LineProps) {
     <input
       class="field field-small"
       autofocus
-      aria-label="Name of the device"
+      aria-label={t('devices-name-of-device')}
       maxLength={64}
       value={label}
       onInput={(event) => setLabel(event.currentTarget.value)}

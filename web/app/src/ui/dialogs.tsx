@@ -5,6 +5,7 @@ import type { Policy } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
+import { t } from '../model/words.js';
 import { AddDevice } from './adding.js';
 import { Approve } from './approval.js';
 import { PickEverybody, Picks, useColleagues } from './colleagues.js';
@@ -14,6 +15,7 @@ import { Avatar, Dialog, IconButton, Switch } from './parts.js';
 import { TurnOnEncryption } from './plain.js';
 import { ResetIdentity } from './recovery.js';
 import { RecoveryKey } from './recovery-key.js';
+import { rich } from './rich.js';
 import { SignOut } from './signout.js';
 
 export function Dialogs({ app }: { app: App }) {
@@ -53,7 +55,7 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
     app.openChat(app.chatWith(user));
   };
   return (
-    <Dialog title="New chat" close={close}>
+    <Dialog title={t('dialogs-new-chat')} close={close}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -63,8 +65,8 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
         <input
           class="field"
           autofocus
-          placeholder="Name of a person"
-          aria-label="Name of a person"
+          placeholder={t('name-of-person')}
+          aria-label={t('name-of-person')}
           aria-describedby="name-hint"
           autocomplete="off"
           autocapitalize="off"
@@ -79,14 +81,14 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
               <span class="avatar avatar-m avatar-icon">
                 <Icon name="people" />
               </span>
-              New group
+              {t('dialogs-new-group')}
             </button>
           )}
           {chosen !== undefined && !offered.includes(chosen) && !others.includes(chosen) && (
             <button type="submit" class="pick">
               <Avatar name={chosen} />
               <span>
-                Chat with <strong>{chosen}</strong>
+                {rich('dialogs-chat-with', { name: <strong>{chosen}</strong> })}
               </span>
             </button>
           )}
@@ -140,7 +142,7 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
     app.openChat(app.chatIn(group));
   };
   return (
-    <Dialog title="New group" close={close}>
+    <Dialog title={t('dialogs-new-group-text')} close={close}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -150,8 +152,8 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
         <input
           class="field"
           autofocus
-          placeholder="Name of the group"
-          aria-label="Name of the group"
+          placeholder={t('name-of-group')}
+          aria-label={t('name-of-group')}
           dir="auto"
           maxLength={100}
           value={name}
@@ -159,9 +161,9 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
         />
         {members.length > 1 && (
           <p class="hint chips-count">
-            {members.length + 1} members, with you
+            {t('dialogs-members-with-you', { count: members.length + 1 })}
             <button type="button" class="link" onClick={() => setMembers([])}>
-              Clear
+              {t('dialogs-clear')}
             </button>
           </p>
         )}
@@ -169,14 +171,14 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
           {members.map((user) => (
             <span key={user} class="chip">
               {displayName(user)}
-              <IconButton icon="close" label={`Leave out ${user}`} onClick={() => setMembers(members.filter((member) => member !== user))} />
+              <IconButton icon="close" label={t('leave-out-user', { user })} onClick={() => setMembers(members.filter((member) => member !== user))} />
             </span>
           ))}
         </div>
         <input
           class="field"
-          placeholder="Add people"
-          aria-label="Add people"
+          placeholder={t('dialogs-add-people')}
+          aria-label={t('dialogs-add-people')}
           autocomplete="off"
           autocapitalize="off"
           spellcheck={false}
@@ -194,10 +196,10 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
           {typed.is === 'nothing' && offered.length > 1 && <PickEverybody add={addEverybody} />}
           <Picks users={offered} add={add} />
         </div>
-        <Switch label="Add people without asking them" hint="Off: they are invited." on={isAdding} set={setAdding} />
-        <Switch label="New members see older messages" on={isOpen} set={setOpen} />
+        <Switch label={t('dialogs-add-people-without-asking')} hint={t('dialogs-off-they-are-invited')} on={isAdding} set={setAdding} />
+        <Switch label={t('new-members-see-older')} on={isOpen} set={setOpen} />
         <button type="submit" class="button button-wide" disabled={name.trim() === '' || isBusy}>
-          Create group
+          {t('dialogs-create-group')}
         </button>
       </form>
     </Dialog>

@@ -3,7 +3,9 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { sentenceOf } from '../model/api.js';
+import { t } from '../model/words.js';
 import { Dialog } from './parts.js';
+import { rich } from './rich.js';
 
 export interface Attempts {
   isBusy: boolean;
@@ -88,14 +90,14 @@ export function Confirm({ title, text, verb, isHarmless, word, work, close }: Co
         {word !== undefined && (
           <label>
             <span>
-              Type <strong>{word}</strong> to confirm
+              {rich('forms-type-to-confirm', { word: <strong>{word}</strong> })}
             </span>
             <input class="field" name="word" required autofocus autocomplete="off" autocapitalize="off" pattern={word.replace(/[.+]/g, '\\$&')} />
           </label>
         )}
         <div class="dialog-buttons">
           <button type="button" class="button button-quiet" onClick={close}>
-            Cancel
+            {t('cancel')}
           </button>
           <button type="submit" class={isHarmless ? 'button' : 'button button-danger'}>
             {verb}

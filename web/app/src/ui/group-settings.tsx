@@ -6,6 +6,7 @@ import { useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { ApiError } from '../model/api.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
 import { Switch } from './parts.js';
 
@@ -13,12 +14,12 @@ import { Switch } from './parts.js';
 const DESCRIPTION_BYTES_MAX = 512;
 
 const POLICIES: { policy: Policy; label: string; hint?: string }[] = [
-  { policy: 'open_history', label: 'New members see older messages', hint: 'Turning this off takes nothing from those who are here.' },
-  { policy: 'only_admins_write', label: 'Only admins write' },
-  { policy: 'members_describe', label: 'All members change name and description' },
-  { policy: 'members_invite', label: 'All members invite people' },
-  { policy: 'admins_add', label: 'Admins add people without asking them' },
-  { policy: 'members_add', label: 'All members add people without asking them' },
+  { policy: 'open_history', label: t('new-members-see-older'), hint: t('group-settings-turning-off-takes-nothing') },
+  { policy: 'only_admins_write', label: t('group-settings-only-admins-write') },
+  { policy: 'members_describe', label: t('group-settings-all-members-change-name') },
+  { policy: 'members_invite', label: t('group-settings-all-members-invite-people') },
+  { policy: 'admins_add', label: t('group-settings-admins-add-people-without') },
+  { policy: 'members_add', label: t('group-settings-all-members-add-people') },
 ];
 
 interface Props {
@@ -40,7 +41,7 @@ export function GroupSettings(props: Props): JSX.Element {
         {description !== '' && <p dir="auto">{description}</p>}
         {describes && (
           <button type="button" class="link" onClick={() => setDescribing(true)}>
-            {description === '' ? 'Add a description' : 'Change the description'}
+            {description === '' ? t('group-settings-add-description') : t('group-settings-change-description')}
           </button>
         )}
       </div>
@@ -57,12 +58,12 @@ function Rename({ app, about, reload }: Props): JSX.Element {
       class="inline-form"
       onSubmit={(event) => {
         event.preventDefault();
-        void app.run(() => app.iris.groups.rename(about.group, title.trim()), 'Renamed').then(reload);
+        void app.run(() => app.iris.groups.rename(about.group, title.trim()), t('renamed')).then(reload);
       }}
     >
-      <input class="field" aria-label="Name of the group" dir="auto" maxLength={100} value={title} onInput={(event) => setTitle(event.currentTarget.value)} />
+      <input class="field" aria-label={t('name-of-group')} dir="auto" maxLength={100} value={title} onInput={(event) => setTitle(event.currentTarget.value)} />
       <button type="submit" class="button" disabled={title.trim() === '' || title.trim() === about.name}>
-        Rename
+        {t('rename')}
       </button>
     </form>
   );
@@ -73,22 +74,22 @@ function Describe({ app, about, reload, close }: Props & { close: () => void }):
     // Of all control characters a description may have only line feeds.
     const text = typed.replace(/\r\n?/g, '\n').replaceAll('\t', ' ').trim();
     const excess = new TextEncoder().encode(text).length - DESCRIPTION_BYTES_MAX;
-    if (excess > 0) throw new ApiError('invalid_group', `This is too long: a description has up to ${DESCRIPTION_BYTES_MAX} bytes, and this one has ${excess} more.`);
+    if (excess > 0) throw new ApiError('invalid_group', t('group-settings-too-long-description-up', { max: String(DESCRIPTION_BYTES_MAX), excess: String(excess) }));
     await app.iris.groups.describe(about.group, text);
     await reload();
     close();
-    say('The description is saved');
+    say(t('group-settings-description-is-saved'));
   };
   return (
-    <FormDialog title="Description of the group" close={close} isKept>
+    <FormDialog title={t('group-settings-description-of-group')} close={close} isKept>
       <Form attempts={useAttempts()} submit={(value) => save(value('description'))}>
         <label>
-          Description
+          {t('group-settings-description')}
           <textarea class="field" name="description" rows={5} autofocus dir="auto" defaultValue={about.description} />
         </label>
-        <p class="form-note">Members and invited people see it. Like the name of the group, it is not encrypted.</p>
+        <p class="form-note">{t('group-settings-members-invited-people-see')}</p>
         <button type="submit" class="button">
-          Save
+          {t('save')}
         </button>
       </Form>
     </FormDialog>
@@ -108,8 +109,8 @@ function Policies({ app, about, reload, isFixed }: Props & { isFixed: boolean })
   };
   return (
     <details class="group-policies">
-      <summary>Permissions</summary>
-      {isFixed && <p class="hint">Only admins change these.</p>}
+      <summary>{t('group-settings-permissions')}</summary>
+      {isFixed && <p class="hint">{t('group-settings-only-admins-change-these')}</p>}
       {POLICIES.map(({ policy, ...words }) => (
         <Switch key={policy} {...words} on={shown.includes(policy)} disabled={isFixed} set={(on) => void set(policy, on)} />
       ))}

@@ -7,6 +7,7 @@ import type { Chat } from '../model/chat.js';
 import { people } from '../model/list.js';
 import { displayName } from '../model/directory.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { PickEverybody, Picks, useColleagues } from './colleagues.js';
 import { Confirm, type Confirmation } from './forms.js';
 import { GroupSettings } from './group-settings.js';
@@ -46,27 +47,27 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
   if (isGone) return null;
   const act = (work: () => Promise<unknown>, done: string) => void app.run(work, done).then(() => load());
   const admit = (user: string) => (mayAdd ? app.iris.groups.add(name, user) : app.iris.groups.invite(name, user));
-  const bring = (user: string) => act(() => admit(user), `${mayAdd ? 'Added' : 'Invited'} ${displayName(user)}`);
-  const verb = mayAdd ? 'Add' : 'Invite';
+  const bring = (user: string) => act(() => admit(user), `${mayAdd ? t('group-added') : t('invited')} ${displayName(user)}`);
+  const verb = mayAdd ? t('group-add') : t('group-invite');
   const offerAll = async (colleagues: string[]) => {
     const listed = await wholeRoster(app, name);
     const users = colleagues.filter((user) => !listed.has(user));
-    if (users.length === 0) say('Everybody is in this group already');
+    if (users.length === 0) say(t('group-everybody-in-group-already'));
     else setOutsiders(users);
   };
   const leave = () =>
     confirm({
-      title: 'Leave this group?',
-      text: `You get no further messages from “${chat.name.value}”, and only a member can bring you back.${aboutSuccessor(mine, about?.members)}`,
-      verb: 'Leave',
-      work: () => app.iris.groups.leave(name).then(() => say('You left the group')),
+      title: t('group-leave-this-group'),
+      text: t('group-get-no-further-messages', { name: chat.name.value, successor: aboutSuccessor(mine, about?.members) }),
+      verb: t('group-leave'),
+      work: () => app.iris.groups.leave(name).then(() => say(t('group-you-left-group'))),
     });
   return (
     <>
       {about && <GroupSettings app={app} about={about} reload={load} />}
       {mayInvite && <Newcomer app={app} verb={verb} isListed={isListed} bring={bring} offerAll={offerAll} />}
-      <section aria-label="Members">
-        <h3>{members && about ? aboutSize(next === null ? members.length + unlisted.length : about.members + about.invited) : 'Members'}</h3>
+      <section aria-label={t('members')}>
+        <h3>{members && about ? aboutSize(next === null ? members.length + unlisted.length : about.members + about.invited) : t('members')}</h3>
         <ul class="member-list">
           {members?.map((member) => (
             <MemberLine key={member.user} app={app} group={name} member={member} note={noteOf(chat, member.user)} mine={mine} act={act} confirm={confirm} />
@@ -76,22 +77,22 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
               <Avatar name={displayName(user)} size="s" />
               <span class="member-name">
                 <PersonName user={user} />
-                <small class="member-note is-wrong">Can read along, but the server does not list them</small>
+                <small class="member-note is-wrong">{t('group-can-read-along-but')}</small>
               </span>
             </li>
           ))}
         </ul>
         {next !== null && (
           <button type="button" class="link" onClick={() => void load(next)}>
-            Show more
+            {t('show-more')}
           </button>
         )}
       </section>
       <button type="button" class="row-button is-danger" onClick={leave}>
-        <Icon name="leave" /> Leave group
+        <Icon name="leave" /> {t('group-leave-group')}
       </button>
       {confirmation && <Confirm {...confirmation} close={() => confirm(undefined)} />}
-      {outsiders && <BringAll users={outsiders} verb={verb} admit={admit} close={() => setOutsiders(undefined)} />}
+      {outsiders && <BringAll users={outsiders} isAdding={mayAdd} admit={admit} close={() => setOutsiders(undefined)} />}
     </>
   );
 }
@@ -110,13 +111,13 @@ async function wholeRoster(app: App, group: string): Promise<Set<string>> {
 
 interface BringAllProps {
   users: string[];
-  verb: string;
+  isAdding: boolean;
   admit: (user: string) => Promise<void>;
   close: () => void;
 }
 
 /** Asks, and then brings people in one by one. Closing the dialog stops that. After a failure, the button tries those who remain. */
-function BringAll({ users, verb, admit, close }: BringAllProps) {
+function BringAll({ users, isAdding, admit, close }: BringAllProps) {
   const [waiting] = useState(() => new Set(users));
   const [done, setDone] = useState(0);
   useEffect(() => () => waiting.clear(), []);
@@ -127,18 +128,18 @@ function BringAll({ users, verb, admit, close }: BringAllProps) {
       setDone((before) => before + 1);
     }
   };
-  const question = users.length === 1 ? '1 person is not in this group yet.' : `${users.length} people are not in this group yet.`;
-  const text = done === 0 ? `${question} That includes anybody who has left it or was removed. They can only be removed one by one.` : `${done} of ${users.length} done.`;
-  return <Confirm title={`${verb} everybody?`} text={text} verb={`${verb} everybody`} isHarmless work={work} close={close} />;
+  const question = users.length === 1 ? t('group-1-person-not-in') : t('group-people-not-in-group', { count: users.length });
+  const text = done === 0 ? t('group-includes-anybody-who-left', { question }) : t('group-of-done', { done, count: users.length });
+  return <Confirm title={t(isAdding ? 'group-add-everybody-question' : 'group-invite-everybody-question')} text={text} verb={t(isAdding ? 'group-add-everybody' : 'group-invite-everybody')} isHarmless work={work} close={close} />;
 }
 
 function aboutSize(count: number): string {
-  return count === 1 ? '1 member' : `${count} members`;
+  return t('group-member-members', { count });
 }
 
 function aboutSuccessor(role: RosterItem['role'] | undefined, members = 0): string {
-  if (members === 1 && role !== 'invited') return ' You are the last one, so nobody can.';
-  return role === 'owner' ? ' Another member becomes the owner. To choose who, make that person the owner first.' : '';
+  if (members === 1 && role !== 'invited') return t('group-last-one-so-nobody');
+  return role === 'owner' ? t('group-another-member-becomes-owner') : '';
 }
 
 interface NewcomerProps {
@@ -173,8 +174,8 @@ function Newcomer({ app, verb, isListed, bring, offerAll }: NewcomerProps) {
       >
         <input
           class="field"
-          placeholder="Name of a person"
-          aria-label="Name of a person to bring in"
+          placeholder={t('name-of-person')}
+          aria-label={t('group-name-person-bring-in')}
           autocapitalize="off"
           spellcheck={false}
           value={person}
@@ -200,9 +201,9 @@ function Newcomer({ app, verb, isListed, bring, offerAll }: NewcomerProps) {
 function noteOf(chat: Chat, user: string): string | undefined {
   const state = chat.encryption.value;
   if (state?.allows_plain) return undefined;
-  if (state?.not_admitted.includes(user)) return 'Not admitted, so cannot read';
-  if (chat.awaited.includes(user)) return 'Invited, not here yet';
-  return state?.without_keys.includes(user) ? 'Cannot read yet' : undefined;
+  if (state?.not_admitted.includes(user)) return t('group-not-admitted-so-cannot');
+  if (chat.awaited.includes(user)) return t('invited-not-here-yet');
+  return state?.without_keys.includes(user) ? t('cannot-read-yet') : undefined;
 }
 
 interface LineProps {
@@ -223,34 +224,34 @@ function MemberLine({ app, group, member, note, mine, act, confirm }: LineProps)
   const give = (wanted: Role) => app.iris.groups.role(group, user, wanted);
   const choose = (select: HTMLSelectElement) => {
     const wanted = select.value;
-    if (wanted === 'member' || wanted === 'admin') return act(() => give(wanted), 'Changed');
+    if (wanted === 'member' || wanted === 'admin') return act(() => give(wanted), t('group-changed'));
     // The choice shows only once it is made.
     select.value = role ?? '';
-    if (wanted === 'remove') confirm({ title: `Remove ${name}?`, text: `${name} gets no further messages from this group.`, verb: 'Remove', work: remove });
-    else confirm({ title: `Make ${name} the owner?`, text: `You become an admin, and only ${name} can undo that.`, verb: 'Hand over', work: () => give('owner') });
+    if (wanted === 'remove') confirm({ title: t('group-remove', { name }), text: t('group-gets-no-further-messages', { name }), verb: t('group-remove-text'), work: remove });
+    else confirm({ title: t('group-make-owner', { name }), text: t('group-become-admin-only-can', { name }), verb: t('group-hand-over'), work: () => give('owner') });
   };
   return (
     <li class="member">
       <Avatar name={displayName(user)} size="s" />
       <span class="member-name">
         <PersonName user={user} />
-        {user === app.user && <small> (you)</small>}
-        {role === 'invited' && <small> invited</small>}
+        {user === app.user && <small> {t('group-you')}</small>}
+        {role === 'invited' && <small> {t('group-invited')}</small>}
         {note && <small class="member-note">{note}</small>}
       </span>
       {mayRemove && role === 'invited' ? (
-        <button type="button" class="link" onClick={() => act(remove, `Removed ${name}`)}>
-          Withdraw
+        <button type="button" class="link" onClick={() => act(remove, t('group-removed', { name }))}>
+          {t('group-withdraw')}
         </button>
       ) : mayRemove ? (
-        <select class="field field-small" aria-label={`Role of ${user}`} value={role} onChange={(event) => choose(event.currentTarget)}>
-          <option value="member">Member</option>
-          {(mine === 'owner' || role === 'admin') && <option value="admin">Admin</option>}
-          {(mine === 'owner' || role === 'owner') && <option value="owner">Owner</option>}
-          <option value="remove">Remove from group</option>
+        <select class="field field-small" aria-label={t('group-role-of', { user })} value={role} onChange={(event) => choose(event.currentTarget)}>
+          <option value="member">{t('member')}</option>
+          {(mine === 'owner' || role === 'admin') && <option value="admin">{t('group-admin')}</option>}
+          {(mine === 'owner' || role === 'owner') && <option value="owner">{t('owner')}</option>}
+          <option value="remove">{t('group-remove-from-group')}</option>
         </select>
       ) : (
-        role !== 'member' && role !== null && <span class="member-role">{role}</span>
+        role !== 'member' && role !== null && <span class="member-role">{t('group-role', { role })}</span>
       )}
     </li>
   );

@@ -7,11 +7,13 @@ import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { explain } from '../model/errors.js';
 import { cannotReadText, firstKeysText, withoutKeysText } from '../model/warnings.js';
+import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 import { Limits } from './limits.js';
 import { PersonName } from './names.js';
 import { IconButton, SidePanel, Switch } from './parts.js';
 import { TurnOnButton } from './plain.js';
+import { rich } from './rich.js';
 
 /** Members that one look brings. */
 const ROSTER_PAGE = 100;
@@ -30,25 +32,25 @@ interface Protection {
 function protectionOf(app: App, chat: Chat): Protection {
   chat.changed.value;
   const state = chat.encryption.value;
-  const open = (text: string): Protection => ({ icon: 'unlocked', title: 'Not encrypted', text });
-  if (!app.keys.isOn) return open('Encryption is off in this browser. Whoever runs the server can read what you write.');
-  if (!state) return { icon: 'shield', title: 'Encryption', text: 'Iris cannot look up the encryption of this chat at the moment.' };
+  const open = (text: string): Protection => ({ icon: 'unlocked', title: t('lock-not-encrypted'), text });
+  if (!app.keys.isOn) return open(t('lock-encryption-off-in-browser'));
+  if (!state) return { icon: 'shield', title: t('encryption'), text: t('lock-iris-cannot-look-up') };
   if (chat.isEncrypted) {
-    return { icon: 'lock', title: 'Encrypted end to end', text: 'Messages are locked on the sender’s device, and opened only on the devices of the people in this chat.' };
+    return { icon: 'lock', title: t('lock-encrypted-end-to-end'), text: t('lock-messages-locked-on-sender') };
   }
-  if (state.allows_plain) return open('You chose to write without encryption here. Whoever runs the server can read these messages.');
+  if (state.allows_plain) return open(t('lock-chose-write-without-encryption'));
   const obstacle = obstacleOf(app, chat);
   if (chat.timeline.entries.some((entry) => chat.isPlain(entry))) {
-    return open(`Whoever runs the server can read the messages so far. ${obstacle ?? 'Your next one turns encryption on, for good.'}`);
+    return open(t('lock-whoever-runs-server-can', { next: obstacle ?? t('lock-next-one-turns-encryption') }));
   }
-  if (obstacle) return { icon: 'shield', title: 'Waiting to encrypt', text: obstacle };
-  return { icon: 'lock', title: 'Encrypted from the first message', text: 'What you write is locked on your device, and opened only on the devices of the people in this chat.' };
+  if (obstacle) return { icon: 'shield', title: t('lock-waiting-to-encrypt'), text: obstacle };
+  return { icon: 'lock', title: t('lock-encrypted-from-first-message'), text: t('lock-what-write-locked-on') };
 }
 
 /** Returns the reason why the encryption of a chat cannot begin, if one is known. */
 function obstacleOf(app: App, chat: Chat): string | undefined {
-  if (app.keys.isServerOld) return 'The server is too old to encrypt. Your messages wait until it is updated.';
-  return chat.shutOut.length > 0 ? `${cannotReadText(chat.shutOut)} Your messages wait until then.` : undefined;
+  if (app.keys.isServerOld) return t('lock-server-too-old-encrypt');
+  return chat.shutOut.length > 0 ? t('lock-your-messages-wait-until', { reason: cannotReadText(chat.shutOut) }) : undefined;
 }
 
 export function Lock({ app, chat }: Props) {
@@ -72,7 +74,7 @@ export function EncryptionPanel({ app, chat, close }: Props & { close: () => voi
   const { icon, title, text } = protectionOf(app, chat);
   useEffect(() => void app.keys.readConversation(chat), [chat, chat.changed.value]);
   return (
-    <SidePanel title="Encryption" close={close}>
+    <SidePanel title={t('encryption')} close={close}>
       <div class="person-big">
         <span class="screen-icon">
           <Icon name={icon} size={36} />
@@ -92,18 +94,18 @@ function Details({ app, chat }: Props) {
     <>
       {state && <Exceptions app={app} chat={chat} state={state} />}
       {state?.confirmed_by && (
-        <section aria-label="Members">
-          <h3>Members first seen from {displayName(state.confirmed_by)}</h3>
-          <p class="hint">This browser learned from them who is in this group, and has checked every change since. Everybody who can read along is in the member list.</p>
+        <section aria-label={t('members')}>
+          <h3>{t('lock-members-first-seen-from', { name: displayName(state.confirmed_by) })}</h3>
+          <p class="hint">{t('lock-browser-learned-from-them')}</p>
         </section>
       )}
-      <section aria-label="Safety numbers">
-        <h3>Safety numbers</h3>
-        <p class="hint">You do not have to do this. To be sure that nobody poses as somebody here, compare this number with them in person or on a call: you should both see the same.</p>
+      <section aria-label={t('lock-safety-numbers')}>
+        <h3>{t('lock-safety-numbers')}</h3>
+        <p class="hint">{t('lock-do-not-do-be')}</p>
         {chat.user === undefined ? <Members app={app} chat={chat} /> : chat.user !== app.user && <SafetyNumber app={app} user={chat.user} />}
       </section>
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
-        <Icon name="devices" /> Your devices and recovery key
+        <Icon name="devices" /> {t('lock-your-devices-and-recovery')}
       </button>
       <Limits />
     </>
@@ -119,33 +121,33 @@ function Exceptions({ app, chat, state }: Props & { state: ConversationEncryptio
     <>
       {app.keys.offersPlainText(chat) && (
         <Switch
-          label="Write without encryption"
-          hint="Whoever runs the server can read such messages."
+          label={t('lock-write-without-encryption')}
+          hint={t('lock-whoever-runs-server-can-read')}
           on={state.allows_plain}
           set={(on) => void app.keys.change(() => encryption.allowPlain(chat.with, on))}
         />
       )}
       <Unconfirmed app={app} chat={chat} users={unconfirmed} />
       {chat.isGroup && changedUsers(app, chat).map((user) => (
-        <section key={user} aria-label={`Is this still ${displayName(user)}?`}>
-          <h3>Is this still {displayName(user)}?</h3>
+        <section key={user} aria-label={t('lock-is-this-still', { name: displayName(user) })}>
+          <h3>{t('lock-is-this-still', { name: displayName(user) })}</h3>
           <SafetyNumber app={app} user={user} />
         </section>
       ))}
       {undecrypted > 0 && (
         <p class="hint">
-          {undecrypted === 1 ? 'One message is' : `${undecrypted} messages are`} not shown yet. That changes by itself when the sender is next online.
+          {t('lock-one-message-messages-not', { count: undecrypted })}
         </p>
       )}
       {chat.awaited.length > 0 && (
-        <section aria-label="Invited, not here yet">
-          <h3>Invited, not here yet</h3>
+        <section aria-label={t('invited-not-here-yet')}>
+          <h3>{t('invited-not-here-yet')}</h3>
           <p class="hint">{firstKeysText(chat.awaited)}</p>
         </section>
       )}
       {unreached.length > 0 && (
-        <section aria-label="Cannot read yet">
-          <h3>Cannot read yet</h3>
+        <section aria-label={t('cannot-read-yet')}>
+          <h3>{t('cannot-read-yet')}</h3>
           <p class="hint">{withoutKeysText(unreached)}</p>
         </section>
       )}
@@ -165,9 +167,9 @@ function Unconfirmed({ app, chat, users }: Props & { users: string[] }) {
   const [first] = users;
   if (first === undefined) return null;
   return (
-    <section aria-label="Who will read your messages">
-      <h3>Who will read your messages</h3>
-      <p class="hint">Your messages here wait until you admit these people. If somebody does not belong here, do not write, and ask whoever leads the group.</p>
+    <section aria-label={t('lock-who-will-read-your')}>
+      <h3>{t('lock-who-will-read-your')}</h3>
+      <p class="hint">{t('lock-messages-here-wait-until')}</p>
       <ul>
         {users.map((user) => (
           <li key={user} class="member">
@@ -177,8 +179,8 @@ function Unconfirmed({ app, chat, users }: Props & { users: string[] }) {
           </li>
         ))}
       </ul>
-      <button type="button" class="button" onClick={() => void app.keys.change(() => app.iris.encryption.admit(chat.group ?? '', first), 'Admitted')}>
-        {users.length === 1 ? `Admit ${displayName(first)}` : `Admit all ${users.length}`}
+      <button type="button" class="button" onClick={() => void app.keys.change(() => app.iris.encryption.admit(chat.group ?? '', first), t('lock-admitted'))}>
+        {users.length === 1 ? t('lock-admit', { name: displayName(first) }) : t('lock-admit-all', { count: users.length })}
       </button>
     </section>
   );
@@ -188,9 +190,9 @@ function Unconfirmed({ app, chat, users }: Props & { users: string[] }) {
 function NotAdmitted({ app, chat, users }: Props & { users: string[] }) {
   if (users.length === 0) return null;
   return (
-    <section aria-label="Not admitted">
-      <h3>Not admitted</h3>
-      <p class="hint">The server lists these people as members, but no member has let them in, so they cannot read this chat. Admit only those who belong here.</p>
+    <section aria-label={t('lock-not-admitted')}>
+      <h3>{t('lock-not-admitted')}</h3>
+      <p class="hint">{t('lock-server-lists-these-people')}</p>
       <ul>
         {users.map((user) => (
           <li key={user} class="member">
@@ -200,10 +202,10 @@ function NotAdmitted({ app, chat, users }: Props & { users: string[] }) {
             <button
               type="button"
               class="button button-quiet"
-              aria-label={`Admit ${displayName(user)}`}
-              onClick={() => void app.keys.change(() => app.iris.encryption.admit(chat.group ?? '', user), 'Admitted')}
+              aria-label={t('lock-admit', { name: displayName(user) })}
+              onClick={() => void app.keys.change(() => app.iris.encryption.admit(chat.group ?? '', user), t('lock-admitted'))}
             >
-              Admit
+              {t('lock-admit-text')}
             </button>
           </li>
         ))}
@@ -242,7 +244,7 @@ function Members({ app, chat }: Props) {
       </ul>
       {next !== null && (
         <button type="button" class="link" onClick={() => void load(next)}>
-          Show more
+          {t('show-more')}
         </button>
       )}
     </>
@@ -253,30 +255,29 @@ function SafetyNumber({ app, user }: { app: App; user: string }) {
   const [contact, setContact] = useState<Contact | string>();
   const { encryption } = app.iris;
   useEffect(() => void encryption.contact(user).catch(explain).then(setContact), [user, app.keys.changed.value]);
-  if (contact === undefined) return <span class="skeleton skeleton-block" role="status" aria-label="Loading the safety number" />;
+  if (contact === undefined) return <span class="skeleton skeleton-block" role="status" aria-label={t('lock-loading-safety-number')} />;
   if (typeof contact === 'string') return <p class="hint safety-missing">{contact}</p>;
   return (
     <div>
       <p class="digits safety-number">{contact.safety_number}</p>
       {contact.trust === 'changed' && (
         <p class="hint">
-          This number is new, because {displayName(user)}’s keys have changed.{' '}
-          {contact.blocks_sending && 'Ask them in person or on a call whether they have started over. Your messages wait until you accept the change.'}
+          {rich('lock-number-new-because-keys', { name: displayName(user), advice: contact.blocks_sending && t('lock-ask-them-in-person') })}
         </p>
       )}
       {contact.blocks_sending && (
         <button type="button" class="button" onClick={() => void app.keys.accept(user)}>
-          Accept
+          {t('lock-accept')}
         </button>
       )}
       <Switch
-        label="Mark as compared"
-        hint="If the number ever changes, Iris asks you before it sends more."
+        label={t('lock-mark-as-compared')}
+        hint={t('lock-if-number-ever-changes')}
         on={contact.trust === 'compared'}
         set={(on) => void app.keys.change(() => encryption.setCompared(contact, on))}
       />
       <p class="hint devices-of">
-        Devices of {displayName(user)}: {contact.devices.join(', ') || 'none'}
+        {t('lock-devices-of', { name: displayName(user), devices: contact.devices.join(', ') || t('lock-no-devices') })}
       </p>
     </div>
   );

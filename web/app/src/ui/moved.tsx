@@ -3,6 +3,8 @@
 import { Fragment, type JSX } from 'preact';
 import { movedFrom, movedTo, presentOrigin } from '../model/address.js';
 import type { App } from '../model/app.js';
+import { t } from '../model/words.js';
+import { rich } from './rich.js';
 
 /** The banner above the chats at a former address. */
 export function MoveOffer({ app }: { app: App }): JSX.Element | null {
@@ -11,14 +13,13 @@ export function MoveOffer({ app }: { app: App }): JSX.Element | null {
     app.dialog.value = 'addDevice';
   };
   return (
-    <section class="banner offer" aria-label="New address">
+    <section class="banner offer" aria-label={t('moved-new-address')}>
       <p>
-        Iris has moved to {movedTo.value}, and this address will stop working.{' '}
-        {app.session.isAccount ? 'Take your messages along now.' : 'Open a new sign-in link, and keep this page open to approve it.'}
+        {t('moved-iris-moved-address-will', { address: movedTo.value, advice: app.session.isAccount ? t('moved-take-your-messages-along') : t('moved-open-new-sign-in') })}
       </p>
       {app.session.isAccount && (
         <button type="button" class="button" onClick={move}>
-          Move to the new address
+          {t('moved-move-to-new-address')}
         </button>
       )}
     </section>
@@ -27,10 +28,10 @@ export function MoveOffer({ app }: { app: App }): JSX.Element | null {
 
 /** The line of the sign-in page that names the server's other address. */
 export function OtherAddress(): JSX.Element | null {
-  if (movedTo.value === undefined) return <FormerAddress>If your passkey does not work here</FormerAddress>;
+  if (movedTo.value === undefined) return <FormerAddress>{t('moved-if-passkey-does-not')}</FormerAddress>;
   return (
     <p class="moved">
-      Iris has moved to <a href={presentOrigin()}>{movedTo.value}</a>.
+      {rich('moved-iris-has-moved-to', { address: <a href={presentOrigin()}>{movedTo.value}</a> })}
     </p>
   );
 }
@@ -40,7 +41,7 @@ export function FormerAddress({ children }: { children: string }): JSX.Element |
   if (movedFrom.value.length === 0) return null;
   const links = movedFrom.value.map((address, at) => (
     <Fragment key={address}>
-      {at > 0 && ' or '}
+      {at > 0 && t('or')}
       <a href={`https://${address}`} target="_blank" rel="noreferrer">
         {address}
       </a>
@@ -48,7 +49,7 @@ export function FormerAddress({ children }: { children: string }): JSX.Element |
   ));
   return (
     <p class="moved">
-      Iris has a new address. {children}, open {links} in the browser that you have used so far, and follow the steps there.
+      {rich('moved-iris-new-address-open', { condition: children, addresses: links })}
     </p>
   );
 }

@@ -5,6 +5,7 @@ import type { Settings as UserSettings } from '@iris/sdk';
 import type { App } from '../model/app.js';
 import { displayName, renameMe } from '../model/directory.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { Credentials } from './credentials.js';
 import { recoveryKeyLabel } from './recovery-key.js';
 import { Devices } from './devices.js';
@@ -12,6 +13,7 @@ import { GroupInfo } from './group.js';
 import { Icon } from './icons.js';
 import { EncryptionPanel } from './lock.js';
 import { PersonName } from './names.js';
+import { LanguageSetting } from './language.js';
 import { NotificationSettings } from './notifications.js';
 import { Avatar, SidePanel, Switch } from './parts.js';
 import { RenameDialog } from './rename.js';
@@ -46,7 +48,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       setPrivacy(await app.iris.settings());
     });
   return (
-    <SidePanel title="Settings" close={close}>
+    <SidePanel title={t('panels-settings')} close={close}>
       <div class="person-card">
         <Avatar name={displayName(app.user)} size="l" />
         <div>
@@ -57,9 +59,9 @@ function Settings({ app, close }: { app: App; close: () => void }) {
           {app.session.isAccount && <OwnName user={app.user} />}
         </div>
       </div>
-      <section aria-label="Appearance">
-        <h3>Appearance</h3>
-        <div class="segments" role="radiogroup" aria-label="Theme">
+      <section aria-label={t('panels-appearance')}>
+        <h3>{t('panels-appearance')}</h3>
+        <div class="segments" role="radiogroup" aria-label={t('panels-theme')}>
           {(['system', 'light', 'dark'] as const).map((name) => (
             <label key={name} class="segment">
               <input
@@ -71,44 +73,45 @@ function Settings({ app, close }: { app: App; close: () => void }) {
                   setShown(name);
                 }}
               />
-              <span>{name === 'system' ? 'As system' : name === 'light' ? 'Light' : 'Dark'}</span>
+              <span>{name === 'system' ? t('panels-as-system') : name === 'light' ? t('panels-light') : t('panels-dark')}</span>
             </label>
           ))}
         </div>
+        <LanguageSetting />
       </section>
-      <section aria-label="Messages">
-        <h3>Messages</h3>
+      <section aria-label={t('panels-messages')}>
+        <h3>{t('panels-messages')}</h3>
         <NotificationSettings app={app} />
         <Switch
-          label="Enter sends"
-          hint={preferences.sendWithEnter ? 'Shift and Enter make a new line.' : 'Ctrl and Enter send.'}
+          label={t('panels-enter-sends')}
+          hint={preferences.sendWithEnter ? t('panels-shift-enter-make-new') : t('panels-ctrl-and-enter-send')}
           on={preferences.sendWithEnter}
           set={(on) => void app.prefer({ sendWithEnter: on })}
         />
       </section>
       {privacy && (
-        <section aria-label="Privacy">
-          <h3>Privacy</h3>
+        <section aria-label={t('panels-privacy')}>
+          <h3>{t('panels-privacy')}</h3>
           <Switch
-            label="Read receipts"
-            hint="Off: you neither give nor see them."
+            label={t('panels-read-receipts')}
+            hint={t('panels-off-neither-give-nor')}
             on={privacy.read_receipts}
             set={(on) => change({ read_receipts: on })}
           />
-          <Switch label="Typing" hint="Off: you neither show nor see it." on={privacy.typing} set={(on) => change({ typing: on })} />
+          <Switch label={t('panels-typing')} hint={t('panels-off-neither-show-nor')} on={privacy.typing} set={(on) => change({ typing: on })} />
           <label class="setting">
             <span class="setting-text">
-              <span>Last seen</span>
-              <small>Who sees when you were here; you see theirs alike.</small>
+              <span>{t('panels-last-seen')}</span>
+              <small>{t('panels-who-sees-when-were')}</small>
             </span>
             <select
               class="field field-small"
               value={privacy.last_seen}
               onChange={(event) => change({ last_seen: event.currentTarget.value as UserSettings['last_seen'] })}
             >
-              <option value="everybody">Everybody</option>
-              <option value="contacts">Contacts</option>
-              <option value="nobody">Nobody</option>
+              <option value="everybody">{t('panels-everybody')}</option>
+              <option value="contacts">{t('panels-contacts')}</option>
+              <option value="nobody">{t('panels-nobody')}</option>
             </select>
           </label>
         </section>
@@ -116,11 +119,11 @@ function Settings({ app, close }: { app: App; close: () => void }) {
       {app.keys.isReady.value && <StrictChecks app={app} />}
       {app.session.isAccount && <Credentials app={app} />}
       <button type="button" class="row-button" onClick={() => (app.panel.value = 'devices')}>
-        <Icon name="devices" /> Devices
+        <Icon name="devices" /> {t('devices')}
       </button>
       {!app.keys.isOn && (
         <button type="button" class="row-button" onClick={() => (app.dialog.value = 'turnOnEncryption')}>
-          <Icon name="lock" /> Turn on encryption
+          <Icon name="lock" /> {t('turn-on-encryption')}
         </button>
       )}
       {app.keys.isReady.value && (
@@ -133,7 +136,7 @@ function Settings({ app, close }: { app: App; close: () => void }) {
         class="row-button is-danger"
         onClick={() => void app.signOut()}
       >
-        <Icon name="leave" /> Sign out of this browser
+        <Icon name="leave" /> {t('sign-out-of-this')}
       </button>
     </SidePanel>
   );
@@ -141,13 +144,13 @@ function Settings({ app, close }: { app: App; close: () => void }) {
 
 function OwnName({ user }: { user: string }) {
   const [isOpen, setOpen] = useState(false);
-  const save = (name: string) => renameMe(name).then(() => say('Your name is changed'));
+  const save = (name: string) => renameMe(name).then(() => say(t('panels-your-name-is-changed')));
   return (
     <>
       <button type="button" class="link" onClick={() => setOpen(true)}>
-        Change your name
+        {t('panels-change-your-name')}
       </button>
-      {isOpen && <RenameDialog title="Change your name" user={user} name={displayName(user)} save={save} close={() => setOpen(false)} />}
+      {isOpen && <RenameDialog title={t('panels-change-your-name')} user={user} name={displayName(user)} save={save} close={() => setOpen(false)} />}
     </>
   );
 }
@@ -158,11 +161,11 @@ function StrictChecks({ app }: { app: App }) {
   const read = async () => setOn(await encryption.isStrict());
   useEffect(() => void app.run(read), []);
   return (
-    <section aria-label="Encryption">
-      <h3>Encryption</h3>
+    <section aria-label={t('encryption')}>
+      <h3>{t('encryption')}</h3>
       <Switch
-        label="Strict checks"
-        hint="For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in."
+        label={t('panels-strict-checks')}
+        hint={t('panels-for-those-who-do')}
         on={isOn ?? false}
         disabled={isOn === undefined}
         set={(on) => void app.keys.change(() => encryption.setStrict(on).then(read))}
@@ -187,23 +190,23 @@ function Info({ app, close }: { app: App; close: () => void }) {
       chat.blocked.value = on;
     });
   return (
-    <SidePanel title={chat.isGroup ? 'Group' : 'Contact'} close={close}>
+    <SidePanel title={chat.isGroup ? t('panels-group') : t('panels-contact')} close={close}>
       <div class="person-big">
         <Avatar name={chat.name.value} size="xl" group={chat.isGroup} online={chat.online.value} />
         <h3>{chat.name.value}</h3>
-        <small>{chat.lastSeq.value === 1 ? '1 message' : `${chat.lastSeq.value.toLocaleString()} messages`}</small>
+        <small>{chat.lastSeq.value === 1 ? '1 message' : t('panels-message-messages', { count: chat.lastSeq.value })}</small>
       </div>
       {chat.conversation !== undefined && (
-        <section aria-label="This chat">
-          <Switch label="Mute" on={chat.muted.value} set={(on) => flag({ mute: on })} />
-          <Switch label="Pin to the top" on={chat.pinned.value} set={(on) => flag({ pin: on })} />
-          <Switch label="Archive" on={chat.archived.value} set={(on) => flag({ archive: on })} />
+        <section aria-label={t('panels-this-chat')}>
+          <Switch label={t('panels-mute')} on={chat.muted.value} set={(on) => flag({ mute: on })} />
+          <Switch label={t('panels-pin-to-top')} on={chat.pinned.value} set={(on) => flag({ pin: on })} />
+          <Switch label={t('panels-archive')} on={chat.archived.value} set={(on) => flag({ archive: on })} />
         </section>
       )}
       {chat.isGroup && <GroupInfo key={chat.key} app={app} chat={chat} />}
       {!chat.isGroup && chat.user !== app.user && (
         <button type="button" class="row-button is-danger" onClick={() => block(!chat.blocked.value)}>
-          <Icon name="block" /> {chat.blocked.value ? 'Unblock' : 'Block'} {chat.name.value}
+          <Icon name="block" /> {chat.blocked.value ? t('panels-unblock') : t('panels-block')} {chat.name.value}
         </button>
       )}
     </SidePanel>

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { colourOf, initials } from '../model/format.js';
+import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 import { Voice } from './voice.js';
 
@@ -56,7 +57,7 @@ export function Dialog(props: { title: string; close: () => void; isKept?: boole
       <div class="dialog-body">
         <header class="dialog-head">
           <h2>{props.title}</h2>
-          <IconButton icon="close" label="Close" onClick={() => dialog.current?.close()} />
+          <IconButton icon="close" label={t('parts-close')} onClick={() => dialog.current?.close()} />
         </header>
         {props.children}
       </div>
@@ -83,7 +84,7 @@ export function SidePanel(props: { title: string; close: () => void; children: C
       }}
     >
       <header class="bar">
-        <IconButton icon="close" label="Close" onClick={props.close} />
+        <IconButton icon="close" label={t('parts-close')} onClick={props.close} />
         <h2>{props.title}</h2>
       </header>
       <div class="panel-body">{props.children}</div>

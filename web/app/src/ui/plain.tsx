@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { isUndecrypted } from '../model/entry.js';
+import { t } from '../model/words.js';
 import { Dialog } from './parts.js';
 
 export function TurnOnButton({ app }: { app: App }): JSX.Element {
@@ -12,7 +13,7 @@ export function TurnOnButton({ app }: { app: App }): JSX.Element {
   };
   return (
     <button type="button" class="button" onClick={ask}>
-      Turn on encryption
+      {t('turn-on-encryption')}
     </button>
   );
 }
@@ -26,11 +27,11 @@ export function EncryptionOffer({ app }: { app: App }): JSX.Element | null {
     void app.prefer({ wasOfferedEncryption: true });
   };
   return (
-    <section class="banner offer" aria-label="Offer of encryption">
-      <p>Iris can now encrypt your messages, so that only the people in a chat can read them. Until you turn that on, whoever runs the server can, too.</p>
+    <section class="banner offer" aria-label={t('plain-offer-of-encryption')}>
+      <p>{t('plain-iris-can-now-encrypt')}</p>
       <TurnOnButton app={app} />
       <button type="button" class="link" onClick={decline}>
-        Not now
+        {t('not-now')}
       </button>
     </section>
   );
@@ -44,7 +45,7 @@ export function EncryptedByOthers({ app, chat }: { app: App; chat: Chat }): JSX.
   if (!wasRefused && !(last && isUndecrypted(last))) return null;
   return (
     <div class="composer-note" role="status">
-      <p>This chat is encrypted. To read and write here, turn encryption on in this browser.</p>
+      <p>{t('plain-chat-encrypted-read-write')}</p>
       <TurnOnButton app={app} />
     </div>
   );
@@ -52,18 +53,18 @@ export function EncryptedByOthers({ app, chat }: { app: App; chat: Chat }): JSX.
 
 export function TurnOnEncryption({ app, close }: { app: App; close: () => void }): JSX.Element {
   return (
-    <Dialog title="Turn on encryption?" close={close}>
+    <Dialog title={t('plain-turn-on-encryption')} close={close}>
       <div class="form">
-        <p>Only the people in a chat can then read what you write, and the server cannot. Your earlier messages stay as they are.</p>
-        <p>Colleagues who have not turned it on cannot read encrypted messages. A message to them waits, and you can send it without encryption.</p>
-        <p>Then do the same on your other devices. Encryption cannot be turned off again.</p>
+        <p>{t('plain-only-people-in-chat')}</p>
+        <p>{t('plain-colleagues-who-not-turned')}</p>
+        <p>{t('plain-then-do-same-on')}</p>
       </div>
       <div class="dialog-buttons">
         <button type="button" class="button button-quiet" onClick={close}>
-          Not now
+          {t('not-now')}
         </button>
         <button type="button" class="button" onClick={() => void app.turnOnEncryption()}>
-          Turn on
+          {t('plain-turn-on')}
         </button>
       </div>
     </Dialog>

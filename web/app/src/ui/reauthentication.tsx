@@ -5,10 +5,12 @@ import { hasPasskeys, signWithPasskey } from '../model/passkeys.js';
 import { provePassword } from '../model/password.js';
 import { PASSWORD, type Proved } from '../model/proofs.js';
 import { question, type Question } from '../model/reauthentication.js';
+import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
+import { rich } from './rich.js';
 
-const REASON = 'Somebody else may be at this browser. After this, you are not asked for 30 minutes.';
+const REASON = t('reauthentication-somebody-else-may-be');
 
 export function Reauthentication() {
   return question.value ? <Proof key={question.value.credentials?.join()} {...question.value} /> : null;
@@ -27,27 +29,27 @@ function Proof({ user, account, credentials, reason = REASON, skip, answer }: Qu
   const canUsePasskey = hasPasskeys() && passkeys.length > 0;
   const canUsePassword = account.password && isWanted(PASSWORD);
   return (
-    <FormDialog title="Confirm that it is you" close={() => answer('closed')}>
+    <FormDialog title={t('reauthentication-confirm-that-it-is')} close={() => answer('closed')}>
       <Form attempts={attempts} submit={(value) => withPassword(value('password'))}>
         <p class="form-note">{reason}</p>
         {canUsePasskey && (
           <button type="button" class="button" autofocus onClick={() => attempts.attempt(withPasskey)}>
-            <Icon name="key" size={18} /> Confirm with a passkey
+            <Icon name="key" size={18} /> {t('reauthentication-confirm-with-passkey')}
           </button>
         )}
         {canUsePassword && (
           <>
             <input hidden readOnly autocomplete="username" value={user} />
             <label>
-              Password of {user}
+              {t('reauthentication-password-of', { user })}
               <input class="field" name="password" type="password" required autofocus={!canUsePasskey} autocomplete="current-password" />
             </label>
             <button type="submit" class={canUsePasskey ? 'button button-quiet' : 'button'}>
-              Confirm with the password
+              {t('reauthentication-confirm-with-password')}
             </button>
           </>
         )}
-        {!canUsePassword && !canUsePasskey && <p>This needs a passkey that does not work here.{skip === undefined && ' Use another browser, or ask for a recovery link.'}</p>}
+        {!canUsePassword && !canUsePasskey && <p>{rich('reauthentication-needs-passkey-does-not', { advice: skip === undefined && t('reauthentication-use-another-browser-or') })}</p>}
         {skip !== undefined && (
           <button type="button" class="link" onClick={() => answer('skipped')}>
             {skip}

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { PASSWORD } from '../model/proofs.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
 import { CodeField } from './recovery.js';
@@ -18,8 +19,8 @@ interface Props {
 
 /** Returns the label of the button that opens the dialog. */
 export function recoveryKeyLabel({ recovery }: App): string {
-  if (!recovery.isWritten.value) return 'Make a recovery key';
-  return recovery.wrapped.value.length > 0 ? 'Show the recovery key' : 'Replace the recovery key';
+  if (!recovery.isWritten.value) return t('make-recovery-key');
+  return recovery.wrapped.value.length > 0 ? t('recovery-key-show-recovery-key') : t('replace-recovery-key');
 }
 
 export function RecoveryKey(props: Props) {
@@ -31,24 +32,24 @@ export function RecoveryKey(props: Props) {
   const show = async (typed: string) => setKey(await app.recovery.showKey({ typed: needsPresentKey ? typed : undefined, isReplacing, endsPassword }));
   // A click beside the dialog must not take away a key that may be shown only once.
   return (
-    <FormDialog title="Recovery key" close={close} isKept={key !== undefined || attempts.isBusy}>
+    <FormDialog title={t('recovery-key-recovery-key')} close={close} isKept={key !== undefined || attempts.isBusy}>
       {key === undefined ? (
         <Form attempts={attempts} submit={(value) => show(value('current'))}>
           <p class="form-note">
-            A recovery key is a long code that brings your messages back when you have lost all your devices. Have paper or a password manager ready.
+            {t('recovery-key-recovery-key-long-code')}
           </p>
-          {endsPassword && <p>It takes the place of your password for this. A new device then needs this key, a passkey, or another of your devices.</p>}
-          {isReplacing && app.recovery.isWritten.value && <p>The key that you have now stops working.</p>}
-          {isKeyLost && <p>Your messages stay. Your contacts see a line that says that your keys have changed.</p>}
-          {needsPresentKey && <CodeField label="Your present recovery key" name="current" autofocus />}
+          {endsPassword && <p>{t('recovery-key-takes-place-password-for')}</p>}
+          {isReplacing && app.recovery.isWritten.value && <p>{t('recovery-key-key-now-stops-working')}</p>}
+          {isKeyLost && <p>{t('recovery-key-messages-stay-contacts-see')}</p>}
+          {needsPresentKey && <CodeField label={t('recovery-key-your-present-recovery-key')} name="current" autofocus />}
           <div class="dialog-buttons">
             {needsPresentKey && (
               <button type="button" class="link" onClick={() => (app.dialog.value = 'resetIdentity')}>
-                I have lost it
+                {t('recovery-key-i-have-lost-it')}
               </button>
             )}
             <button type="submit" class="button">
-              {isNew ? 'Show the new key' : 'Show the key'}
+              {isNew ? t('recovery-key-show-new-key') : t('recovery-key-show-key')}
             </button>
           </div>
         </Form>
@@ -71,23 +72,23 @@ function plan({ app: { keys, recovery }, isReplacing: wantsNew = false, endsPass
 function Shown({ text, close }: { text: string; close: () => void }) {
   const copy = () =>
     navigator.clipboard.writeText(text).then(
-      () => say('Copied'),
-      () => say('This browser refuses to copy. Select the key, and copy it yourself.'),
+      () => say(t('copied')),
+      () => say(t('recovery-key-browser-refuses-copy-select')),
     );
   return (
     <div class="form">
       <p class="form-note" role="alert">
-        Write it down, and keep it apart from this device. Give it to nobody, also not to whoever runs this server.
+        {t('recovery-key-write-down-keep-apart')}
       </p>
       <p class="digits recovery-key" tabIndex={-1} ref={(element) => element?.focus()}>
         {text}
       </p>
       <div class="dialog-buttons">
         <button type="button" class="button button-quiet" onClick={() => void copy()}>
-          <Icon name="copy" size={18} /> Copy
+          <Icon name="copy" size={18} /> {t('recovery-key-copy')}
         </button>
         <button type="button" class="button" onClick={close}>
-          I have written it down
+          {t('recovery-key-i-have-written-it')}
         </button>
       </div>
     </div>

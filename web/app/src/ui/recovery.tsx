@@ -5,12 +5,14 @@ import { useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { PASSWORD } from '../model/proofs.js';
 import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
 import { NewPassword } from './credentials.js';
 import { Form, FormDialog, Problem, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
 import { Switch } from './parts.js';
 import { Reauthentication } from './reauthentication.js';
 import { RecoveryKey, recoveryKeyLabel } from './recovery-key.js';
+import { rich } from './rich.js';
 
 /** Milliseconds for which "Not now" hides the notice. */
 const POSTPONED_MS = 7 * 86_400_000;
@@ -32,8 +34,8 @@ export function CodeField({ label, name, autofocus = false }: { label: string; n
 
 /** Returns the words for some credentials, such as "your password or a passkey". */
 function namesOf(credentials: readonly string[]): string {
-  if (!credentials.includes(PASSWORD)) return 'your passkey';
-  return credentials.length > 1 ? 'your password or passkey' : 'your password';
+  if (!credentials.includes(PASSWORD)) return t('recovery-your-passkey');
+  return credentials.length > 1 ? t('recovery-your-password-or-passkey') : t('recovery-your-password');
 }
 
 /** Tells somebody with an account that nothing would bring the messages back. Most people never see it. */
@@ -45,7 +47,7 @@ export function RecoveryNotice({ app }: { app: App }) {
   if (isChoosing) return <NewPassword app={app} canReplaceKey={false} close={() => setChoosing(false)} />;
   const isPostponed = Date.now() - (app.preferences.value.recoveryPostponedAt ?? 0) < POSTPONED_MS;
   if (!state || !app.keys.isReady.value || recovery.pending.value !== 'none' || isPostponed) return null;
-  const makeKey = { label: 'Make a recovery key', run: () => (app.dialog.value = 'recoveryKey') };
+  const makeKey = { label: t('make-recovery-key'), run: () => (app.dialog.value = 'recoveryKey') };
   const notice = (text: string, { label, run }: { label: string; run: () => unknown }) => (
     <Notice app={app} text={text}>
       <button type="button" class="button" onClick={() => attempt(async () => run())}>
@@ -55,20 +57,20 @@ export function RecoveryNotice({ app }: { app: App }) {
     </Notice>
   );
   if (recovery.wrapped.value.includes(PASSWORD) && !state.allows_password) {
-    return notice('Your organisation wants a recovery key, and not your password, to bring your messages back if you lose your devices.', makeKey);
+    return notice(t('recovery-organisation-wants-recovery-key'), makeKey);
   }
   if (recovery.way.value !== 'none') return null;
-  const danger = 'If you lose your devices, your messages are lost too.';
+  const danger = t('recovery-if-lose-devices-messages');
   const canSetUp = !app.keys.hasRecoveryKey.value || recovery.isKeyLost.value;
   if (canSetUp && recovery.wrappable.value.length > 0) {
-    const setUp = () => recovery.setUp().then(() => recovery.way.value === 'sign_in' && say('Done. Signing in now brings your messages back.'));
-    return notice(`${danger} Give ${namesOf(recovery.wrappable.value)} once, and signing in brings them back.`, { label: 'Protect my messages', run: setUp });
+    const setUp = () => recovery.setUp().then(() => recovery.way.value === 'sign_in' && say(t('recovery-done-signing-in-now')));
+    return notice(t('recovery-give-once-signing-in', { danger, credential: namesOf(recovery.wrappable.value) }), { label: t('recovery-protect-my-messages'), run: setUp });
   }
   if (canSetUp && !recovery.account.value?.password && state.allows_password && !state.refuses_password) {
     const choose = () => recovery.prepareChange().then(() => setChoosing(true));
-    return notice(`${danger} Your passkey cannot bring them back. A password can, or a recovery key from Settings.`, { label: 'Choose a password', run: choose });
+    return notice(t('recovery-passkey-cannot-bring-them', { danger }), { label: t('choose-password'), run: choose });
   }
-  return notice(`${danger} A recovery key brings them back.`, makeKey);
+  return notice(t('recovery-recovery-key-brings-them', { danger }), makeKey);
 }
 
 function Notice({ app, text, children }: { app: App; text: string; children: ComponentChildren }) {
@@ -78,11 +80,11 @@ function Notice({ app, text, children }: { app: App; text: string; children: Com
     void app.prefer({ recoveryPostponedAt: Date.now() });
   };
   return (
-    <section class="banner offer" aria-label="Protection of your messages">
+    <section class="banner offer" aria-label={t('recovery-protection-of-your-messages')}>
       <p>{text}</p>
       {children}
       <button type="button" class="link" onClick={postpone}>
-        Not now
+        {t('not-now')}
       </button>
     </section>
   );
@@ -96,7 +98,7 @@ export function OtherWaysIn({ app }: { app: App }) {
     <>
       {wrapped.length > 0 && (
         <button type="button" class="button" onClick={() => attempt(() => app.recovery.approve())}>
-          Use {namesOf(wrapped)}
+          {t('recovery-use', { credential: namesOf(wrapped) })}
         </button>
       )}
       <Problem text={problem} />
@@ -113,18 +115,18 @@ export function RecoverySettings({ app }: { app: App }) {
   const account = recovery.account.value;
   const hasPassword = wrapped.includes(PASSWORD);
   const texts = {
-    sign_in: `Sign in on a new device with ${namesOf(wrapped)}, and your messages are back. A recovery key on paper does the same if you lose that too.`,
-    written_key: 'Your recovery key brings your messages back.',
-    none: 'Your messages would be lost too.',
+    sign_in: t('recovery-sign-in-on-new', { credential: namesOf(wrapped) }),
+    written_key: t('recovery-recovery-key-brings-messages'),
+    none: t('recovery-messages-would-be-lost'),
   };
   return (
-    <section aria-label="Recovery">
-      <h3>If you lose all your devices</h3>
+    <section aria-label={t('recovery')}>
+      <h3>{t('recovery-if-lose-all-devices')}</h3>
       <p class="hint">{texts[recovery.way.value]}</p>
       {account?.password && (account.recovery?.allows_password || hasPassword) && (
         <Switch
-          label="My password brings my messages back"
-          hint="Whoever learns or guesses it can read them too."
+          label={t('recovery-my-password-brings-my')}
+          hint={t('recovery-whoever-learns-or-guesses')}
           on={hasPassword}
           set={(on) => setDialog(on ? { protects: PASSWORD } : 'endsPassword')}
         />
@@ -133,7 +135,7 @@ export function RecoverySettings({ app }: { app: App }) {
         .filter((id) => id !== PASSWORD && !wrapped.includes(id))
         .map((id) => (
           <button key={id} type="button" class="row-button" onClick={() => setDialog({ protects: id })}>
-            <Icon name="plus" /> Let passkey {(account?.passkeys.indexOf(id) ?? 0) + 1} bring my messages back
+            <Icon name="plus" /> {t('recovery-let-passkey-bring-my', { number: (account?.passkeys.indexOf(id) ?? 0) + 1 })}
           </button>
         ))}
       <button type="button" class="row-button" onClick={() => (app.dialog.value = 'recoveryKey')}>
@@ -141,11 +143,11 @@ export function RecoverySettings({ app }: { app: App }) {
       </button>
       {recovery.isWritten.value && wrapped.length > 0 && (
         <button type="button" class="row-button" onClick={() => (app.dialog.value = 'replaceRecoveryKey')}>
-          <Icon name="retry" /> Replace the recovery key
+          <Icon name="retry" /> {t('replace-recovery-key')}
         </button>
       )}
       <button type="button" class="row-button is-danger" onClick={() => (app.dialog.value = 'resetIdentity')}>
-        <Icon name="retry" /> Start over with new keys
+        <Icon name="retry" /> {t('start-over-with-new')}
       </button>
       {dialog === 'endsPassword' ? <RecoveryKey app={app} close={close} endsPassword /> : dialog && <Protect app={app} close={close} credential={dialog.protects} />}
     </section>
@@ -157,16 +159,16 @@ function Protect({ app, close, credential }: Props & { credential: string }) {
   const name = namesOf([credential]);
   const protect = async (typed: string) => {
     await app.recovery.protect(credential, needsKey ? typed : undefined);
-    say('Done');
+    say(t('recovery-done'));
     close();
   };
   return (
-    <FormDialog title={`Let ${name} bring your messages back?`} close={close}>
+    <FormDialog title={t('recovery-let-bring-your-messages', { credential: name })} close={close}>
       <Form attempts={useAttempts()} submit={(value) => protect(value('current'))}>
-        <p class="form-note">Signing in with {name} then opens all your messages on a new device, without any other device.</p>
-        {needsKey && <CodeField label="Your recovery key" name="current" autofocus />}
+        <p class="form-note">{t('recovery-signing-in-with-then', { credential: name })}</p>
+        {needsKey && <CodeField label={t('recovery-your-recovery-key')} name="current" autofocus />}
         <button type="submit" class="button">
-          Turn this on
+          {t('recovery-turn-this-on')}
         </button>
       </Form>
     </FormDialog>
@@ -177,23 +179,22 @@ export function ResetIdentity({ app, close }: Props) {
   const attempts = useAttempts();
   const [isApproved] = useState(app.keys.isReady.value);
   return (
-    <FormDialog title="Start over with new keys?" close={close}>
+    <FormDialog title={t('recovery-start-over-with-new')} close={close}>
       <Form attempts={attempts} submit={() => app.recovery.startOver().finally(() => void app.keys.readDevices()).then(close)}>
         {isApproved ? (
-          <p>Your messages stay. Your other devices have to be let in again, and a recovery key that you have written down stops working.</p>
+          <p>{t('recovery-messages-stay-other-devices')}</p>
         ) : (
           <p>
-            <strong>You will not be able to read your earlier messages here, and that cannot be undone.</strong> If you still have a device with them, sign
-            in there instead.
+            {rich('recovery-if-still-device-with', { warning: <strong>{t('recovery-will-not-be-able')}</strong> })}
           </p>
         )}
-        <p class="form-note">Your chats and groups stay. Your contacts see a line that says that your keys have changed.</p>
+        <p class="form-note">{t('recovery-chats-groups-stay-contacts')}</p>
         <div class="dialog-buttons">
           <button type="button" class="button" autofocus onClick={close}>
-            Cancel
+            {t('cancel')}
           </button>
           <button type="submit" class="button button-danger">
-            Start over
+            {t('recovery-start-over')}
           </button>
         </div>
       </Form>

@@ -1,6 +1,7 @@
 /** The dialog that changes a display name, in Settings and in the console. */
 
 import type { JSX } from 'preact';
+import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
 
 interface Props {
@@ -16,12 +17,12 @@ export function RenameDialog({ title, user, name, save, close }: Props): JSX.Ele
     <FormDialog title={title} close={close}>
       <Form attempts={useAttempts()} submit={(value) => save(value('name')).then(close)}>
         <label>
-          Display name
+          {t('rename-display-name')}
           <input class="field" name="name" required autofocus dir="auto" autocomplete="off" defaultValue={name} />
         </label>
-        <p class="form-note">Everybody sees it, also on earlier messages. The user name {user} stays.</p>
+        <p class="form-note">{t('rename-everybody-sees-also-on', { user })}</p>
         <button type="submit" class="button">
-          Save
+          {t('save')}
         </button>
       </Form>
     </FormDialog>

@@ -6,6 +6,7 @@ import type { App } from '../model/app.js';
 import { explainCode } from '../model/errors.js';
 import type { Profile, Session } from '../model/profile.js';
 import { forgetUser } from '../model/signin.js';
+import { t } from '../model/words.js';
 import { SignInForm, useOrganisation } from './account.js';
 import { OrWithCode } from './code.js';
 import { Icon, Logo } from './icons.js';
@@ -24,11 +25,11 @@ export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
   return (
     <main class="screen">
       <Logo size={64} />
-      <h1>Welcome to Iris</h1>
-      {organisation !== null && <p>Sign in to {organisation}.</p>}
+      <h1>{t('screens-welcome-to-iris')}</h1>
+      {organisation !== null && <p>{t('screens-sign-in-to', { organisation })}</p>}
       {users.length > 0 && (
         <>
-          <p>Go on as</p>
+          <p>{t('screens-go-on-as')}</p>
           <div class="screen-users">
             {users.map((user) => (
               <button key={user} type="button" class="pick" onClick={() => choose(user)}>
@@ -43,7 +44,7 @@ export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
         <SignInForm profile={profile} signedIn={signedIn} />
       </OrWithCode>
       <OtherAddress />
-      <p class="hint">New here, or lost your password or passkey? Whoever runs this server makes you a link.</p>
+      <p class="hint">{t('screens-new-here-or-lost')}</p>
     </main>
   );
 }
@@ -58,14 +59,14 @@ export function SignedOut({ session, profile, signedIn }: { session: Session } &
   return (
     <main class="screen" aria-live="assertive">
       <Logo size={64} />
-      <h1>{isSuspended ? 'Your account is suspended' : 'You were signed out'}</h1>
-      {isSuspended && <p>Signing in works again only when an administrator has lifted that. Ask whoever runs this server.</p>}
-      {isSuspended === false && <p>Sign in again to go on. Your messages are kept.</p>}
+      <h1>{isSuspended ? t('screens-your-account-is-suspended') : t('screens-you-were-signed-out')}</h1>
+      {isSuspended && <p>{t('screens-signing-in-works-again')}</p>}
+      {isSuspended === false && <p>{t('screens-sign-in-again-go')}</p>}
       <OrWithCode profile={profile} user={session.user} signedIn={signedIn}>
         <SignInForm profile={profile} user={session.user} signedIn={signedIn} />
       </OrWithCode>
       <button type="button" class="link" onClick={() => void forget()}>
-        Delete the messages of {session.user} from this browser
+        {t('screens-delete-messages-from-browser', { user: session.user })}
       </button>
     </main>
   );
@@ -104,39 +105,39 @@ interface Explanation {
 
 function explanation(code: string, { user, isAccount }: Session): Explanation {
   if (isAccount && code === 'device_revoked') {
-    return { title: 'This browser was signed out', text: 'You or an administrator removed it from your devices, so its copy of your messages was deleted.', again: 'Sign in again' };
+    return { title: t('screens-this-browser-was-signed'), text: t('screens-or-administrator-removed-from'), again: t('screens-sign-in-again') };
   }
   // The server's secret was replaced. The session gets a new token.
-  if (isAccount && code === 'bad_token') return { title: 'Iris had to stop', text: 'You are still signed in.', again: 'Load again' };
-  const ask = `Whoever runs this server makes a new one for ${user}.`;
+  if (isAccount && code === 'bad_token') return { title: t('screens-iris-had-to-stop'), text: t('screens-you-are-still-signed'), again: t('screens-load-again') };
+  const ask = t('screens-whoever-runs-server-makes', { user });
   switch (code) {
     case 'token_expired':
-      return { title: 'Your sign-in link has run out', text: `Links last at most a day. ${ask} Your messages are kept.` };
+      return { title: t('screens-sign-in-link-run'), text: t('screens-links-last-at-most', { ask }) };
     case 'bad_token':
     case 'token_revoked':
-      return { title: 'Your sign-in link is not valid any more', text: `${ask} Your messages are kept.` };
+      return { title: t('screens-sign-in-link-not'), text: t('screens-your-messages-are-kept', { ask }) };
     case 'wrong_device':
       return {
-        title: 'This link is for another device',
-        text: `Each sign-in link is made for one device. Ask whoever runs this server for one for this browser. Your messages are kept.`,
+        title: t('screens-link-for-another-device'),
+        text: t('screens-each-sign-in-link'),
       };
     case 'device_revoked':
       return {
-        title: 'This browser was signed out',
-        text: `It was removed from the devices of ${user}, so its copy of the messages was deleted. To use it again, ask whoever runs this server for a new sign-in link.`,
+        title: t('screens-this-browser-was-signed'),
+        text: t('screens-removed-from-devices-so', { user }),
       };
     case 'too_many_devices':
       return {
-        title: 'Too many devices',
-        text: `${user} has as many devices as allowed. Open Iris on one of them, go to Devices, and revoke one that is not used any more.`,
-        again: 'Try again',
+        title: t('screens-too-many-devices'),
+        text: t('screens-as-many-devices-as', { user }),
+        again: t('try-again'),
       };
     case 'replaced':
-      return { title: 'Open elsewhere', text: 'This device is connected from another place.', again: 'Use it here' };
+      return { title: t('screens-open-elsewhere'), text: t('screens-device-connected-from-another'), again: t('screens-use-it-here') };
     case 'invalid_name':
-      return { title: 'This link does not work', text: `The name in it is not possible. ${ask}` };
+      return { title: t('screens-this-link-does-not'), text: t('screens-name-in-not-possible', { ask }) };
     default:
-      return { title: 'Iris had to stop', text: explainCode(code), again: 'Load again' };
+      return { title: t('screens-iris-had-to-stop'), text: explainCode(code), again: t('screens-load-again') };
   }
 }
 
@@ -145,11 +146,11 @@ export function StorageNotice({ app }: { app: App }) {
   return (
     <div class="notice" role="alert">
       <div>
-        <strong>This browser could not keep your messages</strong>
-        <p>Its storage is full, switched off or was deleted. Make room, then load the page again. Nothing that was sent is lost.</p>
+        <strong>{t('screens-browser-could-not-keep')}</strong>
+        <p>{t('screens-storage-full-switched-off')}</p>
       </div>
       <button type="button" class="button" onClick={() => void app.startAgain()}>
-        Load again
+        {t('screens-load-again')}
       </button>
     </div>
   );
@@ -162,14 +163,14 @@ export function Failed({ hasStorage }: { hasStorage: boolean }) {
       <span class="screen-icon">
         <Icon name="alert" size={36} />
       </span>
-      <h1>{hasStorage ? 'Iris could not start' : 'This browser keeps nothing for Iris'}</h1>
+      <h1>{hasStorage ? t('screens-iris-could-not-start') : t('screens-browser-keeps-nothing-for')}</h1>
       <p>
         {hasStorage
-          ? 'A part of the page did not arrive, or this browser is too old. Check your connection, then load the page again.'
-          : 'Storage is switched off for this page. Allow it to keep data (in the settings for cookies and site data), or use another window or browser.'}
+          ? t('screens-part-page-did-not')
+          : t('screens-storage-switched-off-for')}
       </p>
       <button type="button" class="button" onClick={() => location.reload()}>
-        Load again
+        {t('screens-load-again')}
       </button>
     </main>
   );
@@ -182,13 +183,12 @@ export function OtherVersion() {
       <span class="screen-icon">
         <Icon name="alert" size={36} />
       </span>
-      <h1>This browser has used another version of Iris</h1>
+      <h1>{t('screens-browser-used-another-version')}</h1>
       <p>
-        This version cannot read what that one has stored. Nothing was deleted. Your messages are back when whoever runs the server updates it. Until
-        then, use another browser or a private window.
+        {t('screens-version-cannot-read-what')}
       </p>
       <button type="button" class="button" onClick={() => location.reload()}>
-        Load again
+        {t('screens-load-again')}
       </button>
     </main>
   );
@@ -199,8 +199,8 @@ export function Blocked() {
   return (
     <main class="screen" aria-live="assertive">
       <Logo size={64} />
-      <h1>Iris was updated</h1>
-      <p>Close its other tabs and windows to go on. Your messages are kept.</p>
+      <h1>{t('screens-iris-was-updated')}</h1>
+      <p>{t('screens-close-other-tabs-windows')}</p>
     </main>
   );
 }

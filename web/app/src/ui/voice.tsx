@@ -2,6 +2,7 @@
 
 import { useEffect } from 'preact/hooks';
 import { announcements, note } from '../model/voice.js';
+import { t } from '../model/words.js';
 
 const NOTE_MS = 5_000;
 
@@ -15,7 +16,7 @@ export function Voice() {
   }, [shown]);
   return (
     <>
-      <div class="only-heard" role="log" aria-live="polite" aria-label="News">
+      <div class="only-heard" role="log" aria-live="polite" aria-label={t('voice-news')}>
         {announcements.value.map(({ number, text }) => (
           <p key={number}>{text}</p>
         ))}

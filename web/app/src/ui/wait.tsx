@@ -6,6 +6,7 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { cannotReadText } from '../model/warnings.js';
+import { t } from '../model/words.js';
 
 interface Props {
   app: App;
@@ -24,17 +25,17 @@ export function Wait({ app, chat, wait }: Props): JSX.Element {
       <span>{reasonOf(chat, wait)}</span>
       {(wait.name === 'identity_changed' || wait.name === 'unconfirmed') && (
         <button type="button" class="link" onClick={review}>
-          Review
+          {t('wait-review')}
         </button>
       )}
       {offersPlain && (
         <button type="button" class="link" onClick={() => allowPlain(true)}>
-          Send without encryption
+          {t('wait-send-without-encryption')}
         </button>
       )}
       {offersPlain && chat.isGroup && !wait.old_server && (
         <button type="button" class="link" onClick={() => allowPlain(false)}>
-          Encrypt without them
+          {t('wait-encrypt-without-them')}
         </button>
       )}
     </div>
@@ -42,18 +43,18 @@ export function Wait({ app, chat, wait }: Props): JSX.Element {
 }
 
 function reasonOf(chat: Chat, { name, user = '', old_server }: SendWaits): string {
-  if (old_server) return 'Not sent yet: the server is too old to encrypt. Ask whoever runs it to update it.';
+  if (old_server) return t('wait-not-sent-yet-server');
   switch (name) {
     case 'no_keys':
-      if (chat.shutOut.includes(user)) return `Not sent yet. ${cannotReadText(chat.shutOut)}`;
-      return `Not sent yet: ${displayName(user)} is not set up for encrypted messages. Once they are, Iris sends this by itself while it is open here.`;
+      if (chat.shutOut.includes(user)) return t('wait-not-sent-yet', { reason: cannotReadText(chat.shutOut) });
+      return t('wait-not-sent-yet-not', { name: displayName(user) });
     case 'identity_changed':
-      return `Not sent yet: ${displayName(user)}’s keys have changed. Make sure that it is still them.`;
+      return t('wait-not-sent-yet-keys', { name: displayName(user) });
     case 'not_approved':
-      return 'Not sent yet. Iris sends this by itself once this browser is approved.';
+      return t('wait-not-sent-yet-iris');
     case 'not_admitted':
-      return 'Not sent yet: a member of this group has to admit you. Ask one to open the lock at the top of this chat.';
+      return t('wait-not-sent-yet-member');
     case 'unconfirmed':
-      return 'Not sent yet: first check who will read it.';
+      return t('wait-not-sent-yet-first');
   }
 }

@@ -1,0 +1,64 @@
+# Settings and devices.
+
+device-browser = Browser
+device-on = { $browser } auf { $system }
+devices-waits-for-your-approval = Wartet auf deine Bestätigung.{" "}
+devices-cannot-read-your-messages = Kann deine Nachrichten nicht lesen.{" "}
+devices-use-iris-on-these = Auf diesen Geräten benutzt du Iris. Entferne jedes, das du verloren hast, nicht mehr benutzt oder nicht kennst.
+devices-loading-devices = Geräte werden geladen
+devices-first-seen = Zuerst gesehen: { $time }
+devices-this-browser = Dieser Browser.
+devices-signed-out = Abgemeldet.
+devices-will-leave-list-by = Es verschwindet von selbst aus dieser Liste.
+devices-connected = Verbunden
+devices-last-here = Zuletzt hier: { $time }
+devices-revoke = { $device } entfernen
+devices-device-is-removed = Das Gerät ist entfernt
+devices-deletes-copy-messages-in = Das löscht die Kopie deiner Nachrichten in diesem Browser.
+devices-revoke-for-ever = Endgültig entfernen
+devices-device-is-signed-out = Das Gerät wird abgemeldet.
+devices-if-no-longer-use = Wenn du es nicht mehr benutzt: Das Gerät wird abgemeldet und bekommt keine neuen Nachrichten. Niemand sonst merkt etwas.
+devices-if-somebody-else-may = Wenn jemand anderes es haben könnte: dasselbe, und alle sehen eine Warnung an jeder darauf geschriebenen Nachricht, auch an deinen eigenen. Das kannst du später nicht mehr wählen.
+devices-device-that-was-signed = Ein abgemeldetes Gerät
+devices-name-of-device = Name des Geräts
+panels-settings = Einstellungen
+panels-appearance = Aussehen
+panels-theme = Design
+panels-as-system = Wie System
+panels-light = Hell
+panels-dark = Dunkel
+panels-messages = Nachrichten
+panels-enter-sends = Eingabetaste sendet
+panels-shift-enter-make-new = Umschalt und Eingabe beginnen eine neue Zeile.
+panels-ctrl-and-enter-send = Strg und Eingabe senden.
+panels-privacy = Privatsphäre
+panels-read-receipts = Lesebestätigungen
+panels-off-neither-give-nor = Aus: Du gibst keine und siehst keine.
+panels-typing = Tippen
+panels-off-neither-show-nor = Aus: Du zeigst es nicht und siehst es nicht.
+panels-last-seen = Zuletzt online
+panels-who-sees-when-were = Wer sieht, wann du hier warst; du siehst es umgekehrt genauso.
+panels-everybody = Alle
+panels-contacts = Kontakte
+panels-nobody = Niemand
+panels-your-name-is-changed = Dein Name ist geändert
+panels-change-your-name = Deinen Namen ändern
+panels-strict-checks = Strenge Prüfungen
+panels-for-those-who-do = Für alle, die dem Server nicht trauen. Dieser Browser fragt dann vor deiner ersten Nachricht in jeder Gruppe und wenn sich jemandes Schlüssel ändern, und schreibt Eingeladenen erst nach ihrer Anmeldung.
+panels-group = Gruppe
+panels-contact = Kontakt
+panels-message-messages = { $count } { $count ->
+        [one] Nachricht
+       *[other] Nachrichten
+    }
+panels-this-chat = Dieser Chat
+panels-mute = Stummschalten
+panels-pin-to-top = Oben anheften
+panels-archive = Archivieren
+panels-unblock = Freigeben
+panels-block = Blockieren
+rename-display-name = Anzeigename
+rename-everybody-sees-also-on = Alle sehen ihn, auch an früheren Nachrichten. Der Benutzername { $user } bleibt.
+panels-language = Sprache
+panels-language-of-browser = Wie Browser
+panels-translation-note = Die Übersetzung ins Deutsche ist maschinell erstellt.

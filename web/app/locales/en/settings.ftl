@@ -1,0 +1,64 @@
+# Settings and devices.
+
+device-browser = Browser
+device-on = { $browser } on { $system }
+devices-waits-for-your-approval = Waits for your approval.{" "}
+devices-cannot-read-your-messages = Cannot read your messages.{" "}
+devices-use-iris-on-these = You use Iris on these devices. Remove any that you have lost, no longer use or do not know.
+devices-loading-devices = Loading devices
+devices-first-seen = First seen { $time }
+devices-this-browser = This browser.
+devices-signed-out = Signed out.
+devices-will-leave-list-by = It will leave this list by itself.
+devices-connected = Connected
+devices-last-here = Last here { $time }
+devices-revoke = Revoke { $device }
+devices-device-is-removed = The device is removed
+devices-deletes-copy-messages-in = This deletes the copy of your messages in this browser.
+devices-revoke-for-ever = Revoke for ever
+devices-device-is-signed-out = The device is signed out.
+devices-if-no-longer-use = If you no longer use it: the device is signed out and gets no new messages. Nobody else notices.
+devices-if-somebody-else-may = If somebody else may have it: the same, and everybody sees a warning on all messages written on it, also your own. You cannot choose this later.
+devices-device-that-was-signed = A device that was signed out
+devices-name-of-device = Name of the device
+panels-settings = Settings
+panels-appearance = Appearance
+panels-theme = Theme
+panels-as-system = As system
+panels-light = Light
+panels-dark = Dark
+panels-messages = Messages
+panels-enter-sends = Enter sends
+panels-shift-enter-make-new = Shift and Enter make a new line.
+panels-ctrl-and-enter-send = Ctrl and Enter send.
+panels-privacy = Privacy
+panels-read-receipts = Read receipts
+panels-off-neither-give-nor = Off: you neither give nor see them.
+panels-typing = Typing
+panels-off-neither-show-nor = Off: you neither show nor see it.
+panels-last-seen = Last seen
+panels-who-sees-when-were = Who sees when you were here; you see theirs alike.
+panels-everybody = Everybody
+panels-contacts = Contacts
+panels-nobody = Nobody
+panels-your-name-is-changed = Your name is changed
+panels-change-your-name = Change your name
+panels-strict-checks = Strict checks
+panels-for-those-who-do = For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in.
+panels-group = Group
+panels-contact = Contact
+panels-message-messages = { $count } { $count ->
+        [one] message
+       *[other] messages
+    }
+panels-this-chat = This chat
+panels-mute = Mute
+panels-pin-to-top = Pin to the top
+panels-archive = Archive
+panels-unblock = Unblock
+panels-block = Block
+rename-display-name = Display name
+rename-everybody-sees-also-on = Everybody sees it, also on earlier messages. The user name { $user } stays.
+panels-language = Language
+panels-language-of-browser = As browser
+panels-translation-note = The German translation is machine-made.
