@@ -7,6 +7,7 @@
 //! - [`ClientCore`]: the state machine of a client. Call its methods when things happen, then [`ClientCore::turn`].
 //! - [`Output`]: work for the driver. [`ClientEvent`]: events for the application.
 //! - [`StoreOperation`]: changes of the local database. [`Restored`]: its content at the next start.
+//! - [`Draft`], [`Content`], [`Details`]: replies, files, edits, reactions, deletions and timers.
 //! - [`MemoryDatabase`]: a local database in memory.
 //! - [`ClientCore::with_encryption`], [`EncryptionQuery`], [`EncryptionEvent`]: end-to-end encryption.
 //!
@@ -36,6 +37,7 @@ mod answer;
 mod backoff;
 mod clock;
 mod config;
+mod content;
 mod conversations;
 mod core;
 mod defect;
@@ -63,6 +65,10 @@ mod unicode;
 mod watch;
 
 pub use config::{Config, Now};
+pub use content::{
+    Content, ContentError, Details, Draft, FileInfo, FileOpener, FileSealer, Piece, Reference,
+    clean_file_name, mentions, picture_type, pieces, safe_media_type,
+};
 pub use core::ClientCore;
 pub use encryption::api::{
     Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
@@ -70,7 +76,7 @@ pub use encryption::api::{
 };
 pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
-pub use iris_e2ee::{InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
+pub use iris_e2ee::{FileError, FileKey, InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 pub use journal::{LossCause, LostMessage};
 pub use memory::MemoryDatabase;
 pub use notice::{KeyChange, Notice};

@@ -2,10 +2,11 @@
 
 use std::fmt;
 
-use iris_types::{ConversationId, HistoryEntry, Seq, Target, Timestamp, UserId};
+use iris_types::files::{FileRefusal, FileTicket};
+use iris_types::{ConversationId, HistoryEntry, MessageId, Seq, Target, Timestamp, UserId};
 
 use crate::load::ServerLoad;
-use crate::{LostMessage, QueryNumber};
+use crate::{Content, LostMessage, QueryNumber};
 
 /// News that an application can show or ignore. `Display` gives a sentence for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,6 +62,13 @@ pub enum Notice {
     /// repeats all requests by itself.
     #[non_exhaustive]
     Load { level: u8, is_busy: bool },
+    /// Another user or device has sent an edit, a reaction, a deletion or a timer. No event announces these. Only edits by
+    /// the target's author occur, and only deletions by the author or with the server's consent.
+    #[non_exhaustive]
+    Changed { with: Target, from: UserId, seq: Seq, id: MessageId, sent_at: Timestamp, content: Content },
+    /// The answer to [`crate::ClientCore::create_file`] or [`crate::ClientCore::open_file`].
+    #[non_exhaustive]
+    FileTicket { query: QueryNumber, result: Result<FileTicket, FileRefusal> },
 }
 
 /// The place of the line that says that a user's keys have changed. It stands before the first message that is later than both
@@ -168,6 +176,14 @@ impl fmt::Display for Notice {
             Self::Load { is_busy: true, .. } => f.write_str("the server is busy: your messages will be sent"),
             Self::Load { level: 0, .. } => f.write_str("the server reports no overload"),
             Self::Load { .. } => f.write_str("the server is under load, and serves messages first"),
+            Self::Changed { from, content: Content::Timer { .. }, .. } => {
+                write!(f, "{from} has changed the timer")
+            }
+            Self::Changed { from, .. } => write!(f, "{from} has edited, deleted or reacted to a message"),
+            Self::FileTicket { result: Ok(_), .. } => {
+                f.write_str("the server has allowed the transfer of a file")
+            }
+            Self::FileTicket { result: Err(refusal), .. } => write!(f, "{refusal}"),
             Self::LossEnded { .. } => f.write_str("a loss in a restore of the server is settled"),
             Self::Repeated { entry, .. } => write!(f, "a message of {} is back in the history", entry.from),
         }

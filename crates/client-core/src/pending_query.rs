@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use iris_types::keys::KeyAnswer;
 use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{
     Answer, HistoryFrom, HistoryPage, ListConversations, ReadHistory, ReadReceipts, ReadRoster, Request,
@@ -16,7 +17,7 @@ use crate::defect::defect;
 use crate::history::{Plan, search_page};
 use crate::outbox::InDoubt;
 use crate::turn_outputs::TurnOutputs;
-use crate::{ClientEvent, MessageNumber, NewGroup, Outcome, Query, QueryError, QueryNumber};
+use crate::{ClientEvent, MessageNumber, NewGroup, Notice, Outcome, Output, Query, QueryError, QueryNumber};
 
 /// All queries that are not answered completely.
 #[derive(Debug, Default)]
@@ -253,6 +254,11 @@ impl PendingQueries {
         user: &UserId,
         outputs: &mut TurnOutputs,
     ) -> Option<SendLookupResult> {
+        if let Answer::Keys(KeyAnswer::File(result)) = answer {
+            self.queries.remove(&number)?;
+            outputs.push(Output::Notice(Notice::FileTicket { query: number, result }));
+            return None;
+        }
         let query = self.queries.get_mut(&number)?;
         query.refusals = 0;
         query.state = State::Due;

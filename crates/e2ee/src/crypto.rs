@@ -4,6 +4,7 @@
 
 use std::fmt;
 
+use aead_stream::{NewStream, StreamBE32, StreamPrimitive};
 use chacha20::ChaCha20Rng;
 use chacha20::rand_core::{Rng, SeedableRng};
 use chacha20poly1305::aead::{Aead, Payload};
@@ -19,6 +20,7 @@ use crate::secret::{Secret, SecretBytes};
 
 pub(crate) const SIGNATURE_BYTES: usize = 64;
 pub(crate) const NONCE_BYTES: usize = 12;
+pub(crate) const TAG_BYTES: usize = 16;
 pub(crate) const X_WING_KEY_BYTES: usize = 1_216;
 const X_WING_CIPHERTEXT_BYTES: usize = 1_120;
 /// Number of rounds of the hash of a safety number, as in Signal. They make a search for equal digits dearer.
@@ -180,6 +182,35 @@ impl SingleUseKey {
     pub(crate) fn decrypt(self, authenticated: &[u8], ciphertext: &[u8]) -> Option<SecretBytes> {
         let payload = Payload { msg: ciphertext, aad: authenticated };
         self.cipher.decrypt(&self.nonce.into(), payload).ok().map(SecretBytes::from)
+    }
+}
+
+/// Returns STREAM with ChaCha20-Poly1305. Its nonces begin with zeros, because a key serves one file and nothing else.
+fn file_stream(key: &Secret) -> StreamBE32<ChaCha20Poly1305> {
+    StreamBE32::from_aead(ChaCha20Poly1305::new(key.bytes().into()), &[0_u8; 7].into())
+}
+
+/// Encrypts a part of a file in place, and appends its tag.
+#[expect(clippy::expect_used, reason = "only a plaintext of 256 GiB is refused")]
+pub(crate) fn seal_part(key: &Secret, number: u32, is_last: bool, part: &mut Vec<u8>) {
+    file_stream(key).encrypt_in_place(number, is_last, &[], part).expect("a part is short");
+}
+
+pub(crate) fn open_part(key: &Secret, number: u32, is_last: bool, sealed: &[u8]) -> Option<Vec<u8>> {
+    file_stream(key).decrypt(number, is_last, sealed).ok()
+}
+
+/// SHA-256 of bytes that come in parts.
+#[derive(Debug, Default)]
+pub(crate) struct RunningHash(Sha256);
+
+impl RunningHash {
+    pub(crate) fn add(&mut self, bytes: &[u8]) {
+        self.0.update(bytes);
+    }
+
+    pub(crate) fn finish(self) -> [u8; 32] {
+        self.0.finalize().into()
     }
 }
 

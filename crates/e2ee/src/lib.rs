@@ -13,6 +13,7 @@
 //! - [`KeyEpoch`]: encrypts and decrypts messages. [`RootKey`] decrypts the history.
 //! - [`KeyBackup`], [`RecoveryKey`]: root keys for a user's later devices.
 //! - [`UserKey`], [`Invitation`]: keys to which a key event encrypts its root key, in a box for each member.
+//! - [`PartSealer`], [`PartOpener`]: encrypt and decrypt files.
 //! - [`SafetyNumber`], [`ApprovalCode`]: digits and letters that people compare.
 //!
 //! A call that fails changes nothing. All that is composed from primitives is in `crypto.rs`.
@@ -32,6 +33,7 @@ mod device_list;
 mod device_list_entry;
 mod device_list_fork;
 mod epoch_header;
+mod file;
 mod follow;
 mod invitation;
 mod key_backup;
@@ -62,6 +64,7 @@ pub use device_key::{Credential, DeviceKey, Member};
 pub use device_list::{AppendError, DeviceList, DeviceLists, IdentityHash, Signer};
 pub use device_list_entry::{ListChange, Withdrawal};
 pub use epoch_header::{EpochHeader, Slot};
+pub use file::{FileError, FileKey, FileLayout, PartOpener, PartSealer};
 pub use follow::{Changes, Joined, Processed};
 pub use invitation::{Invitation, InvitationSecret};
 pub use key_backup::{KeyBackup, KeyBackupError};

@@ -33,6 +33,8 @@ pub struct ContentKind(pub u8);
 impl ContentKind {
     /// UTF-8 text.
     pub const TEXT: Self = Self(1);
+    /// A CBOR map: a reply, file, edit, reaction, deletion or timer. `docs/content.md` has the schema.
+    pub const CBOR: Self = Self(2);
 }
 
 /// Error for content that no message can have.
@@ -172,7 +174,7 @@ impl Origin {
 }
 
 /// Returns the length to which a plaintext is padded: the next multiple of 64, or of a sixteenth of the power of two below.
-fn padded(length: usize) -> usize {
+pub(crate) fn padded(length: usize) -> usize {
     let power = length.checked_ilog2().map_or(0, |exponent| 1 << exponent);
     length.next_multiple_of(PADDING_STEP_BYTES.max(power / 16))
 }

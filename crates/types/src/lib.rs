@@ -55,7 +55,7 @@ pub use inbox::{
     ConversationState, ConversationSummary, Cursor, Fingerprint, Flags, HistoryEntry, InboxEntry, InboxItem,
     InboxMessage, MembershipStatus, Preview, QueuedOutcome, QueuedResult,
 };
-pub use message::{Body, BodyKind, MessageId};
+pub use message::{Body, BodyKind, MessageId, Shown};
 pub use presence::{Audience, Presence, PresenceState, PresenceTarget, Settings, SettingsChange, Typing};
 pub use receipt::{GroupReceipt, Receipt, ReceiptMarkers, ReceiptPage};
 pub use storage::{BlockRef, ChunkId, LogId, RunName};

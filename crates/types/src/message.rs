@@ -86,6 +86,12 @@ impl BodyKind {
     pub const TEXT: Self = Self(1);
     /// An end-to-end encrypted message. An application that gets this kind shows "Waiting for this message".
     pub const ENCRYPTED: Self = Self(2);
+    /// A reply, file, edit, reaction, deletion or timer in the outbox. `iris-client-core` makes and reads it.
+    pub const DRAFT: Self = Self(247);
+    /// Decrypted content of that sort, from a device that has left its user's device list since.
+    pub const DOUBTFUL_CONTENT: Self = Self(248);
+    /// Decrypted content of that sort, which a device of its author has signed. Events carry its text instead.
+    pub const CONTENT: Self = Self(249);
     /// An encrypted message for which this device has no key and expects none. If one comes, the message is decrypted.
     pub const NO_KEY: Self = Self(250);
     /// A decrypted message with content that this version cannot show.
@@ -104,6 +110,12 @@ impl BodyKind {
     #[must_use]
     pub const fn is_text(self) -> bool {
         matches!(self, Self::TEXT | Self::DOUBTFUL_TEXT | Self::DECRYPTED_TEXT)
+    }
+
+    /// Returns `true` for the kinds whose bytes are content beyond plain text.
+    #[must_use]
+    pub const fn is_content(self) -> bool {
+        matches!(self, Self::DRAFT | Self::DOUBTFUL_CONTENT | Self::CONTENT)
     }
 
     /// Returns `true` for the kinds from 240 on, which no message has on the wire. A client must not take them from a
@@ -126,8 +138,31 @@ impl BodyKind {
 pub struct Body {
     kind: BodyKind,
     bytes: Bytes,
-    /// `None` if the message has no attributes, so that an ordinary message pays for one pointer only.
-    attributes: Option<Arc<Attributes>>,
+    /// `None` if both are empty, so that an ordinary message pays for one pointer only.
+    extras: Option<Arc<Extras>>,
+}
+
+#[derive(Clone, PartialEq, Eq)]
+struct Extras {
+    attributes: Attributes,
+    shown: Option<Shown>,
+}
+
+/// The content for which a text stands in an event of a client. It is neither sent nor stored.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Shown {
+    /// Bytes of content kind 2.
+    pub content: Bytes,
+    /// `true` if the text is that of an edit.
+    pub is_edited: bool,
+}
+
+impl Shown {
+    #[must_use]
+    pub const fn new(content: Bytes, is_edited: bool) -> Self {
+        Self { content, is_edited }
+    }
 }
 
 /// Reason why bytes are not a valid body.
@@ -158,32 +193,47 @@ impl Body {
         {
             return Err(InvalidBody::NotUtf8 { at: error.valid_up_to() });
         }
-        Ok(Self { kind, bytes, attributes: None })
+        Ok(Self { kind, bytes, extras: None })
     }
 
     /// Wraps an encoded [`crate::Change`] in a body. It skips the checks of `new`, because such bytes are always valid.
     pub(crate) const fn of_change(bytes: Bytes) -> Self {
-        Self { kind: BodyKind::CHANGE, bytes, attributes: None }
+        Self { kind: BodyKind::CHANGE, bytes, extras: None }
     }
 
     /// Returns the body with `attributes` instead of those that it has.
     #[must_use]
     pub fn with_attributes(mut self, attributes: Attributes) -> Self {
-        self.attributes = (!attributes.is_empty()).then(|| Arc::new(attributes));
+        let shown = self.shown().cloned();
+        self.extras =
+            (!attributes.is_empty() || shown.is_some()).then(|| Arc::new(Extras { attributes, shown }));
         self
+    }
+
+    /// Returns the body as a text that stands for other content.
+    #[must_use]
+    pub fn with_shown(mut self, shown: Shown) -> Self {
+        self.extras = Some(Arc::new(Extras { attributes: self.attributes().clone(), shown: Some(shown) }));
+        self
+    }
+
+    /// Returns the content for which this text stands, `None` for an ordinary text.
+    #[must_use]
+    pub fn shown(&self) -> Option<&Shown> {
+        self.extras.as_ref()?.shown.as_ref()
     }
 
     /// Returns the attributes, which are empty for an ordinary message.
     #[must_use]
     #[inline]
     pub fn attributes(&self) -> &Attributes {
-        self.attributes.as_deref().unwrap_or(&attributes::NONE)
+        self.extras.as_deref().map_or(&attributes::NONE, |extras| &extras.attributes)
     }
 
     #[must_use]
     #[inline]
-    pub const fn has_attributes(&self) -> bool {
-        self.attributes.is_some()
+    pub fn has_attributes(&self) -> bool {
+        self.extras.as_ref().is_some_and(|extras| extras.shown.is_none() || !extras.attributes.is_empty())
     }
 
     #[must_use]
@@ -228,7 +278,7 @@ impl Body {
             // The preview of other kinds is empty, but no body is.
             _ => self.bytes.get(..self.preview().len().max(1)).unwrap_or_default(),
         };
-        Self { kind: self.kind, bytes: Bytes::copy_from_slice(bytes), attributes: self.attributes.clone() }
+        Self { kind: self.kind, bytes: Bytes::copy_from_slice(bytes), extras: self.extras.clone() }
     }
 
     /// Returns the text, or `None` for other kinds of bodies.

@@ -1,0 +1,14 @@
+//! Limits of the content of messages, which only devices can read.
+
+/// Maximum length in bytes of the name of a file. File systems allow 255, and a terminal may add a number.
+pub const FILE_NAME_BYTES_MAX: usize = 200;
+/// Maximum length in bytes of the media type of a file, with its parameters.
+pub const MEDIA_TYPE_BYTES_MAX: usize = 128;
+/// Maximum length in bytes of the language after the fence of a code block. A longer word is shown as code.
+pub const CODE_LANGUAGE_BYTES_MAX: usize = 24;
+/// Maximum number of backticks in one text that count as formatting, and likewise of the other markers together. Further
+/// ones stay literal. It bounds the nesting, the time of the parser and the number of styled pieces.
+pub const FORMAT_MARKERS_MAX: usize = 2_048;
+/// Maximum size in bytes of the edits that a history query keeps for the messages that it has yet to read (16 MiB).
+/// Beyond it, messages are returned as they were first sent.
+pub const HISTORY_EDITS_BYTES_MAX: usize = 16 * 1_024 * 1_024;
