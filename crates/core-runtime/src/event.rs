@@ -24,6 +24,7 @@ pub(crate) enum Event {
     Isolations(Vec<iris_worker::Isolation>),
     /// New rate of messages, and new greatest size of groups.
     Limits(iris_worker::Rate, usize),
+    FileQuota(iris_worker::FileQuota),
     Format(iris_types::Format),
     SilentCells(std::collections::BTreeSet<iris_types::CellId>),
     Rekey(iris_worker::Rekey),

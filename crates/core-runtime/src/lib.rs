@@ -266,6 +266,11 @@ impl Core {
         self.send_to_all_workers(|| Event::Limits(messages, group_members_max));
     }
 
+    /// Replaces the quotas for files.
+    pub fn set_file_quota(&self, quota: iris_worker::FileQuota) {
+        self.send_to_all_workers(|| Event::FileQuota(quota));
+    }
+
     /// Lets the workers write `format`, which the register `cell` has to name already.
     pub fn raise_format(&self, format: Format) {
         self.send_to_all_workers(|| Event::Format(format));

@@ -31,7 +31,9 @@ pub(crate) fn prefix_of_range<'a>(table: Table, from: &'a [u8], to: &[u8]) -> Op
 fn whole_prefix(table: Table, key: &[u8]) -> Option<&[u8]> {
     let length = match table {
         Table::Pending => return None,
-        Table::Messages | Table::MessageIds | Table::Conversations | Table::KeyEvents => ID_BYTES,
+        Table::Messages | Table::MessageIds | Table::Conversations | Table::KeyEvents | Table::Files => {
+            ID_BYTES
+        }
         Table::Users | Table::Inbox | Table::UserKeys => name_bytes(key)?,
         Table::ConversationLists => name_bytes(key)? + ID_BYTES,
     };

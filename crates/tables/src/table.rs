@@ -29,6 +29,8 @@ pub enum Table {
     UserKeys,
     /// Conversation lists of users: for each conversation its last message, and the user's read marker and flags.
     ConversationLists,
+    /// Uploaded files, by conversation, id and time. Their parts are in the file store.
+    Files,
 }
 
 /// A time window: one or more days whose rows are merged and expire together. The value is the number of its first day,
@@ -40,7 +42,7 @@ pub struct Window(pub u32);
 
 impl Table {
     /// All tables, in the order of their stored numbers.
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Messages,
         Self::Inbox,
         Self::MessageIds,
@@ -50,6 +52,7 @@ impl Table {
         Self::KeyEvents,
         Self::UserKeys,
         Self::ConversationLists,
+        Self::Files,
     ];
 
     /// Returns the table with this stored number, or `None` for a number that this version does not know.
@@ -65,6 +68,7 @@ impl Table {
             9 => Some(Self::KeyEvents),
             10 => Some(Self::UserKeys),
             12 => Some(Self::ConversationLists),
+            13 => Some(Self::Files),
             _ => None,
         }
     }
@@ -82,6 +86,7 @@ impl Table {
             Self::KeyEvents => 9,
             Self::UserKeys => 10,
             Self::ConversationLists => 12,
+            Self::Files => 13,
         }
     }
 
@@ -97,7 +102,12 @@ impl Table {
     pub const fn is_replaced(self) -> bool {
         matches!(
             self,
-            Self::Users | Self::Conversations | Self::Pending | Self::UserKeys | Self::ConversationLists
+            Self::Users
+                | Self::Conversations
+                | Self::Pending
+                | Self::UserKeys
+                | Self::ConversationLists
+                | Self::Files
         )
     }
 
@@ -120,9 +130,12 @@ impl Table {
         match self {
             Self::Messages | Self::KeyEvents => Some(30),
             Self::Inbox | Self::MessageIds => Some(1),
-            Self::Users | Self::Conversations | Self::Pending | Self::UserKeys | Self::ConversationLists => {
-                None
-            }
+            Self::Users
+            | Self::Conversations
+            | Self::Pending
+            | Self::UserKeys
+            | Self::ConversationLists
+            | Self::Files => None,
         }
     }
 
@@ -134,7 +147,8 @@ impl Table {
             | Self::Users
             | Self::Conversations
             | Self::UserKeys
-            | Self::ConversationLists => POINT_BLOCK_BYTES,
+            | Self::ConversationLists
+            | Self::Files => POINT_BLOCK_BYTES,
             Self::Messages | Self::Inbox | Self::Pending | Self::KeyEvents => SCAN_BLOCK_BYTES,
         }
     }

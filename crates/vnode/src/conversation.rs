@@ -112,6 +112,8 @@ pub struct Conversation {
     pub last_change: ChunkNumber,
     /// `None` if the conversation has no key event.
     pub key_log: Option<Box<KeyLog>>,
+    /// `None` if the conversation has had no files since it was loaded.
+    pub uploads: Option<Box<crate::files::Uploads>>,
 }
 
 /// State of a conversation's key log. The key events themselves are only in the tables.
@@ -214,6 +216,7 @@ impl Conversation {
             uncommitted: VecDeque::new(),
             last_change: ChunkNumber::default(),
             key_log: None,
+            uploads: None,
         }
     }
 

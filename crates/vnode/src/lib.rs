@@ -9,7 +9,7 @@
 //! [`acknowledge`], [`read_inbox`], [`read_history`], [`read_group`], [`read_roster`], [`read_receipts`],
 //! [`block_user`], [`list_conversations`], [`list_devices`], [`rename_device`], [`revoke_device`], [`revoke_tokens`],
 //! [`key_log`], [`read_key_log`],
-//! [`user_keys`].
+//! [`user_keys`], [`files`].
 //! State: [`Conversation`], [`Group`], [`UserState`], [`UserConversation`], [`Devices`], [`RevokedDevices`],
 //! [`account`], [`home`], [`streams`], [`stream_ends`]. Committed data: [`events`], the [`rows`] that follow from them,
 //! and the [`message_ids`] among those.
@@ -29,6 +29,7 @@ pub mod deliver;
 pub mod devices;
 pub mod entry_body;
 pub mod events;
+pub mod files;
 pub mod forward;
 pub mod group;
 pub mod home;

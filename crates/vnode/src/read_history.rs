@@ -57,7 +57,10 @@ pub fn plan(
 
 /// Returns the ranges of messages that a user may read, each as its first and last seq. They ascend, and each contains
 /// at least one message.
-fn visible(conversation: &Conversation, user: &UserId) -> Result<Vec<(Seq, Seq)>, ErrorCode> {
+///
+/// # Errors
+/// [`ErrorCode::NotMember`] if the user never was a member.
+pub fn visible(conversation: &Conversation, user: &UserId) -> Result<Vec<(Seq, Seq)>, ErrorCode> {
     let end = conversation.committed;
     let mut visible = match &conversation.members {
         Members::Direct(direct) => match direct.side_of(user) {

@@ -10,6 +10,7 @@ use crate::ChunkNumber;
 use crate::attributes::{check_attributes, is_retry_of, stamp};
 use crate::conversation::{AcceptedMessage, Author, Conversation, UncommittedSend};
 use crate::events::{Authorship, MessageEvent};
+use crate::files::check_upload;
 use crate::key_log::check_body;
 use crate::message_ids::IdKey;
 use crate::rows::MessageRow;
@@ -99,6 +100,7 @@ pub fn decide(
             check_body(conversation, &send.body, lookups.requires_encryption).map(|()| authorship)
         })
         .and_then(|authorship| check_attributes(conversation, author, &send.body).map(|()| authorship))
+        .and_then(|authorship| check_upload(conversation, author, &send.body, now).map(|()| authorship))
         .and_then(|authorship| check_previous(conversation, author, send, &lookups).map(|()| authorship))
         .and_then(|authorship| Ok((authorship, conversation.last.next().ok_or(ErrorCode::Unavailable)?)));
     match checked {

@@ -1,12 +1,13 @@
 //! Commands of operators about a user, and their answers.
 
+use iris_types::files::StoredFile;
 use iris_types::placement::VnodeCount;
 use iris_types::request::SendMessage;
 use iris_types::{
     CellId, ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Target, Timestamp,
     UserId, VnodeId,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor, Role};
+use iris_vnode::account::{AccountAnswer, AccountCall, FileCursor, GroupCursor, Role};
 use iris_vnode::home::Home;
 use iris_vnode::revocation::Revocation;
 
@@ -65,6 +66,10 @@ pub enum GroupCommand {
     MarkSuspended { other: UserId },
     /// Lists some groups of one vnode, whoever their members are.
     Scan { from: GroupCursor },
+    /// Lists some files of one vnode of this cell.
+    ScanFiles { from: FileCursor },
+    /// Releases a file that the user has uploaded, if it is no longer needed. `other` is `None` in a group.
+    CollectFile { stored: StoredFile, other: Option<UserId> },
     /// Reads the title and members of a group, whoever they are.
     Read { group: ConversationId, after: Option<UserId> },
     /// Leaves a group as its owner, and makes the member `successor` the owner.
@@ -86,6 +91,8 @@ impl AdminCommand {
             AccountCall::LeaveGroup { group, id } => GroupCommand::Leave { group, id },
             AccountCall::MarkSuspended { other } => GroupCommand::MarkSuspended { other },
             AccountCall::ScanGroups { from } => GroupCommand::Scan { from },
+            AccountCall::ScanFiles { from } => GroupCommand::ScanFiles { from },
+            AccountCall::CollectFile { stored, other } => GroupCommand::CollectFile { stored, other },
             AccountCall::ReadGroup { group, after } => GroupCommand::Read { group, after },
             AccountCall::HandOverGroup { group, id, successor } => {
                 GroupCommand::HandOver { group, id, successor }
@@ -93,6 +100,19 @@ impl AdminCommand {
             _ => return Self::Account { user, call: Box::new(call) },
         };
         Self::Groups { user, command }
+    }
+
+    /// Returns the first format in which this command exists.
+    #[must_use]
+    pub fn format(&self) -> iris_types::Format {
+        match self {
+            Self::Account { call, .. } => call.format(),
+            Self::Groups {
+                command: GroupCommand::ScanFiles { .. } | GroupCommand::CollectFile { .. },
+                ..
+            } => iris_types::Format::FILES,
+            _ => iris_types::Format::FIRST,
+        }
     }
 
     /// Returns the user whom the command is about.
@@ -122,6 +142,11 @@ impl AdminCommand {
                 ..
             } => vnodes.of_group(*group),
             Self::Groups { command: GroupCommand::Scan { from }, .. } => from.home(vnodes),
+            Self::Groups { command: GroupCommand::ScanFiles { from }, .. } => from.home(vnodes),
+            Self::Groups { user, command: GroupCommand::CollectFile { stored, other } } => match other {
+                Some(other) => vnodes.of_direct(user, other),
+                None => vnodes.of_group(stored.conversation),
+            },
             Self::Groups { user, command: GroupCommand::MarkSuspended { other } } => {
                 vnodes.of_direct(user, other)
             }

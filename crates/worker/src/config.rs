@@ -7,6 +7,7 @@ use iris_types::limits::{
     LOG_TAIL_BYTES_MAX, MESSAGE_READS_MAX, STATE_CACHE_BYTES, UNCOMMITTED_BYTES_MAX,
 };
 use iris_types::placement::{Cells, VnodeCount};
+use iris_vnode::files::FileQuota;
 use iris_vnode::token_bucket::Rate;
 
 use crate::pacing::Pacing;
@@ -144,6 +145,9 @@ pub struct WorkerLimits {
     pub refuses_unknown_users: bool,
     /// `true` if every message that is not encrypted is refused.
     pub requires_encryption: bool,
+    /// `false` if the server has no file store, so that it gives out no tickets.
+    pub has_files: bool,
+    pub file_quota: FileQuota,
     /// Function that makes invitations, if the server holds first keys for users who have never logged in.
     pub first_keys: Option<iris_vnode::user_keys::InvitationOf>,
 }
@@ -174,6 +178,8 @@ impl Default for WorkerLimits {
             critical_direct_conversations: false,
             refuses_unknown_users: false,
             requires_encryption: false,
+            has_files: true,
+            file_quota: FileQuota::default(),
             first_keys: None,
         }
     }

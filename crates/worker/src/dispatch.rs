@@ -112,7 +112,7 @@ pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command:
         let answer = AdminAnswer::Refused(Refusal::new(ErrorCode::Unavailable));
         return cx.push_output(Output::Admin { id, answer });
     }
-    if matches!(&command, AdminCommand::Account { call, .. } if call.format() > cx.format) {
+    if command.format() > cx.format {
         // A core of the release before answers the same.
         let answer = AdminAnswer::Refused(Refusal::new(ErrorCode::UnknownOpcode));
         return cx.push_output(Output::Admin { id, answer });

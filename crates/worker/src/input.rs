@@ -63,6 +63,8 @@ pub enum Input {
         messages: iris_vnode::token_bucket::Rate,
         group_members_max: usize,
     },
+    /// New quotas for files. They replace those of [`crate::WorkerLimits`].
+    FileQuota(iris_vnode::files::FileQuota),
     /// The format of the data has risen to this one, because an upgrade is finished.
     Format(Format),
     /// The complete list of the cells to which this core has had no link for a while.

@@ -29,6 +29,7 @@ mod delivery;
 mod dispatch;
 mod effects;
 pub mod ephemeral;
+mod files;
 mod ids;
 pub mod input;
 mod key_log;
@@ -75,6 +76,7 @@ pub use config::{MemberConfig, Placement, WorkerConfig, WorkerIndex, WorkerLimit
 pub use ephemeral::{Ephemeral, ReplyTo};
 pub use input::Input;
 pub use iris_vnode::account;
+pub use iris_vnode::files::FileQuota;
 pub use iris_vnode::home::Home;
 pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::token_bucket::Rate;

@@ -159,6 +159,7 @@ impl Worker {
             // A stopped worker keeps these inputs for its restart and ignores everything else.
             Input::Isolations(stored) => cx.defects.set_stored(stored),
             Input::SilentCells(cells) => cx.regions.silent = cells,
+            Input::FileQuota(quota) => cx.config.limits.file_quota = quota,
             Input::Format(format) => cx.format = cx.format.max(format),
             Input::Limits { messages, group_members_max } => {
                 (cx.config.limits.messages, cx.config.limits.group_members_max) =

@@ -42,9 +42,12 @@ fn window(table: Table, number: u32) -> Window {
     match table {
         Table::Messages | Table::KeyEvents => Window(30 * number),
         Table::Inbox | Table::MessageIds => Window(number),
-        Table::Users | Table::Conversations | Table::Pending | Table::UserKeys | Table::ConversationLists => {
-            Window(0)
-        }
+        Table::Users
+        | Table::Conversations
+        | Table::Pending
+        | Table::UserKeys
+        | Table::ConversationLists
+        | Table::Files => Window(0),
     }
 }
 
@@ -98,7 +101,7 @@ impl Model {
         let start = match table {
             // Message ids begin with their time.
             Table::MessageIds => window.start().0.to_be_bytes()[2..].to_vec(),
-            Table::Messages | Table::Conversations | Table::KeyEvents => vec![owner; 16],
+            Table::Messages | Table::Conversations | Table::KeyEvents | Table::Files => vec![owner; 16],
             Table::Inbox | Table::Users | Table::UserKeys => vec![b'u', b'0' + owner, 0],
             Table::ConversationLists => [&[b'u', b'0' + owner % 2, 0][..], &[owner; 16]].concat(),
             Table::Pending => Vec::new(),

@@ -4,10 +4,12 @@
 //! and withdraws nothing that the first has not.
 
 use bytes::Bytes;
+use iris_types::files::StoredFile;
 use iris_types::{ConversationId, DeviceId, Format, MessageId, Refusal, Timestamp, UserId};
 
 use super::audit::{AuditEntry, AuditId};
 use super::directory::DirectoryEntry;
+use super::files::{FileCursor, ListedFile};
 use super::groups::{GroupCursor, GroupOverview};
 use super::notifications::{Audience, NotificationCall, TestResult};
 use super::organisation::{HandleKey, Setting};
@@ -113,6 +115,11 @@ pub enum AccountCall {
     LeaveGroup { group: ConversationId, id: MessageId },
     /// Lists some groups of one vnode. The call may be addressed to any user.
     ScanGroups { from: GroupCursor },
+    /// Lists some files of one vnode of this cell. The call may be addressed to any user.
+    ScanFiles { from: FileCursor },
+    /// Removes the row of a file that the user has uploaded, if its message is gone or has not come in time. `other` is
+    /// that of [`ListedFile`].
+    CollectFile { stored: StoredFile, other: Option<UserId> },
     /// Reads a group, with the members behind `after`. The call may be addressed to any user.
     ReadGroup { group: ConversationId, after: Option<UserId> },
     /// Leaves a group of which the user is the owner, and makes its member `successor` the owner.
@@ -229,6 +236,15 @@ pub enum AccountAnswer {
         next: Option<GroupCursor>,
     },
     Group(GroupOverview),
+    /// Files that a scan has found. `next` continues it.
+    Files {
+        files: Vec<ListedFile>,
+        next: Option<FileCursor>,
+    },
+    /// `is_released` is `true` if the row of the file is removed for good, so that its parts may be deleted.
+    Collected {
+        is_released: bool,
+    },
     Settings(Vec<Setting>),
     /// A page of the audit log. It is full unless it is the last.
     Audit {
@@ -301,6 +317,7 @@ impl AccountCall {
                 Format::NAME_CHANGES
             }
             Self::AddHandleKey { .. } => Format::PASSKEY_HANDLES,
+            Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
             _ => Format::FIRST,
         }
     }
@@ -334,6 +351,8 @@ impl AccountCall {
                 | Self::MarkSuspended { .. }
                 | Self::ChangeSettings { .. }
                 | Self::ScanGroups { .. }
+                | Self::ScanFiles { .. }
+                | Self::CollectFile { .. }
                 | Self::ReadGroup { .. }
                 | Self::HandOverGroup { .. }
                 | Self::Erase { .. }

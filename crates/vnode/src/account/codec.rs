@@ -18,11 +18,13 @@
 //! then its fields in the order of their declaration.
 
 use bytes::{BufMut, Bytes};
+use iris_types::files::StoredFile;
 use iris_types::{ConversationId, DeviceId, DeviceLabel, ErrorCode, MessageId, Refusal, Timestamp, UserId};
 
 use super::audit::{AuditEntry, AuditId, AuditText, Outcome};
 use super::call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
 use super::directory::DirectoryEntry;
+use super::files::{FileCursor, ListedFile};
 use super::groups::{GroupCursor, GroupOverview};
 use super::organisation::{HandleKey, Setting};
 use super::recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
@@ -136,6 +138,9 @@ value!(iris_types::Role, |value, into| into.put_u8(value.number()), |reader| {
     Self::from_number(reader.u8()?).ok_or(reader.malformed())
 });
 value!(ConversationId, |value, into| into.put_slice(&value.0), |reader| reader.conversation());
+value!(StoredFile, |value, into| into.put_slice(&crate::rows::file_key(*value)), |reader| {
+    crate::rows::read_file_key(reader)
+});
 value!(MessageId, |value, into| into.put_slice(&value.to_bytes()), |reader| reader.message());
 value!(DeviceLabel, |value, into| put_name(into, value.as_str().as_bytes()), |reader| {
     reader.optional_label()?.ok_or(reader.malformed())
@@ -176,6 +181,8 @@ record!(Summary:
 record!(DeviceDetails: device, label, is_online, last_login, session);
 record!(SessionDates: created_at, used_at);
 record!(GroupCursor: vnode, from);
+record!(FileCursor: vnode, after);
+record!(ListedFile: stored, uploader, other);
 record!(GroupOverview: title, member_count, owner, members);
 record!(Recovery: version, wraps, key, refuses_password);
 record!(RecoveryChange: version, wraps, key, refuses_password);
@@ -233,6 +240,8 @@ variants!(AccountCall:
     41 Unlist { user },
     42 MarkSuspended { other },
     43 ScanGroups { from },
+    70 ScanFiles { from },
+    71 CollectFile { stored, other },
     44 ReadGroup { group, after },
     45 HandOverGroup { group, id, successor },
     46 ReadSettings,
@@ -263,6 +272,8 @@ variants!(AccountAnswer:
     11 Groups { groups, others, next },
     12 Audit { entries },
     20 GroupIds { groups, next },
+    70 Files { files, next },
+    71 Collected { is_released },
     21 Group(overview),
     22 Settings(list)
 );

@@ -17,6 +17,7 @@ mod codec;
 mod decide;
 mod directory;
 mod erase;
+mod files;
 mod groups;
 mod notifications;
 mod organisation;
@@ -33,6 +34,7 @@ pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
 pub(crate) use erase::erase;
+pub use files::{FileCursor, ListedFile};
 pub use groups::{GroupCursor, GroupOverview};
 pub use notifications::{
     Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,

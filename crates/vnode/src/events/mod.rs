@@ -57,10 +57,15 @@
 //! 37. home of a user: user, [`crate::home::HomeRow`]
 //! 38. rows of a user: user, rows as in [`crate::move_step`]
 //!
+//! Files have this one:
+//!
+//! 48. file: key of its row 40, [`rows::FileRow`] behind its length, [`crate::files::Uploads`]
+//!
 //! Replay turns events into rows without deciding anything, so it fails only if an event is malformed.
 
 mod authorship;
 mod cells;
+mod files;
 mod key_log;
 mod kind;
 mod message_rows;
@@ -86,6 +91,7 @@ use crate::stream_ends::StreamProgress;
 
 pub use authorship::Authorship;
 pub use cells::CellEvent;
+pub use files::FileEvent;
 pub use key_log::{KeyEventPiece, KeyLogEvent};
 pub use parked::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
 pub use reader::ChunkReader;
@@ -166,6 +172,7 @@ pub enum Event {
     },
     GroupEntries(GroupEntriesEvent),
     KeyLog(Box<KeyLogEvent>),
+    File(Box<FileEvent>),
     Cell(Box<CellEvent>),
     /// New read marker and flags of a user in a conversation. `row` is an encoded `UserConversation`.
     UserConversation {
@@ -293,6 +300,7 @@ impl Event {
             Self::Forward { forward, .. } => OVERHEAD_BYTES + forward.len(),
             Self::KeyRow { value, .. } => OVERHEAD_BYTES + value.len(),
             Self::Cell(event) => OVERHEAD_BYTES + event.body_bytes(),
+            Self::File(event) => 2 * OVERHEAD_BYTES + event.uploads.len(),
             Self::KeyLog(event) => 2 * OVERHEAD_BYTES + event.stored_bytes(),
             _ => OVERHEAD_BYTES,
         }
@@ -356,6 +364,7 @@ impl Event {
             Self::GroupEntries(event) => event.rows(rows),
             Self::Cell(event) => event.rows(rows),
             Self::KeyLog(event) => event.rows(rows),
+            Self::File(event) => event.rows(rows),
             Self::UserConversation { user, conversation, row } => {
                 rows.put(
                     Table::ConversationLists,

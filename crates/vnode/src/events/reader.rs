@@ -120,6 +120,7 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         kind::REVOKED_DEVICES => Event::RevokedDevices { user: fields.user()?, revoked: fields.rest() },
         kind::ACCOUNT => Event::Account { user: fields.user()?, account: fields.rest() },
         kind::USER_KEYS => Event::UserKeys { user: fields.user()?, keys: fields.rest() },
+        kind::FILE => super::FileEvent::read(fields)?.into(),
         kind::KEY_ROW => Event::KeyRow { key: fields.sized()?, value: fields.rest() },
         kind::LISTED => Event::Listed { user: fields.user()?, name: fields.rest() },
         kind::AUDITED => Event::Audited { id: Field::read(&mut fields)?, entry: fields.rest() },

@@ -163,6 +163,7 @@ impl ChunkWriter {
             Event::RevokedDevices { user, revoked } => put_named(bytes, user, revoked, kind::REVOKED_DEVICES),
             Event::Account { user, account } => put_named(bytes, user, account, kind::ACCOUNT),
             Event::UserKeys { user, keys } => put_named(bytes, user, keys, kind::USER_KEYS),
+            Event::File(event) => event.put(bytes),
             Event::KeyRow { key, value } => put_key_row(bytes, key, value),
             Event::Listed { user, name } => put_named(bytes, user, name, kind::LISTED),
             Event::Audited { id, entry } => put_with_id(bytes, id.0.to_be_bytes(), entry, kind::AUDITED),

@@ -34,6 +34,7 @@ pub(super) enum Part {
     KeyLog = 6,
     Home = 7,
     MemberHome = 8,
+    Uploads = 12,
 }
 
 #[must_use]
@@ -273,12 +274,13 @@ pub fn conversation_range(conversation: ConversationId) -> Range<Bytes> {
 
 /// Decodes the members and the last seq of a conversation from its rows in the table Conversations, ascending by key.
 /// `names` are the two members of a direct conversation in sorted order, and `None` for a group. They are compared with
-/// the stored names, to detect a collision of conversation ids. The row of the key log is skipped.
+/// the stored names, to detect a collision of conversation ids. The rows of the key log and the uploads are skipped.
 ///
 /// # Errors
 /// [`Malformed`].
 pub fn read_members(rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<(Members, Seq), Malformed> {
-    let mut rows = rows.into_iter().filter(|(key, _)| !is_key_log_key(key)).peekable();
+    let mut rows =
+        rows.into_iter().filter(|(key, _)| !is_key_log_key(key) && !super::is_uploads_key(key)).peekable();
     let mut take = |part: Part| rows.next_if(|(key, _)| key.get(16) == Some(&(part as u8)));
     let head = take(Part::Head).map(|(_, value)| read_conversation(value)).transpose()?;
     let members = take(Part::DirectMembers).map(|(_, value)| read_direct_members(value)).transpose()?;
@@ -387,6 +389,7 @@ fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
             | Part::Head
             | Part::DirectMembers
             | Part::KeyLog
+            | Part::Uploads
             | Part::Home
             | Part::MemberHome => {
                 return Err(Malformed("rows of a group"));

@@ -7,6 +7,7 @@ use iris_types::load::Level;
 use iris_types::{Monotonic, UserId};
 use iris_vnode::{ChunkNumber, Map};
 
+use crate::files::quota::UploadedBytes;
 use crate::key_log::state::KeyEventQuotas;
 use crate::memory::refs::ConversationKey;
 
@@ -16,6 +17,7 @@ pub(crate) struct Admission {
     pub(crate) room: Room,
     pub(crate) send_quotas: SendQuotas,
     pub(crate) key_event_quotas: KeyEventQuotas,
+    pub(crate) uploaded_bytes: UploadedBytes,
     /// Bytes of the rows in the memory tables of all vnodes.
     pub(crate) dirty_bytes: usize,
     /// Bytes of rows that may still be decided before the running merges end. `None`, which means no limit, unless merges

@@ -307,6 +307,7 @@ fn build_vnode(vnode: &FlushVnode, names: &mut dyn FnMut() -> RunName) -> Vec<Bu
         | Table::Conversations
         | Table::KeyEvents
         | Table::UserKeys
+        | Table::Files
         | Table::ConversationLists => true,
     };
     vnode.mem.build_runs_where(names, vnode.age, &mut keep)

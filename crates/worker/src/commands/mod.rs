@@ -6,6 +6,7 @@ pub(crate) mod queue;
 pub(crate) mod recipients;
 pub(crate) mod run;
 
+use iris_types::files::{CreateFile, OpenFile, StoredFile};
 use iris_types::keys::{PutKeyEvent, PutKeyEventPart, ReadKeyEvent, ReadKeyLog};
 use iris_types::request::{
     BlockUser, ConnectionId, Login, ReadHistory, ReadReceipts, ReadRoster, Registration, Request, RequestId,
@@ -202,6 +203,10 @@ pub(crate) enum ConversationCommand {
     PutKeyEventPart(Box<PutKeyEventPart>),
     ReadKeyLog(ReadKeyLog),
     ReadKeyEvent(ReadKeyEvent),
+    CreateFile(CreateFile),
+    OpenFile(OpenFile),
+    /// Releases a file if it is no longer needed. Only the collector's command becomes this one.
+    CollectFile(StoredFile),
 }
 
 impl ConversationCommand {
@@ -224,6 +229,9 @@ impl ConversationCommand {
             Self::PutKeyEventPart(_) => "put_key_event_part",
             Self::ReadKeyLog(_) => "read_key_log",
             Self::ReadKeyEvent(_) => "read_key_event",
+            Self::CreateFile(_) => "create_file",
+            Self::OpenFile(_) => "open_file",
+            Self::CollectFile(_) => "collect_file",
         }
     }
 
@@ -240,6 +248,9 @@ impl ConversationCommand {
             | Self::ReadOverview(_)
             | Self::PutKeyEvent(_)
             | Self::PutKeyEventPart(_)
+            | Self::CreateFile(_)
+            | Self::OpenFile(_)
+            | Self::CollectFile(_)
             | Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_) => false,
         }
@@ -248,7 +259,10 @@ impl ConversationCommand {
     /// Returns `true` if the command may store something in its conversation.
     pub(crate) const fn is_change(&self) -> bool {
         self.needs_author()
-            || matches!(self, Self::MarkSuspended | Self::PutKeyEvent(_) | Self::PutKeyEventPart(_))
+            || matches!(
+                self,
+                Self::MarkSuspended | Self::PutKeyEvent(_) | Self::PutKeyEventPart(_) | Self::CreateFile(_)
+            )
     }
 
     /// Returns the message id by which a retry of the command is recognised. `None` for commands that only read, for
@@ -268,6 +282,9 @@ impl ConversationCommand {
             | Self::ReadOverview(_)
             | Self::PutKeyEvent(_)
             | Self::PutKeyEventPart(_)
+            | Self::CreateFile(_)
+            | Self::OpenFile(_)
+            | Self::CollectFile(_)
             | Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_) => None,
         }

@@ -24,6 +24,9 @@ use crate::defects::Decision;
 use crate::delivery::streams::has_stream_capacity;
 use crate::delivery::unreadable::rows_failed;
 use crate::ephemeral::ReplyTo;
+use crate::files::collect_file::run_collect_file;
+use crate::files::create_file::decide_create_file;
+use crate::files::open_file::run_open_file;
 use crate::key_log::put::{decide_key_event, decide_part};
 use crate::key_log::read::{run_read_key_event, run_read_key_log};
 use crate::memory::conversations::Participants;
@@ -176,6 +179,11 @@ fn run_conversation_command(
         ConversationCommand::PutKeyEventPart(put) => decide_part(vnodes, cx, slot, &caller, *put),
         ConversationCommand::ReadKeyLog(read) => run_read_key_log(vnodes, cx, slot, caller, &read),
         ConversationCommand::ReadKeyEvent(read) => run_read_key_event(vnodes, cx, slot, caller, read),
+        ConversationCommand::CreateFile(create) => {
+            decide_create_file(vnodes, cx, slot, &caller, &author, &create)
+        }
+        ConversationCommand::OpenFile(open) => run_open_file(vnodes, cx, slot, caller, &open),
+        ConversationCommand::CollectFile(stored) => run_collect_file(vnodes, cx, slot, caller, stored),
     }
 }
 

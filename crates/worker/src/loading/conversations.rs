@@ -4,6 +4,7 @@
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{GROUP_ROSTER_BYTES_MAX, GROUP_ROSTER_MAX};
 use iris_types::{ConversationId, ErrorCode, Target, UserId, VnodeId};
+use iris_vnode::files::Uploads;
 use iris_vnode::page::Row;
 use iris_vnode::rows::StoredHomes;
 use iris_vnode::{ChunkNumber, Conversation, Malformed, receipts, rows};
@@ -28,12 +29,12 @@ use crate::tasks::Task;
 /// not evicted.
 const NOT_LOADING: &str = "a load of a conversation that is not in memory";
 
-/// Limit for the read that loads a direct conversation, which has at most six rows: the head row, the state of both
-/// members, the end of the key log, its home and those of its members.
-const DIRECT: Limit = Limit { rows: 6, bytes: usize::MAX };
-/// Limit for the read that loads a group, which has at most three rows for each member and invited user, and four for the
+/// Limit for the read that loads a direct conversation, which has at most seven rows: the head row, the state of both
+/// members, the end of the key log, its home, those of its members, and its uploads.
+const DIRECT: Limit = Limit { rows: 7, bytes: usize::MAX };
+/// Limit for the read that loads a group, which has at most three rows for each member and invited user, and five for the
 /// group itself.
-const ROSTER: Limit = Limit { rows: 3 * GROUP_ROSTER_MAX + 4, bytes: GROUP_ROSTER_BYTES_MAX };
+const ROSTER: Limit = Limit { rows: 3 * GROUP_ROSTER_MAX + 5, bytes: GROUP_ROSTER_BYTES_MAX };
 
 /// Returns a reference to a direct conversation and starts to load it if necessary. `None` means that its vnode is on
 /// another worker or being released, or that its rows are damaged.
@@ -156,6 +157,10 @@ pub(crate) fn conversation_read(
 }
 
 fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, mut found: Vec<Row>) {
+    let uploads = found.pop_if(|(key, _)| rows::is_uploads_key(key));
+    let Ok(uploads) = uploads.map(|(_, value)| Uploads::decode(value).map(Box::new)).transpose() else {
+        return conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt);
+    };
     if take_homes(vnodes, cx, slot, &mut found).is_err() {
         return conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt);
     }
@@ -164,13 +169,16 @@ fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationR
         Participants::Direct { names, .. } => Some(names.clone()),
         Participants::Group { .. } => None,
     };
+    if let Some(homes) = &mut state.homes {
+        homes.had_no_rows &= uploads.is_none();
+    }
     state.was_unused =
         names.is_some() && state.homes.is_none() && found.iter().all(|(key, _)| rows::is_key_log_key(key));
     let key_log = found.last().filter(|(key, _)| rows::is_key_log_key(key));
     let key_log = key_log.map(|(_, value)| rows::read_key_log(value.clone()).map(Box::new)).transpose();
     match (rows::read_members(found, names), key_log) {
         (Ok((members, last)), Ok(key_log)) => {
-            let conversation = Conversation { key_log, ..Conversation::of(state.id, members, last) };
+            let conversation = Conversation { key_log, uploads, ..Conversation::of(state.id, members, last) };
             conversation_loaded(vnodes, cx, slot, conversation);
         }
         _ => conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt),

@@ -7,7 +7,7 @@ use iris_tables::{Direction, Table};
 use iris_types::keys::ReadKeyEvent;
 use iris_types::placement::VnodeCount;
 use iris_types::{ConversationId, Offset, UserId, VnodeId};
-use iris_vnode::account::{AuditId, GroupCursor};
+use iris_vnode::account::{AuditId, FileCursor, GroupCursor};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
 use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
@@ -15,6 +15,7 @@ use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
 use crate::admin::AdminId;
 use crate::calls::call::Read;
 use crate::commands::Caller;
+use crate::files::read::FileRead;
 use crate::memory::key_queues::KeyRead;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::references::state::Asker;
@@ -100,7 +101,7 @@ pub(crate) enum LoadPurpose {
     },
 }
 
-/// A page of users, audit entries, settings or groups that an account call asks for.
+/// A page of users, audit entries, settings, groups or files that an account call asks for.
 #[derive(Debug)]
 pub(crate) enum Listing {
     Users {
@@ -113,6 +114,11 @@ pub(crate) enum Listing {
     /// Rows of conversations, in which groups are looked for. `count` is the number of all vnodes.
     Groups {
         from: GroupCursor,
+        count: VnodeCount,
+    },
+    /// Rows of files. `count` is the number of all vnodes.
+    Files {
+        from: FileCursor,
         count: VnodeCount,
     },
 }
@@ -151,6 +157,7 @@ pub(crate) enum PageKind {
         may_read: ChunkNumber,
     },
     Conversations(ConversationPageBuilder),
+    File(Box<FileRead>),
     /// `may_read` is as for a history.
     KeyLog {
         read: Box<KeyLogRead>,

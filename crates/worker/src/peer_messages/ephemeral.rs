@@ -6,12 +6,13 @@ use std::sync::Arc;
 
 use bytes::BufMut;
 use iris_protocol::{relay, wire};
+use iris_types::files::StoredFile;
 use iris_types::request::{Answer, ReadReceipts, Request, SendMessage};
 use iris_types::{
     CellId, ConversationId, DeviceSummary, Durability, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage,
     Refusal, Target, Timestamp, Typing, UserId,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall, GroupCursor};
+use iris_vnode::account::{AccountAnswer, AccountCall, FileCursor, GroupCursor};
 use iris_vnode::codec::{Malformed, Reader, put_body, put_name, put_sized, put_varint};
 use iris_vnode::home::{Home, read_cell};
 use iris_vnode::revocation::Revocation;
@@ -224,6 +225,10 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 });
 
 record!(GroupCursor: vnode, from);
+record!(FileCursor: vnode, after);
+value!(StoredFile, |value, into| into.put_slice(&iris_vnode::rows::file_key(*value)), |reader| {
+    iris_vnode::rows::read_file_key(reader)
+});
 record!(Home: cell, version);
 record!(MoveOrder: to, version);
 record!(HomeStatus: home, moving_to, rows_copied);
@@ -348,6 +353,12 @@ impl Field for AdminCommand {
                 put!(into, &7_u64, user, group, id)
             }
             Self::Groups { user, command: GroupCommand::Scan { from } } => put!(into, &9_u64, user, from),
+            Self::Groups { user, command: GroupCommand::ScanFiles { from } } => {
+                put!(into, &20_u64, user, from)
+            }
+            Self::Groups { user, command: GroupCommand::CollectFile { stored, other } } => {
+                put!(into, &21_u64, user, stored, other)
+            }
             Self::Groups { user, command: GroupCommand::Read { group, after } } => {
                 put!(into, &10_u64, user, group, after)
             }
@@ -378,6 +389,11 @@ impl Field for AdminCommand {
                 command: GroupCommand::Leave { group: get(reader)?, id: get(reader)? },
             }),
             (9, user) => Ok(Self::Groups { user, command: GroupCommand::Scan { from: get(reader)? } }),
+            (20, user) => Ok(Self::Groups { user, command: GroupCommand::ScanFiles { from: get(reader)? } }),
+            (21, user) => Ok(Self::Groups {
+                user,
+                command: GroupCommand::CollectFile { stored: get(reader)?, other: get(reader)? },
+            }),
             (10, user) => Ok(Self::Groups {
                 user,
                 command: GroupCommand::Read { group: get(reader)?, after: get(reader)? },

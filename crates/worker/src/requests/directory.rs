@@ -2,7 +2,7 @@
 
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{
-    AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, GROUP_SCAN_ROWS_MAX, SETTINGS_MAX,
+    AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, FILE_SCAN_ROWS_MAX, GROUP_SCAN_ROWS_MAX, SETTINGS_MAX,
 };
 use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry, Setting};
@@ -27,6 +27,7 @@ impl Listing {
             Self::Audit { .. } => AUDIT_PAGE_ENTRIES_MAX,
             Self::Settings => SETTINGS_MAX,
             Self::Groups { .. } => GROUP_SCAN_ROWS_MAX,
+            Self::Files { .. } => FILE_SCAN_ROWS_MAX,
         }
     }
 
@@ -35,6 +36,7 @@ impl Listing {
         Ok(match self {
             Self::Settings => AccountAnswer::Settings(rows.map(Setting::of_row).collect()),
             Self::Groups { from, count } => from.advance(all, *count)?,
+            Self::Files { from, count } => from.advance(all, *count)?,
             Self::Users { .. } => AccountAnswer::Directory {
                 entries: rows.map(DirectoryEntry::read).collect::<Result<_, _>>()?,
             },
@@ -68,10 +70,15 @@ pub(crate) fn read_listing(
     let keys = match &listing {
         Listing::Settings => Setting::keys(),
         Listing::Groups { from, .. } => from.keys(),
+        Listing::Files { from, .. } => from.keys(),
         Listing::Users { after } => DirectoryEntry::keys_after(after.as_ref()),
         Listing::Audit { before } => AuditId::keys_before(*before),
     };
-    let table = if matches!(listing, Listing::Groups { .. }) { Table::Conversations } else { Table::Users };
+    let table = match &listing {
+        Listing::Groups { .. } => Table::Conversations,
+        Listing::Files { .. } => Table::Files,
+        Listing::Settings | Listing::Users { .. } | Listing::Audit { .. } => Table::Users,
+    };
     let rows = listing.rows_max();
     // Each row that was removed since the last flush hides a stored one, and the page has to be full all the same.
     let (page_rows, mut rows) = (rows, rows);

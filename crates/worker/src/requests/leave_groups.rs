@@ -51,6 +51,16 @@ pub(crate) fn run_group_command(
                 read_listing(vnodes, cx, from.home(count), id, Listing::Groups { from, count });
             }
         }
+        GroupCommand::ScanFiles { from } => {
+            if let Some(id) = cx.relays.run_for(reply_to) {
+                let count = cx.config.vnodes;
+                read_listing(vnodes, cx, from.home(count), id, Listing::Files { from, count });
+            }
+        }
+        GroupCommand::CollectFile { stored, other } => {
+            let target = other.map_or(Target::Group(stored.conversation), Target::User);
+            conversation_command(vnodes, cx, caller, &target, ConversationCommand::CollectFile(stored));
+        }
         GroupCommand::Read { group, after } => {
             conversation_command(
                 vnodes,

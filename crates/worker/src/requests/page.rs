@@ -15,6 +15,7 @@ use crate::answers::{answer_caller, refuse, refuse_after_ownership_check};
 use crate::calls::call::{ReadResult, ReadWhat, end_in_runs, page_limit};
 use crate::commands::Caller;
 use crate::context::Context;
+use crate::files::read::file_rows_read;
 use crate::loading::reads::{push_read, refusal_of};
 use crate::loading::state::{KeyLogRead, LoadPurpose, Page, PageKind, RowRange};
 use crate::memory::vnodes::Vnodes;
@@ -159,6 +160,7 @@ fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row
                 Err(code) => refuse(cx, &caller, code, may_read),
             }
         }
+        PageKind::File(read) => return file_rows_read(vnodes, cx, caller, rows.vnode, *read, &found),
         PageKind::Conversations(mut builder) => match builder.take(found, rows.count) {
             Ok(Some(next)) => {
                 let (keys, count) = (next..rows.keys.end.clone(), builder.rows());

@@ -14,6 +14,7 @@ use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::delivery::group::deliver_group_message;
 use crate::delivery::inbox::{DeliveredEntry, deliver, push_entry};
+use crate::files::create_file::bind_file;
 use crate::log::commit::commit;
 use crate::log::guarantees::GuaranteedSend;
 use crate::log::state::CommittedPosition;
@@ -172,6 +173,9 @@ fn commit_send(
     chunk: ChunkNumber,
 ) {
     cx.statistics.sends += 1;
+    if let Some(file) = event.body.attributes().file {
+        bind_file(vnodes, cx, slot, &caller.user, file, chunk);
+    }
     cx.log.note_arrival(caller.arrived);
     cx.spans.note_decision(event.id, caller.arrived, chunk, &cx.clocks);
     let recipients = match event.authorship {

@@ -69,6 +69,10 @@ fn check(event: &Event) {
         Event::Account { account, .. } => iris_vnode::account::Account::decode(account).map(drop),
         Event::Listed { name, .. } => iris_vnode::account::DisplayName::decode(name).map(drop),
         Event::Setting(_) | Event::KeyRow { .. } => Ok(()),
+        Event::File(event) => {
+            let uploads = iris_vnode::files::Uploads::decode(event.uploads.clone());
+            rows::FileRow::decode(event.row.clone()).and(uploads).map(drop)
+        }
         Event::UserKeys { keys, .. } => iris_vnode::user_keys::UserKeys::decode(keys.clone()).map(drop),
         Event::Audited { entry, .. } => iris_vnode::account::AuditEntry::decode(entry).map(drop),
         Event::Group { info: facts, .. } => GroupInfo::decode(facts.clone()).map(drop),

@@ -89,10 +89,13 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
         (ConversationCommand::PutKeyEventPart(put), _) => KeyRequest::PutKeyEventPart(*put).into(),
         (ConversationCommand::ReadKeyLog(read), _) => KeyRequest::ReadKeyLog(read).into(),
         (ConversationCommand::ReadKeyEvent(read), _) => KeyRequest::ReadKeyEvent(read).into(),
+        (ConversationCommand::CreateFile(create), _) => KeyRequest::CreateFile(create).into(),
+        (ConversationCommand::OpenFile(open), _) => KeyRequest::OpenFile(open).into(),
         (
             ConversationCommand::ReadGroup
             | ConversationCommand::ReadReceipts(..)
             | ConversationCommand::MarkSuspended
+            | ConversationCommand::CollectFile(_)
             | ConversationCommand::ReadOverview(_)
             | ConversationCommand::HandOver(..),
             _,

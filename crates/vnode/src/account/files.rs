@@ -1,0 +1,64 @@
+//! The scan through all files of a cell, with which the collector finds those that are no longer needed.
+
+use std::ops::Range;
+
+use bytes::Bytes;
+use iris_types::files::StoredFile;
+use iris_types::limits::FILE_SCAN_ROWS_MAX;
+use iris_types::placement::VnodeCount;
+use iris_types::{UserId, VnodeId};
+
+use super::call::AccountAnswer;
+use crate::page::Row;
+use crate::{Malformed, rows};
+
+/// Position in the scan. The default is the beginning.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FileCursor {
+    pub vnode: u32,
+    /// Last file of that vnode that the scan has returned.
+    pub after: Option<StoredFile>,
+}
+
+/// A file that the scan has found, with the names that lead to its conversation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListedFile {
+    pub stored: StoredFile,
+    pub uploader: UserId,
+    /// The other user of a direct conversation, `None` in a group.
+    pub other: Option<UserId>,
+}
+
+impl FileCursor {
+    /// Returns the vnode to read. A cursor that somebody has made up leads to some vnode that exists.
+    #[must_use]
+    pub const fn home(self, vnodes: VnodeCount) -> VnodeId {
+        VnodeId((self.vnode % vnodes.get()) as u16)
+    }
+
+    /// Returns the keys in the table Files that have not been looked at.
+    #[must_use]
+    pub fn keys(self) -> Range<Bytes> {
+        self.after.map_or_else(Bytes::new, rows::key_behind_file)..Bytes::from_static(&[u8::MAX; 42])
+    }
+
+    /// Returns the files in `found`, the first rows with [`Self::keys`], and the position behind them.
+    ///
+    /// # Errors
+    /// [`Malformed`]. No row is skipped, because a sweep would then delete its file.
+    pub fn advance(self, found: &[Row], vnodes: VnodeCount) -> Result<AccountAnswer, Malformed> {
+        let mut files = Vec::new();
+        for row in found.iter().take(FILE_SCAN_ROWS_MAX) {
+            let (stored, row) = rows::read_file(row)?;
+            files.push(ListedFile { stored, uploader: row.uploader, other: row.other });
+        }
+        let next = match files.last() {
+            Some(last) => Some(Self { after: Some(last.stored), ..self }),
+            None => {
+                let vnode = self.vnode.saturating_add(1);
+                (vnode < vnodes.get()).then_some(Self { vnode, after: None })
+            }
+        };
+        Ok(AccountAnswer::Files { files, next })
+    }
+}

@@ -1,0 +1,145 @@
+//! Reads the row of a file, and then its message. So a file ends with its message, however that ends.
+
+use std::ops::Range;
+
+use bytes::Bytes;
+use iris_tables::{Direction, Table};
+use iris_types::files::StoredFile;
+use iris_types::{ErrorCode, Seq, VnodeId};
+use iris_vnode::page::Row;
+use iris_vnode::rows::{self, FileRow, MessageRow};
+use iris_vnode::{ChunkNumber, Malformed};
+
+use super::collect_file::{finish_collect, keep};
+use super::open_file::finish_open;
+use crate::answers::refuse;
+use crate::commands::Caller;
+use crate::context::Context;
+use crate::loading::state::{Page, PageKind, RowRange};
+use crate::memory::refs::ConversationKey;
+use crate::memory::vnodes::Vnodes;
+use crate::requests::page::read_page;
+
+/// Number of uploads with one id that are looked at. An honest device repeats an id only after its upload has expired.
+const SAME_ID_ROWS: usize = 8;
+
+/// A read that is under way.
+#[derive(Debug)]
+pub(crate) struct FileRead {
+    purpose: Purpose,
+    /// The file whose message is being read. `None` while the file's own row is.
+    found: Option<Found>,
+}
+
+#[derive(Debug)]
+pub(super) enum Purpose {
+    /// The caller may read the messages in the ranges `visible`, once the chunk `may_read` is committed.
+    Open { visible: Vec<(Seq, Seq)>, may_read: ChunkNumber },
+    /// The read began when `read_at` was the last committed chunk.
+    Collect { conversation: ConversationKey, read_at: ChunkNumber },
+}
+
+/// A file that is bound to a message.
+#[derive(Debug)]
+pub(super) struct Found {
+    pub(super) stored: StoredFile,
+    pub(super) row: FileRow,
+}
+
+/// Starts to read the file that has one of `keys`.
+pub(super) fn read_file(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    caller: Caller,
+    vnode: VnodeId,
+    keys: Range<Bytes>,
+    purpose: Purpose,
+) {
+    let direction = Direction::Forward;
+    let rows = RowRange { vnode, table: Table::Files, keys, direction, count: SAME_ID_ROWS, first: None };
+    read_page(vnodes, cx, caller, rows, PageKind::File(Box::new(FileRead { purpose, found: None })));
+}
+
+/// Handles the `rows` that were read in `vnode`. Returns the next read, or `None` if the caller has been answered.
+pub(crate) fn file_rows_read(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    caller: Caller,
+    vnode: VnodeId,
+    read: FileRead,
+    rows: &[Row],
+) -> Option<Page> {
+    let FileRead { purpose, found } = read;
+    let result = match found {
+        Some(found) => has_file(vnodes, cx, vnode, &found, rows).map(|has_file| Some((found, has_file))),
+        None => match first_bound(rows) {
+            Ok(Some(found)) if purpose.concerns(found.row.seq) => {
+                return Some(message_page(caller, vnode, purpose, found));
+            }
+            other => other.map(|_| None),
+        },
+    };
+    match (purpose, result) {
+        (_, Err(_)) => refuse(cx, &caller, ErrorCode::DataCorrupt, ChunkNumber::default()),
+        (Purpose::Open { may_read, .. }, Ok(Some((found, true)))) => {
+            finish_open(cx, &caller, Some(&found), may_read)
+        }
+        (Purpose::Open { may_read, .. }, Ok(_)) => finish_open(cx, &caller, None, may_read),
+        (Purpose::Collect { conversation, read_at }, Ok(Some((found, false)))) => {
+            finish_collect(vnodes, cx, &caller, conversation, read_at, &found)
+        }
+        (Purpose::Collect { .. }, Ok(_)) => keep(cx, &caller),
+    }
+    None
+}
+
+impl Purpose {
+    fn concerns(&self, seq: Seq) -> bool {
+        match self {
+            Self::Open { visible, .. } => visible.iter().any(|(first, last)| (*first..=*last).contains(&seq)),
+            Self::Collect { .. } => true,
+        }
+    }
+}
+
+/// Returns the upload that was the first to get a message. Members learn the id from that message, and may use it again.
+fn first_bound(rows: &[Row]) -> Result<Option<Found>, Malformed> {
+    let mut bound = Vec::new();
+    for row in rows.iter().filter(|(_, value)| !Table::Files.is_removed(value)) {
+        let (stored, row) = rows::read_file(row)?;
+        if row.seq != Seq::ZERO {
+            bound.push(Found { stored, row });
+        }
+    }
+    Ok(bound.into_iter().min_by_key(|found| found.row.seq))
+}
+
+fn message_page(caller: Caller, vnode: VnodeId, purpose: Purpose, found: Found) -> Page {
+    let key = |seq| rows::message_key(found.stored.conversation, Seq(seq));
+    let seq = found.row.seq.0;
+    let rows = RowRange {
+        vnode,
+        table: Table::Messages,
+        keys: key(seq)..key(seq.saturating_add(1)),
+        direction: Direction::Forward,
+        count: 1,
+        first: Some(seq),
+    };
+    let kind = PageKind::File(Box::new(FileRead { purpose, found: Some(found) }));
+    Page { caller, rows, memory: Vec::new(), kind }
+}
+
+/// Returns `true` if the message in `rows` is neither removed nor expired.
+fn has_file(
+    _vnodes: &Vnodes,
+    cx: &Context,
+    _vnode: VnodeId,
+    found: &Found,
+    rows: &[Row],
+) -> Result<bool, Malformed> {
+    let (_, value) = rows.first().ok_or(Malformed("message of a file"))?;
+    let message = MessageRow::decode(value.clone())?;
+    let attributes = message.body.attributes();
+    let is_expired = attributes.expires_at.is_some_and(|end| end <= cx.clocks.now);
+    Ok(attributes.file == Some(found.stored.file) && !is_expired)
+}
