@@ -1,5 +1,6 @@
 //! Tests of frames and of both connection machines, in one program.
 
+mod attributes;
 mod devices;
 mod document;
 mod every_request;

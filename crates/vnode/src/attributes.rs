@@ -38,7 +38,7 @@ pub(crate) fn stamp(conversation: &Conversation, body: &Body, now: Timestamp) ->
 
 /// Returns `true` if `retry` is the body with which the message `stored` was sent.
 ///
-/// The server may have set or lowered `expires_at`, and may have replaced the body by a stub. Mentions are not
+/// The server may have set or lowered `expires_at`, may have left pairs out of `removes`, and may have replaced the body by a stub. Mentions are not
 /// compared, because a client leaves them out for a server that has not finished its upgrade.
 pub(crate) fn is_retry_of(stored: &Body, retry: &Body) -> bool {
     let first = stored.attributes();
@@ -52,7 +52,7 @@ pub(crate) fn is_retry_of(stored: &Body, retry: &Body) -> bool {
     has_same_content
         && has_same_end
         && (first.quiet, first.timer) == (again.quiet, again.timer)
-        && first.removes == again.removes
+        && first.removes.iter().all(|removed| again.removes.contains(removed))
 }
 
 impl Conversation {

@@ -294,7 +294,7 @@ fn own_from_json(fields: &Fields<'_>) -> OwnSent {
         seq: Seq(fields.u64("seq")),
         id: fields.id("id"),
         sent_at: Timestamp(fields.u64("sent_at")),
-        expires_at: fields.0["expires_at"].as_u64().map(Timestamp),
+        expires_at: None,
     }
 }
 

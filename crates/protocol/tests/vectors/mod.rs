@@ -6,6 +6,7 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
+mod attributes;
 mod client_fields;
 mod frames;
 mod group_frames;
@@ -54,9 +55,10 @@ fn written() -> String {
     });
     let about = "Frames of the Iris client protocol; see protocol.md. `version` is the first that has the frame. \
                  `frames`: fields to bytes and bytes to fields. `extended`: as a later version may send them, \
-                 with tagged fields to skip and entries of unknown kinds to count; bytes to fields only. `malformed`: never accepted.";
+                 with tagged fields to skip and entries of unknown kinds to count; bytes to fields only. `malformed`: never accepted. \
+                 `attributes`: like `frames`, for capability bit 1.";
     format!(
-        "{{\n  \"about\": {},\n  \"frames\": [\n{}\n  ],\n  \"extended\": [\n{}\n  ],\n  \"malformed\": [\n{}\n  ]\n}}\n",
+        "{{\n  \"about\": {},\n  \"frames\": [\n{}\n  ],\n  \"extended\": [\n{}\n  ],\n  \"malformed\": [\n{}\n  ],\n  \"attributes\": [\n{}\n  ]\n}}\n",
         json!(about),
         lines(client.chain(server).collect()),
         lines(
@@ -72,6 +74,7 @@ fn written() -> String {
                 .map(|(why, from, bytes)| json!({"why": why, "from": from, "bytes": bytes}))
                 .collect()
         ),
+        lines(attributes::vectors()),
     )
 }
 

@@ -128,6 +128,14 @@ mod tests {
         })
     }
 
+    #[test]
+    fn message_that_takes_the_place_of_a_mention_keeps_it() {
+        let mut schedule = Schedule::default();
+        schedule.add(Box::new(Arrival { mention: Seq(1), ..*arrival("anna", 0, 1, false) }), Monotonic(0));
+        schedule.add(arrival("anna", 0, 2, false), Monotonic(0));
+        assert_eq!(schedule.take_due(Monotonic(0)).map(|due| (due.seq, due.mention)), Some((Seq(2), Seq(1))));
+    }
+
     /// Gives anna messages, each as second, chat and seq. Returns the notifications in the same form. Chat 0 is muted.
     fn notified(messages: &[(u64, u8, u64)], is_connected: bool) -> Vec<(u64, u8, u64)> {
         let (mut schedule, mut sent) = (Schedule::default(), Vec::new());

@@ -340,6 +340,7 @@ fn stored_layouts_are_unchanged() {
         (Format::AUTHOR_IDS, "author_ids_", crate::message_ids::sample_events()),
         (Format::INVITATION_KEYS, "invitation_", invitation_events()),
         (Format::REVOCATION_CAUSES, "revocation_causes_", revocation_cause_events()),
+        (Format::ATTRIBUTES, "attributes_", crate::attributes::sample_events()),
     ];
     for (format, prefix, events) in cases {
         let mut rows = Vec::new();

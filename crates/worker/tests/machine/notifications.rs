@@ -9,6 +9,7 @@ use iris_vnode::account::{
 };
 use iris_worker::{AdminCommand, Arrival, Input};
 
+use crate::attributes::{quiet, with};
 use crate::world::*;
 
 /// Secrets of the sessions of anna's devices `d` and `e`.
@@ -118,6 +119,39 @@ fn user_who_is_not_in_memory_is_notified_unless_the_chat_is_muted() {
         mute(&mut world, Flags::default());
         assert_eq!(selected(&mut world, &arrival), ("de".to_owned(), 3));
     }
+}
+
+#[test]
+fn quiet_message_causes_no_notification_and_changes_no_count() {
+    let mut world = subscribed(1);
+    let arrival = from_ben(&mut world);
+    let reaction = quiet(message(world.id(), "anna", "reaction"));
+    world.send_as("ben", reaction).unwrap();
+    world.pass(2_000);
+    assert_eq!(world.arrivals, []);
+    assert_eq!(selected(&mut world, &arrival), ("de".to_owned(), 1));
+}
+
+#[test]
+fn mention_gets_through_a_mute_unless_mentions_are_muted() {
+    let mut world = subscribed(1);
+    from_ben(&mut world);
+    mute(&mut world, Flags::MUTED);
+    let mention = |world: &mut World, name: &str| {
+        forget_everything(world);
+        let send =
+            with(message(world.id(), "anna", "hello"), |attributes| attributes.mentions = vec![user(name)]);
+        world.send_as("ben", send).unwrap();
+        world.pass(2_000);
+        let arrival = world.arrivals.pop().unwrap();
+        selected(world, &arrival).0
+    };
+    assert_eq!(mention(&mut world, "anna"), "de");
+    assert_eq!(mention(&mut world, "carl"), "");
+    let flags = Flags::MENTIONS_MUTED;
+    let set = SetFlags { target: Target::User(user("ben")), mask: flags, values: flags };
+    assert_eq!(world.ask("anna", Request::SetFlags(set)), Answer::Done);
+    assert_eq!(mention(&mut world, "anna"), "");
 }
 
 #[test]
