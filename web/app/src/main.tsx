@@ -9,6 +9,7 @@ import { App } from './model/app.js';
 import { followClock } from './model/clock.js';
 import { hasCodeLink, takeCodeLink } from './model/code.js';
 import { labelDevice } from './model/device.js';
+import { followUploads } from './model/files.js';
 import { followProfiles } from './model/freshness.js';
 import { takeAccountLink } from './model/link.js';
 import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
@@ -85,6 +86,7 @@ async function start(session: Session, profile: Profile, recovery?: LinkKey): Pr
   root.value = <Page app={app} />;
   followNotifications(app);
   followProfiles();
+  followUploads(app);
   // The client has stored the key by then. After a failure the next start deletes it.
   effect(() => void (app.keys.isReady.value && profile.dropInvitationKey(session.user).catch(() => undefined)));
   effect(() => {

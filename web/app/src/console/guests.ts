@@ -140,7 +140,7 @@ async function check(people: readonly Person[]): Promise<Guest[]> {
 
 function problemOf({ user, code, detail = '', taken_by }: Result): string {
   if (code !== 'exists') return detail;
-  return t('console-user-name-taken-if', { user, by: taken_by === undefined ? '' : t('console-by-name', { name: taken_by ?? '' }) });
+  return t('console-user-name-taken-if', { user: user ?? '', by: taken_by === undefined ? '' : t('console-by-name', { name: taken_by }) });
 }
 
 function replace(guest: Guest, others: Guest[]): void {

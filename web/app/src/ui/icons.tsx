@@ -3,6 +3,11 @@
 import type { ComponentChildren } from 'preact';
 
 const PATHS: Record<string, ComponentChildren> = {
+  attach: <path d="m20 11.500-8 8a5 5 0 0 1-7-7l8.500-8.500a3.300 3.300 0 0 1 4.700 4.700L9.800 17a1.600 1.600 0 0 1-2.300-2.300L15 7.200" />,
+  file: <path d="M14 3H7a1 1 0 0 0-1 1v16a1 1 0 0 0 1 1h11a1 1 0 0 0 1-1V8l-5-5Zm0 0v5h5" />,
+  microphone: <path d="M12 15a3 3 0 0 0 3-3V6a3 3 0 0 0-6 0v6a3 3 0 0 0 3 3Zm-6.500-3.500a6.500 6.500 0 0 0 13 0M12 18v3" />,
+  play: <path d="M8 5.500v13l11-6.500-11-6.500Z" />,
+  pause: <path d="M9 6v12m6-12v12" />,
   search: <path d="M11 19a8 8 0 1 0 0-16 8 8 0 0 0 0 16Zm10 2-4.3-4.3" />,
   compose: <path d="M12 20h9M16.5 3.5a2.1 2.1 0 0 1 3 3L7 19l-4 1 1-4L16.5 3.5Z" />,
   send: <path d="M5 12h13M12 5l7 7-7 7" />,

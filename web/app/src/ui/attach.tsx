@@ -1,0 +1,151 @@
+/** Sending files: the button that picks them, the dialog that shows them first, and their uploads. */
+
+import type { Transfer } from '@iris/sdk';
+import type { JSX } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import type { App } from '../model/app.js';
+import type { Chat } from '../model/chat.js';
+import { explainCode } from '../model/errors.js';
+import { FILE_BYTES_MAX, type Offered, offer, offerFiles, sendOffered, sizeText, uploads, withdraw } from '../model/files.js';
+import { harmless } from '../model/hidden.js';
+import { isCanvasFaithful } from '../model/pictures.js';
+import { t } from '../model/words.js';
+import { useAddress } from './blob-address.js';
+import { Form, FormDialog, useAttempts } from './forms.js';
+import { Icon } from './icons.js';
+import { IconButton, Switch } from './parts.js';
+
+interface Props {
+  app: App;
+  chat: Chat;
+}
+
+export function AttachButton({ chat }: Props): JSX.Element {
+  const input = useRef<HTMLInputElement>(null);
+  const picked = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
+    void offerFiles(chat, [...(currentTarget.files ?? [])]);
+    // Otherwise the same file could not be picked again.
+    currentTarget.value = '';
+  };
+  return (
+    <>
+      <IconButton icon="attach" label={t('files-attach')} onClick={() => input.current?.click()} />
+      <input ref={input} type="file" multiple hidden onChange={picked} />
+    </>
+  );
+}
+
+/** The uploads of a chat, and its dialog of files that are not sent yet. */
+export function Uploads({ app, chat }: Props): JSX.Element {
+  const own = uploads.value.filter((upload) => ('to' in upload ? upload.to === chat.user : upload.group === chat.group));
+  return (
+    <>
+      {own.length > 0 && (
+        <ul class="uploads" aria-label={t('files-uploads')}>
+          {own.map((upload) => (
+            <Upload key={upload.id} app={app} upload={upload} />
+          ))}
+        </ul>
+      )}
+      {offer.value?.chat === chat && <OfferDialog app={app} chat={chat} files={offer.value.files} />}
+    </>
+  );
+}
+
+function Upload({ app, upload }: { app: App; upload: Transfer }): JSX.Element {
+  const { id, name, done, size, state, error } = upload;
+  const progress = state === 'waiting' ? t('files-upload-waits') : t('files-progress', { done: sizeText(done), size: sizeText(size) });
+  return (
+    <li class="upload">
+      <span class="file-text">
+        <strong dir="auto">{name}</strong>
+        {state === 'failed' ? <small role="alert" class="is-wrong">{explainCode(error?.code ?? '')}</small> : <small>{progress}</small>}
+        {state !== 'failed' && <progress value={done} max={Math.max(size, 1)} aria-label={name} />}
+      </span>
+      {state === 'failed' && <IconButton icon="retry" label={t('try-again')} onClick={() => void app.run(() => app.iris.files.resume(id))} />}
+      <IconButton icon="close" label={t('files-cancel-upload', { name })} onClick={() => void app.run(() => app.iris.files.cancel(id))} />
+    </li>
+  );
+}
+
+function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }): JSX.Element {
+  const [canEncode] = useState(isCanvasFaithful);
+  const [asFile, setAsFile] = useState(!canEncode);
+  const [caption, setCaption] = useState('');
+  const attempts = useAttempts();
+  const hasPicture = files.some(({ isPicture }) => isPicture);
+  const close = (): void => {
+    offer.value = undefined;
+  };
+  const send = async (): Promise<void> => {
+    const reply_to = chat.takeReply();
+    let message = { text: caption.trim(), ...(reply_to && { reply_to }) };
+    // A file that is too large stays in the dialog, and holds up no other.
+    for (const offered of files.filter(({ file }) => file.size <= FILE_BYTES_MAX)) {
+      await sendOffered(app, chat, offered, asFile, message);
+      message = { text: '' };
+      setCaption('');
+    }
+  };
+  return (
+    <FormDialog title={t('files-send-to', { name: chat.name.value })} close={close} isKept>
+      <Form attempts={attempts} submit={send}>
+        <ul class={`offered${files.length === 1 ? ' is-single' : ''}`}>
+          {files.map((offered) => (
+            <OfferedFile key={offered} offered={offered} />
+          ))}
+        </ul>
+        <input
+          class="field"
+          dir="auto"
+          autofocus
+          autocomplete="off"
+          maxLength={4000}
+          placeholder={t('files-caption')}
+          aria-label={t('files-caption')}
+          value={caption}
+          onInput={(event) => setCaption(event.currentTarget.value)}
+          onPaste={(event) => void offerFiles(chat, [...(event.clipboardData?.files ?? [])])}
+        />
+        {hasPicture && (
+          <Switch label={t('files-as-file')} hint={t(canEncode ? 'files-as-file-hint' : 'files-no-canvas')} on={asFile} set={setAsFile} disabled={!canEncode} />
+        )}
+        <div class="dialog-buttons">
+          <button type="button" class="button button-quiet" onClick={close}>
+            {t('cancel')}
+          </button>
+          <button type="submit" class="button" disabled={files.every(({ file }) => file.size > FILE_BYTES_MAX)}>
+            {attempts.isBusy && <span class="spinner" aria-hidden="true" />} {t('files-send')}
+          </button>
+        </div>
+      </Form>
+    </FormDialog>
+  );
+}
+
+function OfferedFile({ offered }: { offered: Offered }): JSX.Element {
+  const { file, isPicture } = offered;
+  const address = useAddress(isPicture ? file : undefined);
+  const name = harmless(file.name);
+  return (
+    <li>
+      {address === undefined ? (
+        <span class="file-icon">
+          <Icon name="file" />
+        </span>
+      ) : (
+        <img src={address} alt="" />
+      )}
+      <span class="file-text">
+        <strong dir="auto">{name}</strong>
+        <small>{sizeText(file.size)}</small>
+        {file.size > FILE_BYTES_MAX && (
+          <small role="alert" class="is-wrong">
+            {explainCode('file_too_large')}
+          </small>
+        )}
+      </span>
+      <IconButton icon="close" label={t('files-leave-out', { name })} onClick={() => withdraw(offered)} />
+    </li>
+  );
+}

@@ -1,0 +1,153 @@
+/** Voice notes: the button and the bar that record one, and the player. */
+
+import type { FileInfo } from '@iris/sdk';
+import { signal } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { App } from '../model/app.js';
+import type { Chat } from '../model/chat.js';
+import { cancelDownload, download, progressOf } from '../model/downloads.js';
+import { explain } from '../model/errors.js';
+import { Recording, canRecord, clockText } from '../model/recorder.js';
+import { say } from '../model/voice.js';
+import { t } from '../model/words.js';
+import { useAddress } from './blob-address.js';
+import { Icon } from './icons.js';
+import { IconButton } from './parts.js';
+
+interface Props {
+  app: App;
+  chat: Chat;
+}
+
+/** The recording of each chat that is neither sent nor discarded. It outlasts a look at another chat. */
+const recordings = signal<ReadonlyMap<Chat, Recording>>(new Map());
+
+function keep(chat: Chat, recording: Recording | undefined): void {
+  const others = [...recordings.value].filter(([other]) => other !== chat);
+  recordings.value = new Map(recording ? [...others, [chat, recording]] : others);
+}
+
+export function VoiceButton({ app, chat }: Props): JSX.Element {
+  const button = useRef<HTMLButtonElement>(null);
+  const isAsking = useRef(false);
+  const recording = recordings.value.get(chat);
+  const start = async (): Promise<void> => {
+    if (isAsking.current) return;
+    isAsking.current = true;
+    const started = await Recording.start().catch(() => say(t('files-no-microphone')));
+    isAsking.current = false;
+    // The microphone is never on without the bar that shows it.
+    if (started && (app.open.value !== chat || !button.current)) await started.stop();
+    else if (started) keep(chat, started);
+  };
+  const end = (): void => {
+    keep(chat, undefined);
+    button.current?.form?.querySelector('textarea')?.focus();
+  };
+  return (
+    <>
+      <button ref={button} type="button" class="send" aria-label={t('files-record')} title={t('files-record')} disabled={!canRecord() || recording !== undefined} onClick={() => void start()}>
+        <Icon name="microphone" />
+      </button>
+      {recording && <RecordingBar app={app} chat={chat} recording={recording} end={end} />}
+    </>
+  );
+}
+
+function RecordingBar({ app, chat, recording, end }: Props & { recording: Recording; end: () => void }): JSX.Element {
+  const sendButton = useRef<HTMLButtonElement>(null);
+  const [isSending, setSending] = useState(false);
+  useEffect(() => {
+    sendButton.current?.focus();
+    return () => void recording.stop();
+  }, [recording]);
+  const send = async (): Promise<void> => {
+    if (isSending) return;
+    setSending(true);
+    const reply_to = chat.takeReply();
+    try {
+      await app.iris.files.upload({ ...chat.target, ...(await recording.stop()), ...(reply_to && { reply_to }) });
+      end();
+    } catch (error) {
+      say(explain(error));
+      setSending(false);
+    }
+  };
+  const discardOnEscape = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    end();
+  };
+  return (
+    <div class="recording" role="toolbar" aria-label={t('files-kind-voice')} onKeyDown={discardOnEscape}>
+      <IconButton icon="trash" label={t('files-discard-recording')} onClick={end} />
+      <span class={`recording-light${recording.isStopped.value ? '' : ' is-on'}`} />
+      <span role="timer">{clockText(recording.durationMs.value)}</span>
+      <span class="recording-state">{t(recording.isStopped.value ? 'files-recording-stopped' : 'files-recording')}</span>
+      <button ref={sendButton} type="button" class="send" aria-label={t('files-send-recording')} title={t('files-send-recording')} onClick={() => void send()}>
+        <Icon name="send" />
+      </button>
+    </div>
+  );
+}
+
+/** The player that has started last. Only one sounds at a time. */
+let lastStarted: HTMLAudioElement | undefined;
+
+/** `failed` is called with the reason if the file does not come, or the browser cannot play it. */
+export function VoicePlayer({ app, chat, file, failed }: Props & { file: FileInfo; failed: (reason: string) => void }): JSX.Element {
+  const audio = useRef<HTMLAudioElement>(null);
+  const [blob, setBlob] = useState<Blob | undefined>(undefined);
+  const [isPlaying, setPlaying] = useState(false);
+  const [positionMs, setPosition] = useState(0);
+  const address = useAddress(blob);
+  const isLoading = progressOf(file) !== undefined;
+  // Recorders write no length into the file, so the one of the message counts.
+  const durationMs = file.duration_ms ?? 0;
+  const toggle = (): void => {
+    if (isLoading) cancelDownload(file);
+    else if (!audio.current) download(app, chat, file).then(setBlob, (error: unknown) => failed(explain(error)));
+    else if (isPlaying) audio.current.pause();
+    // The event `error` reports a failure.
+    else audio.current.play().catch(() => undefined);
+  };
+  const started = ({ currentTarget }: { currentTarget: HTMLAudioElement }): void => {
+    if (lastStarted !== currentTarget) lastStarted?.pause();
+    lastStarted = currentTarget;
+    setPlaying(true);
+  };
+  const seek = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
+    if (audio.current) audio.current.currentTime = currentTarget.valueAsNumber;
+  };
+  return (
+    <div class="voice-note">
+      <button type="button" class="file-icon" aria-label={t(isLoading ? 'cancel' : isPlaying ? 'files-pause' : 'files-play')} onClick={toggle}>
+        {isLoading ? <span class="spinner" aria-hidden="true" /> : <Icon name={isPlaying ? 'pause' : 'play'} />}
+      </button>
+      <input
+        type="range"
+        step={durationMs / 20_000}
+        max={durationMs / 1000}
+        value={positionMs / 1000}
+        disabled={address === undefined}
+        aria-label={t('files-position')}
+        aria-valuetext={clockText(positionMs)}
+        onInput={seek}
+      />
+      <small>{clockText(positionMs > 0 ? positionMs : durationMs)}</small>
+      {address !== undefined && (
+        // biome-ignore lint/a11y/useMediaCaption: nobody has written down what a voice note says.
+        <audio
+          ref={audio}
+          src={address}
+          autoplay
+          onPlay={started}
+          onPause={() => setPlaying(false)}
+          onTimeUpdate={({ currentTarget }) => setPosition(currentTarget.ended ? 0 : currentTarget.currentTime * 1000)}
+          onError={() => failed(t('files-cannot-play'))}
+        />
+      )}
+    </div>
+  );
+}
