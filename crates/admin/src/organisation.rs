@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX};
+use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX, RETENTION_DAYS_MAX, RETENTION_DAYS_MIN};
 use iris_vnode::account::{AccountCall, AccountRefusal, DisplayName, HandleKey, InvalidDisplayName, Setting};
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -18,6 +18,9 @@ use crate::operator::Operator;
 pub const NAME: &str = "name";
 /// Key of the setting that lets passwords bring the history back. Its values are [`ON`] and [`OFF`].
 pub const PASSWORD_RECOVERY: &str = "password_recovery";
+/// Key of the number of days after which the server removes messages. Without it, they are kept.
+pub const RETENTION_DAYS: &str = Setting::RETENTION_DAYS;
+pub const RETENTION_RANGE: RangeInclusive<u32> = RETENTION_DAYS_MIN..=RETENTION_DAYS_MAX;
 pub const ON: &str = "on";
 pub const OFF: &str = "off";
 
@@ -86,6 +89,8 @@ pub struct Report {
     pub limits: Vec<LimitReport>,
     /// `None` from a server of release 0.2.
     pub password_recovery: Option<bool>,
+    /// `None` if messages are kept for ever.
+    pub retention_days: Option<u32>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -110,6 +115,8 @@ pub struct Change {
     pub limits: BTreeMap<String, Option<u32>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub password_recovery: Option<bool>,
+    #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    pub retention_days: Option<Option<u32>>,
 }
 
 /// Reason why a [`Change`] is refused.
@@ -149,6 +156,11 @@ impl Settings {
         self.texts.get(PASSWORD_RECOVERY).is_none_or(|value| value != OFF)
     }
 
+    /// Returns the number of days after which the server removes messages, `None` if it keeps them.
+    pub fn retention_days(&self) -> Option<u32> {
+        self.texts.get(RETENTION_DAYS)?.parse().ok().filter(|days| RETENTION_RANGE.contains(days))
+    }
+
     /// Returns the limits that are in effect in a process with the limits `configured`.
     pub fn limits(&self, mut configured: Limits) -> Limits {
         for limit in &LIMITS {
@@ -176,6 +188,7 @@ impl Settings {
             name: self.name().map(str::to_owned),
             limits: limits.collect(),
             password_recovery: Some(self.allows_password_recovery()),
+            retention_days: self.retention_days(),
         }
     }
 
@@ -199,6 +212,9 @@ impl Change {
                 return Err(invalid(&format!("limits.{key}"), "A limit is outside of its range."));
             }
         }
+        if self.retention_days.flatten().is_some_and(|days| !RETENTION_RANGE.contains(&days)) {
+            return Err(invalid(RETENTION_DAYS, "Messages can be kept for 30 to 3,650 days, or for ever."));
+        }
         let setting = |(name, value): (&str, Option<String>)| Setting {
             name: name.to_owned().into(),
             value: value.unwrap_or_default().into(),
@@ -218,7 +234,8 @@ impl Change {
             self.limits.iter().map(|(key, value)| (key.as_str(), value.map(|value| value.to_string())));
         let recovery =
             self.password_recovery.map(|is_on| (PASSWORD_RECOVERY, (!is_on).then(|| OFF.to_owned())));
-        limits.chain(recovery).chain(self.name.clone().map(|name| (NAME, name)))
+        let retention = self.retention_days.map(|days| (RETENTION_DAYS, days.map(|days| days.to_string())));
+        limits.chain(recovery).chain(retention).chain(self.name.clone().map(|name| (NAME, name)))
     }
 }
 
@@ -241,6 +258,8 @@ pub fn store_addresses(addresses: &Addresses) -> AccountCall {
 }
 
 /// Tells a field that is `null` from one that is missing.
-fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Option<String>>, D::Error> {
+fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    deserializer: D,
+) -> Result<Option<Option<T>>, D::Error> {
     Option::deserialize(deserializer).map(Some)
 }

@@ -266,6 +266,7 @@ impl Driver {
             Event::Isolations(stored) => Input::Isolations(stored),
             Event::Limits(messages, group_members_max) => Input::Limits { messages, group_members_max },
             Event::FileQuota(quota) => Input::FileQuota(quota),
+            Event::Retention(days) => Input::Retention(days),
             Event::Format(format) => Input::Format(format),
             Event::SilentCells(cells) => Input::SilentCells(cells),
             Event::Rekey(order) => Input::Rekey(order),

@@ -25,6 +25,8 @@ pub(crate) enum Event {
     /// New rate of messages, and new greatest size of groups.
     Limits(iris_worker::Rate, usize),
     FileQuota(iris_worker::FileQuota),
+    /// Days for which messages are kept.
+    Retention(Option<u32>),
     Format(iris_types::Format),
     SilentCells(std::collections::BTreeSet<iris_types::CellId>),
     Rekey(iris_worker::Rekey),

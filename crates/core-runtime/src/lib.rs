@@ -271,6 +271,11 @@ impl Core {
         self.send_to_all_workers(|| Event::FileQuota(quota));
     }
 
+    /// Replaces the number of days for which messages are kept. `None` keeps them for ever.
+    pub fn set_retention(&self, days: Option<u32>) {
+        self.send_to_all_workers(|| Event::Retention(days));
+    }
+
     /// Lets the workers write `format`, which the register `cell` has to name already.
     pub fn raise_format(&self, format: Format) {
         self.send_to_all_workers(|| Event::Format(format));

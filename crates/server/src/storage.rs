@@ -6,6 +6,7 @@ pub(crate) mod database;
 mod database_watch;
 pub(crate) mod directory_lock;
 pub(crate) mod directory_owner;
+mod erase;
 mod files;
 pub(crate) mod import_mark;
 pub(crate) mod losses;

@@ -44,7 +44,7 @@ impl Shared {
         if wasted < all.min(free) / COMPACT_WASTE_DIVISOR {
             return Ok(());
         }
-        let selection = self.select(&is_sparse);
+        let selection = self.select(&|_, file| is_sparse(file));
         if selection.files.is_empty() { Ok(()) } else { self.replace(next_file, &selection) }
     }
 
@@ -55,7 +55,7 @@ impl Shared {
         if self.runs_ref().files.values().filter(|file| is_small(file)).count() <= SMALL_RUN_FILES_MAX {
             return Ok(());
         }
-        let selection = self.select(&is_small);
+        let selection = self.select(&|_, file| is_small(file));
         // Files with lost pages are not selected. If they counted, every new file would be packed at once.
         if selection.files.len() <= SMALL_RUN_FILES_MAX && selection.bytes < COMPACT_BYTES {
             Ok(())
@@ -64,16 +64,27 @@ impl Shared {
         }
     }
 
+    /// Compacts some of the files that contain a dropped run and have a number below `end`. Returns `false` if none
+    /// is left. `next_file` is the locked `runs_writer`.
+    pub(crate) fn compact_files_before(&self, end: u64, next_file: &mut u64) -> Result<bool, StoreError> {
+        self.health.check()?;
+        let selection = self.select(&|number, file| number < end && file.has_dropped_runs());
+        if selection.files.is_empty() {
+            return Ok(false);
+        }
+        self.replace(next_file, &selection).map(|()| true)
+    }
+
     fn parity_bytes_min(&self) -> u64 {
         u64::from(self.config.parity_pages_min()) * PAGE_BYTES as u64
     }
 
     /// Reads the needed runs of the files for which `is_wasteful` returns `true`, until they reach `COMPACT_BYTES`.
     /// Skips a file if one of these runs cannot be read, so that later reads of the run still report the damage.
-    fn select(&self, is_wasteful: &dyn Fn(&RunFile) -> bool) -> Selection {
+    fn select(&self, is_wasteful: &dyn Fn(u64, &RunFile) -> bool) -> Selection {
         let table = self.runs_ref();
         let mut selection = Selection::default();
-        for (number, file) in table.files.iter().filter(|(_, file)| is_wasteful(file)) {
+        for (number, file) in table.files.iter().filter(|(number, file)| is_wasteful(**number, file)) {
             if let Some((runs, is_damaged)) = self.read_live_runs(&table, *number, file) {
                 selection.bytes += file.live_bytes;
                 selection.damaged.extend(is_damaged.then_some(*number));

@@ -26,6 +26,7 @@ mod config;
 mod disk;
 mod durable;
 mod engine;
+mod erase;
 mod error;
 mod found_log;
 mod frame;

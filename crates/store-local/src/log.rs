@@ -7,11 +7,11 @@ use iris_store::{Appended, Doubt, LogEnd};
 use iris_types::{ChunkId, LogId, Position};
 
 use crate::block::Owner;
-use crate::durable;
+use crate::durable::{self, lock};
 use crate::engine::Shared;
 use crate::frame::{self, Header, Kind};
 use crate::segment::{self, SegmentHeader};
-use crate::spares::ReserveUse;
+use crate::spares::{ReserveUse, Spare};
 use crate::{DiskError, DiskFile};
 
 /// A commit log of the engine on files. An append holds the lock of `state` while it waits for the disk. So the last
@@ -37,6 +37,10 @@ pub(crate) struct LogState {
     pub(crate) segments: Vec<Segment>,
     /// Segment to which new chunks are written. `None` in a log that accepts no appends.
     active: Option<Active>,
+    /// Blank segment in which the log continues with its next chunk: see [`Log::renew`].
+    blank: Option<Spare>,
+    /// Number of the first segment that may be reused after a trim. Earlier ones are removed.
+    pub(crate) first_reusable: u32,
     buffer: Vec<u8>,
 }
 
@@ -93,6 +97,25 @@ impl Log {
         self.sealed.store(true, Ordering::Release);
     }
 
+    /// Lets the log continue in a blank segment with its next chunk, and keeps its present segments from being reused.
+    pub(crate) fn renew(&self, shared: &Shared) -> Result<(), DiskError> {
+        if lock(&self.state).blank.is_some() {
+            return Ok(());
+        }
+        // Written without the lock, so that appends do not wait for it.
+        let blocks = segment::blocks_of(shared.config.segment_bytes);
+        let blank = shared.spares.write(shared, blocks, ReserveUse::Forbidden)?;
+        let mut state = lock(&self.state);
+        // A chunk in doubt may be written in part, and has to be repeated in the same place.
+        if state.pending.is_some() {
+            drop(state);
+            return durable::remove(&*shared.disk, &blank.name);
+        }
+        state.first_reusable = state.segments.last().map_or(0, |segment| segment.number.saturating_add(1));
+        state.blank = Some(blank);
+        Ok(())
+    }
+
     /// Appends a chunk at the next position durably. The caller has to check first that [`LogState::refuse`] returns
     /// `None`.
     pub(crate) fn append(
@@ -126,6 +149,8 @@ impl LogState {
             pending: None,
             segments,
             active: None,
+            blank: None,
+            first_reusable: 0,
             buffer: Vec::new(),
         }
     }
@@ -175,7 +200,7 @@ impl LogState {
         bytes: &[u8],
     ) -> Result<(), DiskError> {
         let count = frame::blocks(bytes.len());
-        if !self.active.as_ref().is_some_and(|active| active.has_room(count)) {
+        if self.blank.is_some() || !self.active.as_ref().is_some_and(|active| active.has_room(count)) {
             self.start_new_segment(shared, log, count)?;
         }
         let header = self.header(shared, log, Kind::Chunk, self.last.0 + 1, chunk);
@@ -215,7 +240,11 @@ impl LogState {
         reserve: ReserveUse,
     ) -> Result<(), DiskError> {
         // The segment also needs a block for its header and one for the closing frame.
-        let spare = shared.spares.take(shared, count.saturating_add(2), reserve)?;
+        let blocks = count.saturating_add(2);
+        let spare = match self.blank.take_if(|blank| blank.blocks >= blocks) {
+            Some(blank) => blank,
+            None => shared.spares.take(shared, blocks, reserve)?,
+        };
         let header = SegmentHeader {
             store: shared.store,
             owner: Owner { log: log.0, segment: number },

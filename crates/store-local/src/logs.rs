@@ -122,13 +122,14 @@ impl Logs for LocalEngine {
             |segment| segment.number,
         );
         shared.commit(&[Record::LogTrimmed { log, first_segment, first: Position(first) }])?;
+        let first_reusable = state.first_reusable;
         for segment in state.segments.drain(..dropped) {
             if shared.hold_segment(log, &segment) {
                 continue;
             }
             let name = segment::name(log, segment.number);
             // Segments of earlier processes may be damaged, so they are removed instead of being reused.
-            let given = match found.is_own {
+            let given = match found.is_own && segment.number >= first_reusable {
                 true => shared.spares.recycle(shared, &name, segment.blocks),
                 false => durable::remove(&*shared.disk, &name),
             };

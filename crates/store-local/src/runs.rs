@@ -40,6 +40,8 @@ pub(crate) struct RunFile {
     /// count.
     pub(crate) bytes: u64,
     pub(crate) live_bytes: u64,
+    /// Number of the runs that are still read from the file.
+    live_runs: usize,
     pub(crate) layout: Layout,
     /// Names of all runs in the file, including dropped ones.
     pub(crate) names: Vec<RunName>,
@@ -103,15 +105,24 @@ impl Runs for LocalEngine {
     }
 }
 
+impl RunFile {
+    pub(crate) const fn has_dropped_runs(&self) -> bool {
+        self.live_runs < self.names.len()
+    }
+}
+
 impl RunTable {
     /// Adds run file `number` and the runs that its `index` lists. A run that is already listed in another file is read
     /// from the new file from now on.
     pub(crate) fn insert(&mut self, number: u64, index: RunIndex) {
         let names = index.runs.iter().map(|run| run.name).collect();
-        self.files.insert(number, RunFile { bytes: index.bytes, live_bytes: 0, layout: index.layout, names });
+        self.files.insert(
+            number,
+            RunFile { bytes: index.bytes, live_bytes: 0, live_runs: 0, layout: index.layout, names },
+        );
         for run in index.runs {
             self.remove_run(run.name);
-            self.add_live_bytes(number, stored_bytes(&run));
+            self.add_live_run(number, stored_bytes(&run));
             self.runs.insert(run.name, Run { file: number, indexed: run });
         }
     }
@@ -143,12 +154,14 @@ impl RunTable {
         let Some(run) = self.runs.remove(&name) else { return }; // The run is new, or was dropped before.
         if let Some(file) = self.files.get_mut(&run.file) {
             file.live_bytes = file.live_bytes.saturating_sub(stored_bytes(&run.indexed));
+            file.live_runs = file.live_runs.saturating_sub(1);
         }
     }
 
-    fn add_live_bytes(&mut self, number: u64, bytes: u64) {
+    fn add_live_run(&mut self, number: u64, bytes: u64) {
         if let Some(file) = self.files.get_mut(&number) {
             file.live_bytes += bytes;
+            file.live_runs += 1;
         }
     }
 

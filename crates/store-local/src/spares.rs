@@ -78,7 +78,19 @@ impl Spares {
         Ok(())
     }
 
-    fn write(&self, shared: &Shared, blocks: u32, reserve: ReserveUse) -> Result<Spare, DiskError> {
+    /// Removes all spare segments, because a reused one still has the chunks of its former log.
+    pub(crate) fn remove_all(&self, shared: &Shared) -> Result<(), DiskError> {
+        let names = std::mem::take(&mut *lock(&self.names));
+        names.iter().try_for_each(|name| durable::remove(&*shared.disk, name))
+    }
+
+    /// Writes a blank segment of `blocks` blocks, which does not enter the pool.
+    pub(crate) fn write(
+        &self,
+        shared: &Shared,
+        blocks: u32,
+        reserve: ReserveUse,
+    ) -> Result<Spare, DiskError> {
         if reserve == ReserveUse::Forbidden {
             let free_space = shared.free_space().map_err(|error| DiskError::Io(error.to_string()))?;
             if free_space.free_bytes < free_space.reserve_bytes.saturating_add(segment::offset(blocks)) {

@@ -51,7 +51,7 @@ pub use dense::DensePage;
 pub use error::{BlockError, BlockKind, Blocks, ManifestError, TableError};
 pub use manifest::{Manifest, RunMeta};
 pub use mem::{MemRange, MemTable};
-pub use merge::{KeepRow, RunMerger};
+pub use merge::{KeepRow, RowFate, RunMerger};
 pub use plan::{MergePlan, expired, plan_merges, plan_merges_rewriting};
 pub use run::WrittenRun;
 pub use salvage::{salvage, visit_readable_rows};

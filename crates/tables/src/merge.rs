@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use bytes::Bytes;
 use iris_types::RunName;
 
 use crate::build::RunBuilder;
@@ -18,8 +19,17 @@ pub struct RunMerger<'a> {
     builder: Option<RunBuilder>,
 }
 
-/// Function that gets the key and value of a row, and returns `true` if a merge has to keep that row.
-pub type KeepRow<'a> = dyn FnMut(&[u8], &[u8]) -> bool + 'a;
+/// Decision of a merge about one row.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RowFate {
+    Keep,
+    Drop,
+    /// The row is kept with this value.
+    Replace(Bytes),
+}
+
+/// Function that gets the key and value of a row, and decides what a merge does with that row.
+pub type KeepRow<'a> = dyn FnMut(&[u8], &[u8]) -> RowFate + 'a;
 
 impl<'a> RunMerger<'a> {
     /// Begins the merge that `plan` describes, by opening its input runs in `set`.
@@ -51,7 +61,7 @@ impl<'a> RunMerger<'a> {
     /// Returns the next run of the result, or `None` after the last one. If several inputs have a key, only the newest
     /// row is kept. After the last run, the caller updates the manifest with [`crate::Manifest::replace`].
     ///
-    /// Rows for which `keep` returns `false` are left out. If `keep` leaves out the newest row of a key, it also has to
+    /// `keep` decides about each row. If it leaves out the newest row of a key, it also has to
     /// leave out all older rows of the key, because otherwise an older value in another run would become visible again.
     ///
     /// # Errors
@@ -65,9 +75,14 @@ impl<'a> RunMerger<'a> {
         let Some(builder) = &mut self.builder else { return Ok(None) };
         loop {
             let part = self.merged.next(|row| {
-                let is_removed = self.drops_removed && self.table.is_removed(row.value());
-                let stays = !is_removed && keep(row.key(), row.value());
-                if stays { builder.push(names, row.key(), row.value()) } else { None }
+                if self.drops_removed && self.table.is_removed(row.value()) {
+                    return None;
+                }
+                match keep(row.key(), row.value()) {
+                    RowFate::Keep => builder.push(names, row.key(), row.value()),
+                    RowFate::Drop => None,
+                    RowFate::Replace(value) => builder.push(names, row.key(), &value),
+                }
             })?;
             match part {
                 Some(None) => {}

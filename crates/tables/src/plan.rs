@@ -10,8 +10,6 @@
 //! - In *appended* tables a row is written once. When a time window is over, its sequences are merged into a few large
 //!   ones. The size of such a merge is limited, because its result needs disk space before the inputs are deleted.
 
-use std::collections::BTreeSet;
-
 use iris_types::RunName;
 use iris_types::limits::{
     APPENDED_MERGE_RUNS_MIN, CLOSED_MERGE_RATIO_MAX, MERGE_BYTES_MAX, MERGE_RUNS_MAX, POINT_BLOCK_BYTES,
@@ -61,16 +59,16 @@ impl<'a> Parts<'a> {
 /// can run in any order.
 #[must_use]
 pub fn plan_merges(manifest: &Manifest) -> Vec<MergePlan> {
-    plan_merges_rewriting(manifest, &BTreeSet::new())
+    plan_merges_rewriting(manifest, &|_| false)
 }
 
-/// Does the same as [`plan_merges`]. Where no merge is due, also plans one that only rewrites runs in `outdated`.
+/// Does the same as [`plan_merges`]. Where no merge is due, also plans one that only rewrites outdated runs.
 #[must_use]
-pub fn plan_merges_rewriting(manifest: &Manifest, outdated: &BTreeSet<RunName>) -> Vec<MergePlan> {
+pub fn plan_merges_rewriting(manifest: &Manifest, is_outdated: &dyn Fn(RunName) -> bool) -> Vec<MergePlan> {
     let groups =
         manifest.runs().chunk_by(|one, other| (one.table, one.window) == (other.table, other.window));
     let today = manifest.runs().iter().map(|run| run.window).max().unwrap_or_default();
-    let plan = |runs: &[RunMeta]| plan_group(runs, today).or_else(|| plan_rewrite(runs, outdated));
+    let plan = |runs: &[RunMeta]| plan_group(runs, today).or_else(|| plan_rewrite(runs, is_outdated));
     let mut plans: Vec<MergePlan> = groups.filter_map(plan).collect();
     plans.sort_by_key(|plan| plan.bytes);
     plans
@@ -118,10 +116,10 @@ fn plan_group(runs: &[RunMeta], today: Window) -> Option<MergePlan> {
     })
 }
 
-/// Plans the rewrite of the oldest run in `outdated` among `runs`, which are those of one table and window. It takes all
+/// Plans the rewrite of the oldest outdated run among `runs`, which are those of one table and window. It takes all
 /// runs of that age, because the parts of the result are numbered anew.
-fn plan_rewrite(runs: &[RunMeta], outdated: &BTreeSet<RunName>) -> Option<MergePlan> {
-    let found = runs.iter().find(|run| outdated.contains(&run.name))?;
+fn plan_rewrite(runs: &[RunMeta], is_outdated: &dyn Fn(RunName) -> bool) -> Option<MergePlan> {
+    let found = runs.iter().find(|run| is_outdated(run.name))?;
     let inputs = || runs.iter().filter(|run| run.age == found.age);
     Some(MergePlan {
         inputs: inputs().map(|run| run.name).collect(),

@@ -159,10 +159,20 @@ impl Table {
     }
 
     /// Returns the time window of this table that contains a day. `day` is a window of a single day.
-    pub(crate) const fn window(self, day: Window) -> Window {
+    #[must_use]
+    pub const fn window(self, day: Window) -> Window {
         match self.window_days() {
             Some(days) => Window(day.0 - day.0 % days),
             None => Window(0),
+        }
+    }
+
+    /// Returns the last day of a time window of this table.
+    #[must_use]
+    pub const fn last_day(self, window: Window) -> Window {
+        match self.window_days() {
+            Some(days) => Window(window.0.saturating_add(days - 1)),
+            None => Window(u32::MAX),
         }
     }
 

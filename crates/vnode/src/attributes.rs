@@ -1,6 +1,8 @@
 //! Rules for the attributes of a message: the right to set the timer, the time of expiry, and the comparison of retries.
 
-use iris_types::{Body, ErrorCode, Role, Stub, Timer, Timestamp};
+use iris_tables::Window;
+use iris_types::limits::RETENTION_DAYS_MAX;
+use iris_types::{Body, BodyKind, ErrorCode, Role, Stub, Timer, Timestamp};
 
 use crate::codec::{Malformed, TaggedFields, put_tagged, put_varint};
 use crate::conversation::{Author, Conversation, Members};
@@ -24,16 +26,26 @@ pub(crate) fn check_attributes(
     Ok(())
 }
 
-/// Returns `body` as the conversation stores it: with the end that the timer gives it, unless its sender has set an
-/// earlier one. A change of the timer never expires. A quiet message has the end of its target, which its sender knows.
-pub(crate) fn stamp(conversation: &Conversation, body: &Body, now: Timestamp) -> Body {
+/// Returns `body` as the conversation stores it: with the earliest of the ends that its sender, the timer and the
+/// retention give it. A change of the timer never expires. A quiet message has the end of its target, which its sender
+/// knows. Plain text gets no end from the retention, which the server applies to it all the same.
+pub(crate) fn stamp(
+    conversation: &Conversation,
+    body: Body,
+    retention_days: Option<u32>,
+    now: Timestamp,
+) -> Body {
     let sent = body.attributes();
-    let Some(end) = conversation.timer().end(now).filter(|_| !sent.quiet && sent.timer.is_none()) else {
-        return body.clone();
-    };
+    let is_ordinary = !sent.quiet && sent.timer.is_none();
+    let is_retained = retention_days.is_some() && is_ordinary && body.kind() == BodyKind::ENCRYPTED;
+    let by_timer = conversation.timer().end(now).filter(|_| is_ordinary);
+    if sent.expires_at.is_none() && by_timer.is_none() && !is_retained {
+        return body;
+    }
+    let latest = now.plus_millis(Window(retention_days.unwrap_or(RETENTION_DAYS_MAX)).start().0);
     let mut stamped = sent.clone();
-    stamped.expires_at = Some(sent.expires_at.map_or(end, |own| own.min(end)));
-    body.clone().with_attributes(stamped)
+    stamped.expires_at = Some(sent.expires_at.into_iter().chain(by_timer).fold(latest, Timestamp::min));
+    body.with_attributes(stamped)
 }
 
 /// Returns `true` if `retry` is the body with which the message `stored` was sent.

@@ -135,6 +135,12 @@ impl BodyReference {
         Self { kind: body.kind(), length, attributes, at_hand: None }
     }
 
+    /// Returns `true` if `stored`, the body of the message in its conversation, is the one referred to or its stub.
+    #[must_use]
+    pub fn finds(&self, stored: &Body) -> bool {
+        self.is_to(stored) || stored.as_stub().is_some()
+    }
+
     /// Returns `true` if kind and length are those of `body`.
     #[must_use]
     pub fn is_to(&self, body: &Body) -> bool {

@@ -9,7 +9,7 @@
 //! [`acknowledge`], [`read_inbox`], [`read_history`], [`read_group`], [`read_roster`], [`read_receipts`],
 //! [`block_user`], [`list_conversations`], [`list_devices`], [`rename_device`], [`revoke_device`], [`revoke_tokens`],
 //! [`key_log`], [`read_key_log`],
-//! [`user_keys`], [`files`].
+//! [`user_keys`], [`files`], [`removal`], [`purge`].
 //! State: [`Conversation`], [`Group`], [`UserState`], [`UserConversation`], [`Devices`], [`RevokedDevices`],
 //! [`account`], [`home`], [`streams`], [`stream_ends`]. Committed data: [`events`], the [`rows`] that follow from them,
 //! and the [`message_ids`] among those.
@@ -41,6 +41,7 @@ pub mod message_ids;
 pub mod move_step;
 pub mod nonces;
 pub mod page;
+pub mod purge;
 pub mod read_group;
 pub mod read_history;
 pub mod read_inbox;
@@ -49,6 +50,7 @@ pub mod read_receipts;
 pub mod read_roster;
 pub mod receipts;
 pub mod recipients;
+pub mod removal;
 pub mod rename_device;
 pub mod revocation;
 pub mod revoke_device;

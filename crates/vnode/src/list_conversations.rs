@@ -13,6 +13,7 @@ use iris_types::{
 use crate::UserConversation;
 use crate::codec::Malformed;
 use crate::page::{FoundMessages, MessageKey, Row};
+use crate::removal::Redaction;
 use crate::rows::{self, ConversationListRow, LastMessage, ListRowKind, MessageRow};
 
 /// Maximum number of rows per conversation in a user's conversation list: one for the last message, and one for the
@@ -112,6 +113,15 @@ impl ConversationPageBuilder {
 }
 
 impl ConversationsDraft {
+    /// Returns the draft with empty previews of removed messages.
+    #[must_use]
+    pub fn redacted(mut self, redaction: &Redaction) -> Self {
+        for item in &mut self.items {
+            redaction.apply_to_list_row(item.conversation, &mut item.row);
+        }
+        self
+    }
+
     /// Returns the last messages whose previews the page lacks, so that the caller can read them. Each comes with the
     /// target that names its conversation.
     pub fn missing(&self) -> impl Iterator<Item = (MessageKey, Target)> {
@@ -175,5 +185,5 @@ pub fn preview_of(user: &UserId, with: &ConversationTitle, message: Option<&Mess
     let message = message?;
     let names = with.user().map(|other| if user < other { [user, other] } else { [other, user] });
     let from = message.author.clone().user(names)?;
-    Some(Preview::of(from, message.sent_at, &message.body))
+    Some(rows::list_preview(from, message.sent_at, &message.body))
 }

@@ -10,6 +10,7 @@ use iris_types::{Body, DeviceId, ErrorCode, Fingerprint, InboxEntry, InboxItem, 
 
 use crate::entry_body::{BodyReference, EntryBody, StoredMessage};
 use crate::page::{FoundMessages, ITEM_OVERHEAD_BYTES, MessageKey, Row, number_of, take_dense};
+use crate::removal::Redaction;
 use crate::rows::StoredEntry;
 use crate::{UserState, rows};
 
@@ -140,6 +141,17 @@ pub fn page(plan: &Plan, user: &UserId, mut found: Vec<Row>) -> Result<InboxDraf
 }
 
 impl InboxDraft {
+    /// Returns the draft with stubs in the place of its copies of removed bodies.
+    #[must_use]
+    pub fn redacted(mut self, redaction: &Redaction) -> Self {
+        for entry in &mut self.entries {
+            if let InboxItem::Message(message) = &mut entry.item {
+                redaction.apply_to_entry(message);
+            }
+        }
+        self
+    }
+
     /// Returns the messages whose bodies the page lacks, so that the caller can read them. Each comes with the target
     /// that names its conversation.
     pub fn missing(&self) -> impl Iterator<Item = (MessageKey, Target)> {
@@ -205,7 +217,7 @@ impl StoredEntry {
     fn find_body(&self, found: &FoundMessages) -> BodyLookup {
         let Some((message, reference)) = self.reference() else { return BodyLookup::OwnCopy };
         match found.get(&(message.conversation, message.seq)) {
-            Some(Some(row)) if row.id == message.id && reference.is_to(&row.body) => {
+            Some(Some(row)) if row.id == message.id && reference.finds(&row.body) => {
                 BodyLookup::Found(row.body.clone())
             }
             Some(_) => BodyLookup::Lost,

@@ -13,6 +13,7 @@ use crate::events::{Authorship, MessageEvent};
 use crate::files::check_upload;
 use crate::key_log::check_body;
 use crate::message_ids::IdKey;
+use crate::removal::{RemovalTarget, check_removes, with_targets};
 use crate::rows::MessageRow;
 
 /// Facts that the worker looks up before a message is decided, mainly to detect retries. They cover only committed
@@ -38,6 +39,10 @@ pub struct DedupLookup {
     pub has_unknown_user: bool,
     /// `true` if the server refuses every message that is not encrypted.
     pub requires_encryption: bool,
+    /// The existing messages among those that the request removes.
+    pub targets: Vec<RemovalTarget>,
+    /// Days after which the organisation has messages removed.
+    pub retention_days: Option<u32>,
 }
 
 /// Outcome of a request to send a message.
@@ -101,11 +106,13 @@ pub fn decide(
         })
         .and_then(|authorship| check_attributes(conversation, author, &send.body).map(|()| authorship))
         .and_then(|authorship| check_upload(conversation, author, &send.body, now).map(|()| authorship))
+        .and_then(|authorship| check_removes(conversation, author, &lookups.targets).map(|()| authorship))
         .and_then(|authorship| check_previous(conversation, author, send, &lookups).map(|()| authorship))
         .and_then(|authorship| Ok((authorship, conversation.last.next().ok_or(ErrorCode::Unavailable)?)));
     match checked {
         Ok((authorship, seq)) => {
-            let body = stamp(conversation, &send.body, now);
+            let body = with_targets(&send.body, &lookups.targets);
+            let body = stamp(conversation, body, lookups.retention_days, now);
             let (event, sent) = append(conversation, authorship, send.id, id_key, &body, (seq, now), chunk);
             Decision::New { event, sent }
         }

@@ -25,6 +25,7 @@ use crate::presence::state::PresenceQueries;
 use crate::references::state::ReferringPages;
 use crate::regions::state::Regions;
 use crate::relays::state::Relays;
+use crate::removal::state::RemovalState;
 use crate::spans::Spans;
 use crate::statistics::Statistics;
 use crate::tasks::Tasks;
@@ -44,6 +45,7 @@ pub(crate) struct Context {
     pub(crate) regions: Regions,
     pub(crate) owners: Owners,
     pub(crate) relays: Relays,
+    pub(crate) removal: RemovalState,
     /// `true` if memory tables should be flushed soon, for example because one of them has reached its size limit.
     pub(crate) flush_wanted: bool,
     pub(crate) names: IdGenerator,
@@ -80,6 +82,7 @@ impl Context {
             // The number of a relay becomes an `AdminId` at its receiver, so it must differ from those of other workers.
             relays: Relays::after((u64::from(config.index.0) + 1) << 40),
             block_cache: SharedCache::default(),
+            removal: RemovalState::default(),
             flush_wanted: false,
             names,
             log,

@@ -40,6 +40,7 @@ use crate::relays::send::{
     admin_answered, home_located, receipts_answered, relay_in, relay_to_user, request_answered,
 };
 use crate::relays::state::Origin;
+use crate::removal::targets::targets_read;
 use crate::requests::acknowledge::acknowledge;
 use crate::requests::admin::run_admin;
 use crate::requests::attach::run_attach;
@@ -363,7 +364,10 @@ pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPur
             LoadPurpose::Dedup { conversation, pending, is_previous, runs_version } => {
                 dedup_read(vnodes, cx, (conversation, pending, is_previous), runs_version, result);
             }
-            LoadPurpose::Message { asker, message, .. } => message_read(cx, asker, message, result),
+            LoadPurpose::Targets(read) => targets_read(vnodes, cx, *read, result),
+            LoadPurpose::Message { asker, vnode, message } => {
+                message_read(vnodes, cx, asker, (vnode, message), result)
+            }
             LoadPurpose::Directory { id, listing, memory, .. } => {
                 directory_read(cx, id, &listing, memory, result)
             }

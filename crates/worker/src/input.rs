@@ -65,6 +65,8 @@ pub enum Input {
     },
     /// New quotas for files. They replace those of [`crate::WorkerLimits`].
     FileQuota(iris_vnode::files::FileQuota),
+    /// The organisation keeps messages for this many days from now on, or for ever.
+    Retention(Option<u32>),
     /// The format of the data has risen to this one, because an upgrade is finished.
     Format(Format),
     /// The complete list of the cells to which this core has had no link for a while.

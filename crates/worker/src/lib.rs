@@ -47,6 +47,7 @@ mod receipts;
 mod references;
 mod regions;
 mod relays;
+mod removal;
 pub mod repair;
 mod requests;
 pub mod restart;

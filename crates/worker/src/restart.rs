@@ -48,6 +48,7 @@ impl Worker {
         self.cx.admission.level = old.cx.admission.level;
         self.cx.lifecycle.drain_requested = old.cx.lifecycle.drain_requested;
         self.cx.format = old.cx.format;
+        self.cx.removal = old.cx.removal.restarted();
         self.cx.spans.sampler = old.cx.spans.sampler;
         self.cx.regions.silent = old.cx.regions.silent;
         self.cx.presence_queries = old.cx.presence_queries.emptied();

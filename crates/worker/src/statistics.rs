@@ -52,6 +52,12 @@ pub struct Statistics {
     /// Bytes of the runs that were written.
     pub run_bytes: u64,
     pub merges: u64,
+    /// Purges of vnodes that have ended.
+    pub purges: u64,
+    /// Removal rows of all vnodes at the last check of the purge (gauge).
+    pub removal_rows: u64,
+    /// Days for which the oldest removed body had waited for the purge at its last check (gauge).
+    pub purge_wait_days: u64,
     /// Calls that read rows from runs. One call contains several reads.
     pub loads: u64,
     /// Pages of an inbox or a history for which all runs had to be searched, which is slow. This happens if a row is
@@ -68,7 +74,7 @@ pub struct Statistics {
     /// Vnodes that this worker has released as a member of a cluster.
     pub releases: u64,
     /// Vnodes visited by loops over all vnodes, summed over all such loops. These loops are expensive, so the counter
-    /// should grow only at a start and once a day.
+    /// should grow only at a start and in periodic maintenance.
     pub vnodes_walked: u64,
     /// Total bytes of the memory tables of all vnodes (gauge).
     pub dirty_bytes: u64,

@@ -161,6 +161,10 @@ impl Worker {
             Input::SilentCells(cells) => cx.regions.silent = cells,
             Input::FileQuota(quota) => cx.config.limits.file_quota = quota,
             Input::Format(format) => cx.format = cx.format.max(format),
+            Input::Retention(days) => {
+                cx.removal.set_retention(days, mono);
+                self.storage.purges.follow_retention(days);
+            }
             Input::Limits { messages, group_members_max } => {
                 (cx.config.limits.messages, cx.config.limits.group_members_max) =
                     (messages, group_members_max);
@@ -270,6 +274,7 @@ impl Worker {
             read_held_messages(vnodes, cx);
             ask_permits_again(cx);
             relay_again(cx);
+            storage.maintain_purges(vnodes, cx);
             if cx.config.cells.count() > 1 {
                 repeat_fetches(cx);
                 continue_moves(vnodes, cx);

@@ -14,6 +14,8 @@ pub(super) async fn read(admin: Admin) -> Result<Json<Report>, Problem> {
 
 pub(super) async fn change(admin: Admin, Body(change): Body<Change>) -> Result<Json<Report>, Problem> {
     let call = change.call().map_err(|invalid| Problem::field(invalid.field, invalid.rule))?;
-    admin.audited(change.action(), async { Ok(admin.ask_directory(call).await?) }).await?;
+    let work =
+        async { admin.ask_directory(call).await.map_err(|refusal| Problem::from(refusal).or_upgrading()) };
+    admin.audited(change.action(), work).await?;
     read(admin).await
 }

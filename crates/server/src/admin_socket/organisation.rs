@@ -8,7 +8,8 @@ use iris_admin::operator::Operator as _;
 use iris_admin::organisation::{InvalidChange, Settings};
 use iris_admin::ownerless::{self, GroupRefusal};
 use iris_core_runtime::Core;
-use iris_types::{ConversationId, UserId};
+use iris_types::{ConversationId, ErrorCode, UserId};
+use iris_worker::account::AccountRefusal;
 
 use super::audit::{Unchanged, refused};
 use crate::core_operator::CoreOperator;
@@ -23,7 +24,14 @@ pub(super) async fn act(core: &Core, configured: Limits, request: OrganisationRe
             let advice = |InvalidChange { rule, .. }| {
                 Unchanged(format!("{rule}\n  `iris admin settings` shows all keys and ranges"))
             };
-            CoreOperator(core).ask_directory(change.call().map_err(advice)?).await?;
+            match CoreOperator(core).ask_directory(change.call().map_err(advice)?).await {
+                Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownOpcode => {
+                    anyhow::bail!(Unchanged(
+                        "a retention works only after `iris upgrade --finish`".to_owned()
+                    ))
+                }
+                answer => drop(answer?),
+            }
             "the settings are changed".to_owned()
         }
         OrganisationRequest::Ownerless { after } => {

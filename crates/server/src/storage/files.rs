@@ -60,8 +60,8 @@ impl Files {
         Ok(Self { local, encrypted, directory: directory.to_owned() })
     }
 
-    /// Starts the threads that maintain the store: one writes the durable mark and checks the free space, and one
-    /// scrubs.
+    /// Starts the threads that maintain the store: one writes the durable mark and checks the free space, one
+    /// scrubs, and one erases.
     pub(super) fn maintain(
         &self,
         core: &Arc<Core>,
@@ -78,9 +78,12 @@ impl Files {
             backup: None,
             clock: Arc::clone(&clock),
         };
+        let erase_clock = Arc::clone(&clock);
         maintenance.start("maintenance", move |stop| round.run(stop))?;
         // Scrubbing has a separate thread, because a slow read must not delay the durable mark.
         maintenance.start("scrub", move |stop| super::scrub::run(scrub, || clock().1, stop))?;
+        let local = self.local.clone();
+        maintenance.start("erase", move |stop| super::erase::run(&local, || erase_clock().1, stop))?;
         Ok(maintenance)
     }
 

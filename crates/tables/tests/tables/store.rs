@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use iris_tables::{
-    BlockError, BlockKind, Blocks, BuiltRun, Limit, Manifest, MemTable, MergePlan, RunMerger, RunMeta,
-    RunSet, Table, TableError, Window, WrittenRun, plan_merges, unpack,
+    BlockError, BlockKind, Blocks, BuiltRun, Limit, Manifest, MemTable, MergePlan, RowFate, RunMerger,
+    RunMeta, RunSet, Table, TableError, Window, WrittenRun, plan_merges, unpack,
 };
 use iris_types::{BlockRef, RunName};
 
@@ -80,7 +80,9 @@ impl Store {
         };
         let mut merger = RunMerger::open(set, plan, self)?;
         let mut parts = Vec::new();
-        while let Some(part) = merger.next_part(&mut name, keep)? {
+        let mut fate =
+            |key: &[u8], value: &[u8]| if keep(key, value) { RowFate::Keep } else { RowFate::Drop };
+        while let Some(part) = merger.next_part(&mut name, &mut fate)? {
             parts.push(part);
         }
         drop(merger);

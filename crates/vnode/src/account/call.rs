@@ -318,6 +318,9 @@ impl AccountCall {
             }
             Self::AddHandleKey { .. } => Format::PASSKEY_HANDLES,
             Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
+            Self::ChangeSettings { changes } if changes.iter().any(Setting::is_retention) => {
+                Format::ATTRIBUTES
+            }
             _ => Format::FIRST,
         }
     }

@@ -51,6 +51,14 @@ impl fmt::Debug for HandleKey {
 }
 
 impl Setting {
+    /// Name of the setting with the number of days after which messages are removed.
+    pub const RETENTION_DAYS: &str = "retention_days";
+
+    /// Returns `true` if the setting turns the retention on or changes it.
+    pub(crate) fn is_retention(&self) -> bool {
+        self.name == Self::RETENTION_DAYS && !self.value.is_empty()
+    }
+
     /// Returns the key of the setting's row.
     #[must_use]
     pub fn key(&self) -> Bytes {

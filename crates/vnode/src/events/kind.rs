@@ -39,5 +39,7 @@ pub(super) const FORWARD_OF_BODY: u8 = 35;
 pub(super) const MEMBER_HOME: u8 = 36;
 pub(super) const USER_HOME: u8 = 37;
 pub(super) const USER_ROWS: u8 = 38;
+// The removal of messages.
+pub(super) const PURGE: u8 = 39;
 // The event of files.
 pub(super) const FILE: u8 = 48;

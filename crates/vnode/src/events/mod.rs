@@ -57,6 +57,10 @@
 //! 37. home of a user: user, [`crate::home::HomeRow`]
 //! 38. rows of a user: user, rows as in [`crate::move_step`]
 //!
+//! The removal of messages has one:
+//!
+//! 39. row of the purge: 1 if it is dropped, otherwise 0; [`crate::rows::PurgeRow`]
+//!
 //! Files have this one:
 //!
 //! 48. file: key of its row 40, [`rows::FileRow`] behind its length, [`crate::files::Uploads`]
@@ -86,7 +90,7 @@ use crate::entry_body::{StoredItem, StoredMessage};
 use crate::forward::Recipient;
 use crate::group::LastSent;
 use crate::message_ids::IdKey;
-use crate::rows::{self, DUE, ListRowKind, PendingWork, UnsentReceipts};
+use crate::rows::{self, DUE, ListRowKind, PendingWork, PurgeRow, UnsentReceipts};
 use crate::stream_ends::StreamProgress;
 
 pub use authorship::Authorship;
@@ -203,6 +207,11 @@ pub enum Event {
     Parked(ParkedEvent),
     Unparked(UnparkedEvent),
     Skipped(SkippedEvent),
+    /// New row of the purge, or its end if it `is_done`.
+    Purge {
+        row: PurgeRow,
+        is_done: bool,
+    },
 }
 
 /// Event that appends a new message to a conversation.
@@ -387,6 +396,10 @@ impl Event {
             Self::Parked(event) => event.rows(rows),
             Self::Unparked(event) => event.rows(rows),
             Self::Skipped(event) => event.rows(rows),
+            Self::Purge { row, is_done } => {
+                let value: &[u8] = if *is_done { &[] } else { DUE };
+                rows.put(Table::Pending, none, &PendingWork::Purge(*row).key(), value);
+            }
         }
     }
 

@@ -156,6 +156,10 @@ fn read_row(kind: u8, mut fields: Reader) -> Result<Event, Malformed> {
         kind::PARKED => Event::Parked(ParkedEvent::read(fields)?),
         kind::UNPARKED => Event::Unparked(UnparkedEvent::read(fields)?),
         kind::SKIPPED => Event::Skipped(SkippedEvent::read(fields)?),
+        kind::PURGE => {
+            let is_done = fields.flag()?;
+            Event::Purge { row: rows::PurgeRow::read(fields)?, is_done }
+        }
         _ => return Err(Malformed("event kind")),
     })
 }

@@ -201,6 +201,11 @@ impl ChunkWriter {
                 event.put(bytes);
                 kind::SKIPPED
             }
+            Event::Purge { row, is_done } => {
+                bytes.put_u8(u8::from(*is_done));
+                row.put(bytes);
+                kind::PURGE
+            }
         }
     }
 

@@ -47,6 +47,13 @@ pub fn put_message_key(bytes: &mut Vec<u8>, conversation: ConversationId, seq: S
     bytes.put_u64(seq.0);
 }
 
+/// Returns the conversation and the seq in a key of the table Messages. `None` if the key is malformed.
+#[must_use]
+pub fn split_message_key(key: &[u8]) -> Option<(ConversationId, Seq)> {
+    let (conversation, seq) = key.split_first_chunk::<16>()?;
+    Some((ConversationId(*conversation), Seq(u64::from_be_bytes(seq.try_into().ok()?))))
+}
+
 pub fn put_message_value(
     bytes: &mut Vec<u8>,
     author: &Author,

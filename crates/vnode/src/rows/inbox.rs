@@ -5,7 +5,8 @@ use std::ops::Range;
 use bytes::{BufMut, Bytes};
 use iris_types::limits::PREVIEW_BYTES_MAX;
 use iris_types::{
-    BodyKind, ConversationId, ConversationTitle, MembershipStatus, Offset, Preview, Seq, Timestamp, UserId,
+    Body, BodyKind, ConversationId, ConversationTitle, MembershipStatus, Offset, Preview, Seq, Timestamp,
+    UserId,
 };
 
 use super::build;
@@ -80,12 +81,23 @@ pub enum LastMessage {
     },
 }
 
+/// Returns the preview of a message for a conversation list. It has no text if the message is removed or will expire,
+/// because the list's row does not know when.
+pub(crate) fn list_preview(from: UserId, sent_at: Timestamp, body: &Body) -> Preview {
+    match body.as_stub() {
+        None if body.attributes().expires_at.is_none() => Preview::of(from, sent_at, body),
+        stub => {
+            Preview { from, sent_at, kind: stub.map_or(body.kind(), |stub| stub.kind), text: Bytes::new() }
+        }
+    }
+}
+
 impl ConversationListRow {
     #[must_use]
     pub fn of(message: &StoredMessage, standing: MembershipStatus) -> Self {
         let last_message = match &message.body {
             EntryBody::Copy(body) => {
-                LastMessage::Preview(Preview::of(message.from.clone(), message.sent_at, body))
+                LastMessage::Preview(list_preview(message.from.clone(), message.sent_at, body))
             }
             EntryBody::Reference(_) => LastMessage::Reference { sent_at: message.sent_at },
         };

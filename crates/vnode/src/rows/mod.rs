@@ -38,6 +38,7 @@
 //! | Pending       | 4, user                                 | 1: parked forwards of the user were dropped |
 //! | Pending       | 5, user                                 | 1: receipts for acknowledged entries of the user are to be sent |
 //! | Pending       | 6, user                                 | [`MoveWork`] |
+//! | Pending       | 7, [`PurgeRow`]                         | 1 |
 //! | ConversationLists | user, 0, conversation 16, 0         | [`ConversationListRow`] |
 //! | ConversationLists | user, 0, conversation 16, 1         | [`crate::UserConversation`]; none before the user writes, reads or sets a flag |
 //!
@@ -53,6 +54,7 @@ mod homes;
 mod inbox;
 mod key_log;
 mod pending;
+mod purge;
 mod user;
 
 pub use conversation::*;
@@ -61,6 +63,7 @@ pub use homes::*;
 pub use inbox::*;
 pub use key_log::*;
 pub use pending::*;
+pub use purge::*;
 pub use user::*;
 
 use bytes::{BufMut, Bytes};

@@ -4,7 +4,7 @@
 use bytes::{BufMut, Bytes};
 use iris_types::{CellId, ConversationId, Position, UserId, VnodeId};
 
-use super::build;
+use super::{PurgeRow, build};
 use crate::codec::{Malformed, Reader};
 use crate::home::{HomeRow, Transfer, read_cell};
 
@@ -14,6 +14,7 @@ const PARKED: u8 = 3;
 const DROPPED: u8 = 4;
 const OWED_BY_USER: u8 = 5;
 const MOVE: u8 = 6;
+const PURGE: u8 = 7;
 
 /// Placeholder value for a row of pending work that needs no data besides its key. It marks the work as not done,
 /// because an empty value means that the work is done.
@@ -33,6 +34,8 @@ pub enum PendingWork {
     Dropped(UserId),
     /// A move of the user's home has work left in this cell. The row's value is a [`MoveWork`].
     Move(UserId),
+    /// The purge has removed bodies to take out of the runs, or has done so.
+    Purge(PurgeRow),
 }
 
 /// Work that a move leaves to a cell. Layout: 1, cell 2; or 2.
@@ -104,6 +107,10 @@ impl PendingWork {
             }),
             Self::Dropped(user) => with_kind(DROPPED, user.as_bytes()),
             Self::Move(user) => with_kind(MOVE, user.as_bytes()),
+            Self::Purge(row) => build(56, |bytes| {
+                bytes.put_u8(PURGE);
+                row.put(bytes);
+            }),
         }
     }
 
@@ -134,6 +141,10 @@ impl PendingWork {
             }
             Some((&DROPPED, name)) => Ok(Self::Dropped(user(name)?)),
             Some((&MOVE, name)) => Ok(Self::Move(user(name)?)),
+            Some((&PURGE, row)) => {
+                PurgeRow::read(Reader::new(Bytes::copy_from_slice(row), "key of pending work"))
+                    .map(Self::Purge)
+            }
             _ => Err(malformed),
         }
     }

@@ -351,6 +351,8 @@ pub(crate) struct Merge {
     pub(crate) stream_ends: StreamEnds,
     /// Date by which old entries of the audit log are left out, 0 until the wall clock can be trusted.
     pub(crate) today: iris_types::Timestamp,
+    /// Rules by which removed bodies are replaced. `None` unless the vnode is being purged.
+    pub(crate) redaction: Option<iris_vnode::removal::Redaction>,
 }
 
 /// Expired runs of one table, by time window.

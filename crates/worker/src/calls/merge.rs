@@ -1,7 +1,7 @@
 //! Carries out merges: reads runs, and writes the merged ones.
 
 use iris_store::{Engine, NewRun, StoreError};
-use iris_tables::{BuiltRun, RunMerger, Table, WrittenRun};
+use iris_tables::{BuiltRun, RowFate, RunMerger, Table, WrittenRun};
 use iris_types::limits::MERGE_BATCH_BYTES;
 use iris_types::{RunName, VnodeId};
 use iris_vnode::account::AuditId;
@@ -30,14 +30,17 @@ pub(crate) fn merge_all(
 }
 
 fn merge_runs(work: Merge, cache: &SharedCache, output: &mut Output<'_>) -> Result<Merged, StoreError> {
-    let Merge { vnode, runs, plan, mut names, cached_run_bytes_max, stream_ends, today } = work;
+    let Merge { vnode, runs, plan, mut names, cached_run_bytes_max, stream_ends, today, redaction } = work;
     // A large merge would evict blocks from the cache that are read often.
     let is_small = plan.bytes <= cached_run_bytes_max;
     let blocks = EngineBlocks { runs: output.engine.runs.as_ref(), cache: is_small.then_some(cache) };
-    let mut keep = |key: &[u8], _: &[u8]| match plan.table {
-        Table::Pending => !is_confirmed(key, &stream_ends),
-        Table::Users => !AuditId::is_expired(key, today),
-        _ => true,
+    let mut keep = |key: &[u8], value: &[u8]| match (plan.table, &redaction) {
+        (Table::Pending, _) if is_confirmed(key, &stream_ends) => RowFate::Drop,
+        (Table::Users, _) if AuditId::is_expired(key, today) => RowFate::Drop,
+        (table, Some(redaction)) => {
+            redaction.rewrite(table, key, value).map_or(RowFate::Keep, RowFate::Replace)
+        }
+        (_, None) => RowFate::Keep,
     };
     let mut parts = Vec::new();
     let mut merger = match RunMerger::open(&runs, &plan, &blocks) {

@@ -24,7 +24,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::tasks::Task;
 
 /// Text of the defect that is reported if a command cannot be found in the queue of its conversation.
-pub(super) const NOT_QUEUED: &str = "a command that is not queued";
+pub(crate) const NOT_QUEUED: &str = "a command that is not queued";
 
 /// Queues a command for the conversation that the caller names as `target`. It is decided when all state that it needs
 /// is loaded.
@@ -85,6 +85,7 @@ fn enqueue(
         command,
         own_id,
         previous_id,
+        targets: LookupState::Unasked,
         pinned: None,
         recipients: None,
         location: None,

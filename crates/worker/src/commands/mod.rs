@@ -18,6 +18,7 @@ use iris_types::{
 };
 use iris_vnode::Author;
 use iris_vnode::message_ids::IdUse;
+use iris_vnode::removal::RemovalTarget;
 
 use crate::admin::{AdminCommand, AdminId};
 use crate::config::WorkerIndex;
@@ -147,6 +148,8 @@ pub(crate) struct QueuedCommand {
     /// Look-up of the message that the command names as its predecessor: the one that the client sent before. The
     /// result is `true` if the same author has a committed message with that id.
     pub(crate) previous_id: LookupState<bool>,
+    /// Look-up of the messages that the command removes.
+    pub(crate) targets: LookupState<Vec<RemovalTarget>>,
     /// Users who are protected from eviction until the command is decided. `None` until the command is first in the
     /// queue and has to wait.
     pub(crate) pinned: Option<Vec<UserRef>>,

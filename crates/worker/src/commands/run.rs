@@ -36,6 +36,8 @@ use crate::regions::cells::locations::{Located, locate};
 use crate::regions::cells::queued::refuse_to_sender;
 use crate::regions::cells::requests::{is_queued, pass_to_home};
 use crate::regions::cells::state::TwinStream;
+use crate::removal::state::cutoff;
+use crate::removal::targets::find_targets;
 use crate::requests::block_user::decide_block;
 use crate::requests::change_group::{decide_change, decide_creation, decide_hand_over};
 use crate::requests::read_group::{run_overview, run_read_group};
@@ -256,6 +258,12 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
             Readiness::Waiting
         }
         (LookupResult::Known(accepted), LookupResult::Known(previous_exists)) => {
+            let targets = match accepted.is_none().then(|| find_targets(vnodes, cx, slot)) {
+                None => Vec::new(),
+                Some(LookupResult::Known(targets)) => targets,
+                Some(LookupResult::Waiting) => return Readiness::Waiting,
+                Some(LookupResult::Failed(code)) => return Readiness::Refused(Refusal::new(code)),
+            };
             let unknown = match accepted {
                 Some(_) => LookupResult::Known(false),
                 None => find_unknown_user(vnodes, cx, slot),
@@ -275,6 +283,8 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
                 dedup_horizon,
                 is_device_revoked,
                 has_unknown_user,
+                targets,
+                retention_days: cutoff(cx).retention_days,
                 requires_encryption: cx.config.limits.requires_encryption,
             })
         }

@@ -22,6 +22,7 @@ use crate::memory::conversations::Address;
 use crate::memory::refs::UserRef;
 use crate::memory::users::CachedUser;
 use crate::memory::vnodes::Vnodes;
+use crate::removal::record::record_delivered;
 use crate::tasks::Effect;
 
 /// An entry that was appended to a user's inbox and still has to be pushed to the user's sessions. `slot` refers to
@@ -121,6 +122,9 @@ pub(crate) fn append_entry(
         InboxItem::Message(StoredMessage { with: ConversationTitle::User(other), .. }) => Some(other.clone()),
         _ => None,
     };
+    if let InboxItem::Message(message) = &event.item {
+        record_delivered(vnodes, cx, vnode, message);
+    }
     commit(vnodes, cx, vnode, Event::Entry(event), Some(CommittedPosition::Entry(slot, position)));
     if let Some(update) = update
         && update_conversation_list(vnodes, cx, slot, update, chunk)
@@ -175,6 +179,7 @@ pub(crate) fn append_group_entries(
         })
         .collect();
     let positions = delivered.iter().map(|one| CommittedPosition::Entry(one.slot, one.entry.offset()));
+    record_delivered(vnodes, cx, vnode, &message);
     commit(vnodes, cx, vnode, Event::GroupEntries(GroupEntriesEvent { from, message, entries }), positions);
     for (slot, update) in updates {
         update_conversation_list(vnodes, cx, slot, update, chunk);

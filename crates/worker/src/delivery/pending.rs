@@ -47,7 +47,8 @@ pub(crate) fn restore(
     Ok(())
 }
 
-/// Adds the unconfirmed forwards in `pending` to their streams. Returns the pending work of other kinds.
+/// Adds the unconfirmed forwards in `pending` to their streams, and takes the rows of the purge. Returns the pending work of
+/// other kinds.
 fn restore_forwards(hosted: &mut Vnode, pending: PendingRows) -> Result<OtherWork, Malformed> {
     let mut others = Vec::new();
     for (key, value) in pending.rows {
@@ -59,6 +60,7 @@ fn restore_forwards(hosted: &mut Vnode, pending: PendingRows) -> Result<OtherWor
                     outgoing.add(position, value.into());
                 }
             }
+            PendingWork::Purge(row) if !value.is_empty() => hosted.purge_rows.set(row, false),
             // An empty value means that the work is done.
             work => others.extend((!value.is_empty()).then_some((work, value))),
         }

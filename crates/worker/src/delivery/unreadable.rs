@@ -93,7 +93,7 @@ pub(crate) fn restore_parked(cx: &mut Context, pending: PendingWork, value: Byte
             cx.delivery.parked.unreadable.entry(NeededRows::User(user)).or_default().has_dropped = true;
         }
         PendingWork::Move(user) => cx.regions.home_moves.set_work(&user, Some(MoveWork::decode(value)?)),
-        PendingWork::Forward { .. } | PendingWork::Receipts(_) => {}
+        PendingWork::Forward { .. } | PendingWork::Receipts(_) | PendingWork::Purge(_) => {}
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ use iris_tables::{Direction, Table};
 use iris_types::files::StoredFile;
 use iris_types::{ErrorCode, Seq, VnodeId};
 use iris_vnode::page::Row;
+use iris_vnode::removal::Redaction;
 use iris_vnode::rows::{self, FileRow, MessageRow};
 use iris_vnode::{ChunkNumber, Malformed};
 
@@ -18,6 +19,7 @@ use crate::context::Context;
 use crate::loading::state::{Page, PageKind, RowRange};
 use crate::memory::refs::ConversationKey;
 use crate::memory::vnodes::Vnodes;
+use crate::removal::state::{cutoff, final_cutoff};
 use crate::requests::page::read_page;
 
 /// Number of uploads with one id that are looked at. An honest device repeats an id only after its upload has expired.
@@ -70,8 +72,16 @@ pub(crate) fn file_rows_read(
     rows: &[Row],
 ) -> Option<Page> {
     let FileRead { purpose, found } = read;
+    let cutoff = match purpose {
+        Purpose::Open { .. } => cutoff(cx),
+        Purpose::Collect { .. } => final_cutoff(cx),
+    };
+    let Some(redaction) = vnodes.get(vnode).map(|hosted| hosted.purge_rows.redaction(cutoff)) else {
+        cx.defect("a file of a vnode that is not on this worker");
+        return None;
+    };
     let result = match found {
-        Some(found) => has_file(vnodes, cx, vnode, &found, rows).map(|has_file| Some((found, has_file))),
+        Some(found) => has_file(&redaction, &found, rows).map(|has_file| Some((found, has_file))),
         None => match first_bound(rows) {
             Ok(Some(found)) if purpose.concerns(found.row.seq) => {
                 return Some(message_page(caller, vnode, purpose, found));
@@ -130,16 +140,9 @@ fn message_page(caller: Caller, vnode: VnodeId, purpose: Purpose, found: Found) 
 }
 
 /// Returns `true` if the message in `rows` is neither removed nor expired.
-fn has_file(
-    _vnodes: &Vnodes,
-    cx: &Context,
-    _vnode: VnodeId,
-    found: &Found,
-    rows: &[Row],
-) -> Result<bool, Malformed> {
+fn has_file(redaction: &Redaction, found: &Found, rows: &[Row]) -> Result<bool, Malformed> {
     let (_, value) = rows.first().ok_or(Malformed("message of a file"))?;
     let message = MessageRow::decode(value.clone())?;
-    let attributes = message.body.attributes();
-    let is_expired = attributes.expires_at.is_some_and(|end| end <= cx.clocks.now);
-    Ok(attributes.file == Some(found.stored.file) && !is_expired)
+    let is_removed = redaction.covers((found.stored.conversation, found.row.seq), &message);
+    Ok(message.body.attributes().file == Some(found.stored.file) && !is_removed)
 }

@@ -96,6 +96,7 @@ fn is_for_page(vnodes: &Vnodes, purpose: &LoadPurpose) -> bool {
         | LoadPurpose::UserConversation { .. }
         | LoadPurpose::AcknowledgedEntries { .. }
         | LoadPurpose::Move { .. }
+        | LoadPurpose::Targets(_)
         | LoadPurpose::Dedup { .. } => false,
     }
 }

@@ -6,10 +6,11 @@ use bytes::Bytes;
 use iris_tables::{Direction, Table};
 use iris_types::keys::ReadKeyEvent;
 use iris_types::placement::VnodeCount;
-use iris_types::{ConversationId, Offset, UserId, VnodeId};
+use iris_types::{ConversationId, Offset, RemovedMessage, UserId, VnodeId};
 use iris_vnode::account::{AuditId, FileCursor, GroupCursor};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
+use iris_vnode::removal::RemovalTarget;
 use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
 
 use crate::admin::AdminId;
@@ -74,6 +75,7 @@ pub(crate) enum LoadPurpose {
         is_previous: bool,
         runs_version: u64,
     },
+    Targets(Box<TargetsRead>),
     /// The read gets a message to which a page of an inbox or a conversation list refers. `asker` names this page.
     Message {
         asker: Asker,
@@ -99,6 +101,17 @@ pub(crate) enum LoadPurpose {
         listing: Box<Listing>,
         memory: Vec<Row>,
     },
+}
+
+/// A read of the messages that a deletion names. The deletion is the command `pending` in the conversation's queue.
+#[derive(Debug)]
+pub(crate) struct TargetsRead {
+    pub(crate) conversation: ConversationKey,
+    pub(crate) pending: u64,
+    /// Messages that were found in memory.
+    pub(crate) found: Vec<RemovalTarget>,
+    /// Messages that are read, in the order of the result.
+    pub(crate) names: Vec<RemovedMessage>,
 }
 
 /// A page of users, audit entries, settings, groups or files that an account call asks for.

@@ -11,6 +11,7 @@ use iris_tables::{
 };
 use iris_types::{BlockRef, Epoch, Monotonic, Position, Timestamp, VnodeId};
 use iris_vnode::page::Row;
+use iris_vnode::purge::PurgeRows;
 use iris_vnode::stream_ends::StreamEnds;
 use iris_vnode::streams::{Incoming, Outgoing};
 use iris_vnode::{Event, Map};
@@ -57,6 +58,7 @@ pub(crate) struct Vnode {
     pub(crate) stream_ends: StreamEnds,
     /// Users and groups with receipts that are not sent yet.
     pub(crate) owed_receipts: OwedReceipts,
+    pub(crate) purge_rows: PurgeRows,
     /// Users whose cursors or devices have changed since the last flush began. The next flush leaves out the inbox
     /// entries that all devices of such a user have acknowledged.
     pub(crate) users_with_new_cursors: std::collections::BTreeSet<UserRef>,
@@ -124,6 +126,7 @@ impl Vnode {
             incoming: Map::default(),
             stream_ends,
             owed_receipts: OwedReceipts::default(),
+            purge_rows: PurgeRows::default(),
             users_with_new_cursors: std::collections::BTreeSet::new(),
         }
     }
@@ -198,12 +201,13 @@ impl Vnode {
         self.runs.scan(table, range.start, range.end, direction, limit, &NoBlocks).ok()
     }
 
-    /// Adds the rows of a committed event to the memory table. If the event changes the positions of a stream, also
-    /// updates `stream_ends`.
+    /// Adds the rows of a committed event to the memory table. Also updates `stream_ends` and `purge_rows`.
     pub(crate) fn apply(&mut self, event: &Event) {
         event.rows(&mut self.active);
         if let Some(progress) = event.stream_progress() {
             self.stream_ends.record(progress);
+        } else if let Event::Purge { row, is_done } = event {
+            self.purge_rows.set(*row, *is_done);
         }
     }
 

@@ -239,7 +239,7 @@ impl Vnodes {
     }
 
     /// Returns an iterator over all vnodes of the worker, and counts them in the statistics. Visiting all vnodes is
-    /// expensive, so do it only at a start and in daily maintenance.
+    /// expensive, so do it only at a start and in periodic maintenance.
     pub(crate) fn walk(&self) -> impl Iterator<Item = &Vnode> {
         self.walked.set(self.walked.get() + self.by_id.len() as u64);
         self.by_id.iter().flatten()

@@ -30,7 +30,7 @@ pub(crate) fn fetch_body(cx: &mut Context, user: &UserId, message: &mut StoredMe
         None => {
             let (vnode, key) = place_of(cx, user, message);
             let row = std::task::ready!(fetch_message(cx, vnode, key));
-            row.filter(|row| row.id == message.id && reference.is_to(&row.body)).map(|row| row.body)
+            row.filter(|row| row.id == message.id && reference.finds(&row.body)).map(|row| row.body)
         }
         at_hand => at_hand,
     };

@@ -6,9 +6,10 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 use iris_tables::{Table, TableError};
-use iris_types::RunName;
 use iris_types::limits::REFERENCES_WAIT_MS_MAX;
+use iris_types::{RunName, VnodeId};
 use iris_vnode::page::MessageKey;
+use iris_vnode::removal::Redaction;
 use iris_vnode::rows;
 use iris_vnode::rows::MessageRow;
 
@@ -40,7 +41,7 @@ pub(crate) fn find_messages(vnodes: &mut Vnodes, cx: &mut Context, query: Messag
         let hosted = vnodes.get(vnode).filter(|_| vnodes.accepts(vnode));
         let Some(hosted) = hosted else { continue }; // The vnode has another owner soon, or has one already.
         match hosted.in_memory(Table::Messages, &rows::message_key(message.0, message.1)) {
-            Some(value) => found.push((message, part.of(value))),
+            Some(value) => found.push((message, part.of(message, value, &hosted.redaction(cx)))),
             None if cx.referring_pages.reads.contains(&(worker, page, message)) => {} // It is being read.
             None => stored.push_back((vnode, message)),
         }
@@ -70,15 +71,19 @@ pub(crate) fn read_held_messages(vnodes: &mut Vnodes, cx: &mut Context) {
 
 /// Sends a message that was read from runs to the worker that needs it for a page.
 pub(crate) fn message_read(
+    vnodes: &Vnodes,
     cx: &mut Context,
     asker: Asker,
-    message: MessageKey,
+    (vnode, message): (VnodeId, MessageKey),
     result: Result<ReadResult, TableError>,
 ) {
     cx.referring_pages.reads.remove(&(asker.worker, asker.page, message));
+    let Some(redaction) = vnodes.get(vnode).map(|hosted| hosted.redaction(cx)) else {
+        return cx.defect("a message of a vnode that is not on this worker");
+    };
     let found = match result {
         Ok(ReadResult::Keys(values)) => {
-            values.into_iter().next().flatten().and_then(|row| asker.part.of(row))
+            values.into_iter().next().flatten().and_then(|row| asker.part.of(message, row, &redaction))
         }
         Ok(ReadResult::Rows(_)) => return cx.defect("a range of rows in the place of a message"),
         Err(TableError::Io { run, .. }) => return send_messages(cx, asker, Vec::new(), vec![(message, run)]),
@@ -89,8 +94,9 @@ pub(crate) fn message_read(
 
 impl MessagePart {
     /// Returns the part of a message that a page needs, from the message's row `value`. `None` if the row is damaged.
-    fn of(self, value: Bytes) -> Option<MessageRow> {
-        let row = MessageRow::decode(value).ok()?;
+    fn of(self, key: MessageKey, value: Bytes, redaction: &Redaction) -> Option<MessageRow> {
+        let mut row = MessageRow::decode(value).ok()?;
+        redaction.apply(key, row.id, row.sent_at, &mut row.body);
         Some(match self {
             Self::Whole => row,
             Self::Preview => MessageRow { body: row.body.shortened(), ..row },

@@ -52,7 +52,10 @@ pub(super) fn under_way(draft: &Draft<'_>) -> Result<BTreeSet<(UserId, Conversat
                     position > draft.vnode(destination)?.entry.stream_ends.get(*vnode).applied
                 }
                 PendingWork::Parked { .. } => true,
-                PendingWork::Receipts(_) | PendingWork::Dropped(_) | PendingWork::Move(_) => false,
+                PendingWork::Receipts(_)
+                | PendingWork::Dropped(_)
+                | PendingWork::Move(_)
+                | PendingWork::Purge(_) => false,
             };
             match is_waiting.then(|| Forward::decode(value)).transpose().map_err(malformed)? {
                 Some(Forward::Entry { to, item: InboxItem::Message(message), .. }) => {

@@ -22,6 +22,9 @@ use crate::memory::vnodes::Vnodes;
 use crate::references::pages::answer_page;
 use crate::references::state::Draft;
 
+/// Text of the defect that is reported if a vnode is released while one of its pages is being read.
+const NOT_HERE: &str = "a page of a vnode that is not on this worker";
+
 /// Answers a request with a page: at once, or after runs were read. The page contains only committed rows, so the
 /// answer need not wait for a commit.
 pub(crate) fn read_page(
@@ -47,7 +50,7 @@ fn read_part(vnodes: &mut Vnodes, cx: &mut Context, page: Page) -> Option<Page> 
     }
     let rows = &page.rows;
     let Some(hosted) = vnodes.get(rows.vnode) else {
-        cx.defect("a page of a vnode that is not on this worker");
+        cx.defect(NOT_HERE);
         return None;
     };
     let range = &rows.keys.start[..]..&rows.keys.end[..];
@@ -124,16 +127,22 @@ fn read_runs(vnodes: &mut Vnodes, cx: &mut Context, page: Page, limit: Limit) {
 fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row>) -> Option<Page> {
     let Page { caller, rows, memory, kind } = page;
     let found = overlay(memory, found, rows.direction);
+    let Some(redaction) = vnodes.get(rows.vnode).map(|hosted| hosted.redaction(cx)) else {
+        cx.defect(NOT_HERE);
+        return None;
+    };
     match kind {
         PageKind::Inbox(plan) => match read_inbox::page(&plan, &caller.user, found) {
-            Ok(draft) => answer_page(vnodes, cx, caller, Draft::Inbox(draft)),
+            Ok(draft) => answer_page(vnodes, cx, caller, Draft::Inbox(draft.redacted(&redaction))),
             Err(code @ ErrorCode::CursorInvalid) => refuse_after_ownership_check(cx, &caller, code.into()),
             Err(code) => refuse(cx, &caller, code, ChunkNumber::default()),
         },
         PageKind::History { plan, conversation, names, may_read } => {
             let names = names.as_ref().map(|[lower, higher]| [lower, higher]);
             match read_history::page(&plan, conversation, names, found) {
-                Ok(page) => answer_caller(cx, &caller, Answer::HistoryPage(page), may_read),
+                Ok(page) => {
+                    answer_caller(cx, &caller, Answer::HistoryPage(redaction.history(page)), may_read)
+                }
                 Err(code) => refuse(cx, &caller, code, may_read),
             }
         }
@@ -167,7 +176,9 @@ fn finish_page(vnodes: &mut Vnodes, cx: &mut Context, page: Page, found: Vec<Row
                 let (rows, kind) = (RowRange { keys, count, ..rows }, PageKind::Conversations(builder));
                 return Some(Page { caller, rows, memory: Vec::new(), kind });
             }
-            Ok(None) => answer_page(vnodes, cx, caller, Draft::Conversations(builder.finish())),
+            Ok(None) => {
+                answer_page(vnodes, cx, caller, Draft::Conversations(builder.finish().redacted(&redaction)))
+            }
             Err(code) => refuse(cx, &caller, code, ChunkNumber::default()),
         },
     }

@@ -24,6 +24,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::regions::cells::locations::record_home;
 use crate::regions::cells::queued::{end_decision, store_refusal};
 use crate::regions::cells::state::{RefusedMessage, TwinStream, is_stand_in};
+use crate::removal::record::record_removals;
 use crate::tasks::Effect;
 
 pub(crate) fn send_message(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, send: SendMessage) {
@@ -214,6 +215,15 @@ fn commit_send(
 /// chunk.
 #[cold]
 fn act_on_attributes(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, message: &MessageEvent) {
+    if let Some(vnode) = vnodes.conversations.get(slot).map(|state| state.vnode) {
+        record_removals(
+            vnodes,
+            cx,
+            vnode,
+            (message.conversation, message.sent_at),
+            message.body.attributes(),
+        );
+    }
     if let Some(timer) = message.body.attributes().timer
         && let Some(state) = vnodes.conversations.get_mut(slot)
         && let Some(event) =

@@ -118,6 +118,8 @@ impl Storage {
         if self.expiring.day != Some(day) && self.expiring.clock.is_steady(cx.config.limits.expiry_caution_ms)
         {
             self.expiring.day = Some(day);
+            cx.removal.trusted_time = day.start();
+            cx.removal.is_check_wanted = true;
             self.expiring.due = vnodes.walk().map(|hosted| hosted.id).collect();
         }
         if let Some(day) = self.expiring.day

@@ -251,15 +251,14 @@ impl Storage {
             .is_some_and(|at| cx.clocks.mono.millis_since(at) >= interval.saturating_sub(look_ms(interval)));
         let is_large = hosted.active.bytes() >= limits.flush_bytes / 2;
         let holds_tail = cx.log.bytes - hosted.checkpoint.log_bytes > limits.log_tail_bytes_max / 2;
-        let holds_old_key = hosted.checkpoint.position < self.rekeying.least_checkpoint();
+        let is_wanted = hosted.checkpoint.position < self.least_checkpoint();
         let is_free = !self.expiring.holds(hosted.id);
-        is_free
-            && (is_old || is_large || holds_tail || holds_old_key || is_pressed || cx.lifecycle.is_draining())
+        is_free && (is_old || is_large || holds_tail || is_wanted || is_pressed || cx.lifecycle.is_draining())
     }
 
     /// Moves the checkpoints of vnodes that have nothing to flush to the end of the log, so that the log can be
-    /// trimmed. This is done for checkpoints that are far behind, and for all at the end of a drain or in a
-    /// rotation of the data key.
+    /// trimmed. This is done for checkpoints that are far behind, and for all at the end of a drain, in a
+    /// rotation of the data key, and for the purge.
     fn advance_idle_checkpoints(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         let (start, bytes) = (cx.log.position, cx.log.bytes);
         let is_last = cx.lifecycle.is_draining() && cx.log.is_idle() && self.publishing.is_idle();
@@ -268,7 +267,7 @@ impl Storage {
             let hosted = vnodes.get(*vnode);
             hosted.is_some_and(|hosted| hosted.is_flushed() && hosted.frozen.is_none())
         };
-        let least = self.rekeying.least_checkpoint();
+        let least = self.least_checkpoint();
         let behind = vnodes
             .checkpoints()
             .take_while(|(of, at, _)| (bytes - of > tail_max / 8 || is_last || *at < least) && *at < start);

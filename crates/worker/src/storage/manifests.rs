@@ -1,7 +1,7 @@
 //! Writes changes of manifests and checkpoints to the vnode directory. One compare-and-set runs at a time, for many
 //! vnodes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use iris_store::{Compared, StoreError, Value, Version};
@@ -105,6 +105,11 @@ impl ManifestPublisher {
         let mut waiting = self.waiting.iter().map(|edit| edit.vnode);
         let mut proposed = self.proposals.iter().map(|proposal| proposal.vnode);
         waiting.any(|one| one == vnode) || proposed.any(|one| one == vnode)
+    }
+
+    /// Returns `true` if one of the runs has left its manifest, but still waits for its deletion.
+    pub(super) fn keeps_any(&self, runs: &BTreeSet<RunName>) -> bool {
+        self.garbage.iter().flat_map(|(_, names)| names).any(|name| runs.contains(name))
     }
 
     pub(crate) fn push(&mut self, edit: ManifestEdit) {
@@ -277,6 +282,7 @@ impl Storage {
                 self.expiring.published(vnode);
             }
             self.merging.look_at(vnode);
+            self.purges.look_at(vnode);
             let written: Vec<WrittenRun> = changes.iter().flat_map(written_by).cloned().collect();
             cx.statistics.runs += written.len() as u64;
             cx.statistics.run_bytes += written.iter().map(|run| run.meta().bytes).sum::<u64>();
@@ -339,6 +345,7 @@ impl Storage {
         forget_streams(cx, &released);
         self.merging.forget(vnode);
         self.expiring.forget(vnode);
+        self.purges.forget(vnode);
     }
 
     /// Trims the log up to the oldest checkpoint of any vnode.

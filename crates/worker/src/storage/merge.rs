@@ -11,7 +11,7 @@ use iris_tables::{MergePlan, Table, TableError, Window, plan_merges_rewriting};
 use iris_types::limits::{
     APPENDED_MERGE_RUNS_MIN, MERGE_BATCH_BYTES, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE, OVERDUE_MERGE_RUNS,
 };
-use iris_types::{Monotonic, VnodeId};
+use iris_types::{Monotonic, RunName, VnodeId};
 
 use crate::calls::call::{Merge, Merged, Work};
 use crate::context::Context;
@@ -158,7 +158,11 @@ impl Storage {
             // The next owner of a vnode merges its runs, unless they are too many for its directory entry.
             let Some(hosted) = vnodes.get(vnode).filter(|_| may_merge) else { continue };
             let is_possible = |plan: &MergePlan| !self.merging.is_blocked(vnode, plan.table, plan.window);
-            let planned = plan_merges_rewriting(hosted.runs.manifest(), &self.rekeying.old_runs);
+            let purged = self.purges.rewriting(vnode).map(|(outdated, _)| outdated);
+            let is_outdated = |name: RunName| {
+                self.rekeying.old_runs.contains(&name) || purged.is_some_and(|runs| runs.contains(&name))
+            };
+            let planned = plan_merges_rewriting(hosted.runs.manifest(), &is_outdated);
             plans.extend(planned.into_iter().filter(is_possible).map(|plan| (vnode, plan)));
         }
         self.merging.backlog = backlog_of(&plans);
@@ -175,7 +179,17 @@ impl Storage {
             let stream_ends = hosted.checkpoint.stream_ends.clone();
             let cached_run_bytes_max = cx.config.limits.pacing.cached_run_bytes_max;
             let today = self.expiring.day().unwrap_or_default().start();
-            merges.push(Merge { vnode, runs, plan, names, cached_run_bytes_max, stream_ends, today });
+            let redaction = self.purges.rewriting(vnode).map(|(_, redaction)| redaction.clone());
+            merges.push(Merge {
+                vnode,
+                runs,
+                plan,
+                names,
+                cached_run_bytes_max,
+                stream_ends,
+                today,
+                redaction,
+            });
         }
         if !merges.is_empty() {
             self.merging.began = progress(cx);
@@ -308,8 +322,6 @@ fn postpone(plans: &mut Vec<(VnodeId, MergePlan)>, bytes_max: u64) -> Vec<(Vnode
 
 #[cfg(test)]
 mod tests {
-    use iris_types::RunName;
-
     use super::*;
 
     fn plan(table: Table, runs: usize, bytes: u64) -> MergePlan {

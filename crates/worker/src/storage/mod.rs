@@ -1,19 +1,21 @@
-//! Background work on the tables of all vnodes: flushes, merges, expiry, and changes of the manifests that name the
+//! Background work on the tables of all vnodes: flushes, merges, expiry, the purge, and changes of the manifests that name the
 //! runs.
 
 pub(crate) mod expiry;
 pub(crate) mod flush;
 pub(crate) mod manifests;
 pub(crate) mod merge;
+pub(crate) mod purge;
 pub(crate) mod rekey;
 
-use iris_types::{Monotonic, Timestamp};
+use iris_types::{Monotonic, Position, Timestamp};
 
 use crate::config::WorkerConfig;
 use crate::storage::expiry::Expiry;
 use crate::storage::flush::Flusher;
 use crate::storage::manifests::ManifestPublisher;
 use crate::storage::merge::MergeScheduler;
+use crate::storage::purge::Purges;
 use crate::storage::rekey::Rekeying;
 
 /// State of the background work on the tables of all vnodes.
@@ -24,6 +26,7 @@ pub(crate) struct Storage {
     pub(crate) expiring: Expiry,
     pub(crate) publishing: ManifestPublisher,
     pub(crate) rekeying: Rekeying,
+    pub(crate) purges: Purges,
 }
 
 impl Storage {
@@ -34,6 +37,12 @@ impl Storage {
             expiring: Expiry::new(now, mono),
             publishing: ManifestPublisher::default(),
             rekeying: Rekeying::default(),
+            purges: Purges::new(mono),
         }
+    }
+
+    /// Returns the position that all checkpoints have to reach, for a rotation of the data key or for the purge.
+    fn least_checkpoint(&self) -> Position {
+        self.rekeying.least_checkpoint().max(self.purges.least_checkpoint)
     }
 }

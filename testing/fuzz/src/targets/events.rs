@@ -93,6 +93,7 @@ fn check(event: &Event) {
         | Event::Stream { .. }
         | Event::LastSent { .. }
         | Event::Skipped(_)
+        | Event::Purge { .. }
         | Event::ForwardApplied { .. } => Ok(()),
     };
 }

@@ -22,6 +22,7 @@ interface Settings {
   name: string | null;
   limits: Limit[];
   password_recovery: boolean;
+  retention_days: number | null;
 }
 
 export function Limits() {
@@ -34,8 +35,10 @@ export function Limits() {
     const name = value('name').trim() || null;
     const isOn = value('password_recovery') !== '';
     const recovery = isOn === shown.password_recovery ? {} : { password_recovery: isOn };
-    if (edited.length === 0 && name === shown.name && isOn === shown.password_recovery) return say(t('console-nothing-has-changed'));
-    answer.set(await ask<Settings>('settings/change', { limits, ...recovery, ...(name === shown.name ? {} : { name }) }));
+    const days = value('retention_days') === '' ? null : Number(value('retention_days'));
+    const retention = days === shown.retention_days ? {} : { retention_days: days };
+    if (edited.length === 0 && name === shown.name && isOn === shown.password_recovery && days === shown.retention_days) return say(t('console-nothing-has-changed'));
+    answer.set(await ask<Settings>('settings/change', { limits, ...recovery, ...retention, ...(name === shown.name ? {} : { name }) }));
     say(t('console-saved'));
   };
   return (
@@ -65,6 +68,7 @@ export function Limits() {
               </div>
               <input key={settings.password_recovery} id="password_recovery" name="password_recovery" type="checkbox" class="switch" defaultChecked={settings.password_recovery} />
             </div>
+            <RetentionRow key={settings.retention_days} days={settings.retention_days} />
             <button type="submit" class="button">
               {t('save')}
             </button>
@@ -99,6 +103,29 @@ function LimitRow({ limit }: { limit: Limit }) {
         placeholder={String(limit.default)}
         aria-describedby={`${key}-reason`}
         defaultValue={textOf(limit)}
+      />
+    </div>
+  );
+}
+
+function RetentionRow({ days }: { days: number | null }) {
+  return (
+    <div class="card row">
+      <div class="row-text">
+        <label for="retention_days">{t('console-retention')}</label>
+        <p id="retention_days-reason">{t('console-retention-reason')}</p>
+      </div>
+      <input
+        id="retention_days"
+        name="retention_days"
+        class="field field-number"
+        type="number"
+        inputMode="numeric"
+        min={30}
+        max={3650}
+        placeholder={t('console-retention-none')}
+        aria-describedby="retention_days-reason"
+        defaultValue={days === null ? '' : String(days)}
       />
     </div>
   );

@@ -5,7 +5,9 @@ use clap::Subcommand;
 use iris_admin::client::{self, ask};
 use iris_admin::messages::AdminRequest;
 use iris_admin::messages::organisation::OrganisationRequest;
-use iris_admin::organisation::{Change, LimitReport, NAME, OFF, ON, PASSWORD_RECOVERY, Report};
+use iris_admin::organisation::{
+    Change, LimitReport, NAME, OFF, ON, PASSWORD_RECOVERY, RETENTION_DAYS, RETENTION_RANGE, Report,
+};
 use iris_admin::ownerless::{Group, Groups, Member, Members};
 use iris_stdio::print_line;
 use iris_types::UserId;
@@ -71,7 +73,11 @@ fn change(set: &[String], reset: &[String]) -> Result<Change> {
             (key, value) => {
                 let value =
                     value.map(str::parse).transpose().with_context(|| format!("{key} needs a number"))?;
-                change.limits.insert(key.to_owned(), value);
+                if key == RETENTION_DAYS {
+                    change.retention_days = Some(value);
+                } else {
+                    change.limits.insert(key.to_owned(), value);
+                }
             }
         }
     }
@@ -82,7 +88,7 @@ fn settings(server: &ServerSelection, change: Change) -> Result<()> {
     if change != Change::default() {
         ask(&server.socket()?, &AdminRequest::Organisation(OrganisationRequest::ChangeSettings(change)))?;
     }
-    let Report { name, limits, password_recovery } = client::settings(&server.socket()?)?;
+    let Report { name, limits, password_recovery, retention_days } = client::settings(&server.socket()?)?;
     print_line!("{NAME} = {}", name.as_deref().unwrap_or("(not set)"));
     for LimitReport { key, reason, value, default, min, max, is_set, .. } in limits {
         let origin = if is_set { format!("set; the default is {default}") } else { "default".to_owned() };
@@ -92,6 +98,10 @@ fn settings(server: &ServerSelection, change: Change) -> Result<()> {
         let reason = "A password brings its user's messages back on a new device.";
         print_line!("{PASSWORD_RECOVERY} = {} ({ON} or {OFF})\n    {reason}", if is_on { ON } else { OFF });
     }
+    let days = retention_days.map_or_else(|| "(not set)".to_owned(), |days| days.to_string());
+    let (min, max) = RETENTION_RANGE.into_inner();
+    let reason = "The server removes older messages and their files. After an hour, that cannot be undone.";
+    print_line!("{RETENTION_DAYS} = {days} ({min} to {max})\n    {reason}");
     Ok(())
 }
 

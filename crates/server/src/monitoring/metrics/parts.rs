@@ -44,6 +44,7 @@ const WORKER_COUNTERS: Table<iris_worker::Statistics> = &[
     ("iris_commits", "Chunks that were written to the log.", |s| s.chunks),
     ("iris_log_written_bytes", "Bytes written to the log.", |s| s.chunk_bytes),
     ("iris_runs_written_bytes", "Bytes written by flushes, merges and expiry.", |s| s.run_bytes),
+    ("iris_purges", "Purges of vnodes that have taken removed messages out of the runs.", |s| s.purges),
     ("iris_worker_restarts", "Restarts of a worker after a defect, or after it lost its vnodes.", |s| s.restarts),
 ];
 
@@ -54,6 +55,8 @@ const WORKER_GAUGES: Table<iris_worker::Statistics> = &[
     ("iris_streams_stopped", "Streams between vnodes that are stopped by a damaged row.", |s| s.streams_stopped),
     ("iris_region_queue_bytes", "Messages and receipts that other regions have not confirmed.", |s| s.cell_queue_bytes),
     ("iris_homes_moving", "Users whose rows are still to be copied to another region, or deleted here.", |s| s.homes_moving),
+    ("iris_removal_rows", "Records of deleted messages that wait for the purge, counted hourly.", |s| s.removal_rows),
+    ("iris_purge_wait_seconds", "Wait of the oldest removed message for the purge, in whole days.", |s| s.purge_wait_days * 86_400),
     ("iris_memory_tables_bytes", "Memory of rows that are not flushed yet.", |s| s.dirty_bytes),
     ("iris_state_bytes", "Memory of loaded users and conversations.", |s| s.state_bytes),
     ("iris_log_tail_bytes", "Bytes of the log that a start would replay.", |s| s.log_tail_bytes),

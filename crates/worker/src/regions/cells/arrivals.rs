@@ -19,6 +19,7 @@ use crate::memory::refs::{ConversationKey, ConversationRef};
 use crate::memory::vnodes::Vnodes;
 use crate::regions::cells::locations::record_home;
 use crate::regions::cells::state::TwinStream;
+use crate::removal::record::record_delivered;
 use crate::requests::block_user::send_block;
 
 /// Returns the thing for which a forward from the twin of `vnode` has to wait, and starts to load it.
@@ -108,6 +109,7 @@ fn mirror(
     let EntryBody::Copy(body) = message.body.clone() else {
         return cx.defect("a reference from another cell");
     };
+    record_delivered(vnodes, cx, vnode, message);
     message.body = EntryBody::for_entries(&body, entries, cx.config.limits.body_copies_bytes_max);
     if matches!(message.body, EntryBody::Copy(_)) || is_planted(Bug::BodyNotMirrored) {
         return;

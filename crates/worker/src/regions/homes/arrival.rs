@@ -1,11 +1,11 @@
 //! Applies the steps of a move that come from a twin. Most are for the new home.
 
 use iris_tables::{Table, Window};
-use iris_types::{CellId, Offset, UserId};
+use iris_types::{CellId, InboxItem, Offset, UserId};
 use iris_vnode::events::CellEvent;
 use iris_vnode::home::{Home, HomeRow, Transfer};
 use iris_vnode::move_step::{Move, MoveStep, MovedRow};
-use iris_vnode::{UserState, attach, rows};
+use iris_vnode::{UserState, attach, item, rows};
 
 use crate::admission::overload::is_overloaded;
 use crate::context::Context;
@@ -16,6 +16,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::receipts::schedule::schedule_ack_soon;
 use crate::regions::homes::departure::begin_copy;
 use crate::regions::homes::row::{NOT_LOADED, home_row, send_step, store_home};
+use crate::removal::record::record_delivered;
 
 /// Returns `true` if a step cannot be applied yet. A user begins to be served when all rows can be read, and no older ones are
 /// being loaded.
@@ -123,6 +124,11 @@ fn store_rows(
             key,
             value: rows::offset_value(state.trimmed),
         });
+    }
+    for row in rows.iter().filter(|row| row.table == Table::Inbox) {
+        if let Ok(InboxItem::Message(message)) = item::decode(row.value.clone(), &user) {
+            record_delivered(vnodes, cx, vnode, &message);
+        }
     }
     commit(vnodes, cx, vnode, CellEvent::UserRows { user, rows }.into(), None);
 }

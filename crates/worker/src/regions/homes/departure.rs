@@ -128,7 +128,7 @@ impl Departure {
         match self.scan.next_page(vnodes, cx, user) {
             Poll::Pending => Break(Stop::Waiting),
             Poll::Ready(Some(rows)) => {
-                rows.into_iter().for_each(|row| self.add(user, row));
+                rows.into_iter().for_each(|row| self.add(user, redacted(vnodes, cx, user, row)));
                 Continue(())
             }
             Poll::Ready(None) => self.finish(vnodes, cx, user, (to, attempt)),
@@ -274,6 +274,14 @@ fn leave(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, to: CellId) {
     store_home(vnodes, cx, slot, row);
     cx.statistics.homes_moved += 1;
     after_commit(cx, cx.log.open_chunk_number(), Effect::Left(name));
+}
+
+/// Returns a row without its body if that is removed, because the new home may never get the deletion.
+fn redacted(vnodes: &Vnodes, cx: &Context, user: &UserId, row: MovedRow) -> MovedRow {
+    let hosted = vnodes.get(cx.config.vnodes.of_user(user));
+    let value =
+        hosted.and_then(|hosted| hosted.redaction(cx).rewrite(row.table, &row.key_of(user), &row.value));
+    MovedRow { value: value.unwrap_or(row.value), ..row }
 }
 
 /// Returns `true` if a row has a reference to a message instead of its body or preview.

@@ -1,0 +1,173 @@
+//! Decides when a vnode is purged, and which of its runs the purge rewrites.
+//!
+//! No index says which run has a body. The [`PurgeRow`]s name the days on which removed messages were sent instead, and
+//! the purge rewrites all runs of those days.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use iris_tables::{RunMeta, Table, Window};
+use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX, PURGE_DELAY_DAYS, REMOVAL_ROWS_MAX};
+use iris_types::{Attributes, ConversationId, Timestamp};
+
+use crate::removal::{Redaction, Removals};
+use crate::rows::PurgeRow;
+
+/// The committed [`PurgeRow`]s of one vnode. They stay in memory, so that no read has to look for them.
+#[derive(Debug, Default)]
+pub struct PurgeRows {
+    removals: Arc<Removals>,
+    /// Day and period of each [`PurgeRow::Expiry`].
+    expiries: BTreeSet<(Window, Window)>,
+    retention: Option<Window>,
+}
+
+/// The time by which messages count as expired, and the retention that applies then.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Cutoff {
+    pub now: Timestamp,
+    pub retention_days: Option<u32>,
+}
+
+/// The work of one purge.
+#[derive(Debug)]
+pub struct PurgePlan {
+    pub redaction: Redaction,
+    /// First and last day of each span in which removed messages were sent.
+    spans: BTreeSet<(Window, Window)>,
+    /// Rows to drop at the end.
+    pub done: Vec<PurgeRow>,
+    /// Row to add after that. `None` without a retention.
+    pub retention: Option<PurgeRow>,
+}
+
+impl Cutoff {
+    /// Returns the time before which messages are older than the retention, if there is one.
+    fn retained_from(self) -> Option<Timestamp> {
+        let length = Window(self.retention_days?).start();
+        Some(Timestamp(self.now.millis_since(length)))
+    }
+}
+
+impl PurgeRows {
+    /// Adds a committed row, or drops it if it `is_done`.
+    pub fn set(&mut self, row: PurgeRow, is_done: bool) {
+        match (row, is_done) {
+            (PurgeRow::Removal { message, id, at }, false) => {
+                Arc::make_mut(&mut self.removals).insert((message, at), id);
+            }
+            (PurgeRow::Removal { message, at, .. }, true) => {
+                Arc::make_mut(&mut self.removals).remove(&(message, at));
+            }
+            (PurgeRow::Expiry { day, period }, false) => {
+                self.expiries.insert((day, period));
+            }
+            (PurgeRow::Expiry { day, period }, true) => {
+                self.expiries.remove(&(day, period));
+            }
+            (PurgeRow::Retention { before }, false) => self.retention = Some(before),
+            (PurgeRow::Retention { .. }, true) => self.retention = None,
+        }
+    }
+
+    /// Returns the number of removal rows.
+    #[must_use]
+    pub fn removal_count(&self) -> usize {
+        self.removals.len()
+    }
+
+    /// Returns `true` if there are so many removal rows that the purge must not wait.
+    #[must_use]
+    pub fn is_crowded(&self) -> bool {
+        self.removals.len() >= REMOVAL_ROWS_MAX / 2
+    }
+
+    #[must_use]
+    pub fn redaction(&self, cutoff: Cutoff) -> Redaction {
+        let retained_from = cutoff.retained_from().unwrap_or_default();
+        Redaction { removals: Arc::clone(&self.removals), now: cutoff.now, retained_from }
+    }
+
+    /// Returns the rows that the vnode needs when it stores or delivers a message with `attributes` at the time `now`.
+    #[must_use]
+    pub fn rows_for(
+        &self,
+        conversation: ConversationId,
+        sent_at: Timestamp,
+        attributes: &Attributes,
+        now: Timestamp,
+    ) -> Vec<PurgeRow> {
+        let mut rows = Vec::new();
+        for removed in &attributes.removes {
+            rows.push(PurgeRow::Removal { message: (conversation, removed.seq), id: removed.id, at: now });
+        }
+        if let Some(expires_at) = attributes.expires_at {
+            // A purge under way may drop the rows of past days, so a message that arrives late gets that of today.
+            let day = Window::of(expires_at.max(now));
+            let period = Table::Messages.window(Window::of(sent_at));
+            if !self.expiries.contains(&(day, period)) {
+                rows.push(PurgeRow::Expiry { day, period });
+            }
+        }
+        rows
+    }
+
+    /// Returns for how many days the body that was removed first has waited for the purge, or 0 if none waits.
+    /// `today` is the day of the wall clock.
+    #[must_use]
+    pub fn days_waited(&self, today: Window, cutoff: Cutoff) -> u32 {
+        // A row that is dated ahead stems from a wrong clock, and must not wait for its date.
+        let removals = self.removals.keys().map(|(_, at)| today.0.abs_diff(Window::of(*at).0));
+        let expiry = self.expiries.first().map(|(day, _)| Window::of(cutoff.now).0.saturating_sub(day.0));
+        let retention = cutoff.retained_from().map(|from| match self.retention {
+            Some(before) if before <= Window::of(from) => Window::of(from).0 - before.0,
+            // The retention is new or longer than before.
+            _ => PURGE_DELAY_DAYS,
+        });
+        removals.chain(expiry).chain(retention).max().unwrap_or(0)
+    }
+
+    /// Returns the plan of a purge of all bodies that are removed by `cutoff`.
+    #[must_use]
+    pub fn plan(&self, cutoff: Cutoff) -> PurgePlan {
+        let mut spans = BTreeSet::new();
+        let mut done = Vec::new();
+        for (&(message, at), &id) in self.removals.iter() {
+            // A message is accepted only within these bounds around the date in its id.
+            let earliest = Timestamp(id.timestamp().0.saturating_sub(ID_AHEAD_MS_MAX));
+            spans.insert((Window::of(earliest), Window::of(id.timestamp().plus_millis(DEDUP_WINDOW_MS))));
+            done.push(PurgeRow::Removal { message, id, at });
+        }
+        for &(day, period) in self.expiries.iter().take_while(|(day, _)| *day < Window::of(cutoff.now)) {
+            spans.insert((period, Table::Messages.last_day(period)));
+            done.push(PurgeRow::Expiry { day, period });
+        }
+        let retained_from = cutoff.retained_from().map(Window::of);
+        if let Some(last) = retained_from {
+            spans.insert((self.retention.unwrap_or_default().min(last), last));
+            done.extend(self.retention.map(|before| PurgeRow::Retention { before }));
+        }
+        let retention = retained_from.map(|before| PurgeRow::Retention { before });
+        PurgePlan { redaction: self.redaction(cutoff), spans, done, retention }
+    }
+}
+
+impl PurgePlan {
+    /// Returns `true` if the run may contain a removed body, or a preview of one.
+    #[must_use]
+    pub fn concerns(&self, run: &RunMeta) -> bool {
+        match run.table {
+            Table::Messages | Table::Inbox => {
+                let last_day = run.table.last_day(run.window);
+                self.spans.iter().any(|(first, last)| *first <= last_day && run.window <= *last)
+            }
+            Table::ConversationLists | Table::Pending => true,
+            Table::MessageIds
+            | Table::Users
+            | Table::Conversations
+            | Table::KeyEvents
+            | Table::UserKeys
+            | Table::Files => false,
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! The purge: takes the bytes of removed messages out of the runs and the log.
+//!
+//! A vnode's purge waits for a flush, lets merges rewrite the runs that may have such bytes, waits until these runs
+//! are deleted, and then drops the rows that called for it. After a crash the rows are still there, and it begins again.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use iris_tables::Window;
+use iris_types::limits::{
+    ERASE_INTERVAL_MS, EXPIRY_CHECK_INTERVAL_MS, PURGE_CHECK_INTERVAL_MS, PURGE_DELAY_DAYS,
+};
+use iris_types::{Monotonic, Position, RunName, VnodeId};
+use iris_vnode::Event;
+use iris_vnode::purge::PurgePlan;
+use iris_vnode::removal::Redaction;
+
+use crate::context::Context;
+use crate::lifecycle::Phase;
+use crate::log::commit::commit;
+use crate::memory::vnodes::Vnodes;
+use crate::removal::state::final_cutoff;
+use crate::storage::Storage;
+
+/// The purges of a worker's vnodes.
+#[derive(Debug)]
+pub(crate) struct Purges {
+    running: BTreeMap<VnodeId, Purge>,
+    /// Vnodes whose purge may be able to take its next step.
+    changed: BTreeSet<VnodeId>,
+    /// Position that all checkpoints have to reach, so that the log is trimmed up to there.
+    pub(super) least_checkpoint: Position,
+    last_check: Monotonic,
+    last_trim: Monotonic,
+}
+
+#[derive(Debug)]
+struct Purge {
+    plan: PurgePlan,
+    /// Retention with which the plan was made.
+    retention_days: Option<u32>,
+    /// Position that the vnode's checkpoint has to reach, so that all removed bodies are in runs.
+    flushed_at: Position,
+    /// Runs to rewrite. `None` until the flush is done.
+    outdated: Option<BTreeSet<RunName>>,
+}
+
+impl Purges {
+    pub(super) const fn new(mono: Monotonic) -> Self {
+        Self {
+            running: BTreeMap::new(),
+            changed: BTreeSet::new(),
+            least_checkpoint: Position::ZERO,
+            last_check: mono,
+            last_trim: mono,
+        }
+    }
+
+    /// Returns the runs that the vnode's purge has to rewrite, and the rules that each of its merges has to apply
+    /// meanwhile. `None` if no purge of the vnode is at that step.
+    pub(super) fn rewriting(&self, vnode: VnodeId) -> Option<(&BTreeSet<RunName>, &Redaction)> {
+        let purge = self.running.get(&vnode)?;
+        Some((purge.outdated.as_ref()?, &purge.plan.redaction))
+    }
+
+    /// Records that the runs or the checkpoint of a vnode have changed.
+    pub(super) fn look_at(&mut self, vnode: VnodeId) {
+        if self.running.contains_key(&vnode) {
+            self.changed.insert(vnode);
+        }
+    }
+
+    /// Gives up the purge of a released vnode. Its next owner begins again.
+    pub(super) fn forget(&mut self, vnode: VnodeId) {
+        self.running.remove(&vnode);
+    }
+
+    /// Gives up the purges that apply another retention than the present one.
+    pub(crate) fn follow_retention(&mut self, days: Option<u32>) {
+        self.running.retain(|_, purge| purge.retention_days.is_none() || purge.retention_days == days);
+    }
+
+    /// Begins the purges that are due, and updates the statistics.
+    fn check(&mut self, vnodes: &Vnodes, cx: &mut Context) {
+        self.last_check = cx.clocks.mono;
+        cx.removal.is_check_wanted = false;
+        cx.statistics.removal_rows = 0;
+        cx.statistics.purge_wait_days = 0;
+        let cutoff = final_cutoff(cx);
+        for hosted in vnodes.walk() {
+            let rows = &hosted.purge_rows;
+            let days = rows.days_waited(Window::of(cx.clocks.now), cutoff);
+            cx.statistics.removal_rows += rows.removal_count() as u64;
+            cx.statistics.purge_wait_days = cx.statistics.purge_wait_days.max(days.into());
+            if (days >= PURGE_DELAY_DAYS || rows.is_crowded()) && !self.running.contains_key(&hosted.id) {
+                let flushed_at = self.flush_all(cx);
+                let retention_days = cutoff.retention_days;
+                let purge = Purge { plan: rows.plan(cutoff), retention_days, flushed_at, outdated: None };
+                self.running.insert(hosted.id, purge);
+            }
+        }
+    }
+
+    /// Lets the next flushes move all checkpoints behind everything that is decided so far. Returns that position.
+    fn flush_all(&mut self, cx: &mut Context) -> Position {
+        cx.log.force(cx.clocks.mono);
+        let uncommitted = cx.log.open_chunk_number().0 - cx.log.committed.0;
+        self.least_checkpoint = Position(cx.log.position.0 + uncommitted);
+        self.last_trim = cx.clocks.mono;
+        self.least_checkpoint
+    }
+}
+
+impl Storage {
+    /// Begins and continues purges. Also has the log trimmed once a day, because the log of a quiet worker may have
+    /// bodies that another worker's vnode has purged.
+    pub(crate) fn maintain_purges(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
+        let waited_ms = cx.clocks.mono.millis_since(self.purges.last_check);
+        let interval_ms =
+            if cx.removal.is_check_wanted { EXPIRY_CHECK_INTERVAL_MS } else { PURGE_CHECK_INTERVAL_MS };
+        if cx.lifecycle.phase != Phase::Serving || waited_ms < interval_ms && self.purges.changed.is_empty() {
+            return;
+        }
+        for vnode in std::mem::take(&mut self.purges.changed) {
+            self.continue_purge(vnodes, cx, vnode);
+        }
+        if waited_ms >= interval_ms {
+            self.purges.check(vnodes, cx);
+        }
+        if cx.clocks.mono.millis_since(self.purges.last_trim) >= ERASE_INTERVAL_MS {
+            self.purges.flush_all(cx);
+        }
+    }
+
+    fn continue_purge(&mut self, vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
+        let hosted = vnodes.get(vnode).filter(|_| vnodes.accepts(vnode));
+        // The purge was given up, or the vnode is being released.
+        let (Some(hosted), Some(purge)) = (hosted, self.purges.running.get_mut(&vnode)) else { return };
+        if hosted.checkpoint.position < purge.flushed_at {
+            return;
+        }
+        // The result of a merge that began without the redaction has to be rewritten, too.
+        if purge.outdated.is_none() && self.merging.concerns(vnode) {
+            self.purges.changed.insert(vnode);
+            return;
+        }
+        let runs = hosted.runs.manifest().runs();
+        let concerned = || runs.iter().filter(|run| purge.plan.concerns(run)).map(|run| run.name).collect();
+        let outdated = purge.outdated.get_or_insert_with(concerned);
+        if runs.iter().any(|run| outdated.contains(&run.name)) {
+            self.merging.look_at(vnode);
+        } else if self.publishing.keeps_any(outdated) || cx.log.is_full(&cx.config.limits) {
+            // A read of the old runs may be under way, which still needs the removal rows.
+            self.purges.changed.insert(vnode);
+        } else {
+            self.end_purge(vnodes, cx, vnode);
+        }
+    }
+
+    fn end_purge(&mut self, vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
+        let Some(Purge { plan, .. }) = self.purges.running.remove(&vnode) else {
+            return cx.defect("the end of a purge that is not running");
+        };
+        let done = plan.done.into_iter().map(|row| Event::Purge { row, is_done: true });
+        for event in done.chain(plan.retention.map(|row| Event::Purge { row, is_done: false })) {
+            cx.log.open_chunk(&cx.config.limits);
+            commit(vnodes, cx, vnode, event, None);
+        }
+        cx.statistics.purges += 1;
+        // The next check waits, so that it sees these events committed.
+        self.purges.last_check = cx.clocks.mono;
+        cx.removal.is_check_wanted = true;
+    }
+}
