@@ -16,7 +16,7 @@ export function launch(directory) {
     headless: true,
     args: [
       '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-      '--disable-component-update', '--disable-sync',
+      '--disable-component-update', '--disable-sync', '--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream',
     ],
   };
   return directory === undefined ? chromium.launch(options) : chromium.launchPersistentContext(directory, options);

@@ -1,0 +1,27 @@
+// Pictures for tests, drawn by a page.
+
+/** The text that a camera's data contain here in place of a location. */
+export const LOCATION = '52.5163N 13.3777E';
+
+/** Returns a picture whose left half is red and whose right half is blue. */
+export async function drawPicture(page, width, height, type) {
+  const draw = async ([across, down, format]) => {
+    const canvas = new OffscreenCanvas(across, down);
+    const context = canvas.getContext('2d');
+    for (const [half, colour] of ['red', 'blue'].entries()) {
+      context.fillStyle = colour;
+      context.fillRect((half * across) / 2, 0, across / 2, down);
+    }
+    return [...new Uint8Array(await (await canvas.convertToBlob({ type: format })).arrayBuffer())];
+  };
+  return Buffer.from(await page.evaluate(draw, [width, height, type]));
+}
+
+/** Adds Exif data to a JPEG: it has to be turned clockwise, and has `LOCATION` as its description. */
+export function asTurnedPhoto(jpeg) {
+  const text = Buffer.from(`${LOCATION}\0`);
+  const description = `010e0002${text.length.toString(16).padStart(8, '0')}00000026`;
+  const orientation = '011200030000000100060000';
+  const exif = Buffer.concat([Buffer.from('Exif\0\0'), Buffer.from(`4d4d002a000000080002${description}${orientation}00000000`, 'hex'), text]);
+  return Buffer.concat([jpeg.subarray(0, 2), Buffer.from([0xff, 0xe1, 0, exif.length + 2]), exif, jpeg.subarray(2)]);
+}
