@@ -192,6 +192,14 @@ impl Admission {
         Some(Reservation { is_of_page: reservation.is_of_page, ..upgraded })
     }
 
+    /// Counts an ordinary connection that speaks HTTP as a visit instead. Returns the reservation that replaces the old
+    /// one, or `None` if the address has too many visits.
+    pub(crate) fn downgrade(&self, reservation: &Reservation, now: Monotonic) -> Option<Reservation> {
+        let visit = self.visit(reservation.from, now)?;
+        self.lock().give_back(reservation);
+        Some(visit)
+    }
+
     /// Returns the refusal `rate_limited` for a connection whose address has reached its limit. It tells the client how
     /// long to wait.
     pub(crate) fn refusal(&self, reservation: &Reservation, now: Monotonic) -> Refusal {
@@ -207,14 +215,9 @@ impl Admission {
         now: Monotonic,
     ) {
         let mut counts = self.lock();
-        let from = &reservation.from;
-        match reservation.allowance {
-            Allowance::Connection => counts.connections.give_back(from, 1),
-            Allowance::Trial => counts.trials.give_back(from, 1),
-            Allowance::Visit => {}
-        }
+        counts.give_back(reservation);
         if reservation.is_of_page {
-            counts.visits.give_back(from, VISITS_PER_PAGE);
+            counts.visits.give_back(&reservation.from, VISITS_PER_PAGE);
         }
         counts.logins.count(&(user.clone(), device.clone()), now);
     }
@@ -252,6 +255,17 @@ impl Admission {
 
     fn lock(&self) -> MutexGuard<'_, Counts> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Counts {
+    /// Stops counting an ordinary connection or a trial against its address.
+    fn give_back(&mut self, reservation: &Reservation) {
+        match reservation.allowance {
+            Allowance::Connection => self.connections.give_back(&reservation.from, 1),
+            Allowance::Trial => self.trials.give_back(&reservation.from, 1),
+            Allowance::Visit => {}
+        }
     }
 }
 

@@ -4,7 +4,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use iris_http::websocket::{CloseReason, WebSocket};
-use iris_http::{HttpConnection, Site};
+use iris_http::{AllowedOrigins, HttpConnection, Site};
 use iris_protocol::DrainHint;
 use iris_types::limits::{HTTP_WRITE_BYTES, OUTPUT_BYTES_MAX};
 use iris_types::request::ConnectionId;
@@ -39,11 +39,33 @@ impl ApplicationProtocol {
 
     pub(crate) fn http(site: Arc<Site>, proxy: Option<Proxy>, context: &LoopContext) -> Self {
         let now = context.now.monotonic;
-        let connection = match proxy {
+        let mut connection = match proxy {
             Some(Proxy::Forwarding(proxy)) => HttpConnection::behind(proxy, now),
             Some(Proxy::PassingThrough(_)) | None => HttpConnection::new(now),
         };
+        if let Some(files) = context.files.clone() {
+            connection.serve_files(files);
+        }
         Self::Http { connection: Box::new(connection), site }
+    }
+
+    /// Begins HTTP on the listener for Iris frames, so that its clients need no second address for their files. The
+    /// connection never logs in, so it is counted as a browser's visit. It is closed if its address has too many.
+    pub(crate) fn files_on_frames_listener(reservation: &mut Reservation, context: &mut LoopContext) -> Self {
+        let allowed_origins = AllowedOrigins::secure(Vec::new());
+        let site = Site { assets: Arc::default(), allowed_origins, proxies: Arc::clone(&context.proxies) };
+        let mut protocol = Self::http(Arc::new(site), None, context);
+        if let Self::Http { connection, .. } = &mut protocol {
+            connection.serve_only_files();
+        }
+        match context.admission.downgrade(reservation, context.now.monotonic) {
+            Some(visit) => *reservation = visit,
+            None => {
+                context.count_rate_limited();
+                protocol.close(ErrorCode::RateLimited);
+            }
+        }
+        protocol
     }
 
     /// Processes decrypted bytes from the client, in place.

@@ -11,6 +11,7 @@ use iris_types::traces::Tracer;
 use crate::admission::AdmissionLimits;
 use crate::api::ApiHandler;
 use crate::clock::Clock;
+use crate::files::FileService;
 use crate::inbox::EdgeInbox;
 use crate::machine::TokenCheck;
 use crate::tls::TlsConfig;
@@ -29,6 +30,8 @@ pub struct EdgeConfig {
     pub web: Vec<WebListener>,
     /// Receiver of the requests to the HTTP API, on all listeners for browsers.
     pub api: ApiHandler,
+    /// Receiver of the requests for files, on all listeners. `None` if the server has no file store.
+    pub files: Option<Arc<dyn FileService>>,
     /// Queues from the core to the event loops, from [`EdgeInbox::for_loops`]. The edge starts one event loop for each.
     /// The core gets the same queues.
     pub inboxes: Vec<Arc<EdgeInbox>>,

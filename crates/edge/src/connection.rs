@@ -148,7 +148,7 @@ impl Connection {
     }
 
     /// Processes a message from the core.
-    pub(crate) fn handle(&mut self, message: ToEdge, context: &mut LoopContext) {
+    pub(crate) fn handle(&mut self, mut message: ToEdge, context: &mut LoopContext) {
         // The session has ended, and the core sent the message before it knew that.
         let Stage::Open { protocol, .. } = &mut self.stage else { return };
         let Some(machine) = protocol.machine() else { return }; // Web pages have no session.
@@ -159,6 +159,7 @@ impl Connection {
         {
             context.admission.logged_in(&reservation, device, context.now.monotonic);
         }
+        context.sign_ticket_in(&mut message);
         machine.handle(message);
         context.core_batch.to_core.extend(machine.follow_up(context.now));
     }
@@ -308,6 +309,7 @@ impl Connection {
         };
         context.totals.handshakes_in_flight -= 1;
         let (wants_frames, is_challenge) = (tls.is_for(iris_protocol::ALPN), tls.is_for(ALPN_OF_CHALLENGES));
+        let wants_files = site.is_none() && context.files.is_some() && tls.is_for(b"http/1.1");
         let Ok(records) = tls.into_records(&mut context.ciphers) else {
             context.totals.handshakes_failed += 1;
             return; // The connection ends.
@@ -318,6 +320,9 @@ impl Connection {
             (Some(site), _) if !wants_frames => ApplicationProtocol::http(site, proxy, context),
             (Some(_), Some(reservation)) => {
                 ApplicationProtocol::frames_on_web_listener(session, reservation, None, context)
+            }
+            (None, Some(reservation)) if wants_files => {
+                ApplicationProtocol::files_on_frames_listener(reservation, context)
             }
             _ => ApplicationProtocol::frames(session, context),
         };

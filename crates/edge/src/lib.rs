@@ -11,6 +11,7 @@
 //! - [`AdmissionLimits`]: limits of connections and logins.
 //! - [`WebListener`]: a listener that serves the web client and its WebSockets.
 //! - [`ApiHandler`]: the receiver of requests to the HTTP API; [`ApiLimits`]: their limits.
+//! - [`FileService`]: the receiver of requests for the parts of files.
 
 #![forbid(unsafe_code)]
 
@@ -29,6 +30,7 @@ mod deferred_reads;
 mod drain_pace;
 pub mod edge;
 mod event_loop;
+mod files;
 mod handshake;
 mod handshake_queue;
 mod hello_queue;
@@ -56,6 +58,7 @@ pub use clock::{Clock, Now, SystemClock};
 pub use config::{EdgeConfig, FailureHandler};
 pub use drain_pace::DrainPace;
 pub use edge::{Edge, StartError, Statistics};
+pub use files::{FileService, sign_ticket, verify_ticket};
 pub use inbox::EdgeInbox;
 pub use indicators::IndicatorCounts;
 pub use iris_link::{CoreLink, EdgeLink};

@@ -14,6 +14,7 @@ use crate::ciphers::Ciphers;
 use crate::clock::Now;
 use crate::config::EdgeConfig;
 use crate::control::Statistics;
+use crate::files::FileService;
 use crate::inbox::EdgeInbox;
 use crate::machine::{CoreBatch, TokenCheck};
 use crate::refusals::{RefusalReason, Refusals};
@@ -37,6 +38,7 @@ pub(crate) struct LoopContext {
     protocol: Arc<ServerConfig>,
     pub(crate) check: Arc<TokenCheck>,
     pub(crate) api: ApiHandler,
+    pub(crate) files: Option<Arc<dyn FileService>>,
     /// Queue of this event loop, in which the HTTP API puts its responses.
     pub(crate) inbox: Arc<EdgeInbox>,
     pub(crate) admission: Arc<Admission>,
@@ -73,6 +75,7 @@ impl LoopContext {
             protocol: Arc::clone(&config.protocol),
             check: Arc::clone(&config.token_check),
             api: Arc::clone(&config.api),
+            files: config.files.clone(),
             inbox: Arc::clone(inbox),
             admission,
             refusals,

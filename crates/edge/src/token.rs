@@ -26,6 +26,7 @@ pub struct TokenSecret {
     verifying: DecodingKey,
     signing: EncodingKey,
     challenges: hmac::Key,
+    tickets: hmac::Key,
     web_push: [u8; 32],
 }
 
@@ -105,6 +106,7 @@ impl TokenSecret {
         }
         // No token is signed over a text with spaces, so no token reveals this key.
         let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, bytes), b"iris passkey challenges");
+        let tickets = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, bytes), b"iris file tickets");
         let mut web_push = [0; 32];
         web_push.copy_from_slice(
             hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, bytes), b"iris web push").as_ref(),
@@ -114,6 +116,7 @@ impl TokenSecret {
             verifying: DecodingKey::from_secret(bytes),
             signing: EncodingKey::from_secret(bytes),
             challenges: hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()),
+            tickets: hmac::Key::new(hmac::HMAC_SHA256, tickets.as_ref()),
         })
     }
 
@@ -121,6 +124,11 @@ impl TokenSecret {
     #[must_use]
     pub fn challenge_key(&self) -> &hmac::Key {
         &self.challenges
+    }
+
+    /// Returns the key that signs the tickets of files. It is derived from the secret, so all edges have the same.
+    pub(crate) fn ticket_key(&self) -> &hmac::Key {
+        &self.tickets
     }
 
     /// Returns the private key to which new subscriptions to Web Push are bound. It is derived from the secret, so all

@@ -182,7 +182,8 @@ fn pipelined_requests_for_files_are_answered_in_order() {
         let socket = format!("{}://{host}", if door == Door::Https { "wss" } else { "ws" });
         let policy = format!(
             "\r\nContent-Security-Policy: default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
-             style-src 'self'; img-src 'self' data:; connect-src 'self' {socket}; font-src 'self'; \
+             style-src 'self'; img-src 'self' data: blob:; media-src blob:; \
+             connect-src 'self' {socket}; font-src 'self'; \
              manifest-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'\r\n"
         );
         assert!(head.contains(&policy), "{head}");

@@ -118,14 +118,17 @@ impl Response {
         }
         writer.header("Cache-Control", "no-store");
         response.headers.iter().for_each(|(name, value)| writer.header(name, value));
-        writer.header("Content-Length", &response.body.len().to_string());
+        if response.status != NO_CONTENT {
+            writer.header("Content-Length", &response.body.len().to_string());
+        }
         writer.finish(response.status, response.body)
     }
 
-    /// Returns the response to a browser that asks if a page of `origin` may call the API (a preflight request of CORS). The
+    /// Returns the response to a browser that asks if a page of `origin` may use `methods` (a preflight request of CORS). The
     /// listener allows that origin.
     pub(crate) fn of_preflight(
         origin: &str,
+        methods: &str,
         allowed_origins: &AllowedOrigins,
         host: &str,
         now: Timestamp,
@@ -133,7 +136,7 @@ impl Response {
     ) -> Self {
         let mut writer = ResponseWriter::new(now, is_last, allowed_origins, host);
         writer.allow_origin(origin);
-        writer.header("Access-Control-Allow-Methods", "POST");
+        writer.header("Access-Control-Allow-Methods", methods);
         writer.header("Access-Control-Allow-Headers", "Authorization, Content-Type");
         writer.header("Access-Control-Max-Age", "600");
         writer.finish(NO_CONTENT, Bytes::new())
@@ -237,11 +240,12 @@ const SECURITY: &[(&str, &str)] = &[
     ("Cross-Origin-Opener-Policy", "same-origin"),
     ("Cross-Origin-Embedder-Policy", "require-corp"),
     ("Cross-Origin-Resource-Policy", "same-origin"),
-    ("Permissions-Policy", "camera=(), geolocation=(), microphone=(), payment=(), usb=()"),
+    ("Permissions-Policy", "camera=(), geolocation=(), microphone=(self), payment=(), usb=()"),
 ];
 
 /// Returns the value of the header `Content-Security-Policy`, which restricts pages to resources of their own origin.
-/// It also lists the server's WebSocket URL, because in older browsers `'self'` does not cover WebSockets.
+/// It also lists the server's WebSocket URL, because in older browsers `'self'` does not cover WebSockets. Pictures and
+/// sounds that the page has decrypted are blobs.
 fn content_security_policy(allowed_origins: &AllowedOrigins, host: &str) -> String {
     // An IPv6 address cannot be written in a content security policy.
     let socket = if host.starts_with('[') {
@@ -250,8 +254,8 @@ fn content_security_policy(allowed_origins: &AllowedOrigins, host: &str) -> Stri
         " ".to_owned() + &allowed_origins.websocket_source(host)
     };
     format!(
-        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; \
-         connect-src 'self'{socket}; font-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
+        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data: blob:; \
+         media-src blob:; connect-src 'self'{socket}; font-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
          form-action 'none'; frame-ancestors 'none'"
     )
 }

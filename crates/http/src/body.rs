@@ -39,7 +39,7 @@ pub enum BodyError {
     Trailer,
 }
 
-/// Incremental parser for a body. It buffers at most [`API_BODY_BYTES_MAX`] bytes of data, and one line.
+/// Incremental parser for a body. It buffers the announced length or at most [`API_BODY_BYTES_MAX`] bytes, and one line.
 pub(crate) struct BodyReader {
     data: Vec<u8>,
     next: Part,
@@ -77,6 +77,20 @@ impl BodyReader {
             is_behind_return: false,
             metadata_bytes: 0,
         }
+    }
+
+    /// Creates a reader that allocates the memory for the announced length at once, so that the data is never moved.
+    pub(crate) fn preallocated(framing: Framing) -> Self {
+        let mut reader = Self::new(framing);
+        if let Framing::Length(bytes) = framing {
+            reader.data.reserve_exact(bytes);
+        }
+        reader
+    }
+
+    /// Returns the number of bytes of data that have arrived and were not taken.
+    pub(crate) fn received_bytes(&self) -> usize {
+        self.data.len()
     }
 
     /// Processes received bytes up to the end of the body, and returns the rest. No further bytes may be passed after an

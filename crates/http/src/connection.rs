@@ -1,5 +1,7 @@
 //! An HTTP connection of a web listener. It answers requests in order, until it closes or becomes a WebSocket.
 
+mod files;
+
 use core::net::IpAddr;
 use std::collections::VecDeque;
 use std::fmt;
@@ -8,17 +10,18 @@ use bytes::{Buf as _, Bytes};
 use iris_types::limits::{API_CALL_MS_MAX, HTTP_CONNECTION_MS_MAX, HTTP_HEAD_MS_MAX, HTTP_RESPONSES_MAX};
 use iris_types::{Monotonic, Timestamp};
 
+use self::files::Files;
 use crate::assets::Response;
 use crate::body::BodyReader;
 use crate::proxy::Forwarded;
 use crate::websocket::{Upgrade, UpgradeError};
-use crate::{ApiRequest, ApiResponse, BodyError, HeadReader, RequestHead, Site, WEBSOCKET_PATH};
+use crate::{ApiRequest, ApiResponse, BodyError, FileRequest, HeadReader, RequestHead, Site, WEBSOCKET_PATH};
 
 /// The interim response that asks a client for the body of its request.
 const CONTINUE: &[u8] = b"HTTP/1.1 100 Continue\r\n\r\n";
 
 /// State machine of the server's side of an HTTP connection. Its memory is bounded: it buffers one request, one
-/// response of the API, and the headers of at most [`HTTP_RESPONSES_MAX`] responses. Files are shared by all connections.
+/// response of the API or part of a file, and the headers of at most [`HTTP_RESPONSES_MAX`] responses. Files are shared by all connections.
 pub struct HttpConnection {
     head: HeadReader,
     /// Heads and bodies of responses that are not sent yet, in their order.
@@ -32,14 +35,21 @@ pub struct HttpConnection {
     /// Reason why a request was refused during the current call of [`Self::receive`], which returns and clears it.
     /// `None` if no request was refused.
     refused: Option<UpgradeError>,
-    /// The request to the API that has no response yet. No further request is read meanwhile.
+    /// The request to the API or for a file that has no response yet. No further request is read meanwhile.
     api: Option<Box<ApiExchange>>,
+    files: Files,
 }
 
-/// A request to the API, from its head to its response.
+/// A request that the caller answers.
+enum Pending {
+    Api(ApiRequest),
+    File(FileRequest),
+}
+
+/// A request to the API or for a file, from its head to its response.
 struct ApiExchange {
-    /// The request while its body is being read. `None` once [`HttpConnection::take_api_request`] has passed it on.
-    request: Option<ApiRequest>,
+    /// The request while its body is being read. `None` once the caller has taken it.
+    request: Option<Pending>,
     body: BodyReader,
     /// Origin of the page that has sent the request, `None` if the client is not a browser.
     origin: Option<String>,
@@ -78,6 +88,7 @@ impl HttpConnection {
             proxy: None,
             refused: None,
             api: None,
+            files: Files::default(),
         }
     }
 
@@ -131,7 +142,9 @@ impl HttpConnection {
     /// [`Self::respond_to_api`].
     pub fn take_api_request(&mut self, now: Monotonic) -> Option<ApiRequest> {
         let exchange = self.api.as_mut()?;
-        let mut request = exchange.request.take_if(|_| exchange.body.is_complete())?;
+        let is_ready =
+            |request: &mut Pending| matches!(request, Pending::Api(_)) && exchange.body.is_complete();
+        let Some(Pending::Api(mut request)) = exchange.request.take_if(is_ready) else { return None };
         request.body = exchange.body.take();
         // A request that comes shortly before the end of the connection still gets its response.
         let answered_by = now.plus_millis(API_CALL_MS_MAX + HTTP_HEAD_MS_MAX);
@@ -140,7 +153,7 @@ impl HttpConnection {
         Some(request)
     }
 
-    /// Queues the response to the request that [`Self::take_api_request`] has returned.
+    /// Queues the response to the request that [`Self::take_api_request`] or [`Self::take_file_request`] has returned.
     pub fn respond_to_api(&mut self, response: ApiResponse, site: &Site, wall: Timestamp) {
         // The deadline has passed.
         let Some(exchange) = self.api.take_if(|exchange| exchange.request.is_none()) else { return };
@@ -173,6 +186,7 @@ impl HttpConnection {
             self.waiting = VecDeque::new();
             self.head.restart(now);
         }
+        self.note_transmission(out.len() - before, now);
         out.len() > before
     }
 
@@ -202,6 +216,7 @@ impl HttpConnection {
         let awaits_api = self.api.as_ref().is_some_and(|exchange| exchange.request.is_none());
         match (self.waiting.is_empty() && !awaits_api, self.is_last) {
             (true, true) => None,
+            (true, false) if self.files.is_transferring() => Some(self.ends_at),
             (true, false) => Some(self.head.deadline().min(self.ends_at)),
             (false, _) => Some(self.ends_at),
         }
@@ -238,14 +253,16 @@ impl HttpConnection {
         if !site.allowed_origins.allows_host(host) {
             return Err(UpgradeError::Forbidden);
         }
-        if head.path() == WEBSOCKET_PATH {
+        if head.path() == WEBSOCKET_PATH && !self.files.is_only_service {
             self.upgrade(&head, host, site)?;
             return Ok(Answer::WebSocket { client: forwarded.map(|forwarded| forwarded.client) });
         }
         // Each response is up to two items of the queue: head and body.
         let is_full = self.waiting.len() + 2 >= 2 * HTTP_RESPONSES_MAX;
         let is_last = is_full || head.is_old() || head.lists("connection", "close");
-        if head.is_for_api() {
+        if head.is_for_files() {
+            self.begin_file_request(&head, host, site, wall, is_last)?;
+        } else if head.is_for_api() && !self.files.is_only_service {
             let origin =
                 head.single("origin")?.map(str::from_utf8).transpose().map_err(|_| UpgradeError::Origin)?;
             if !site.allowed_origins.allows_api(host, origin) {
@@ -254,7 +271,14 @@ impl HttpConnection {
             let body = BodyReader::new(head.framing());
             if let Some(origin) = origin.filter(|_| head.method() == "OPTIONS" && body.is_complete()) {
                 self.is_last = is_last;
-                self.queue(Response::of_preflight(origin, &site.allowed_origins, host, wall, is_last));
+                self.queue(Response::of_preflight(
+                    origin,
+                    "POST",
+                    &site.allowed_origins,
+                    host,
+                    wall,
+                    is_last,
+                ));
                 return Ok(Answer::Response);
             }
             if head.expects_continue() {
@@ -263,11 +287,13 @@ impl HttpConnection {
             let host = host.to_owned();
             let origin = origin.map(str::to_owned);
             let client = forwarded.map(|forwarded| forwarded.client);
-            let request = Some(ApiRequest { head, body: Vec::new(), origin: origin.clone(), client });
+            let request =
+                Some(Pending::Api(ApiRequest { head, body: Vec::new(), origin: origin.clone(), client }));
             self.api = Some(Box::new(ApiExchange { request, body, origin, host, is_last }));
         } else {
-            self.is_last = is_last;
-            self.queue(site.assets.respond(&head, (&site.allowed_origins, host), wall, is_last));
+            // A body would be taken for the next request.
+            self.is_last = is_last || self.files.is_only_service;
+            self.queue(site.assets.respond(&head, (&site.allowed_origins, host), wall, self.is_last));
         }
         Ok(Answer::Response)
     }

@@ -1,5 +1,5 @@
-//! Parser for the head of an HTTP/1.1 request: its request line and headers (RFC 9112). Only requests to the API may
-//! have a body. Ambiguous heads are refused, because attackers use them to smuggle requests past a proxy.
+//! Parser for the head of an HTTP/1.1 request: its request line and headers (RFC 9112). Only requests to the API
+//! and for files may have a body. Ambiguous heads are refused, because attackers use them to smuggle requests past a proxy.
 
 use std::fmt;
 use std::ops::Range;
@@ -7,8 +7,8 @@ use std::ops::Range;
 use iris_types::Monotonic;
 use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
 
-use crate::API_PATH;
 use crate::body::Framing;
+use crate::{API_PATH, FILES_PATH};
 
 /// Incremental parser for the head of an HTTP request: its request line and headers. It buffers at most
 /// [`HTTP_HEAD_BYTES_MAX`] bytes, and is ready for the next request once a head is complete.
@@ -199,6 +199,8 @@ impl RequestHead {
         };
         match framing {
             Framing::Length(0) => Ok(framing),
+            // The ticket says how long the body has to be.
+            _ if self.is_for_files() => Ok(framing),
             _ if !self.is_for_api() => Err(HeadError::Body),
             Framing::Length(bytes) if bytes > API_BODY_BYTES_MAX => Err(HeadError::BodyTooLong),
             _ => Ok(framing),
@@ -218,6 +220,12 @@ impl RequestHead {
     #[must_use]
     pub fn is_for_api(&self) -> bool {
         self.path().starts_with(API_PATH) && self.method() != "HEAD"
+    }
+
+    /// Returns `true` if the request is about a file that a user has sent. As for the API, `HEAD` is not.
+    #[must_use]
+    pub fn is_for_files(&self) -> bool {
+        self.path().starts_with(FILES_PATH) && self.method() != "HEAD"
     }
 
     pub(crate) fn framing(&self) -> Framing {

@@ -5,9 +5,9 @@
 //!
 //! - [`HttpConnection`]: a connection from its first byte to its end, or until it becomes a WebSocket. It answers
 //!   requests in their order, and its memory is bounded.
-//! - [`HeadReader`], [`RequestHead`]: the head of a request. Only requests to the API have a body, with a length
-//!   or in chunks.
+//! - [`HeadReader`], [`RequestHead`]: the head of a request. Only requests to the API and uploads have a body.
 //! - [`ApiRequest`], [`ApiResponse`]: a request to the HTTP API, and its response.
+//! - [`FileRequest`], [`FileGate`]: a request for a part of a file that a user has sent, and its checks.
 //! - [`Assets`]: the files of the web client, in memory, and the responses to requests for them.
 //! - [`Site`]: the assets and the [`AllowedOrigins`] of a listener.
 //! - [`websocket`]: carries the frames of `iris-protocol` to and from browsers.
@@ -21,6 +21,7 @@ mod assets;
 mod body;
 mod connection;
 mod encodings;
+mod files;
 mod head;
 pub mod proxy;
 pub mod websocket;
@@ -30,12 +31,15 @@ pub use self::api::{ApiRequest, ApiResponse};
 pub use self::assets::{Asset, Assets};
 pub use self::body::BodyError;
 pub use self::connection::{HttpConnection, HttpProgress};
+pub use self::files::{FileAction, FileGate, FileProblem, FileRequest, PartMemory};
 pub use self::head::{HeadError, HeadProgress, HeadReader, RequestHead};
 
 /// Path of the URL at which browsers open WebSockets.
 pub const WEBSOCKET_PATH: &str = "/ws";
 /// Beginning of all paths of the HTTP API.
 pub const API_PATH: &str = "/api/";
+/// Beginning of the paths of the files that users send.
+pub const FILES_PATH: &str = "/files/";
 /// Status code and reason phrase of the response to a request for a file that does not exist.
 pub const NOT_FOUND: (u16, &str) = (404, "Not Found");
 

@@ -1,4 +1,4 @@
-//! Requests of a connection to the HTTP API, and their responses.
+//! Requests of a connection to the HTTP API or for files, and their responses.
 
 use std::sync::Arc;
 
@@ -12,8 +12,17 @@ use crate::loop_context::LoopContext;
 use crate::stage::Stage;
 
 impl Connection {
-    /// Passes a request to the API, if one is complete.
+    /// Passes a request to the API or to the store of files, if one is complete.
     pub(super) fn pass_on_api_request(&mut self, context: &LoopContext) {
+        if let Stage::Open { protocol: ApplicationProtocol::Http { connection, .. }, .. } = &mut self.stage
+            && let Some(files) = &context.files
+            && let Some(request) = connection.take_file_request(context.now.monotonic)
+        {
+            files.serve(
+                request,
+                ApiReply { inbox: Arc::clone(&context.inbox), connection: self.session(context) },
+            );
+        }
         if let Stage::Open { protocol: ApplicationProtocol::Http { connection, .. }, .. } = &mut self.stage
             && let Some(request) = connection.take_api_request(context.now.monotonic)
         {

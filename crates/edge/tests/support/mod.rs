@@ -161,6 +161,7 @@ impl World {
         let failures = Arc::<Mutex<Vec<String>>>::default();
         let failed = Arc::clone(&failures);
         let config = EdgeConfig {
+            files: None,
             address: Some(SocketAddr::from(([127, 0, 0, 1], 0))),
             api: Arc::new(|_, _, _| ()),
             web,

@@ -4,6 +4,7 @@
 
 mod api;
 mod bodies;
+mod files;
 
 use std::sync::Arc;
 
@@ -21,7 +22,8 @@ const NOW: Monotonic = Monotonic(1_000);
 const WALL: Timestamp = Timestamp(784_111_777_000);
 const DATE: &str = "Date: Sun, 06 Nov 1994 08:49:37 GMT\r\n";
 const SECURITY: &str = "Content-Security-Policy: default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
-     style-src 'self'; img-src 'self' data:; connect-src 'self' wss://iris.test; font-src 'self'; \
+     style-src 'self'; img-src 'self' data: blob:; media-src blob:; \
+     connect-src 'self' wss://iris.test; font-src 'self'; \
      manifest-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'\r\n\
      X-Content-Type-Options: nosniff\r\n\
      X-Frame-Options: DENY\r\n\
@@ -29,7 +31,7 @@ const SECURITY: &str = "Content-Security-Policy: default-src 'none'; script-src 
      Cross-Origin-Opener-Policy: same-origin\r\n\
      Cross-Origin-Embedder-Policy: require-corp\r\n\
      Cross-Origin-Resource-Policy: same-origin\r\n\
-     Permissions-Policy: camera=(), geolocation=(), microphone=(), payment=(), usb=()\r\n";
+     Permissions-Policy: camera=(), geolocation=(), microphone=(self), payment=(), usb=()\r\n";
 const WEBSOCKET: &str = "GET /ws HTTP/1.1\r\nHost: iris.test\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n\
      Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n";
 /// SHA-1 of `<p>`.
