@@ -1,18 +1,19 @@
 //! Processes events of the connection: answers, refusals, inbox entries, and the end of the connection.
 
+use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
 use iris_protocol::queued::{QueuedRefused, QueuedSent};
 use iris_protocol::read_inbox::OwnSent;
 use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
-use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
 use iris_types::{
-    Body, BodyKind, Cursor, Durability, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
+    BodyKind, Cursor, Durability, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
 };
 
 use crate::backoff::RetryDelay;
 use crate::core::new_message_id;
-use crate::encryption::{Arrival, placeholder};
+use crate::encryption::Arrival;
+use crate::forged::{is_forged, reject_if_forged};
 use crate::inbox::MissingEntries;
 use crate::link::{AfterRefusal, after_refusal};
 use crate::load::ServerLoad;
@@ -78,7 +79,8 @@ impl ClientCore {
 
     fn handle_event(&mut self, event: ConnectionEvent, now: Now) -> Result<(), MissingEntries> {
         match event {
-            ConnectionEvent::Ready { attached, limits, .. } => {
+            ConnectionEvent::Ready { attached, capabilities, limits, .. } => {
+                self.has_attributes = capabilities.contains(Capabilities::ATTRIBUTES);
                 self.logged_in(attached, limits.requests_in_flight_max, now)
             }
             ConnectionEvent::LoginRefused { refusal, server_time } => {
@@ -259,6 +261,19 @@ impl ClientCore {
     }
 
     pub(crate) fn query_answered(&mut self, query: QueryNumber, answer: Answer, now: Now) {
+        let answer = match answer {
+            Answer::HistoryPage(page) if self.queries.history_read(query).is_some() => {
+                let time = self.clock.read(now);
+                return self.queries.history_answered(
+                    query,
+                    page,
+                    self.has_attributes,
+                    time,
+                    &mut self.outputs,
+                );
+            }
+            answer => answer,
+        };
         let found = self.queries.answered(query, answer, &self.config.user, &mut self.outputs);
         found.into_iter().for_each(|found| self.looked_up(found, now));
     }
@@ -266,7 +281,7 @@ impl ClientCore {
     fn sent(&mut self, request: RequestId, sent: Sent, now: Now) -> Result<(), MissingEntries> {
         let Sent { id, offset, .. } = sent;
         match self.requests.answered(request) {
-            Some(RequestPurpose::Send(number)) => self.settle_sent(number, &sent),
+            Some(RequestPurpose::Send(number)) => self.settle_sent(number, &sent, now),
             // Otherwise a server could pass off another conversation, with its members, as the new group.
             Some(RequestPurpose::Query(query))
                 if self.encryption.is_some()
@@ -307,6 +322,7 @@ impl ClientCore {
                     self.settle_sent(
                         number,
                         &Sent { id, conversation, seq, sent_at, offset: None, durability },
+                        now,
                     );
                 }
             }
@@ -318,6 +334,7 @@ impl ClientCore {
                     self.settle_sent(
                         number,
                         &Sent { id, conversation, seq, sent_at, offset: None, durability },
+                        now,
                     );
                 } else {
                     self.outbox.unawaited_result(id);
@@ -421,7 +438,11 @@ impl ClientCore {
         let SendLookupResult { number, id, fate } = found;
         match fate {
             Fate::Settled(Outcome::Sent { conversation, seq, sent_at, durability }) => {
-                self.settle_sent(number, &Sent { conversation, seq, id, sent_at, offset: None, durability });
+                self.settle_sent(
+                    number,
+                    &Sent { conversation, seq, id, sent_at, offset: None, durability },
+                    now,
+                );
             }
             Fate::Settled(Outcome::Failed(refusal)) => self.fail(number, refusal),
             Fate::Missing => {
@@ -463,6 +484,7 @@ impl ClientCore {
         if has_entries {
             self.outbox.repeat_queued(&mut self.outputs);
             self.encryption_server_restored(now);
+            self.queries.forget_edits();
             self.read_marks.clear(refusal, &mut self.outputs);
         }
         has_entries
@@ -472,17 +494,6 @@ impl ClientCore {
         // A sync is also repeated after a final refusal, whose reason lasts until an operator acts.
         let cap_ms = if refusal.code.is_retryable() { REQUEST_RETRY_CAP_MS } else { RETRY_CAP_MS };
         RetryDelay::after_refusal(now.monotonic, refusal.retry_after_ms, cap_ms, &mut self.random)
-    }
-}
-
-/// Returns `true` for a kind that only a client gives a body. A server could pass off its own text as a decrypted one.
-fn is_forged(kind: BodyKind) -> bool {
-    kind.is_local() && kind != BodyKind::UNREADABLE && !is_planted(Bug::LocalKindTrusted)
-}
-
-fn reject_if_forged(body: &mut Body) {
-    if is_forged(body.kind()) {
-        *body = placeholder(BodyKind::REJECTED);
     }
 }
 

@@ -8,6 +8,7 @@ use iris_types::request::{Request, RevokeDevice, Sent};
 use iris_types::{ConversationId, MessageId, Monotonic, Target};
 
 use crate::clock::ServerClock;
+use crate::content::Draft;
 use crate::conversations::Conversations;
 use crate::encryption::{Encryption, StoredKeys};
 use crate::inbox::Inbox;
@@ -55,6 +56,8 @@ pub struct ClientCore {
     /// Send window of this connection: the maximum number of sent messages without an answer. It is the smaller of the
     /// client's setting and the server's limit.
     pub(crate) window: usize,
+    /// `true` if the server of the last login knows attributes.
+    pub(crate) has_attributes: bool,
 }
 
 impl ClientCore {
@@ -70,6 +73,7 @@ impl ClientCore {
         inbox.redeliver(restored.undelivered, &mut outputs);
         Self {
             window: config.window.max(1),
+            has_attributes: false,
             config,
             random: fastrand::Rng::with_seed(seed),
             clock: ServerClock::default(),
@@ -167,7 +171,8 @@ impl ClientCore {
     ///
     /// # Errors
     /// [`SendError`] if the message was not accepted.
-    pub fn send(&mut self, message: NewMessage, now: Now) -> Result<MessageNumber, SendError> {
+    pub fn send(&mut self, mut message: NewMessage, now: Now) -> Result<MessageNumber, SendError> {
+        message.body = self.with_lifetime(&message.to, message.body);
         let new_id = self.link.is_ready().then(|| new_message_id(&self.clock, &mut self.random, now));
         self.typing_users.sent(&message.to);
         self.outbox.accept(message, new_id, &mut self.outputs)
@@ -268,6 +273,7 @@ impl ClientCore {
         self.pump(now);
         // A step can add changes that have to be stored, and so lead to further steps.
         loop {
+            self.show_outputs(now);
             let after = self.outputs.finish();
             if after.is_empty() {
                 break;
@@ -334,7 +340,7 @@ impl ClientCore {
     }
 
     /// Settles a message of this device that the server has committed, and adds it to its conversation in the database.
-    pub(crate) fn settle_sent(&mut self, number: MessageNumber, sent: &Sent) {
+    pub(crate) fn settle_sent(&mut self, number: MessageNumber, sent: &Sent, now: Now) {
         let Sent { conversation, seq, id, sent_at, durability, .. } = *sent;
         let outcome = Outcome::Sent { conversation, seq, sent_at, durability };
         let is_repeat = self.outbox.is_repeat(number);
@@ -343,9 +349,11 @@ impl ClientCore {
         };
         self.record_sent(&unsent, sent);
         let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
-        let (to, body) = (unsent.to, decrypted.unwrap_or(unsent.body));
+        let content = Draft::of(&unsent.body).and_then(|draft| draft.to_sent_body());
+        let (to, body) = (unsent.to, content.or(decrypted).unwrap_or(unsent.body));
         self.conversations.learn(conversation, to.clone());
         let message = OwnMessage { conversation, seq, id, from: self.config.user.clone(), to, sent_at, body };
+        self.content_seen(conversation, &message.from, id, &message.body, now);
         if is_repeat {
             self.repeat_sent(&message);
         }

@@ -3,8 +3,11 @@
 
 use iris_types::limits::{HISTORY_HELD_BYTES_MAX, ID_AHEAD_MS_MAX, PAGE_ITEMS_MAX};
 use iris_types::request::{HistoryFrom, HistoryPage, ReadHistory};
-use iris_types::{Durability, ErrorCode, HistoryEntry, MessageId, Seq, Target, Timestamp, UserId};
+use iris_types::{
+    Body, BodyKind, Durability, ErrorCode, HistoryEntry, MessageId, Seq, Stub, Target, Timestamp, UserId,
+};
 
+use crate::content::is_hidden;
 use crate::outbox::InDoubt;
 use crate::pending_query::{Fate, SendLookupResult};
 use crate::{HistoryQuery, Outcome};
@@ -16,21 +19,17 @@ const ENTRY_BYTES: usize = 128;
 /// messages ascending by `seq`.
 #[derive(Debug)]
 pub(crate) enum Plan {
-    /// The query asks for the newest `limit` messages of a direct conversation, and has read no page yet. If they do
-    /// not fit one page, the query computes the `seq` of the oldest one and continues as `Forward` from there.
-    Newest {
-        from: HistoryFrom,
-        limit: u64,
-    },
     Forward {
         after: Seq,
+        /// The last `seq` that the query may return.
+        up_to: Seq,
         limit: u64,
         more: More,
     },
     Backward(Backward),
 }
 
-/// State of a query for the newest messages of a group. Some messages may be hidden from the user, so the first `seq`
+/// State of a query for the newest messages. Some entries may be hidden from the user or left out, so the first `seq`
 /// to read cannot be computed. The query therefore pages backward until it has found enough messages. If they do not
 /// fit in memory, it drops the newest ones and reads them again afterwards.
 #[derive(Debug)]
@@ -44,6 +43,8 @@ pub(crate) struct Backward {
     /// ones are dropped if they exceed `HISTORY_HELD_BYTES_MAX`.
     held: Vec<HistoryEntry>,
     held_bytes: usize,
+    /// The `seq` of the newest message that was found.
+    newest: Seq,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -68,19 +69,29 @@ pub(crate) struct Step {
 impl Plan {
     pub(crate) fn new(question: &HistoryQuery) -> Self {
         let limit = question.limit.get();
-        match (question.from, &question.with) {
-            (HistoryFrom::After(after), _) => Self::Forward { after, limit, more: More::Ahead },
-            (from, Target::User(_)) => Self::Newest { from, limit },
-            (from, Target::Group(_)) => {
-                Self::Backward(Backward { from, limit, count: 0, held: Vec::new(), held_bytes: 0 })
+        match question.from {
+            HistoryFrom::After(after) => {
+                Self::Forward { after, up_to: Seq(u64::MAX), limit, more: More::Ahead }
             }
+            from => Self::Backward(Backward {
+                from,
+                limit,
+                count: 0,
+                held: Vec::new(),
+                held_bytes: 0,
+                newest: Seq::ZERO,
+            }),
         }
+    }
+
+    /// Returns `true` if the query reads from a given `seq` towards the end of the history.
+    pub(crate) const fn is_ahead(&self) -> bool {
+        matches!(self, Self::Forward { more: More::Ahead, .. })
     }
 
     /// Returns the request for the next page of the history.
     pub(crate) fn page(&self, with: &Target) -> ReadHistory {
         let (from, limit) = match self {
-            Self::Newest { from, limit } => (*from, *limit),
             Self::Forward { after, limit, .. } => (HistoryFrom::After(*after), *limit),
             Self::Backward(backward) => (backward.from, backward.limit - backward.count),
         };
@@ -88,45 +99,33 @@ impl Plan {
         ReadHistory { with: with.clone(), from, limit }
     }
 
+    /// Processes a page. Entries that applications do not get are dropped, and do not count.
     pub(crate) fn step(&mut self, mut entries: Vec<HistoryEntry>, page_more: bool) -> Step {
-        if let Self::Backward(backward) = self {
-            let (next, step) = backward.step(entries, page_more);
-            if let Some(next) = next {
-                *self = next;
-            }
-            return step;
-        }
-        let Some(last) = entries.last().map(|entry| entry.seq) else {
-            let more = matches!(self, Self::Forward { more: More::Before(true), .. });
-            return Step { entries, ended: Some(more) };
-        };
-        match *self {
-            Self::Newest { limit, .. } => {
-                let count = entries.len() as u64;
-                if count < limit && page_more {
-                    let before_first = Seq(last.0.saturating_sub(limit));
-                    let limit = limit.min(last.0);
-                    let more = More::Before(before_first.0 > 0);
-                    *self = Self::Forward { after: before_first, limit, more };
-                    return Step { entries: Vec::new(), ended: None };
+        let first = entries.first().map(|entry| entry.seq);
+        let last = entries.last().map(|entry| entry.seq);
+        entries.retain(|entry| !is_hidden(&entry.body));
+        match self {
+            Self::Backward(backward) => {
+                let (next, step) = backward.step(entries, first, page_more);
+                if let Some(next) = next {
+                    *self = next;
                 }
-                let surplus = count.saturating_sub(limit) as usize;
-                entries.drain(..surplus);
-                Step { entries, ended: Some(page_more || surplus > 0) }
+                step
             }
-            Self::Forward { limit, more, .. } => {
-                let surplus = entries.len() as u64 > limit;
-                entries.truncate(limit.try_into().unwrap_or(usize::MAX));
-                let left = limit - entries.len() as u64;
-                let ended = (left == 0 || !page_more).then_some(match more {
-                    More::Ahead => page_more || surplus,
+            Self::Forward { after, up_to, limit, more } => {
+                entries.retain(|entry| entry.seq <= *up_to);
+                let surplus = entries.len() as u64 > *limit;
+                entries.truncate((*limit).try_into().unwrap_or(usize::MAX));
+                *limit -= entries.len() as u64;
+                // An empty page ends the query, even if the server reports more messages.
+                let goes_on = page_more && last.is_some_and(|last| *after < last && last < *up_to);
+                *after = last.unwrap_or(*after);
+                let ended = (*limit == 0 || !goes_on).then_some(match *more {
+                    More::Ahead => goes_on || surplus,
                     More::Before(more) => more,
                 });
-                let after = entries.last().map_or(last, |entry| entry.seq);
-                *self = Self::Forward { after, limit: left, more };
                 Step { entries, ended }
             }
-            Self::Backward(_) => Step { entries, ended: None },
         }
     }
 }
@@ -134,15 +133,23 @@ impl Plan {
 impl Backward {
     /// Processes the next older page. The returned `Step` has no messages until the backward reading has ended. The
     /// returned [`Plan`] is `Some` if newer messages were dropped to save memory: the query reads them again with it.
-    fn step(&mut self, mut page: Vec<HistoryEntry>, page_more: bool) -> (Option<Plan>, Step) {
+    /// `first` is the `seq` at which the page began before entries were left out.
+    fn step(
+        &mut self,
+        mut page: Vec<HistoryEntry>,
+        first: Option<Seq>,
+        page_more: bool,
+    ) -> (Option<Plan>, Step) {
         let wanted = self.limit - self.count;
         let surplus = (page.len() as u64).saturating_sub(wanted) as usize;
         page.drain(..surplus);
         // An empty page ends the search, even if the server reports more messages.
-        let goes_on = page_more && surplus == 0 && !page.is_empty();
+        let goes_on =
+            page_more && surplus == 0 && first.is_some_and(|first| self.from != HistoryFrom::Before(first));
         self.count += page.len() as u64;
-        if let Some(first) = page.first() {
-            self.from = HistoryFrom::Before(first.seq);
+        self.newest = self.newest.max(page.last().map_or(Seq::ZERO, |entry| entry.seq));
+        if let Some(first) = first {
+            self.from = HistoryFrom::Before(first);
         }
         self.hold(page);
         if goes_on && self.count < self.limit {
@@ -154,7 +161,7 @@ impl Backward {
         let Some(last) = entries.last().map(|entry| entry.seq).filter(|_| left > 0) else {
             return (None, Step { entries, ended: Some(more) });
         };
-        let next = Plan::Forward { after: last, limit: left, more: More::Before(more) };
+        let next = Plan::Forward { after: last, up_to: self.newest, limit: left, more: More::Before(more) };
         (Some(next), Step { entries, ended: None })
     }
 
@@ -186,7 +193,7 @@ pub(crate) fn search_page(
     if let Some(entry) = page.entries.iter().find(|entry| entry.id == send.id && entry.from == *user) {
         // An application has used the same id for two messages. The server would have refused the second one, if it
         // still knew the first.
-        if entry.body != send.body {
+        if !is_same(&entry.body, &send.body) {
             return found(Fate::Settled(Outcome::Failed(ErrorCode::IdConflict.into())));
         }
         let conversation = page.conversation;
@@ -213,6 +220,15 @@ pub(crate) fn search_page(
     }
 }
 
+/// Returns `true` if the history's body can be the one that was sent. The server may have changed its attributes, or removed
+/// it. A removed ciphertext cannot be compared any more.
+fn is_same(stored: &Body, sent: &Body) -> bool {
+    match stored.as_stub() {
+        Some(stub) => stub.kind == BodyKind::ENCRYPTED || stub == Stub::of(sent),
+        None => stored.kind() == sent.kind() && stored.bytes() == sent.bytes(),
+    }
+}
+
 /// Returns the earliest time at which the server can have committed the message with this id. The server accepts ids
 /// that are dated up to [`ID_AHEAD_MS_MAX`] in the future. Twice this time is subtracted, to be safe.
 fn earliest(id: MessageId) -> Timestamp {
@@ -225,7 +241,7 @@ mod tests {
     use std::num::NonZeroU64;
 
     use bytes::Bytes;
-    use iris_types::{Body, BodyKind, ConversationId};
+    use iris_types::ConversationId;
 
     use super::*;
     use crate::MessageNumber;

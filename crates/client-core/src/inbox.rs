@@ -11,6 +11,7 @@ use iris_types::request::RequestId;
 use iris_types::{Cursor, Fingerprint, InboxItem, MessageId, Monotonic, Offset};
 
 use crate::backoff::RetryDelay;
+use crate::content::is_hidden;
 use crate::conversations::Conversations;
 use crate::journal::LastMessage;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
@@ -438,6 +439,15 @@ impl Inbox {
             InboxItem::Message(message) => message.body.bytes().len(),
             _ => SMALL_ENTRY_BYTES,
         };
+        if let InboxItem::Message(message) = &item
+            && is_hidden(&message.body)
+        {
+            // Content is stored, so that a restore of the server can keep it.
+            if message.body.kind().is_content() {
+                outputs.store(StoreOperation::PutDecrypted(message.clone()));
+            }
+            return;
+        }
         // A key notice only moves the cursor.
         let Some(event) = ClientEvent::of_item(offset, item.clone()) else { return };
         self.unprocessed.push_back(offset);

@@ -43,7 +43,9 @@ mod core;
 mod defect;
 mod encryption;
 mod event;
+mod forged;
 mod history;
+mod history_read;
 mod inbox;
 mod journal;
 mod link;
@@ -67,7 +69,7 @@ mod watch;
 pub use config::{Config, Now};
 pub use content::{
     Content, ContentError, Details, Draft, FileInfo, FileOpener, FileSealer, Piece, Reference,
-    clean_file_name, mentions, picture_type, pieces, safe_media_type,
+    clean_file_name, is_hidden, mentions, picture_type, pieces, safe_media_type, show,
 };
 pub use core::ClientCore;
 pub use encryption::api::{

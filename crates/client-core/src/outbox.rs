@@ -5,6 +5,7 @@
 //! lane, so that the server cannot commit it first. If the server refuses a message temporarily, its lane is closed
 //! until the retry. The other lanes are not affected.
 
+mod drafts;
 mod encrypted;
 mod lane;
 mod refusals;
@@ -49,6 +50,8 @@ pub(crate) struct Outbox {
     due_repeats: BTreeSet<MessageNumber>,
     /// Messages in the state [`State::Queued`], by their ids.
     queued: BTreeSet<(MessageId, MessageNumber)>,
+    /// Changes of timers among the messages, with their lifetimes.
+    unsent_timers: BTreeMap<MessageNumber, Option<u32>>,
     /// Number of messages that count against the send window: those in flight, and those whose id is being stored.
     in_window: usize,
     body_bytes: usize,
@@ -305,6 +308,7 @@ impl Outbox {
 
     fn insert(&mut self, unsent: UnsentMessage, state: State) {
         let number = unsent.number;
+        self.note_timer(&unsent);
         self.last_number = self.last_number.max(number);
         self.body_bytes += unsent.body.bytes().len();
         if let Some(id) = unsent.id {
@@ -327,6 +331,7 @@ impl Outbox {
         self.body_bytes -= unsent.body.bytes().len();
         self.queue.remove(&number);
         self.due_repeats.remove(&number);
+        self.unsent_timers.remove(&number);
         self.forget_id(unsent.id, number);
         if let (State::Queued, Some(id)) = (state, unsent.id) {
             self.queued.remove(&(id, number));

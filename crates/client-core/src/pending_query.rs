@@ -1,11 +1,13 @@
 //! Queries that are not answered completely. Each is sent again after a reconnect, and reads its answer page by page.
 
+mod history;
+
 use std::collections::BTreeMap;
 
 use iris_types::keys::KeyAnswer;
 use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{
-    Answer, HistoryFrom, HistoryPage, ListConversations, ReadHistory, ReadReceipts, ReadRoster, Request,
+    Answer, HistoryFrom, ListConversations, ReadHistory, ReadReceipts, ReadRoster, Request,
 };
 use iris_types::{
     ChangeGroup, ConversationId, ConversationSummary, CreateGroup, ErrorCode, GroupChange, MessageId,
@@ -14,7 +16,8 @@ use iris_types::{
 
 use crate::backoff::RetryDelay;
 use crate::defect::defect;
-use crate::history::{Plan, search_page};
+use crate::history::search_page;
+use crate::history_read::{Edits, HistoryRead};
 use crate::outbox::InDoubt;
 use crate::turn_outputs::TurnOutputs;
 use crate::{ClientEvent, MessageNumber, NewGroup, Notice, Outcome, Output, Query, QueryError, QueryNumber};
@@ -24,6 +27,8 @@ use crate::{ClientEvent, MessageNumber, NewGroup, Notice, Outcome, Output, Query
 pub(crate) struct PendingQueries {
     queries: BTreeMap<QueryNumber, PendingQuery>,
     last: QueryNumber,
+    /// The edits that the last history query has found, for the next one of the same conversation.
+    edits: Option<(Target, Edits)>,
 }
 
 #[derive(Debug)]
@@ -45,11 +50,7 @@ enum State {
 
 #[derive(Debug)]
 enum QueryKind {
-    History {
-        with: Target,
-        plan: Plan,
-        count: u64,
-    },
+    History(Box<HistoryRead>),
     Conversations {
         after: Option<ConversationId>,
         limit: u64,
@@ -122,7 +123,13 @@ impl PendingQueries {
         if self.queries.len() >= QUERIES_MAX {
             return Err(QueryError::TooMany);
         }
-        Ok(self.insert(QueryKind::of(query).ok_or(QueryError::NoEncryption)?))
+        let mut kind = QueryKind::of(query).ok_or(QueryError::NoEncryption)?;
+        if let QueryKind::History(read) = &mut kind
+            && let Some((_, edits)) = self.edits.take_if(|(with, _)| *with == read.with)
+        {
+            read.edits = edits;
+        }
+        Ok(self.insert(kind))
     }
 
     /// Starts a history search for a message that the server may have committed. Such searches are not subject to
@@ -192,7 +199,7 @@ impl PendingQueries {
     /// Returns the conversation whose history a query reads, and the message of the outbox if it searches for one.
     pub(crate) fn history_of(&self, number: QueryNumber) -> Option<(Target, Option<InDoubt>)> {
         match &self.queries.get(&number)?.kind {
-            QueryKind::History { with, .. } => Some((with.clone(), None)),
+            QueryKind::History(read) => Some((read.with.clone(), None)),
             QueryKind::Lookup { send, .. } => Some((send.with.clone(), Some(send.clone()))),
             _ => None,
         }
@@ -265,13 +272,7 @@ impl PendingQueries {
         let (found, is_over) = match query.take(number, answer, user) {
             AnswerStep::Next => (None, false),
             AnswerStep::LookedUp(found) => (Some(found), true),
-            AnswerStep::Part(event) => {
-                outputs.event(event);
-                query.state = State::Held;
-                (None, false)
-            }
-            AnswerStep::Last(part, end) => {
-                part.into_iter().for_each(|part| outputs.event(part));
+            AnswerStep::Last(end) => {
                 outputs.event(end);
                 (None, true)
             }
@@ -290,24 +291,20 @@ impl PendingQueries {
 }
 
 /// Next step after a page of an answer.
+#[allow(clippy::large_enum_variant, reason = "the value is never stored")]
 enum AnswerStep {
     /// Request the next page immediately.
     Next,
-    /// Pass this part to the application, and request the next page once it has processed the part.
-    Part(ClientEvent),
-    /// The query is answered. The application gets the last part, if there is one, and the final event.
-    Last(Option<ClientEvent>, ClientEvent),
+    /// The query is answered with this event.
+    Last(ClientEvent),
     /// The history search for a message of the outbox is finished, with this result.
     LookedUp(SendLookupResult),
 }
 
 impl PendingQuery {
     fn take(&mut self, query: QueryNumber, answer: Answer, user: &UserId) -> AnswerStep {
-        let last = |event| AnswerStep::Last(None, event);
+        let last = AnswerStep::Last;
         match (&mut self.kind, answer) {
-            (QueryKind::History { with, plan, count }, Answer::HistoryPage(page)) => {
-                history(query, with, plan, count, page)
-            }
             (QueryKind::Lookup { send, before }, Answer::HistoryPage(page)) => {
                 search_page(send, before, &page, user).map_or(AnswerStep::Next, AnswerStep::LookedUp)
             }
@@ -365,32 +362,6 @@ impl PendingQuery {
     }
 }
 
-fn history(
-    query: QueryNumber,
-    with: &Target,
-    plan: &mut Plan,
-    count: &mut u64,
-    page: HistoryPage,
-) -> AnswerStep {
-    let conversation = page.conversation;
-    let step = plan.step(page.entries, page.more);
-    *count += step.entries.len() as u64;
-    let (with, entries) = (with.clone(), step.entries);
-    let part = (!entries.is_empty()).then(|| ClientEvent::HistoryPage {
-        query,
-        conversation,
-        with: with.clone(),
-        entries,
-    });
-    match (part, step.ended) {
-        (part, Some(more)) => {
-            AnswerStep::Last(part, ClientEvent::HistoryEnd { query, with, count: *count, more })
-        }
-        (Some(part), None) => AnswerStep::Part(part),
-        (None, None) => AnswerStep::Next,
-    }
-}
-
 /// Appends a page to `items`, up to `limit` items. `more` is `true` if the server has further pages. Returns `None` if
 /// another page has to be requested, otherwise `Some(true)` if the server has items beyond `limit`, or `Some(false)`.
 fn extend<T>(items: &mut Vec<T>, page: Vec<T>, limit: u64, more: bool) -> Option<bool> {
@@ -408,10 +379,7 @@ impl QueryKind {
     fn of(query: Query) -> Option<Self> {
         let all = |limit: Option<std::num::NonZeroU64>| limit.map_or(u64::MAX, std::num::NonZeroU64::get);
         Some(match query {
-            Query::History(query) => {
-                let plan = Plan::new(&query);
-                Self::History { with: query.with, plan, count: 0 }
-            }
+            Query::History(query) => Self::History(Box::new(HistoryRead::new(query))),
             Query::Conversations(query) => {
                 Self::Conversations { after: query.after, limit: all(query.limit), items: Vec::new() }
             }
@@ -439,7 +407,7 @@ impl QueryKind {
 
     fn request(&mut self, new_message_id: &mut impl FnMut() -> MessageId) -> Request {
         match self {
-            Self::History { with, plan, .. } => Request::ReadHistory(plan.page(with)),
+            Self::History(read) => Request::ReadHistory(read.request()),
             Self::Conversations { after, limit, items } => {
                 let after = items.last().map(|item| item.conversation).or(*after);
                 let limit = page_limit(*limit, items.len());

@@ -1,19 +1,22 @@
 //! Sends everything that is due to the server, at the end of each turn.
 
-use iris_types::ErrorCode;
 use iris_types::request::Request;
+use iris_types::{BodyKind, ErrorCode};
 
+use crate::content::sending::wire_body;
 use crate::core::new_message_id;
 use crate::encryption::Outbound;
 use crate::outbox::MessageAttempt;
 use crate::request::RequestPurpose;
-use crate::{ClientCore, Now};
+use crate::{ClientCore, ContentError, Now};
 
 impl ClientCore {
     /// Sends all requests, messages and acknowledgements that are due.
     pub(crate) fn pump(&mut self, now: Now) {
         if self.encryption.is_some() {
             self.pump_encryption(now);
+            self.queue_waiting_drafts();
+            self.check_deletions();
         }
         self.pump_journal(now);
         if !self.link.is_draining() {
@@ -79,6 +82,9 @@ impl ClientCore {
             while self.outbox.in_window() < self.window
                 && let Some(number) = self.outbox.pop(self.window)
             {
+                if !self.complete_draft(number, now) {
+                    continue;
+                }
                 let ciphertext = match self.outbound(number, now) {
                     Outbound::Held => continue,
                     Outbound::Plain if self.refuse_plain_repeat(number) => continue,
@@ -90,7 +96,7 @@ impl ClientCore {
                 if let (MessageAttempt::Transmit(mut message), Some(connection)) =
                     (attempt, self.link.ready())
                 {
-                    message.body = ciphertext.unwrap_or(message.body);
+                    message.body = wire_body(message.body, ciphertext, self.has_attributes);
                     connection
                         .send(self.requests.start(RequestPurpose::Send(number), now.monotonic), &message);
                 }
@@ -109,15 +115,26 @@ impl ClientCore {
         let may_be_restored = self.inbox.is_being_checked() && !self.inbox.is_cursor_known();
         let may_be_lost = self.journal.newest_message().filter(|_| may_be_restored);
         let Some(connection) = self.link.ready() else { return }; // The messages wait for the next login.
+        let mut drafts = Vec::new();
         while self.outbox.in_window() < self.window
             && may_be_lost.is_none_or(|number| self.outbox.has_queued_before(number))
             && let Some(number) = self.outbox.pop(self.window)
         {
             let id = || new_message_id(&self.clock, &mut self.random, now);
-            if let MessageAttempt::Transmit(message) = self.outbox.attempt(number, id, &mut self.outputs) {
-                let request = self.requests.start(RequestPurpose::Send(number), now.monotonic);
-                connection.send(request, &message);
+            match self.outbox.attempt(number, id, &mut self.outputs) {
+                MessageAttempt::Transmit(message) if message.body.kind() == BodyKind::DRAFT => {
+                    drafts.push(number)
+                }
+                MessageAttempt::Transmit(mut message) => {
+                    message.body = wire_body(message.body, None, self.has_attributes);
+                    let request = self.requests.start(RequestPurpose::Send(number), now.monotonic);
+                    connection.send(request, &message);
+                }
+                MessageAttempt::StoringId | MessageAttempt::Held => {}
             }
+        }
+        for number in drafts {
+            self.fail(number, ContentError::NotEncrypted.refusal());
         }
     }
 }

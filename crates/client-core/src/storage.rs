@@ -106,7 +106,10 @@ pub struct MessageName {
 #[must_use]
 pub const fn is_kept(kind: BodyKind) -> bool {
     match kind {
-        BodyKind::DECRYPTED_TEXT | BodyKind::DOUBTFUL_TEXT => true,
+        BodyKind::DECRYPTED_TEXT
+        | BodyKind::DOUBTFUL_TEXT
+        | BodyKind::CONTENT
+        | BodyKind::DOUBTFUL_CONTENT => true,
         BodyKind::CHANGE | BodyKind::TEXT | BodyKind::ENCRYPTED => false,
         _ => !kind.is_local(),
     }

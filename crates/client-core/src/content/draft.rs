@@ -1,6 +1,6 @@
 //! Content in the outbox and in the journal.
 
-use iris_types::{Attributes, Body, BodyKind, Timer};
+use iris_types::{Attributes, Body, BodyKind, Timer, Timestamp};
 
 use super::cbor::draft_attributes;
 use super::error::ContentError;
@@ -78,8 +78,36 @@ impl Draft {
         Self::new(Content::Timer { version: 0, lifetime: seconds }).to_body()
     }
 
-    pub(crate) const fn new(content: Content) -> Self {
-        Self { content, attributes: None }
+    /// Returns a draft. A message that names no outbox number is complete at once.
+    pub(crate) fn new(content: Content) -> Self {
+        let attributes = match &content {
+            Content::Message { reply_to: None | Some(Reference::Sent { .. }), file, .. } => {
+                let mut attributes = Attributes::new();
+                attributes.file = file.as_ref().map(|file| file.id);
+                Some(attributes)
+            }
+            _ => None,
+        };
+        Self { content, attributes }
+    }
+
+    /// Returns the time at which a draft that was committed at `sent_at` disappears. `None` for other bodies.
+    pub(crate) fn end(body: &Body, sent_at: Timestamp) -> Option<Timestamp> {
+        let draft = Self::of(body)?;
+        draft.content.signed_end(sent_at).into_iter().chain(draft.attributes?.expires_at).min()
+    }
+
+    /// Returns the body with which a message is sent again after a restore. It keeps the end that it had the first time.
+    pub(crate) fn for_repeat(body: Body, sent_at: Timestamp) -> Body {
+        let Some(mut draft) = Self::of(&body) else { return body };
+        if let Some(attributes) = &mut draft.attributes {
+            attributes.expires_at = Self::end(&body, sent_at);
+        }
+        draft.to_body().unwrap_or(body)
+    }
+
+    pub(crate) fn is_deletion(body: &Body) -> bool {
+        Self::of(body).is_some_and(|draft| matches!(draft.content, Content::Deletion { .. }))
     }
 
     /// Reads a body of the kind [`BodyKind::DRAFT`]. `None` for all others.

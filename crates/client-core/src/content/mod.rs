@@ -2,22 +2,28 @@
 //!
 //! - `model.rs`, `cbor.rs`: the content, and its bytes.
 //! - `draft.rs`, `error.rs`, `sending.rs`: content on its way through the outbox.
-//! - `receiving.rs`, `timers.rs`: the effects of content on this device.
+//! - `receiving.rs`, `deletion.rs`, `timers.rs`: the effects of content on this device.
 //! - `shown.rs`: the form in which events carry content.
 //! - `formatting.rs`: styled pieces and mentions.
 //! - `file.rs`, `file_name.rs`, `media_type.rs`, `tickets.rs`: the parts of files that need no network or disk.
 
 mod cbor;
+mod deletion;
 mod draft;
 mod error;
+mod facts;
 mod file;
 mod file_name;
 mod formatting;
 mod media_type;
 mod model;
+mod receiving;
+pub(crate) mod sending;
 pub(crate) mod shown;
 mod tickets;
+pub(crate) mod timers;
 
+pub(crate) use deletion::Deletion;
 pub use draft::Draft;
 pub use error::ContentError;
 pub use file::{FileInfo, FileOpener, FileSealer};
@@ -25,4 +31,4 @@ pub use file_name::clean_file_name;
 pub use formatting::{Piece, mentions, pieces};
 pub use media_type::{picture_type, safe_media_type};
 pub use model::{Content, Reference};
-pub use shown::Details;
+pub use shown::{Details, is_hidden, show};

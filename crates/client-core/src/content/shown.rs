@@ -52,7 +52,7 @@ impl std::fmt::Debug for Details {
 }
 
 /// Returns the content of a body, also after [`show`].
-pub(crate) fn content_of(body: &Body) -> Option<Content> {
+fn content_of(body: &Body) -> Option<Content> {
     match body.shown() {
         Some(shown) => Content::from_bytes(&shown.content),
         None => Content::of(body),
@@ -61,7 +61,8 @@ pub(crate) fn content_of(body: &Body) -> Option<Content> {
 
 /// Returns `true` if applications get no message for this body: it is a change of a message or of the timer, or a stub. The
 /// attributes count only while the content is unknown, because they are not signed.
-pub(crate) fn is_hidden(body: &Body) -> bool {
+#[must_use]
+pub fn is_hidden(body: &Body) -> bool {
     match body.kind() {
         BodyKind::CONTENT | BodyKind::DOUBTFUL_CONTENT => Content::of(body).is_some_and(|it| it.is_change()),
         BodyKind::CHANGE => body.as_stub().is_some(),
@@ -78,17 +79,18 @@ pub(crate) fn has_ended(body: &Body, sent_at: Timestamp, now: Timestamp) -> bool
         && Content::of(body).and_then(|it| it.signed_end(sent_at)).is_some_and(|end| end <= now)
 }
 
-/// Replaces a body of content by the text that stands for it. Leaves other bodies as they are.
-pub(crate) fn show(body: &mut Body) {
+/// Replaces a body of content by the text that stands for it. Leaves other bodies as they are. A driver calls it for the
+/// messages that it reads from the database for the application.
+pub fn show(body: &mut Body) {
     if body.kind().is_content()
         && let Some(content) = Content::of(body)
     {
-        show_as(body, &content, false);
+        show_as(body, &content, None);
     }
 }
 
-/// Replaces a body by the text that stands for `content`.
-pub(crate) fn show_as(body: &mut Body, content: &Content, is_edited: bool) {
+/// Replaces a body by the text that stands for `content`. `edit` is the kind of the edit that has the text, if any.
+pub(crate) fn show_as(body: &mut Body, content: &Content, edit: Option<BodyKind>) {
     let text = match content {
         Content::Message { text, file: Some(file), .. } if text.is_empty() => file.name.clone(),
         Content::Message { text, .. } | Content::Edit { text, .. } => text.clone(),
@@ -98,12 +100,13 @@ pub(crate) fn show_as(body: &mut Body, content: &Content, is_edited: bool) {
     };
     let kind = match body.kind() {
         BodyKind::DOUBTFUL_CONTENT | BodyKind::DOUBTFUL_TEXT => BodyKind::DOUBTFUL_TEXT,
+        _ if edit == Some(BodyKind::DOUBTFUL_CONTENT) => BodyKind::DOUBTFUL_TEXT,
         BodyKind::DRAFT => BodyKind::TEXT,
         _ => BodyKind::DECRYPTED_TEXT,
     };
     let shown = match Body::new(kind, text.into()) {
         Ok(text) if matches!(content, Content::Message { .. }) => {
-            Ok(text.with_shown(Shown::new(content.to_bytes().into(), is_edited)))
+            Ok(text.with_shown(Shown::new(content.to_bytes().into(), edit.is_some())))
         }
         Ok(text) => Ok(text),
         Err(_) => Body::new(BodyKind::UNSUPPORTED, Bytes::from_static(&[0])),

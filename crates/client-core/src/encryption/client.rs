@@ -13,6 +13,7 @@ use super::requests::{KeyRequests, Tag, Ticket};
 use super::stored::StoredKeys;
 use super::users::Users;
 use super::{Encryption, old_server, requests};
+use crate::content::timers::{self, Timers};
 use crate::request::RequestPurpose;
 use crate::{ClientCore, ClientEvent, Config, Now, QueryError, QueryNumber, Restored};
 
@@ -41,6 +42,9 @@ impl ClientCore {
             random: Random::from_seed(keys_seed),
             decrypted: DecryptedEvents::restore(&mut stored, &mut core.outputs),
             kept,
+            timers: Timers::restore(&stored.take_all(timers::PREFIX)),
+            waiting_drafts: Vec::new(),
+            unchecked_deletions: Vec::new(),
             asked: Vec::new(),
             is_marked_never_set_up: stored.take(old_server::NEVER_SET_UP).is_some(),
         }));
@@ -157,6 +161,10 @@ impl ClientCore {
             let (users, _, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
             users.advance(&mut cx);
             self.advance_conversations(now);
+            let changes = self.encryption.as_mut().map(|it| std::mem::take(&mut it.decrypted.changes));
+            for message in changes.unwrap_or_default() {
+                self.content_received(&message, now);
+            }
             let is_refused = self.send_key_requests(now);
             if !is_refused && self.encryption.as_ref().is_none_or(|encryption| !encryption.users.has_work()) {
                 break;

@@ -6,27 +6,31 @@
 //! · kind 1 · body 4+n
 //! ```
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use iris_e2ee::{Malformed, Reader, SecretBytes, Stored, Writer};
 use iris_types::{
-    Body, BodyKind, ConversationTitle, DeviceId, GroupTitle, InboxMessage, MessageId, Seq, Timestamp, UserId,
+    Body, BodyKind, ConversationId, ConversationTitle, DeviceId, GroupTitle, InboxMessage, MessageId, Seq,
+    Timestamp, UserId,
 };
 
 use super::api::{DecryptedNumber, EncryptionEvent};
 use super::stored::StoredKeys;
+use crate::content::{Deletion, is_hidden};
 use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{ClientEvent, StoreOperation};
+use crate::{ClientEvent, MessageName, StoreOperation};
 
 const PREFIX: &str = "d/";
 const STORED: Stored = Stored::new(128, "stored event of a decrypted message");
 
-/// The numbers of the events that the application has not processed.
+/// The events that the application has not processed.
 #[derive(Debug, Default)]
 pub(crate) struct DecryptedEvents {
-    unprocessed: BTreeSet<DecryptedNumber>,
+    unprocessed: BTreeMap<DecryptedNumber, (MessageName, Seq)>,
     last: DecryptedNumber,
+    /// Changes of messages and timers that were decrypted in this turn. They have no events.
+    pub(super) changes: Vec<InboxMessage>,
 }
 
 impl DecryptedEvents {
@@ -34,7 +38,7 @@ impl DecryptedEvents {
     pub(crate) fn restore(stored: &mut StoredKeys, outputs: &mut TurnOutputs) -> Self {
         let mut events = Self::default();
         for (number, message) in stored.take_all(PREFIX).iter().filter_map(|(_, bytes)| decode(bytes).ok()) {
-            events.unprocessed.insert(number);
+            events.unprocessed.insert(number, place_of(&message));
             events.last = events.last.max(number);
             outputs.event(ClientEvent::Encryption(EncryptionEvent::Decrypted { number, message }));
         }
@@ -42,9 +46,13 @@ impl DecryptedEvents {
     }
 
     pub(crate) fn report(&mut self, message: InboxMessage, outputs: &mut TurnOutputs) {
+        if is_hidden(&message.body) {
+            outputs.store(StoreOperation::PutDecrypted(message.clone()));
+            return self.changes.push(message);
+        }
         let number = DecryptedNumber(self.last.0 + 1);
         self.last = number;
-        self.unprocessed.insert(number);
+        self.unprocessed.insert(number, place_of(&message));
         outputs.store(StoreOperation::PutKeys { name: name(number), bytes: Some(encode(number, &message)) });
         outputs.store(StoreOperation::PutDecrypted(message.clone()));
         let event = EncryptionEvent::Decrypted { number, message };
@@ -52,10 +60,32 @@ impl DecryptedEvents {
     }
 
     pub(crate) fn handled(&mut self, number: DecryptedNumber, outputs: &mut TurnOutputs) {
-        if self.unprocessed.remove(&number) {
+        if self.unprocessed.remove(&number).is_some() {
             outputs.store(StoreOperation::PutKeys { name: name(number), bytes: None });
         }
     }
+
+    /// Deletes the stored events of the messages that a deletion covers.
+    pub(crate) fn forget(
+        &mut self,
+        conversation: ConversationId,
+        deletion: &Deletion<'_>,
+        outputs: &mut TurnOutputs,
+    ) {
+        let covered = self.unprocessed.iter().filter(|(_, (name, seq))| {
+            name.conversation == conversation && deletion.covers(&name.from, *seq, name.id, None)
+        });
+        for number in Vec::from_iter(covered.map(|(number, _)| *number)) {
+            self.handled(number, outputs);
+        }
+    }
+}
+
+fn place_of(message: &InboxMessage) -> (MessageName, Seq) {
+    (
+        MessageName { conversation: message.conversation, id: message.id, from: message.from.clone() },
+        message.seq,
+    )
 }
 
 /// Returns a name that sorts as the number does.
@@ -94,8 +124,6 @@ fn decode(bytes: &[u8]) -> Result<(DecryptedNumber, InboxMessage), Malformed> {
 #[cfg(test)]
 #[allow(clippy::unwrap_used, reason = "the values of the test are valid")]
 mod tests {
-    use iris_types::ConversationId;
-
     use super::*;
     use crate::{MemoryDatabase, Output};
 

@@ -31,8 +31,9 @@ pub(crate) use self::requests::Ticket;
 pub(crate) use self::stored::StoredKeys;
 use self::users::Users;
 use crate::clock::ServerClock;
+use crate::content::timers::Timers;
 use crate::turn_outputs::TurnOutputs;
-use crate::{Now, QueryNumber};
+use crate::{MessageNumber, Notice, Now, QueryNumber};
 
 /// All state of a client that encrypts.
 #[derive(Debug)]
@@ -43,6 +44,11 @@ pub(crate) struct Encryption {
     random: Random,
     decrypted: DecryptedEvents,
     pub(crate) kept: KeptMessages,
+    pub(crate) timers: Timers,
+    /// Drafts of the outbox that wait until the timeline has found their targets.
+    pub(crate) waiting_drafts: Vec<MessageNumber>,
+    /// Notices of deletions by admins, which wait until the timeline has accepted them.
+    pub(crate) unchecked_deletions: Vec<Notice>,
     /// Queries that begin in the next turn, because `ClientCore::ask` does not know the time.
     asked: Vec<(QueryNumber, EncryptionQuery)>,
     /// `true` if the database has [`old_server::NEVER_SET_UP`].

@@ -1,7 +1,7 @@
 //! Messages that a restore of the server has lost and that this device cannot repeat. They stay until the user sends them again
 //! or discards them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use iris_e2ee::{Malformed, Reader};
@@ -10,6 +10,7 @@ use iris_types::{Body, BodyKind, Durability, ErrorCode, MessageId, Target, Times
 
 use super::lost_message::{LossCause, LostMessage};
 use super::stored;
+use crate::content::{Content, Draft, show};
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
@@ -24,6 +25,8 @@ pub(super) struct LostMessages {
     all: BTreeMap<MessageNumber, LostMessage>,
     /// The messages whose bodies the database is looking for.
     sought: Vec<(MessageName, MessageNumber)>,
+    /// The messages that disappear, by their ends. Discarded ones stay until then.
+    ends: BTreeSet<(Timestamp, MessageNumber)>,
 }
 
 impl LostMessage {
@@ -38,6 +41,19 @@ impl LostMessage {
         cause: LossCause,
     ) -> Self {
         Self { number, to, id, sent_at, body, durability: Durability::Quorum, cause }
+    }
+
+    fn end(&self) -> Option<(Timestamp, MessageNumber)> {
+        Some((Draft::end(self.body.as_ref()?, self.sent_at)?, self.number))
+    }
+
+    /// Returns the notice for the application, which gets a reply or a file as its text.
+    fn notice(&self) -> Notice {
+        let mut message = self.clone();
+        if let Some(body) = &mut message.body {
+            show(body);
+        }
+        Notice::Lost(message)
     }
 
     fn store(&self, outputs: &mut TurnOutputs) {
@@ -69,10 +85,21 @@ impl LostMessages {
         let mut lost = Self::default();
         stored::read_all(values, LOST, &mut |reader| {
             let message = LostMessage::read(reader)?;
+            lost.ends.extend(message.end());
             lost.all.insert(message.number, message);
             Ok(())
         });
         lost
+    }
+
+    pub(super) fn messages(&self) -> impl Iterator<Item = &LostMessage> {
+        self.all.values()
+    }
+
+    /// Removes a message from the list of those that disappear and returns it, if its lifetime is over.
+    pub(super) fn pop_ended(&mut self, now: Timestamp) -> Option<MessageNumber> {
+        self.ends.first().filter(|(end, _)| *end <= now)?;
+        self.ends.pop_first().map(|(_, number)| number)
     }
 }
 
@@ -80,7 +107,7 @@ impl ClientCore {
     /// Returns the [`Notice::Lost`] and [`Notice::BroughtBack`] that still apply, the oldest of each kind first.
     #[must_use]
     pub fn losses(&self) -> Vec<Notice> {
-        let messages = self.journal.lost.all.values().cloned().map(Notice::Lost);
+        let messages = self.journal.lost.all.values().map(LostMessage::notice);
         let members = self.journal.departures.all().filter(|it| it.is_brought_back).map(|it| {
             Notice::brought_back(it.group, it.user.clone(), it.place.sent_at, self.is_encrypted(it.group))
         });
@@ -144,12 +171,16 @@ impl ClientCore {
             self.journal.lost.sought.push((name, number));
             lost.cause = LossCause::TooOld;
         }
+        if cause != LossCause::Refused && self.send_deletion_anew(&lost) {
+            return;
+        }
         if self.journal.lost.all.len() >= JOURNAL_MESSAGES_MAX
             && let Some((&oldest, _)) = self.journal.lost.all.first_key_value()
         {
             self.discard_lost(oldest);
         }
         lost.store(&mut self.outputs);
+        self.journal.lost.ends.extend(lost.end());
         self.journal.lost.all.insert(number, lost);
         self.outputs.then(AfterStored::Lost(number));
     }
@@ -158,18 +189,34 @@ impl ClientCore {
     pub(crate) fn lost_body_found(&mut self, name: &MessageName, body: &Body) {
         let lost = &mut self.journal.lost;
         let number = lost.sought.iter().find(|(sought, _)| sought == name).map(|(_, number)| number);
-        if let Some(message) = number.and_then(|number| lost.all.get_mut(number)) {
-            let kind = if body.kind().is_text() { BodyKind::TEXT } else { body.kind() };
-            message.body = Body::new(kind, body.bytes().clone()).ok();
-            message.store(&mut self.outputs);
+        let Some(message) = number.and_then(|number| lost.all.get_mut(number)) else {
+            return; // The database has looked for another message.
+        };
+        let kind = if body.kind().is_text() { BodyKind::TEXT } else { body.kind() };
+        message.body = match Content::of(body).filter(|_| kind.is_content()) {
+            Some(content) => Draft::new(content).to_body().ok(),
+            None => Body::new(kind, body.bytes().clone()).ok(),
+        };
+        message.store(&mut self.outputs);
+        lost.ends.extend(message.end());
+        let message = message.clone();
+        if self.send_deletion_anew(&message) {
+            self.discard_lost(message.number);
         }
+    }
+
+    /// Sends a lost deletion as a new message, because it tells new readers nothing and must not wait for the user. Returns
+    /// `false` for other messages, and if the outbox is full.
+    fn send_deletion_anew(&mut self, lost: &LostMessage) -> bool {
+        let Some(body) = lost.body.clone().filter(Draft::is_deletion) else { return false }; // It is no deletion.
+        self.outbox.accept(NewMessage::new(lost.to.clone(), body), None, &mut self.outputs).is_ok()
     }
 
     /// Tells the application of a lost message, once that is stored.
     pub(crate) fn report_lost(&mut self, number: MessageNumber) {
         self.journal.lost.sought.retain(|(_, sought)| *sought != number);
         if let Some(message) = self.journal.lost.all.get(&number) {
-            self.outputs.push(Output::Notice(Notice::Lost(message.clone())));
+            self.outputs.push(Output::Notice(message.notice()));
         }
     }
 

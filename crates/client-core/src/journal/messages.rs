@@ -13,6 +13,7 @@ use super::place::{OwnEntry, Place};
 use super::readers::ReaderSets;
 use super::stored;
 use crate::MessageNumber;
+use crate::content::Draft;
 use crate::encryption::StoredKeys;
 use crate::outbox::Outbox;
 use crate::turn_outputs::TurnOutputs;
@@ -47,6 +48,8 @@ pub(super) struct Messages {
     older: BTreeMap<MessageNumber, Entry>,
     /// The recent messages by their places.
     places: BTreeMap<(ConversationId, Seq), MessageNumber>,
+    /// The recent messages that disappear, by their ends.
+    ends: BTreeSet<(Timestamp, MessageNumber)>,
     body_bytes: usize,
     pub(super) readers: ReaderSets,
 }
@@ -54,6 +57,10 @@ pub(super) struct Messages {
 impl Entry {
     fn body_bytes(&self) -> usize {
         self.content.as_ref().map_or(0, |content| content.body.bytes().len())
+    }
+
+    fn end(&self) -> Option<Timestamp> {
+        Draft::end(&self.content.as_ref()?.body, self.place.sent_at)
     }
 
     fn write(&self, number: MessageNumber, writer: &mut Writer) {
@@ -144,6 +151,12 @@ impl Messages {
         })
     }
 
+    /// Removes a message from the list of those that disappear and returns it, if its lifetime is over.
+    pub(super) fn pop_ended(&mut self, now: Timestamp) -> Option<MessageNumber> {
+        self.ends.first().filter(|(end, _)| *end <= now)?;
+        self.ends.pop_first().map(|(_, number)| number)
+    }
+
     /// Deletes the contents that are too old to be repeated.
     pub(super) fn expire(&mut self, now: Timestamp, outbox: &Outbox, outputs: &mut TurnOutputs) {
         // A repeated message has a new time, but the date in its id still counts.
@@ -186,6 +199,7 @@ impl Messages {
 
     fn insert_recent(&mut self, number: MessageNumber, entry: Entry) {
         self.body_bytes += entry.body_bytes();
+        self.ends.extend(entry.end().map(|end| (end, number)));
         self.places.insert((entry.conversation, entry.place.seq), number);
         self.recent.insert(number, entry);
     }
@@ -193,6 +207,9 @@ impl Messages {
     fn remove_recent(&mut self, number: MessageNumber, outputs: &mut TurnOutputs) -> Option<Entry> {
         let entry = self.recent.remove(&number)?;
         self.body_bytes -= entry.body_bytes();
+        if let Some(end) = entry.end() {
+            self.ends.remove(&(end, number));
+        }
         let place = (entry.conversation, entry.place.seq);
         if self.places.get(&place) == Some(&number) {
             self.places.remove(&place);

@@ -4,12 +4,14 @@
 //! - `cursor.rs`, `signs.rs`: the signs of a restore that the server's check of the cursor does not show.
 //! - `comparison.rs`, `repair.rs`: the journal is compared with the history, and what that lacks is repeated.
 //! - `losses.rs`, `lost_message.rs`: what cannot be repeated is reported.
+//! - `erasure.rs`: deleted and expired messages are forgotten.
 //!
 //! This file records what the rest of the client sees.
 
 mod comparison;
 mod cursor;
 mod departures;
+mod erasure;
 mod losses;
 mod lost_message;
 mod messages;
@@ -22,8 +24,8 @@ mod stored;
 use iris_protocol::client::Entry;
 use iris_types::request::Sent;
 use iris_types::{
-    Change, ConversationId, ConversationTitle, GroupChange, InboxEntry, InboxItem, InboxMessage, Monotonic,
-    UserId,
+    Change, ConversationId, ConversationTitle, GroupChange, InboxEntry, InboxItem, InboxMessage, MessageId,
+    Monotonic, UserId,
 };
 
 pub(crate) use self::cursor::LastMessage;
@@ -71,6 +73,18 @@ impl Journal {
 
     pub(crate) fn is_idle(&self) -> bool {
         self.repairs.is_empty()
+    }
+
+    /// Returns the id under which a message of this device was committed in `conversation`.
+    pub(crate) fn id_of(
+        &self,
+        number: crate::MessageNumber,
+        conversation: ConversationId,
+    ) -> Option<MessageId> {
+        self.messages
+            .get(number)
+            .filter(|entry| entry.conversation == conversation)
+            .map(|entry| entry.place.id)
     }
 
     pub(crate) fn newest_message(&self) -> Option<crate::MessageNumber> {
@@ -138,6 +152,7 @@ impl ClientCore {
 
     /// Takes the steps of the journal that are due.
     pub(crate) fn pump_journal(&mut self, now: Now) {
+        self.forget_ended(self.clock.read(now));
         if !self.link.is_ready() || !self.inbox.is_accepted() {
             return; // The sync may still show a restore.
         }

@@ -18,6 +18,7 @@ use iris_types::{
 use super::comparison::{Comparison, Sought, Subject};
 use super::place::Place;
 use super::{LossCause, stored};
+use crate::content::Draft;
 use crate::core::new_message_id;
 use crate::encryption::StoredKeys;
 use crate::request::RequestPurpose;
@@ -464,7 +465,7 @@ impl ClientCore {
         Ok(UnsentMessage {
             number,
             to: entry.to.clone(),
-            body: content.body,
+            body: Draft::for_repeat(content.body, place.sent_at),
             id: Some(place.id),
             id_given: true,
             reference: None,

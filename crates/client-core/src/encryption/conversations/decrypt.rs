@@ -7,6 +7,7 @@ use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, BodyKind, KeyEventNumber, Seq, Target, UserId};
 
 use super::apply::lists_of;
+use super::content::content_body;
 use super::encrypted::{Decryption, Encrypted, Source, placeholder};
 use super::halt::{Halt, Step};
 use super::marks::{Keys, Verified};
@@ -107,7 +108,13 @@ impl Conversation {
                 if w.users.is_former(message.from, verified.identity) {
                     self.former_text_read(message.from, verified.identity, message.seq);
                 }
-                Decryption::Final(body_of(&verified.message, is_doubtful), Some(verified.message.seen))
+                let body = match verified.message.content.kind() {
+                    ContentKind::CBOR => {
+                        content_body(&verified.message, message.body.attributes(), is_doubtful)
+                    }
+                    _ => body_of(&verified.message, is_doubtful),
+                };
+                Decryption::Final(body, Some(verified.message.seen))
             }
             Err(DecryptError::DeviceListBehind { .. }) => Decryption::Withheld,
             Err(DecryptError::DeviceListForked) => {
@@ -181,7 +188,7 @@ fn body_of(Decrypted { content, .. }: &Decrypted, is_doubtful: bool) -> Body {
         (ContentKind::TEXT, _) => BodyKind::DECRYPTED_TEXT,
         // No kind marks other content as doubtful.
         _ if is_doubtful => return placeholder(BodyKind::REJECTED),
-        (_, kind) if kind.is_local() || matches!(kind, BodyKind::CHANGE | BodyKind::ENCRYPTED) => {
+        (_, kind) if kind.is_local() || kind == BodyKind::CHANGE => {
             return placeholder(BodyKind::UNSUPPORTED);
         }
         (_, kind) => kind,

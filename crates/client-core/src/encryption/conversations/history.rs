@@ -6,13 +6,14 @@ use iris_types::{
     Body, BodyKind, ConversationTitle, HistoryEntry, InboxMessage, Monotonic, Seq, Target, UserId,
 };
 
+use super::content::inherit;
 use super::encrypted::{Decryption, Encrypted, placeholder};
 use super::halt::{Halt, Step};
 use super::held::{HeldPage, Patience};
 use super::state::waiting::is_from;
 use super::state::{Conversation, Work};
 use crate::outbox::InDoubt;
-use crate::{ClientCore, Now, QueryNumber};
+use crate::{ClientCore, Content, Now, QueryNumber};
 
 fn encrypted(entry: &HistoryEntry) -> Option<Encrypted<'_>> {
     let HistoryEntry { seq, id, from, body, .. } = entry;
@@ -28,6 +29,7 @@ impl Conversation {
         self.learn_of_losses(w, held)?;
         while let Some(entry) = held.page.entries.get_mut(held.done) {
             self.history_read(entry.sent_at);
+            let delivered = entry.body.clone();
             match encrypted(entry)
                 .map(|message| self.decrypt_patiently(w, &message, &mut held.patience, true))
             {
@@ -44,6 +46,7 @@ impl Conversation {
                 Some(result) => self.wait_in_history(w, entry, result?.as_ref(), &held.patience)?,
                 None => self.check_plain_text(w, (entry.seq, &entry.from), &mut entry.body, false),
             }
+            entry.body = inherit(entry.body.clone(), &delivered);
             held.done += 1;
         }
         Ok(())
@@ -118,14 +121,15 @@ impl Conversation {
         else {
             return Ok(()); // The page does not have the id.
         };
-        let is_same = Some(&entry.body) == ciphertext
+        let is_same = ciphertext
+            .is_some_and(|it| it.kind() == entry.body.kind() && it.bytes() == entry.body.bytes())
             || match encrypted(entry)
                 .map(|message| self.decrypt_patiently(w, &message, &mut held.patience, true))
                 .transpose()?
             {
                 Some(Some(Decryption::Final(body, Some(_)))) => {
                     body == sought.body
-                        || body.as_text().is_some_and(|text| Some(text) == sought.body.as_text())
+                        || Content::of(&body).is_some_and(|it| Some(it) == Content::of(&sought.body))
                 }
                 _ => false,
             };
@@ -145,6 +149,9 @@ impl ClientCore {
         };
         // Otherwise a server could show the messages in another conversation.
         page.conversation = with.conversation(&self.config.user);
+        if let Some(read) = self.queries.history_read(query) {
+            read.narrow(&mut page);
+        }
         let patience = Patience::new(encryption.users.moment(), now.monotonic);
         let held = HeldPage {
             query,
@@ -183,6 +190,7 @@ impl ClientCore {
                     keys.pages.push(held);
                 }
             } else {
+                self.page_seen(&held.page, now);
                 self.query_answered(held.query, Answer::HistoryPage(held.page), now);
             }
         }

@@ -11,12 +11,14 @@
 //! - `re_key.rs`, `groups.rs`, `put.rs`, `old_clients.rs`: this device changes the MLS group.
 //! - `boxes.rs`, `own_box.rs`, `share.rs`, `known_roots.rs`, `grants.rs`, `waiting.rs`, `announce.rs`: devices get root keys.
 //! - `send.rs`, `ciphertext.rs`, `receive.rs`, `history.rs`, `held.rs`, `encrypted.rs`, `decrypt.rs`, `kept.rs`: messages.
+//! - `content.rs`: content beyond plain text, and stubs.
 //! - `repeats.rs`: the part of encryption in the repair of a restore.
 
 mod announce;
 mod apply;
 mod boxes;
 mod ciphertext;
+mod content;
 mod decrypt;
 mod departures;
 mod earlier;

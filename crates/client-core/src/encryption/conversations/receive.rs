@@ -10,6 +10,7 @@ use iris_types::{
 };
 
 use super::GAP;
+use super::content::inherit;
 use super::encrypted::{Decryption, Encrypted, Source, placeholder};
 use super::fields::{encode, put};
 use super::halt::{Halt, Step};
@@ -99,10 +100,11 @@ impl Conversation {
         if self.group.is_none() && named >= self.record.epoch {
             self.change().welcome_needed_in = self.record.epoch;
         }
-        message.body = match result {
+        let body = match result {
             Some(Decryption::Final(body, _)) => body,
             result => self.wait_for_keys(w, message.clone(), result.as_ref()),
         };
+        message.body = inherit(body, &message.body);
         Ok(())
     }
 
@@ -125,7 +127,7 @@ impl Conversation {
     }
 
     /// Adds a message to its transcript. `body` is the key event that it names and its hash, if they are known.
-    fn passed(
+    pub(super) fn passed(
         &mut self,
         w: &mut Work<'_>,
         (seq, id, author): (Seq, MessageId, &iris_types::UserId),
@@ -213,7 +215,8 @@ impl ClientCore {
         }
         let change = Change::from_body(&message.body).ok().filter(|_| matches!(target, Target::Group(_)));
         let is_entry = matches!(&change, Some(Change::Added(user) | Change::Invited(user)) if user == me);
-        let is_encrypted = message.body.kind() == BodyKind::ENCRYPTED;
+        let stub = message.body.as_stub();
+        let is_encrypted = stub.map_or(message.body.kind(), |stub| stub.kind) == BodyKind::ENCRYPTED;
         if !is_known && change.is_none() && !is_encrypted {
             return Ok(());
         }
@@ -234,10 +237,12 @@ impl ClientCore {
                 conversation.poll();
             }
             conversation.check_plain_text(w, (message.seq, &message.from), &mut message.body, true);
-            (
-                is_polling,
-                if is_encrypted { conversation.receive(w, message, patience, gap_at) } else { Ok(()) },
-            )
+            let result = match stub {
+                _ if !is_encrypted => Ok(()),
+                Some(_) => conversation.receive_stub(w, message, patience),
+                None => conversation.receive(w, message, patience, gap_at),
+            };
+            (is_polling, result)
         });
         let (is_polling, result) = result.unwrap_or((false, Ok(())));
         let is_halted =
@@ -260,7 +265,20 @@ impl ClientCore {
                 self.end_transcripts(now);
                 self.store_entries(Some((first, last)), Vec::new(), now)?;
             }
-            Arrival::Entry(entry) => self.store_entries(None, vec![entry], now)?,
+            Arrival::Entry(entry) => {
+                let content = match &entry {
+                    Entry::Whole(InboxEntry { offset, item: InboxItem::Message(message) })
+                        if message.body.kind().is_content() && self.inbox.is_next(*offset) =>
+                    {
+                        Some(message.clone())
+                    }
+                    _ => None,
+                };
+                self.store_entries(None, vec![entry], now)?;
+                if let Some(message) = content {
+                    self.content_received(&message, now);
+                }
+            }
             Arrival::Sent(offset, sent) => self.inbox.take_own_entry(offset, sent.id, &mut self.outputs)?,
             Arrival::PageEnd { live } => self.page_ended(live),
             Arrival::SyncNeeded => self.inbox.need_sync(),

@@ -17,7 +17,8 @@ use crate::core::new_message_id;
 use crate::encryption::Encryption;
 use crate::outbox::Turn;
 use crate::{
-    ClientCore, EncryptionEvent, MessageNumber, Now, Outcome, Output, StoreOperation, UnsentMessage,
+    ClientCore, ContentError, Draft, EncryptionEvent, MessageNumber, Now, Outcome, Output, StoreOperation,
+    UnsentMessage,
 };
 
 /// The form in which a message of the outbox goes to the server.
@@ -28,14 +29,21 @@ pub(crate) enum Outbound {
     Held,
 }
 
+/// Returns the content that a body of the outbox stands for, `None` if no application may send its kind.
+fn content_of(body: &Body) -> Option<Content> {
+    match body.kind() {
+        BodyKind::DRAFT => Content::new(ContentKind::CBOR, &Draft::of(body)?.content.to_bytes()).ok(),
+        kind if kind.is_text() => Content::new(ContentKind::TEXT, body.bytes()).ok(),
+        kind if kind.is_local() || matches!(kind, BodyKind::CHANGE | BodyKind::ENCRYPTED) => None,
+        kind => Content::new(ContentKind(kind.0), body.bytes()).ok(),
+    }
+}
+
 impl Conversation {
     /// Encrypts a body with the next sender key. If that needs a key event first, plans it and halts.
     fn encrypt(&mut self, w: &mut Work<'_>, id: MessageId, body: &Body, gap_at: Timestamp) -> Step<Body> {
         let invalid = || Halt::Refused(ErrorCode::InvalidBody.into());
-        let kind = if body.kind().is_text() { ContentKind::TEXT } else { ContentKind(body.kind().0) };
-        let is_reserved = kind != ContentKind::TEXT
-            && (body.kind().is_local() || matches!(body.kind(), BodyKind::CHANGE | BodyKind::ENCRYPTED));
-        let content = Content::new(kind, body.bytes()).ok().filter(|_| !is_reserved).ok_or_else(invalid)?;
+        let content = content_of(body).ok_or_else(invalid)?;
         let (own, last_key_event) = (w.users.own().ok_or(Halt::Server)?, self.last());
         let encrypted = self.epoch_of(last_key_event).map_or(Err(EncryptError::NotMember), |epoch| {
             let message = Outgoing { id, last_key_event, seen: epoch.mark(gap_at), content: &content };
@@ -91,7 +99,11 @@ impl ClientCore {
         if conversation.writes_plain_text()
             || is_planted(Bug::PlainTextSent) && conversation.admissions.is_none()
         {
-            return Outbound::Plain;
+            if unsent.body.kind() != BodyKind::DRAFT {
+                return Outbound::Plain;
+            }
+            self.fail(number, ContentError::NotEncrypted.refusal());
+            return Outbound::Held;
         }
         // The message has got a new id, and would overtake the generations of those behind it. A re-key has them refused.
         if named_by_former == Some(conversation.last()) {

@@ -8,14 +8,15 @@
 //! | `/resets`, `/users` | [`Resets`] and [`KnownUsers`] |
 //! | `/group`, `/own` | the MLS group, and this device's key event that is not in the key log yet |
 //! | `/epoch/N`, `/epoch/N/P` | a key epoch's transcript, and a part of its sender keys |
-//! | `/waiting/SEQ` | a message that is not decrypted yet |
+//! | `/waiting/SEQ` | a message that is not decrypted yet, and its attributes |
 //!
 //! A damaged value is dropped with all that depends on it. The device then gets the keys again like a new one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bytes::Bytes;
 use iris_e2ee::{KeyEventHash, Malformed, MlsGroup, Reader, SecretBytes, Writer};
-use iris_types::{ConversationId, InboxMessage, KeyEventNumber, Target, Timestamp, UserId};
+use iris_types::{Attributes, ConversationId, InboxMessage, KeyEventNumber, Target, Timestamp, UserId};
 
 use super::ciphertext::Ciphertext;
 use super::fields::{Field, decode, encode, put};
@@ -123,7 +124,7 @@ impl Conversation {
             this.group = take(values, "group", |bytes| MlsGroup::from_stored(bytes).ok());
         }
         for seq in numbers(values, "waiting/") {
-            this.waiting.restore(take(values, &format!("waiting/{seq}"), decode));
+            this.waiting.restore(take(values, &format!("waiting/{seq}"), decode_waiting));
         }
         Some(this)
     }
@@ -136,6 +137,18 @@ fn take<T>(
     read: impl FnOnce(&[u8]) -> Option<T>,
 ) -> Option<T> {
     read(values.get(name)?).inspect(|_| drop(values.remove(name)))
+}
+
+pub(super) fn encode_waiting(message: &InboxMessage) -> SecretBytes {
+    let attributes = Bytes::from(message.body.attributes().encode());
+    encode(|writer| _ = put(put(writer, message), &attributes))
+}
+
+fn decode_waiting(bytes: &[u8]) -> Option<InboxMessage> {
+    // Version 0.2 has stored no attributes.
+    let Some((message, attributes)) = decode::<(InboxMessage, Bytes)>(bytes) else { return decode(bytes) };
+    let body = message.body.clone().with_attributes(Attributes::decode(&attributes).unwrap_or_default());
+    Some(InboxMessage { body, ..message })
 }
 
 macro_rules! structs {

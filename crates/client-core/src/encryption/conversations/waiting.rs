@@ -9,11 +9,12 @@ use iris_types::limits::{
 };
 use iris_types::{Body, BodyKind, InboxMessage, KeyEventNumber, Seq, UserId};
 
+use super::content::inherit;
 use super::encrypted::{Decryption, Encrypted, Source, placeholder};
-use super::fields::{Field, encode};
 use super::halt::Step;
 use super::state::waiting::is_from;
 use super::state::{Conversation, Work};
+use super::stored::encode_waiting;
 
 impl Conversation {
     /// Returns the first key event whose root key this device may get from others. `None` once it has stopped asking.
@@ -35,7 +36,7 @@ impl Conversation {
             // The repetitions begin again, so that each message has all of them.
             (self.change().repeats, self.waiting.repeat_at) = (0, None);
         }
-        w.cx.put(self.name(format_args!("waiting/{}", message.seq)), encode(|writer| message.put(writer)));
+        w.cx.put(self.name(format_args!("waiting/{}", message.seq)), encode_waiting(&message));
         self.waiting.expected_from = self.keys_expected_from(w);
         let lacks_key = matches!(result, Some(Decryption::NoKey));
         let is_expected = !lacks_key || is_from(message.body.key_event(), self.waiting.expected_from);
@@ -52,7 +53,7 @@ impl Conversation {
         body
     }
 
-    fn stop_waiting(&mut self, w: &mut Work<'_>, seq: Seq) {
+    pub(super) fn stop_waiting(&mut self, w: &mut Work<'_>, seq: Seq) {
         self.waiting.remove(seq);
         w.cx.delete(self.name(format_args!("waiting/{seq}")));
     }
@@ -90,7 +91,7 @@ impl Conversation {
             match self.decrypt(w, &Encrypted::of(&message), since, Source::Waiting)? {
                 Decryption::Final(body, _) => {
                     self.stop_waiting(w, seq);
-                    w.cx.report_decrypted(InboxMessage { body, ..message });
+                    w.cx.report_decrypted(InboxMessage { body: inherit(body, &message.body), ..message });
                 }
                 result => self.waiting.insert(message, matches!(result, Decryption::NoKey)),
             }
