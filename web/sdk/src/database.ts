@@ -13,9 +13,10 @@ import { decryptKey, encryptKey, makeStorageKey, type StoredKey } from './keys.j
 import { openEngine, readHeritage, type Heritage } from './layouts.js';
 import { PASSING_EVENTS_MAX } from './limits.js';
 import type { Recognised, Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
-import { answer, completion } from './requests.js';
-import { applyOne, eventOf, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
-import type { FailedSend, KnownSend, StoredEntry, Waiting } from './stores.js';
+import { abort, answer, completion } from './requests.js';
+import { applyOne, eventOf, isRead, isShown, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
+import type { FailedSend, KnownSend, Read, StoredEntry, Waiting } from './stores.js';
+import { scan } from './table.js';
 import type { NamedEvent } from './types.js';
 
 /** The right to write. Each tab that begins to lead takes the next number. */
@@ -23,6 +24,9 @@ interface Leadership {
   number: number;
   storageKey: CryptoKey;
 }
+
+/** Values of keys by their names. Null stands for a deletion. */
+type EncryptedKeys = (readonly [string, StoredKey | null])[];
 
 export class Database {
   readonly files = new FileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
@@ -113,34 +117,34 @@ export class Database {
 
   /** Applies all operations in order and durably, or none. */
   async apply(operations: readonly StoreOperation[]): Promise<Recognised> {
-    const repeated: number[] = [];
+    const found: Recognised = { repeated: [], kept: [], scans: [], messages: [] };
+    if (operations.every(isRead)) {
+      const transaction = this.#transaction(['former', 'messages', 'timeline'], 'readonly');
+      await Promise.all(operations.map((operation) => read(transaction, operation, found)));
+      return found;
+    }
     const keys = await this.#encrypted(operations);
-    await this.#write((transaction) => {
-      for (const [name, key] of keys) {
-        if (key) transaction.objectStore('keys').put(key, name);
-        else transaction.objectStore('keys').delete(name);
-      }
-      for (const operation of operations) {
-        if (operation.type === 'put_keys' || operation.type === 'find_kept') continue;
-        applyOne(transaction, operation);
-        if (operation.type === 'start_over') this.#hasFormer = true;
-        if (operation.type === 'put_received' && this.#hasFormer) skipFormer(transaction, operation, repeated);
-      }
-    });
-    return { repeated: repeated.sort((one, other) => one - other), kept: await this.#findKept(operations) };
+    // Other transactions do not lock the stores of files, so that texts do not wait for their parts.
+    const erasesFile = operations.some((operation) => operation.type === 'erase' && operation.messages.some(({ file }) => file !== null));
+    await this.#write((transaction) => this.#applyAll(transaction, keys, operations, found), erasesFile ? FILE_STORES : []);
+    return { ...found, repeated: found.repeated.sort((one, other) => one - other) };
   }
 
-  /** Carries out the searches, in a transaction of their own, because a `start_over` moves the messages until its end. */
-  async #findKept(operations: readonly StoreOperation[]): Promise<Undelivered[]> {
-    const keys = operations.filter((operation) => operation.type === 'find_kept').map(keptKey);
-    if (keys.length === 0) return [];
-    const former = this.#store('former');
-    const found = await Promise.all(keys.map((key) => answer<Entry | undefined>(former.get(key))));
-    return found.flatMap((entry) => (entry ? { offset: 0, event: eventOf(entry) } : []));
+  async #applyAll(transaction: IDBTransaction, keys: EncryptedKeys, operations: readonly StoreOperation[], found: Recognised): Promise<void> {
+    for (const [name, key] of keys) {
+      if (key) transaction.objectStore('keys').put(key, name);
+      else transaction.objectStore('keys').delete(name);
+    }
+    for (const operation of operations) {
+      if (operation.type === 'put_keys') continue;
+      await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, operation));
+      if (operation.type === 'start_over') this.#hasFormer = true;
+      if (operation.type === 'put_received' && this.#hasFormer) await skipFormer(transaction, operation, found.repeated);
+    }
   }
 
-  /** Returns the last value that the operations give to each key, encrypted. Null stands for a deletion. */
-  async #encrypted(operations: readonly StoreOperation[]): Promise<(readonly [string, StoredKey | null])[]> {
+  /** Returns the last value that the operations give to each key, encrypted. */
+  async #encrypted(operations: readonly StoreOperation[]): Promise<EncryptedKeys> {
     const storageKey = this.#leadership?.storageKey;
     if (!storageKey) throw replaced();
     const last = new Map(operations.flatMap((operation) => (operation.type === 'put_keys' ? [[operation.name, operation.bytes] as const] : [])));
@@ -158,7 +162,7 @@ export class Database {
     const store = this.#store('messages');
     const found: Entry[] = [];
     await eachBackwards(store.openCursor(range, 'prev'), (message) => {
-      found.push(plain(message));
+      if (isShown(message)) found.push(plain(message));
       return found.length < limit;
     });
     return found.reverse();
@@ -168,7 +172,7 @@ export class Database {
   async receivedBetween(after: number, upTo: number): Promise<StoredEntry[]> {
     if (upTo <= after) return [];
     const index = this.#store('messages').index('offset');
-    return answer<StoredEntry[]>(index.getAll(IDBKeyRange.bound(after, upTo, true, false)));
+    return (await answer<StoredEntry[]>(index.getAll(IDBKeyRange.bound(after, upTo, true, false)))).filter(isShown);
   }
 
   /** Returns the sends that wait for the server, in the order of acceptance. */
@@ -243,8 +247,8 @@ export class Database {
    * Fails, and changes nothing, if another tab has begun to lead. A tab that was frozen and wakes late would otherwise use a
    * sender key a second time, because the machine sends nothing before it is stored.
    */
-  async #write(work: (transaction: IDBTransaction) => void): Promise<void> {
-    const transaction = this.#transaction(STORES, 'readwrite');
+  async #write(work: (transaction: IDBTransaction) => unknown, further: readonly string[] = []): Promise<void> {
+    const transaction = this.#transaction([...STORES, ...further], 'readwrite');
     const leader = transaction.objectStore('counters').get('leader') as IDBRequest<number | undefined>;
     let isReplaced = false;
     leader.onsuccess = () => {
@@ -252,12 +256,26 @@ export class Database {
       if (isReplaced) transaction.abort();
     };
     try {
-      work(transaction);
+      await Promise.all([completion(transaction), (async () => work(transaction))()]);
     } catch (error) {
-      transaction.abort();
-      throw error;
+      abort(transaction);
+      throw isReplaced ? replaced() : error;
     }
-    await completion(transaction).catch((error: unknown) => Promise.reject(isReplaced ? replaced() : error));
+  }
+}
+
+/** Carries out a read. Its result takes its place in `found` at once, so that reads may overlap. */
+async function read(transaction: IDBTransaction, operation: Read, found: Recognised): Promise<void> {
+  if (operation.type === 'find_kept') {
+    const entry = await answer<Entry | undefined>(transaction.objectStore('former').get(keptKey(operation)));
+    if (entry) found.kept.push({ offset: 0, event: eventOf(entry) });
+  } else if (operation.type === 'scan') {
+    const at = found.scans.push([]) - 1;
+    found.scans[at] = await scan(transaction.objectStore('timeline'), operation);
+  } else {
+    const at = found.messages.push([]) - 1;
+    const range = operation.after && IDBKeyRange.lowerBound(operation.after, true);
+    found.messages[at] = (await answer<StoredEntry[]>(transaction.objectStore('messages').getAll(range, operation.limit))).map(eventOf);
   }
 }
 

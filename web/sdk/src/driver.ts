@@ -182,7 +182,12 @@ export class Driver {
       (recognised) => {
         this.#storing = undefined;
         if (this.#isStopped) return true;
-        this.#machine.stored(token, recognised);
+        try {
+          this.#machine.stored(token, recognised);
+        } catch (error) {
+          this.#fail(error);
+          return false;
+        }
         this.#turn();
         return true;
       },

@@ -45,10 +45,8 @@ export interface FileInfo {
   type: string;
   /** Bytes before encryption. */
   size: number;
-  /** Hexadecimal. */
+  /** Opaque and secret. With it the file is decrypted and checked. */
   key: string;
-  /** Hexadecimal hash of the encrypted file. */
-  sha256: string;
   width?: number;
   height?: number;
   duration_ms?: number;

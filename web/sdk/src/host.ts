@@ -10,6 +10,7 @@ import type { Upload } from './files/store.js';
 import { Uploader } from './files/uploader.js';
 import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
 import { entryEvent } from './entries.js';
+import type { SearchBatch } from './items.js';
 import type { Losses } from './losses.js';
 import {
   Machine,
@@ -22,7 +23,8 @@ import {
   type Outcome,
   type Report,
 } from './machine.js';
-import type { FailedSend } from './stores.js';
+import { Searches } from './searches.js';
+import { plain, type FailedSend } from './stores.js';
 import type { Transfer } from './transfers.js';
 import { messageOf, outcomeEvent, type NamedEvent, type NewMessage, type State } from './types.js';
 
@@ -59,6 +61,9 @@ export interface Calls {
     arguments: { key: string; message: NewMessage & Given; id?: string | null };
     result: number;
   };
+  /** Begins a search, or goes on with it. */
+  search: { arguments: { id: string; fields: Record<string, unknown> }; result: SearchBatch[] };
+  endSearch: { arguments: { id: string }; result: null };
   /** Takes up newly stored uploads. */
   uploads: { arguments: Record<string, never>; result: Transfer[] };
   cancelUpload: { arguments: { id: string }; result: null };
@@ -100,12 +105,13 @@ const MAJOR: readonly (string | undefined)[] = ['alarm', 'identity_changed', 'ke
 const KEPT_FOR_APPLICATION: readonly string[] = ['alarm', 'identity_changed', 'contact_changed', 'members_confirmed', 'encrypted'];
 
 /** Notices that describe a state. They do not wait in the queue, where they could be dropped. */
-const IMMEDIATE: readonly string[] = ['timeline_changed', 'fetching', 'transfer'];
+const IMMEDIATE: readonly string[] = ['timeline_changed', 'timeline_stale', 'fetching', 'transfer'];
 
 export class Host {
   readonly #options: HostOptions;
   readonly #driver: Driver;
   readonly #uploader: Uploader;
+  readonly #searches = new Searches((command) => this.#driver.command(command));
   readonly #questions = new Map<number, Question>();
   readonly #accepting = new Map<number, { resolve: (number: number) => void; reject: (error: IrisError) => void }>();
   /** The reasons why messages of the outbox wait, for tabs that come later. */
@@ -153,7 +159,7 @@ export class Host {
     // The former leader's application has processed these, but this tab did not receive them.
     if (told.offset < restored.base && restored.base <= taken) host.#tellRestored(restored.base, null);
     const missed = await database.receivedBetween(told.offset, taken);
-    for (const { offset, ...entry } of missed) host.#tellEntry(entryEvent(entry), offset, null);
+    for (const row of missed) host.#tellEntry(entryEvent(plain(row)), row.offset, null);
     if (!options.isBackground) {
       for (const event of await database.takeUnseen()) host.#queueEvent(event, undefined, null);
       await host.#uploader.load();
@@ -176,6 +182,13 @@ export class Host {
     switch (name) {
       case 'send':
         return this.#send(given);
+      case 'search': {
+        const { id, fields } = given as Calls['search']['arguments'];
+        return this.#searches.next(id, fields);
+      }
+      case 'endSearch':
+        this.#searches.end((given as Calls['endSearch']['arguments']).id);
+        return null;
       case 'uploads':
         return this.#uploader.load();
       case 'cancelUpload':
@@ -251,7 +264,10 @@ export class Host {
   async #ticket({ place, id, size }: Calls['ticket']['arguments']): Promise<string> {
     // Questions that wait for a connection would take the room of others.
     if (this.#state.status === 'connecting') throw new IrisError('unavailable', 'there is no connection', true);
-    const [answer] = await this.#ask({ command: 'file_ticket', fields: { place, id, size } });
+    const [answer] = await this.#ask({ command: 'file_ticket', fields: { place, id, size } }).catch((error: unknown) => {
+      const isOld = error instanceof IrisError && error.code === 'unknown_opcode';
+      throw isOld ? new IrisError('not_supported', 'the server carries only texts: ask its operator to upgrade it') : error;
+    });
     if (!answer || !('file_ticket' in answer)) throw new IrisError('bad_frame', 'no ticket among the answers');
     return answer.file_ticket.ticket;
   }
@@ -310,6 +326,10 @@ export class Host {
       case 'queued':
         this.#queueEvent({ name: 'queued', value: { number: report.number } }, undefined, null);
         break;
+      case 'ticket':
+        this.#questions.get(report.query)?.resolve([{ file_ticket: { ticket: report.ticket } }]);
+        this.#questions.delete(report.query);
+        break;
       case 'refused':
         this.#change({ reason: IrisError.refused(report.error).plain() });
         break;
@@ -325,6 +345,7 @@ export class Host {
   }
 
   #answer({ query, is_complete }: NonNullable<EventsOutput['answer']>, { events, mark }: EventsOutput): void {
+    for (const event of events) if ('found' in event) this.#searches.found(query, event.found);
     const question = this.#questions.get(query);
     question?.events.push(...events);
     if (mark) this.#driver.handled(mark);
@@ -391,6 +412,7 @@ export class Host {
 
   #rejectAll(error: IrisError): void {
     for (const { reject } of [...this.#questions.values(), ...this.#accepting.values()]) reject(error);
+    this.#searches.rejectAll(error);
     this.#questions.clear();
     this.#accepting.clear();
   }

@@ -11,7 +11,7 @@ import { Files } from './files.js';
 import { Remote } from './files/remote.js';
 import { takeOver } from './former.js';
 import type { Calls } from './host.js';
-import type { MessagePointer, SearchBatch, TimelinePage, TimelineQuestion } from './items.js';
+import type { ChatSummary, Hit, MessagePointer, SearchBatch, TimelinePage, TimelineQuestion } from './items.js';
 import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX, WINDOW_ITEMS } from './limits.js';
 import type { Entry, JsonEvents, PresenceState } from './events.js';
 import type { Losses } from './losses.js';
@@ -259,6 +259,7 @@ export class Iris {
     const watch = (changed: () => void): (() => void) => {
       const ends = [
         this.onNotice('timeline_changed', (notice) => isSamePlace(notice, place) && changed()),
+        this.onNotice('timeline_stale', changed),
         // Changes may have been missed between two leaders, and each leader begins with this event.
         this.on('state', changed),
       ];
@@ -274,19 +275,31 @@ export class Iris {
     return this.#ask('timeline', 'timeline', { ...placeOf(place), ...question });
   }
 
+  /** Returns the conversations as the device has last known them, connected or not. The one with the latest item is the first. */
+  async chats(): Promise<ChatSummary[]> {
+    return (await this.#ask('chats', 'chats', {})).items;
+  }
+
   /**
-   * Searches the stored items of one conversation or of all, regardless of case and accents. Each batch is read when it is asked
-   * for, so leaving the loop ends the search. `limit` bounds the hits of all batches together.
+   * Searches the stored items of one conversation or of all, regardless of case and accents. Leaving the loop ends the search.
+   * `limit` bounds the hits of all batches together, and is at most 256.
    */
-  async *search(text: string, { place, limit }: { place?: With; limit?: number } = {}): AsyncGenerator<SearchBatch, void> {
-    let left = limit ?? Number.MAX_SAFE_INTEGER;
-    let after: string | null | undefined;
-    while (after !== null && left > 0) {
-      const fields = { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(left, PAGE_ITEMS_MAX), after };
-      const { next, ...batch }: Answers['found'] = await this.#ask('found', 'search', fields);
-      yield batch;
-      left -= batch.hits.length;
-      after = next;
+  async *search(text: string, { place, limit = PAGE_ITEMS_MAX }: { place?: With; limit?: number } = {}): AsyncGenerator<SearchBatch, void> {
+    const id = crypto.randomUUID();
+    const fields = { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) };
+    const seen = new Set<string>();
+    // A new leader begins the search again.
+    const isNew = ({ conversation, item }: Hit): boolean => seen.size < seen.add(`${conversation} ${item.key}`).size;
+    try {
+      for (let more = true; more; ) {
+        for (const batch of await this.#tab.call('search', { id, fields })) {
+          more = batch.more;
+          yield { ...batch, hits: batch.hits.filter(isNew) };
+        }
+      }
+    } finally {
+      // It fails only if the client has stopped.
+      this.#tab.call('endSearch', { id }).catch(() => undefined);
     }
   }
 

@@ -1,6 +1,6 @@
 /** The items of a timeline, and the answers and notices that carry them. `docs/chat-json.md` has the same names and fields. */
 
-import type { Change, FileInfo, MessageReference, Refusal, With } from './events.js';
+import type { Change, FileInfo, Flags, MessageReference, With } from './events.js';
 
 /** A message that a command is about: `from` and `id`, or the `outbox_number` of an unsent one. An {@link Item} or a `message` will do. */
 export type MessagePointer = Partial<Pick<ItemHead, 'from' | 'id' | 'outbox_number' | 'sending'>>;
@@ -56,9 +56,8 @@ export interface ItemHead {
   id?: string;
   /** The number of a send of this device. */
   outbox_number?: number;
-  /** Missing once the server has committed the message. `queued`: it waits for another region. */
-  sending?: 'waiting' | 'queued' | 'failed';
-  failed?: Refusal;
+  /** Missing once the server has committed the message. `queued`: it waits for another region. One that fails leaves the timeline. */
+  sending?: 'waiting' | 'queued';
   encrypted?: true;
   /** Somebody else than `from` may be the author of the message, or of a change to it. */
   doubtful?: true;
@@ -85,6 +84,8 @@ export type Item =
   | (ItemHead & { type: 'deleted'; by: string })
   /** The server has removed one message or several neighbours, and no signed deletion or timer explains it. */
   | (ItemHead & { type: 'removed' })
+  /** The server has lost one message or several neighbours by damage. `from` and `sent_at` mean nothing. */
+  | (ItemHead & { type: 'lost' })
   | (ItemHead & { type: 'unreadable'; unreadable: 'waiting' | 'no_key' | 'rejected' | 'unsupported' })
   /** `from` has changed the group. */
   | (ItemHead & { type: 'change' } & Change)
@@ -109,6 +110,8 @@ export interface TimelineQuestion {
 export type TimelinePage = With & {
   conversation: string;
   items: Item[];
+  /** The key of the item that `around` names. While the device lacks that item, the page has the newest ones. */
+  anchor?: string;
   /** There are older items, on the device or on the server. */
   has_older: boolean;
   has_newer: boolean;
@@ -121,7 +124,21 @@ export type TimelinePage = With & {
 };
 
 /** An item that a search has found, and its conversation. */
-export type Hit = With & { item: Item };
+export type Hit = With & { conversation: string; item: Item };
+
+/** A conversation as the device has last known it. */
+export type ChatSummary = With & Flags & {
+  conversation: string;
+  /** The title of a group, if the device has seen it. */
+  name?: string;
+  standing: 'member' | 'invited' | 'gone';
+  /** The newest `seq`, also if it has no item. */
+  seq: number;
+  read: number;
+  unread: number;
+  /** The newest item, which may be unsent. */
+  last?: Item;
+};
 
 /** The next results of a search, the newest first. */
 export interface SearchBatch {
@@ -135,13 +152,14 @@ export interface SearchBatch {
 /** Changes of a timeline. */
 export type TimelineChanged = With & {
   conversation: string;
-  /** Items that are new or have changed. */
-  items: Item[];
+  /** Keys of items that are new or have changed. Quotes can change without being named, so read again what is shown. */
+  keys: string[];
   /** Keys of items that are gone. */
   gone: string[];
-  /** More has changed than this notice says, so read the timeline again. */
-  stale?: true;
 };
+
+/** An edit, a reaction, a deletion or a timer of another user or device. */
+export type MessageChange = With & { conversation: string; from: string; id: string; seq: number; sent_at: number };
 
 /** Progress of fetching the history of a conversation. */
 export type Fetching = With & {

@@ -13,7 +13,7 @@
 import { asIrisError, IrisError } from './error.js';
 import { FILE_STORES } from './files/store.js';
 import { convertLayout1, stopOldTab } from './layout1.js';
-import { answer } from './requests.js';
+import { abort, answer } from './requests.js';
 
 const LAYOUT = 5;
 
@@ -99,14 +99,6 @@ function create(engine: IDBDatabase): void {
   engine.createObjectStore('waiting', { keyPath: 'offset' });
   engine.createObjectStore('failed', { keyPath: 'unsent.number' });
   engine.createObjectStore('sends', { keyPath: 'number' }).createIndex('key', 'key');
-}
-
-function abort(transaction: IDBTransaction): void {
-  try {
-    transaction.abort();
-  } catch {
-    // The browser has aborted it already, for example because the disk is full.
-  }
 }
 
 function unknownLayout(writer: string): IrisError {

@@ -54,3 +54,5 @@ export const FILE_RETRY_MS_MAX = 15_000;
 /** Bytes and number of the local copies of files, without unfinished uploads. Those used longest ago make room. */
 export const COPIES_BYTES_MAX = 512 * 1024 * 1024;
 export const COPIES_MAX = 2_048;
+/** Searches of all tabs that run at a time. The oldest makes room. */
+export const SEARCHES_MAX = 4;

@@ -8,9 +8,10 @@
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import { IrisError } from './error.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
-import type { SearchBatch, TimelinePage } from './items.js';
+import type { ChatSummary, SearchBatch, TimelinePage } from './items.js';
 import type { Losses } from './losses.js';
 import type { CannotRead } from './notices.js';
+import { joinScans, type Scan, type TableChange } from './table.js';
 import type { Outgoing } from './types.js';
 import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
 import * as module from './wasm/iris_client_web.js';
@@ -29,7 +30,8 @@ export type OldServerWaits = Target & Pick<SendWaits, 'outbox_number' | 'reason'
 /** Answers that `JsonEvents` does not have, because released programs may rely on knowing all of its names. */
 export interface LaterAnswers {
   timeline: TimelinePage;
-  found: SearchBatch & { next: string | null };
+  found: SearchBatch;
+  chats: { items: ChatSummary[] };
   file_ticket: { ticket: string };
 }
 
@@ -55,7 +57,7 @@ export type Unsent = Target &
     /** The command that has made a message whose `kind` and `bytes` only the machine understands. */
     given?: Given;
     /** Opaque. */
-    attributes?: string;
+    raw?: string;
     ref?: SendReference;
   };
 
@@ -90,16 +92,31 @@ export interface MessageName {
   from: string;
 }
 
-/** The messages of a transaction that the database had before the server was restored. */
+/** A message that was deleted or has expired, and the id of its file. Another message, or none, may be at `seq`. */
+export interface Erased extends MessageName {
+  seq: number;
+  file: string | null;
+}
+
+/** The findings of a transaction: messages that the database had before the server was restored, and the results of reads. */
 export interface Recognised {
   /** Offsets of those that have come again, ascending. */
   repeated: number[];
   /** The results of `find_kept`. Their offsets have no meaning. */
   kept: Undelivered[];
+  /** The rows of each `scan`. */
+  scans: Uint8Array[][];
+  /** The events of each `read_messages`. */
+  messages: MachineEvent[][];
 }
 
 export type StoreOperation =
   | KeyOperation
+  | TableChange
+  | Scan
+  /** Reads the first `limit` messages behind a conversation and `seq`. */
+  | { type: 'read_messages'; after: [string, number] | null; limit: number }
+  | { type: 'erase'; messages: Erased[] }
   | { type: 'put_unsent'; unsent: Unsent }
   | { type: 'settle'; settled: Settled }
   | { type: 'drop_settled'; number: number }
@@ -156,6 +173,8 @@ export type Report =
   | { type: 'stored'; number: number }
   /** The server has the message, which waits for another region. */
   | { type: 'queued'; number: number }
+  /** The answer to the command `file_ticket`. */
+  | { type: 'ticket'; query: number; ticket: string }
   /** The login or the connection was refused. The machine tries again by itself. */
   | { type: 'refused'; error: Refusal }
   /** The server refused the device for good. */
@@ -251,8 +270,11 @@ export class Machine {
     this.#bound.disconnected(now.wall, now.monotonic);
   }
 
-  stored(token: number, { repeated, kept }: Recognised): void {
-    this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept));
+  /** Throws if a row of the timeline is damaged. */
+  stored(token: number, { repeated, kept, scans, messages }: Recognised): void {
+    // Each message is a text of its own, so that a damaged one spoils no other.
+    const texts = messages.map((events) => events.map((event) => JSON.stringify(event)));
+    this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept), joinScans(scans), JSON.stringify(texts));
   }
 
   /** Fetches the history of all conversations from now on, one page at a time. */

@@ -3,8 +3,8 @@
  * a program can handle all events. Notices need no confirmation, and do not come again after a restart.
  */
 
-import type { With } from './events.js';
-import type { Fetching, TimelineChanged } from './items.js';
+import type { MessageReference, With } from './events.js';
+import type { Fetching, MessageChange, TimelineChanged } from './items.js';
 import type { BroughtBack, LossEnded, Lost, Repeated } from './losses.js';
 import type { Transfer } from './transfers.js';
 
@@ -56,6 +56,13 @@ export interface NoticeTypes {
   load: Load;
   /** Items of a timeline are new, changed or gone. `Iris.timeline` follows these notices. */
   timeline_changed: TimelineChanged;
+  /** Any timeline may have changed. */
+  timeline_stale: Record<string, never>;
+  edited: MessageChange & { message: MessageReference; text: string };
+  /** `emoji` are now all reactions of `from` to the message. */
+  reaction: MessageChange & { message: MessageReference; emoji: string[] };
+  deleted: MessageChange & { message: MessageReference };
+  timer: MessageChange & { seconds: number | null };
   /** A page of history was fetched. */
   fetching: Fetching;
   /** An upload has begun, made progress, or ended. `Iris.files.uploads` has those that have not ended. */
@@ -75,6 +82,11 @@ export class Notices {
     repeated: new Set(),
     load: new Set(),
     timeline_changed: new Set(),
+    timeline_stale: new Set(),
+    edited: new Set(),
+    reaction: new Set(),
+    deleted: new Set(),
+    timer: new Set(),
     fetching: new Set(),
     transfer: new Set(),
   };

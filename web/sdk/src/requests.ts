@@ -17,3 +17,11 @@ export function completion(transaction: IDBTransaction): Promise<void> {
     transaction.onabort = () => reject(new IrisError('database_failed', transaction.error?.message ?? 'aborted'));
   });
 }
+
+export function abort(transaction: IDBTransaction): void {
+  try {
+    transaction.abort();
+  } catch {
+    // The browser has aborted it already, for example because the disk is full.
+  }
+}

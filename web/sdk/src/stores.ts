@@ -2,11 +2,17 @@
 
 import { withOf } from './entries.js';
 import type { Entry, Failed, With } from './events.js';
+import { dropCopy } from './files/store.js';
 import { SETTLED_KEYS_MAX } from './limits.js';
-import type { KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
+import type { Erased, KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
+import { answer } from './requests.js';
+import { changeTable } from './table.js';
 
-/** A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. */
-export type StoredEntry = Entry & { offset?: number };
+/**
+ * A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. `raw` is for the machine,
+ * and applications get no entry that is `hidden`, such as an edit.
+ */
+export type StoredEntry = Entry & { offset?: number; raw?: string; hidden?: true };
 
 /** An entry that the application has not processed. Of a message only the key: the rest is in its own store. */
 export type Waiting = Undelivered | { offset: number; conversation: string; seq: number };
@@ -24,6 +30,9 @@ export interface KnownSend {
   outcome: Outcome | null;
 }
 
+/** The kind of a message that the server has removed. */
+const STUB_KIND = 0;
+
 export const STORES = [
   'counters',
   'unsent',
@@ -38,9 +47,19 @@ export const STORES = [
   'former',
   /** The machine's keys by their names, encrypted. */
   'keys',
+  /** See `table.ts`. */
+  'timeline',
 ] as const;
 
-export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | { type: 'find_kept' }>): void {
+/** An operation that only reads. */
+export type Read = Extract<StoreOperation, { type: 'find_kept' | 'scan' | 'read_messages' }>;
+
+export function isRead(operation: StoreOperation): operation is Read {
+  return operation.type === 'find_kept' || operation.type === 'scan' || operation.type === 'read_messages';
+}
+
+/** Applies an operation. If it returns a promise, the next operation has to wait for that. */
+export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | Read>): Promise<void> | undefined {
   const store = (name: (typeof STORES)[number]) => transaction.objectStore(name);
   switch (operation.type) {
     case 'put_unsent': {
@@ -68,8 +87,7 @@ export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOp
       break;
     }
     case 'put_decrypted':
-      putDecrypted(transaction, operation.event);
-      break;
+      return putDecrypted(transaction, operation.event);
     case 'put_read_mark':
       store('readMarks').put(operation.up_to, keyOf(operation.target));
       break;
@@ -84,9 +102,13 @@ export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOp
       store('counters').put(operation.fingerprint, 'fingerprint');
       break;
     case 'start_over':
-      startOver(transaction, operation.at);
-      break;
+      return startOver(transaction, operation.at);
+    case 'erase':
+      return erase(transaction, operation.messages);
+    default:
+      changeTable(store('timeline'), operation);
   }
+  return undefined;
 }
 
 /** Adds a message or a change of a group to its conversation. Returns undefined for other events. */
@@ -100,50 +122,65 @@ function putEntry(transaction: IDBTransaction, event: MachineEvent, offset?: num
 }
 
 /** Replaces a message that waited for its keys. It keeps its offset, by which other tabs find what they have missed. */
-function putDecrypted(transaction: IDBTransaction, event: MachineEvent): void {
+async function putDecrypted(transaction: IDBTransaction, event: MachineEvent): Promise<void> {
   const entry = entryOf(event);
   if (!entry) return;
-  const request = transaction.objectStore('messages').get([entry.conversation, entry.seq]) as IDBRequest<StoredEntry | undefined>;
-  request.onsuccess = () => putEntry(transaction, event, request.result?.offset);
+  const former = await answer<StoredEntry | undefined>(transaction.objectStore('messages').get([entry.conversation, entry.seq]));
+  putEntry(transaction, event, former?.offset);
+}
+
+/** Removes the messages from everywhere but the timeline, and the copies of their files. */
+async function erase(transaction: IDBTransaction, erased: readonly Erased[]): Promise<void> {
+  const messages = transaction.objectStore('messages');
+  const waiting = transaction.objectStore('waiting');
+  const former = transaction.objectStore('former');
+  const rows = await Promise.all(erased.map(({ conversation, seq }) => answer<StoredEntry | undefined>(messages.get([conversation, seq]))));
+  const names = new Set(erased.map(({ conversation, id, from }) => `${conversation} ${id} ${from}`));
+  const dropped = rows.filter((row) => row !== undefined).filter((row) => names.has(formerKey(row)));
+  for (const row of dropped) {
+    messages.delete([row.conversation, row.seq]);
+    former.put(true, formerKey(row));
+  }
+  for (const message of erased) {
+    former.delete(keptKey(message));
+    if (message.file !== null) dropCopy(transaction, message.file);
+  }
+  const places = new Set(dropped.map(({ conversation, seq }) => `${conversation} ${seq}`));
+  for (const row of await answer<Waiting[]>(waiting.getAll())) {
+    const isErased = 'event' in row ? 'message' in row.event && names.has(formerKey(row.event.message)) : places.has(`${row.conversation} ${row.seq}`);
+    if (isErased) waiting.delete(row.offset);
+  }
 }
 
 /**
  * Drops what the server may have lost. Entries that the application has not processed stay whole. Nothing is received
  * before this is committed, so no newer message is dropped.
  */
-function startOver(transaction: IDBTransaction, at: number): void {
+async function startOver(transaction: IDBTransaction, at: number): Promise<void> {
   const [messages, waiting] = [transaction.objectStore('messages'), transaction.objectStore('waiting')];
   transaction.objectStore('counters').put(at, 'base');
   transaction.objectStore('readMarks').clear();
-  const request = waiting.getAll() as IDBRequest<Waiting[]>;
-  request.onsuccess = () => {
-    for (const entry of request.result) {
-      if ('event' in entry) continue;
-      const found = messages.get([entry.conversation, entry.seq]) as IDBRequest<StoredEntry | undefined>;
-      found.onsuccess = () => {
-        if (found.result) waiting.put({ offset: entry.offset, event: eventOf(found.result) } satisfies Waiting);
-      };
-    }
-    waiting.put({ offset: at, event: { restored: {} } } satisfies Waiting);
-    dropMessages(transaction);
-  };
+  for (const entry of await answer<Waiting[]>(waiting.getAll())) {
+    if ('event' in entry) continue;
+    const found = await answer<StoredEntry | undefined>(messages.get([entry.conversation, entry.seq]));
+    if (found) waiting.put({ offset: entry.offset, event: eventOf(found) } satisfies Waiting);
+  }
+  waiting.put({ offset: at, event: { restored: {} } } satisfies Waiting);
+  await dropMessages(transaction);
 }
 
 /** Drops all messages, but keeps their names and those that can be decrypted ones. */
-function dropMessages(transaction: IDBTransaction): void {
+async function dropMessages(transaction: IDBTransaction): Promise<void> {
   const [messages, former] = [transaction.objectStore('messages'), transaction.objectStore('former')];
   const request = messages.openCursor();
-  request.onsuccess = () => {
-    const cursor = request.result;
-    if (cursor) {
-      const entry = plain(cursor.value as StoredEntry);
-      former.put(true, formerKey(entry));
-      if (!('change' in entry) && !entry.unreadable && (entry.encrypted || entry.text === undefined)) former.put(entry, keptKey(entry));
-      cursor.continue();
-    } else {
-      messages.clear();
-    }
-  };
+  for (let cursor = await answer(request); cursor; cursor = await answer(request)) {
+    const { offset: _, ...entry } = cursor.value as StoredEntry;
+    former.put(true, formerKey(entry));
+    const isKept = !('change' in entry) && !entry.unreadable && entry.kind !== STUB_KIND && (entry.encrypted || entry.text === undefined);
+    if (isKept) former.put(entry, keptKey(entry));
+    cursor.continue();
+  }
+  messages.clear();
 }
 
 /** Returns the key of a decrypted message in `former`. */
@@ -157,19 +194,15 @@ function formerKey(entry: Entry): string {
 }
 
 /** Removes a message from those that wait for the application if it was received before the server was restored. */
-export function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): void {
+export async function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): Promise<void> {
   const entry = entryOf(event);
   if (!entry) return;
   const former = transaction.objectStore('former');
-  const byId = former.getKey(entry.id);
-  const byName = former.getKey(formerKey(entry));
-  // The requests of a transaction finish in their order.
-  byName.onsuccess = () => {
-    if (byName.result === undefined && byId.result === undefined) return;
-    repeated.push(offset);
-    transaction.objectStore('waiting').delete(offset);
-    transaction.objectStore('messages').put(entry satisfies StoredEntry);
-  };
+  const found = await Promise.all([entry.id, formerKey(entry)].map((key) => answer(former.getKey(key))));
+  if (found.every((key) => key === undefined)) return;
+  repeated.push(offset);
+  transaction.objectStore('waiting').delete(offset);
+  transaction.objectStore('messages').put(entry satisfies StoredEntry);
 }
 
 /** Moves a send from the outbox to the outcomes. One that has failed is also kept to be sent again. */
@@ -222,9 +255,15 @@ export function withFrom(key: string): With {
   return key.startsWith('u:') ? { with: name } : { group: name };
 }
 
+/** Returns an entry as applications get it. */
 export function plain(stored: StoredEntry): Entry {
-  const { offset: _, ...entry } = stored;
+  const { offset: _, raw: __, ...entry } = stored;
   return entry;
+}
+
+/** Returns false for an entry that applications do not get. The time is checked here, because timers stop while a device sleeps. */
+export function isShown(stored: StoredEntry): boolean {
+  return !stored.hidden && ('change' in stored || stored.expires_at === undefined || stored.expires_at > Date.now());
 }
 
 function entryOf(event: MachineEvent): Entry | undefined {
@@ -233,6 +272,6 @@ function entryOf(event: MachineEvent): Entry | undefined {
 }
 
 export function eventOf(stored: StoredEntry): MachineEvent {
-  const entry = plain(stored);
+  const { offset: _, ...entry } = stored;
   return 'change' in entry ? { member: entry } : { message: entry };
 }

@@ -12,7 +12,7 @@ import { entryEvent } from './entries.js';
 import { Host, rememberOutcome, type Calls, type HostOptions, type Told } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
 import type { Load } from './notices.js';
-import type { StoredEntry } from './stores.js';
+import { plain, type StoredEntry } from './stores.js';
 import { isOutcome, type NamedEvent, type State } from './types.js';
 
 export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
@@ -258,9 +258,9 @@ export class Tab {
       await this.#tell({ name: 'restored', value: {} });
     }
     const missed = await this.#options.database.receivedBetween(after, upTo).catch((): StoredEntry[] => []);
-    for (const { offset, ...entry } of missed) {
-      this.#told.offset = offset ?? after;
-      await this.#tell(entryEvent(entry));
+    for (const row of missed) {
+      this.#told.offset = row.offset ?? after;
+      await this.#tell(entryEvent(plain(row)));
     }
     this.#told.offset = Math.max(this.#told.offset ?? 0, upTo);
   }

@@ -5,7 +5,7 @@ import type { With } from './events.js';
 import type { Item, Position, TimelinePage, TimelineQuestion } from './items.js';
 
 /** The content of a window. It is never changed, only replaced, and items that have not changed stay the same objects. */
-export interface TimelineState extends Pick<TimelinePage, 'items' | 'has_older' | 'has_newer' | 'timer' | 'last_seq' | 'fetching'> {
+export interface TimelineState extends Pick<TimelinePage, 'items' | 'anchor' | 'has_older' | 'has_newer' | 'timer' | 'last_seq' | 'fetching'> {
   /** The device's database has not answered yet. */
   loading: boolean;
   /** The reason why the last read has failed. The items are those from before. */
@@ -76,7 +76,7 @@ export class Timeline {
   async jump(to: Position): Promise<string | undefined> {
     const position = typeof to === 'object' && 'id' in to ? { from: to.from, id: to.id } : to;
     await this.#moveTo(position);
-    return this.#state.items.find((item) => isAt(item, position))?.key;
+    return this.#state.anchor;
   }
 
   close(): void {
@@ -104,9 +104,9 @@ export class Timeline {
     try {
       const page = await this.#source.read({ limit: this.#limit, ...(middle !== undefined && { around: middle }) });
       if (middle !== this.#middle) return;
-      const { has_older, has_newer, timer, last_seq, fetching } = page;
+      const { anchor, has_older, has_newer, timer, last_seq, fetching } = page;
       const items = keepUnchanged(page.items, this.#state.items);
-      this.#show({ items, has_older, has_newer, timer, last_seq, fetching, loading: false, error: null });
+      this.#show({ items, ...(anchor !== undefined && { anchor }), has_older, has_newer, timer, last_seq, fetching, loading: false, error: null });
     } catch (error) {
       this.#show({ ...this.#state, loading: false, error: asIrisError(error).plain() });
     }
@@ -127,11 +127,6 @@ export class Timeline {
 /** Returns true if both name the same conversation. */
 export function isSamePlace(one: With, other: With): boolean {
   return 'with' in one ? 'with' in other && one.with === other.with : 'group' in other && one.group === other.group;
-}
-
-function isAt({ key, seq = 0, from, id }: Item, position: Position): boolean {
-  if (typeof position === 'string') return key === position;
-  return 'seq' in position ? seq >= position.seq : id === position.id && from === position.from;
 }
 
 /** Returns the new items, with the former objects in the place of equal ones, so that an application need not draw them again. */

@@ -162,7 +162,7 @@ export function isOutcome(event: NamedEvent): event is OutcomeEvent {
 }
 
 /** Returns the message of an unsettled send, with the application's own reference. */
-export function messageOf({ number: _, id: __, id_given: ___, queued: ____, attributes: _____, ref, given, ...message }: Unsent): NewMessage & Given {
+export function messageOf({ number: _, id: __, id_given: ___, queued: ____, raw: _____, ref, given, ...message }: Unsent): NewMessage & Given {
   if (!given) return { ...message, ref: ref?.ref };
   const { kind: _kind, bytes: _bytes, ...rest } = message;
   return { ...rest, ...given, ref: ref?.ref };

@@ -44,7 +44,7 @@ export async function seal(blob: Blob, name: string, put: PutPart): Promise<Seal
  * @throws `file_damaged` otherwise.
  */
 export async function open(file: FileInfo, partOf: (part: number, parts: number) => Promise<Uint8Array>): Promise<Blob> {
-  const opener = failingAs('file_damaged', () => new module.Opener(JSON.stringify(file)));
+  const opener = failingAs('file_damaged', () => new module.Opener(file.key));
   try {
     const parts = opener.parts();
     const plain: Blob[] = [];

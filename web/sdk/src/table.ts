@@ -1,0 +1,53 @@
+/** The timeline's table. Only the machine knows what its rows mean: `crates/client-web/src/table.rs` has their layout. */
+
+import { bytesOf } from './bytes.js';
+import { answer } from './requests.js';
+
+/** A read of the first `limit` rows with `start <= key < end`, or of the last ones. Keys are hexadecimal. */
+export interface Scan {
+  type: 'scan';
+  start: string;
+  end: string;
+  limit: number;
+  is_descending: boolean;
+}
+
+export type TableChange =
+  | { type: 'put_row'; key: string; row: string }
+  | { type: 'delete_row'; key: string }
+  | { type: 'delete_rows'; start: string; end: string };
+
+export function changeTable(table: IDBObjectStore, change: TableChange): void {
+  if (change.type === 'put_row') table.put(bytesOf(change.row), change.key);
+  else if (change.type === 'delete_row') table.delete(change.key);
+  else if (change.start < change.end) table.delete(IDBKeyRange.bound(change.start, change.end, false, true));
+}
+
+export async function scan(table: IDBObjectStore, { start, end, limit, is_descending }: Scan): Promise<Uint8Array[]> {
+  const rangeFrom = (first: string): IDBKeyRange => IDBKeyRange.bound(first, end, false, true);
+  if (!is_descending) return answer<Uint8Array[]>(table.getAll(rangeFrom(start), limit));
+  // `getAll` only ascends, and a cursor needs an event for each row. So a cursor only jumps to the first of them.
+  const request = table.openKeyCursor(rangeFrom(start), 'prev');
+  let cursor = await answer(request);
+  if (!cursor) return [];
+  if (limit > 1) {
+    cursor.advance(limit - 1);
+    cursor = await answer(request);
+  }
+  return (await answer<Uint8Array[]>(table.getAll(rangeFrom((cursor?.key as string | undefined) ?? start)))).reverse();
+}
+
+/** Returns the results of scans as the machine takes them. */
+export function joinScans(scans: readonly Uint8Array[][]): Uint8Array {
+  const joined = new Uint8Array(scans.flat().reduce((length, row) => length + row.length, 4 * scans.length));
+  let at = 0;
+  for (const rows of scans) {
+    new DataView(joined.buffer).setUint32(at, rows.length);
+    at += 4;
+    for (const row of rows) {
+      joined.set(row, at);
+      at += row.length;
+    }
+  }
+  return joined;
+}
