@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { LANGUAGES, catalogue, englishDefinition, problems } from './catalogues.mjs';
+import { emojiList } from './emoji.mjs';
 
 /** Size of the WebAssembly module as browsers load it: with Brotli, which all accept where the web client runs. */
 const MODULE_BYTES_MAX = 700_000;
@@ -70,6 +71,7 @@ await build({
 for (const language of LANGUAGES.filter((language) => language !== 'en')) {
   writeFileSync(join(app, `assets/words-${language}.txt`), catalogue(language));
 }
+for (const language of LANGUAGES) writeFileSync(join(app, `assets/emoji-${language}.json`), emojiList(language));
 for (const problem of problems()) {
   console.error(`app/locales/${problem}`);
   process.exitCode = 1;
@@ -77,7 +79,7 @@ for (const problem of problems()) {
 
 // Styles, scripts and the module go over the wire compressed. The server takes `x.gz` and `x.br` as variants of `x`.
 const assets = join(app, 'assets');
-for (const file of readdirSync(assets).filter((name) => /\.(css|js|txt|wasm)$/.test(name))) {
+for (const file of readdirSync(assets).filter((name) => /\.(css|js|json|txt|wasm)$/.test(name))) {
   writeFileSync(join(assets, `${file}.gz`), gzipSync(readFileSync(join(assets, file)), { level: 9 }));
 }
 const module = join(assets, 'iris_client_web_bg.wasm');

@@ -32,6 +32,7 @@ const INPUTS: &[&str] = &[
     "web/bindgen/",
     "web/build.mjs",
     "web/catalogues.mjs",
+    "web/emoji.mjs",
     "web/package-lock.json",
     "web/sdk/src/",
     "web/sdk/tsconfig.json",

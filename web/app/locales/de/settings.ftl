@@ -47,10 +47,6 @@ panels-strict-checks = Strenge Prüfungen
 panels-for-those-who-do = Für alle, die dem Server nicht trauen. Dieser Browser fragt dann vor deiner ersten Nachricht in jeder Gruppe und wenn sich jemandes Schlüssel ändern, und schreibt Eingeladenen erst nach ihrer Anmeldung.
 panels-group = Gruppe
 panels-contact = Kontakt
-panels-message-messages = { $count } { $count ->
-        [one] Nachricht
-       *[other] Nachrichten
-    }
 panels-this-chat = Dieser Chat
 panels-mute = Stummschalten
 panels-pin-to-top = Oben anheften

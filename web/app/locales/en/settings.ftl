@@ -47,10 +47,6 @@ panels-strict-checks = Strict checks
 panels-for-those-who-do = For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in.
 panels-group = Group
 panels-contact = Contact
-panels-message-messages = { $count } { $count ->
-        [one] message
-       *[other] messages
-    }
 panels-this-chat = This chat
 panels-mute = Mute
 panels-pin-to-top = Pin to the top

@@ -1,7 +1,7 @@
 /** The state of the page and what can be done: between the SDK and the components. */
 
 import { batch, computed, signal } from '@preact/signals';
-import { Iris, IrisError, type Options, type State } from '@iris/sdk';
+import { Iris, IrisError, type Options, type State, type With } from '@iris/sdk';
 import { Tokens } from './account.js';
 import { post } from './api.js';
 import { Arrivals } from './arrivals.js';
@@ -16,13 +16,12 @@ import { Memory } from './memory.js';
 import { followHistory } from './navigation.js';
 import { withdraw } from './notify.js';
 import { followOutbox } from './outbox.js';
-import { Pages } from './pages.js';
 import { Previews } from './previews.js';
 import { UnknownLayout, type Change, type ChatMarks, type Preferences, type Profile, type Session } from './profile.js';
-import { lookAtMarks } from './receipts.js';
 import { Recovery } from './recovery.js';
 import { forgetUser, type LinkKey } from './signin.js';
 import { announce, say } from './voice.js';
+import { t } from './words.js';
 
 /** People whose presence is watched at once: those at the top of the list. */
 const WATCHED_MAX = 64;
@@ -52,11 +51,10 @@ export class App {
   readonly list = computed(() => listed(this.chats.value.values(), { filter: this.filter.value, archived: this.showArchived.value }));
   readonly hasArchived = computed(() => [...this.chats.value.values()].some((chat) => chat.archived.value));
   readonly unread = computed(() => {
-    const chats = [...this.chats.value.values()].filter((chat) => !chat.muted.value && !chat.archived.value);
+    const chats = [...this.chats.value.values()].filter((chat) => (!chat.muted.value || chat.isMentioned) && !chat.archived.value);
     return chats.reduce((sum, chat) => sum + (chat.unread > 0 ? 1 : 0), 0);
   });
 
-  readonly pages: Pages;
   readonly keys: Keys;
   readonly recovery: Recovery;
   readonly #previews: Previews;
@@ -78,14 +76,13 @@ export class App {
     this.recovery = new Recovery(this);
     this.#previews = new Previews(iris);
     this.#memory = new Memory(profile, session.user);
-    this.pages = new Pages(iris, (error) => this.#failed(error));
   }
 
   static async start(session: Session, profile: Profile, recovery?: LinkKey): Promise<App> {
     const { user, device } = session;
     const url = `${location.protocol === 'https:' ? 'wss:' : 'ws:'}//${location.host}/ws`;
     const tokens = new Tokens(session, profile);
-    if (session.isAccount) openDirectory(user);
+    if (session.isAccount) openDirectory(user, await profile.names(user));
     const preferences = await profile.preferences(user);
     const iris = await Iris.connect({
       url,
@@ -94,6 +91,7 @@ export class App {
       token: () => tokens.get(),
       ...encryptionOption(preferences, recovery),
       waitForOldClients: true,
+      fetchHistory: true,
       invitationKey: await profile.invitationKey(user),
       wasm: new URL('iris_client_web_bg.wasm', import.meta.url),
       ticker: new URL('ticker.js', import.meta.url),
@@ -123,10 +121,11 @@ export class App {
   }
 
   #recall(marks: Map<ChatKey, ChatMarks>, drafts: Map<ChatKey, string>): void {
-    for (const [key, { read, delivered, readByOthers }] of marks) {
+    for (const [key, { read, delivered, readByOthers, mentionedAt = 0 }] of marks) {
       const chat = this.chatOf(key);
       chat.read.value = read;
       chat.marks(delivered, readByOthers);
+      chat.mention(mentionedAt);
     }
     for (const [key, text] of drafts) this.chatOf(key).draft.value = text;
   }
@@ -137,8 +136,13 @@ export class App {
     const arrivals = new Arrivals(this);
     iris.on('message', (message) => arrivals.take(message));
     iris.on('member', (change) => arrivals.take(change));
-    iris.on('decrypted', (message) => arrivals.replace(message));
-    iris.onNotice('repeated', (repeated) => void arrivals.takeAgain(repeated).catch((error: unknown) => this.#failed(error)));
+    iris.onNotice('timeline_changed', (place) => this.#previews.update(this.chatAt(place)));
+    iris.onNotice('timeline_stale', () => {
+      for (const chat of this.chats.value.values()) this.#previews.update(chat);
+    });
+    iris.onNotice('fetching', (progress) => {
+      this.chatAt(progress).unfetched.value = progress.left;
+    });
     iris.on('receipt', ({ conversation, delivered, read }) => this.#marks(conversation, delivered, read));
     iris.on('group_receipt', ({ group, everybody }) => this.#marks(group, everybody.delivered, everybody.read));
     iris.on('conversation', ({ conversation, read, unread, ...flags }) => {
@@ -149,7 +153,7 @@ export class App {
       if (chat.unread === 0) void withdraw(this.user, chat);
       this.remember(chat);
     });
-    iris.on('gap', () => this.#startOver());
+    iris.on('gap', () => void this.refresh());
     iris.on('restored', () => {
       arrivals.forget();
       this.#restored();
@@ -175,6 +179,17 @@ export class App {
     followLosses(this);
     await followOutbox(this);
     this.#stateIs(iris.state);
+    void this.#readStoredList().catch((error: unknown) => this.#failed(error));
+  }
+
+  /** Shows the chats that this device has, unless the server's list has come first. */
+  async #readStoredList(): Promise<void> {
+    const stored = await this.iris.chats();
+    if (this.isListed.value) return;
+    batch(() => {
+      for (const summary of stored) this.chatAt(summary).recall(summary);
+      this.isListed.value = stored.length > 0;
+    });
   }
 
   /** Another tab of this browser profile did something. */
@@ -209,21 +224,14 @@ export class App {
       this.unreadLine.value = 0;
       for (const chat of this.chats.value.values()) chat.startOver();
     });
-    say('The server was restored from a backup. Missing messages come back as their senders connect.');
-    this.#startOver();
-  }
-
-  /** Messages did not come in: what is loaded may lack them, so the history is asked anew. */
-  #startOver(): void {
-    for (const chat of this.chats.value.values()) chat.timeline.clear();
-    void this.refresh().then(() => this.open.value && this.pages.load(this.open.value, 0));
+    say(t('chat-restored'));
+    void this.refresh();
   }
 
   #stateIs(state: State): void {
     const was = this.state.value;
     this.state.value = state;
-    // Messages that were loaded before the approval have no texts.
-    if (this.keys.take(state, was)) this.#startOver();
+    if (this.keys.take(state, was)) void this.refresh();
     if (state.reason?.code === 'token_expired') this.tokens.forget();
     if (state.status === 'stopped' && state.reason?.code === 'database_failed') this.hasNoStorage.value = true;
     // Nobody knows who is there, until the server says it again; a tab that takes over has to ask anew.
@@ -235,11 +243,11 @@ export class App {
     if (state.status === 'syncing' && was.status !== 'syncing') void this.refresh();
     if (state.status === 'live' && was.status !== 'live') {
       void this.refresh().then(() => this.watch());
-      if (was.status === 'connecting' && was.reason) announce('Connected again');
+      if (was.status === 'connecting' && was.reason) announce(t('chat-connected-again'));
     }
   }
 
-  /** Asks for the list of conversations, and for what the open chat has missed; one at a time, the last one anew. */
+  /** Asks for the list of conversations; one at a time, the last one anew. */
   refresh(): Promise<void> {
     const before = this.#refreshing;
     if (before === undefined) {
@@ -260,14 +268,12 @@ export class App {
       const items = await this.iris.conversations();
       batch(() => {
         for (const item of items) {
-          const chat = 'with' in item ? this.chatWith(item.with) : this.chatIn(item.group);
+          const chat = this.chatAt(item);
           chat.take(item);
+          if ((chat.newest.value?.upTo ?? -1) < item.seq) this.#previews.update(chat);
         }
         this.isListed.value = true;
       });
-      if (this.keys.isReady.value || !this.keys.isOn) this.#previews.fill(this.chats.value.values());
-      const open = this.open.value;
-      if (open?.timeline.isLoaded && open.timeline.last < open.lastSeq.value) await this.pages.newer(open);
     } catch (error) {
       this.#failed(error);
     }
@@ -279,6 +285,10 @@ export class App {
 
   chatIn(group: string): Chat {
     return this.chatOf(groupKey(group));
+  }
+
+  chatAt(place: With): Chat {
+    return 'with' in place ? this.chatWith(place.with) : this.chatIn(place.group);
   }
 
   chatOf(key: ChatKey): Chat {
@@ -330,9 +340,11 @@ export class App {
       this.tool.value = 'none';
       this.unreadLine.value = chat && chat.unread > 0 ? chat.read.value + 1 : 0;
       if (chat && chat.lastSeq.value === 0) chat.openedAt ||= this.#latest() + 1;
+      this.open.value?.timeline.close();
+      chat?.timeline.open(this.iris, chat.with, this.unreadLine.value);
       this.open.value = chat;
     });
-    if (chat) void this.#bring(chat);
+    if (chat) void this.watch();
   }
 
   /** The time of the latest news, by the server's clock: this device's may be wrong. */
@@ -340,29 +352,27 @@ export class App {
     return Math.max(0, ...[...this.chats.value.values()].map(({ activeAt }) => activeAt).filter(Number.isFinite));
   }
 
-  async #bring(chat: Chat): Promise<void> {
-    // A part that lies elsewhere is of no use: the line of the unread is wanted.
-    const from = this.unreadLine.value;
-    const { timeline } = chat;
-    const hasLine = from === 0 ? timeline.atEnd : timeline.first <= from && from <= timeline.last;
-    if (!timeline.isLoaded || !hasLine) await this.pages.load(chat, from);
-    else if (timeline.last < chat.lastSeq.value) await this.pages.newer(chat);
-    await Promise.all([this.watch(), lookAtMarks(this, chat)]);
-  }
-
   async send(chat: Chat, text: string): Promise<void> {
     this.#memory.clear(chat);
+    const reply = chat.takeReply();
     try {
-      await this.iris.send({ ...chat.target, text });
-      this.unreadLine.value = 0;
+      await this.iris.send({ ...chat.target, text, ...(reply && { reply_to: reply }) });
+      this.toEnd(chat);
       // Only now it is in the outbox. Something new may be in the field already.
       this.#memory.draft(chat, chat.draft.value);
     } catch (error) {
       // Nothing was taken: it goes back into the field, before what was written since.
       const since = chat.draft.value;
       this.setDraft(chat, since === '' ? text : `${text}\n${since}`);
+      chat.replyTo.value ??= reply;
       this.#failed(error);
     }
+  }
+
+  /** Shows the newest message of a chat, if it is open. */
+  toEnd(chat: Chat): void {
+    if (chat === this.open.value) this.unreadLine.value = 0;
+    chat.timeline.go({ to: 'end' });
   }
 
   async resend(number: number): Promise<void> {

@@ -1,7 +1,7 @@
 /** What comes in: shown first, then told. */
 
 import { batch } from '@preact/signals';
-import type { Entry, Message, Repeated } from '@iris/sdk';
+import type { Entry } from '@iris/sdk';
 import type { App } from './app.js';
 import { isLookedAt } from './attention.js';
 import { changeText } from './change.js';
@@ -12,6 +12,7 @@ import { harmless } from './hidden.js';
 import { NAMELESS } from './notices.js';
 import { hasReceived, notify } from './notify.js';
 import { announce } from './voice.js';
+import { t } from './words.js';
 
 /** Milliseconds between two drawings of what comes in. */
 const SHOW_MS = 30;
@@ -52,19 +53,6 @@ export class Arrivals {
     }, SHOW_MS);
   }
 
-  /** Puts back a message that a restore of the server had lost. The person has had it, so nobody is told. */
-  async takeAgain({ conversation, seq, id }: Repeated): Promise<void> {
-    const [entry] = await this.#app.iris.stored(conversation, seq + 1, 1);
-    if (entry?.id === id) batch(() => this.#show(entry));
-  }
-
-  /** Puts a decrypted message in the place of the one that waited, which may not be shown yet. */
-  replace(message: Message): void {
-    const at = this.#incoming.findIndex(({ conversation, seq }) => conversation === message.conversation && seq === message.seq);
-    if (at >= 0) this.#incoming[at] = message;
-    else this.#chatOf(message).replace(message);
-  }
-
   #chatOf(entry: Entry): Chat {
     if ('change' in entry) return this.#app.chatIn(entry.group);
     return entry.group === undefined ? this.#app.chatWith(entry.to ?? entry.from) : this.#app.chatIn(entry.group);
@@ -89,8 +77,9 @@ export class Arrivals {
     const isNews = chat.isNews(entry.seq);
     chat.add(entry, own);
     chat.typing.value = new Set([...chat.typing.value].filter((user) => user !== author));
-    if (own) app.remember(chat);
-    app.pages.mendHoles(chat);
+    const isMention = !isChange && entry.mentions?.includes(app.user) === true;
+    if (isMention) chat.mention(entry.seq);
+    if (own || isMention) app.remember(chat);
     if (!own && !chat.isGroup && !chat.online.value && chat.lastSeen.value === null) app.watchAnew();
     if (own || !isNews || chat.muted.value) return undefined;
     const title = chat.isGroup ? `${chat.name.value}, ${displayName(author)}` : displayName(author);
@@ -102,7 +91,7 @@ export class Arrivals {
   #tell(news: readonly News[]): void {
     const app = this.#app;
     if (news.length <= HEARD_MAX) news.forEach(({ title, text }) => announce(`${title}: ${text}`));
-    else announce(`${news.length} new messages`);
+    else announce(t('chat-new-messages', { count: news.length }));
     if (news.length > 0) hasReceived.value = true;
     // One tab of the profile tells for all.
     if (!app.preferences.value.notifications || !app.state.value.leads) return;

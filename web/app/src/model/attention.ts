@@ -12,3 +12,8 @@ const update = () => {
 };
 for (const name of ['focus', 'blur', 'pageshow', 'pagehide']) addEventListener(name, update);
 document.addEventListener('visibilitychange', update);
+
+/** Returns `true` on a device with a mouse or a touchpad, which also has a keyboard that covers nothing. */
+export function hasPointer(): boolean {
+  return matchMedia('(hover: hover)').matches;
+}

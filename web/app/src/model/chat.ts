@@ -1,29 +1,59 @@
 /** One chat: what the list shows of it, and its timeline. */
 
 import { signal, type Signal } from '@preact/signals';
-import type { BroughtBack, ConversationEncryption, Entry, Flags, Group, KeyChange, Last, Lost, Outgoing, RosterItem, Summary, Target, With } from '@iris/sdk';
+import type {
+  BroughtBack,
+  ChatSummary,
+  ConversationEncryption,
+  Entry,
+  Flags,
+  Group,
+  Item,
+  KeyChange,
+  Last,
+  Lost,
+  MessageItem,
+  Outgoing,
+  RosterItem,
+  Summary,
+  Target,
+  TimelinePage,
+  With,
+} from '@iris/sdk';
 import { nameSignal } from './directory.js';
-import { isUndecrypted, lastOf } from './entry.js';
 import { harmless } from './hidden.js';
 import { Timeline } from './timeline.js';
+import { t } from './words.js';
 
 export type ChatKey = string;
 
 export const directKey = (user: string): ChatKey => `u:${user}`;
 export const groupKey = (group: string): ChatKey => `g:${group}`;
 
+/** A message that is being edited, and the text in the field. */
+export interface Edit {
+  item: MessageItem;
+  text: string;
+}
+
 export class Chat {
   readonly timeline = new Timeline();
-  /** Counts changes of the timeline and of what waits to be sent. */
-  readonly changed = signal(0);
-  /** What the list shows of the last message. A text may be only its beginning. `isAwaited`: its text is being looked for. */
-  readonly last = signal<(Last & { seq: number; isAwaited?: boolean }) | undefined>(undefined);
+  /** The last message by the server's list, which cannot read encrypted ones. */
+  readonly last = signal<(Last & { seq: number }) | undefined>(undefined);
+  /** The newest item on this device, and up to which `seq` the device has the chat. Undefined until it is read. */
+  readonly newest = signal<{ item: Item | undefined; upTo: number } | undefined>(undefined);
   readonly lastSeq = signal(0);
   /** Up to where this user has read. */
   readonly read = signal(0);
   /** By the server's count, which knows other devices; undefined where it does not tell. */
   readonly unreadTold = signal<number | undefined>(undefined);
   readonly draft = signal('');
+  readonly replyTo = signal<MessageItem | undefined>(undefined);
+  readonly edit = signal<Edit | undefined>(undefined);
+  /** The `seq` of the last message that mentions this user. */
+  readonly mentionedAt = signal(0);
+  /** Number of older messages that are still being fetched, at most. */
+  readonly unfetched = signal(0);
   readonly waiting = signal<Outgoing[]>([]);
   /** Own messages that a restore of the server has lost, and that were not repeated. */
   readonly lost = signal<readonly Lost[]>([]);
@@ -32,6 +62,7 @@ export class Chat {
   /** The title of a group, or the display name of the other person. */
   readonly name: Signal<string>;
   readonly muted = signal(false);
+  readonly mentionsMuted = signal(false);
   readonly pinned = signal(false);
   readonly archived = signal(false);
   readonly blocked = signal(false);
@@ -60,7 +91,7 @@ export class Chat {
     readonly user: string | undefined,
     readonly group: string | undefined,
   ) {
-    this.name = user === undefined ? signal('Group') : nameSignal(user);
+    this.name = user === undefined ? signal(t('chat-unnamed-group')) : nameSignal(user);
   }
 
   get key(): ChatKey {
@@ -87,13 +118,24 @@ export class Chat {
     return typeof this.encryption.value?.encrypted_from === 'number';
   }
 
-  /**
-   * Returns `true` for a text that has passed the server without encryption. Neither fact is enough alone: a new device knows
-   * only since when it has seen encryption, and the page's copy of a message that it has just sent lacks `encrypted`.
-   */
-  isPlain(entry: Entry): boolean {
-    if ('change' in entry || entry.text === undefined || entry.encrypted) return false;
-    return entry.seq < (this.encryption.value?.encrypted_from ?? Number.POSITIVE_INFINITY);
+  get isMentioned(): boolean {
+    return this.unread > 0 && this.mentionedAt.value > this.read.value;
+  }
+
+  get isAdmin(): boolean {
+    const role = this.about.value?.role;
+    return role === 'owner' || role === 'admin';
+  }
+
+  get isWritable(): boolean {
+    const about = this.about.value;
+    const isSilenced = about?.role === 'member' && about.policy.includes('only_admins_write');
+    return this.standing.value === 'member' && !this.blocked.value && !isSilenced;
+  }
+
+  /** Returns `true` for a text that has passed the server without encryption. */
+  isPlain({ type, seq, encrypted }: Item): boolean {
+    return type === 'message' && seq !== undefined && !encrypted;
   }
 
   /** The members who have never signed in, and whom messages reach by the key of their invitation. */
@@ -106,33 +148,63 @@ export class Chat {
     return this.cannotRead.value.filter((user) => this.encryption.value?.without_keys.includes(user));
   }
 
-  get lacksPreview(): boolean {
-    return this.last.value !== undefined && isUndecrypted(this.last.value);
-  }
-
   /** For the order of the list. */
   get activeAt(): number {
-    if (this.waiting.value.length > 0) return Number.POSITIVE_INFINITY;
-    return Math.max(this.last.value?.sent_at ?? 0, this.openedAt);
+    const item = this.newest.value?.item;
+    if (item?.sending) return Number.POSITIVE_INFINITY;
+    return Math.max(item?.sent_at ?? 0, this.last.value?.sent_at ?? 0, this.openedAt);
   }
 
-  /** Shows the waiting message with this number as queued, if it is in this chat. */
-  markQueued(number: number): void {
-    if (!this.waiting.value.some((outgoing) => outgoing.number === number)) return;
-    this.waiting.value = this.waiting.value.map((outgoing) => (outgoing.number === number ? { ...outgoing, queued: true } : outgoing));
-    this.touch();
+  /** A line of the device's own list, which needs no connection. */
+  recall(stored: ChatSummary): void {
+    this.conversation = stored.conversation;
+    if (stored.name !== undefined) this.name.value = harmless(stored.name);
+    this.standing.value = stored.standing;
+    this.lastSeq.value = Math.max(this.lastSeq.value, stored.seq);
+    this.readOnServer(stored.read, stored.unread);
+    this.flag(stored);
+    this.newest.value ??= { item: stored.last, upTo: stored.last?.seq ?? 0 };
   }
 
-  /** Removes the waiting message with this number, if it is in this chat. */
+  /** Removes the waiting send with this number, if it is in this chat. */
   dropWaiting(number: number): void {
     const kept = this.waiting.value.filter((outgoing) => outgoing.number !== number);
-    if (kept.length === this.waiting.value.length) return;
-    this.waiting.value = kept;
-    this.touch();
+    if (kept.length < this.waiting.value.length) this.waiting.value = kept;
   }
 
-  touch(): void {
-    this.changed.value += 1;
+  beginReply(item: MessageItem): void {
+    this.edit.value = undefined;
+    this.replyTo.value = item;
+  }
+
+  /** Returns the message that is being replied to, and ends the reply. */
+  takeReply(): MessageItem | undefined {
+    const item = this.replyTo.value;
+    this.replyTo.value = undefined;
+    return item;
+  }
+
+  beginEdit(item: MessageItem): void {
+    this.edit.value = { item, text: item.text };
+  }
+
+  /** Takes the end of the timeline, as the device has it. */
+  takeNewest({ items, last_seq }: TimelinePage, me: string): void {
+    const item = items.at(-1);
+    this.newest.value = { item, upTo: last_seq };
+    if (item?.type === 'message' && item.mentions.includes(me)) this.mention(item.seq ?? 0);
+  }
+
+  mention(seq: number): void {
+    this.mentionedAt.value = Math.max(this.mentionedAt.value, seq);
+  }
+
+  /** Takes the present state of the message with this key. A reply or an edit follows its message, and ends with it. */
+  updateSubject(key: string, item: Item | undefined): void {
+    const message = item?.type === 'message' ? item : undefined;
+    const edit = this.edit.value;
+    if (this.replyTo.value?.key === key) this.replyTo.value = message;
+    if (edit?.item.key === key) this.edit.value = message && { ...edit, item: message };
   }
 
   /** A line of the server's list. */
@@ -144,19 +216,17 @@ export class Chat {
     this.readOnServer(item.read, item.unread);
     this.flag(item);
     const { last, seq } = item;
-    if (seq > (this.last.value?.seq ?? 0)) this.last.value = { seq, ...last, isAwaited: isUndecrypted(last) };
+    if (seq > (this.last.value?.seq ?? 0)) this.last.value = { seq, ...last };
   }
 
   /** The server was put back to an earlier state: what it told is asked for anew. What is being written is kept. */
   startOver(): void {
-    this.timeline.clear();
     this.last.value = undefined;
     this.unreadTold.value = undefined;
     this.members.value = undefined;
     this.encryption.value = undefined;
     this.about.value = undefined;
-    for (const mark of [this.lastSeq, this.read, this.delivered, this.readByOthers]) mark.value = 0;
-    this.touch();
+    for (const mark of [this.lastSeq, this.read, this.delivered, this.readByOthers, this.mentionedAt]) mark.value = 0;
   }
 
   /** The connection is gone, and with it what was only true for the moment. */
@@ -166,8 +236,9 @@ export class Chat {
     this.typing.value = new Set();
   }
 
-  flag({ muted, pinned, archived, blocked }: Flags): void {
+  flag({ muted, mentions_muted, pinned, archived, blocked }: Flags): void {
     this.muted.value = muted;
+    this.mentionsMuted.value = mentions_muted === true;
     this.pinned.value = pinned;
     this.archived.value = archived;
     this.blocked.value = blocked;
@@ -186,31 +257,23 @@ export class Chat {
     return seq > Math.min(this.lastSeq.value, this.read.value);
   }
 
-  /** A message that came or was sent. */
+  /** Takes a message or a change of the group that has come. */
   add(entry: Entry, own: boolean): void {
-    if (entry.seq > this.lastSeq.value) {
-      this.lastSeq.value = entry.seq;
-      if (!own && this.unreadTold.value !== undefined) this.unreadTold.value += 1;
-      if ('change' in entry && (entry.change === 'renamed' || entry.change === 'created')) this.name.value = harmless(entry.name);
+    if ('change' in entry) {
+      if (entry.seq > this.lastSeq.value && (entry.change === 'renamed' || entry.change === 'created')) this.name.value = harmless(entry.name);
+      this.lastChange.value = entry.seq;
     }
-    if ('change' in entry) this.lastChange.value = entry.seq;
-    if (!this.last.value || entry.seq >= this.last.value.seq) this.last.value = { seq: entry.seq, ...lastOf(entry) };
+    this.count(entry.seq, own);
+  }
+
+  /** Counts a message that has come or was sent. */
+  count(seq: number, own: boolean): void {
+    if (seq > this.lastSeq.value) {
+      this.lastSeq.value = seq;
+      if (!own) this.unreadTold.value = (this.unreadTold.value ?? 0) + 1;
+    }
     // Whoever writes has read what came before.
-    if (own) this.readUpTo(entry.seq);
-    this.timeline.add(entry);
-    this.touch();
-  }
-
-  /** Puts a message in the place of one that was not decrypted. */
-  replace(entry: Entry): void {
-    if (this.lacksPreview && this.last.value?.seq === entry.seq) this.last.value = { seq: entry.seq, ...lastOf(entry) };
-    if (this.timeline.replace(entry)) this.touch();
-  }
-
-  /** Takes a message that was read again, if it has gained or lost its mark as doubtful. */
-  updateMark(entry: Entry): void {
-    if (this.last.value?.seq === entry.seq && !isUndecrypted(entry)) this.last.value = { seq: entry.seq, ...lastOf(entry) };
-    if (this.timeline.updateMark(entry)) this.touch();
+    if (own) this.readUpTo(seq);
   }
 
   /** As the server counts. It may not have heard yet what was read here. */
@@ -224,7 +287,8 @@ export class Chat {
   readUpTo(seq: number): boolean {
     if (seq <= this.read.value) return false;
     this.read.value = seq;
-    if (this.unreadTold.value !== undefined) this.unreadTold.value = Math.max(0, this.lastSeq.value - seq);
+    // Reactions and edits have a `seq`, too, but do not count.
+    this.unreadTold.value = Math.min(this.unread, Math.max(0, this.lastSeq.value - seq));
     return true;
   }
 }

@@ -13,6 +13,8 @@ interface Found {
 }
 
 const names = new Map<string, Signal<string>>();
+/** The display names that the server has told, also before this start. They stand in until it answers. */
+export const learnedNames = signal<ReadonlyMap<string, string>>(new Map());
 const unasked = new Set<string>();
 /** Users whom the directory was asked for, and does not have. */
 const missing = signal<ReadonlySet<string>>(new Set());
@@ -21,19 +23,20 @@ let me: string | undefined;
 let isAsking = false;
 
 /** Begins to use the directory with the session of `user`. */
-export function openDirectory(user: string): void {
+export function openDirectory(user: string, stored: ReadonlyMap<string, string> = new Map()): void {
   me = user;
+  learnedNames.value = stored;
 }
 
 export function hasDirectory(): boolean {
   return me !== undefined;
 }
 
-/** Returns a user's display name. It is the user name until the server has answered. */
+/** Returns a user's display name. It is the user name until the server has first told it. */
 export function nameSignal(user: string): Signal<string> {
   const known = names.get(user);
   if (known) return known;
-  const name = signal(user);
+  const name = signal(learnedNames.peek().get(user) ?? user);
   names.set(user, name);
   refreshProfile(user);
   return name;
@@ -114,6 +117,8 @@ function learn({ users }: Found): void {
     if (!names.has(user)) names.set(user, signal(name));
     nameSignal(user).value = name;
   }
+  const renamed = users.filter(({ user, name }) => learnedNames.peek().get(user) !== name);
+  if (renamed.length > 0) learnedNames.value = new Map([...learnedNames.peek(), ...renamed.map(({ user, name }) => [user, name] as const)]);
   const changed = users.filter((one) => one.suspended !== suspended.peek().has(one.user));
   if (changed.length === 0) return;
   const others = [...suspended.peek()].filter((user) => !changed.some((one) => one.user === user));

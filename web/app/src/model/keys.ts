@@ -67,8 +67,6 @@ export class Keys {
       if (encryption.value) encryption.value = { ...encryption.value, encrypted_from: seq };
       changed();
     });
-    iris.on('contact_changed', ({ user, removed }) => (removed.length > 0 ? void this.#updateMarks(user) : undefined));
-    iris.on('devices_changed', ({ removed }) => (removed.length > 0 ? void this.#updateMarks(app.user) : undefined));
     iris.on('members_confirmed', changed);
     iris.on('member', changed);
     iris.on('send_waits', (wait) => {
@@ -148,7 +146,6 @@ export class Keys {
   /** Accepts a contact's new identity, which sends the waiting messages and takes the marks off theirs. */
   async accept(user: string): Promise<void> {
     await this.change(() => this.#app.iris.encryption.accept(user));
-    await this.#updateMarks(user);
   }
 
   /** Does something that changes the keys of a contact or a conversation, and says so if it fails. */
@@ -161,10 +158,6 @@ export class Keys {
   async #sessions(): Promise<DeviceKeys[]> {
     const sessions = await this.#app.iris.devices.list();
     return sessions.map((session) => ({ device: session.device, state: 'without_keys', current: session.current, session }));
-  }
-
-  async #updateMarks(user: string): Promise<void> {
-    for (const chat of this.#app.chats.value.values()) await this.#app.pages.updateMarks(chat, user);
   }
 
   async #readWaits(): Promise<void> {

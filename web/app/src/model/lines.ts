@@ -2,8 +2,8 @@
 
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
-import { authorOf } from './entry.js';
 import { cannotReadText, firstKeysText, isAlarm, type Warning, warningText, withoutKeysText } from './warnings.js';
+import { t } from './words.js';
 
 /** A line between two messages. */
 export interface Line {
@@ -13,12 +13,12 @@ export interface Line {
   button?: string;
 }
 
-/** A line, and the index of the loaded entry before which it stands. */
+/** A line, and the index of the item before which it stands. */
 interface Placed extends Line {
   at: number;
 }
 
-/** Returns the lines of a chat, by the index of the loaded entry before which they stand. */
+/** Returns the lines of a chat, by the index of the item before which they stand. */
 export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): Map<number, Line[]> {
   const lines = new Map<number, Line[]>();
   for (const { at, ...line } of [...plainTextLines(chat), ...absenceLines(chat, me), ...keyChangeLines(chat, me), ...warningLines(chat, warnings, me), ...broughtBackLines(chat)]) {
@@ -30,21 +30,21 @@ export function linesOf(chat: Chat, warnings: readonly Warning[], me: string): M
 /** Says where the plain text of an encrypted chat ends, and names the members who are left out since. */
 function plainTextLines(chat: Chat): Placed[] {
   if (!chat.isEncrypted) return [];
-  const { entries } = chat.timeline;
+  const { items } = chat.timeline;
   const lines: Placed[] = [];
-  const lastPlain = entries.findLastIndex((entry) => chat.isPlain(entry));
-  if (lastPlain >= 0) lines.push({ at: lastPlain + 1, text: 'Older messages are not encrypted. From here on, they are.', isAlarm: false });
-  if (chat.shutOut.length > 0) lines.push({ at: entries.length, text: cannotReadText(chat.shutOut), isAlarm: false });
+  const lastPlain = items.findLastIndex((item) => chat.isPlain(item));
+  if (lastPlain >= 0) lines.push({ at: lastPlain + 1, text: t('chat-plain-text-ends'), isAlarm: false });
+  if (chat.shutOut.length > 0) lines.push({ at: items.length, text: cannotReadText(chat.shutOut), isAlarm: false });
   return lines;
 }
 
 /** Gives each identity reset one grey line. */
 function keyChangeLines(chat: Chat, me: string): Placed[] {
-  const { entries, atStart } = chat.timeline;
+  const { items, has_older } = chat.timeline.state.value;
   return chat.keyChanges.value.flatMap(({ user, at, after }): Placed[] => {
-    const later = entries.findIndex(({ seq, sent_at }) => seq > after && sent_at > at);
-    if (later === 0 && !atStart) return [];
-    return [{ at: later < 0 ? entries.length : later, text: warningText({ name: 'identity_changed', user }, me), isAlarm: false }];
+    const later = items.findIndex(({ seq, sent_at }) => seq === undefined || (seq > after && sent_at > at));
+    if (later === 0 && has_older) return [];
+    return [{ at: later < 0 ? items.length : later, text: warningText({ name: 'identity_changed', user }, me), isAlarm: false }];
   });
 }
 
@@ -62,32 +62,31 @@ function absenceLines(chat: Chat, me: string): Placed[] {
  */
 function aboveFirstMessageTo(chat: Chat, me: string, users: readonly string[], text: (users: readonly string[]) => string): Placed[] {
   if (users.length === 0) return [];
-  const { entries } = chat.timeline;
-  const added = entries.findLastIndex((entry) => 'change' in entry && users.includes(entry.user));
-  const own = entries.findIndex((entry, at) => at > added && !('change' in entry) && entry.from === me);
+  const { items } = chat.timeline;
+  const added = items.findLastIndex((item) => item.type === 'change' && users.includes(item.user));
+  const own = items.findIndex((item, at) => at > added && item.type === 'message' && item.from === me);
   if (own < 0 && chat.isGroup) return [];
-  return [{ at: own < 0 ? entries.length : own, text: text(users), isAlarm: false }];
+  return [{ at: own < 0 ? items.length : own, text: text(users), isAlarm: false }];
 }
 
 function warningLines(chat: Chat, warnings: readonly Warning[], me: string): Placed[] {
-  const { timeline } = chat;
-  const { entries } = timeline;
+  const { items, has_older } = chat.timeline.state.value;
   return warnings
     .filter((warning) => concerns(warning, chat))
     .flatMap((warning): Placed[] => {
-      const later = warning.seq === undefined ? entries.findIndex(({ sent_at }) => sent_at > warning.at) : timeline.indexOf(warning.seq + 1);
-      if (later === 0 && !timeline.atStart) return [];
-      const line = { at: later < 0 ? entries.length : later, text: warningText(warning, me), isAlarm: isAlarm(warning) };
+      const later = items.findIndex(({ seq, sent_at }) => seq === undefined || (warning.seq === undefined ? sent_at > warning.at : seq > warning.seq));
+      if (later === 0 && has_older) return [];
+      const line = { at: later < 0 ? items.length : later, text: warningText(warning, me), isAlarm: isAlarm(warning) };
       const isUndecided = warning.name === 'not_admitted' && chat.encryption.value?.not_admitted.includes(warning.user);
-      return [isUndecided ? { ...line, button: 'Review' } : line];
+      return [isUndecided ? { ...line, button: t('chat-review') } : line];
     });
 }
 
 function broughtBackLines(chat: Chat): Placed[] {
   return chat.broughtBack.value.map(({ user, encrypted }) => {
-    const outcome = encrypted ? 'They cannot read what you write.' : 'They read along until they are removed again.';
-    const text = `${displayName(user)} was no longer in this group, but the server was restored from a backup that still lists them. ${outcome}`;
-    return { at: chat.timeline.entries.length, text, isAlarm: false };
+    const name = displayName(user);
+    const text = encrypted ? t('chat-brought-back-encrypted', { name }) : t('chat-brought-back', { name });
+    return { at: chat.timeline.items.length, text, isAlarm: false };
   });
 }
 
@@ -95,5 +94,5 @@ function concerns({ name, conversation, user }: Warning, chat: Chat): boolean {
   if (name === 'identity_changed' && chat.keyChanges.value.some((change) => change.user === user)) return false;
   if (conversation !== undefined) return conversation === chat.conversation;
   if (!chat.isGroup) return chat.user === user;
-  return chat.members.value?.some((member) => member.user === user) || chat.timeline.entries.some((entry) => authorOf(entry) === user);
+  return chat.members.value?.some((member) => member.user === user) || chat.timeline.items.some(({ from }) => from === user);
 }

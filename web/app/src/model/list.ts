@@ -1,8 +1,7 @@
 /** The list of chats: which are shown, in which order, and who is in it. */
 
 import type { Chat } from './chat.js';
-import { authorOf } from './entry.js';
-import { fold } from './names.js';
+import { searchable } from './names.js';
 
 export interface Wanted {
   filter: string;
@@ -11,9 +10,9 @@ export interface Wanted {
 
 /** The chats to be shown: pinned ones first, then the latest. */
 export function listed(chats: Iterable<Chat>, { filter, archived }: Wanted): Chat[] {
-  const wanted = fold(filter.trim());
+  const wanted = searchable(filter.trim());
   const shown = [...chats].filter((chat) => {
-    if (wanted) return matches(chat, wanted);
+    if (wanted) return searchable(chat.name.value).includes(wanted);
     return chat.archived.value === archived && isBegun(chat);
   });
   const pinned = (chat: Chat) => Number(chat.pinned.value);
@@ -21,12 +20,8 @@ export function listed(chats: Iterable<Chat>, { filter, archived }: Wanted): Cha
 }
 
 function isBegun(chat: Chat): boolean {
-  const isWritten = chat.waiting.value.length > 0 || chat.lost.value.length > 0 || chat.draft.value !== '';
+  const isWritten = chat.waiting.value.length > 0 || chat.lost.value.length > 0 || chat.draft.value !== '' || chat.newest.value?.item !== undefined;
   return chat.lastSeq.value > 0 || chat.standing.value === 'invited' || chat.openedAt > 0 || isWritten;
-}
-
-function matches(chat: Chat, wanted: string): boolean {
-  return fold(chat.name.value).includes(wanted) || fold(chat.last.value?.text ?? '').includes(wanted);
 }
 
 /** People this device knows of, ascending. */
@@ -35,7 +30,7 @@ export function people(chats: Iterable<Chat>): string[] {
   for (const chat of chats) {
     if (chat.user !== undefined && isPerson(chat, chat.user)) known.add(chat.user);
     for (const { user } of chat.members.value ?? []) known.add(user);
-    const from = chat.last.value?.from;
+    const from = chat.newest.value?.item?.from ?? chat.last.value?.from;
     if (from !== undefined && chat.isGroup) known.add(from);
   }
   return [...known].sort((one, other) => one.localeCompare(other));
@@ -48,7 +43,7 @@ function isPerson(chat: Chat, user: string): boolean {
 
 /** Whether there is a sign of the other side. */
 export function isAnswered(chat: Chat): boolean {
-  const { user, delivered, online, lastSeen, last, timeline } = chat;
+  const { user, delivered, online, lastSeen, last, newest, timeline } = chat;
   const isThere = delivered.value > 0 || online.value || lastSeen.value !== null;
-  return isThere || last.value?.from === user || timeline.entries.some((entry) => authorOf(entry) === user);
+  return isThere || [last.value, newest.value?.item, ...timeline.items].some((item) => item !== undefined && item.from === user);
 }

@@ -1,6 +1,8 @@
 /** Keeps what is being written and how far chats are, over reloads; the same in all tabs. */
 
+import { effect } from '@preact/signals';
 import type { Chat } from './chat.js';
+import { learnedNames } from './directory.js';
 import type { Profile } from './profile.js';
 
 /** Milliseconds until marks are written. */
@@ -20,6 +22,10 @@ export class Memory {
     // A page that is hidden may not come back.
     addEventListener('pagehide', () => this.write());
     document.addEventListener('visibilitychange', () => document.visibilityState === 'hidden' && this.write());
+    effect(() => {
+      const names = learnedNames.value;
+      if (names.size > 0 && !this.#isClosed) profile.keepNames(user, names).catch(report);
+    });
   }
 
   /**
@@ -60,8 +66,8 @@ export class Memory {
   write(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    for (const { key, read, delivered, readByOthers } of this.#waiting) {
-      const marks = { read: read.value, delivered: delivered.value, readByOthers: readByOthers.value };
+    for (const { key, read, delivered, readByOthers, mentionedAt } of this.#waiting) {
+      const marks = { read: read.value, delivered: delivered.value, readByOthers: readByOthers.value, mentionedAt: mentionedAt.value };
       this.#profile.mark(this.#user, key, marks).catch(report);
     }
     this.#waiting.clear();

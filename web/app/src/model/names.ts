@@ -18,6 +18,11 @@ export function fold(text: string): string {
   return text.normalize('NFKC').toLowerCase();
 }
 
+/** Returns a text as the search compares it: without accents and capitals. */
+export function searchable(text: string): string {
+  return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+}
+
 export type Typed =
   | { is: 'nothing' }
   /** It breaks the rules for names. */

@@ -1,29 +1,28 @@
-/** Gives each chat the user's messages that wait to be sent, until the server has taken them. */
+/** Gives each chat the sends that wait for the server. The timeline shows them; this list is for counts and for failures. */
 
 import type { Events, Outgoing, Target } from '@iris/sdk';
 import { batch } from '@preact/signals';
 import type { App } from './app.js';
 import type { Chat } from './chat.js';
-import { announce } from './voice.js';
+import { explainCode } from './errors.js';
+import { announce, say } from './voice.js';
+import { t } from './words.js';
 
-/** Follows the changes of the outbox, and resolves when the messages that it already has are in their chats. */
+/** Follows the changes of the outbox, and resolves when the sends that it already has are in their chats. */
 export async function followOutbox(app: App): Promise<void> {
   const { iris } = app;
   const drop = ({ number }: { number: number }): void => {
     for (const chat of app.chats.value.values()) chat.dropWaiting(number);
   };
-  iris.on('stored', (outgoing) => showWaiting(chatOf(app, outgoing), outgoing));
-  iris.on('queued', ({ number }) => {
-    for (const chat of app.chats.value.values()) chat.markQueued(number);
-  });
+  iris.on('stored', (outgoing) => keepWaiting(app, outgoing));
   // This page sends no best-effort messages, but another program of the same origin may.
   iris.on('accepted', drop);
-  iris.on('sent', (sent) => showSent(app, sent));
-  iris.on('error', (error) => showFailure(chatOf(app, error), error));
+  iris.on('sent', (sent) => takeSent(app, sent));
+  iris.on('error', (error) => takeFailure(app, error));
   iris.on('discarded', drop);
   const waiting = await iris.outbox();
   batch(() => {
-    for (const outgoing of waiting) showWaiting(chatOf(app, outgoing), outgoing);
+    for (const outgoing of waiting) keepWaiting(app, outgoing);
   });
 }
 
@@ -31,31 +30,36 @@ function chatOf(app: App, target: Target): Chat {
   return 'to' in target ? app.chatWith(target.to) : app.chatIn(target.group);
 }
 
-function showWaiting(chat: Chat, outgoing: Outgoing): void {
+function keepWaiting(app: App, outgoing: Outgoing): void {
+  const chat = chatOf(app, outgoing);
   const others = chat.waiting.value.filter(({ number }) => number !== outgoing.number);
   chat.waiting.value = [...others, outgoing].sort((one, other) => one.number - other.number);
-  chat.touch();
+  if (!outgoing.failed || isMessage(outgoing)) return;
+  // It has no line of its own that could say so, and the timeline has taken its effect back.
+  say(t('chat-change-failed', { name: chat.name.value, reason: explainCode(outgoing.failed.name) }));
+  void app.discard(outgoing.number);
 }
 
-function showSent(app: App, sent: Events['sent']): void {
+/** Returns `false` for an edit, a reaction, a deletion and a timer. */
+export function isMessage(outgoing: Outgoing): boolean {
+  return outgoing.command === undefined;
+}
+
+function takeSent(app: App, sent: Events['sent']): void {
   const chat = chatOf(app, sent);
-  const { id, conversation, seq, sent_at } = sent;
   const outgoing = chat.waiting.value.find(({ number }) => number === sent.number);
   batch(() => {
-    chat.waiting.value = chat.waiting.value.filter(({ number }) => number !== sent.number);
-    chat.conversation = conversation;
-    if (outgoing) {
-      const { number: _, ref: __, failed: ___, queued: ____, ...message } = outgoing;
-      chat.add({ ...message, id, conversation, seq, sent_at, from: app.user }, true);
-      app.remember(chat);
-    }
-    chat.touch();
+    chat.dropWaiting(sent.number);
+    chat.conversation = sent.conversation;
+    if (!outgoing || !isMessage(outgoing)) return;
+    chat.count(sent.seq, true);
+    app.remember(chat);
   });
-  app.pages.mendHoles(chat);
 }
 
-function showFailure(chat: Chat, error: Events['error']): void {
+function takeFailure(app: App, error: Events['error']): void {
+  const chat = chatOf(app, error);
   const outgoing = chat.waiting.value.find(({ number }) => number === error.number);
-  if (outgoing) showWaiting(chat, { ...outgoing, failed: error });
-  announce(`A message to ${chat.name.value} could not be sent`);
+  if (outgoing) keepWaiting(app, { ...outgoing, failed: error });
+  if (!outgoing || isMessage(outgoing)) announce(t('chat-send-failed', { name: chat.name.value }));
 }

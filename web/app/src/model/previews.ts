@@ -1,53 +1,46 @@
-/** Finds the last messages of encrypted chats for the list, because the server cannot tell them. */
+/** Reads the items that are shown outside of a timeline: the newest of each chat, and those that are being answered or edited. */
 
-import type { Entry, Iris } from '@iris/sdk';
+import type { Iris } from '@iris/sdk';
 import type { Chat } from './chat.js';
 
-/** Last messages that are looked for at the same time. */
+/** Chats that are read at the same time. */
 const READS_MAX = 4;
 
 export class Previews {
   readonly #iris: Iris;
-  #wanted: Chat[] = [];
+  readonly #wanted = new Set<Chat>();
   readonly #reading = new Set<Chat>();
 
   constructor(iris: Iris) {
     this.#iris = iris;
   }
 
-  /** Looks for the last messages that these chats lack, the latest first. It replaces the chats of an earlier call. */
-  fill(chats: Iterable<Chat>): void {
-    this.#wanted = [...chats].filter((chat) => chat.lacksPreview && !this.#reading.has(chat)).sort((one, other) => one.activeAt - other.activeAt);
+  /** Reads a chat soon. Many calls during one read cause one more. */
+  update(chat: Chat): void {
+    this.#wanted.add(chat);
     this.#next();
   }
 
   #next(): void {
-    while (this.#reading.size < READS_MAX) {
-      const chat = this.#wanted.pop();
-      if (!chat) return;
+    for (const chat of this.#wanted) {
+      if (this.#reading.size === READS_MAX) return;
+      if (this.#reading.has(chat)) continue;
+      this.#wanted.delete(chat);
       this.#reading.add(chat);
-      void this.#read(chat).finally(() => {
+      // After a failure the list shows what it had, and the next change reads again.
+      void this.#read(chat).catch(() => undefined).finally(() => {
         this.#reading.delete(chat);
         this.#next();
       });
     }
   }
 
-  /** Reads again if the list has named a newer message meanwhile. */
   async #read(chat: Chat): Promise<void> {
-    for (let done = 0; chat.lacksPreview && chat.last.value && chat.last.value.seq > done; ) {
-      done = chat.last.value.seq;
-      // After a failure the list says that it waits, and the next list asks again.
-      const entry = await this.#entry(chat, done).catch(() => undefined);
-      if (entry) chat.replace(entry);
-      else if (chat.last.value?.seq === done) chat.last.value = { ...chat.last.value, isAwaited: false };
+    chat.takeNewest(await this.#iris.items(chat.with, { limit: 1 }), this.#iris.user);
+    for (const key of [chat.replyTo.value?.key, chat.edit.value?.item.key]) {
+      if (key === undefined) continue;
+      const { items } = await this.#iris.items(chat.with, { around: key, limit: 1 });
+      chat.updateSubject(key, items.find((item) => item.key === key));
     }
-  }
-
-  async #entry(chat: Chat, seq: number): Promise<Entry | undefined> {
-    const [stored] = await this.#iris.stored(chat.conversation ?? '', seq + 1, 1);
-    if (stored?.seq === seq) return stored;
-    const { entries } = await this.#iris.page(chat.with, { before: seq + 1, limit: 1 });
-    return entries.find((entry) => entry.seq === seq);
   }
 }

@@ -12,6 +12,7 @@ import type { Warning } from './warnings.js';
 const NAME = 'iris-app';
 const LAYOUT = 3;
 const INVITATION_KEY = 'invitation key';
+const NAMES = 'display names';
 const STORES = ['chats', 'drafts', 'preferences', 'warnings'] as const;
 
 /** A user's sign-in on this browser profile. */
@@ -43,6 +44,8 @@ export interface Preferences {
   /** The person has declined the offer to turn encryption on. */
   wasOfferedEncryption?: boolean;
   sendWithEnter: boolean;
+  /** The skin tone of emoji, from 1 to 5. */
+  skinTone?: number;
 }
 
 /** Positions in a chat that never move back. */
@@ -52,6 +55,8 @@ export interface ChatMarks {
   /** Up to where the others had it and had read it. */
   delivered: number;
   readByOthers: number;
+  /** The last message that mentions the user. Earlier releases have not stored it. */
+  mentionedAt?: number;
 }
 
 /** What the other tabs are told. */
@@ -131,6 +136,7 @@ export class Profile {
     await this.#write('chats', (store) => store.delete(ofUser(user)));
     await this.#write('drafts', (store) => store.delete(ofUser(user)));
     await this.#write('preferences', (store) => store.delete(user));
+    await this.#write('preferences', (store) => store.delete([user, NAMES]));
     await this.#write('warnings', (store) => store.delete(user));
     await Iris.forget(user, device);
   }
@@ -146,8 +152,8 @@ export class Profile {
       const request = store.get([user, chat]) as IDBRequest<ChatMarks | undefined>;
       request.onsuccess = () => {
         const known = request.result;
-        const further = (name: keyof ChatMarks) => Math.max(marks[name], known?.[name] ?? 0);
-        const merged = { read: further('read'), delivered: further('delivered'), readByOthers: further('readByOthers') };
+        const further = (name: keyof ChatMarks) => Math.max(marks[name] ?? 0, known?.[name] ?? 0);
+        const merged = { read: further('read'), delivered: further('delivered'), readByOthers: further('readByOthers'), mentionedAt: further('mentionedAt') };
         store.put(merged, [user, chat]);
       };
     });
@@ -202,6 +208,15 @@ export class Profile {
 
   async dropInvitationKey(user: string): Promise<void> {
     await this.#write('preferences', (store) => store.delete([user, INVITATION_KEY]));
+  }
+
+  /** Returns the display names that the user has last seen, by user name. */
+  async names(user: string): Promise<ReadonlyMap<string, string>> {
+    return (await answer<Map<string, string> | undefined>((await this.#read('preferences')).get([user, NAMES]))) ?? new Map();
+  }
+
+  async keepNames(user: string, names: ReadonlyMap<string, string>): Promise<void> {
+    await this.#write('preferences', (store) => store.put(names, [user, NAMES]));
   }
 
   async warnings(user: string): Promise<Warning[]> {

@@ -1,170 +1,92 @@
-/** The loaded part of a conversation: nothing that can be read is missing in it, and both ends know what lies beyond. */
+/** The part of a chat that is on the page: a window on the SDK's timeline, and the place in it to which the page should scroll. */
 
-import type { Entry, Page } from '@iris/sdk';
-import { isDoubtful, isUndecrypted, lacksKey, textOf } from './entry.js';
+import type { Iris, Item, MessageReference, Position, Timeline as Window, TimelineState, With } from '@iris/sdk';
+import { signal } from '@preact/signals';
 
-/** Entries that may wait for the ones before them. */
-const AHEAD_MAX = 512;
+/** Items on the page at most. */
+const ITEMS_MAX = 160;
 
-export interface Ends {
-  atStart: boolean;
-  atEnd: boolean;
-  /** The last message of a part that is lost. 0: none is. */
-  lostUpTo?: number;
-}
+const CLOSED: TimelineState = { items: [], has_older: false, has_newer: false, anchor: null, timer: null, last_seq: 0, fetching: false, loading: true, error: null };
+
+/** A place in a chat: its end, the first unread message, or an item by its key or its author and id. */
+export type Destination = { to: 'end' } | { to: 'unread'; seq: number } | { to: 'item'; item: string | MessageReference; takesFocus: boolean };
+
+/** A move that the page has not made yet. `isRead`: the window has been read at the destination. */
+export type Move = Destination & { isRead: boolean };
 
 export class Timeline {
-  /** Ascending by `seq`, with jumps over what the server has lost, or over the time that the user was not in a group. */
-  entries: Entry[] = [];
-  /** Nothing lies before the first entry. */
-  atStart = false;
-  /** Nothing lies behind the last entry, as far as is known. */
-  atEnd = false;
-  isLoaded = false;
-  /** Came before their predecessors did. */
-  #ahead = new Map<number, Entry>();
-  /** The last message of each part that the server has lost by damage. */
-  readonly #lost = new Set<number>();
-  /** The newest message that is known to be lost. */
-  #lostLast = 0;
+  /** Has no items while the chat is closed. */
+  readonly state = signal(CLOSED);
+  readonly move = signal<Move | undefined>(undefined);
+  #window: Window | undefined;
+  /** The item in the middle of the window. Undefined while the window follows the end. */
+  #middle: Position | undefined;
 
-  get first(): number {
-    return this.entries[0]?.seq ?? 0;
+  get items(): readonly Item[] {
+    return this.state.value.items;
   }
 
-  /** The last message that is loaded or known to be lost. */
-  get last(): number {
-    return Math.max(this.entries.at(-1)?.seq ?? 0, this.#lostLast);
+  get followsEnd(): boolean {
+    return this.#middle === undefined;
   }
 
-  /** The first message that came before its predecessors. */
-  get firstAhead(): number | undefined {
-    return this.#ahead.size > 0 ? Math.min(...this.#ahead.keys()) : undefined;
+  /** Begins to follow a chat, at its first unread message, or at its end if that is 0. */
+  open(iris: Iris, place: With, firstUnread: number): void {
+    this.#window = iris.timeline(place, { limit: ITEMS_MAX });
+    this.#window.subscribe((state) => {
+      this.state.value = state;
+    });
+    this.go(firstUnread > 0 ? { to: 'unread', seq: firstUnread } : { to: 'end' });
   }
 
-  /** The messages directly before this one are lost. */
-  isAfterLoss(seq: number): boolean {
-    return this.#lost.has(seq - 1);
+  close(): void {
+    this.#window?.close();
+    this.#window = undefined;
+    this.state.value = CLOSED;
+    this.move.value = undefined;
   }
 
-  /** The newest messages are lost. */
-  get endsWithLoss(): boolean {
-    return this.isAfterLoss(this.last + 1);
+  /** Moves the window, and then has the page scroll. History is fetched if the destination is older than what the device has. */
+  go(destination: Destination): void {
+    const window = this.#window;
+    if (!window) return;
+    const move = { ...destination, isRead: false };
+    this.move.value = move;
+    if (destination.to === 'end') this.#middle = undefined;
+    else this.#middle = destination.to === 'item' ? destination.item : { seq: destination.seq };
+    const read = this.#middle === undefined ? window.latest() : window.jump(this.#middle);
+    void read.then(() => {
+      if (this.move.value === move) this.move.value = { ...move, isRead: true };
+    });
   }
 
-  /** Begins anew with one page. */
-  reset(page: Page, ends: Ends): void {
-    this.entries = page.entries;
-    this.#forgetLoss();
-    this.#lose(ends.lostUpTo);
-    this.atStart = ends.atStart;
-    this.atEnd = ends.atEnd;
-    this.isLoaded = true;
-    this.#takeAhead();
+  /** Ends the move, because the page has made it. */
+  arrived(): void {
+    this.move.value = undefined;
   }
 
-  /** Forgets everything: it is loaded when it is shown next. */
-  clear(): void {
-    this.entries = [];
-    this.atStart = this.atEnd = this.isLoaded = false;
-    this.#ahead.clear();
-    this.#forgetLoss();
+  /** Keeps the window around the item that the person reads. */
+  holdAt(key: string | undefined): void {
+    if (key === undefined || key === this.#middle) return;
+    this.#middle = key;
+    void this.#window?.jump(key);
   }
 
-  /** Puts an older page in front; how many entries are new. `isPastLoss`: what lay between is lost. */
-  prepend(page: Page, isPastLoss = false): number {
-    if (isPastLoss) this.#lost.add(this.first - 1);
-    const older = page.entries.filter(({ seq }) => this.entries.length === 0 || seq < this.first);
-    this.entries = [...older, ...this.entries];
-    this.atStart = !page.more;
-    return older.length;
+  /** Lets the window follow the end of the chat. */
+  followEnd(): void {
+    if (this.followsEnd) return;
+    this.#middle = undefined;
+    void this.#window?.latest();
   }
 
-  /** Puts a newer page behind. `lostUpTo`: the last message of a lost part between, or 0. */
-  append(page: Page, lostUpTo = 0): void {
-    // It may have come in meanwhile.
-    if (lostUpTo > this.last) this.#lose(lostUpTo);
-    const newer = page.entries.filter(({ seq }) => seq > this.last);
-    this.entries = [...this.entries, ...newer];
-    this.atEnd = !page.more;
-    this.#takeAhead();
+  /** Returns the first item from a `seq` on that is not by `me`, if the window shows that no earlier one can be. */
+  firstUnread(seq: number, me: string): Item | undefined {
+    const { items, has_older } = this.state.value;
+    if (seq === 0 || (has_older && (items[0]?.seq ?? 0) > seq)) return undefined;
+    return items.find((item) => (item.seq ?? 0) >= seq && item.from !== me);
   }
 
-  /** A message that has just come or was just sent. */
-  add(entry: Entry): void {
-    // The history may have brought it before its keys were there.
-    if (this.replace(entry) || !this.isLoaded || entry.seq <= this.last) return;
-    if (this.#ahead.size < AHEAD_MAX) this.#ahead.set(entry.seq, entry);
-    else this.atEnd = false;
-    this.#takeAhead();
-  }
-
-  /** Puts a message in the place of one that was not decrypted. Returns `false` if there is none. */
-  replace(entry: Entry): boolean {
-    if (isUndecrypted(entry)) return false;
-    const at = this.indexOf(entry.seq);
-    const former = this.#ahead.get(entry.seq) ?? this.entries[at];
-    if (former?.seq !== entry.seq || !lacksKey(former)) return false;
-    if (this.#ahead.has(entry.seq)) this.#ahead.set(entry.seq, entry);
-    else this.entries = this.entries.with(at, entry);
-    return true;
-  }
-
-  /** Puts a text in the place of its loaded copy if only one of them is doubtful. Returns `false` otherwise. */
-  updateMark(entry: Entry): boolean {
-    const at = this.indexOf(entry.seq);
-    const former = this.entries[at];
-    if (former?.seq !== entry.seq || textOf(entry) === '' || isDoubtful(former) === isDoubtful(entry)) return false;
-    this.entries = this.entries.with(at, entry);
-    return true;
-  }
-
-  /** Something came whose predecessors did not. */
-  get hasHole(): boolean {
-    return this.#ahead.size > 0 && this.atEnd;
-  }
-
-  /** The index of the first entry with that `seq` or a greater one. */
-  indexOf(seq: number): number {
-    let [from, to] = [0, this.entries.length];
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if ((this.entries[middle]?.seq ?? seq) < seq) from = middle + 1;
-      else to = middle;
-    }
-    return from;
-  }
-
-  /** The `seq` itself, or that of the next message if this one is lost. 0 if none follows. */
-  readable(seq: number): number {
-    const isLoaded = (this.atStart || seq >= this.first) && (this.atEnd || seq <= this.last);
-    return seq > 0 && isLoaded ? (this.entries[this.indexOf(seq)]?.seq ?? 0) : seq;
-  }
-
-  #lose(upTo = 0): void {
-    if (upTo === 0) return;
-    this.#lost.add(upTo);
-    this.#lostLast = Math.max(this.#lostLast, upTo);
-  }
-
-  #forgetLoss(): void {
-    this.#lost.clear();
-    this.#lostLast = 0;
-  }
-
-  #takeAhead(): void {
-    if (!this.atEnd) {
-      this.#ahead.clear();
-      return;
-    }
-    const next: Entry[] = [];
-    for (let seq = this.last + 1; ; seq += 1) {
-      const entry = this.#ahead.get(seq);
-      if (!entry) break;
-      next.push(entry);
-      this.#ahead.delete(seq);
-    }
-    if (next.length > 0) this.entries = [...this.entries, ...next];
-    for (const seq of this.#ahead.keys()) if (seq <= this.last) this.#ahead.delete(seq);
+  find(wanted: string | MessageReference): Item | undefined {
+    return this.items.find(({ key, from, id }) => (typeof wanted === 'string' ? key === wanted : from === wanted.from && id === wanted.id));
   }
 }

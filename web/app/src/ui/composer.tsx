@@ -1,88 +1,161 @@
-/** Where one writes: grows with the text, keeps a draft per chat, offers emoji. */
+/** Where one writes, replies and edits: grows with the text, keeps a draft per chat, offers emoji and mentions. */
 
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import type { JSX } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { canEdit, saveEdit } from '../model/actions.js';
 import type { App } from '../model/app.js';
+import { hasPointer } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
+import { displayName } from '../model/directory.js';
+import { offerFiles } from '../model/files.js';
+import { colourOf } from '../model/format.js';
+import { lineOf } from '../model/items.js';
+import { locale, t } from '../model/words.js';
+import { AttachButton, Uploads } from './attach.js';
+import { useCompletion } from './completion.js';
 import { EmojiPicker } from './emoji-picker.js';
 import { Icon } from './icons.js';
+import { IconButton } from './parts.js';
+import { VoiceButton } from './voice-note.js';
 
 /** Bytes of a message, as the protocol says. */
 const BODY_BYTES_MAX = 32_768;
 /** Milliseconds until one who types no more is told to have stopped. */
 const TYPING_MS = 4_000;
 const LINE_HEIGHT_MAX = 168;
+const SUBJECT_ID = 'composer-subject';
 
 const encoder = new TextEncoder();
 
-export function Composer({ app, chat }: { app: App; chat: Chat }) {
+interface Props {
+  app: App;
+  chat: Chat;
+}
+
+/** Gives the focus to the field. Returns `false` in a chat that has none. */
+export function focusField(): boolean {
+  const field = document.querySelector<HTMLElement>('.composer textarea');
+  field?.focus();
+  return field !== null;
+}
+
+export function Composer({ app, chat }: Props): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
+  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  const [caret, setCaret] = useState(0);
   const showsEmoji = app.tool.value === 'emoji';
-  const setShowsEmoji = (on: boolean) => {
+  const setShowsEmoji = (on: boolean): void => {
     if (on !== showsEmoji) app.tool.value = on ? 'emoji' : 'none';
   };
-  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
-  const text = chat.draft.value;
+  const edit = chat.edit.value;
+  const subject = edit?.item ?? chat.replyTo.value;
+  const text = edit?.text ?? chat.draft.value;
   const bytes = text.length > BODY_BYTES_MAX / 4 ? encoder.encode(text).length : 0;
   const isTooLong = bytes > BODY_BYTES_MAX;
   const isEmpty = text.trim() === '';
+  // The caption of a file may be taken away.
+  const canSend = !isTooLong && (!isEmpty || edit?.item.file !== undefined);
 
-  useEffect(() => {
+  useLayoutEffect(() => {
     // On a phone the keyboard would cover what one came to read.
-    if (matchMedia('(hover: hover)').matches) field.current?.focus();
-  }, [chat.key]);
+    if (subject || hasPointer()) field.current?.focus();
+    if (edit) field.current?.setSelectionRange(text.length, text.length);
+  }, [subject?.key, edit === undefined]);
 
   useLayoutEffect(() => {
     const box = field.current;
     if (!box) return;
     box.style.height = 'auto';
     box.style.height = `${Math.min(box.scrollHeight, LINE_HEIGHT_MAX)}px`;
-  }, [text, chat.key]);
+  }, [text]);
 
-  const saysTyping = (on: boolean) => {
+  useEffect(() => {
+    const outside = ({ target }: PointerEvent): void => {
+      if (!(target as Element).closest('.composer')) setShowsEmoji(false);
+    };
+    document.addEventListener('pointerdown', outside);
+    return () => document.removeEventListener('pointerdown', outside);
+  }, [showsEmoji]);
+
+  const saysTyping = (on: boolean): void => {
     clearTimeout(timer.current);
     if (on) timer.current = setTimeout(() => saysTyping(false), TYPING_MS);
     // Lost without harm: it is of the moment. The client's rules say how often it goes out.
     app.iris.typing(chat.target, on).catch(() => undefined);
   };
 
-  const send = () => {
-    if (isEmpty || isTooLong) return;
+  const write = (box: HTMLTextAreaElement): void => {
+    setCaret(box.selectionStart);
+    if (edit) chat.edit.value = { ...edit, text: box.value };
+    else app.setDraft(chat, box.value);
+  };
+
+  /** Puts a text in the place of the selection, or of all from `start` to its end. */
+  const insert = (inserted: string, start?: number): void => {
+    const box = field.current;
+    if (!box) return;
+    box.setRangeText(inserted, start ?? box.selectionStart, box.selectionEnd, 'end');
+    box.focus();
+    write(box);
+  };
+  const completion = useCompletion(app, chat, text, caret, (start, mention) => insert(mention, start));
+
+  const send = (): void => {
+    if (!canSend) return;
     saysTyping(false);
     setShowsEmoji(false);
-    void app.send(chat, text);
-    document.dispatchEvent(new Event('iris:end'));
+    void (edit ? saveEdit(app, chat) : app.send(chat, text));
     field.current?.focus();
   };
 
-  const insert = (emoji: string) => {
-    const box = field.current;
-    const [start, end] = [box?.selectionStart ?? text.length, box?.selectionEnd ?? text.length];
-    app.setDraft(chat, text.slice(0, start) + emoji + text.slice(end));
-    requestAnimationFrame(() => {
-      box?.focus();
-      box?.setSelectionRange(start + emoji.length, start + emoji.length);
-    });
+  const cancel = (): void => {
+    (edit ? chat.edit : chat.replyTo).value = undefined;
   };
 
-  const keyDown = (event: KeyboardEvent) => {
-    const sends = app.preferences.value.sendWithEnter ? !event.shiftKey : event.ctrlKey || event.metaKey;
-    if (event.key === 'Enter' && sends) {
-      event.preventDefault();
-      send();
-    }
+  const editLast = (): boolean => {
+    const last = chat.timeline.items.findLast((item) => canEdit(app, chat, item));
+    if (last?.type !== 'message' || chat.timeline.state.value.has_newer) return false;
+    chat.beginEdit(last);
+    return true;
   };
 
-  const closeEmoji = (event: KeyboardEvent) => {
-    if (event.key !== 'Escape' || !showsEmoji) return;
+  /** Returns `true` if the key has done something. */
+  const takeKey = (event: KeyboardEvent): boolean => {
+    if (completion.takeKey(event)) return true;
+    const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
+    if (key === 'ArrowUp' && altKey) return focusMessages();
+    if (key === 'ArrowUp' && text === '' && !subject) return editLast();
+    const sends = key === 'Enter' && (app.preferences.value.sendWithEnter ? !shiftKey : ctrlKey || metaKey);
+    if (sends) send();
+    return sends;
+  };
+
+  const escape = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || !(showsEmoji || subject) || (event.target as Element).closest('dialog')) return;
     event.stopPropagation();
-    setShowsEmoji(false);
+    if (showsEmoji) setShowsEmoji(false);
+    else cancel();
     field.current?.focus();
+  };
+
+  const paste = (event: ClipboardEvent): void => {
+    const files = [...(event.clipboardData?.files ?? [])];
+    // Office programs put a picture of the copied text beside it.
+    if (files.length === 0 || edit || event.clipboardData?.types.includes('text/rtf')) return;
+    event.preventDefault();
+    void offerFiles(chat, files);
   };
 
   // The picker is outside the form, where no key of its own can send the message.
   return (
-    <div class="composer" onKeyDown={closeEmoji}>
-      {showsEmoji && <EmojiPicker pick={insert} close={() => setShowsEmoji(false)} />}
+    <div class="composer" onKeyDown={escape}>
+      <Uploads app={app} chat={chat} />
+      {showsEmoji && (
+        <div class="composer-popup" role="dialog" aria-label={t('composer-emoji')}>
+          <EmojiPicker app={app} pick={insert} />
+        </div>
+      )}
+      {completion.list}
       <form
         class="composer-box"
         onSubmit={(event) => {
@@ -90,36 +163,62 @@ export function Composer({ app, chat }: { app: App; chat: Chat }) {
           send();
         }}
       >
-        <button
-          type="button"
-          class="icon-button"
-          aria-label="Emoji"
-          title="Emoji"
-          aria-expanded={showsEmoji}
-          onClick={() => setShowsEmoji(!showsEmoji)}
-        >
+        {subject && (
+          <div class="composer-subject">
+            <div id={SUBJECT_ID} class={`quote ink-${edit ? 0 : colourOf(subject.from)}`}>
+              <span class="quote-name">
+                <Icon name={edit ? 'compose' : 'reply'} size={14} />{' '}
+                {edit ? t('composer-editing') : subject.from === app.user ? t('composer-replying-to-self') : t('composer-replying', { name: displayName(subject.from) })}
+              </span>
+              <span class="quote-text" dir="auto">
+                {lineOf(subject, app.user)}
+              </span>
+            </div>
+            <IconButton icon="close" label={edit ? t('composer-cancel-edit') : t('composer-cancel-reply')} onClick={cancel} />
+          </div>
+        )}
+        {!edit && <AttachButton app={app} chat={chat} />}
+        <button type="button" class="icon-button" aria-label={t('composer-emoji')} title={t('composer-emoji')} aria-expanded={showsEmoji} onClick={() => setShowsEmoji(!showsEmoji)}>
           <Icon name="smile" />
         </button>
         <textarea
           ref={field}
           rows={1}
           dir="auto"
-          placeholder="Message"
-          aria-label={`Message to ${chat.name.value}`}
+          placeholder={t('composer-placeholder')}
+          aria-label={t('composer-label', { name: chat.name.value })}
+          aria-describedby={subject && SUBJECT_ID}
+          {...completion.attributes}
           value={text}
-          onKeyDown={keyDown}
-          onInput={(event) => {
-            app.setDraft(chat, event.currentTarget.value);
-            saysTyping(event.currentTarget.value !== '');
+          onKeyDown={(event) => {
+            if (!takeKey(event)) return;
+            event.preventDefault();
+            event.stopPropagation();
+          }}
+          onKeyUp={(event) => setCaret(event.currentTarget.selectionStart)}
+          onClick={(event) => setCaret(event.currentTarget.selectionStart)}
+          onPaste={paste}
+          onInput={({ currentTarget }) => {
+            write(currentTarget);
+            if (!edit) saysTyping(currentTarget.value !== '');
           }}
         />
-        {bytes > 0 && (
-          <span class={`composer-count${isTooLong ? ' is-over' : ''}`}>{(BODY_BYTES_MAX - bytes).toLocaleString()}</span>
+        {bytes > 0 && <span class={`composer-count${isTooLong ? ' is-over' : ''}`}>{(BODY_BYTES_MAX - bytes).toLocaleString(locale())}</span>}
+        {isEmpty && !edit ? (
+          <VoiceButton app={app} chat={chat} />
+        ) : (
+          <button type="submit" class="send" aria-label={edit ? t('save') : t('composer-send')} title={edit ? t('save') : t('composer-send')} disabled={!canSend}>
+            <Icon name={edit ? 'check' : 'send'} />
+          </button>
         )}
-        <button type="submit" class="send" aria-label="Send" title="Send" disabled={isEmpty || isTooLong}>
-          <Icon name="send" />
-        </button>
       </form>
     </div>
   );
+}
+
+/** Gives the focus to the newest message. Returns `false` if there is none. */
+function focusMessages(): boolean {
+  const message = [...document.querySelectorAll<HTMLElement>('.timeline article')].at(-1);
+  message?.focus();
+  return message !== undefined;
 }

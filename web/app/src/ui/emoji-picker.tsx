@@ -1,61 +1,98 @@
-/** Offers emoji. Enter or the down arrow leads from the search to the first match, arrows move, and Enter picks. */
+/** Offers all emoji. Enter or the down arrow leads from the search to the first match, arrows move, and Enter picks. */
 
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { EMOJI } from './emoji.js';
+import type { App } from '../model/app.js';
+import { hasPointer } from '../model/attention.js';
+import { type EmojiGroup, findEmoji, inTone, loadEmoji } from '../model/emoji.js';
+import { t } from '../model/words.js';
 
-export function EmojiPicker({ pick, close }: { pick: (emoji: string) => void; close: () => void }): JSX.Element {
-  const [wanted, setWanted] = useState('');
-  const box = useRef<HTMLDivElement>(null);
+/** Emoji in a row, as the style sheet has it. */
+const COLUMNS = 8;
+const STEPS: Record<string, number> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -COLUMNS, ArrowDown: COLUMNS };
+const TONES = ['✋', '✋🏻', '✋🏼', '✋🏽', '✋🏾', '✋🏿'];
+
+export function EmojiPicker({ app, pick }: { app: App; pick: (emoji: string) => void }): JSX.Element {
+  const [groups, setGroups] = useState<EmojiGroup[] | 'failed'>();
+  const [typed, setTyped] = useState('');
+  const [chosen, setChosen] = useState(0);
+  const grid = useRef<HTMLDivElement>(null);
   const search = useRef<HTMLInputElement>(null);
+  useEffect(() => void loadEmoji().then(setGroups, () => setGroups('failed')), []);
   useLayoutEffect(() => {
     // On a phone the keyboard would cover the emoji.
-    if (matchMedia('(hover: hover)').matches) search.current?.focus();
+    if (hasPointer()) search.current?.focus();
   }, []);
-  useEffect(() => {
-    const outside = (event: PointerEvent) => {
-      if (!(event.target as Element).closest('.composer')) close();
-    };
-    document.addEventListener('pointerdown', outside);
-    return () => document.removeEventListener('pointerdown', outside);
-  }, [close]);
-  const words = wanted.trim().toLowerCase();
-  const kinds = EMOJI.map(([kind, emoji]) => ({ kind, shown: emoji.filter(([, names]) => names.includes(words)) })).filter(({ shown }) => shown.length > 0);
-  const move = (event: KeyboardEvent) => {
-    const all = [...(box.current?.querySelectorAll<HTMLElement>('.emoji') ?? [])];
-    const isInSearch = event.target === search.current;
-    if (!(isInSearch ? ['Enter', 'ArrowDown'].includes(event.key) : event.key.startsWith('Arrow'))) return;
+
+  const all = Array.isArray(groups) ? groups : [];
+  const words = typed.trim();
+  const shown = words === '' ? (all[chosen]?.emoji ?? []) : findEmoji(all, words);
+  const tone = app.preferences.value.skinTone ?? 0;
+  const buttons = (): HTMLElement[] => [...(grid.current?.querySelectorAll<HTMLElement>('.emoji') ?? [])];
+  const leaveSearch = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' && event.key !== 'ArrowDown') return;
     event.preventDefault();
-    const next = isInSearch ? all[0] : neighbour(all, event.target as HTMLElement, event.key);
-    (next ?? (event.key === 'ArrowUp' ? search.current : null))?.focus();
+    buttons()[0]?.focus();
   };
+  const move = (event: KeyboardEvent, from: number): void => {
+    const step = STEPS[event.key];
+    if (step === undefined) return;
+    event.preventDefault();
+    (from + step < 0 ? search.current : buttons()[Math.min(from + step, shown.length - 1)])?.focus();
+  };
+  const choose = (group: number): void => {
+    setTyped('');
+    setChosen(group);
+  };
+
+  let heading = words === '' ? all[chosen]?.name : t('emoji-found', { count: shown.length });
+  if (!Array.isArray(groups)) heading = groups === 'failed' ? t('emoji-failed') : t('emoji-loading');
   return (
-    <div class="emoji-picker" role="dialog" aria-label="Emoji" ref={box} onKeyDown={move}>
-      <input ref={search} type="search" placeholder="Search emoji" aria-label="Search emoji" value={wanted} onInput={(event) => setWanted(event.currentTarget.value)} />
-      <div class="emoji-scroll">
-        {kinds.length === 0 && <h3>No emoji has such a name</h3>}
-        {kinds.map(({ kind, shown }) => (
-          <section key={kind} aria-label={kind}>
-            <h3>{kind}</h3>
-            <div class="emoji-grid">
-              {shown.map(([character, names], at) => (
-                <button key={character} type="button" class="emoji" tabIndex={at === 0 ? 0 : -1} aria-label={names} title={names} onClick={() => pick(character)}>
-                  {character}
-                </button>
-              ))}
-            </div>
-          </section>
+    <div class="emoji-picker">
+      <div class="emoji-head">
+        <input
+          ref={search}
+          type="search"
+          placeholder={t('emoji-search')}
+          aria-label={t('emoji-search')}
+          value={typed}
+          onInput={(event) => setTyped(event.currentTarget.value)}
+          onKeyDown={leaveSearch}
+        />
+        <select aria-label={t('emoji-tone')} title={t('emoji-tone')} value={tone} onChange={(event) => void app.prefer({ skinTone: Number(event.currentTarget.value) })}>
+          {TONES.map((hand, at) => (
+            <option key={hand} value={at}>
+              {hand}
+            </option>
+          ))}
+        </select>
+      </div>
+      <p class="emoji-title" role="status">
+        {heading}
+      </p>
+      <div key={`${chosen} ${words}`} class="emoji-grid" ref={grid}>
+        {shown.map((emoji, at) => (
+          <button
+            key={emoji.character}
+            type="button"
+            class="emoji"
+            tabIndex={at === 0 ? 0 : -1}
+            aria-label={emoji.name}
+            title={emoji.name}
+            onClick={() => pick(inTone(emoji, tone))}
+            onKeyDown={(event) => move(event, at)}
+          >
+            {inTone(emoji, tone)}
+          </button>
+        ))}
+      </div>
+      <div class="emoji-groups">
+        {all.map(({ name, emoji }, at) => (
+          <button key={name} type="button" aria-label={name} title={name} aria-pressed={words === '' && at === chosen} onClick={() => choose(at)}>
+            {emoji[0]?.character}
+          </button>
         ))}
       </div>
     </div>
   );
-}
-
-/** Returns the emoji to which an arrow key leads. Up and down go by the place on the screen, because last rows are not full. */
-function neighbour(all: readonly HTMLElement[], from: HTMLElement, key: string): HTMLElement | undefined {
-  const at = all.indexOf(from);
-  if (key === 'ArrowLeft' || key === 'ArrowRight') return all[key === 'ArrowLeft' ? at - 1 : at + 1];
-  const ahead = key === 'ArrowDown' ? all.slice(at) : all.slice(0, at).reverse();
-  const top = ahead.find((one) => one.offsetTop !== from.offsetTop)?.offsetTop;
-  return all.findLast((one) => one.offsetTop === top && one.offsetLeft <= from.offsetLeft);
 }

@@ -1,6 +1,8 @@
 /** Line icons, 24 by 24, drawn for this page. */
 
 import type { ComponentChildren } from 'preact';
+import type { Tick } from '../model/items.js';
+import { t } from '../model/words.js';
 
 const PATHS: Record<string, ComponentChildren> = {
   attach: <path d="m20 11.500-8 8a5 5 0 0 1-7-7l8.500-8.500a3.300 3.300 0 0 1 4.700 4.700L9.800 17a1.600 1.600 0 0 1-2.300-2.300L15 7.200" />,
@@ -45,6 +47,10 @@ const PATHS: Record<string, ComponentChildren> = {
   server: <path d="M4 4h16v6H4V4Zm0 10h16v6H4v-6Zm4-7h.01M8 17h.01" />,
   lock: <path d="M6 11h12a1 1 0 0 1 1 1v7a1 1 0 0 1-1 1H6a1 1 0 0 1-1-1v-7a1 1 0 0 1 1-1Zm2 0V8a4 4 0 0 1 8 0v3" />,
   unlocked: <path d="M6 11h12a1 1 0 0 1 1 1v7a1 1 0 0 1-1 1H6a1 1 0 0 1-1-1v-7a1 1 0 0 1 1-1Zm2 0V7a4 4 0 0 1 7.700-1.500" />,
+  reply: <path d="M9 5 3 11l6 6M3 11h11a7 7 0 0 1 7 7v1" />,
+  forward: <path d="m15 5 6 6-6 6m6-6H10a7 7 0 0 0-7 7v1" />,
+  more: <path d="M5 13a1 1 0 1 0 0-2 1 1 0 0 0 0 2Zm7 0a1 1 0 1 0 0-2 1 1 0 0 0 0 2Zm7 0a1 1 0 1 0 0-2 1 1 0 0 0 0 2Z" />,
+  timer: <path d="M12 21a8 8 0 1 0 0-16 8 8 0 0 0 0 16Zm0-12v4l2.500 2M9.500 2h5" />,
   key: <path d="M8 19a4 4 0 1 0 0-8 4 4 0 0 0 0 8Zm3-6.800L20 3m-3.500 3.500L19 9m-5-.5 1.500 1.500" />,
 };
 
@@ -71,10 +77,9 @@ export function Logo({ size = 28 }: { size?: number }) {
 }
 
 /** How far a message is: waiting, sent, delivered, read. */
-export function Ticks({ state }: { state: 'waiting' | 'queued' | 'sent' | 'delivered' | 'read' | 'failed' }) {
-  const names = { waiting: 'Sending', queued: 'Queued', sent: 'Sent', delivered: 'Delivered', read: 'Read', failed: 'Not sent' };
+export function Ticks({ state }: { state: Tick }) {
   return (
-    <span class={`ticks ticks-${state}`} role="img" aria-label={names[state]}>
+    <span class={`ticks ticks-${state}`} role="img" aria-label={t(`ticks-${state}`)}>
       <svg width="17" height="12" viewBox="0 0 17 12" aria-hidden="true" focusable="false">
         {state === 'waiting' && <path d="M8.500 10.500a4.500 4.500 0 1 0 0-9 4.500 4.500 0 0 0 0 9ZM8.500 3.500V6l1.700 1" />}
         {state === 'queued' && <path d="M5.500 1.500h6L5.500 10.500h6Z" />}

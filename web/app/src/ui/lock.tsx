@@ -30,7 +30,6 @@ interface Protection {
 }
 
 function protectionOf(app: App, chat: Chat): Protection {
-  chat.changed.value;
   const state = chat.encryption.value;
   const open = (text: string): Protection => ({ icon: 'unlocked', title: t('lock-not-encrypted'), text });
   if (!app.keys.isOn) return open(t('lock-encryption-off-in-browser'));
@@ -40,7 +39,7 @@ function protectionOf(app: App, chat: Chat): Protection {
   }
   if (state.allows_plain) return open(t('lock-chose-write-without-encryption'));
   const obstacle = obstacleOf(app, chat);
-  if (chat.timeline.entries.some((entry) => chat.isPlain(entry))) {
+  if (chat.timeline.items.some((item) => chat.isPlain(item))) {
     return open(t('lock-whoever-runs-server-can', { next: obstacle ?? t('lock-next-one-turns-encryption') }));
   }
   if (obstacle) return { icon: 'shield', title: t('lock-waiting-to-encrypt'), text: obstacle };
@@ -72,7 +71,7 @@ export function Lock({ app, chat }: Props) {
 
 export function EncryptionPanel({ app, chat, close }: Props & { close: () => void }) {
   const { icon, title, text } = protectionOf(app, chat);
-  useEffect(() => void app.keys.readConversation(chat), [chat, chat.changed.value]);
+  useEffect(() => void app.keys.readConversation(chat), [chat, chat.timeline.items, chat.waiting.value]);
   return (
     <SidePanel title={t('encryption')} close={close}>
       <div class="person-big">

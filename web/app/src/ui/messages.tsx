@@ -1,64 +1,40 @@
-/** Messages, lines between them, and those that wait to be sent. */
+/** The rows of a chat: messages, the lines between them, and sends that have failed. */
 
-import type { Entry, Lost as LostMessage, Outgoing } from '@iris/sdk';
-import { memo } from './memo.js';
+import type { Item, Lost as LostMessage, Outgoing, Refusal } from '@iris/sdk';
+import type { JSX } from 'preact';
 import type { App } from '../model/app.js';
-import { changeText } from '../model/change.js';
-import type { Chat } from '../model/chat.js';
-import { displayName } from '../model/directory.js';
-import { authorOf, placeholderOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
-import { colourOf, dayName, dayOf, fullTime, shortTime, timeOfDay } from '../model/format.js';
+import { dayName, dayOf, fullTime, shortTime } from '../model/format.js';
+import { isLine, lineOf } from '../model/items.js';
 import type { Line } from '../model/lines.js';
-import { partsOf } from '../model/links.js';
+import { t } from '../model/words.js';
+import { Bubble, type BubbleProps } from './bubble.js';
 import { Icon, Ticks } from './icons.js';
-import { tickOf } from './sidebar.js';
-import { Wait } from './wait.js';
+import { memo } from './memo.js';
+import { PlainText } from './rich-text.js';
 
 /** Messages of one person within this time stand together. */
 const GROUP_MS = 5 * 60_000;
 
-export interface Place {
-  /** Begins and ends a run of messages of one person. */
-  opens: boolean;
-  closes: boolean;
+export interface Place extends Pick<BubbleProps, 'opens' | 'closes'> {
+  /** The line of a new day, or that of the unread messages, stands before the item. */
   day: boolean;
   unread: boolean;
 }
 
-export function placeOf(entries: readonly Entry[], at: number, unreadFrom: number): Place {
-  const [before, entry, after] = [entries[at - 1], entries[at], entries[at + 1]];
-  if (!entry) return { opens: true, closes: true, day: false, unread: false };
-  const day = !before || dayOf(before.sent_at) !== dayOf(entry.sent_at);
-  const unread = entry.seq === unreadFrom;
-  return {
-    day,
-    unread,
-    opens: day || unread || !isRun(before, entry),
-    closes: !after || !isRun(entry, after) || after.seq === unreadFrom,
-  };
+export function placeOf(items: readonly Item[], at: number, firstUnread: Item | undefined): Place {
+  const item = items[at];
+  const after = items[at + 1];
+  // Lost messages have no time.
+  const dated = items.slice(0, at).findLast(({ type }) => type !== 'lost');
+  const day = item !== undefined && item.type !== 'lost' && (!dated || dayOf(dated.sent_at) !== dayOf(item.sent_at));
+  const unread = item === firstUnread;
+  return { day, unread, opens: unread || !isRun(items[at - 1], item), closes: after === firstUnread || !isRun(item, after) };
 }
 
-function isRun(one: Entry | undefined, other: Entry): boolean {
-  if (!one || 'change' in one || 'change' in other) return false;
+function isRun(one: Item | undefined, other: Item | undefined): boolean {
+  if (!one || !other || isLine(one) || isLine(other)) return false;
   return one.from === other.from && other.sent_at - one.sent_at < GROUP_MS && dayOf(one.sent_at) === dayOf(other.sent_at);
-}
-
-interface Props {
-  entry: Entry;
-  place: Place;
-  own: boolean;
-  tick: 'sent' | 'delivered' | 'read' | undefined;
-  showsName: boolean;
-  found: boolean;
-  /** The messages directly before are lost. */
-  isAfterLoss: boolean;
-  me: string;
-}
-
-/** Stands for messages that the server has lost by damage. */
-export function Lost() {
-  return <div class="change">Messages are missing here: the server cannot read them any more</div>;
 }
 
 /** Lines about the encryption of a chat. */
@@ -79,96 +55,55 @@ export function Lines({ app, lines = [] }: { app: App; lines: readonly Line[] | 
   );
 }
 
-export const Row = memo(function Row({ entry, place, own, tick, showsName, found, isAfterLoss, me }: Props) {
-  return (
-    <>
-      {isAfterLoss && <Lost />}
-      {place.day && (
-        <div class="day" role="separator">
-          <span>{dayName(entry.sent_at)}</span>
-        </div>
-      )}
-      {place.unread && (
-        <div class="unread-line" role="separator">
-          <span>New messages</span>
-        </div>
-      )}
-      {'change' in entry ? (
-        <div class="change" data-seq={entry.seq}>
-          <span title={fullTime(entry.sent_at)}>{changeText(entry, entry.by, me)}</span>
-        </div>
-      ) : (
-        <div
-          class={`message${own ? ' is-own' : ''}${place.opens ? ' opens' : ''}${place.closes ? ' closes' : ''}${found ? ' is-found' : ''}`}
-          data-seq={entry.seq}
-        >
-          <div class="bubble">
-            {showsName && place.opens && <span class={`bubble-name ink-${colourOf(entry.from)}`}>{displayName(entry.from)}</span>}
-            {entry.doubtful && <span class="bubble-doubt">{doubtText(own ? 'you' : displayName(entry.from))}</span>}
-            <Content text={entry.text} kind={entry.kind} isOwn={own} />
-            <span class="bubble-meta">
-              <time title={fullTime(entry.sent_at)}>{timeOfDay(entry.sent_at)}</time>
-              {tick && <Ticks state={tick} />}
-            </span>
+export const Row = memo(
+  function Row({ day, unread, ...props }: BubbleProps & Place): JSX.Element {
+    const { app, item } = props;
+    return (
+      <>
+        {day && (
+          <div class="day" role="separator">
+            <span>{dayName(item.sent_at)}</span>
           </div>
-        </div>
-      )}
-    </>
-  );
-}, ['entry', 'own', 'tick', 'showsName', 'found', 'isAfterLoss', 'place.opens', 'place.closes', 'place.day', 'place.unread']);
-
-function doubtText(author: string): string {
-  return `This may not be from ${author}: the device that sent it was reported lost, or could not be verified. Do not rely on it.`;
-}
-
-const EMOJI_ONLY = /^(?:\p{Extended_Pictographic}(?:\p{Emoji_Modifier}|\uFE0F|\u200D\p{Extended_Pictographic})*){1,3}$/u;
-
-/** Text is text: links are made of what it says, nothing is read as HTML. */
-function Content({ text, kind, isOwn = false }: { text: string | undefined; kind: number | undefined; isOwn?: boolean }) {
-  if (text === undefined) return <span class="bubble-other">{placeholderOf(kind, isOwn)}</span>;
-  if (EMOJI_ONLY.test(text.trim())) return <span class="bubble-emoji">{text.trim()}</span>;
-  return (
-    <span class="bubble-text" dir="auto">
-      {partsOf(text).map((part) =>
-        part.isLink ? (
-          <a href={part.text} target="_blank" rel="noopener noreferrer">
-            {part.text}
-          </a>
+        )}
+        {unread && (
+          <div class="unread-line" role="separator">
+            <span>{t('chat-unread-line')}</span>
+          </div>
+        )}
+        {isLine(item) ? (
+          <div class="change" data-key={item.key} data-seq={item.seq} title={item.type === 'lost' ? undefined : fullTime(item.sent_at)}>
+            {item.type === 'timer' && <Icon name="timer" size={14} />}
+            {lineOf(item, app.user)}
+          </div>
         ) : (
-          part.text
-        ),
-      )}
-    </span>
-  );
-}
+          <Bubble {...props} />
+        )}
+      </>
+    );
+  },
+  ['item', 'opens', 'closes', 'day', 'unread', 'isFound', 'isTabStop'],
+);
 
-/** A message that is not at the server yet, or was refused. */
-export function Waiting({ app, chat, outgoing, opens }: { app: App; chat: Chat; outgoing: Outgoing; opens: boolean }) {
-  const { number, text, kind, queued, failed } = outgoing;
-  // The reason is the same for all messages of a chat, so it stands below the last one.
-  const waits = chat.waiting.value.filter((one) => !one.failed);
-  const wait = waits.at(-1) === outgoing ? waits.map((one) => app.keys.waits.value.get(one.number)).findLast(Boolean) : undefined;
+/** A message that was refused. It is in no timeline, and waits for the person's decision. */
+export function Refused({ app, outgoing, refusal }: { app: App; outgoing: Outgoing; refusal: Refusal }): JSX.Element {
+  const { number, text = '' } = outgoing;
   return (
-    <div class={`message is-own is-waiting closes${opens ? ' opens' : ''}${failed ? ' is-failed' : ''}`}>
+    <div class="message is-own is-waiting is-failed opens closes">
       <div class="bubble">
-        <Content text={text} kind={kind} />
+        <PlainText text={text} />
         <span class="bubble-meta">
-          {queued && !failed && <span aria-hidden="true">Queued</span>}
-          <Ticks state={failed ? 'failed' : queued ? 'queued' : 'waiting'} />
+          <Ticks state="failed" />
         </span>
       </div>
-      {wait && <Wait app={app} chat={chat} wait={wait} />}
-      {failed && (
-        <div class="failure" role="alert">
-          <span>Not sent. {explainCode(failed.name)}</span>
-          <button type="button" class="link" onClick={() => void app.resend(number)}>
-            <Icon name="retry" size={14} /> Send again
-          </button>
-          <button type="button" class="link" onClick={() => void app.discard(number)}>
-            <Icon name="trash" size={14} /> Delete
-          </button>
-        </div>
-      )}
+      <div class="failure" role="alert">
+        <span>{t('message-not-sent', { reason: explainCode(refusal.name) })}</span>
+        <button type="button" class="link" onClick={() => void app.resend(number)}>
+          <Icon name="retry" size={14} /> {t('message-send-again')}
+        </button>
+        <button type="button" class="link" onClick={() => void app.discard(number)}>
+          <Icon name="trash" size={14} /> {t('message-discard')}
+        </button>
+      </div>
     </div>
   );
 }
@@ -179,27 +114,23 @@ export function LostByServer({ app, message }: { app: App; message: LostMessage 
   return (
     <div class="message is-own is-failed opens closes">
       <div class="bubble">
-        {text === undefined ? <span class="bubble-other">Your message of {fullTime(sent_at)}</span> : <Content text={text} kind={undefined} />}
+        {text === undefined ? <span class="bubble-other">{t('message-yours-of', { time: fullTime(sent_at) })}</span> : <PlainText text={text} />}
         <span class="bubble-meta">
           <time title={fullTime(sent_at)}>{shortTime(sent_at)}</time>
           <Ticks state="failed" />
         </span>
       </div>
       <div class="failure" role="status">
-        <span>Lost by the server, which was restored from a backup.</span>
+        <span>{t('message-lost-by-restore')}</span>
         {text !== undefined && (
           <button type="button" class="link" onClick={() => void app.run(() => app.iris.sendAgain(number))}>
-            <Icon name="retry" size={14} /> Send again
+            <Icon name="retry" size={14} /> {t('message-send-again')}
           </button>
         )}
         <button type="button" class="link" onClick={() => void app.run(() => app.iris.discardLost(number))}>
-          <Icon name="trash" size={14} /> Delete
+          <Icon name="trash" size={14} /> {t('message-discard')}
         </button>
       </div>
     </div>
   );
-}
-
-export function tick(app: App, chat: Chat, entry: Entry): Props['tick'] {
-  return authorOf(entry) === app.user ? tickOf(chat, entry.seq) : undefined;
 }

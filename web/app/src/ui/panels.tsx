@@ -18,6 +18,7 @@ import { NotificationSettings } from './notifications.js';
 import { Avatar, SidePanel, Switch } from './parts.js';
 import { RenameDialog } from './rename.js';
 import { setTheme, theme, type Theme } from './theme.js';
+import { TimerSetting } from './timer.js';
 
 export function Panels({ app }: { app: App }) {
   const close = () => (app.panel.value = 'none');
@@ -194,13 +195,13 @@ function Info({ app, close }: { app: App; close: () => void }) {
       <div class="person-big">
         <Avatar name={chat.name.value} size="xl" group={chat.isGroup} online={chat.online.value} />
         <h3>{chat.name.value}</h3>
-        <small>{chat.lastSeq.value === 1 ? '1 message' : t('panels-message-messages', { count: chat.lastSeq.value })}</small>
       </div>
       {chat.conversation !== undefined && (
         <section aria-label={t('panels-this-chat')}>
           <Switch label={t('panels-mute')} on={chat.muted.value} set={(on) => flag({ mute: on })} />
           <Switch label={t('panels-pin-to-top')} on={chat.pinned.value} set={(on) => flag({ pin: on })} />
           <Switch label={t('panels-archive')} on={chat.archived.value} set={(on) => flag({ archive: on })} />
+          <TimerSetting app={app} chat={chat} />
         </section>
       )}
       {chat.isGroup && <GroupInfo key={chat.key} app={app} chat={chat} />}

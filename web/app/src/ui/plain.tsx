@@ -3,7 +3,6 @@
 import type { JSX } from 'preact';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { isUndecrypted } from '../model/entry.js';
 import { t } from '../model/words.js';
 import { Dialog } from './parts.js';
 
@@ -40,9 +39,9 @@ export function EncryptionOffer({ app }: { app: App }): JSX.Element | null {
 /** The note in a chat that others have begun to encrypt. */
 export function EncryptedByOthers({ app, chat }: { app: App; chat: Chat }): JSX.Element | null {
   if (app.keys.isOn) return null;
-  const last = chat.last.value;
+  const last = chat.newest.value?.item;
   const wasRefused = chat.waiting.value.some(({ failed }) => failed?.name === 'encryption_required');
-  if (!wasRefused && !(last && isUndecrypted(last))) return null;
+  if (!wasRefused && last?.type !== 'unreadable') return null;
   return (
     <div class="composer-note" role="status">
       <p>{t('plain-chat-encrypted-read-write')}</p>

@@ -5,9 +5,12 @@ import type { App } from '../model/app.js';
 import { changeText } from '../model/change.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { isLost, previewOf } from '../model/entry.js';
+import { isLost, isUndecrypted, previewOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
+import { isLine, lineOf, tickOf } from '../model/items.js';
+import { isMessage } from '../model/outbox.js';
+import { t } from '../model/words.js';
 import { ConsoleLink, InviteLink } from './administration.js';
 import { BusyBanner } from './busy.js';
 import { Icon, Logo, Ticks } from './icons.js';
@@ -16,33 +19,36 @@ import { NotificationOffer } from './notifications.js';
 import { Avatar, IconButton } from './parts.js';
 import { EncryptionOffer } from './plain.js';
 import { RecoveryNotice } from './recovery.js';
+import { Hits, useSearch } from './search.js';
 
 export function Sidebar({ app }: { app: App }) {
   const list = useRef<HTMLDivElement>(null);
   const chats = app.list.value;
+  const typed = app.filter.value.trim();
+  const results = useSearch(app, typed);
   const move = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step === undefined) return;
-    const rows = [...(list.current?.querySelectorAll<HTMLElement>('.chat-row') ?? [])];
+    const rows = [...(list.current?.querySelectorAll<HTMLElement>('.chat-row, .hit') ?? [])];
     const at = rows.indexOf(document.activeElement as HTMLElement);
     rows[at < 0 ? 0 : at + step]?.focus();
     event.preventDefault();
   };
   return (
-    <nav class="sidebar" aria-label="Chats" onKeyDown={move}>
+    <nav class="sidebar" aria-label={t('list-chats')} onKeyDown={move}>
       <header class="bar sidebar-head">
         <Logo />
-        <h2>{app.showArchived.value ? 'Archived' : 'Chats'}</h2>
-        <IconButton icon="devices" label="Devices" onClick={() => (app.panel.value = 'devices')} />
-        <IconButton icon="settings" label="Settings" onClick={() => (app.panel.value = 'settings')} />
-        <IconButton icon="compose" label="New chat" class="accent" onClick={() => (app.dialog.value = 'newChat')} />
+        <h2>{app.showArchived.value ? t('list-archived') : t('list-chats')}</h2>
+        <IconButton icon="devices" label={t('devices')} onClick={() => (app.panel.value = 'devices')} />
+        <IconButton icon="settings" label={t('list-settings')} onClick={() => (app.panel.value = 'settings')} />
+        <IconButton icon="compose" label={t('list-new-chat')} class="accent" onClick={() => (app.dialog.value = 'newChat')} />
       </header>
       <label class="search">
         <Icon name="search" size={17} />
         <input
           type="search"
-          placeholder="Search"
-          aria-label="Search chats"
+          placeholder={t('list-search')}
+          aria-label={t('list-search-label')}
           autocomplete="off"
           spellcheck={false}
           value={app.filter.value}
@@ -55,16 +61,20 @@ export function Sidebar({ app }: { app: App }) {
       <NotificationOffer app={app} />
       <EncryptionOffer app={app} />
       <RecoveryNotice app={app} />
-      <div class="chat-list" role={chats.length > 0 ? 'list' : undefined} ref={list}>
-        {chats.map((chat) => (
-          <Row key={chat.key} app={app} chat={chat} />
-        ))}
-        {chats.length === 0 && <Nothing app={app} />}
+      <div class="chat-list" ref={list}>
+        {chats.length > 0 && (
+          <div role="list">
+            {chats.map((chat) => (
+              <Row key={chat.key} app={app} chat={chat} />
+            ))}
+          </div>
+        )}
+        {results ? <Hits app={app} text={typed} results={results} hasChats={chats.length > 0} /> : chats.length === 0 && <Nothing app={app} />}
       </div>
       {(app.hasArchived.value || app.showArchived.value) && (
         <button type="button" class="archive-link" onClick={() => (app.showArchived.value = !app.showArchived.value)}>
           <Icon name={app.showArchived.value ? 'back' : 'archive'} size={18} />
-          {app.showArchived.value ? 'All chats' : 'Archived'}
+          {app.showArchived.value ? t('list-all-chats') : t('list-archived')}
         </button>
       )}
       <ConsoleLink app={app} />
@@ -78,13 +88,13 @@ function Banner({ app }: { app: App }) {
   if (status !== 'connecting' && app.keys.isServerOld) {
     return (
       <p class="banner" role="status">
-        The server is too old to encrypt. Your messages wait, unless you choose to send them without encryption.
+        {t('list-server-too-old')}
       </p>
     );
   }
   if (status !== 'connecting' && app.keys.status.value?.status !== 'setting_up') return null;
   const isAway = reason?.code === 'unavailable' || !navigator.onLine;
-  const text = isAway ? 'Offline. Messages are sent when you are back.' : reason ? explainCode(reason.code) : 'Connecting…';
+  const text = isAway ? t('list-offline') : reason ? explainCode(reason.code) : t('list-connecting');
   return (
     <p class="banner" role="status">
       <span class="spinner" aria-hidden="true" />
@@ -97,6 +107,7 @@ function Row({ app, chat }: { app: App; chat: Chat }) {
   const { unread } = chat;
   const name = chat.name.value;
   const isOpen = app.open.value === chat;
+  const time = (chat.newest.value?.item ?? chat.last.value)?.sent_at;
   return (
     <div role="listitem">
       <button
@@ -111,12 +122,17 @@ function Row({ app, chat }: { app: App; chat: Chat }) {
             <span class="chat-row-name">{name}</span>
             {chat.muted.value && <Icon name="mute" size={14} />}
             {chat.pinned.value && <Icon name="pin" size={14} />}
-            {chat.last.value && <time class="chat-row-time">{shortTime(chat.last.value.sent_at)}</time>}
+            {time ? <time class="chat-row-time">{shortTime(time)}</time> : null}
           </span>
           <span class="chat-row-line">
             <Preview app={app} chat={chat} />
+            {chat.isMentioned && (
+              <span class="badge badge-mention" role="img" aria-label={t('list-mentioned')} title={t('list-mentioned')}>
+                @
+              </span>
+            )}
             {unread > 0 && (
-              <span class={`badge${chat.muted.value ? ' badge-quiet' : ''}`} aria-label={`${unread} unread`}>
+              <span class={`badge${chat.muted.value ? ' badge-quiet' : ''}`} aria-label={t('list-unread', { count: unread })}>
                 {unread > 99 ? '99+' : unread}
               </span>
             )}
@@ -128,62 +144,50 @@ function Row({ app, chat }: { app: App; chat: Chat }) {
 }
 
 function Preview({ app, chat }: { app: App; chat: Chat }) {
-  const last = chat.last.value;
-  const waiting = chat.waiting.value.at(-1);
-  if (chat.typing.value.size > 0) return <span class="chat-row-preview is-typing">typing…</span>;
+  if (chat.typing.value.size > 0) return <span class="chat-row-preview is-typing">{t('chat-typing')}</span>;
   if (chat.draft.value !== '' && app.open.value !== chat) {
     return (
       <span class="chat-row-preview">
-        <em>Draft:</em> {chat.draft.value}
+        <em>{t('list-draft')}</em> {chat.draft.value}
       </span>
     );
   }
-  if (waiting) {
-    return (
-      <span class={`chat-row-preview${waiting.failed ? ' is-failed' : ''}`}>
-        <Ticks state={waiting.failed ? 'failed' : waiting.queued ? 'queued' : 'waiting'} />
-        {waiting.failed ? 'Not sent' : waiting.text}
-      </span>
-    );
-  }
-  if (chat.lost.value.length > 0 && chat.unread === 0) {
+  const hasFailed = Boolean(chat.waiting.value.findLast(isMessage)?.failed);
+  if (hasFailed || (chat.lost.value.length > 0 && chat.unread === 0)) {
     return (
       <span class="chat-row-preview is-failed">
         <Ticks state="failed" />
-        Lost by the server
+        {hasFailed ? t('ticks-failed') : t('list-lost')}
       </span>
     );
   }
-  if (!last || (last.isAwaited && chat.standing.value !== 'invited')) return <span class="chat-row-preview">{chat.lastSeq.value > 0 ? <span class="skeleton" /> : 'No messages yet'}</span>;
-  const own = last.from === app.user;
-  if (chat.standing.value === 'invited') return <span class="chat-row-preview">You are invited</span>;
-  if (isLost(last)) return <span class="chat-row-preview">A message that the server cannot read</span>;
-  if ('change' in last) return <span class="chat-row-preview">{changeText(last, last.from, app.user)}</span>;
-  return (
-    <span class="chat-row-preview">
-      {own && <Ticks state={tickOf(chat, last.seq)} />}
-      {chat.isGroup && !own && <span class="chat-row-from">{displayName(last.from)}: </span>}
-      {previewOf(last)}
-    </span>
-  );
+  return <span class="chat-row-preview">{chat.standing.value === 'invited' ? t('list-invited') : <LastMessage app={app} chat={chat} />}</span>;
 }
 
-export function tickOf(chat: Chat, seq: number): 'sent' | 'delivered' | 'read' {
-  if (seq <= chat.readByOthers.value) return 'read';
-  return seq <= chat.delivered.value ? 'delivered' : 'sent';
+/** Shows the device's newest item. The server's list stands in while the device is behind it, if it has a text. */
+function LastMessage({ app, chat }: { app: App; chat: Chat }) {
+  const last = chat.last.value;
+  const { item, upTo = 0 } = chat.newest.value ?? {};
+  const isBehind = last !== undefined && last.seq > upTo && !item?.sending;
+  const line = (message: { from: string; seq?: number }, text: string) => (
+    <>
+      {message.from === app.user && <Ticks state={tickOf(chat, message)} />}
+      {message.from !== app.user && chat.isGroup && <span class="chat-row-from">{displayName(message.from)}: </span>}
+      {text}
+    </>
+  );
+  if (isBehind && isLost(last)) return t('list-unreadable');
+  if (isBehind && 'change' in last) return changeText(last, last.from, app.user);
+  if (isBehind && !isUndecrypted(last)) return line(last, previewOf(last));
+  if (!item) return isBehind || !chat.newest.value ? <span class="skeleton" /> : t('list-no-messages');
+  if (item.type === 'lost') return t('list-unreadable');
+  return isLine(item) || item.type === 'deleted' ? lineOf(item, app.user) : line(item, lineOf(item, app.user));
 }
 
 function Nothing({ app }: { app: App }) {
-  if (app.filter.value.trim()) {
-    return (
-      <div class="list-empty">
-        <p>Nothing found for “{app.filter.value.trim()}”.</p>
-      </div>
-    );
-  }
   if (!app.isListed.value) {
     return (
-      <div class="list-skeleton" aria-label="Loading chats" role="status">
+      <div class="list-skeleton" aria-label={t('list-loading')} role="status">
         {[0, 1, 2, 3, 4].map((at) => (
           <span key={at} class="row-skeleton">
             <span class="skeleton skeleton-round" />
@@ -198,11 +202,11 @@ function Nothing({ app }: { app: App }) {
   }
   return (
     <div class="list-empty">
-      <p>{app.showArchived.value ? 'No archived chats.' : 'No chats yet.'}</p>
+      <p>{app.showArchived.value ? t('list-no-archived') : t('list-no-chats')}</p>
       {!app.showArchived.value && <InviteLink />}
       {!app.showArchived.value && (
         <button type="button" class="button" onClick={() => (app.dialog.value = 'newChat')}>
-          Start a chat
+          {t('list-start')}
         </button>
       )}
     </div>

@@ -1,0 +1,59 @@
+/** The things that a person can do with a message, and who may do them. */
+
+import type { Item, MessageItem } from '@iris/sdk';
+import type { App } from './app.js';
+import type { Chat } from './chat.js';
+import { forwardFile } from './files.js';
+import { announce, say } from './voice.js';
+import { t } from './words.js';
+
+/** Reactions of one user to one message, as the protocol says. */
+const REACTIONS_MAX = 8;
+
+/** Returns `true` if the user can reply and react to an item. Both need encryption. */
+export function canAnswer(app: App, chat: Chat, item: Item): item is MessageItem {
+  const isEncrypted = item.sending === undefined ? chat.isEncrypted || item.encrypted === true : !chat.encryption.value?.allows_plain;
+  return item.type === 'message' && isEncrypted && app.keys.isOn && chat.isWritable;
+}
+
+export function canEdit(app: App, chat: Chat, item: Item): item is MessageItem {
+  return canAnswer(app, chat, item) && item.from === app.user && !chat.isPlain(item);
+}
+
+export function canDelete(app: App, chat: Chat, item: Item): boolean {
+  return canAnswer(app, chat, item) && (item.from === app.user || chat.isAdmin);
+}
+
+/** Adds a reaction of the user, or takes it back if it is there. */
+export async function toggleReaction(app: App, chat: Chat, item: MessageItem, emoji: string): Promise<void> {
+  const own = ownReactions(item, app.user);
+  const wanted = own.includes(emoji) ? own.filter((other) => other !== emoji) : [...own, emoji];
+  if (wanted.length > REACTIONS_MAX) return say(t('reaction-too-many', { count: REACTIONS_MAX }));
+  if (!(await app.run(() => app.iris.react(chat.with, item, wanted)))) return;
+  announce(wanted.includes(emoji) ? t('reaction-added', { emoji }) : t('reaction-removed', { emoji }));
+}
+
+export function ownReactions({ reactions }: MessageItem, me: string): string[] {
+  return reactions.filter(({ users }) => users.includes(me)).map(({ emoji }) => emoji);
+}
+
+/** Sends the edit that is in the field. The field keeps it if that fails. */
+export async function saveEdit(app: App, chat: Chat): Promise<void> {
+  const edit = chat.edit.value;
+  if (!edit) return;
+  chat.edit.value = undefined;
+  if (edit.text === edit.item.text) return;
+  if (!(await app.run(() => app.iris.edit(chat.with, edit.item, edit.text)))) chat.edit.value ??= edit;
+}
+
+/** Sends a message's text and file to other chats, as new messages of the user. */
+export async function forward(app: App, from: Chat, item: MessageItem, chats: readonly Chat[]): Promise<void> {
+  for (const to of chats) await (item.file ? forwardFile(app, item, from, to) : app.iris.send({ ...to.target, text: item.text }));
+}
+
+export function copy(text: string): void {
+  navigator.clipboard.writeText(text).then(
+    () => say(t('copied')),
+    () => say(t('message-not-copied')),
+  );
+}

@@ -1,0 +1,80 @@
+/** The items of a timeline in words. */
+
+import type { Item, MessageItem } from '@iris/sdk';
+import { changeText } from './change.js';
+import type { Chat } from './chat.js';
+import { displayName } from './directory.js';
+import { fileLabel } from './files.js';
+import { locale, t } from './words.js';
+
+/** Units of time with their seconds, the longest first. */
+const UNITS = [
+  ['week', 604_800],
+  ['day', 86_400],
+  ['hour', 3_600],
+  ['minute', 60],
+] as const;
+
+export type Tick = 'waiting' | 'queued' | 'sent' | 'delivered' | 'read' | 'failed';
+
+/** Returns how far an own message has come. */
+export function tickOf(chat: Chat, { seq = 0, sending }: Pick<Item, 'seq' | 'sending'>): Tick {
+  if (sending) return sending;
+  if (seq <= chat.readByOthers.value) return 'read';
+  return seq <= chat.delivered.value ? 'delivered' : 'sent';
+}
+
+/** Returns `true` for an item that is shown as a line between the messages, and not as a bubble. */
+export function isLine({ type }: Item): boolean {
+  return type === 'change' || type === 'timer' || type === 'removed' || type === 'lost';
+}
+
+/** Returns an item in one line, without formatting. A doubtful text is never shown without a mark. */
+export function lineOf(item: Item, me: string): string {
+  switch (item.type) {
+    case 'message':
+      return item.doubtful ? t('message-unverified', { text: gistOf(item) }) : gistOf(item);
+    case 'deleted':
+      if (item.by === me) return t('message-deleted-by-you');
+      return item.by === item.from ? t('message-deleted') : t('message-deleted-by', { name: displayName(item.by) });
+    case 'removed':
+      return t('message-removed');
+    case 'lost':
+      return t('message-lost');
+    case 'unreadable':
+      return item.unreadable === 'no_key' && item.from === me ? t('message-own-no-key') : t(`unreadable-${item.unreadable}`);
+    case 'change':
+      return changeText(item, item.from, me);
+    case 'timer':
+      return timerText(item.seconds, item.from, me);
+    case 'custom':
+      return t('message-other-kind', { kind: item.kind });
+  }
+}
+
+/** Returns the text of a message as it is shown: without markers, and with the display names of those whom it mentions. */
+function plainText({ pieces }: MessageItem): string {
+  const parts = pieces.map(({ text, mention, block }) => {
+    if (mention !== undefined) return `@${displayName(mention)}`;
+    return block ? ` ${text} ` : text;
+  });
+  return parts.join('').trim();
+}
+
+/** Returns the text of a message behind the label of its file. */
+export function gistOf(item: MessageItem): string {
+  return [item.file && fileLabel(item.file), plainText(item)].filter(Boolean).join(' · ');
+}
+
+/** Returns a timer in the largest unit that divides it. */
+export function durationText(seconds: number): string {
+  const [unit, size] = UNITS.find(([, length]) => seconds % length === 0) ?? ['second', 1];
+  return new Intl.NumberFormat(locale(), { style: 'unit', unit, unitDisplay: 'long' }).format(seconds / size);
+}
+
+function timerText(seconds: number | null, by: string, me: string): string {
+  const name = displayName(by);
+  if (seconds === null) return by === me ? t('timer-off-by-you') : t('timer-off-by', { name });
+  const duration = durationText(seconds);
+  return by === me ? t('timer-set-by-you', { duration }) : t('timer-set-by', { name, duration });
+}

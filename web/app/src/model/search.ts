@@ -1,0 +1,73 @@
+/** A search in the messages that this device has, in one chat or in all. */
+
+import type { Hit, Iris, With } from '@iris/sdk';
+import { signal } from '@preact/signals';
+
+/** The most hits of one search. */
+export const HITS_MAX = 200;
+/** Milliseconds after a key press until the search begins. */
+const TYPING_MS = 150;
+/** Milliseconds until a search is repeated because older history has come. */
+const REPEAT_MS = 3_000;
+
+export interface Results {
+  /** The newest first. */
+  hits: readonly Hit[];
+  isRunning: boolean;
+  /** The device lacks history from before this time. Null if it has everything. */
+  since: number | null;
+}
+
+export class Search {
+  readonly results = signal<Results>({ hits: [], isRunning: true, since: null });
+  readonly #batches: () => AsyncIterable<{ hits: Hit[]; since: number | null }>;
+  readonly #failed: (error: unknown) => void;
+  readonly #stops: (() => void)[];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #isOutdated = false;
+  #isClosed = false;
+
+  constructor(iris: Iris, text: string, place: With | undefined, failed: (error: unknown) => void) {
+    this.#batches = () => iris.search(text, { limit: HITS_MAX, ...(place && { place }) });
+    this.#failed = failed;
+    this.#stops = [
+      iris.onNotice('fetching', () => this.results.value.hits.length < HITS_MAX && this.#repeatIn(REPEAT_MS)),
+      // A deleted or edited text must not stay among the hits.
+      iris.onNotice('timeline_changed', ({ conversation, keys, gone }) => {
+        const changed = new Set([...keys, ...gone]);
+        if (this.results.value.hits.some(({ item }) => item.conversation === conversation && changed.has(item.key))) this.#repeatIn(REPEAT_MS);
+      }),
+    ];
+    this.#timer = setTimeout(() => void this.#run(), TYPING_MS);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearTimeout(this.#timer);
+    for (const stop of this.#stops) stop();
+  }
+
+  #repeatIn(ms: number): void {
+    this.#isOutdated = true;
+    this.#timer ??= setTimeout(() => void this.#run(), ms);
+  }
+
+  /** Shows the hits of the first run as they come. A later run replaces them when it has ended, so that the list does not flicker. */
+  async #run(): Promise<void> {
+    const { isRunning } = this.results.value;
+    let results: Results = { hits: [], isRunning, since: null };
+    this.#isOutdated = false;
+    try {
+      for await (const { hits, since } of this.#batches()) {
+        if (this.#isClosed) return;
+        results = { hits: [...results.hits, ...hits], isRunning, since };
+        if (isRunning) this.results.value = results;
+      }
+    } catch (error) {
+      this.#failed(error);
+    }
+    this.results.value = { ...results, isRunning: false };
+    this.#timer = undefined;
+    if (this.#isOutdated && !this.#isClosed) this.#repeatIn(REPEAT_MS);
+  }
+}
