@@ -8,17 +8,16 @@
 
 use bytes::BufMut;
 use iris_tables::Window;
-use iris_types::{MessageId, Timestamp};
+use iris_types::{ConversationId, MessageId, Seq, Timestamp};
 
 use crate::codec::{Malformed, Reader, put_date, put_varint};
-use crate::page::MessageKey;
 
 /// A fact about bodies that a vnode still stores although they are removed, or will be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PurgeRow {
     /// A deletion that names this message has reached the vnode `at` this time. A later delivery of the same deletion
     /// gets its own row, so that a purge under way does not drop it.
-    Removal { message: MessageKey, id: MessageId, at: Timestamp },
+    Removal { message: (ConversationId, Seq), id: MessageId, at: Timestamp },
     /// Messages expire on `day` that were sent in `period`, a time window of the table Messages.
     Expiry { day: Window, period: Window },
     /// The purge has applied the retention to the messages that were sent before this day.

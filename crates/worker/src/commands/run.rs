@@ -36,7 +36,7 @@ use crate::regions::cells::locations::{Located, locate};
 use crate::regions::cells::queued::refuse_to_sender;
 use crate::regions::cells::requests::{is_queued, pass_to_home};
 use crate::regions::cells::state::TwinStream;
-use crate::removal::state::cutoff;
+use crate::removal::cutoff::cutoff;
 use crate::removal::targets::find_targets;
 use crate::requests::block_user::decide_block;
 use crate::requests::change_group::{decide_change, decide_creation, decide_hand_over};

@@ -19,7 +19,7 @@ use crate::context::Context;
 use crate::loading::state::{Page, PageKind, RowRange};
 use crate::memory::refs::ConversationKey;
 use crate::memory::vnodes::Vnodes;
-use crate::removal::state::{cutoff, final_cutoff};
+use crate::removal::cutoff::{cutoff, final_cutoff};
 use crate::requests::page::read_page;
 
 /// Number of uploads with one id that are looked at. An honest device repeats an id only after its upload has expired.

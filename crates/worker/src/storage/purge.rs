@@ -18,7 +18,7 @@ use crate::context::Context;
 use crate::lifecycle::Phase;
 use crate::log::commit::commit;
 use crate::memory::vnodes::Vnodes;
-use crate::removal::state::final_cutoff;
+use crate::removal::cutoff::final_cutoff;
 use crate::storage::Storage;
 
 /// The purges of a worker's vnodes.
