@@ -114,15 +114,14 @@ test('in a pseudo-language, no text of the sign-in or the console is untranslate
   await page.goto(server.origin);
   await page.waitForSelector('[name=password]');
   const found = await findings(page, 'sign-in');
-  const [link] = (await server.admin('invite', '103', '--name', 'Ольга', '--role', 'owner')).match(/#\S+/);
-  await page.goto(`${server.origin}/${link}`);
+  await page.goto(await server.admin('invite', '--user', '103', '--name', 'Ольга', '--role', 'owner'));
   await page.waitForSelector(`text=${pseudo('Use this password')}`);
   found.push(...(await findings(page, 'invitation')));
   await page.fill('[name=password]', PASSWORD);
   await press(page, 'Use this password');
   await page.waitForSelector('.sidebar');
   for (const [place, heading] of [['overview', 'Overview'], ['invite', 'Invite people'], ['groups', 'Groups without an owner'], ['limits', 'Limits']]) {
-    await page.goto(`${server.origin}/console.html#${place}`);
+    await page.goto(new URL(`/console.html#${place}`, page.url()).href);
     await page.waitForSelector(`main:not(:has(.spinner)) h1:has-text("${pseudo(heading)}")`);
     found.push(...(await findings(page, place)));
   }
