@@ -15,9 +15,9 @@ interface Download {
 
 const running = signal<ReadonlyMap<string, Download>>(new Map());
 
-/** Anybody can name the id of another's file, so the hash and the key are part of a download's name. */
-function nameOf({ id, sha256, key }: FileInfo): string {
-  return `${id} ${sha256} ${key}`;
+/** Anybody can name the id of another's file, so the key is part of a download's name. */
+function nameOf({ id, key }: FileInfo): string {
+  return `${id} ${key}`;
 }
 
 /** Returns the bytes of a file that have come, or `undefined` if its download does not run. */

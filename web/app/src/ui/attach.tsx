@@ -78,13 +78,15 @@ function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }
     offer.value = undefined;
   };
   const send = async (): Promise<void> => {
-    const reply_to = chat.takeReply();
+    const reply_to = chat.replyTo.value;
     let message = { text: caption.trim(), ...(reply_to && { reply_to }) };
     // A file that is too large stays in the dialog, and holds up no other.
     for (const offered of files.filter(({ file }) => file.size <= FILE_BYTES_MAX)) {
       await sendOffered(app, chat, offered, asFile, message);
       message = { text: '' };
       setCaption('');
+      chat.takeReply();
+      app.toEnd(chat);
     }
   };
   return (

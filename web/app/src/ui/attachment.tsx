@@ -19,8 +19,8 @@ export function Attachment({ app, chat, item }: { app: App; chat: Chat; item: Me
   if (!file) return null;
   const save = (): void => void saveFile(app, chat, item);
   const kind = problem === '' ? kindOf(file) : 'file';
-  if (kind === 'picture') return <Picture key={file.sha256} app={app} chat={chat} file={file} save={save} failed={setProblem} />;
-  if (kind === 'voice') return <VoicePlayer key={file.sha256} app={app} chat={chat} file={file} failed={setProblem} />;
+  if (kind === 'picture') return <Picture key={file.id} app={app} chat={chat} file={file} save={save} failed={setProblem} />;
+  if (kind === 'voice') return <VoicePlayer key={file.id} app={app} chat={chat} file={file} failed={setProblem} />;
   return <FileCard file={file} problem={problem} save={save} />;
 }
 

@@ -65,9 +65,11 @@ function RecordingBar({ app, chat, recording, end }: Props & { recording: Record
   const send = async (): Promise<void> => {
     if (isSending) return;
     setSending(true);
-    const reply_to = chat.takeReply();
+    const reply_to = chat.replyTo.value;
     try {
       await app.iris.files.upload({ ...chat.target, ...(await recording.stop()), ...(reply_to && { reply_to }) });
+      chat.takeReply();
+      app.toEnd(chat);
       end();
     } catch (error) {
       say(explain(error));
