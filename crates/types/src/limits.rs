@@ -27,6 +27,7 @@ mod references;
 mod restores;
 mod runs;
 mod service_levels;
+mod timeline;
 mod upgrades;
 
 pub use accounts::*;
@@ -56,6 +57,7 @@ pub use references::*;
 pub use restores::*;
 pub use runs::*;
 pub use service_levels::*;
+pub use timeline::*;
 pub use upgrades::*;
 
 // --- names and messages -----------------------------------------------------------------------------------
