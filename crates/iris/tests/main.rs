@@ -38,6 +38,7 @@ mod presence;
 mod previous_release;
 mod probe;
 mod proxies;
+mod purge;
 mod receipts;
 mod reference;
 mod regions;

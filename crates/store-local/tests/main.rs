@@ -2,6 +2,7 @@
 
 mod backup;
 mod conformance;
+mod erase;
 mod faults;
 mod read_errors;
 mod rot;

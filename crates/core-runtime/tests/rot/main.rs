@@ -8,6 +8,7 @@
 mod cut;
 mod example_accounts;
 mod example_key_log;
+mod example_removals;
 mod example_user_keys;
 mod extents;
 mod formats;

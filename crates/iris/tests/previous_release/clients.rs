@@ -119,6 +119,29 @@ mod long {
     }
 
     #[test]
+    fn old_device_gets_a_gap_for_a_deleted_message_and_raises_no_alarm() {
+        let folder = tempfile::tempdir().unwrap();
+        let server = DevServer::start(&folder.path().join("dev"));
+        let mut alice = synced(start(&server, "alice", "new"));
+        let mut bob = synced(start_old(&server, "bob", "old"));
+        let tea = group(&mut alice, &["bob"]);
+        let mut texts = talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "1");
+        assert_calm(&[&bob]);
+        assert_eq!(bob.quit().1, Some(0));
+
+        let sent = alice.ask("send", json!({"group": tea["group"], "text": "a password"}), "sent");
+        let message = json!({"from": "alice", "id": sent["id"]});
+        alice.ask("delete", json!({"group": tea["group"], "message": message}), "sent");
+        let mut bob = synced(start_old(&server, "bob", "old"));
+        texts.extend(talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "2"));
+        assert!(bob.seen.iter().any(|event| event.get("gap").is_some()), "{:?}", bob.seen);
+        assert_eq!(history(&mut alice, &tea), texts);
+        bob.ask("history", json!({"group": tea["group"], "limit": 100}), "history_end");
+        assert!(bob.seen.iter().all(|event| !event.to_string().contains("a password")));
+        assert_calm(&[&alice, &bob]);
+    }
+
+    #[test]
     fn state_and_recovery_key_of_the_release_go_on_working_and_then_get_boxes() {
         let folder = tempfile::tempdir().unwrap();
         let server = DevServer::start(&folder.path().join("dev"));

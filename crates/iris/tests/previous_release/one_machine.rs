@@ -85,7 +85,12 @@ fn server_on_postgresql_can_be_taken_back_until_the_operator_finishes() {
         start(&mut server, &program);
         traffic.check();
     }
+    let retention = ["admin", "settings", "--set", "retention_days=30"];
+    let refusal = command(&this_program(), &retention, &configuration).unwrap_err();
+    assert!(refusal.contains("only after `iris upgrade --finish`"), "{refusal}");
     documented("upgrade --finish", &configuration).unwrap();
+    command(&this_program(), &retention, &configuration).unwrap();
+    server.wait_for_log("days to keep messages: 30", 1);
     traffic.check();
     traffic.check_history();
     assert_eq!(server.stop(), Some(0));

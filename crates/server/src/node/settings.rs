@@ -38,7 +38,8 @@ pub(super) async fn follow(
             edge.set_login_limits(limits.admission());
             api.apply(&settings);
         }
-        tracing::info!("the organisation's settings are applied: {limits}");
+        let retention = settings.retention_days().map(|days| format!("; days to keep messages: {days}"));
+        tracing::info!("the organisation's settings are applied: {limits}{}", retention.unwrap_or_default());
         applied = settings;
     }
 }

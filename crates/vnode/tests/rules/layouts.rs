@@ -16,7 +16,7 @@ use iris_vnode::events::{
 };
 use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPeriod};
 use iris_vnode::message_ids::IdKey;
-use iris_vnode::rows::{PendingWork, UnsentReceipts};
+use iris_vnode::rows::{PendingWork, PurgeRow, UnsentReceipts};
 use iris_vnode::{
     BodyReference, Devices, EntryBody, Event, Forward, Recipient, RevokedDevice, RevokedDevices, Side,
     StoredItem, StoredMessage, UserConversation, item, rows, settings,
@@ -341,6 +341,7 @@ fn stored_layouts_are_unchanged() {
         (Format::INVITATION_KEYS, "invitation_", invitation_events()),
         (Format::REVOCATION_CAUSES, "revocation_causes_", revocation_cause_events()),
         (Format::ATTRIBUTES, "attributes_", crate::attributes::sample_events()),
+        (Format::ATTRIBUTES, "purge_", purge_events()),
     ];
     for (format, prefix, events) in cases {
         let mut rows = Vec::new();
@@ -358,6 +359,19 @@ fn stored_layouts_are_unchanged() {
             assert_eq!(found, expected.trim_end(), "{file}: see docs/development/formats.md");
         }
     }
+}
+
+fn purge_rows() -> [PurgeRow; 3] {
+    let id = iris_types::MessageId::from_parts(Timestamp(5), [1; 10]);
+    [
+        PurgeRow::Removal { message: (GROUP, Seq(300)), id, at: Timestamp(9) },
+        PurgeRow::Expiry { day: iris_tables::Window(20_501), period: iris_tables::Window(20_490) },
+        PurgeRow::Retention { before: iris_tables::Window(20_400) },
+    ]
+}
+
+fn purge_events() -> Vec<Event> {
+    [false, true].into_iter().flat_map(|is_done| purge_rows().map(|row| Event::Purge { row, is_done })).collect()
 }
 
 fn revocation_cause_events() -> Vec<Event> {
@@ -399,7 +413,7 @@ fn encoded_rows_decode_to_the_same_values() {
         PendingWork::Dropped(user("a")),
         PendingWork::Move(user("a")),
     ];
-    for pending in work {
+    for pending in work.into_iter().chain(purge_rows().map(PendingWork::Purge)) {
         assert_eq!(PendingWork::read(&pending.key()), Ok(pending));
     }
     for key in [&b""[..], b"\x01", b"\x03a\x00", b"\x04", b"\x07a"] {

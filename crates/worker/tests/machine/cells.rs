@@ -3,6 +3,7 @@
 mod homes;
 mod recipients;
 mod regions;
+mod removals;
 
 use iris_types::limits::{ID_AHEAD_MS_MAX, WATCH_LEASE_MS};
 use iris_types::request::{

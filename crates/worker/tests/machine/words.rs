@@ -105,6 +105,9 @@ pub(crate) fn text_of_body(body: &Body) -> String {
     if let Some(text) = body.as_text() {
         return text.to_owned();
     }
+    if body.as_stub().is_some() {
+        return "<stub>".to_owned();
+    }
     let change = Change::from_body(body).unwrap();
     match &change {
         Change::Invited(user) | Change::Added(user) | Change::Removed(user) | Change::Role(_, user) => {

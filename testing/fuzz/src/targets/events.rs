@@ -170,6 +170,7 @@ fn direct_events() -> Option<Vec<Event>> {
         Event::Stream { destination, last: Position(3), confirmed: Position(3) },
         Event::ForwardApplied { source, position: Position(3) },
         Event::Skipped(SkippedEvent { user: alice.clone(), up_to: Offset(12) }),
+        Event::Purge { row: rows::PurgeRow::Retention { before: <_>::default() }, is_done: false },
         Event::Devices { user: alice.clone(), devices: Devices::default().encode() },
         Event::Devices { user: alice.clone(), devices: some_devices()?.encode() },
         Event::Cursors { user: alice.clone(), cursors: some_devices()?.encode_cursors() },

@@ -1,0 +1,56 @@
+//! Deletions in conversations with members in several cells.
+
+use iris_types::request::Request;
+use iris_types::{RemovedMessage, Seq};
+
+use super::regions::Regions;
+use crate::removals::{STUB, removing};
+use crate::stored_bytes::{HOUR, secret};
+use crate::world::{message, small};
+
+#[test]
+fn deleted_messages_leave_twins_and_queues_and_do_not_move_with_a_home() {
+    let mut regions = Regions::new(3, small());
+    let anna = regions.user_in(0, "anna");
+    let bert = regions.user_in(1, "bert");
+    let [queued, mirrored, short] = ["queued", "mirrored", "short"].map(secret);
+    regions.send(&anna, &bert, "kept");
+    regions.pass(1_000);
+
+    // The queue of Bert's cell is flushed while it has the message.
+    regions.cut_both_ways(0, 1);
+    let ids = [(); 3].map(|()| regions.id());
+    regions.queue(&bert, message(ids[0], &anna, &queued));
+    regions.step(HOUR);
+    assert!(regions.cells[1].runs_contain(&queued));
+    regions.heal();
+    regions.ask(&anna, Request::SendMessage(message(ids[1], &bert, &format!("{mirrored}{}", "x".repeat(9_000)))));
+    regions.ask(&anna, Request::SendMessage(message(ids[2], &bert, &short)));
+    regions.pass(1_000);
+    regions.step(HOUR);
+    assert!(regions.cells[1].runs_contain(&mirrored));
+
+    let name = |index: usize| RemovedMessage::new(Seq(index as u64 + 2), ids[index]);
+    let deletion = removing(message(regions.id(), &anna, "by Bert"), &[name(0)]);
+    regions.queue(&bert, deletion);
+    regions.pass(1_000);
+    let deletion = removing(message(regions.id(), &bert, "by Anna"), &[name(1), name(2)]);
+    regions.ask(&anna, Request::SendMessage(deletion));
+    regions.pass(1_000);
+    let check = |regions: &mut Regions| {
+        let mut texts = regions.texts(&bert);
+        texts.retain(|text| text == STUB || !text.starts_with('<'));
+        assert_eq!(texts, ["kept", STUB, STUB, STUB, "by Bert", "by Anna"]);
+    };
+    check(&mut regions);
+    regions.move_home(&bert, 2);
+    check(&mut regions);
+
+    (0..5 * 24).for_each(|_| regions.step(HOUR));
+    check(&mut regions);
+    for (cell, world) in regions.cells.iter().enumerate() {
+        for text in [&queued, &mirrored, &short] {
+            assert!(!world.store_contains(text), "cell {cell} has {text}");
+        }
+    }
+}
