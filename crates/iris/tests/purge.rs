@@ -59,7 +59,13 @@ impl Store for Files {
     fn contains(&self, bytes: &[u8]) -> bool {
         let (shared, own) = (SimDisk::new(2), SimDisk::new(3));
         let known = BTreeSet::new();
-        let target = BackupTarget { shared: &shared, own: &own, known: &known, should_stop: &|| false, give_way: &|| {} };
+        let target = BackupTarget {
+            shared: &shared,
+            own: &own,
+            known: &known,
+            should_stop: &|| false,
+            give_way: &|| {},
+        };
         self.local.as_ref().unwrap().back_up(&target).unwrap();
         [&self.disk, &shared, &own].into_iter().any(|disk| {
             disk.files().into_iter().any(|(name, length)| {
@@ -93,7 +99,9 @@ impl Store for PostgresServer {
     fn contains(&self, bytes: &[u8]) -> bool {
         let hex: String = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
         let all = "SELECT body FROM iris.chunk UNION ALL SELECT body FROM iris.block UNION ALL SELECT value FROM iris.register";
-        self.query(&format!("SELECT count(*) FROM ({all}) AS stored WHERE position(decode('{hex}', 'hex') IN body) > 0")) != "0"
+        self.query(&format!(
+            "SELECT count(*) FROM ({all}) AS stored WHERE position(decode('{hex}', 'hex') IN body) > 0"
+        )) != "0"
     }
 }
 
@@ -118,7 +126,8 @@ impl Server {
             seed: [life; 32],
         };
         let worker = Worker::new(config, Timestamp(now), Monotonic(now));
-        let mut server = Self { worker, engine, cache: SharedCache::new(0), now, calls_left: usize::MAX, answer: None };
+        let mut server =
+            Self { worker, engine, cache: SharedCache::new(0), now, calls_left: usize::MAX, answer: None };
         server.pass(0);
         assert!(!server.worker.is_starting());
         server
@@ -209,7 +218,12 @@ fn check_week(mut store: impl Store, kill_step: Option<usize>) {
     let mut expiring = Attributes::new();
     expiring.expires_at = Some(Timestamp(START + 2 * HOUR));
     let kept = ciphertext(1, 3_000);
-    let removed = [ciphertext(2, 100), ciphertext(3, 9_000), ciphertext(4, 100).with_attributes(expiring), ciphertext(5, 100)];
+    let removed = [
+        ciphertext(2, 100),
+        ciphertext(3, 9_000),
+        ciphertext(4, 100).with_attributes(expiring),
+        ciphertext(5, 100),
+    ];
     server.send(1, kept.clone());
     let mut first = vec![server.send(2, removed[0].clone()), server.send(3, removed[1].clone())];
     server.send(4, removed[2].clone());
@@ -244,7 +258,8 @@ fn check_week(mut store: impl Store, kill_step: Option<usize>) {
     let now = server.now;
     drop(server);
     let read = ReadHistory { with: bob().into(), from: HistoryFrom::Latest, limit: 9 };
-    let Answer::HistoryPage(page) = Server::start(store.open(), 0, now).ask(Request::ReadHistory(read)) else {
+    let Answer::HistoryPage(page) = Server::start(store.open(), 0, now).ask(Request::ReadHistory(read))
+    else {
         panic!("no history");
     };
     let bodies: Vec<Body> = page.entries.into_iter().take(5).map(|entry| entry.body).collect();

@@ -371,7 +371,10 @@ fn purge_rows() -> [PurgeRow; 3] {
 }
 
 fn purge_events() -> Vec<Event> {
-    [false, true].into_iter().flat_map(|is_done| purge_rows().map(|row| Event::Purge { row, is_done })).collect()
+    [false, true]
+        .into_iter()
+        .flat_map(|is_done| purge_rows().map(|row| Event::Purge { row, is_done }))
+        .collect()
 }
 
 fn revocation_cause_events() -> Vec<Event> {

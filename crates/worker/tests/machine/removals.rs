@@ -4,7 +4,8 @@ use iris_types::keys::{KeyEventKind, KeyRequest, PutKeyEvent};
 use iris_types::limits::{REMOVAL_ROWS_MAX, REMOVES_MAX};
 use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request, SendMessage, Sent};
 use iris_types::{
-    Body, BodyKind, ErrorCode, InboxItem, KeyEventNumber, Policy, RemovedMessage, Seq, Target, Timer, Timestamp,
+    Body, BodyKind, ErrorCode, InboxItem, KeyEventNumber, Policy, RemovedMessage, Seq, Target, Timer,
+    Timestamp,
 };
 use iris_worker::{Input, WorkerLimits};
 use sha2::{Digest, Sha256};
@@ -69,9 +70,13 @@ impl World {
 #[test]
 fn deleted_message_is_a_stub_at_once_and_its_bytes_are_gone_after_a_week() {
     // With the limit 0, inboxes and lists refer to all messages.
-    for (workers, body_copies_bytes_max, is_group, is_flushed) in
-        [(1, 4_096, false, true), (2, 0, false, true), (1, 0, true, false), (2, 4_096, true, true), (2, 4_096, false, false)]
-    {
+    for (workers, body_copies_bytes_max, is_group, is_flushed) in [
+        (1, 4_096, false, true),
+        (2, 0, false, true),
+        (1, 0, true, false),
+        (2, 4_096, true, true),
+        (2, 4_096, false, false),
+    ] {
         let mut world = World::new(workers, WorkerLimits { body_copies_bytes_max, ..small() });
         let group = is_group.then(|| Target::Group(world.group("a", Policy::default(), &["b", "c", "d"])));
         let to_b = group.clone().unwrap_or(direct("b"));
@@ -90,7 +95,10 @@ fn deleted_message_is_a_stub_at_once_and_its_bytes_are_gone_after_a_week() {
         world.delete("a", &to_b, &[name_of(first)]).unwrap();
         let check = |world: &mut World| {
             for (who, with) in [("a", &to_b), ("b", &to_a)] {
-                assert_eq!(world.read_everywhere(who, with)[usize::from(is_group)..], [&kept[..], STUB, DELETION]);
+                assert_eq!(
+                    world.read_everywhere(who, with)[usize::from(is_group)..],
+                    [&kept[..], STUB, DELETION]
+                );
                 assert_eq!(world.preview(who), "");
             }
             let again = world.send_as("a", send.clone()).unwrap();
@@ -118,7 +126,8 @@ fn only_the_author_and_admins_remove_and_nobody_removes_a_change_of_the_group() 
     let change = sent(world.change("owner", group, "role admin admin")).unwrap();
     let to = Target::Group(group);
     for is_flushed in [false, true] {
-        let [one, two, three] = ["1", "2", "3"].map(|text| name_of(world.say("author", group, text).unwrap()));
+        let [one, two, three] =
+            ["1", "2", "3"].map(|text| name_of(world.say("author", group, text).unwrap()));
         let own = name_of(world.say("member", group, "own").unwrap());
         if is_flushed {
             world.settle();
@@ -149,7 +158,9 @@ fn names_of_no_message_remove_nothing_and_are_not_passed_on() {
     let send = removing(world.text_for(&direct("b"), DELETION), &wrong);
     let first = world.send_as("a", send.clone()).unwrap();
     assert_eq!(world.preview("b"), "theirs");
-    let InboxItem::Message(delivered) = world.inbox_entries("b")[2].item.clone() else { panic!("no message") };
+    let InboxItem::Message(delivered) = world.inbox_entries("b")[2].item.clone() else {
+        panic!("no message")
+    };
     assert_eq!(delivered.body.attributes().removes, [own]);
     world.send_as("b", message(later, "a", "later")).unwrap();
     assert_eq!(world.send_as("a", send).unwrap().seq, first.seq);
@@ -301,7 +312,9 @@ fn retention_caps_the_end_of_new_encrypted_messages() {
     };
     assert_eq!(world.ask("a", KeyRequest::PutKeyEvent(keys).into()), Answer::Done);
     let encrypted = Body::new(BodyKind::ENCRYPTED, b"\0\0\0\0\0\0\0\x01sealed"[..].into()).unwrap();
-    for (is_quiet, asked, expected) in [(false, None, Some(30)), (true, Some(31), Some(30)), (false, Some(2), Some(2)), (true, None, None)] {
+    for (is_quiet, asked, expected) in
+        [(false, None, Some(30)), (true, Some(31), Some(30)), (false, Some(2), Some(2)), (true, None, None)]
+    {
         let in_days = |days: Option<u64>| days.map(|days| Timestamp(NOON + days * DAY));
         let send = SendMessage { body: encrypted.clone(), ..message(world.id(), "b", "text") };
         let send = with(send, |attributes| {
@@ -310,7 +323,9 @@ fn retention_caps_the_end_of_new_encrypted_messages() {
         });
         let first = world.send_as("a", send.clone()).unwrap();
         assert_eq!(world.send_as("a", send).unwrap().seq, first.seq);
-        let InboxItem::Message(last) = world.inbox_entries("b").pop().unwrap().item.clone() else { panic!("no message") };
+        let InboxItem::Message(last) = world.inbox_entries("b").pop().unwrap().item.clone() else {
+            panic!("no message")
+        };
         assert_eq!(last.body.attributes().expires_at, in_days(expected));
     }
 }
@@ -348,7 +363,11 @@ fn exactly_the_removed_messages_are_stubs_and_purged_whenever_the_server_is_kill
                     let target = random.usize(..model.len());
                     let deletion = world.delete("a", &group, &[model[target].name]).unwrap();
                     model[target].ends_at = 0;
-                    model.push(Modelled { name: name_of(deletion), text: DELETION.to_owned(), ends_at: u64::MAX });
+                    model.push(Modelled {
+                        name: name_of(deletion),
+                        text: DELETION.to_owned(),
+                        ends_at: u64::MAX,
+                    });
                 }
                 0 | 1 => {
                     let text = secret(&format!("{seed} {step}"));
@@ -367,12 +386,15 @@ fn exactly_the_removed_messages_are_stubs_and_purged_whenever_the_server_is_kill
                 }
             }
             let now = world.now;
-            let expected: Vec<&str> = model.iter().map(|one| if one.ends_at <= now { STUB } else { &one.text[..] }).collect();
+            let expected: Vec<&str> =
+                model.iter().map(|one| if one.ends_at <= now { STUB } else { &one.text[..] }).collect();
             assert_eq!(world.read_everywhere("c", &group)[1..], expected[..], "seed {seed}, step {step}");
         }
         let now = world.now;
         world.pass_hours(WEEK_HOURS);
-        for one in model.iter().filter(|one| one.text != DELETION && (one.ends_at <= now || one.ends_at == u64::MAX)) {
+        for one in
+            model.iter().filter(|one| one.text != DELETION && (one.ends_at <= now || one.ends_at == u64::MAX))
+        {
             assert_eq!(world.store_contains(&one.text), one.ends_at > now, "seed {seed}, {:?}", one.name);
         }
     }

@@ -24,7 +24,10 @@ fn deleted_messages_leave_twins_and_queues_and_do_not_move_with_a_home() {
     regions.step(HOUR);
     assert!(regions.cells[1].runs_contain(&queued));
     regions.heal();
-    regions.ask(&anna, Request::SendMessage(message(ids[1], &bert, &format!("{mirrored}{}", "x".repeat(9_000)))));
+    regions.ask(
+        &anna,
+        Request::SendMessage(message(ids[1], &bert, &format!("{mirrored}{}", "x".repeat(9_000)))),
+    );
     regions.ask(&anna, Request::SendMessage(message(ids[2], &bert, &short)));
     regions.pass(1_000);
     regions.step(HOUR);
