@@ -1,6 +1,7 @@
 // Builds the SDK and the app into their `dist` directories; `cargo xtask web` runs it after the WebAssembly module is
 // in `sdk/src/wasm`.
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
@@ -55,19 +56,6 @@ for (const file of ['index.html', 'console.html']) cpSync(join(here, 'app/public
 for (const file of ['icon.svg', 'iris.webmanifest']) cpSync(join(here, 'app/public', file), join(app, 'assets', file));
 
 for (const size of ['192', '512', 'maskable']) cpSync(join(here, `app/public/icon-${size}.png`), join(app, `assets/icon-${size}.png`));
-// A service worker can serve only pages at or below its own path, and not every browser loads it as a module.
-await build({
-  absWorkingDir: here,
-  entryPoints: ['app/worker/service-worker.ts'],
-  outdir: app,
-  bundle: true,
-  minify: true,
-  format: 'iife',
-  define: englishDefinition(),
-  target: ['es2022', 'chrome111', 'firefox113', 'safari16.4'],
-  charset: 'utf8',
-});
-
 for (const language of LANGUAGES.filter((language) => language !== 'en')) {
   writeFileSync(join(app, `assets/words-${language}.txt`), catalogue(language));
 }
@@ -76,6 +64,26 @@ for (const problem of problems()) {
   console.error(`app/locales/${problem}`);
   process.exitCode = 1;
 }
+
+// The service worker keeps the page and its files for a start without a connection. Their hashes tie it to this build.
+const hashOf = (bytes) => createHash('sha256').update(bytes).digest('base64');
+const ofPage = readdirSync(join(app, 'assets')).filter((file) => !file.startsWith('console.')).sort();
+const paths = [['/', 'index.html'], ...ofPage.map((file) => [`/assets/${file}`, `assets/${file}`])];
+const files = Object.fromEntries(paths.map(([path, file]) => [path, `sha256-${hashOf(readFileSync(join(app, file)))}`]));
+// A service worker can serve only pages at or below its own path, and not every browser loads it as a module.
+await build({
+  absWorkingDir: here,
+  entryPoints: ['app/worker/service-worker.ts'],
+  outdir: app,
+  bundle: true,
+  minify: true,
+  format: 'iife',
+  alias: { '@iris/sdk': join(here, 'sdk/src/index.ts') },
+  define: { ...englishDefinition(), BUILD: JSON.stringify({ name: hashOf(JSON.stringify(files)), files }), 'import.meta.url': 'location.href' },
+  target: ['es2022', 'chrome111', 'firefox113', 'safari16.4'],
+  legalComments: 'none',
+  charset: 'utf8',
+});
 
 // Styles, scripts and the module go over the wire compressed. The server takes `x.gz` and `x.br` as variants of `x`.
 const assets = join(app, 'assets');

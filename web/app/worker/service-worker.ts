@@ -1,15 +1,17 @@
 /**
- * The service worker: shows what the server sends by Web Push, and opens its chat at a click.
+ * The service worker: shows what the server sends by Web Push, opens its chat at a click, and lets the page start without a connection.
  *
- * It handles no requests and caches nothing, so it cannot keep an old page alive, and a new version can replace it at once.
+ * It cannot keep an old page alive, so a new version replaces it at once.
  */
 
-import { harmless } from '../src/model/hidden.js';
-import { NAMELESS, addressOf, renew, showInstead, type Order, type Subject } from '../src/model/notices.js';
+import { NAMELESS, addressOf, renew, showInstead, subscribers, type Notice, type Order, type Subject } from '../src/model/notices.js';
+import { bestLanguage, loadLanguage, t } from '../src/model/words.js';
+import { cached, fillCache, serve } from './cache.js';
+import { idle, read } from './reading.js';
 
 declare const self: ServiceWorkerGlobalScope;
 
-/** Milliseconds in which a page has to say who is signed in. A page that the browser has frozen cannot. */
+/** Milliseconds in which a page has to say who is signed in, which a frozen one cannot, and in which the words have to load. */
 const ANSWER_MS_MAX = 300;
 
 /** The content of a notification, as `docs/notifications.md` describes it. */
@@ -20,7 +22,8 @@ interface Content extends Subject {
   test?: boolean;
 }
 
-self.addEventListener('install', (event) => event.waitUntil(self.skipWaiting()));
+self.addEventListener('install', (event) => event.waitUntil(fillCache().then(() => self.skipWaiting())));
+self.addEventListener('fetch', serve);
 self.addEventListener('push', (event) => event.waitUntil(show(contentOf(event))));
 self.addEventListener('pushsubscriptionchange', (event) => event.waitUntil(renew(self.registration)));
 self.addEventListener('notificationclick', (event) => {
@@ -37,12 +40,24 @@ function contentOf(event: PushEvent): Content {
   }
 }
 
-function show({ user, conversation, unread = 1, name, group, test }: Content): Promise<void> {
-  const data: Subject = conversation === undefined ? { user } : { user, conversation };
-  const count = unread > 1 ? `${unread} new messages` : 'New message';
-  const from = group === undefined || name === undefined ? '' : `${unread > 1 ? ', the last' : ''} from ${name}`;
-  const body = test ? 'This is a test. Notifications work on this device.' : count + from;
-  return showInstead(self.registration, harmless(group ?? name ?? NAMELESS), harmless(body), data);
+/** Shows sender and text if the user wants that and the device can read them in time, and otherwise what the server has sent. */
+async function show(content: Content): Promise<void> {
+  const { user, conversation } = content;
+  const subscriber = (await subscribers().catch(() => [])).find((one) => one.user === user);
+  const words = loadLanguage(bestLanguage(subscriber?.language ? [subscriber.language] : navigator.languages), async (path) => (await cached(path)) ?? fetch(path));
+  await Promise.race([words, new Promise((resolve) => setTimeout(resolve, ANSWER_MS_MAX))]);
+  const wantsText = subscriber?.detail === 'text' && conversation !== undefined;
+  const notices = wantsText ? await read(self.registration, subscriber, conversation) : [];
+  const others = notices.filter(({ about }) => about.conversation !== conversation);
+  const own = notices.find(({ about }) => about.conversation === conversation) ?? withoutText(content);
+  for (const notice of [...others, own]) await showInstead(self.registration, notice);
+  await idle();
+}
+
+function withoutText({ user, conversation, unread: count = 1, name, group, test }: Content): Notice {
+  const about: Subject = conversation === undefined ? { user } : { user, conversation };
+  const news = group === undefined || name === undefined ? t('notify-count', { count }) : t('notify-count-from', { count, name });
+  return { title: group ?? name ?? NAMELESS, body: test ? t('notify-test') : news, about };
 }
 
 /** Brings a page of the user to the front, or opens one. Pages of other users are left alone. */

@@ -78,6 +78,9 @@ export interface MessageItem extends ItemHead {
   edited?: true;
 }
 
+/** Leaves out the field `type` of release 0.1 from each kind of change. */
+type WithoutType<Each> = Each extends unknown ? Omit<Each, 'type'> : never;
+
 /** A line of a conversation, with all edits, reactions and deletions applied. Later releases may add types: skip those. */
 export type Item =
   | MessageItem
@@ -88,7 +91,7 @@ export type Item =
   | (ItemHead & { type: 'lost' })
   | (ItemHead & { type: 'unreadable'; unreadable: 'waiting' | 'no_key' | 'rejected' | 'unsupported' })
   /** `from` has changed the group. */
-  | (ItemHead & { type: 'change' } & Change)
+  | (ItemHead & { type: 'change' } & WithoutType<Change>)
   /** `from` has set the timer of disappearing messages, or has turned it off. */
   | (ItemHead & { type: 'timer'; seconds: number | null })
   /** A message of an application's own kind. `bytes` are hexadecimal. */

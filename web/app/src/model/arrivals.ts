@@ -3,14 +3,13 @@
 import { batch } from '@preact/signals';
 import type { Entry } from '@iris/sdk';
 import type { App } from './app.js';
-import { isLookedAt } from './attention.js';
 import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
 import { authorOf, previewOf } from './entry.js';
 import { harmless } from './hidden.js';
-import { NAMELESS } from './notices.js';
-import { hasReceived, notify } from './notify.js';
+import { isHeard } from './notices.js';
+import { hasReceived, notifyOf, type News } from './notify.js';
 import { announce } from './voice.js';
 import { t } from './words.js';
 
@@ -18,13 +17,6 @@ import { t } from './words.js';
 const SHOW_MS = 30;
 /** Messages that come together and are read out one by one; of more, their number is. */
 const HEARD_MAX = 20;
-
-/** A message that is new to the person. */
-interface News {
-  chat: Chat;
-  title: string;
-  text: string;
-}
 
 export class Arrivals {
   readonly #app: App;
@@ -81,10 +73,11 @@ export class Arrivals {
     if (isMention) chat.mention(entry.seq);
     if (own || isMention) app.remember(chat);
     if (!own && !chat.isGroup && !chat.online.value && chat.lastSeen.value === null) app.watchAnew();
-    if (own || !isNews || chat.muted.value) return undefined;
+    const flags = { muted: chat.muted.value, mentions_muted: chat.mentionsMuted.value };
+    if (own || !isNews || !isHeard(flags, entry, app.user)) return undefined;
     const title = chat.isGroup ? `${chat.name.value}, ${displayName(author)}` : displayName(author);
     const text = isChange ? changeText(entry, author, app.user) : previewOf(entry);
-    return { chat, title, text };
+    return { chat, entry, title, text };
   }
 
   /** Screen readers are told of each message, the system of each chat that nobody looks at. */
@@ -93,16 +86,8 @@ export class Arrivals {
     if (news.length <= HEARD_MAX) news.forEach(({ title, text }) => announce(`${title}: ${text}`));
     else announce(t('chat-new-messages', { count: news.length }));
     if (news.length > 0) hasReceived.value = true;
-    // One tab of the profile tells for all.
-    if (!app.preferences.value.notifications || !app.state.value.leads) return;
     const latest = new Map(news.map((one) => [one.chat, one]));
-    for (const { chat, title, text } of latest.values()) {
-      const isShown = app.open.value === chat && isLookedAt.value;
-      if (isShown || chat.conversation === undefined) continue;
-      const about = { user: app.user, conversation: chat.conversation };
-      if (app.preferences.value.hideNames) notify(NAMELESS, 'New message', about);
-      else notify(title, text, about);
-    }
+    for (const one of latest.values()) notifyOf(app, one);
   }
 }
 

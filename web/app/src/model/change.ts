@@ -1,12 +1,12 @@
 /** Changes of groups in sentences. */
 
-import type { Change } from '@iris/sdk';
+import type { Change, Item } from '@iris/sdk';
 import { displayName } from './directory.js';
 import { harmless } from './hidden.js';
 import { type Variables, t } from './words.js';
 
 /** Describes a change that the user `by` made, for the user `me`. */
-export function changeText(change: Change, by: string, me: string): string {
+export function changeText(change: Change | Extract<Item, { type: 'change' }>, by: string, me: string): string {
   // A sentence about the reader has other forms, so the catalogue learns who is meant.
   const actor = { who: displayName(by), by: by === me ? 'me' : 'other' };
   const about = (user: string): Variables => ({ ...actor, whom: displayName(user), to: user === me ? 'me' : 'other' });

@@ -1,12 +1,43 @@
 /** Notifications as the page and the service worker both make them. Nothing here needs a window. */
 
+import type { Iris, MessageReference, With } from '@iris/sdk';
 import { ApiError, post } from './api.js';
 import { decode } from './base64url.js';
+import { harmless } from './hidden.js';
 
 /** The data of a notification: the user whom it is for, and the conversation that a click opens. */
 export interface Subject {
   user: string;
   conversation?: string;
+  /** The message that it shows, and with whose deletion it goes. */
+  message?: MessageReference;
+  place?: With;
+}
+
+export interface Notice {
+  title: string;
+  body: string;
+  about: Subject;
+}
+
+/** How much a notification shows: sender and text, the sender, or nothing. */
+export const DETAILS = ['text', 'sender', 'nothing'] as const;
+export type Detail = (typeof DETAILS)[number];
+
+/** The preferences that say so. */
+interface Hiding {
+  hideNames?: boolean;
+  hideText?: boolean;
+}
+
+/** A user who has switched notifications on, and what a client of that user needs. */
+export interface Subscriber {
+  user: string;
+  device: string;
+  detail: Detail;
+  encrypts: boolean | undefined;
+  language: string | undefined;
+  invitationKey: string | undefined;
 }
 
 /** A message from the service worker to a page. `who` is answered with the page's user. */
@@ -14,7 +45,37 @@ export type Order = { kind: 'who' } | ({ kind: 'open' } & Subject);
 
 /** The title of a notification that names nobody. */
 export const NAMELESS = 'Iris';
+/** The second part of the key under which the profile has the key of a user's invitation link. */
+export const INVITATION_KEY = 'invitation key';
 const ICON = '/assets/icon-192.png';
+/** Characters of a message that a notification shows. */
+const SHOWN_MAX = 300;
+
+export function detailOf({ hideNames, hideText }: Hiding): Detail {
+  if (hideNames) return 'nothing';
+  return hideText ? 'sender' : 'text';
+}
+
+/** Returns `true` if the user wants to hear of a message: its chat is not muted, or it mentions the user. */
+export function isHeard(chat: { muted: boolean; mentions_muted?: boolean | undefined }, message: object, user: string): boolean {
+  const { mentions = [] } = message as { mentions?: string[] };
+  return !chat.muted || (!chat.mentions_muted && mentions.includes(user));
+}
+
+/** Returns `true` if the message of a notification was deleted. */
+export async function isDeleted(iris: Iris, { place, message }: Subject): Promise<boolean> {
+  if (!place || !message) return false;
+  const { items, anchor } = await iris.items(place, { around: message, limit: 1 });
+  return items.some(({ key, type }) => key === anchor && type === 'deleted');
+}
+
+/** Takes back the user's notifications whose messages were deleted. */
+export async function withdrawDeleted(worker: ServiceWorkerRegistration, iris: Iris): Promise<void> {
+  for (const shown of await worker.getNotifications()) {
+    const about = shown.data as Subject;
+    if (about.user === iris.user && (await isDeleted(iris, about))) shown.close();
+  }
+}
 
 /** Returns the tag with which a notification replaces the former one of its conversation. */
 function tagOf({ user, conversation }: Subject): string {
@@ -25,7 +86,7 @@ function tagOf({ user, conversation }: Subject): string {
  * Shows a notification in the place of the former one about its subject. That one is closed first, because Safari ignores the tag,
  * and Firefox replaces a notification without a sound. A `quiet` one stays silent if it replaces another.
  */
-export async function showInstead(worker: ServiceWorkerRegistration, title: string, body: string, about: Subject, quiet = false): Promise<void> {
+export async function showInstead(worker: ServiceWorkerRegistration, { title, body, about }: Notice, quiet = false): Promise<void> {
   const tag = tagOf(about);
   let isReplacing = false;
   if (!renotifies()) {
@@ -34,8 +95,10 @@ export async function showInstead(worker: ServiceWorkerRegistration, title: stri
     for (const notification of former) notification.close();
     isReplacing = former.length > 0;
   }
-  const options = { body, tag, data: about, icon: ICON, renotify: !quiet, ...(quiet && isReplacing && { silent: true }) };
-  await worker.showNotification(title, options);
+  const characters = [...harmless(body)];
+  const text = characters.length > SHOWN_MAX ? `${characters.slice(0, SHOWN_MAX).join('')}…` : characters.join('');
+  const options = { body: text, tag, data: about, icon: ICON, renotify: !quiet, ...(quiet && isReplacing && { silent: true }) };
+  await worker.showNotification(harmless(title), options);
 }
 
 /** Returns `true` in Chromium, which replaces a notification with a sound, and may lose one while they are listed. */
@@ -69,9 +132,9 @@ export async function subscribe({ pushManager }: ServiceWorkerRegistration, user
 
 /** Tells the server the browser's new subscription, for each user who has switched notifications on. */
 export async function renew(worker: ServiceWorkerRegistration): Promise<void> {
-  for (const { user, hideNames } of await subscribers()) {
+  for (const { user, detail } of await subscribers()) {
     // A user without a session is refused. After any other failure the page subscribes when it is next opened.
-    if (await subscribe(worker, user, hideNames).catch(() => false)) return;
+    if (await subscribe(worker, user, detail === 'nothing').catch(() => false)) return;
   }
 }
 
@@ -96,24 +159,33 @@ async function register(subscription: PushSubscription, key: string, user: strin
 }
 
 async function registerForOthers(subscription: PushSubscription, key: string, me: string): Promise<void> {
-  for (const { user, hideNames } of await subscribers()) {
+  for (const { user, detail } of await subscribers()) {
     // A user without a session is refused. After any other failure that user's page subscribes when it is next opened.
-    if (user !== me) await register(subscription, key, user, hideNames).catch(() => undefined);
+    if (user !== me) await register(subscription, key, user, detail === 'nothing').catch(() => undefined);
   }
 }
 
-/** Reads the users of this browser who have switched notifications on, from the database of `profile.ts`. */
-async function subscribers(): Promise<{ user: string; hideNames: boolean }[]> {
+/** Reads the users of this browser who have switched notifications on, from the database of `profile.ts`. Never creates or converts it. */
+export async function subscribers(): Promise<Subscriber[]> {
   const result = <T>(request: IDBRequest<T>) =>
     new Promise<T>((resolve, reject) => {
       request.onsuccess = () => resolve(request.result);
       request.onerror = () => reject(request.error);
     });
-  const database = await result(indexedDB.open('iris-app'));
+  const opening = indexedDB.open('iris-app');
+  opening.onupgradeneeded = () => opening.transaction?.abort();
+  const database = await result(opening);
   try {
-    const store = database.transaction('preferences').objectStore('preferences');
-    const [users, values] = await Promise.all([result(store.getAllKeys()), result<{ notifications?: boolean; hideNames?: boolean }[]>(store.getAll())]);
-    return users.flatMap((user, at) => (values[at]?.notifications ? [{ user: String(user), hideNames: values[at].hideNames ?? false }] : []));
+    const transaction = database.transaction(['sessions', 'preferences']);
+    const store = transaction.objectStore('preferences');
+    const found: Subscriber[] = [];
+    for (const { user, device } of await result<{ user: string; device: string }[]>(transaction.objectStore('sessions').getAll())) {
+      const preferences = await result<(Hiding & Pick<Subscriber, 'encrypts' | 'language'> & { notifications?: boolean }) | undefined>(store.get(user));
+      if (!preferences?.notifications) continue;
+      const invitationKey = await result<string | undefined>(store.get([user, INVITATION_KEY]));
+      found.push({ user, device, detail: detailOf(preferences), encrypts: preferences.encrypts, language: preferences.language, invitationKey });
+    }
+    return found;
   } finally {
     database.close();
   }

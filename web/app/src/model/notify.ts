@@ -1,14 +1,22 @@
 /** Notifications of the system, for messages that nobody sees. The service worker shows them, because Android allows nothing else. */
 
 import { signal } from '@preact/signals';
+import type { Entry, Iris } from '@iris/sdk';
+import type { App } from './app.js';
 import { isLookedAt } from './attention.js';
-import { showInstead, type Subject } from './notices.js';
-import { cut } from './voice.js';
+import type { Chat } from './chat.js';
+import { NAMELESS, detailOf, isDeleted, showInstead, withdrawDeleted, type Subject } from './notices.js';
+import { t } from './words.js';
+
+/** A message that is new to the person. */
+export interface News {
+  chat: Chat;
+  entry: Entry;
+  title: string;
+  text: string;
+}
 
 export type Permission = 'unsupported' | NotificationPermission;
-
-/** Characters of a message that a notification shows. */
-const SHOWN_MAX = 300;
 
 /** The browser has refused the service worker or a notification. Private windows and untrusted certificates are reasons. */
 const isRefused = signal(false);
@@ -48,13 +56,33 @@ export function serviceWorker(): Promise<ServiceWorkerRegistration> {
   return registering;
 }
 
-/** Shows a notification, which takes the place of the former one about the same conversation. */
-export function notify(title: string, text: string, about: Subject): void {
-  if (permission() !== 'granted') return;
+/**
+ * Shows a notification of a message, unless the person looks at its chat. It takes the place of the former one about that chat.
+ * One tab of the profile does so for all.
+ */
+export function notifyOf(app: App, { chat, entry, title, text }: News): void {
+  const preferences = app.preferences.value;
+  const isShown = app.open.value === chat && isLookedAt.value;
+  if (!preferences.notifications || !app.state.value.leads || isShown || permission() !== 'granted') return;
+  const detail = detailOf(preferences);
+  const message = 'change' in entry ? undefined : entry;
+  const hasText = detail === 'text' && message?.expires_at === undefined && !message?.doubtful;
+  const about = { user: app.user, conversation: entry.conversation, ...(message && { place: chat.with, message: { from: message.from, id: message.id } }) };
+  const notice = { title: detail === 'nothing' ? NAMELESS : title, body: hasText ? text : t('notify-count', { count: 1 }), about };
   // A page in the background has to be heard, because the server sends nothing to a device that has the message.
   const quiet = isLookedAt.value;
-  const show = (worker: ServiceWorkerRegistration) => showInstead(worker, title, cut(text, SHOWN_MAX), about, quiet).catch(() => (isRefused.value = true));
-  void inTurn(() => serviceWorker().then(show));
+  void inTurn(async () => {
+    // Its deletion may have come right behind it.
+    if (await isDeleted(app.iris, about).catch(() => false)) return;
+    await showInstead(await serviceWorker(), notice, quiet).catch(() => (isRefused.value = true));
+  });
+}
+
+/** Takes back the notifications of messages when they are deleted. */
+export function followDeletions(iris: Iris): void {
+  iris.onNotice('deleted', () => {
+    if (permission() === 'granted') void inTurn(async () => withdrawDeleted(await serviceWorker(), iris));
+  });
 }
 
 /** Takes back a user's notifications: that of a chat which has been read, or all. */

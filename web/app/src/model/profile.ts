@@ -6,12 +6,12 @@
 import { Iris } from '@iris/sdk';
 import { KeptLinks } from './kept-links.js';
 import { convertLayout1 } from './layout1.js';
+import { INVITATION_KEY } from './notices.js';
 import { withdraw } from './notify.js';
 import type { Warning } from './warnings.js';
 
 const NAME = 'iris-app';
 const LAYOUT = 3;
-const INVITATION_KEY = 'invitation key';
 const NAMES = 'display names';
 const STORES = ['chats', 'drafts', 'preferences', 'warnings'] as const;
 
@@ -29,6 +29,10 @@ export interface Preferences {
   notifications: boolean;
   /** Notifications show neither sender, group nor text. */
   hideNames?: boolean;
+  /** Notifications show no text. */
+  hideText?: boolean;
+  /** The language of the page, for the service worker. */
+  language?: string;
   /** The person has said yes or no to notifications, and is not asked again. */
   wasAsked?: boolean;
   /** Time at which the person has put off the notice that nothing brings the messages back. */

@@ -3,9 +3,10 @@
 import { effect, signal } from '@preact/signals';
 import { ApiError, post } from './api.js';
 import type { App } from './app.js';
-import { addressOf, subscribe, type Order, type Subject } from './notices.js';
-import { askPermission, permission, serviceWorker } from './notify.js';
+import { addressOf, subscribe, type Detail, type Order, type Subject } from './notices.js';
+import { askPermission, followDeletions, permission, serviceWorker } from './notify.js';
 import { chooseUser } from './signin.js';
+import { language } from './words.js';
 
 /** The state of this browser's subscription. With any state but `on`, only an open page shows notifications. */
 export type Reach = 'unknown' | 'off' | 'on' | 'noAccount' | 'notInBrowser' | 'notOnServer' | 'noAnswer';
@@ -49,6 +50,9 @@ export function followNotifications(app: App): void {
     if (isDue && (app.preferences.peek().notifications || app.preferences.peek().wasAsked)) void update(app);
   });
   if (!('serviceWorker' in navigator)) return;
+  followDeletions(app.iris);
+  // It also lets the page start without a connection. Everything else works without it.
+  serviceWorker().catch(() => undefined);
   navigator.serviceWorker.addEventListener('message', ({ data, ports }: MessageEvent<Order>) => {
     if (data.kind === 'who') ports[0]?.postMessage(app.user);
     else if (data.user === app.user) wanted.value = data.conversation;
@@ -63,8 +67,8 @@ export async function switchNotifications(app: App, on: boolean): Promise<void> 
   await update(app);
 }
 
-export async function hideNames(app: App, on: boolean): Promise<void> {
-  await app.prefer({ hideNames: on });
+export async function chooseDetail(app: App, detail: Detail): Promise<void> {
+  await app.prefer({ hideNames: detail === 'nothing', hideText: detail !== 'text' });
   await update(app);
 }
 
@@ -88,6 +92,7 @@ function update(app: App): Promise<unknown> {
     const { notifications, hideNames: isHidden = false } = app.preferences.peek();
     if (!app.session.isAccount) return 'noAccount';
     if (!notifications || permission() !== 'granted') return post('notifications/unsubscribe', { user: app.user }).then(() => 'off');
+    if (app.preferences.peek().language !== language()) await app.prefer({ language: language() });
     return (await subscribe(await serviceWorker(), app.user, isHidden)) ? 'on' : 'notOnServer';
   };
   changing = changing.then(async () => {

@@ -6,7 +6,7 @@ import { signal } from '@preact/signals';
 /** Items on the page at most. */
 const ITEMS_MAX = 160;
 
-const CLOSED: TimelineState = { items: [], has_older: false, has_newer: false, anchor: null, timer: null, last_seq: 0, fetching: false, loading: true, error: null };
+const CLOSED: TimelineState = { items: [], has_older: false, has_newer: false, timer: null, last_seq: 0, fetching: false, loading: true, error: null };
 
 /** A place in a chat: its end, the first unread message, or an item by its key or its author and id. */
 export type Destination = { to: 'end' } | { to: 'unread'; seq: number } | { to: 'item'; item: string | MessageReference; takesFocus: boolean };

@@ -51,10 +51,14 @@ export function locale(): string {
 }
 
 /** Loads a catalogue and uses it. If that fails, the words stay as they are, because a page in English is better than none. */
-export async function loadLanguage(wanted: Language): Promise<void> {
+export async function loadLanguage(wanted: Language, get: (path: string) => Promise<Response> = fetch): Promise<void> {
   if (wanted === language()) return;
+  if (wanted === 'en') {
+    bundle = bundleOf('en', ENGLISH_CATALOGUE);
+    return;
+  }
   try {
-    const response = await fetch(`/assets/words-${wanted}.txt`);
+    const response = await get(`/assets/words-${wanted}.txt`);
     if (response.ok) bundle = bundleOf(wanted, await response.text());
   } catch (error) {
     console.error('iris: the catalogue cannot be loaded', error);

@@ -3,33 +3,24 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { ApiError } from '../model/api.js';
+import type { Chat } from '../model/chat.js';
 import { explain } from '../model/errors.js';
+import { DETAILS, detailOf, type Detail } from '../model/notices.js';
 import { hasReceived, needsHomeScreen, permission } from '../model/notify.js';
-import { checkSubscription, hideNames, reach, switchNotifications, test, type Reach } from '../model/subscription.js';
+import { checkSubscription, chooseDetail, reach, switchNotifications, test, type Reach } from '../model/subscription.js';
+import { say } from '../model/voice.js';
+import { hasWords, t } from '../model/words.js';
 import { Switch } from './parts.js';
 
-const HOME_SCREEN = 'Tap Share, then “Add to Home Screen”. Open Iris from there, sign in, and switch notifications on.';
-const NOT_IN_FRONT = 'When this page is not in front.';
-const WHILE_OPEN = 'Only while this page is open';
-
+/** The ids of the hints below the switch. */
 const REACHES: Record<Reach, string> = {
-  unknown: NOT_IN_FRONT,
-  off: NOT_IN_FRONT,
-  on: 'Also when this page is closed.',
-  noAccount: `${WHILE_OPEN}, because you have no account.`,
-  notInBrowser: `${WHILE_OPEN}: this browser has no push service, or cannot reach it.`,
-  notOnServer: `${WHILE_OPEN}: this server sends none.`,
-  noAnswer: 'The server does not have this setting yet. It gets it when this page connects again.',
-};
-
-const RESULTS: Record<string, string> = {
-  sent: 'Sent. If nothing appears, look at the notification settings of that device.',
-  not_subscribed: 'Not sent. Notifications are not set up there.',
-  gone: 'Its push service has ended the subscription. That device renews it when Iris is open there.',
-  refused: 'Its push service has refused the notification.',
-  unreachable: 'The server cannot reach its push service. Tell whoever runs this server.',
-  not_allowed: 'The server may not contact its push service. Tell whoever runs this server.',
-  dropped: 'The server is too busy. Try again later.',
+  unknown: 'notify-not-in-front',
+  off: 'notify-not-in-front',
+  on: 'notify-reach-on',
+  noAccount: 'notify-reach-no-account',
+  notInBrowser: 'notify-reach-not-in-browser',
+  notOnServer: 'notify-reach-not-on-server',
+  noAnswer: 'notify-reach-no-answer',
 };
 
 /** Asks once, after a message has come, because only then is there a reason to say yes. */
@@ -43,15 +34,15 @@ export function NotificationOffer({ app }: { app: App }) {
     void switchNotifications(app, on);
   };
   return (
-    <section class="banner offer" aria-label="Offer of notifications">
-      <p>{needsHomeScreen() ? `Do you want to hear of messages when Iris is closed? ${HOME_SCREEN}` : 'Do you want to hear of messages when this page is closed?'}</p>
+    <section class="banner offer" aria-label={t('notify-offer-label')}>
+      <p>{needsHomeScreen() ? t('notify-offer-home-screen') : t('notify-offer')}</p>
       {!needsHomeScreen() && (
         <button type="button" class="button" onClick={() => answer(true)}>
-          Notify me
+          {t('notify-offer-yes')}
         </button>
       )}
       <button type="button" class="link" onClick={() => answer(false)}>
-        {needsHomeScreen() ? 'Close' : 'No, thanks'}
+        {needsHomeScreen() ? t('notify-offer-close') : t('notify-offer-no')}
       </button>
     </section>
   );
@@ -61,28 +52,47 @@ export function NotificationSettings({ app }: { app: App }) {
   const [preferences, allowed] = [app.preferences.value, permission()];
   const isOn = preferences.notifications && allowed === 'granted';
   useEffect(() => checkSubscription(app), [app]);
-  const unsupported = needsHomeScreen() ? HOME_SCREEN : 'Not supported by this browser.';
-  const usual = REACHES[isOn || reach.value === 'noAnswer' ? reach.value : 'unknown'];
+  const unsupported = needsHomeScreen() ? t('notify-home-screen') : t('notify-unsupported');
+  const usual = t(REACHES[isOn || reach.value === 'noAnswer' ? reach.value : 'unknown']);
   return (
     <>
       <Switch
-        label="Notifications"
-        hint={allowed === 'unsupported' ? unsupported : allowed === 'denied' ? 'Your browser blocks them for this page.' : usual}
+        label={t('notify-switch')}
+        hint={allowed === 'unsupported' ? unsupported : allowed === 'denied' ? t('notify-denied') : usual}
         on={isOn}
         disabled={allowed === 'unsupported' || allowed === 'denied'}
         set={(on) => void switchNotifications(app, on)}
       />
       {isOn && (
-        <Switch
-          label="Hide names"
-          hint="This device says only that something has come."
-          on={preferences.hideNames ?? false}
-          set={(on) => void hideNames(app, on)}
-        />
+        <label class="setting">
+          <span class="setting-text">
+            <span>{t('notify-shows')}</span>
+            <small>{t('notify-shows-hint')}</small>
+          </span>
+          <select class="field field-small" value={detailOf(preferences)} onChange={(event) => void chooseDetail(app, event.currentTarget.value as Detail)}>
+            {DETAILS.map((detail) => (
+              <option key={detail} value={detail}>
+                {t(`notify-detail-${detail}`)}
+              </option>
+            ))}
+          </select>
+        </label>
       )}
       {app.session.isAccount && <Test app={app} />}
     </>
   );
+}
+
+/** Lets mentions through the mute of a chat, or not. */
+export function MentionSwitch({ app, chat }: { app: App; chat: Chat }) {
+  if (!chat.muted.value) return null;
+  const set = (on: boolean): void => {
+    const done = (): void => {
+      chat.mentionsMuted.value = !on;
+    };
+    app.iris.flag(chat.target, { mute_mentions: !on }).then(done, (error: unknown) => say(explain(error)));
+  };
+  return <Switch label={t('notify-mentions')} hint={t('notify-mentions-hint')} on={!chat.mentionsMuted.value} set={set} />;
 }
 
 /** Sends a test to all devices of the user, and says for each what happened. */
@@ -92,21 +102,21 @@ function Test({ app }: { app: App }) {
   const run = async () => {
     if (isBusy) return;
     setBusy(true);
-    setLines([['Sending…', '']]);
+    setLines([[t('notify-sending'), '']]);
     try {
       const [results, devices] = await Promise.all([test(app), app.iris.devices.list()]);
       const name = (device: string) =>
-        device === app.session.device ? 'This browser' : (devices.find((one) => one.device === device)?.label ?? device);
-      setLines(results.map(({ device, result }) => [name(device), RESULTS[result] ?? result]));
+        device === app.session.device ? t('notify-this-browser') : (devices.find((one) => one.device === device)?.label ?? device);
+      setLines(results.map(({ device, result }) => [name(device), hasWords(`notify-result-${result}`) ? t(`notify-result-${result}`) : result]));
     } catch (error) {
-      setLines([['The test has failed', error instanceof ApiError ? error.message : explain(error)]]);
+      setLines([[t('notify-test-failed'), error instanceof ApiError ? error.message : explain(error)]]);
     }
     setBusy(false);
   };
   return (
     <div class="notification-test">
       <button type="button" class="link" aria-disabled={isBusy} onClick={() => void run()}>
-        Send a test to my devices
+        {t('notify-send-test')}
       </button>
       <div role="status">
         {lines.map(([name, text], at) => (

@@ -14,7 +14,7 @@ import { Icon } from './icons.js';
 import { EncryptionPanel } from './lock.js';
 import { PersonName } from './names.js';
 import { LanguageSetting } from './language.js';
-import { NotificationSettings } from './notifications.js';
+import { MentionSwitch, NotificationSettings } from './notifications.js';
 import { Avatar, SidePanel, Switch } from './parts.js';
 import { RenameDialog } from './rename.js';
 import { setTheme, theme, type Theme } from './theme.js';
@@ -199,6 +199,7 @@ function Info({ app, close }: { app: App; close: () => void }) {
       {chat.conversation !== undefined && (
         <section aria-label={t('panels-this-chat')}>
           <Switch label={t('panels-mute')} on={chat.muted.value} set={(on) => flag({ mute: on })} />
+          <MentionSwitch app={app} chat={chat} />
           <Switch label={t('panels-pin-to-top')} on={chat.pinned.value} set={(on) => flag({ pin: on })} />
           <Switch label={t('panels-archive')} on={chat.archived.value} set={(on) => flag({ archive: on })} />
           <TimerSetting app={app} chat={chat} />

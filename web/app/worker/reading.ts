@@ -1,0 +1,126 @@
+/** Reads the texts for notifications. The service worker is one more tab for that: it leads if no other does, and else asks the leader. */
+
+import { Iris, type ChatSummary, type Item, type With } from '@iris/sdk';
+import { post, type Granted } from '../src/model/api.js';
+import { isHeard, withdrawDeleted, type Notice, type Subscriber } from '../src/model/notices.js';
+import { t } from '../src/model/words.js';
+import { cached } from './cache.js';
+
+/** Milliseconds for getting the messages, and then for reading them on the device. After both a notification shows no text. */
+const SYNC_MS_MAX = 4_000;
+const READ_MS_MAX = 1_000;
+/** The newest items of a chat, among which the one to show is looked for. */
+const ITEMS = 32;
+const MODULE = '/assets/iris_client_web_bg.wasm';
+
+/** The end of the last client. Only one runs at a time. */
+let closed: Promise<unknown> = Promise.resolve();
+
+/**
+ * Returns the notifications for `conversation`, and for the other chats whose messages have come with it, because the server
+ * announces no message that the device has. Chats that could not be read in time are missing.
+ */
+export async function read(worker: ServiceWorkerRegistration, subscriber: Subscriber, conversation: string): Promise<Notice[]> {
+  const syncEnd = after(SYNC_MS_MAX);
+  const arrived = new Set([conversation]);
+  const opening = closed.then(() => open(subscriber));
+  const synced = opening.then((iris) => sync(iris, conversation, arrived));
+  const reading = Promise.race([synced.catch(report), syncEnd]).then(async () => {
+    const iris = await opening;
+    await withdrawDeleted(worker, iris);
+    return noticesOf(iris, arrived);
+  });
+  const result = Promise.race([reading, syncEnd.then(() => after(READ_MS_MAX))]).catch(report);
+  closed = result.then(async () => (await opening).close(0)).catch(() => undefined);
+  return (await result) ?? [];
+}
+
+/** Resolves when no client runs any more. */
+export function idle(): Promise<unknown> {
+  return closed;
+}
+
+async function open({ user, device, encrypts, invitationKey }: Subscriber): Promise<Iris> {
+  const token = async (): Promise<string> => {
+    const granted = await post<Granted>('token', { user, device });
+    if (granted.device !== device) throw new Error('the cookie belongs to another device');
+    return granted.token;
+  };
+  return Iris.connect({
+    url: `${location.origin.replace(/^http/, 'ws')}/ws`,
+    user,
+    device,
+    token,
+    background: true,
+    // The outbox is sent, too, so these have to be the page's.
+    ...(encrypts === false && { encryption: false }),
+    waitForOldClients: true,
+    invitationKey,
+    // The server may have a newer module than this script can use.
+    wasm: (await (await cached(MODULE))?.arrayBuffer()) ?? MODULE,
+    ticker: '/assets/ticker.js',
+  });
+}
+
+/** Resolves when the device has the newest messages of the conversation, with their keys. Adds the chats of new messages to `arrived`. */
+async function sync(iris: Iris, conversation: string, arrived: Set<string>): Promise<void> {
+  // A page that leads shows its own notifications.
+  for (const name of ['message', 'member'] as const) iris.on(name, (entry) => void (iris.state.leads && arrived.add(entry.conversation)));
+  await new Promise<void>((resolve) => iris.on('state', ({ status }) => (status === 'live' ? resolve() : undefined)));
+  // The server's answer proves that the connection of a page that leads still works.
+  const chat = (await iris.conversations()).find((one) => one.conversation === conversation);
+  if (!chat) return;
+  const waits = (item: Item): boolean => item.type === 'unreadable' && item.unreadable === 'waiting' && (item.seq ?? 0) > chat.read;
+  const timeline = iris.timeline(chat, { limit: ITEMS });
+  await new Promise<void>((resolve) => timeline.subscribe(({ items, last_seq }) => (last_seq >= chat.seq && !items.some(waits) ? resolve() : undefined)));
+  timeline.close();
+}
+
+async function noticesOf(iris: Iris, arrived: ReadonlySet<string>): Promise<Notice[]> {
+  const chats = (await iris.chats()).filter(({ conversation }) => arrived.has(conversation));
+  const news = (await Promise.all(chats.map((chat) => newestOf(iris, chat)))).flat();
+  const names = await namesOf(iris.user, news.map(({ item }) => item.from));
+  return news.map(({ chat, item }): Notice => {
+    const name = names.get(item.from) ?? item.from;
+    const place: With = 'with' in chat ? { with: chat.with } : { group: chat.group };
+    const text = textOf(item);
+    return {
+      title: chat.name === undefined ? name : `${chat.name}, ${name}`,
+      body: text ?? t('notify-count', { count: Math.max(chat.unread, 1) }),
+      about: { user: iris.user, conversation: chat.conversation, ...(item.id !== undefined && { place, message: { from: item.from, id: item.id } }) },
+    };
+  });
+}
+
+/** Returns the newest unread item of a chat that the user wants to hear of, if there is one. */
+async function newestOf(iris: Iris, chat: ChatSummary): Promise<{ chat: ChatSummary; item: Item }[]> {
+  const { items } = await iris.items(chat, { limit: ITEMS });
+  const isNews = (item: Item): boolean => (item.seq ?? 0) > chat.read && item.from !== iris.user && !['deleted', 'removed', 'lost'].includes(item.type);
+  const item = items.findLast((one) => isNews(one) && isHeard(chat, one, iris.user));
+  return item ? [{ chat, item }] : [];
+}
+
+/** Returns no text for a message that disappears, or that somebody else than its sender may have written. */
+function textOf(item: Item): string | undefined {
+  if (item.type !== 'message' || item.expires_at !== undefined || item.doubtful) return undefined;
+  const { pieces, file } = item;
+  if (!file || item.text !== '') return pieces.map(({ text }) => text).join('');
+  if (file.duration_ms !== undefined) return t('files-kind-voice');
+  return file.width === undefined ? file.name : t('files-kind-picture');
+}
+
+/** Returns display names by user, or none if the server does not tell them at once. */
+async function namesOf(me: string, users: readonly string[]): Promise<Map<string, string>> {
+  const asked = post<{ users: { user: string; name: string }[] }>('users/profiles', { user: me, users: [...new Set(users)] });
+  const found = await Promise.race([asked, after(READ_MS_MAX / 2)]).catch(() => undefined);
+  return new Map(found?.users.map(({ user, name }) => [user, name]));
+}
+
+function after(ms: number): Promise<undefined> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+function report(error: unknown): undefined {
+  console.error('iris: the text of a notification cannot be read', error);
+  return undefined;
+}
