@@ -60,7 +60,7 @@ const VIEWS = {
   },
   'search and emoji': async (page) => {
     await page.click('[aria-label="Search in this chat"]');
-    await page.fill('[aria-label="Search in loaded messages"]', 'answer');
+    await page.fill('[aria-label="Text to find"]', 'answer');
   },
   emoji: (page) => page.click('[aria-label="Emoji"]'),
   contact: async (page) => {

@@ -1,4 +1,5 @@
 // One browser of a person in an organisation, and what the person does and sees there.
+import { AXE } from './axe.mjs';
 import { addAuthenticator } from './browser.mjs';
 import { FIELD, waitForKeys } from './pages.mjs';
 
@@ -54,11 +55,18 @@ function watchPasskeys() {
 function readScreen() {
   const all = (selector, read = (element) => element.textContent.trim()) => [...document.querySelectorAll(selector)].map(read);
   const textOf = (bubble) => bubble.querySelector('.bubble-text').textContent;
+  const partsOf = (message) => {
+    const parts = [...message.querySelectorAll('.quote-text, .reaction, .bubble-edited, .file-card strong, .picture:not(.is-preview)')];
+    return parts.map((part) => `${textOf(message)} has ${part.matches('.picture') ? 'a picture' : part.textContent}`);
+  };
   return {
     isEncrypted: document.querySelector('.lock[aria-label="Encrypted end to end"]') !== null,
     texts: all('.message:not(.is-waiting) .bubble:has(.bubble-text)', textOf),
     marked: all('.bubble:has(.bubble-doubt)', textOf),
-    lines: all('.about-keys'),
+    parts: all('article:has(.bubble-text)', partsOf).flat(),
+    deleted: all('.bubble-deleted').length,
+    voiceNotes: all('.voice-note').length,
+    lines: all('.about-keys').concat(all('.change[data-key]').filter((line) => /server/.test(line))),
     unsent: all('.is-waiting'),
     dialogs: all('dialog[open]'),
   };
@@ -74,7 +82,7 @@ export class Device {
 
   /**
    * `world` has the `organisation`, the `browser`, the `leaks`, and lists for the `errors` of pages and the `trouble` that they show.
-   * A person without a `password` has a passkey.
+   * A person without a `password` has a passkey. The pages of one who `needsAccess` can be checked with axe.
    */
   static async create(world, person, label, kind) {
     const device = new Device();
@@ -86,6 +94,7 @@ export class Device {
     await device.#profile.exposeFunction('reportPrfOutput', (bytes) => world.leaks.forbidBytes(`${person.name}'s PRF output`, Buffer.from(bytes)));
     await device.#profile.addInitScript(watchScreen, TROUBLE);
     await device.#profile.addInitScript(watchPasskeys);
+    if (person.needsAccess) await device.#profile.addInitScript(AXE);
     return device;
   }
 

@@ -74,6 +74,12 @@ class Device {
     await this.find('.message.is-own:not(.is-waiting)', text);
   }
 
+  /** Chooses an entry of the menu of the message with a text. */
+  async choose(text, entry) {
+    await (await this.find('.bubble-text', text)).click({ button: 'right' });
+    await this.press('.menu button', entry);
+  }
+
   /** Opens a chat, and checks that it has exactly these messages and nothing to worry about. */
   async reads(chat, expected) {
     await this.press('.chat-row', chat);
@@ -95,6 +101,29 @@ class Device {
     });
     await this.page.goto(origin);
   }
+}
+
+/** The first device replies, edits, reacts, deletes and searches, and the second one sees it. */
+async function usesRichMessages(device, other) {
+  const { keyboard } = device.page;
+  await other.press('.chat-row', 'Office');
+  await device.choose('Me, too', 'Reply');
+  await keyboard.type('**Good**, @do');
+  await device.find('[role=option]', 'Dora');
+  for (const key of ['Enter', 'Enter']) await keyboard.press(key);
+  await other.find('.bubble:has(.quote):has(strong) .mention', '@Dora');
+  await keyboard.press('ArrowUp');
+  await device.find('.composer-subject', 'Edit');
+  await keyboard.type('and Emil\n');
+  await other.find('.bubble:has(.bubble-edited)', 'Good, @Dora and Emil');
+  await device.choose('Me, too', '👍');
+  await other.find('.reaction', '👍');
+  await device.choose('Glad to be here', 'Delete for everybody');
+  await device.press('dialog .button-danger');
+  await other.find('.bubble-deleted', 'Anna deleted this message');
+  await other.type('.search input', 'welcome');
+  await other.press('.hit', 'Welcome, everybody');
+  await other.find('.is-found', 'Welcome, everybody');
 }
 
 test('in Firefox, invited people read what was written before they came, also after losing their storage', { timeout: 300_000 }, async (t) => {
@@ -127,5 +156,6 @@ test('in Firefox, invited people read what was written before they came, also af
 
   const annaAgain = await (await open(new URL(links.anna).origin)).signIn('anna');
   await annaAgain.reads('Office', [...history, 'Me, too']);
+  await usesRichMessages(annaAgain, await (await open(new URL(links.anna).origin)).signIn('dora'));
   assert.deepEqual(errors, []);
 });

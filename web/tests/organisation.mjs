@@ -51,6 +51,13 @@ export class Organisation {
     await this.#serve();
   }
 
+  /** Does the work while the server is down. */
+  async without(work) {
+    await this.#end();
+    await work();
+    await this.#serve();
+  }
+
   async backUp() {
     await this.command('backup', '--to', this.#backups);
   }

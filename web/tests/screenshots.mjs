@@ -1,7 +1,8 @@
 // `cargo xtask screenshots`: pictures of the web client for the README, of the real server with people who chat.
 import { mkdirSync } from 'node:fs';
 import { launch, link } from './browser.mjs';
-import { openChat, say, waitForKeys, waitForText, waitForTicks, FIELD } from './pages.mjs';
+import { choose } from './hands.mjs';
+import { openChat, say, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
 import { Server, recoveryKey } from './server.mjs';
 
 const OUT = new URL('../../docs/screenshots/', import.meta.url).pathname;
@@ -21,6 +22,26 @@ async function open(user, options = {}) {
   await page.goto(link(server.origin, user, await server.token(user), recoveryKey(user)));
   await waitForKeys(page);
   return page;
+}
+
+/** Returns a picture of an evening in a garden, as PNG. Runs in the page. */
+async function drawGarden() {
+  const canvas = new OffscreenCanvas(960, 480);
+  const context = canvas.getContext('2d');
+  const disc = (colour, x, y, width, height = width) => {
+    context.fillStyle = colour;
+    context.beginPath();
+    context.ellipse(x, y, width, height, 0, 0, 2 * Math.PI);
+    context.fill();
+  };
+  const sky = context.createLinearGradient(0, 0, 0, 400);
+  for (const [at, colour] of ['#4b4aa8', '#d9788f', '#ffcf8a'].entries()) sky.addColorStop(at / 2, colour);
+  disc(sky, 480, 240, 900);
+  disc('#fff1c9', 640, 330, 64);
+  disc('#4f7d6b', 180, 500, 520, 190);
+  disc('#2f5d50', 820, 540, 600, 180);
+  for (let x = 30; x < 960; x += 60) disc('#ffe9a8', x, 40 + 90 * Math.sin((x / 960) * Math.PI), 9);
+  return [...new Uint8Array(await (await canvas.convertToBlob()).arrayBuffer())];
 }
 
 async function picture(page, name) {
@@ -45,18 +66,21 @@ await openChat(alice, 'bob');
 await say(alice, 'Morning! Did the migration go through last night?');
 await openChat(bob, 'alice');
 await waitForText(bob, 'Morning!');
-await say(bob, 'It did. 40 minutes, nobody noticed 🎉');
-await say(bob, 'I killed the server twice on purpose, in the middle of it. Not a single message was lost or doubled.');
+await say(bob, 'It did. I killed the server twice on purpose. **Not a single message** was lost or doubled.');
+await say(bob, 'The check afterwards:\n```\n$ iris doctor\n```');
 await waitForText(alice, 'Not a single message');
+await choose(alice, 'Not a single message', '❤️');
+await choose(alice, 'Not a single message', 'Reply');
 await say(alice, 'That is exactly what I wanted to hear.');
 await say(alice, 'I will write it up for the others: https://wiki.example.org/migration');
 await waitForText(bob, 'I will write it up');
-await say(bob, '🚀');
+await choose(bob, 'I will write it up', '👍');
+await bob.setInputFiles('.composer input[type=file]', { name: 'Migration notes.txt', mimeType: 'text/plain', buffer: Buffer.alloc(48_000, 'notes ') });
+await bob.getByLabel('Caption').fill('Take what you need');
+await bob.keyboard.press('Enter');
+await waitForText(alice, 'Take what you need');
 await waitForTicks(alice, 'read', 3);
-await bob.locator(FIELD).pressSequentially('One more');
-await alice.waitForSelector('.bubble-typing');
 await picture(alice, 'chat-light');
-await bob.fill(FIELD, '');
 
 await alice.click('[aria-label="New chat"]');
 await alice.click('.dialog >> text=New group');
@@ -67,17 +91,21 @@ for (const name of ['bob', 'carol', 'maria']) {
 }
 await alice.click('text=Create group');
 await alice.waitForSelector('.bar h2:has-text("Summer party")');
-await say(alice, 'Saturday at six, in the garden behind the office. Who brings what?');
+await alice.setInputFiles('.composer input[type=file]', { name: 'garden.png', mimeType: 'image/png', buffer: Buffer.from(await alice.evaluate(drawGarden)) });
+await alice.getByLabel('Caption').fill('**Saturday at six**, in the garden. Who brings what?');
+await alice.keyboard.press('Enter');
 for (const [page, text] of [
   [bob, 'Bread and three salads'],
   [carol, 'I bring the cake 🎂'],
-  [maria, 'Drinks are on me'],
+  [maria, 'Drinks are on me. @alice do we have enough chairs?'],
 ]) {
   await openChat(page, 'Summer party');
   await waitForText(page, 'Who brings what?');
+  await choose(page, 'Who brings what?', '❤️');
   await say(page, text);
   await waitForText(alice, text);
 }
+await choose(alice, 'Drinks are on me', 'Reply');
 await say(alice, 'Perfect. I will see to chairs and lights.');
 for (const page of [bob, carol, maria]) {
   await page.bringToFront();
@@ -91,7 +119,7 @@ await alice.emulateMedia({ colorScheme: 'dark' });
 await picture(alice, 'group-dark');
 
 const phone = await open('alice', { viewport: PHONE, colorScheme: 'light', isMobile: true, hasTouch: true, deviceScaleFactor: 2 });
-for (const text of ['chairs and lights', '🚀', 'No hurry', 'Monday', 'invoice']) await phone.waitForSelector(`.chat-row:has-text("${text}")`);
+for (const text of ['chairs and lights', 'Take what you need', 'No hurry', 'Monday', 'invoice']) await phone.waitForSelector(`.chat-row:has-text("${text}")`);
 await picture(phone, 'phone-list-light');
 await phone.emulateMedia({ colorScheme: 'dark' });
 await openChat(phone, 'bob');

@@ -4,10 +4,14 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
+import { faults as accessFaults } from './axe.mjs';
 import { launch } from './browser.mjs';
 import { Device, LAPTOP, PHONE } from './colleague.mjs';
+import { choose, chooseByKeys, longPress, menuEntry, message, pressOn, reach, reactByKeys, swipe, type } from './hands.mjs';
 import { Leaks } from './leaks.mjs';
 import { Organisation } from './organisation.mjs';
+import { FIELD } from './pages.mjs';
+import { drawPicture } from './pictures.mjs';
 
 const CANARY = 'zq7c4nary';
 const EVERYBODY = 'Everybody';
@@ -16,7 +20,7 @@ const DAY = { timeout: 900_000 };
 const SCREEN_MS_MAX = 20_000;
 const LOOK_MS = 200;
 /** Short notes that ask nothing and are not about keys. */
-const NOTES = [/^6 links are made$/, /^Added Heidi$/, /^The device is removed$/, /^The server was restored from a backup\./];
+const NOTES = [/^6 links are made$/, /^Added Heidi$/, /^Forwarded to Erin$/, /^The device is removed$/, /^The server was restored from a backup\./];
 
 const organisation = await Organisation.start();
 const world = { organisation, browser: await launch(), leaks: new Leaks(), errors: [], trouble: [] };
@@ -27,13 +31,16 @@ after(async () => {
 });
 
 const [alice, bob, carol, dave, erin, frank, grace, heidi] = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi'].map((name) => {
-  const person = { name, user: name.toLowerCase(), devices: [] };
+  const person = { name, user: name.toLowerCase(), devices: [], needsAccess: name === 'Frank' };
   // Erin has a passkey.
   if (name !== 'Erin') setPassword(person, `marmalade kite ${name} 71`);
   return person;
 });
 
-/** What the screens have to show. A message and a reset each name the people who were members at the time. */
+/**
+ * What the screens have to show. A message and a reset each name the people who were members at the time. The `parts` of a
+ * message are its quote, file, reactions and mark of an edit.
+ */
 const chats = [];
 const everybody = addChat([alice, bob, carol, dave, erin, frank, grace], EVERYBODY);
 const welcome = addChat([alice, bob]);
@@ -70,12 +77,23 @@ async function dropDevice(device) {
 async function write(device, chat, words) {
   const text = `${words} ${CANARY}`;
   await device.write(text);
-  chat.messages.push({ text, device, readers: [...chat.members] });
+  return expect(device, chat, text);
+}
+
+/** Notes a message that all screens have to show, and returns the note. */
+function expect(device, chat, text, ...parts) {
+  const expected = { text, parts, device, readers: [...chat.members] };
+  chat.messages.push(expected);
+  return expected;
+}
+
+function written(chat, words) {
+  return chat.messages.find(({ text }) => text.startsWith(words));
 }
 
 async function say(device, chat, words) {
   await device.openChat(titleOf(chat, device.person));
-  await write(device, chat, words);
+  return write(device, chat, words);
 }
 
 /** Opens a person's first device only to write. */
@@ -101,7 +119,10 @@ function without(items, others) {
 
 /** Returns all that is wrong on a screen. Only a line for each reset and the marks on a lost device's messages are right. */
 function faultsOf(screen, chat, person) {
-  const messages = chat.messages.filter(({ readers }) => readers.includes(person));
+  const all = chat.messages.filter(({ readers, endsAtS = Infinity }) => readers.includes(person) && organisation.aheadS < endsAtS);
+  const messages = all.filter(({ isDeleted, isVoiceNote }) => !isDeleted && !isVoiceNote);
+  const parts = messages.flatMap(({ text, parts }) => parts.map((part) => `${text} has ${part}`));
+  const counts = { deleted: all.filter(({ isDeleted }) => isDeleted).length, voiceNotes: all.filter(({ isVoiceNote }) => isVoiceNote).length };
   const texts = messages.map(({ text }) => text);
   const marked = messages.filter(({ device }) => device.isLost).map(({ text }) => text);
   const resets = chat.resets.filter(({ readers }) => readers.includes(person)).map(({ of }) => `${of === person ? 'Your' : `${of.name}’s`} keys have changed`);
@@ -109,6 +130,9 @@ function faultsOf(screen, chat, person) {
   const kinds = {
     missing: without(texts, screen.texts),
     'shown twice or to an outsider': without(screen.texts, texts),
+    'part missing': without(parts, screen.parts),
+    'part without a reason': without(screen.parts, parts),
+    'wrong number': Object.entries(counts).flatMap(([what, count]) => (screen[what] === count ? [] : `${screen[what]} ${what}`)),
     warning: [...screen.unsent, ...without(lines, resets), ...(screen.isEncrypted ? [] : ['the lock is not closed'])],
     question: screen.dialogs,
     'marked without a reason': without(screen.marked, marked),
@@ -199,7 +223,72 @@ day('Monday: the owner invites six people, writes to them before anybody has sig
   return faults;
 });
 
-day('Tuesday: Bob adds a phone, and Carol begins a second group', async () => {
+/** Frank replies, mentions, reacts, edits, deletes, forwards and searches by keyboard alone. Returns what axe finds on the way. */
+async function useKeyboard(device) {
+  const { page } = device;
+  const { keyboard } = page;
+  const faults = [];
+  const check = async (name) => faults.push(...(await accessFaults(page, name)));
+  const welcomed = written(everybody, 'Welcome');
+  await keyboard.press('Control+k');
+  await keyboard.type(EVERYBODY);
+  await page.waitForSelector('.chat-row-name:text-is("Erin")', { state: 'detached' });
+  for (const key of ['ArrowDown', 'Enter']) await keyboard.press(key);
+
+  await pressOn(page, welcomed.text, 'r');
+  await keyboard.type('**Thank you**, @ali');
+  await page.getByRole('option', { name: 'Alice' }).waitFor();
+  await check('a reply with a mention');
+  await keyboard.press('Enter');
+  await type(page, CANARY);
+  await message(page, 'Thank you').waitFor();
+  await keyboard.press('ArrowUp');
+  await type(page, ' and `all`');
+  expect(device, everybody, `Thank you, @Alice ${CANARY} and all`, welcomed.text, 'edited');
+  await reactByKeys(page, welcomed.text, 'party popper');
+  welcomed.parts.push('🎉');
+
+  await type(page, `My password is ${CANARY}`);
+  await chooseByKeys(page, 'My password', 'Delete for everybody');
+  await reach(page, page.locator('dialog .button-danger'));
+  await keyboard.press('Enter');
+  await page.waitForSelector('article.is-deleted:focus');
+  expect(device, everybody, '').isDeleted = true;
+  await keyboard.press('Escape');
+
+  const forwarded = written(everybody, 'Bob is here');
+  await chooseByKeys(page, forwarded.text, 'Forward');
+  await reach(page, page.getByRole('checkbox', { name: 'Erin' }));
+  await keyboard.press('Space');
+  await check('forwarding');
+  await keyboard.press('Enter');
+  await page.waitForSelector('article:focus');
+  expect(device, payroll, forwarded.text);
+  await keyboard.press('Escape');
+
+  await keyboard.press('Tab');
+  await keyboard.press('Enter');
+  await page.getByRole('timer').filter({ hasNotText: '0:00' }).waitFor();
+  await keyboard.press('Enter');
+  await page.waitForSelector('.message:not(.is-waiting) .voice-note');
+  expect(device, everybody, '').isVoiceNote = true;
+  await chooseByKeys(page, 'Thank you', 'Who has read it');
+  await page.getByText('Read by 0 of 6').waitFor();
+  await check('readers');
+  await keyboard.press('Escape');
+
+  await keyboard.press('Control+k');
+  await keyboard.press('Control+a');
+  await keyboard.type('blue folder');
+  await page.waitForSelector('.hit');
+  for (const key of ['ArrowDown', 'Enter']) await keyboard.press(key);
+  await page.waitForSelector('.is-found:focus:has-text("The payroll")');
+  await page.waitForSelector(`.message:not(.is-waiting):has-text("${forwarded.text}")`);
+  await check('a hit');
+  return faults;
+}
+
+day('Tuesday: Bob adds a phone, Carol begins a second group, and Frank uses the keyboard alone', async () => {
   const phone = await addDevice(bob, 'phone', PHONE);
   await phone.use(async () => {
     await phone.signIn();
@@ -210,16 +299,58 @@ day('Tuesday: Bob adds a phone, and Carol begins a second group', async () => {
     await device.createGroup('Project', ['Bob', 'Dave', 'Erin']);
     await write(device, project, 'The draft is due on Friday.');
   });
-  await dropIn(dave, project, 'I will write the summary.');
+  await dave.devices[0].use(async (device) => {
+    await device.openChat('Project');
+    await swipe(device.page, 'The draft');
+    (await write(device, project, 'I will write the summary.')).parts.push(written(project, 'The draft').text);
+  });
   payroll = addChat([frank, erin]);
-  await frank.devices[0].use(async (device) => {
+  return frank.devices[0].use(async (device) => {
     await device.beginChat('Erin');
     await write(device, payroll, 'The payroll is in the blue folder.');
+    return useKeyboard(device);
   });
 });
 
-day('Wednesday: Carol replaces her phone', async () => {
+/** Sends a file with a caption in the open chat. `part` is what screens show of it. */
+async function sendFile(device, chat, file, words, part) {
+  const { page } = device;
+  const text = `${words} ${CANARY}`;
+  await page.setInputFiles('.composer input[type=file]', file);
+  await page.getByLabel('Caption').fill(text);
+  await page.keyboard.press('Enter');
+  await page.locator('.message:not(.is-waiting)', { hasText: text }).waitFor();
+  expect(device, chat, text, part);
+}
+
+async function setTimer(device, label) {
+  await device.press('Info');
+  await device.page.getByRole('combobox', { name: 'Disappearing messages' }).selectOption(label);
+  await device.page.waitForSelector('.timer-mark', { state: label === 'Off' ? 'detached' : 'attached' });
+  await device.press('Close');
+}
+
+day('Wednesday: Erin sends files and a message that disappears, Carol replaces her phone, and Alice deletes as an admin', async () => {
+  await erin.devices[0].use(async (device) => {
+    await device.openChat('Project');
+    const picture = { name: 'plan.png', mimeType: 'image/png', buffer: await drawPicture(device.page, 300, 120, 'image/png') };
+    await sendFile(device, project, picture, 'The plan.', 'a picture');
+    const name = `${CANARY}.txt`;
+    await sendFile(device, project, { name, mimeType: 'text/plain', buffer: Buffer.from(`Notes ${CANARY}`) }, 'My notes.', name);
+    await device.openChat('Frank');
+    await setTimer(device, '8 hours');
+    (await write(device, payroll, 'The code of the safe is 4711.')).endsAtS = organisation.aheadS + 8 * 3_600;
+    await setTimer(device, 'Off');
+  });
+  const advertisement = await dropIn(grace, everybody, 'Buy my old bicycle!');
   const [old] = carol.devices;
+  await old.use(async () => {
+    await old.openChat('Project');
+    await longPress(old.page, 'My notes');
+    await menuEntry(old.page, '🙏').tap();
+    written(project, 'My notes').parts.push('🙏');
+    await write(old, project, 'Just what I needed.');
+  });
   await dropIn(carol, everybody, 'Last words of my old phone.');
   const phone = await addDevice(carol, 'new phone', PHONE);
   await phone.use(() => phone.signIn());
@@ -231,10 +362,17 @@ day('Wednesday: Carol replaces her phone', async () => {
   });
   await dropDevice(old);
   await dropIn(carol, project, 'This is my new phone.');
-  await dropIn(alice, everybody, 'Lunch is at noon.');
+  await alice.devices[0].use(async (device) => {
+    await device.openChat(EVERYBODY);
+    await device.page.waitForSelector('.bar-status:has-text("members")');
+    await choose(device.page, advertisement.text, 'Delete for everybody');
+    await device.page.click('dialog .button-danger');
+    advertisement.isDeleted = true;
+    await write(device, everybody, 'Lunch is at noon.');
+  });
 });
 
-day('Thursday: Dave loses his only phone', async () => {
+day('Thursday: Dave loses his only phone, and Bob writes while the server is down', async () => {
   const [lost] = dave.devices;
   await dropIn(dave, everybody, 'I am on the train.');
   await dropDevice(lost);
@@ -252,7 +390,21 @@ day('Thursday: Dave loses his only phone', async () => {
     await phone.press('Close');
     await say(phone, everybody, 'I left my phone on the train.');
   });
-  await dropIn(bob, project, 'Good that you are back.');
+  await bob.devices[0].use(async (device) => {
+    const { page } = device;
+    const text = `Good that you are back. ${CANARY}`;
+    await device.openChat(EVERYBODY);
+    await message(page, 'I left my phone').waitFor();
+    await organisation.without(async () => {
+      await page.click('.chat-row:has(.chat-row-name:text-is("Project"))');
+      await message(page, 'The draft is due').waitFor();
+      await page.fill(FIELD, text);
+      await device.press('Send');
+      await page.locator('.is-waiting', { hasText: text }).waitFor();
+    });
+    await page.locator('.message:not(.is-waiting)', { hasText: text }).waitFor({ timeout: 120_000 });
+    expect(device, project, text);
+  });
 });
 
 day('Friday: Erin clears her browser, and Frank forgets his password', async () => {

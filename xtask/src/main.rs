@@ -77,7 +77,7 @@ enum Task {
     /// Run the fuzz targets: `cargo xtask fuzz --target client_frames --seconds 600`.
     Fuzz(fuzz::Arguments),
     /// Run a benchmark of `iris bench`, or one of this repository: backup, cluster, crash, fill, regions, document,
-    /// hot-recipient, soak, large-group.
+    /// hot-recipient, soak, large-group, long-chat.
     Bench(Passed),
     /// Cause faults in a cluster of real processes, as root: `cargo xtask chaos --minutes 10 --seed 1`.
     #[command(disable_help_flag = true)]
@@ -173,9 +173,9 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
 /// binary.
 fn bench(root: &Path, arguments: &[String]) -> anyhow::Result<Outcome> {
     if let Some(([scenario], rest)) = arguments.split_first_chunk()
-        && scenario == "large-group"
+        && web::BENCHMARKS.contains(&scenario.as_str())
     {
-        return web::large_group(root, rest);
+        return web::bench(root, scenario, rest);
     }
     if arguments.first().is_some_and(|scenario| soak::SCENARIOS.contains(&scenario.as_str())) {
         return run_program(&build::shipped_program(root, "iris-scenarios")?, root, arguments);

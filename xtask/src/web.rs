@@ -80,12 +80,16 @@ pub(crate) fn screenshots(root: &Path) -> Result<Outcome> {
     }
 }
 
-/// Measures how long the web client takes to create a large encrypted group, with a release build.
-pub(crate) fn large_group(root: &Path, arguments: &[String]) -> Result<Outcome> {
+/// The benchmarks of the web client. Each is a script of the same name in `web/tests/`.
+pub(crate) const BENCHMARKS: &[&str] = &["large-group", "long-chat"];
+
+/// Runs one of [`BENCHMARKS`] with a release build.
+pub(crate) fn bench(root: &Path, name: &str, arguments: &[String]) -> Result<Outcome> {
     if let Some(missing) = missing().or_else(no_browser) {
         return Ok(missing);
     }
-    let mut command = node_command(root, &["web/tests/large-group.mjs"]);
+    let script = format!("web/tests/{name}.mjs");
+    let mut command = node_command(root, &[&script]);
     command.args(arguments).env("IRIS_BINARY", rust::shipped_program(root, "iris")?);
     Ok(packages(root)?.and(if command.status()?.success() { Outcome::PASSED } else { Outcome::FAILED }))
 }
