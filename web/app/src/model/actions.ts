@@ -10,10 +10,15 @@ import { t } from './words.js';
 /** Reactions of one user to one message, as the protocol says. */
 const REACTIONS_MAX = 8;
 
-/** Returns `true` if the user can reply and react to an item. Both need encryption. */
+/** Returns `true` if the user can send more than text in a chat, which needs encryption. */
+export function canSendRich(app: App, chat: Chat): boolean {
+  return app.keys.isOn && chat.isWritable && (chat.isEncrypted || !chat.encryption.value?.allows_plain);
+}
+
+/** Returns `true` if the user can reply and react to an item. */
 export function canAnswer(app: App, chat: Chat, item: Item): item is MessageItem {
-  const isEncrypted = item.sending === undefined ? chat.isEncrypted || item.encrypted === true : !chat.encryption.value?.allows_plain;
-  return item.type === 'message' && isEncrypted && app.keys.isOn && chat.isWritable;
+  const isEncrypted = chat.isEncrypted || item.encrypted === true || item.sending !== undefined;
+  return item.type === 'message' && isEncrypted && canSendRich(app, chat);
 }
 
 export function canEdit(app: App, chat: Chat, item: Item): item is MessageItem {

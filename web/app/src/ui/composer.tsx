@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { canEdit, saveEdit } from '../model/actions.js';
+import { canEdit, canSendRich, saveEdit } from '../model/actions.js';
 import type { App } from '../model/app.js';
 import { hasPointer } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
@@ -52,6 +52,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
   const text = edit?.text ?? chat.draft.value;
   const bytes = text.length > BODY_BYTES_MAX / 4 ? encoder.encode(text).length : 0;
   const isTooLong = bytes > BODY_BYTES_MAX;
+  const takesFiles = !edit && canSendRich(app, chat);
   const isEmpty = text.trim() === '';
   // The caption of a file may be taken away.
   const canSend = !isTooLong && (!isEmpty || edit?.item.file !== undefined);
@@ -141,7 +142,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
   const paste = (event: ClipboardEvent): void => {
     const files = [...(event.clipboardData?.files ?? [])];
     // Office programs put a picture of the copied text beside it.
-    if (files.length === 0 || edit || event.clipboardData?.types.includes('text/rtf')) return;
+    if (files.length === 0 || !takesFiles || event.clipboardData?.types.includes('text/rtf')) return;
     event.preventDefault();
     void offerFiles(chat, files);
   };
@@ -177,7 +178,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
             <IconButton icon="close" label={edit ? t('composer-cancel-edit') : t('composer-cancel-reply')} onClick={cancel} />
           </div>
         )}
-        {!edit && <AttachButton app={app} chat={chat} />}
+        {takesFiles && <AttachButton app={app} chat={chat} />}
         <button type="button" class="icon-button" aria-label={t('composer-emoji')} title={t('composer-emoji')} aria-expanded={showsEmoji} onClick={() => setShowsEmoji(!showsEmoji)}>
           <Icon name="smile" />
         </button>
@@ -204,7 +205,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
           }}
         />
         {bytes > 0 && <span class={`composer-count${isTooLong ? ' is-over' : ''}`}>{(BODY_BYTES_MAX - bytes).toLocaleString(locale())}</span>}
-        {isEmpty && !edit ? (
+        {isEmpty && takesFiles ? (
           <VoiceButton app={app} chat={chat} />
         ) : (
           <button type="submit" class="send" aria-label={edit ? t('save') : t('composer-send')} title={edit ? t('save') : t('composer-send')} disabled={!canSend}>
