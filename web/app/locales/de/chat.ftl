@@ -198,3 +198,11 @@ timer-set-by = { $name } hat verschwindende Nachrichten auf { $duration } gestel
 timer-set-by-you = Du hast verschwindende Nachrichten auf { $duration } gestellt
 timer-off-by = { $name } hat verschwindende Nachrichten ausgeschaltet
 timer-off-by-you = Du hast verschwindende Nachrichten ausgeschaltet
+
+# Refusals of replies, reactions, edits, deletions and timers.
+
+error-not_supported = Das braucht einen verschlüsselten Chat und einen aktuellen Server.
+error-unknown_message = Diese Nachricht ist nicht mehr im Chat.
+error-too_many_edits = Eine Nachricht lässt sich 30-mal bearbeiten. Schreibe eine neue.
+error-invalid_reaction = Eine Nachricht nimmt bis zu 8 Reaktionen von dir an.
+error-invalid_timer = Ein Timer dauert 1 Stunde bis 90 Tage.

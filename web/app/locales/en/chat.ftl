@@ -198,3 +198,11 @@ timer-set-by = { $name } set disappearing messages to { $duration }
 timer-set-by-you = You set disappearing messages to { $duration }
 timer-off-by = { $name } turned off disappearing messages
 timer-off-by-you = You turned off disappearing messages
+
+# Refusals of replies, reactions, edits, deletions and timers.
+
+error-not_supported = This needs an encrypted chat, and a server that is up to date.
+error-unknown_message = That message is not in the chat any more.
+error-too_many_edits = A message can be edited 30 times. Write a new one.
+error-invalid_reaction = A message takes up to 8 reactions of yours.
+error-invalid_timer = A timer lasts from 1 hour to 90 days.
