@@ -1,9 +1,10 @@
 //! The limits that an operator configures in `[limits]`, and that the organisation's settings can override.
 
+use iris_vnode::files::FileQuota;
 use iris_vnode::token_bucket::Rate;
 use serde::Deserialize;
 
-/// Rate limits, and the maximum size of groups.
+/// Rate limits, the maximum size of groups, and the quotas for files.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields, default)]
 pub struct Limits {
@@ -20,6 +21,10 @@ pub struct Limits {
     pub messages_burst: u32,
     /// Maximum number of members and invited users of one group.
     pub group_members: u32,
+    /// MiB of files that one user may upload in a day.
+    pub file_mib_per_user_day: u32,
+    /// MiB of files that one conversation may hold.
+    pub file_mib_per_conversation: u32,
 }
 
 impl Default for Limits {
@@ -32,6 +37,8 @@ impl Default for Limits {
             messages_per_minute: limits::MESSAGES_PER_MINUTE,
             messages_burst: limits::MESSAGES_BURST,
             group_members: limits::GROUP_MEMBERS_MAX as u32,
+            file_mib_per_user_day: limits::FILE_MIB_PER_USER_DAY,
+            file_mib_per_conversation: limits::FILE_MIB_PER_CONVERSATION,
         }
     }
 }
@@ -45,10 +52,16 @@ impl Limits {
         messages_per_minute: Rate::GENEROUS.per_minute,
         messages_burst: Rate::GENEROUS.burst,
         group_members: iris_types::limits::GROUP_MEMBERS_MAX as u32,
+        file_mib_per_user_day: iris_types::limits::FILE_MIB_PER_USER_DAY,
+        file_mib_per_conversation: iris_types::limits::FILE_MIB_PER_CONVERSATION,
     };
 
     pub const fn messages(self) -> Rate {
         Rate { per_minute: self.messages_per_minute, burst: self.messages_burst }
+    }
+
+    pub const fn file_quota(self) -> FileQuota {
+        FileQuota::of_mib(self.file_mib_per_user_day, self.file_mib_per_conversation)
     }
 
     pub const fn admission(self) -> iris_edge::AdmissionLimits {

@@ -5,7 +5,9 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use iris_types::limits::{GROUP_MEMBERS_HARD_MAX, RATE_MAX, RETENTION_DAYS_MAX, RETENTION_DAYS_MIN};
+use iris_types::limits::{
+    FILE_QUOTA_MIB_MAX, GROUP_MEMBERS_HARD_MAX, RATE_MAX, RETENTION_DAYS_MAX, RETENTION_DAYS_MIN,
+};
 use iris_vnode::account::{AccountCall, AccountRefusal, DisplayName, HandleKey, InvalidDisplayName, Setting};
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -36,7 +38,7 @@ struct Limit {
     field: fn(&mut Limits) -> &mut u32,
 }
 
-static LIMITS: [Limit; 5] = [
+static LIMITS: [Limit; 7] = [
     Limit {
         key: "messages_per_minute",
         title: "Messages a minute",
@@ -71,6 +73,20 @@ static LIMITS: [Limit; 5] = [
         reason: "Attempts for one account from one address. It slows down guessing. Passkeys and signed-in devices are not affected.",
         range: 1..=RATE_MAX,
         field: |limits| &mut limits.failed_logins_per_hour,
+    },
+    Limit {
+        key: "file_mib_per_user_day",
+        title: "Uploads a day, in MiB",
+        reason: "Files and pictures that one user may send in a day. With 0, nobody can send any.",
+        range: 0..=FILE_QUOTA_MIB_MAX,
+        field: |limits| &mut limits.file_mib_per_user_day,
+    },
+    Limit {
+        key: "file_mib_per_conversation",
+        title: "Files of a conversation, in MiB",
+        reason: "All files and pictures in one chat. Deleted ones stop counting after a while, usually within an hour.",
+        range: 0..=FILE_QUOTA_MIB_MAX,
+        field: |limits| &mut limits.file_mib_per_conversation,
     },
 ];
 

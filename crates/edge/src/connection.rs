@@ -21,6 +21,7 @@ use crate::application_protocol::ApplicationProtocol;
 use crate::channel::Channel;
 use crate::clock::Now;
 use crate::deferred_reads::Reading;
+use crate::files::sign_ticket_in;
 use crate::loop_context::LoopContext;
 use crate::machine::EdgeMachine;
 use crate::partial_record::PartialRecord;
@@ -159,7 +160,7 @@ impl Connection {
         {
             context.admission.logged_in(&reservation, device, context.now.monotonic);
         }
-        context.sign_ticket_in(&mut message);
+        sign_ticket_in(&mut message, context.files.as_deref(), context.now.wall);
         machine.handle(message);
         context.core_batch.to_core.extend(machine.follow_up(context.now));
     }

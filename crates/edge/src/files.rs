@@ -12,7 +12,6 @@ use iris_types::limits::FILE_TICKET_MS;
 use iris_types::request::Answer;
 
 use crate::api::ApiReply;
-use crate::loop_context::LoopContext;
 use crate::token::TokenSecret;
 
 /// The part of a server that stores and reads files. Its methods run on an event loop, so they must not block.
@@ -46,13 +45,13 @@ pub fn verify_ticket(secret: &TokenSecret, ticket: &str, now: Timestamp) -> Opti
     FileGrant::parse(grant).filter(|_| now < end)
 }
 
-impl LoopContext {
-    /// Signs the ticket in a core's answer, if it has one.
-    pub(crate) fn sign_ticket_in(&self, message: &mut ToEdge) {
-        let ToEdge::Answer { answer: Answer::Keys(KeyAnswer::File(result)), .. } = message else { return };
-        let Ok(granted) = result else { return }; // The core has refused the request.
-        let signed = match (&self.files, FileGrant::parse(&granted.ticket)) {
-            (Some(files), Some(grant)) => files.ticket(&grant, self.now.wall),
+/// Signs the ticket in a core's answer, if it has one. `files` is `None` if this edge has no file store.
+pub(crate) fn sign_ticket_in(message: &mut ToEdge, files: Option<&dyn FileService>, now: Timestamp) {
+    if let ToEdge::Answer { answer: Answer::Keys(KeyAnswer::File(result)), .. } = message
+        && let Ok(granted) = result
+    {
+        let signed = match (files, FileGrant::parse(&granted.ticket)) {
+            (Some(files), Some(grant)) => files.ticket(&grant, now),
             _ => Err(FileRefusal::Off),
         };
         match signed {

@@ -23,7 +23,7 @@ use rustls::{ClientConfig, RootCertStore};
 use rustls_pki_types::pem::PemObject as _;
 use rustls_pki_types::{CertificateDer, ServerName};
 use tokio::io::{AsyncRead, AsyncWrite};
-use tokio_rustls::TlsConnector;
+pub use tokio_rustls::TlsConnector;
 
 pub use crate::proxy::Proxy;
 
@@ -71,8 +71,8 @@ pub async fn exchange(
     send(stream, request, bytes_max).await
 }
 
-/// Does the work of [`exchange`] on a stream that is ready for HTTP.
-async fn send(
+/// Does the work of [`exchange`] on a stream that is ready for HTTP. Without TLS, that is only for this machine.
+pub async fn send(
     stream: impl Stream,
     mut request: Request<impl Body<Data: Send, Error: std::error::Error + Send + Sync> + 'static>,
     bytes_max: usize,

@@ -8,6 +8,7 @@ pub mod export;
 pub mod give_up;
 pub mod import;
 pub mod location;
+mod parts;
 pub(crate) mod requests;
 pub mod restore;
 pub(crate) mod revocations;

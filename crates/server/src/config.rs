@@ -2,6 +2,7 @@
 
 mod backup;
 mod cluster;
+mod files;
 mod named;
 mod notifications;
 mod regions;
@@ -21,6 +22,8 @@ use serde::{Deserialize, Deserializer};
 pub use self::backup::{Backup, interval};
 pub(crate) use self::cluster::NODE_NAME_RULE;
 pub use self::cluster::{Cluster, Role};
+pub(crate) use self::files::{FILES_FOLDER, FilePlace};
+pub use self::files::{Files, S3};
 pub(crate) use self::named::{Acme, OwnAuthority};
 pub use self::named::{NAME_RULE, is_server_name};
 pub use self::notifications::Notifications;
@@ -64,6 +67,8 @@ pub struct Config {
     pub tokens: Tokens,
     #[serde(default)]
     pub storage: Storage,
+    #[serde(default)]
+    pub files: Files,
     /// Absolute path of the file that was read. `None` for `iris dev`, which has none.
     #[serde(skip)]
     pub file: Option<PathBuf>,
@@ -352,6 +357,7 @@ impl Config {
         if !self.storage.is_absent() {
             self.storage.check()?;
         }
+        self.check_files()?;
         self.notifications.check()?;
         self.traces.iter().try_for_each(Traces::check)?;
         self.backup.iter().try_for_each(|backup| backup.check(&self.storage))?;
@@ -379,7 +385,9 @@ impl Config {
         let own = own.into_iter().chain(&mut self.tokens.previous_secret_file);
         let tls = tls.chain(acme).chain(authority).chain(&mut self.notifications.ca_file);
         let tls = tls.chain(self.traces.iter_mut().flat_map(|traces| &mut traces.ca_file));
-        for path in own.chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()) {
+        for path in
+            own.chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()).chain(self.files.paths())
+        {
             *path = folder.join(&*path);
         }
     }

@@ -7,6 +7,7 @@ mod checks;
 mod connections;
 mod credentials;
 mod data;
+mod files;
 pub mod finding;
 mod places;
 mod running;
@@ -40,6 +41,7 @@ pub fn examine(examination: &Examination, on_wait: impl FnOnce(&Path)) -> Result
     let places = Places::of(config.clone(), examination.development)?;
     let mut findings = checks::machine(&places);
     findings.extend(address::check(config));
+    findings.extend(files::check(config));
     findings.extend(places.backup.iter().flat_map(backups::check));
     findings.extend(places.witness.clone());
     findings.extend(places.missing_data.clone());

@@ -15,6 +15,7 @@ pub mod backup;
 pub mod config;
 mod core_operator;
 pub mod doctor;
+mod files;
 mod key_rotation;
 mod monitoring;
 pub mod node;

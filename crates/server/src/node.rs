@@ -26,7 +26,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Result, bail};
-use futures_util::future::join;
+use futures_util::future::join3;
 use iris_core_runtime::CoreEvent;
 use iris_edge::{CoreLink, Edge, FailureHandler};
 use iris_server_files::wall;
@@ -167,7 +167,7 @@ async fn serve(
     Ok(())
 }
 
-/// Stores the server's address, and applies the organisation's settings for as long as the server runs.
+/// Stores the server's address. Applies the organisation's settings and collects files for as long as the server runs.
 async fn follow_settings(
     config: &Config,
     health: &Health,
@@ -179,7 +179,13 @@ async fn follow_settings(
             address::remember(config, &health.credentials, core.first(), &edge.api).await;
         }
     };
-    let ((), never) = join(address, settings::follow(config.limits, &health.cores, edge)).await;
+    let collection = async {
+        if let Some(core) = core {
+            core.collect_files().await;
+        }
+    };
+    let ((), (), never) =
+        join3(address, collection, settings::follow(config.limits, &health.cores, edge)).await;
     never
 }
 

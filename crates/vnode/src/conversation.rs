@@ -113,7 +113,7 @@ pub struct Conversation {
     /// `None` if the conversation has no key event.
     pub key_log: Option<Box<KeyLog>>,
     /// `None` if the conversation has had no files since it was loaded.
-    pub uploads: Option<Box<crate::files::Uploads>>,
+    pub uploads: Option<Box<crate::uploads::Uploads>>,
 }
 
 /// State of a conversation's key log. The key events themselves are only in the tables.

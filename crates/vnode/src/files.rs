@@ -3,18 +3,18 @@
 //! Each upload has a [`FileRow`], which is read only to download or collect it. The conversation keeps [`Uploads`] in
 //! memory, so that neither an upload nor a message waits for a read.
 
-use bytes::{BufMut, Bytes};
+use bytes::Bytes;
 use iris_types::files::{CreateFile, FileRefusal, StoredFile};
 use iris_types::limits::{
-    FILE_MIB_PER_CONVERSATION, FILE_MIB_PER_USER_DAY, FILE_PART_BYTES, FILE_PARTS_MAX, UNBOUND_FILE_MS,
-    UNBOUND_FILES_MAX, UNBOUND_FILES_PER_USER_MAX,
+    FILE_MIB_PER_CONVERSATION, FILE_MIB_PER_USER_DAY, FILE_PART_BYTES, FILE_PARTS_MAX, UNBOUND_FILES_MAX,
+    UNBOUND_FILES_PER_USER_MAX,
 };
 use iris_types::{Body, ErrorCode, FileId, Seq, Timestamp, UserId};
 
-use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::conversation::Direct;
 use crate::events::FileEvent;
 use crate::rows::FileRow;
+use crate::uploads::{Unbound, Uploads};
 use crate::{Author, ChunkNumber, Conversation};
 
 /// The organisation's quotas, in bytes.
@@ -22,28 +22,6 @@ use crate::{Author, ChunkNumber, Conversation};
 pub struct FileQuota {
     pub per_user_day: u64,
     pub per_conversation: u64,
-}
-
-/// The size of all files of a conversation, and its uploads that have no message yet.
-///
-/// ```text
-/// bytes · number of unbound uploads · for each: id 16 · created-at · uploader · size
-/// ```
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Uploads {
-    bytes: u64,
-    unbound: Vec<Unbound>,
-    /// Chunk of the last change since the conversation was loaded. It is not stored.
-    pub changed_in: ChunkNumber,
-}
-
-/// An upload that has no message yet. It stays after it has expired, until it is released.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unbound {
-    pub file: FileId,
-    pub created_at: Timestamp,
-    pub uploader: UserId,
-    pub size: u64,
 }
 
 impl FileQuota {
@@ -56,57 +34,6 @@ impl FileQuota {
 impl Default for FileQuota {
     fn default() -> Self {
         Self::of_mib(FILE_MIB_PER_USER_DAY, FILE_MIB_PER_CONVERSATION)
-    }
-}
-
-impl Unbound {
-    #[must_use]
-    pub fn is_expired(&self, now: Timestamp) -> bool {
-        now.millis_since(self.created_at) > UNBOUND_FILE_MS
-    }
-
-    #[must_use]
-    pub const fn stored_in(&self, conversation: &Conversation) -> StoredFile {
-        StoredFile { conversation: conversation.id, file: self.file, created_at: self.created_at }
-    }
-}
-
-impl Uploads {
-    /// Returns the value of the row. It is empty, which removes the row, if the conversation has no files.
-    #[must_use]
-    pub fn encode(&self) -> Bytes {
-        if self.bytes == 0 && self.unbound.is_empty() {
-            return Bytes::new();
-        }
-        let mut bytes = Vec::new();
-        put_varint(&mut bytes, self.bytes);
-        put_varint(&mut bytes, self.unbound.len() as u64);
-        for upload in &self.unbound {
-            bytes.put_slice(&upload.file.to_bytes());
-            put_date(&mut bytes, upload.created_at);
-            put_name(&mut bytes, upload.uploader.as_bytes());
-            put_varint(&mut bytes, upload.size);
-        }
-        bytes.into()
-    }
-
-    /// Reads a row that is not empty.
-    ///
-    /// # Errors
-    /// [`Malformed`].
-    pub fn decode(value: Bytes) -> Result<Self, Malformed> {
-        let mut reader = Reader::new(value, "uploads row");
-        let mut uploads = Self { bytes: reader.varint()?, ..Self::default() };
-        for _ in 0..reader.count()? {
-            uploads.unbound.push(Unbound {
-                file: FileId::from_bytes(reader.array()?),
-                created_at: reader.date()?,
-                uploader: reader.user()?,
-                size: reader.varint()?,
-            });
-        }
-        reader.end()?;
-        Ok(uploads)
     }
 }
 
@@ -164,7 +91,7 @@ pub fn create(
     // Two uploads never get the same name, even within one millisecond.
     let created_at = same_id.map(|upload| upload.created_at.plus_millis(1)).fold(now, Timestamp::max);
     let upload = Unbound { file: request.file, created_at, uploader: user.clone(), size: request.size };
-    let stored = upload.stored_in(conversation);
+    let stored = upload.stored_in(conversation.id);
     let row = row_of(conversation, &upload, Seq::ZERO);
     change(conversation, stored, row, chunk, |uploads| {
         uploads.bytes = uploads.bytes.saturating_add(upload.size);
@@ -179,7 +106,7 @@ pub(crate) fn check_upload(
     body: &Body,
     now: Timestamp,
 ) -> Result<(), ErrorCode> {
-    let Some(file) = body.attributes().file else { return Ok(()) };
+    let Some(file) = body.attributes().file else { return Ok(()) }; // The message has no file.
     let user = author.clone().user(conversation.direct().map(Direct::names));
     match user.and_then(|user| open_upload(conversation, &user, file, now)) {
         Some(_) => Ok(()),
@@ -196,7 +123,7 @@ pub fn bind(
     chunk: ChunkNumber,
 ) -> Option<FileEvent> {
     let upload = open_upload(conversation, user, file, now)?.clone();
-    let stored = upload.stored_in(conversation);
+    let stored = upload.stored_in(conversation.id);
     let row = row_of(conversation, &upload, conversation.last);
     Some(change(conversation, stored, row, chunk, |uploads| uploads.unbound.retain(|other| *other != upload)))
 }

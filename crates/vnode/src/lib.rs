@@ -63,6 +63,7 @@ pub mod stream_ends;
 pub mod streams;
 pub mod times;
 pub mod token_bucket;
+pub mod uploads;
 pub mod user_conversation;
 pub mod user_keys;
 pub mod user_state;

@@ -117,7 +117,7 @@ impl HttpConnection {
 
     /// Notes that `bytes` of responses have left.
     pub(super) fn note_transmission(&mut self, bytes: usize, now: Monotonic) {
-        let Transfer::Responding { sent } = self.files.transfer else { return };
+        let Transfer::Responding { sent } = self.files.transfer else { return }; // No part is under way.
         let sent = sent + bytes;
         let is_done = self.api.is_none() && self.waiting.is_empty();
         if !is_done && sent < FILE_PROGRESS_BYTES {

@@ -51,7 +51,7 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
     let warn = |error: &anyhow::Error| {
         print_error!("iris: {error:#}\n  give another restore of these backups --after-generation");
     };
-    let RestoredFiles { name, backups, files, generation, revocations, unreadable, lost } =
+    let RestoredFiles { name, backups, files, generation, revocations, unreadable, lost, lost_parts } =
         restore_files(config, from, arguments.at.as_deref(), used, warn)?;
     print_line!(
         "restored the backup {name} to {}: {files} files, generation {generation}\n\
@@ -72,6 +72,13 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
             "a part of these files is lost in the backup, and the server will refuse requests that need it:{}\n  other \
              backups may have it: {REPAIR}",
             listed(&lost)
+        );
+    }
+    if !lost_parts.is_empty() {
+        bail!(
+            "these parts of users' files are missing or damaged in the backup, so their files will not open:{}\n  all \
+             else is restored; if you have copied the backups, copy their folder `files` too, and restore again",
+            listed(&lost_parts)
         );
     }
     Ok(())

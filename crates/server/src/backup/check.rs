@@ -62,7 +62,8 @@ fn read_and_start(
     let OpenRing { ring, wrapped, .. } = data_key::read(&folder, master)?;
     let files = backups.read_list(name, &ring)?;
     let own = RealDisk::open(&folder)?;
-    let damaged = Backup { shared: &backups.disk, own: &own, files: &files }.damaged_files();
+    let mut damaged = Backup { shared: &backups.disk, own: &own, files: &files }.damaged_files();
+    damaged.extend(backups.damaged_parts(name)?);
     if !damaged.is_empty() {
         bail!(
             "the backup {name} is damaged: {}\n  make another one, in another directory",

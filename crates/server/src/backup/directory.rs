@@ -4,7 +4,7 @@
 //!
 //! If the server has lost data, the backup lacks it, too. The name of such a backup ends in `-incomplete`. The folder
 //! `since` records revocations and used generations, which a restore must not undo (`since.rs`). The file
-//! `checked` has the result of the last check (`state.rs`).
+//! `checked` has the result of the last check (`state.rs`). The folder `files` has what users have sent (`parts.rs`).
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -227,6 +227,7 @@ impl BackupDirectory {
         let oldest = whole.rev().nth((keep as usize).saturating_sub(1)).map_or(0, |(number, _)| number);
         let (old, kept) = lists.split_at(oldest);
         old.iter().try_for_each(|(name, _)| self.remove(name))?;
+        self.prune_parts()?;
         let mut needed = BTreeSet::new();
         for (_, list) in kept {
             // It is unknown which run files this backup needs, so none is removed.

@@ -19,6 +19,7 @@ use rustix::io::Errno;
 use self::contents::{Contents, StoppedServer};
 use self::file::{Export, Writer};
 use crate::config::Config;
+use crate::files::blocking::BlockingStore;
 use crate::storage::master_key;
 
 /// The size of an export or an import.
@@ -34,7 +35,9 @@ pub struct Copied {
 pub fn export(config: &Config, to: &Path) -> Result<Copied> {
     let source = StoppedServer::open(config, "the server", "--config")?;
     let contents = &source.contents;
-    let new_runs = write(contents, &|name| source.read_run(name), &master_key(&config.storage)?, to)?;
+    let files = BlockingStore::open(config, config.cells().own())?;
+    let master = master_key(&config.storage)?;
+    let new_runs = write(contents, &|name| source.read_run(name), files.as_ref(), &master, to)?;
     Ok(Copied {
         vnodes: contents.origin.vnodes,
         runs: contents.runs.len(),
@@ -47,6 +50,7 @@ pub fn export(config: &Config, to: &Path) -> Result<Copied> {
 fn write(
     contents: &Contents,
     read_run: &dyn Fn(RunName) -> Result<NewRun>,
+    files: Option<&BlockingStore>,
     master: &MasterKey,
     to: &Path,
 ) -> Result<usize> {
@@ -57,6 +61,9 @@ fn write(
     let mut writer = Writer::open(partial, contents.origin, master)?;
     let missing: Vec<RunName> = contents.runs.iter().copied().filter(|name| !writer.has_run(*name)).collect();
     missing.iter().try_for_each(|name| writer.add_run(&read_run(*name)?))?;
+    if let Some(files) = files {
+        files.all_parts()?.into_iter().try_for_each(|name| writer.add_part(name, files.get(name)?))?;
+    }
     writer.finish(contents)?;
     let differs =
         || format!("{} differs from the server's data\n  remove it, and export again", partial.display());
@@ -65,6 +72,11 @@ fn write(
     for name in &contents.runs {
         let (read, run) = (export.read_run(*name)?, read_run(*name)?);
         ensure!((read.vnode, read.blocks) == (run.vnode, run.blocks), differs());
+    }
+    if let Some(files) = files {
+        for name in files.all_parts()? {
+            ensure!(export.read_part(name)? == files.get(name)?, differs());
+        }
     }
     let rename =
         || rename_to_new(partial, &to).and_then(|()| File::open(to.parent().unwrap_or(&to))?.sync_all());
@@ -110,7 +122,7 @@ mod tests {
 
     /// Returns the bytes of an export of two runs.
     fn exported(folder: &Path) -> Vec<u8> {
-        write(&contents(1, &[1, 2]), &read_run, &master(), &folder.join("whole")).unwrap();
+        write(&contents(1, &[1, 2]), &read_run, None, &master(), &folder.join("whole")).unwrap();
         fs::read(folder.join("whole")).unwrap()
     }
 
@@ -138,7 +150,7 @@ mod tests {
         let (later, mut written) = (contents(1, &[2, 3]), Vec::new());
         for length in (0..=bytes.len()).step_by(13) {
             fs::write(folder.path().join("again.partial"), &bytes[..length]).unwrap();
-            written.push(write(&later, &read_run, &master(), &path).unwrap());
+            written.push(write(&later, &read_run, None, &master(), &path).unwrap());
             assert_eq!(Export::open(&path, &master()).unwrap().contents, later);
             fs::remove_file(&path).unwrap();
         }
@@ -151,7 +163,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("taken");
         let read_run = |name| fs::write(&path, "notes").map(|()| read_run(name))?;
-        assert!(write(&contents(1, &[1]), &read_run, &master(), &path).is_err());
+        assert!(write(&contents(1, &[1]), &read_run, None, &master(), &path).is_err());
         assert_eq!(fs::read(&path).unwrap(), b"notes");
     }
 
@@ -170,8 +182,9 @@ mod tests {
             [(2, master(), &bytes[..]), (1, MasterKey::new([8; 32]), &bytes[..]), (1, master(), b"notes")]
         {
             fs::write(&partial, found).unwrap();
-            let error = write(&contents(cluster, &[1]), &read_run, &master, &folder.path().join("other"))
-                .unwrap_err();
+            let error =
+                write(&contents(cluster, &[1]), &read_run, None, &master, &folder.path().join("other"))
+                    .unwrap_err();
             assert!(!format!("{error:#}").contains("--master-key-file"), "{error:#}");
             assert_eq!(fs::read(&partial).unwrap(), found);
         }

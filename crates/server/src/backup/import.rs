@@ -1,6 +1,6 @@
 //! Copies the data of an export or of another server's store, for example from files to PostgreSQL.
 //!
-//! Runs are copied first, then the registers that refer to them. Finally the register [`REGISTER`] marks the copy as
+//! Runs and users' files are copied first, then the registers that refer to them. Finally the register [`REGISTER`] marks the copy as
 //! complete. Until then no server starts on the target store. Running an interrupted import again resumes it.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,6 +16,7 @@ use super::export::Copied;
 use super::export::contents::{Contents, Origin, StoppedServer};
 use super::export::file::Export;
 use crate::config::{self, Config};
+use crate::files::blocking::{BlockingStore, PartName};
 use crate::storage::import_mark::{REGISTER, UNFINISHED, WHOLE, unfinished_origin};
 use crate::storage::{Storage, master_key, witness};
 
@@ -24,29 +25,47 @@ const REGISTERS_PER_CHANGE: usize = 32;
 /// Advice on how to empty the target store of an import, for error messages.
 const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CASCADE in the database";
 
+/// The parts of users' files that an import copies.
+struct Parts<'a> {
+    names: Vec<PartName>,
+    read: &'a dyn Fn(PartName) -> Result<bytes::Bytes>,
+}
+
 /// Copies the export `from` to the server `to`. `master_key_file` opens the export, instead of the master key of `to`.
 pub fn from_export(from: &Path, master_key_file: Option<&Path>, to: &Config) -> Result<Copied> {
     let master_key_file = master_key_file.map(Path::to_owned).or(to.storage.master_key_file.clone());
     let master = master_key(&config::Storage { master_key_file, ..to.storage.clone() })?;
     let export = Export::open(from, &master)?;
-    copy(&export.contents, &|name| export.read_run(name), to)
+    let parts = Parts { names: export.all_parts(), read: &|name| export.read_part(name) };
+    copy(&export.contents, &|name| export.read_run(name), &parts, to)
 }
 
 /// Copies the data of the stopped server `from` to the server `to`.
 pub fn from_server(from: &Config, to: &Config) -> Result<Copied> {
     let source = StoppedServer::open(from, "the other server", "--from")?;
-    copy(&source.contents, &|name| source.read_run(name), to)
+    let files = BlockingStore::open(from, from.cells().own())?;
+    let names = files.as_ref().map(BlockingStore::all_parts).transpose()?.unwrap_or_default();
+    let parts =
+        Parts { names, read: &|name| files.as_ref().context("the other server has no files")?.get(name) };
+    copy(&source.contents, &|name| source.read_run(name), &parts, to)
 }
 
 /// Copies `contents` to the store of the server `config`, and records its witness.
 fn copy(
     contents: &Contents,
     read_run: &dyn Fn(RunName) -> Result<NewRun>,
+    parts: &Parts<'_>,
     config: &Config,
 ) -> Result<Copied> {
     let Contents { origin, runs, registers } = contents;
     if origin.vnodes != config.worker.vnodes {
         bail!("the number of vnodes can never be changed: set vnodes = {} in [worker]", origin.vnodes);
+    }
+    if !parts.names.is_empty() && config.files.enabled && config.file_place(config.cells().own()).is_none() {
+        bail!(
+            "the users have sent files, and this server has no place for them\n  add the section [files] (docs/files.md); \
+             with `enabled = false` in it, they are left behind"
+        );
     }
     let target = Storage::open_unfinished(&config.storage).context("cannot write the data")?;
     let to = &target.engine();
@@ -63,6 +82,7 @@ fn copy(
         copy.add(run)?;
     }
     copy.write()?;
+    bytes += copy_parts(parts, config)?;
     let list: Vec<_> = registers.clone().into_iter().collect();
     list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
     compare(&target, runs, registers)?;
@@ -72,6 +92,25 @@ fn copy(
     }
     target.close();
     Ok(Copied { vnodes: origin.vnodes, runs: runs.len(), new_runs: copy.written, bytes: bytes as u64 })
+}
+
+/// Copies `parts` to the file store of the server `config`, and verifies them. Returns their size in bytes.
+fn copy_parts(parts: &Parts<'_>, config: &Config) -> Result<usize> {
+    let Some(files) = BlockingStore::open(config, config.cells().own())? else { return Ok(0) }; // Files are off.
+    let mut copied = 0;
+    for name in parts.names.iter().copied() {
+        let bytes = (parts.read)(name)?;
+        files.put(name, bytes.clone())?;
+        if files.get(name)? != bytes {
+            bail!(
+                "the file store has another part {} of {}\n  give this server an empty one",
+                name.1,
+                name.0
+            );
+        }
+        copied += bytes.len();
+    }
+    Ok(copied)
 }
 
 /// Returns an error unless the target has exactly these runs and registers. An earlier attempt may have left others, and a

@@ -59,6 +59,8 @@ pub struct RestoredFiles {
     pub unreadable: Vec<String>,
     /// Names of the files of which the backup lacks a part.
     pub lost: Vec<String>,
+    /// Names of the parts of users' files that are missing or damaged in the backup.
+    pub lost_parts: Vec<String>,
 }
 
 /// Finishes a restore made with PostgreSQL's tools, by giving the data a new generation. The new generation is greater
@@ -193,6 +195,7 @@ pub fn restore_files(
     let own = RealDisk::open(&backups.folder(&name))?;
     let backup = Backup { shared: &backups.disk, own: &own, files: &files };
     let lost = write(&backup, &wrapped, directory, &others)?;
+    let lost_parts = backups.restore_parts(&name, directory).with_context(others)?;
     let since = Since::of(from).after(time_of(&name).unwrap_or_default(), &open.ring, &master);
 
     let generation = finish(config, from, used, &since.revocations, on_unreserved).with_context(others)?;
@@ -204,6 +207,7 @@ pub fn restore_files(
         revocations: since.revocations.len(),
         unreadable: since.unreadable,
         lost,
+        lost_parts,
     })
 }
 

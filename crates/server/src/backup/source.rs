@@ -19,6 +19,7 @@ use iris_worker::named_runs;
 use super::directory::{self, BackupDirectory, ListKeys};
 use super::revocations;
 use super::since::Since;
+use crate::config::FILES_FOLDER;
 use crate::storage::{REPAIR, Storage, data_key};
 
 /// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
@@ -143,6 +144,8 @@ impl Source {
         };
         let (should_stop, give_way) = (&should_stop, &give_way);
         let target = BackupTarget { shared: &backups.disk, own: &own, known, should_stop, give_way };
+        // The parts are copied after the rows, and none is deleted in between, so every row of a message has its parts.
+        let _held = iris_file_store::hold_removals(&self.directory.join(FILES_FOLDER))?;
         let pinned = self.keys.pin();
         let report = self.engine.back_up(&target)?;
         data_key::write(&folder, &pinned.open.wrapped)?;
@@ -153,6 +156,7 @@ impl Source {
             .map(ToString::to_string)
             .chain(missing.iter().map(|run| format!("run {run}")))
             .collect();
+        let parts = backups.copy_parts(name, &self.directory, give_way)?;
         let name = if lost.is_empty() { name.to_owned() } else { backups.mark_incomplete(name)? };
         backups.write_list(&name, &report.files, &pinned.open.ring.current)?;
         let bytes: u64 = report.files.iter().map(|file| file.bytes).sum();
@@ -160,8 +164,8 @@ impl Source {
         let copied = format!(
             "{} files, {} MiB, {} MiB of them new",
             report.files.len(),
-            mib(bytes),
-            mib(report.copied_bytes)
+            mib(bytes + parts.bytes),
+            mib(report.copied_bytes + parts.new_bytes)
         );
         Ok(Written { name, copied, lost })
     }

@@ -129,6 +129,7 @@ impl Source {
         let space = self.engine.free_space()?;
         let room = space.free_bytes.saturating_sub(space.reserve_bytes);
         let needed = bytes_in(&self.directory.join("runs"))? + bytes_in(&self.directory.join("logs"))?;
+        let needed = needed + super::parts::bytes_of_parts(&self.directory)?;
         if needed > room / 2 {
             bail!(
                 "the server knows no directory for backups, and a copy of {} MiB would take more than half of the room on its own disk",

@@ -61,6 +61,8 @@ pub(crate) enum Advice {
     RenewNodeCertificate { file: PathBuf },
     /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_the_login_helps`.
     ReachDatabase,
+    /// Tried in `crates/iris/tests/files/s3.rs::advice_about_the_bucket_helps`.
+    ReachBucket,
     /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_durability_helps`.
     GrantStatistics { role: String },
     /// Tried in `crates/iris/tests/missing_data.rs::advice_about_a_missing_data_directory_helps` and
@@ -188,6 +190,9 @@ impl fmt::Display for Advice {
                 f,
                 "run `iris admin certs renew`, copy the new certificate to {}, then send the server SIGHUP",
                 file.display()
+            ),
+            Self::ReachBucket => f.write_str(
+                "start the service and create the bucket; if both are there, correct the credentials in [files.s3]",
             ),
             Self::ReachDatabase => {
                 f.write_str("start the database; if it runs, correct the login in [storage.postgres]")

@@ -16,6 +16,9 @@ use super::process::clock_of_the_core;
 use crate::backup::revocations::Recorder;
 use crate::backup::schedule::start_schedule;
 use crate::config::Config;
+use crate::core_operator::CoreOperator;
+use crate::files;
+use crate::files::collector::Collector;
 use crate::key_rotation::KeyRotation;
 use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage, witness};
@@ -27,6 +30,8 @@ pub(super) struct CoreNode {
     pub(super) recorder: Recorder,
     pub(super) notifications: Arc<Outcomes>,
     pub(super) keys: Arc<KeyRotation>,
+    /// `None` if the cell has no files.
+    collector: Option<Collector>,
     pub(super) parts: Parts,
     /// The last field, so that it is dropped after the workers have stopped.
     pub(super) storage: Storage,
@@ -64,11 +69,14 @@ impl CoreNode {
         // In a cluster, the edge reaches the core of its own process like any other.
         let direct = if cluster.is_none() { inboxes } else { &[] };
         let parts = start_core(config, &storage, direct, cluster, reports, tracer)?;
-        witness::record(config, &storage.cell(config)?);
+        let cell = storage.cell(config)?;
+        witness::record(config, &cell);
+        let collector =
+            files::open(config, config.cells().own())?.map(|store| Collector::new(store, cell.cluster));
         let notifications = web_push::start(&config.notifications, &parts.first, &parts.all, on_failure)?;
         let recorder = Recorder::start(&parts.first, &storage)?;
         let keys = KeyRotation::new(storage.encrypted().clone());
-        Ok(Self { recorder, notifications, keys, parts, storage })
+        Ok(Self { recorder, notifications, keys, collector, parts, storage })
     }
 
     /// Returns the part that carries out the commands of operators.
@@ -83,6 +91,13 @@ impl CoreNode {
         self.keys.start(&self.parts.all, &mut maintenance)?;
         start_schedule(config, &self.storage, status)?;
         Ok(maintenance)
+    }
+
+    /// Deletes the files that are no longer needed, for as long as it is polled. Returns at once if there are no files.
+    pub(super) async fn collect_files(&self) {
+        if let Some(collector) = &self.collector {
+            Box::pin(collector.run(&CoreOperator(self.first()))).await;
+        }
     }
 
     /// Commits and flushes everything. The error is the reason for which a worker has stopped instead.

@@ -90,6 +90,8 @@ fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) ->
         critical_direct_conversations: worker.critical_direct_conversations,
         refuses_unknown_users: config.users.refuse_unknown,
         requires_encryption: config.encryption.required,
+        has_files: config.file_place(config.cells().own()).is_some(),
+        file_quota: config.limits.file_quota(),
         first_keys: config.encryption.holds_first_keys().then_some(super::first_keys::of_held_secret),
         pacing: storage.pacing(),
         append_stall_ms: storage.local().map(|_| APPEND_STALL_MS),

@@ -18,8 +18,10 @@ pub const FILE_STORE_MS_MAX: u64 = 20_000;
 pub const FILE_RETRY_AFTER_MS: u32 = 1_000;
 /// Greatest size of a response of S3. A part and a page of a listing are smaller.
 pub const S3_RESPONSE_BYTES_MAX: usize = 4 * 1_024 * 1_024;
-/// Greatest number of unused connections to one S3 server that are kept open.
-pub const S3_IDLE_CONNECTIONS_MAX: usize = 8;
+/// Greatest number of threads of an edge that read and write parts in a directory.
+pub const FILE_THREADS_MAX: usize = 8;
+/// Milliseconds between two looks at the free disk space, and at a backup for which the collector waits.
+pub const FILE_LOOK_MS: u64 = 1_000;
 
 /// Default quota of one user, in MiB of uploads a day.
 pub const FILE_MIB_PER_USER_DAY: u32 = 2 * 1_024;

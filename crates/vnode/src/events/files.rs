@@ -14,7 +14,7 @@ pub struct FileEvent {
     pub stored: StoredFile,
     /// An encoded [`rows::FileRow`].
     pub row: Bytes,
-    /// The conversation's encoded [`crate::files::Uploads`].
+    /// The conversation's encoded [`crate::uploads::Uploads`].
     pub uploads: Bytes,
 }
 

@@ -63,7 +63,7 @@
 //!
 //! Files have this one:
 //!
-//! 48. file: key of its row 40, [`rows::FileRow`] behind its length, [`crate::files::Uploads`]
+//! 48. file: key of its row 40, [`rows::FileRow`] behind its length, [`crate::uploads::Uploads`]
 //!
 //! Replay turns events into rows without deciding anything, so it fails only if an event is malformed.
 

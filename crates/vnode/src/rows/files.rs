@@ -96,7 +96,7 @@ pub fn key_behind_file(stored: StoredFile) -> Bytes {
     [&file_key(stored)[..], &[0]].concat().into()
 }
 
-/// Returns the key of a conversation's [`crate::files::Uploads`] in the table Conversations.
+/// Returns the key of a conversation's [`crate::uploads::Uploads`] in the table Conversations.
 #[must_use]
 pub fn uploads_key(conversation: ConversationId) -> Bytes {
     part_key(conversation, Part::Uploads, &[])

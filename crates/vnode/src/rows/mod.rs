@@ -28,7 +28,7 @@
 //! | Conversations | conversation 16, 6                      | end of the key log: last, created; hash 32 of the last key event |
 //! | Conversations | conversation 16, 7                      | cell 2 in which it is at home; only where that does not follow from a name |
 //! | Conversations | conversation 16, 8, user                | [`crate::home::Home`] of a member who has moved |
-//! | Conversations | conversation 16, 12                     | [`crate::files::Uploads`]; only while it has files |
+//! | Conversations | conversation 16, 12                     | [`crate::uploads::Uploads`]; only while it has files |
 //! | Files         | conversation 16, file 16, created-at 8  | [`FileRow`] |
 //! | KeyEvents     | conversation 16, 0, key event 8         | kind 1, author's name, seq, at, length, hash 32, length of the head, head |
 //! | KeyEvents     | conversation 16, 1, key event 8, hash 32, index 2 | a piece of the bytes behind the head, [`KEY_EVENT_PIECE_BYTES`] but for the last |

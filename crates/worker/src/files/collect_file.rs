@@ -5,7 +5,8 @@ use iris_vnode::account::AccountAnswer;
 use iris_vnode::{ChunkNumber, files, rows};
 
 use super::NOT_LOADED;
-use super::read::{Found, Purpose, read_file};
+use super::read::read_file;
+use super::state::{Found, Purpose};
 use crate::admin::AdminAnswer;
 use crate::answers::after_commit;
 use crate::commands::Caller;
@@ -31,7 +32,8 @@ pub(crate) fn run_collect_file(
     if conversation.id != stored.conversation {
         return keep(cx, &caller);
     }
-    let unbound = files::unbound(conversation).iter().find(|upload| upload.stored_in(conversation) == stored);
+    let unbound =
+        files::unbound(conversation).iter().find(|upload| upload.stored_in(conversation.id) == stored);
     match unbound.map(|upload| (upload.is_expired(cx.clocks.now), upload.size)) {
         Some((true, size)) => release(vnodes, cx, slot, &caller, stored, size),
         Some((false, _)) => keep(cx, &caller),

@@ -44,7 +44,7 @@ pub(crate) fn decide_create_file(
         if upload.size != create.size {
             return refuse(cx, caller, ErrorCode::IdConflict, seen);
         }
-        let ticket = ticket(cx, &caller.user, upload.stored_in(conversation), upload.size, true);
+        let ticket = ticket(cx, &caller.user, upload.stored_in(conversation.id), upload.size, true);
         return answer(cx, caller, Ok(ticket), seen);
     }
     let quota = cx.config.limits.file_quota;

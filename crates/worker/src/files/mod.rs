@@ -6,6 +6,7 @@ pub(crate) mod create_file;
 pub(crate) mod open_file;
 pub(crate) mod quota;
 pub(crate) mod read;
+pub(crate) mod state;
 
 use iris_types::files::{FileGrant, FileRefusal, FileTicket, StoredFile};
 use iris_types::keys::KeyAnswer;

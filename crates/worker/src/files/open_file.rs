@@ -3,7 +3,8 @@
 use iris_types::files::{FileRefusal, OpenFile};
 use iris_vnode::{ChunkNumber, read_history, rows};
 
-use super::read::{Found, Purpose, read_file};
+use super::read::read_file;
+use super::state::{Found, Purpose};
 use super::{NOT_LOADED, answer, has_files, ticket};
 use crate::answers::{chunk_for_read, prove_ownership, refuse_by_state};
 use crate::commands::enqueue::conversation_command;

@@ -4,49 +4,25 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use iris_tables::{Direction, Table};
-use iris_types::files::StoredFile;
 use iris_types::{ErrorCode, Seq, VnodeId};
 use iris_vnode::page::Row;
 use iris_vnode::removal::Redaction;
-use iris_vnode::rows::{self, FileRow, MessageRow};
+use iris_vnode::rows::{self, MessageRow};
 use iris_vnode::{ChunkNumber, Malformed};
 
 use super::collect_file::{finish_collect, keep};
 use super::open_file::finish_open;
+use super::state::{FileRead, Found, Purpose};
 use crate::answers::refuse;
 use crate::commands::Caller;
 use crate::context::Context;
 use crate::loading::state::{Page, PageKind, RowRange};
-use crate::memory::refs::ConversationKey;
 use crate::memory::vnodes::Vnodes;
 use crate::removal::cutoff::{cutoff, final_cutoff};
 use crate::requests::page::read_page;
 
 /// Number of uploads with one id that are looked at. An honest device repeats an id only after its upload has expired.
 const SAME_ID_ROWS: usize = 8;
-
-/// A read that is under way.
-#[derive(Debug)]
-pub(crate) struct FileRead {
-    purpose: Purpose,
-    /// The file whose message is being read. `None` while the file's own row is.
-    found: Option<Found>,
-}
-
-#[derive(Debug)]
-pub(super) enum Purpose {
-    /// The caller may read the messages in the ranges `visible`, once the chunk `may_read` is committed.
-    Open { visible: Vec<(Seq, Seq)>, may_read: ChunkNumber },
-    /// The read began when `read_at` was the last committed chunk.
-    Collect { conversation: ConversationKey, read_at: ChunkNumber },
-}
-
-/// A file that is bound to a message.
-#[derive(Debug)]
-pub(super) struct Found {
-    pub(super) stored: StoredFile,
-    pub(super) row: FileRow,
-}
 
 /// Starts to read the file that has one of `keys`.
 pub(super) fn read_file(

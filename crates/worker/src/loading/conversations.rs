@@ -4,9 +4,9 @@
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{GROUP_ROSTER_BYTES_MAX, GROUP_ROSTER_MAX};
 use iris_types::{ConversationId, ErrorCode, Target, UserId, VnodeId};
-use iris_vnode::files::Uploads;
 use iris_vnode::page::Row;
 use iris_vnode::rows::StoredHomes;
+use iris_vnode::uploads::Uploads;
 use iris_vnode::{ChunkNumber, Conversation, Malformed, receipts, rows};
 
 use crate::calls::call::{ReadResult, ReadWhat};

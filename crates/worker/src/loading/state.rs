@@ -16,7 +16,7 @@ use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
 use crate::admin::AdminId;
 use crate::calls::call::Read;
 use crate::commands::Caller;
-use crate::files::read::FileRead;
+use crate::files::state::FileRead;
 use crate::memory::key_queues::KeyRead;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::references::state::Asker;

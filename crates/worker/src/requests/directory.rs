@@ -92,8 +92,8 @@ pub(crate) fn read_listing(
     };
     let limit = Limit { rows, bytes: usize::MAX };
     cx.loading.waiting += 1;
-    // Every process reads the settings each second, which must not keep a database busy.
-    if matches!(listing, Listing::Settings)
+    // Every process reads the settings each second, and most vnodes have no files. Neither must keep a database busy.
+    if matches!(listing, Listing::Settings | Listing::Files { .. })
         && let Some(stored) =
             hosted.scan_cached(table, &keys.start[..]..&keys.end[..], limit, &cx.block_cache)
     {

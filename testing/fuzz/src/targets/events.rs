@@ -70,7 +70,7 @@ fn check(event: &Event) {
         Event::Listed { name, .. } => iris_vnode::account::DisplayName::decode(name).map(drop),
         Event::Setting(_) | Event::KeyRow { .. } => Ok(()),
         Event::File(event) => {
-            let uploads = iris_vnode::files::Uploads::decode(event.uploads.clone());
+            let uploads = iris_vnode::uploads::Uploads::decode(event.uploads.clone());
             rows::FileRow::decode(event.row.clone()).and(uploads).map(drop)
         }
         Event::UserKeys { keys, .. } => iris_vnode::user_keys::UserKeys::decode(keys.clone()).map(drop),

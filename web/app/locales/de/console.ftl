@@ -318,3 +318,7 @@ limit-logins_per_minute = Verbindungen eines Geräts pro Minute
 limit-logins_per_minute-reason = Das bremst ein Gerät, das sich immer wieder neu verbindet. Jedes Neuladen der Seite zählt einmal.
 limit-failed_logins_per_hour = Falsche Passwörter pro Stunde
 limit-failed_logins_per_hour-reason = Versuche für ein Konto von einer Adresse. Das bremst das Raten. Passkeys und angemeldete Geräte sind nicht betroffen.
+limit-file_mib_per_user_day = Uploads pro Tag, in MiB
+limit-file_mib_per_user_day-reason = Dateien und Bilder, die ein Benutzer an einem Tag senden darf. Bei 0 kann niemand welche senden.
+limit-file_mib_per_conversation = Dateien einer Unterhaltung, in MiB
+limit-file_mib_per_conversation-reason = Alle Dateien und Bilder in einem Chat. Gelöschte zählen nach einer Weile nicht mehr, meist innerhalb einer Stunde.

@@ -318,3 +318,7 @@ limit-logins_per_minute = Connections of a device a minute
 limit-logins_per_minute-reason = It slows down a device that reconnects again and again. Each reload of the page counts as one.
 limit-failed_logins_per_hour = Wrong passwords an hour
 limit-failed_logins_per_hour-reason = Attempts for one account from one address. It slows down guessing. Passkeys and signed-in devices are not affected.
+limit-file_mib_per_user_day = Uploads a day, in MiB
+limit-file_mib_per_user_day-reason = Files and pictures that one user may send in a day. With 0, nobody can send any.
+limit-file_mib_per_conversation = Files of a conversation, in MiB
+limit-file_mib_per_conversation-reason = All files and pictures in one chat. Deleted ones stop counting after a while, usually within an hour.

@@ -70,7 +70,7 @@ pub(crate) fn socket_of_a_core(files: &DevFiles) -> Option<PathBuf> {
 
 impl DevCluster {
     /// Starts the databases and `cores` cores, and modifies `config` so that this process runs as their edge. If
-    /// `overrides` names a TOML file, its tables `[worker]` and `[notifications]` are copied into the configuration of each core.
+    /// `overrides` names a TOML file, its tables `[worker]`, `[notifications]` and `[files]` are copied into the configuration of each core.
     pub(super) fn start(
         files: &DevFiles,
         cores: u8,
@@ -146,7 +146,11 @@ pub(super) fn core_configuration(files: &DevFiles, name: &str, address: &str, co
     let Limits { messages_per_minute, messages_burst, group_members, .. } = config.limits;
     let refuse_unknown = config.users.refuse_unknown;
     let required = config.encryption.required;
+    let shared_files = text(config.files.directory.clone().unwrap_or_default());
     toml! {
+        [files]
+        directory = shared_files
+
         [tokens]
         secret_file = secret
 
@@ -203,7 +207,7 @@ pub(super) fn become_edge(config: &mut Config, files: &DevFiles, cores: Vec<Stri
 /// Returns the tables of the TOML file `overrides` that are copied into the configuration of each core.
 pub(super) fn overrides_of_cores(overrides: Option<&Path>) -> Result<Table> {
     let mut overrides: Table = overrides.map(fs::read_to_string).transpose()?.unwrap_or_default().parse()?;
-    overrides.retain(|section, _| matches!(section, "worker" | "notifications"));
+    overrides.retain(|section, _| matches!(section, "worker" | "notifications" | "files"));
     Ok(overrides)
 }
 

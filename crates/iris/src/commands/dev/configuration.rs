@@ -7,8 +7,8 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use iris_admin::limits::Limits;
 use iris_server::config::{
-    Admin, Backup, Config, Encryption, Notifications, Postgres, Proxies, Role, Server, Storage, Tls, Tokens,
-    Users, Web, Worker, with_default_logins,
+    Admin, Backup, Config, Encryption, Files, Notifications, Postgres, Proxies, Role, Server, Storage, Tls,
+    Tokens, Users, Web, Worker, with_default_logins,
 };
 use iris_server_files::DevFiles;
 use serde::Deserialize;
@@ -29,6 +29,7 @@ struct Overrides {
     worker: Worker,
     notifications: Notifications,
     backup: Option<Backup>,
+    files: Option<Files>,
     /// PostgreSQL database in which to store the data. `None` keeps them in the data directory.
     postgres: Option<Postgres>,
 }
@@ -59,6 +60,12 @@ pub(super) fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config>
     }
     if let Some(postgres) = overrides.postgres {
         (config.storage.directory, config.storage.postgres) = (None, Some(postgres));
+    }
+    if let Some(section) = overrides.files {
+        config.files = section;
+    } else if arguments.cluster.is_some() || arguments.regions.is_some() || config.storage.postgres.is_some()
+    {
+        config.files.directory = Some(files.directory.join("files"));
     }
     if let Some(limits) = overrides.limits {
         config.limits = limits;
@@ -95,6 +102,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
             segment_bytes: iris_types::limits::SEGMENT_BYTES,
         },
         file: None,
+        files: Files::default(),
         backup: None,
         notifications: Notifications::default(),
         admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },

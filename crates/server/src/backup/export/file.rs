@@ -15,6 +15,7 @@
 //! 4  needed    name 16 of a run that belongs to the data. Other runs are left from an interrupted export
 //! 5  register  length of the key 2, key, value
 //! 6  end       nothing. This is the last record
+//! 7  part      length of the name 2, name of a file that a user has sent, number of the part 4, its bytes. Parts follow the runs
 //! ```
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,11 +32,13 @@ use iris_server_files::random;
 use iris_store::NewRun;
 use iris_store::encryption::{decrypt_file, encrypt_file};
 use iris_store::keys::{DataKey, KeyEpoch, MasterKey, WRAPPED_KEY_BYTES};
+use iris_types::files::StoredFile;
 use iris_types::limits::REGISTER_BYTES_MAX;
 use iris_types::{RunName, VnodeId};
 use iris_worker::{ClusterId, Generation};
 
 use super::contents::{Contents, Origin};
+use crate::files::blocking::PartName;
 
 const MAGIC: &[u8; 8] = b"IRISEXP1";
 /// Offset of the first record.
@@ -50,6 +53,7 @@ enum Record {
     Block(Bytes),
     Needed(RunName),
     Register(String, Bytes),
+    Part(PartName, Bytes),
     End,
 }
 
@@ -65,6 +69,8 @@ pub(crate) struct Export {
     records: Records,
     /// Offset of each run.
     runs: BTreeMap<RunName, u64>,
+    /// Offset of each part of users' files.
+    parts: BTreeMap<PartName, u64>,
     pub(crate) contents: Contents,
 }
 
@@ -89,7 +95,7 @@ pub fn is_export(path: &Path) -> Result<bool> {
 }
 
 impl Export {
-    /// Reads the whole file, and keeps everything but the runs in memory.
+    /// Reads the whole file, and keeps everything but runs and parts in memory.
     pub(crate) fn open(path: &Path, master: &MasterKey) -> Result<Self> {
         let file = File::open(path).with_context(|| format!("cannot read {}", path.display()))?;
         let advice = "an import needs the master key of the exported server in --master-key-file";
@@ -97,15 +103,32 @@ impl Export {
         let Some(Record::Origin(origin)) = records.read(&mut at)? else { bail!(records.damage(at)) };
         let runs = records.find_runs(&mut at)?;
         let mut contents = Contents { origin, runs: BTreeSet::new(), registers: BTreeMap::new() };
+        let mut parts = BTreeMap::new();
         loop {
+            let start = at;
             match records.read(&mut at)? {
+                Some(Record::Part(name, _)) => drop(parts.insert(name, start)),
                 Some(Record::Needed(name)) if runs.contains_key(&name) => drop(contents.runs.insert(name)),
                 Some(Record::Register(key, value)) => drop(contents.registers.insert(key, value)),
                 Some(Record::End) if at == records.file.metadata()?.len() => {
-                    return Ok(Self { records, runs, contents });
+                    return Ok(Self { records, runs, parts, contents });
                 }
                 _ => bail!(records.damage(at)),
             }
+        }
+    }
+
+    pub(crate) fn all_parts(&self) -> Vec<PartName> {
+        self.parts.keys().copied().collect()
+    }
+
+    /// Reads one of [`Self::all_parts`].
+    pub(crate) fn read_part(&self, name: PartName) -> Result<Bytes> {
+        let mut at =
+            *self.parts.get(&name).with_context(|| format!("the export lacks a part of {}", name.0))?;
+        match self.records.read(&mut at)? {
+            Some(Record::Part(_, bytes)) => Ok(bytes),
+            _ => bail!(self.records.damage(at)),
         }
     }
 
@@ -159,7 +182,12 @@ impl Writer {
         run.blocks.iter().try_for_each(|block| self.add(&Record::Block(block.clone())))
     }
 
-    /// Writes everything that follows the runs, and makes the file durable.
+    /// Adds a part of a user's file. All runs have to be added before.
+    pub(super) fn add_part(&mut self, name: PartName, bytes: Bytes) -> Result<()> {
+        self.add(&Record::Part(name, bytes))
+    }
+
+    /// Writes everything that follows runs and parts, and makes the file durable.
     pub(super) fn finish(&mut self, contents: &Contents) -> Result<()> {
         let runs = contents.runs.iter().copied().map(Record::Needed);
         let registers =
@@ -261,6 +289,17 @@ impl Record {
             Self::Register(key, value) => {
                 [&[5][..], &u16::try_from(key.len())?.to_be_bytes(), key.as_bytes(), value].concat()
             }
+            Self::Part((file, part), bytes) => {
+                let name = file.to_string();
+                [
+                    &[7][..],
+                    &u16::try_from(name.len())?.to_be_bytes(),
+                    name.as_bytes(),
+                    &part.to_be_bytes(),
+                    bytes,
+                ]
+                .concat()
+            }
             Self::End => vec![6],
         })
     }
@@ -288,6 +327,12 @@ impl Record {
                     .map(|text| Self::Register(text.to_owned(), bytes.slice(3 + key.len()..)))
             }
             6 => Some(Self::End),
+            7 => {
+                let name = reader.long()?;
+                let part = reader.u32()?;
+                let file = std::str::from_utf8(name).ok().and_then(StoredFile::parse);
+                file.map(|file| Self::Part((file, part), bytes.slice(7 + name.len()..)))
+            }
             _ => None,
         })
     }

@@ -1,0 +1,233 @@
+//! Stores and reads the parts of files for an edge, on a thread of its own, so that a slow store holds up no message.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+use bytes::Bytes;
+use iris_edge::{ApiReply, FileService, TokenError, sign_ticket, verify_ticket};
+use iris_file_store::{FileStore, FileStoreError};
+use iris_http::{ApiResponse, FileAction, FileGate, FileProblem, FileRequest, PartMemory};
+use iris_http_api::TokenSecrets as _;
+use iris_types::files::{FileGrant, FileRefusal};
+use iris_types::limits::{
+    FILE_DISK_RESERVE_BYTES, FILE_LOOK_MS, FILE_PARTS_IN_MEMORY_MAX, FILE_PARTS_PER_USER_MAX,
+    FILE_STORE_MS_MAX, FILE_THREADS_MAX,
+};
+use iris_types::{CellId, Timestamp};
+use tokio::runtime::Handle;
+
+use crate::config::Config;
+use crate::tls::credentials::Credentials;
+
+struct Service {
+    /// The stores of all cells, because a device gets every file from the edge to which it is connected.
+    stores: BTreeMap<CellId, Arc<Store>>,
+    credentials: Arc<Credentials>,
+    budget: Arc<Budget>,
+    runtime: Handle,
+}
+
+/// The store of one cell, and its state.
+struct Store {
+    files: FileStore,
+    is_disk_full: AtomicBool,
+    /// `true` if the last request has failed. Only the changes are logged.
+    is_failing: AtomicBool,
+}
+
+/// The number of parts in memory for each user, by the hash of the name.
+#[derive(Default)]
+struct Budget(Mutex<BTreeMap<u64, usize>>);
+
+/// One part's share of the [`Budget`].
+struct Share {
+    budget: Arc<Budget>,
+    user_hash: u64,
+}
+
+/// A part that keeps its share of the memory until the connection has sent it.
+struct HeldPart {
+    bytes: Bytes,
+    _memory: PartMemory,
+}
+
+/// Starts the thread, which runs until the process ends. Returns `None` if no cell has files.
+pub(crate) fn start(config: &Config, credentials: &Arc<Credentials>) -> Result<Option<Arc<dyn FileService>>> {
+    let mut stores = BTreeMap::new();
+    for cell in (0..config.cells().count()).map(CellId) {
+        if let Some(files) = super::open(config, cell)? {
+            let is_disk_full = files.directory().is_some_and(is_nearly_full).into();
+            stores.insert(cell, Arc::new(Store { files, is_disk_full, is_failing: false.into() }));
+        }
+    }
+    if stores.is_empty() {
+        return Ok(None);
+    }
+    let mut builder = tokio::runtime::Builder::new_current_thread();
+    let runtime = builder.enable_all().thread_name("files").max_blocking_threads(FILE_THREADS_MAX).build()?;
+    let watched = stores.values().cloned().collect();
+    let credentials = Arc::clone(credentials);
+    let service = Service { stores, credentials, budget: Arc::default(), runtime: runtime.handle().clone() };
+    #[allow(clippy::disallowed_methods, reason = "the server starts its threads")]
+    std::thread::Builder::new()
+        .name("files".to_owned())
+        .spawn(move || runtime.block_on(watch_disks(watched)))
+        .context("cannot start the thread for files")?;
+    Ok(Some(Arc::new(service)))
+}
+
+async fn watch_disks(stores: Vec<Arc<Store>>) {
+    loop {
+        tokio::time::sleep(Duration::from_millis(FILE_LOOK_MS)).await;
+        for store in &stores {
+            let is_full = store.files.directory().is_some_and(is_nearly_full);
+            if is_full && !store.is_disk_full.load(Ordering::Relaxed) {
+                tracing::warn!("the disk is nearly full: files are refused until there is room");
+            }
+            store.is_disk_full.store(is_full, Ordering::Relaxed);
+        }
+    }
+}
+
+/// Returns `true` if the disk of `directory`, which may not exist yet, has to keep the rest of its space for messages.
+fn is_nearly_full(directory: &Path) -> bool {
+    let absolute: PathBuf = std::path::absolute(directory).unwrap_or_default();
+    let space = absolute.ancestors().find_map(|folder| rustix::fs::statvfs(folder).ok());
+    space.is_some_and(|space| {
+        let reserve = (space.f_blocks / 10).saturating_mul(space.f_frsize).min(FILE_DISK_RESERVE_BYTES);
+        space.f_bavail.saturating_mul(space.f_frsize) < reserve
+    })
+}
+
+impl FileGate for Service {
+    fn verify(&self, ticket: &str, now: Timestamp) -> Option<FileGrant> {
+        self.credentials
+            .check_token(|secret| verify_ticket(secret, ticket, now).ok_or(TokenError::Signature))
+            .ok()
+    }
+
+    fn reserve(&self, grant: &FileGrant, action: FileAction) -> Result<PartMemory, FileProblem> {
+        let store = self.stores.get(&grant.cell).ok_or(FileProblem::Off)?;
+        if matches!(action, FileAction::Put(_)) && store.is_disk_full.load(Ordering::Relaxed) {
+            return Err(FileProblem::DiskFull);
+        }
+        Ok(Box::new(self.budget.take(grant.user_hash).ok_or(FileProblem::Busy)?))
+    }
+}
+
+impl FileService for Service {
+    fn ticket(&self, grant: &FileGrant, now: Timestamp) -> Result<String, FileRefusal> {
+        let store = self.stores.get(&grant.cell).ok_or(FileRefusal::Off)?;
+        if grant.is_upload && store.is_disk_full.load(Ordering::Relaxed) {
+            return Err(FileRefusal::DiskFull);
+        }
+        Ok(sign_ticket(&self.credentials.secret(), grant, now))
+    }
+
+    fn serve(&self, request: FileRequest, reply: ApiReply) {
+        let Some(store) = self.stores.get(&request.grant.cell).cloned() else {
+            return reply.send(FileProblem::Off.into());
+        };
+        // Each request has a share of the budget, which bounds the number of tasks.
+        self.runtime.spawn(async move { reply.send(store.respond(request).await) });
+    }
+}
+
+impl Store {
+    async fn respond(&self, request: FileRequest) -> ApiResponse {
+        let work = Box::pin(self.carry_out(request));
+        let result = match tokio::time::timeout(Duration::from_millis(FILE_STORE_MS_MAX), work).await {
+            Ok(result) => result.map_err(|error| error.to_string()),
+            Err(_) => Err(format!("no answer within {FILE_STORE_MS_MAX} ms")),
+        };
+        match (&result, self.is_failing.swap(result.is_err(), Ordering::Relaxed)) {
+            (Err(error), false) => {
+                tracing::error!("the file store fails, so only texts get through: {error}")
+            }
+            (Ok(_), true) => tracing::info!("the file store answers again"),
+            _ => {}
+        }
+        result.unwrap_or_else(|_| FileProblem::Unavailable.into())
+    }
+
+    async fn carry_out(&self, request: FileRequest) -> Result<ApiResponse, FileStoreError> {
+        let FileRequest { grant, action, body, memory } = request;
+        let ok = |headers, body| ApiResponse { status: (200, "OK"), headers, body };
+        Ok(match action {
+            FileAction::List => {
+                let list = serde_json::json!({"parts": self.files.parts(grant.stored).await?});
+                ok(vec![("Content-Type", "application/json".to_owned())], list.to_string().into())
+            }
+            FileAction::Put(part) => {
+                // A write to a disk goes on after its time limit, and so does its share of the memory.
+                let bytes = Bytes::from_owner(HeldPart { bytes: body.into(), _memory: memory });
+                self.files.put(grant.stored, part, bytes).await?;
+                ApiResponse { status: (204, "No Content"), headers: Vec::new(), body: Bytes::new() }
+            }
+            FileAction::Get(part) => match self.files.get(grant.stored, part).await? {
+                Some(bytes) => {
+                    let headers = vec![
+                        ("Content-Type", "application/octet-stream".to_owned()),
+                        ("Content-Disposition", "attachment".to_owned()),
+                    ];
+                    ok(headers, Bytes::from_owner(HeldPart { bytes, _memory: memory }))
+                }
+                None => FileProblem::NoPart.into(),
+            },
+        })
+    }
+}
+
+impl Budget {
+    /// Returns `None` if the edge, or this user, has the greatest number of parts in memory.
+    fn take(self: &Arc<Self>, user_hash: u64) -> Option<Share> {
+        let mut parts = self.lock();
+        let of_user = parts.get(&user_hash).copied().unwrap_or(0);
+        if of_user >= FILE_PARTS_PER_USER_MAX || parts.values().sum::<usize>() >= FILE_PARTS_IN_MEMORY_MAX {
+            return None;
+        }
+        parts.insert(user_hash, of_user + 1);
+        Some(Share { budget: Arc::clone(self), user_hash })
+    }
+
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<u64, usize>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Drop for Share {
+    fn drop(&mut self) {
+        let mut parts = self.budget.lock();
+        if let Some(count @ 2..) = parts.remove(&self.user_hash) {
+            parts.insert(self.user_hash, count - 1);
+        }
+    }
+}
+
+impl AsRef<[u8]> for HeldPart {
+    fn as_ref(&self) -> &[u8] {
+        &self.bytes
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn memory_is_limited_for_each_user_and_for_all_until_it_is_given_back() {
+        let budget = Arc::new(Budget::default());
+        let mut shares: Vec<Share> = std::iter::from_fn(|| budget.take(0)).collect();
+        assert_eq!(shares.len(), FILE_PARTS_PER_USER_MAX);
+        shares.extend((1..).map_while(|user| budget.take(user)));
+        assert_eq!(shares.len(), FILE_PARTS_IN_MEMORY_MAX);
+        shares.remove(0);
+        assert!(budget.take(0).is_some());
+        drop(shares);
+        assert!(budget.lock().is_empty());
+    }
+}

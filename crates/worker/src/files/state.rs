@@ -1,0 +1,31 @@
+//! The state of a read of a file's row and message.
+
+use iris_types::Seq;
+use iris_types::files::StoredFile;
+use iris_vnode::ChunkNumber;
+use iris_vnode::rows::FileRow;
+
+use crate::memory::refs::ConversationKey;
+
+/// A read that is under way.
+#[derive(Debug)]
+pub(crate) struct FileRead {
+    pub(super) purpose: Purpose,
+    /// The file whose message is being read. `None` while the file's own row is.
+    pub(super) found: Option<Found>,
+}
+
+#[derive(Debug)]
+pub(super) enum Purpose {
+    /// The caller may read the messages in the ranges `visible`, once the chunk `may_read` is committed.
+    Open { visible: Vec<(Seq, Seq)>, may_read: ChunkNumber },
+    /// The read began when `read_at` was the last committed chunk.
+    Collect { conversation: ConversationKey, read_at: ChunkNumber },
+}
+
+/// A file that is bound to a message.
+#[derive(Debug)]
+pub(super) struct Found {
+    pub(super) stored: StoredFile,
+    pub(super) row: FileRow,
+}
