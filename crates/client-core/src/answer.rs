@@ -109,6 +109,7 @@ impl ClientCore {
             ConnectionEvent::SyncNeeded => self.inbox.need_sync(),
             ConnectionEvent::Answered { request, mut answer } => {
                 if let Answer::Conversations(page) = &mut answer {
+                    self.list_arrived(&page.items);
                     for item in &mut page.items {
                         self.conversations.learn(item.conversation, item.with.target(item.conversation));
                         if is_forged(item.last.kind) {
@@ -216,13 +217,17 @@ impl ClientCore {
         now: Now,
     ) -> Result<(), MissingEntries> {
         self.record_entries(&entries);
+        self.entries_arrived(gap.is_some(), &entries);
         let own = self.inbox.take(gap, entries, &mut self.conversations, &mut self.outputs)?;
         if gap.is_some() {
             // The results of queued messages may have been among the expired entries. So `expired` behind the gap may be the
             // result of a second copy of a committed message, and must not settle it.
             self.outbox.repeat_queued(&mut self.outputs);
         }
-        own.iter().for_each(|own| self.own_entry(own, now));
+        for entry in &own {
+            self.own_entry(entry, now);
+            self.own_entry_arrived(entry);
+        }
         Ok(())
     }
 
@@ -262,6 +267,7 @@ impl ClientCore {
 
     pub(crate) fn query_answered(&mut self, query: QueryNumber, answer: Answer, now: Now) {
         let answer = match answer {
+            Answer::HistoryPage(page) if self.is_fetch(query) => return self.fetched(query, Ok(page)),
             Answer::HistoryPage(page) if self.queries.history_read(query).is_some() => {
                 let time = self.clock.read(now);
                 return self.queries.history_answered(
@@ -460,6 +466,9 @@ impl ClientCore {
             let retry = self.retry(refusal, now);
             return self.queries.refused_for_now(query, refusal.code, retry);
         }
+        if self.is_fetch(query) {
+            return self.fetched(query, Err(refusal));
+        }
         self.group_query_ended(query, false, None);
         let found = self.queries.refused(query, refusal, &mut self.outputs);
         found.into_iter().for_each(|found| self.looked_up(found, now));
@@ -483,6 +492,7 @@ impl ClientCore {
         let has_entries = self.inbox.start_over(&mut self.outputs);
         if has_entries {
             self.outbox.repeat_queued(&mut self.outputs);
+            self.timeline_server_restored();
             self.encryption_server_restored(now);
             self.queries.forget_edits();
             self.read_marks.clear(refusal, &mut self.outputs);

@@ -27,6 +27,13 @@ impl ServerClock {
         let elapsed_ms = now.monotonic.millis_since(at.monotonic).max(now.wall.millis_since(at.wall));
         server_time.plus_millis(elapsed_ms)
     }
+
+    /// Returns a time that the server has certainly reached, whatever the device's wall clock says. `None` until the first
+    /// timestamp arrives.
+    pub(crate) fn confirmed(&self, now: Now) -> Option<Timestamp> {
+        let (server_time, at) = self.last?;
+        Some(server_time.plus_millis(now.monotonic.millis_since(at.monotonic)))
+    }
 }
 
 #[cfg(test)]

@@ -19,6 +19,7 @@ use crate::outbox::Outbox;
 use crate::pending_query::PendingQueries;
 use crate::read_mark::ReadMarks;
 use crate::request::Requests;
+use crate::timeline::Timeline;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::typing::TypingUsers;
 use crate::watch::Watch;
@@ -53,6 +54,8 @@ pub struct ClientCore {
     pub(crate) outputs: TurnOutputs,
     /// `None` in a client that does not encrypt.
     pub(crate) encryption: Option<Box<Encryption>>,
+    /// `None` in a client that keeps no timeline.
+    pub(crate) timeline: Option<Box<Timeline>>,
     /// Send window of this connection: the maximum number of sent messages without an answer. It is the smaller of the
     /// client's setting and the server's limit.
     pub(crate) window: usize,
@@ -90,6 +93,7 @@ impl ClientCore {
             typing_users: TypingUsers::default(),
             outputs,
             encryption: None,
+            timeline: None,
         }
     }
 
@@ -139,12 +143,14 @@ impl ClientCore {
     /// Records that the [`Output::Store`] with this token, and all earlier ones, are durable.
     ///
     /// `recognised` lists the messages in them that the device had before the server was restored from a backup, with the
-    /// offsets in ascending order. The application does not get them again.
+    /// offsets in ascending order. The application does not get them again. It also has the results of reads.
     pub fn stored(&mut self, token: StoreToken, recognised: &[Recognised]) {
         let mut repeated = Vec::new();
         for message in recognised {
             match message {
                 Recognised::Repeated(offset) => repeated.push(*offset),
+                Recognised::Rows(rows) => self.rows_found(rows),
+                Recognised::Messages(messages) => self.messages_found(messages),
                 Recognised::Kept(name, body) => {
                     self.lost_body_found(name, body);
                     if let Some(encryption) = &mut self.encryption {
@@ -192,6 +198,7 @@ impl ClientCore {
         let number = match query {
             Query::Request(Request::MarkRead(mark)) => {
                 let number = self.queries.number();
+                let mark = self.past_hidden(mark);
                 self.read_marks.mark(mark, number, &mut self.outputs)?;
                 number
             }
@@ -274,6 +281,7 @@ impl ClientCore {
         // A step can add changes that have to be stored, and so lead to further steps.
         loop {
             self.show_outputs(now);
+            self.finish_timeline(now);
             let after = self.outputs.finish();
             if after.is_empty() {
                 break;
@@ -306,7 +314,11 @@ impl ClientCore {
         let acknowledgement = self.inbox.acknowledge_at().filter(|_| self.link.is_ready());
         let typing = self.typing_users.deadline();
         let keys = self.encryption.as_ref().and_then(|encryption| encryption.deadline(asks));
-        [self.link.deadline(), answer, retry, acknowledgement, typing, keys].into_iter().flatten().min()
+        let timeline = self.timeline_deadline();
+        [self.link.deadline(), answer, retry, acknowledgement, typing, keys, timeline]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// Returns the number of messages in the outbox: the server has neither committed them nor refused them for good.
@@ -319,7 +331,7 @@ impl ClientCore {
     #[must_use]
     pub fn is_idle(&self) -> bool {
         self.outbox.len() == 0
-            && self.queries.is_empty()
+            && self.has_no_queries()
             && self.read_marks.is_empty()
             && self.watch.is_idle()
             && (self.journal.is_idle() || !self.may_sync())
@@ -357,6 +369,7 @@ impl ClientCore {
         if is_repeat {
             self.repeat_sent(&message);
         }
+        self.own_message_arrived(number, &message);
         self.outputs.store(StoreOperation::PutSent(message));
     }
 
@@ -366,6 +379,7 @@ impl ClientCore {
         self.set_load(ServerLoad::default());
         self.requests.clear();
         self.outbox.connection_lost();
+        self.timeline_connection_lost();
         self.queries.connection_lost();
         self.read_marks.connection_lost();
         self.watch.connection_lost();

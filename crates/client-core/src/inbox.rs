@@ -169,6 +169,11 @@ impl Inbox {
         self.received
     }
 
+    /// Returns the difference between local offsets and those of the server.
+    pub(crate) const fn base(&self) -> Offset {
+        self.base
+    }
+
     /// Returns `true` if the login has shown that the server still has the device's last entry.
     pub(crate) fn is_cursor_known(&self) -> bool {
         self.server_cursor == Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint }

@@ -10,6 +10,7 @@
 //! - [`Draft`], [`Content`], [`Details`]: replies, files, edits, reactions, deletions and timers.
 //! - [`MemoryDatabase`]: a local database in memory.
 //! - [`ClientCore::with_encryption`], [`EncryptionQuery`], [`EncryptionEvent`]: end-to-end encryption.
+//! - [`ClientCore::with_timeline`], [`TimelineQuery`], [`Item`]: conversations as people see them, stored on the device.
 //!
 //! # Guarantees
 //!
@@ -61,6 +62,7 @@ mod reach;
 mod read_mark;
 mod request;
 mod storage;
+mod timeline;
 mod turn_outputs;
 mod typing;
 mod unicode;
@@ -85,7 +87,12 @@ pub use notice::{KeyChange, Notice};
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
 pub use reach::FirstKey;
 pub use storage::{
-    MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, SettledMessage,
-    StoreOperation, StoreToken, UndeliveredEntry, UnsentMessage, is_kept,
+    ErasedMessage, MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, Scan,
+    SettledMessage, StoreOperation, StoreToken, TableOperation, TableRow, UndeliveredEntry, UnsentMessage,
+    is_kept,
+};
+pub use timeline::{
+    Anchor, ChatSummary, Hit, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, SearchBatch, Sending,
+    TimelineNotice, TimelinePage, TimelineQuery,
 };
 pub use unicode::replace_lone_surrogates;

@@ -9,6 +9,11 @@ impl ServerLoad {
         self.0 >= 1
     }
 
+    /// Returns `true` if the client fetches no history that nobody waits for.
+    pub(crate) const fn pauses_background(self) -> bool {
+        self.0 >= 1
+    }
+
     pub(crate) const fn pauses_presence(self) -> bool {
         self.0 >= 2
     }

@@ -1,13 +1,17 @@
 //! A local database in memory, for tests, the simulator and the load generator.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::ops::Bound;
 
+use bytes::Bytes;
 use iris_e2ee::SecretBytes;
-use iris_types::{Body, ConversationId, Cursor, InboxItem, InboxMessage, Offset, Seq, Target};
+use iris_types::{
+    Body, ConversationId, Cursor, HistoryEntry, InboxItem, InboxMessage, Offset, Seq, Target, Timestamp,
+};
 
 use crate::{
-    MessageName, MessageNumber, OwnMessage, Recognised, Restored, SettledMessage, StoreOperation, StoreToken,
-    UndeliveredEntry, UnsentMessage, is_kept,
+    ErasedMessage, MessageName, MessageNumber, OwnMessage, Recognised, Restored, Scan, SettledMessage,
+    StoreOperation, StoreToken, TableOperation, TableRow, UndeliveredEntry, UnsentMessage, is_kept,
 };
 
 /// In-memory version of a device's local database.
@@ -32,9 +36,11 @@ pub struct MemoryDatabase {
     /// Names of the messages received before the server was restored from a backup. If the server sends one of them
     /// again, the application does not get it a second time.
     former: BTreeSet<MessageName>,
-    /// Names of the messages in `messages` that a restore of the server moves to `kept`.
-    names: BTreeMap<(ConversationId, Seq), MessageName>,
+    /// Names and times of the messages in `messages`.
+    names: BTreeMap<(ConversationId, Seq), (MessageName, Timestamp)>,
     kept: BTreeMap<MessageName, Body>,
+    timeline: BTreeMap<Bytes, Bytes>,
+    rows_scanned: u64,
     /// Changes added by `queue` and not yet applied, oldest first. A simulated crash loses them.
     queued: VecDeque<(StoreToken, Vec<StoreOperation>)>,
 }
@@ -109,19 +115,98 @@ impl MemoryDatabase {
         &self.messages
     }
 
-    fn put_message(&mut self, seq: Seq, name: MessageName, body: Body) {
+    /// Returns the rows of the timeline's table.
+    #[must_use]
+    pub const fn timeline(&self) -> &BTreeMap<Bytes, Bytes> {
+        &self.timeline
+    }
+
+    /// Returns the number of rows that scans of the timeline's table have read so far.
+    #[must_use]
+    pub const fn rows_scanned(&self) -> u64 {
+        self.rows_scanned
+    }
+
+    /// Returns `true` if a message, an unprocessed entry, a kept body or a row of the timeline contains these bytes.
+    #[must_use]
+    pub fn contains(&self, sought: &[u8]) -> bool {
+        let undelivered = self.undelivered.values().filter_map(|entry| match entry {
+            UndeliveredEntry::Item { item: InboxItem::Message(message), .. } => Some(&message.body),
+            _ => None,
+        });
+        let bodies = self.messages.values().chain(self.kept.values()).chain(undelivered);
+        let mut values = bodies.map(Body::bytes).chain(self.timeline.values());
+        values.any(|value| value.windows(sought.len().max(1)).any(|part| part == sought))
+    }
+
+    fn put_message(&mut self, seq: Seq, name: MessageName, sent_at: Timestamp, body: Body) {
         let place = (name.conversation, seq);
-        if is_kept(body.kind()) {
-            self.names.insert(place, name);
-        } else {
-            self.names.remove(&place);
-        }
+        self.names.insert(place, (name, sent_at));
         self.messages.insert(place, body);
     }
 
-    fn put_received(&mut self, InboxMessage { conversation, seq, id, from, body, .. }: &InboxMessage) {
+    fn put_received(
+        &mut self,
+        InboxMessage { conversation, seq, id, from, sent_at, body, .. }: &InboxMessage,
+    ) {
         let name = MessageName { conversation: *conversation, id: *id, from: from.clone() };
-        self.put_message(*seq, name, body.clone());
+        self.put_message(*seq, name, *sent_at, body.clone());
+    }
+
+    fn start_over(&mut self, at: Offset) {
+        self.base = at;
+        self.undelivered.insert(at, UndeliveredEntry::ServerRestored { at });
+        self.former.append(&mut self.received);
+        for (place, (name, _)) in std::mem::take(&mut self.names) {
+            let body = self.messages.remove(&place).filter(|body| is_kept(body.kind()));
+            self.kept.extend(body.map(|body| (name, body)));
+        }
+        self.read_marks.clear();
+    }
+
+    fn read_messages(&self, after: Option<(ConversationId, Seq)>, limit: usize) -> Recognised {
+        let behind = self.names.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded));
+        let messages = behind.filter_map(|(&(conversation, seq), (name, sent_at))| {
+            let body = self.messages.get(&(conversation, seq))?.clone();
+            Some((
+                conversation,
+                HistoryEntry { seq, id: name.id, from: name.from.clone(), sent_at: *sent_at, body },
+            ))
+        });
+        Recognised::Messages(messages.take(limit).collect())
+    }
+
+    fn erase(&mut self, ErasedMessage { name, seq, .. }: ErasedMessage) {
+        let place = (name.conversation, seq);
+        if self.names.get(&place).is_some_and(|(known, _)| *known == name) {
+            self.names.remove(&place);
+            self.messages.remove(&place);
+            self.former.extend(self.received.take(&name));
+        }
+        self.undelivered.retain(|_, entry| {
+            !matches!(entry, UndeliveredEntry::Item { item: InboxItem::Message(it), .. }
+                if it.conversation == name.conversation && it.id == name.id && it.from == name.from)
+        });
+        self.kept.remove(&name);
+    }
+
+    fn change_timeline(&mut self, operation: TableOperation) -> Option<Recognised> {
+        match operation {
+            TableOperation::Put(TableRow { key, value }) => drop(self.timeline.insert(key, value)),
+            TableOperation::Delete(key) => drop(self.timeline.remove(&key)),
+            TableOperation::DeleteRange { start, end } => {
+                self.timeline.retain(|key, _| *key < start || *key >= end)
+            }
+            TableOperation::Scan(Scan { start, end, limit, is_descending }) => {
+                let rows = self.timeline.range(start..end);
+                let rows = rows.map(|(key, value)| TableRow { key: key.clone(), value: value.clone() });
+                let rows: Vec<TableRow> =
+                    if is_descending { rows.rev().take(limit).collect() } else { rows.take(limit).collect() };
+                self.rows_scanned += rows.len() as u64;
+                return Some(Recognised::Rows(rows));
+            }
+        }
+        None
     }
 
     fn apply_one(&mut self, operation: StoreOperation) -> Option<Recognised> {
@@ -135,9 +220,9 @@ impl MemoryDatabase {
                 self.settled.insert(settled.number, settled);
             }
             StoreOperation::DropSettled(number) => drop(self.settled.remove(&number)),
-            StoreOperation::PutSent(OwnMessage { conversation, seq, id, from, to, body, .. }) => {
+            StoreOperation::PutSent(OwnMessage { conversation, seq, id, from, to, sent_at, body }) => {
                 self.targets.insert(conversation, to);
-                self.put_message(seq, MessageName { conversation, id, from }, body);
+                self.put_message(seq, MessageName { conversation, id, from }, sent_at, body);
             }
             StoreOperation::PutReceived { offset, item } => {
                 if let InboxItem::Message(message) = &item {
@@ -159,16 +244,7 @@ impl MemoryDatabase {
                 self.undelivered.retain(|offset, _| *offset > up_to);
             }
             StoreOperation::SetCursor(cursor) => self.cursor = cursor,
-            StoreOperation::StartOver { at } => {
-                self.base = at;
-                self.undelivered.insert(at, UndeliveredEntry::ServerRestored { at });
-                self.former.append(&mut self.received);
-                for (place, name) in std::mem::take(&mut self.names) {
-                    self.kept.extend(self.messages.remove(&place).map(|body| (name, body)));
-                }
-                self.messages.clear();
-                self.read_marks.clear();
-            }
+            StoreOperation::StartOver { at } => self.start_over(at),
             StoreOperation::FindKept(name) => {
                 return self.kept.get(&name).map(|body| Recognised::Kept(name, body.clone()));
             }
@@ -177,6 +253,9 @@ impl MemoryDatabase {
             StoreOperation::PutKeys { name, bytes: Some(bytes) } => drop(self.keys.insert(name, bytes)),
             StoreOperation::PutKeys { name, bytes: None } => drop(self.keys.remove(&name)),
             StoreOperation::PutDecrypted(message) => self.put_received(&message),
+            StoreOperation::Timeline(operation) => return self.change_timeline(operation),
+            StoreOperation::ReadMessages { after, limit } => return Some(self.read_messages(after, limit)),
+            StoreOperation::Erase(messages) => messages.into_iter().for_each(|message| self.erase(message)),
         }
         None
     }

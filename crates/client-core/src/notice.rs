@@ -62,6 +62,8 @@ pub enum Notice {
     /// repeats all requests by itself.
     #[non_exhaustive]
     Load { level: u8, is_busy: bool },
+    /// An answer to [`crate::ClientCore::ask_timeline`], or a change of the timeline.
+    Timeline(crate::TimelineNotice),
     /// Another user or device has sent an edit, a reaction, a deletion or a timer. No event announces these. Only edits by
     /// the target's author occur, and only deletions by the author or with the server's consent.
     #[non_exhaustive]
@@ -184,6 +186,7 @@ impl fmt::Display for Notice {
                 f.write_str("the server has allowed the transfer of a file")
             }
             Self::FileTicket { result: Err(refusal), .. } => write!(f, "{refusal}"),
+            Self::Timeline(_) => f.write_str("the stored conversations have news"),
             Self::LossEnded { .. } => f.write_str("a loss in a restore of the server is settled"),
             Self::Repeated { entry, .. } => write!(f, "a message of {} is back in the history", entry.from),
         }

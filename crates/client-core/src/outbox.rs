@@ -148,6 +148,11 @@ impl Outbox {
         self.sends.len()
     }
 
+    /// Returns the unsettled messages, the oldest first.
+    pub(crate) fn messages(&self) -> impl Iterator<Item = &UnsentMessage> {
+        self.sends.values().map(|pending| &pending.unsent)
+    }
+
     /// Returns the number of messages that count against the send window: in flight, or having their id stored.
     pub(crate) const fn in_window(&self) -> usize {
         self.in_window

@@ -111,6 +111,10 @@ impl PendingQueries {
         self.queries.is_empty()
     }
 
+    pub(crate) fn len(&self) -> usize {
+        self.queries.len()
+    }
+
     /// Returns the number for a new query.
     pub(crate) fn number(&mut self) -> QueryNumber {
         self.last = QueryNumber(self.last.0 + 1);
@@ -171,7 +175,7 @@ impl PendingQueries {
         self.queries.entry(number).and_modify(|query| query.state = State::Held);
     }
 
-    /// Removes a query that is held, without an event.
+    /// Removes a query, without an event. No request for it may be on its way.
     pub(crate) fn cancel(&mut self, number: QueryNumber) {
         self.queries.remove(&number);
     }
@@ -200,6 +204,7 @@ impl PendingQueries {
     pub(crate) fn history_of(&self, number: QueryNumber) -> Option<(Target, Option<InDoubt>)> {
         match &self.queries.get(&number)?.kind {
             QueryKind::History(read) => Some((read.with.clone(), None)),
+            QueryKind::Plain(Request::ReadHistory(read)) => Some((read.with.clone(), None)),
             QueryKind::Lookup { send, .. } => Some((send.with.clone(), Some(send.clone()))),
             _ => None,
         }

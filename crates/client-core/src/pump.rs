@@ -13,12 +13,14 @@ use crate::{ClientCore, ContentError, Now};
 impl ClientCore {
     /// Sends all requests, messages and acknowledgements that are due.
     pub(crate) fn pump(&mut self, now: Now) {
+        self.pump_timeline(now);
         if self.encryption.is_some() {
             self.pump_encryption(now);
             self.queue_waiting_drafts();
             self.check_deletions();
         }
         self.pump_journal(now);
+        self.fetch_history(now);
         if !self.link.is_draining() {
             self.pump_queries(now);
             self.pump_subscriptions(now);

@@ -1,10 +1,12 @@
 //! Content of a device's local database.
 
+use std::fmt;
+
 use bytes::Bytes;
 use iris_e2ee::SecretBytes;
 use iris_types::{
-    Body, BodyKind, ConversationId, Cursor, Durability, InboxItem, InboxMessage, MessageId, Offset, Refusal,
-    Seq, Target, Timestamp, UserId,
+    Body, BodyKind, ConversationId, Cursor, Durability, FileId, HistoryEntry, InboxItem, InboxMessage,
+    MessageId, Offset, Refusal, Seq, Target, Timestamp, UserId,
 };
 
 /// Number of an [`crate::Output::Store`], for [`crate::ClientCore::stored`]. Later outputs have greater numbers.
@@ -115,14 +117,67 @@ pub const fn is_kept(kind: BodyKind) -> bool {
     }
 }
 
-/// A message from before a restore of the server that the database has recognised. The driver passes it to
-/// [`crate::ClientCore::stored`].
+/// A row of the timeline's table. Only the client core knows what its bytes mean.
+#[derive(Clone, PartialEq, Eq)]
+pub struct TableRow {
+    pub key: Bytes,
+    pub value: Bytes,
+}
+
+/// Writes the length instead of the value, because logs must not contain messages.
+impl fmt::Debug for TableRow {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "TableRow({} bytes)", self.value.len())
+    }
+}
+
+/// A read of the timeline's table: the first `limit` rows with `start <= key < end`, or the last ones, descending.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Scan {
+    pub start: Bytes,
+    /// Always greater than `start`.
+    pub end: Bytes,
+    /// At least 1.
+    pub limit: usize,
+    pub is_descending: bool,
+}
+
+/// An operation on the timeline's table, whose keys are ordered byte by byte.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TableOperation {
+    Put(TableRow),
+    Delete(Bytes),
+    /// Deletes the rows with `start <= key < end`.
+    DeleteRange {
+        start: Bytes,
+        end: Bytes,
+    },
+    /// Reads rows, as all earlier operations have left them. The driver reports them as one [`Recognised::Rows`].
+    Scan(Scan),
+}
+
+/// A message that was deleted or has expired.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ErasedMessage {
+    pub name: MessageName,
+    /// Place of the message in its conversation. Another message, or none, may be there.
+    pub seq: Seq,
+    /// File of the message. A driver that keeps a copy of it deletes that.
+    pub file: Option<FileId>,
+}
+
+/// A finding of the database: a message from before a restore of the server, or the result of a read. The driver passes
+/// it to [`crate::ClientCore::stored`]. Findings of one kind are in the order of their operations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Recognised {
     /// The message of the [`StoreOperation::PutReceived`] at this offset is a duplicate.
     Repeated(Offset),
     /// The result of a [`StoreOperation::FindKept`].
     Kept(MessageName, Body),
+    /// The result of a [`TableOperation::Scan`], also if it is empty.
+    Rows(Vec<TableRow>),
+    /// The result of a [`StoreOperation::ReadMessages`], also if it is empty.
+    Messages(Vec<(ConversationId, HistoryEntry)>),
 }
 
 /// A change of the local database.
@@ -171,6 +226,26 @@ pub enum StoreOperation {
     PutKeys { name: String, bytes: Option<SecretBytes> },
     /// Puts a message into its conversation, in the place of the one with the same `seq` that could not be decrypted.
     PutDecrypted(InboxMessage),
+    /// Changes or reads the timeline's table. [`Self::StartOver`] leaves that table alone.
+    Timeline(TableOperation),
+    /// Reads the first `limit` messages behind `after`, ascending by conversation and `seq`, and skips damaged ones. The
+    /// driver reports them as one [`Recognised::Messages`]. This is how messages from before the timeline enter it.
+    ReadMessages { after: Option<(ConversationId, Seq)>, limit: usize },
+    /// Removes messages, found by their names, from their conversations, from the entries that the application has not
+    /// processed, and from the bodies that [`Self::StartOver`] has kept. A received message that is removed from its
+    /// conversation counts as a duplicate from then on.
+    Erase(Vec<ErasedMessage>),
+}
+
+impl StoreOperation {
+    /// Returns `true` if the operation changes nothing. An output with only such operations needs no write to the disk.
+    #[must_use]
+    pub const fn is_read(&self) -> bool {
+        matches!(
+            self,
+            Self::FindKept(_) | Self::ReadMessages { .. } | Self::Timeline(TableOperation::Scan(_))
+        )
+    }
 }
 
 /// A stored inbox entry or notice that the application has not processed.

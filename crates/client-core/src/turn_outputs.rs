@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{Cursor, Offset};
+use iris_types::{Cursor, InboxMessage, Offset};
 
 use crate::journal::LastMessage;
 use crate::{ClientEvent, MessageNumber, Notice, Output, StoreOperation, StoreToken};
@@ -27,6 +27,8 @@ pub(crate) enum AfterStored {
 #[derive(Debug, Default)]
 pub(crate) struct TurnOutputs {
     pub(crate) ready: Vec<Output>,
+    /// Messages that were decrypted late in this turn, for the timeline.
+    pub(crate) decrypted: Vec<InboxMessage>,
     operations: Vec<StoreOperation>,
     after: Vec<AfterStored>,
     /// Latest cursor of this turn, which replaces earlier ones. `None` if the cursor has not changed.
@@ -48,6 +50,11 @@ impl TurnOutputs {
 
     pub(crate) fn store(&mut self, operation: StoreOperation) {
         self.operations.push(operation);
+    }
+
+    /// Returns the changes that the next store will have.
+    pub(crate) fn operations(&self) -> &[StoreOperation] {
+        &self.operations
     }
 
     pub(crate) fn then(&mut self, after: AfterStored) {

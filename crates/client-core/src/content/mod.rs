@@ -11,7 +11,6 @@ mod cbor;
 mod deletion;
 mod draft;
 mod error;
-mod facts;
 mod file;
 mod file_name;
 mod formatting;

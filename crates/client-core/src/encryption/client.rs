@@ -94,7 +94,8 @@ impl ClientCore {
             return Err(QueryError::TooMany);
         }
         let number = self.queries.number();
-        encryption.asked.push((number, query));
+        encryption.asked.push((number, query.clone()));
+        self.encryption_query_asked(number, &query);
         Ok(number)
     }
 

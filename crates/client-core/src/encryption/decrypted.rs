@@ -46,6 +46,7 @@ impl DecryptedEvents {
     }
 
     pub(crate) fn report(&mut self, message: InboxMessage, outputs: &mut TurnOutputs) {
+        outputs.decrypted.push(message.clone());
         if is_hidden(&message.body) {
             outputs.store(StoreOperation::PutDecrypted(message.clone()));
             return self.changes.push(message);

@@ -1,0 +1,36 @@
+//! The timeline: conversations as people see them, stored on the device. `docs/design/conversations.md` gives the reasons.
+//!
+//! - `api.rs`, `item.rs`: queries, notices and items.
+//! - `client.rs`, `arrivals.rs`: the connection to the rest of the client. `jobs.rs`: the order of the work.
+//! - `table.rs`, `keys.rs`, `fields.rs`, `rows.rs`, `chat.rs`: the table in the local database.
+//! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`: its changes.
+//! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `facts.rs`: its readers.
+//! - `demand.rs`, `fetcher.rs`, `fetch.rs`: history from the server.
+
+mod api;
+mod arrivals;
+mod chat;
+mod client;
+mod demand;
+mod expiry;
+mod facts;
+mod fetch;
+mod fetcher;
+mod fields;
+mod fold;
+mod intake;
+mod item;
+mod jobs;
+mod keys;
+mod messages;
+mod page;
+mod relations;
+mod rows;
+mod search;
+mod table;
+mod unsent;
+mod view;
+
+pub use api::{Anchor, ChatSummary, Hit, SearchBatch, TimelineNotice, TimelinePage, TimelineQuery};
+pub use item::{Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, Sending};
+pub(crate) use jobs::Timeline;
