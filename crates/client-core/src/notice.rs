@@ -133,6 +133,12 @@ impl Notice {
         Self::LossEnded { with }
     }
 
+    /// Returns a [`Self::Changed`].
+    #[must_use]
+    pub const fn changed(with: Target, from: UserId, seq: Seq, id: MessageId, sent_at: Timestamp, content: Content) -> Self {
+        Self::Changed { with, from, seq, id, sent_at, content }
+    }
+
     /// Returns a [`Self::Repeated`].
     #[must_use]
     pub const fn repeated(with: Target, entry: HistoryEntry) -> Self {

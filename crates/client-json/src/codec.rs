@@ -1,7 +1,7 @@
 //! Converts events of the client core into JSON events.
 
 use bytes::Bytes;
-use iris_client_core::{ClientEvent, Outcome, OwnMessage, SettledMessage};
+use iris_client_core::{ClientEvent, ContentError, Details, Outcome, OwnMessage, Reference, SettledMessage};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary, ConversationTitle,
     DeviceId, DeviceLabel, DeviceSummary, ErrorCode, GroupReceipt, GroupSummary, HistoryEntry, InboxItem,
@@ -10,8 +10,9 @@ use iris_types::{
 };
 
 use crate::event::{
-    self, ChangeFields, Content, ErrorEvent, Event, Last, Marks, Member, Message, SettingsFields, Taken,
+    self, ChangeFields, Content, ErrorEvent, Event, Last, Marks, Member, Message, MessageReference, SettingsFields, Taken,
 };
+use crate::stored::as_row;
 use crate::values::{durability_name, policy_names, reference_value, target_fields};
 
 /// Converts events of the client core into JSON events, for one device.
@@ -20,6 +21,7 @@ pub struct EventCodec {
     pub(crate) user: UserId,
     pub(crate) device: DeviceId,
     tells_origins: bool,
+    pub(crate) tells_changes: bool,
     pub(crate) remembered: crate::encryption::reach::Remembered,
 }
 
@@ -42,13 +44,20 @@ struct Source<'a> {
 impl EventCodec {
     #[must_use]
     pub const fn new(user: UserId, device: DeviceId) -> Self {
-        Self { user, device, tells_origins: false, remembered: crate::encryption::reach::Remembered::new() }
+        Self { user, device, tells_origins: false, tells_changes: false, remembered: crate::encryption::reach::Remembered::new() }
     }
 
     /// Makes the user's own messages name the device that sent them, which the TypeScript SDK has promised.
     #[must_use]
     pub const fn with_origins(mut self) -> Self {
         self.tells_origins = true;
+        self
+    }
+
+    /// Chooses whether there are events for edits, reactions, deletions and timers, and for changes of timelines.
+    #[must_use]
+    pub const fn with_changes(mut self, is_on: bool) -> Self {
+        self.tells_changes = is_on;
         self
     }
 
@@ -132,11 +141,11 @@ impl EventCodec {
         }
     }
 
-    /// Returns the JSON event for an inbox entry.
+    /// Returns the JSON event for an inbox entry, as a local database stores it.
     #[must_use]
     pub fn item(&self, item: &InboxItem) -> Event {
         match item {
-            InboxItem::Message(message) => self.message(message),
+            InboxItem::Message(message) => self.message_row(message),
             InboxItem::Receipt(receipt) => Event::Receipt(receipt.into()),
             InboxItem::GroupReceipt(receipt) => Event::GroupReceipt(receipt.into()),
             InboxItem::State(state) => Event::Conversation(state.into()),
@@ -148,21 +157,29 @@ impl EventCodec {
         }
     }
 
-    /// Returns the JSON event for a message that this device has sent, as the user's other devices would get it.
+    /// Returns the JSON event for a message that this device has sent, as a local database stores it.
     #[must_use]
     pub fn own_message(&self, message: &OwnMessage) -> Event {
-        self.written(&Source {
-            conversation: message.conversation,
-            seq: message.seq,
-            id: message.id,
-            from: &self.user,
-            with: &message.to,
-            title: None,
-            origin: Some(&self.device),
-            sent_at: message.sent_at,
-            body: &message.body,
-            is_history: false,
+        as_row(&message.body, |body| {
+            self.written(&Source {
+                conversation: message.conversation,
+                seq: message.seq,
+                id: message.id,
+                from: &self.user,
+                with: &message.to,
+                title: None,
+                origin: Some(&self.device),
+                sent_at: message.sent_at,
+                body,
+                is_history: false,
+            })
         })
+    }
+
+    /// Returns the JSON event for a message from the inbox, as a local database stores it.
+    #[must_use]
+    pub fn message_row(&self, message: &InboxMessage) -> Event {
+        as_row(&message.body, |body| self.message(&InboxMessage { body: body.clone(), ..message.clone() }))
     }
 
     /// Returns the JSON event for the result of a sent message: `sent`, `accepted` or `error`.
@@ -183,7 +200,8 @@ impl EventCodec {
             }),
             Outcome::Accepted => Event::Accepted(Taken { id, to, group, reference }),
             Outcome::Failed(refusal) => {
-                Event::Error(ErrorEvent { id, to, group, reference, ..refusal.into() })
+                let error = ContentError::of_refusal(refusal).map_or_else(|| refusal.into(), ErrorEvent::from);
+                Event::Error(ErrorEvent { id, to, group, reference, ..error })
             }
         }
     }
@@ -248,6 +266,13 @@ impl EventCodec {
                 history,
             });
         }
+        let details = Details::of(source.body, source.sent_at);
+        let reply_to = match details.reply_to {
+            Some(Reference::Sent { from, id }) => {
+                Some(MessageReference { from: from.to_string(), id: id.to_string() })
+            }
+            _ => None,
+        };
         Event::Message(Message {
             id,
             conversation,
@@ -257,6 +282,13 @@ impl EventCodec {
             group,
             group_name,
             content: Content::from(source.body),
+            reply_to,
+            file: details.file.as_ref().map(|file| Box::new(file.into())),
+            mentions: details.mentions.iter().map(ToString::to_string).collect(),
+            edited: details.edited,
+            expires_at: details.expires_at.map(|at| at.0),
+            raw: None,
+            hidden: false,
             origin,
             sent_at,
             history,
@@ -277,7 +309,7 @@ impl EventCodec {
 
 /// Returns the JSON fields of a group change made by the user `by`. The field `user` is the affected member, for
 /// example the removed one. For changes that affect no other member, such as a new title, it is `by`.
-fn change_fields(by: &UserId, change: &Change) -> ChangeFields {
+pub(crate) fn change_fields(by: &UserId, change: &Change) -> ChangeFields {
     let user = match change {
         Change::Invited(user) | Change::Added(user) | Change::Removed(user) | Change::Role(_, user) => user,
         _ => by,

@@ -1,6 +1,8 @@
 //! Commands of an application: one JSON object for each.
 
-use iris_client_core::{EncryptionQuery, MessageNumber, Query, RecoveryKey, replace_lone_surrogates};
+use iris_client_core::{
+    Anchor, ContentError, EncryptionQuery, MessageNumber, Query, RecoveryKey, Reference, replace_lone_surrogates,
+};
 use iris_types::message::{Body, InvalidBody, MessageId};
 use iris_types::request::{MarkRead, Request, SetFlags};
 use iris_types::{ConversationId, Durability, Flags, Seq, Target, UserId};
@@ -9,7 +11,7 @@ use serde_json::{Map, Value};
 use crate::fields::command;
 
 /// Names of all commands. `docs/chat-json.md` describes them.
-pub const NAMES: [&str; 47] = [
+pub const NAMES: [&str; 57] = [
     "send",
     "history",
     "conversations",
@@ -55,6 +57,16 @@ pub const NAMES: [&str; 47] = [
     "conversation_encryption",
     "allow_plain",
     "group_admit",
+    "edit",
+    "react",
+    "delete",
+    "timer",
+    "timeline",
+    "search",
+    "chats",
+    "fetch_history",
+    "download",
+    "cancel",
     "handled",
     "quit",
 ];
@@ -76,6 +88,41 @@ pub enum Command {
         id: Option<MessageId>,
         durability: Durability,
     },
+    /// Sends an edit, a reaction, a deletion or a timer, like a message.
+    Compose {
+        place: Place,
+        body: Body,
+    },
+    /// Uploads a file and then sends its message. `file` says where it is (`iris chat --json` only).
+    SendFile {
+        to: Target,
+        text: String,
+        reply_to: Option<Reference>,
+        file: Value,
+    },
+    /// Saves the file of a message. `rest` has the further fields, which say where (`iris chat --json` only).
+    Download {
+        place: Place,
+        message: Reference,
+        rest: Map<String, Value>,
+    },
+    /// Ends the transfer with this number (`iris chat --json` only).
+    Cancel(u64),
+    Timeline {
+        place: Place,
+        at: Anchor,
+        limit: usize,
+    },
+    /// Searches one conversation, or without `place` all.
+    Search {
+        place: Option<Place>,
+        text: String,
+        limit: usize,
+    },
+    /// Lists the conversations as the device has stored them.
+    Chats,
+    /// Fetches the next page of history that the device lacks.
+    FetchHistory(Place),
     Ask(Query),
     About(Place, About),
     /// Turns the strict behaviour on or off, or with `None` asks for it.
@@ -133,6 +180,8 @@ pub enum BadCommand {
     Fields(String),
     #[error("{0}")]
     Body(#[from] InvalidBody),
+    #[error("{0}")]
+    Content(#[from] ContentError),
     #[error("nothing is confirmed without --confirm")]
     NotConfirming,
     #[error("before and after exclude each other")]

@@ -1,6 +1,7 @@
 //! Converts refusals and errors into `error` events.
 
-use iris_client_core::{EncryptionFailure, OLD_SERVER, QueryError, SendError};
+use iris_client_core::{ContentError, EncryptionFailure, OLD_SERVER, QueryError, SendError};
+use iris_types::files::FileRefusal;
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 
@@ -40,8 +41,23 @@ impl From<BadCommand> for ErrorEvent {
         let event = Self::from(ErrorCode::InvalidBody);
         match bad {
             BadCommand::Body(_) => event,
+            BadCommand::Content(error) => error.into(),
             bad => Self { code: 0, name: "bad_command".to_owned(), reason: Some(bad.to_string()), ..event },
         }
+    }
+}
+
+impl From<ContentError> for ErrorEvent {
+    fn from(error: ContentError) -> Self {
+        Self { name: error.name().to_owned(), reason: Some(error.to_string()), ..error.refusal().into() }
+    }
+}
+
+impl From<FileRefusal> for ErrorEvent {
+    /// Converts the refusal of a ticket into an event with the code 0, because the protocol has no code for it.
+    fn from(refusal: FileRefusal) -> Self {
+        let name = refusal.name().to_owned();
+        Self { code: 0, name, reason: Some(refusal.to_string()), ..ErrorCode::InvalidBody.into() }
     }
 }
 

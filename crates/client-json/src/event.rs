@@ -4,11 +4,12 @@
 //! says that they are `null`.
 //!
 //! `typescript_tests.rs` generates `web/sdk/src/events.ts` from these types, their `ts` attributes and their comments.
-//! It skips the events about encryption and losses, which the TypeScript SDK declares in files of their own.
+//! It skips the events about encryption, losses and timelines, which the TypeScript SDK declares in files of their own.
 
 mod fields;
 
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use crate::encryption::{
     Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeysChanged, SendWaits, Status,
@@ -18,7 +19,7 @@ use crate::losses::{BroughtBack, Chat, Losses, Lost, Repeated};
 
 pub use fields::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, FlagFields, Group, GroupReceipt, Last, Marks,
-    Member, Message, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken,
+    Member, Message, MessageReference, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken,
 };
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
@@ -216,4 +217,34 @@ pub enum Event {
         level: u8,
         busy: bool,
     },
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Timeline(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Found { hits: Vec<Value>, more: bool, since: Option<u64> },
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Chats { items: Vec<Value> },
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    TimelineChanged(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    TimelineStale {},
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Fetching(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Edited(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Reaction(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Deleted(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Timer(Value),
 }

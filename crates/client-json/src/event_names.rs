@@ -67,6 +67,16 @@ names! {
     Decrypted "decrypted",
     ConversationEncryption "conversation_encryption",
     CannotRead "cannot_read",
+    Timeline "timeline",
+    Found "found",
+    Chats "chats",
+    TimelineChanged "timeline_changed",
+    TimelineStale "timeline_stale",
+    Fetching "fetching",
+    Edited "edited",
+    Reaction "reaction",
+    Deleted "deleted",
+    Timer "timer",
 }
 
 /// Writes only the name of the event, because logs must not contain messages.

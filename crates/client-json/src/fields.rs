@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use crate::command::{About, BadCommand, Command};
 use crate::event::Content;
+use crate::timeline::{Pointer, with_content};
 use crate::values::{
     Names, bad, body, description, device, durability, id, place, policy, target, title, user,
 };
@@ -25,6 +26,8 @@ struct Send {
     bytes: Option<String>,
     id: Option<String>,
     durability: Option<String>,
+    reply_to: Option<Pointer>,
+    file: Option<Value>,
 }
 
 #[derive(Deserialize)]
@@ -61,6 +64,7 @@ struct Flag {
     with: Option<String>,
     group: Option<String>,
     mute: Option<bool>,
+    mute_mentions: Option<bool>,
     pin: Option<bool>,
     archive: Option<bool>,
 }
@@ -221,7 +225,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
 }
 
 /// Parses the JSON fields of the group command `name`, such as `group_invite` or `roster`. Other names are tried as
-/// commands about encryption.
+/// commands about the timeline.
 fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
     let change = |group: &str, change| Ok(ask(Query::ChangeGroup { group: id("group", group)?, change }));
     let about_user = |fields, of: fn(UserId) -> GroupChange| {
@@ -262,17 +266,35 @@ fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
             let after = after.as_deref().map(|name| user("after", name)).transpose()?;
             Ok(ask(Query::Roster(RosterQuery { group: id("group", &group)?, after, limit })))
         }
-        name => crate::encryption::command(name, fields),
+        name => crate::timeline::command(name, fields),
     }
 }
 
 impl Send {
     fn command(self) -> Result<Command, BadCommand> {
         let id = self.id.as_deref().map(MessageId::parse).transpose().map_err(|error| bad("id", error))?;
+        if self.reply_to.is_some() || self.file.is_some() {
+            return self.with_content(id);
+        }
         let body =
             body(Content { text: self.text, kind: self.kind, bytes: self.bytes, ..Content::default() })?;
         let durability = durability(self.durability.as_deref())?;
         Ok(Command::Send { to: target("to", self.to, self.group)?, body, id, durability })
+    }
+
+    fn with_content(self, id: Option<MessageId>) -> Result<Command, BadCommand> {
+        if self.kind.is_some() || self.bytes.is_some() {
+            return Err(BadCommand::Fields("reply_to and file go with text, not with kind and bytes".to_owned()));
+        }
+        let to = target("to", self.to, self.group)?;
+        let durability = durability(self.durability.as_deref())?;
+        let send = |to, body| Command::Send { to, body, id, durability };
+        match with_content(to, self.text.unwrap_or_default(), self.reply_to, self.file, send)? {
+            Command::SendFile { .. } if id.is_some() || self.durability.is_some() => {
+                Err(BadCommand::Fields("a file that is to be uploaded takes neither id nor durability".to_owned()))
+            }
+            command => Ok(command),
+        }
     }
 }
 
@@ -298,7 +320,7 @@ impl Conversations {
 
 impl Flag {
     fn command(self) -> Result<Command, BadCommand> {
-        let given = [(self.mute, Flags::MUTED), (self.pin, Flags::PINNED), (self.archive, Flags::ARCHIVED)];
+        let given = [(self.mute, Flags::MUTED), (self.pin, Flags::PINNED), (self.archive, Flags::ARCHIVED), (self.mute_mentions, Flags::MENTIONS_MUTED)];
         let (mut mask, mut values) = (Flags::default(), Flags::default());
         for (value, flag) in given {
             if let Some(on) = value {
@@ -307,7 +329,7 @@ impl Flag {
             }
         }
         if mask == Flags::default() {
-            return Err(BadCommand::Fields("at least one of mute, pin and archive".to_owned()));
+            return Err(BadCommand::Fields("at least one of mute, mute_mentions, pin and archive".to_owned()));
         }
         let place = place(self.conversation, self.with, self.group)?;
         Ok(Command::About(place, About::Flag { mask, values }))

@@ -1,10 +1,10 @@
 //! Rows of a local database that stores JSON: events that the application has not processed, and messages in the
 //! outbox.
 
-use iris_client_core::{MessageNumber, Outcome, SettledMessage, UndeliveredEntry, UnsentMessage};
+use iris_client_core::{MessageNumber, Outcome, SettledMessage, UndeliveredEntry, UnsentMessage, is_hidden, show};
 use iris_types::{
-    Audience, Change, ConversationId, ConversationState, ConversationTitle, ErrorCode, GroupDescription,
-    GroupReceipt, GroupTitle, InboxItem, InboxMessage, MessageId, Offset, Receipt, ReceiptMarkers, Refusal,
+    Attributes, Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationTitle, ErrorCode, GroupDescription,
+    GroupReceipt, GroupTitle, HistoryEntry, InboxItem, InboxMessage, MessageId, Offset, Receipt, ReceiptMarkers, Refusal,
     Role, Seq, Settings, Target, Timestamp,
 };
 use serde::{Deserialize, Serialize};
@@ -13,7 +13,7 @@ use serde_json::Value;
 use crate::BadCommand;
 use crate::event::{ChangeFields, Content, Event, Marks, Member, Message, SettingsFields};
 use crate::values::{
-    Names, bad, body, device, durability, durability_name, id, policy, reference_bytes, reference_value,
+    Names, bad, body, device, durability, durability_name, from_hexadecimal, hexadecimal, id, policy, reference_bytes, reference_value,
     target, target_fields, user,
 };
 
@@ -45,6 +45,12 @@ pub struct UnsentRow {
     group: Option<String>,
     #[serde(flatten)]
     content: Content,
+    /// The body with its attributes, if it has any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    raw: Option<String>,
+    /// The command that has made a reply, a file or a change. Applications get it in place of the body.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    given: Option<Value>,
     /// Message id. `null` if the message was accepted offline and has not been sent yet.
     id: Option<String>,
     id_given: bool,
@@ -85,6 +91,8 @@ impl From<&UnsentMessage> for UnsentRow {
             to,
             group,
             content: (&unsent.body).into(),
+            raw: unsent.body.has_attributes().then(|| raw(&unsent.body)),
+            given: crate::timeline::given(&unsent.body),
             id: unsent.id.map(|id| id.to_string()),
             id_given: unsent.id_given,
             reference: unsent.reference.as_ref().and_then(reference_value),
@@ -101,7 +109,7 @@ impl TryFrom<UnsentRow> for UnsentMessage {
         Ok(Self {
             number: MessageNumber(row.number),
             to: target("to", row.to, row.group)?,
-            body: body(row.content)?,
+            body: stored_body(row.raw.as_deref(), row.content)?,
             id: row.id.as_deref().map(message_id).transpose()?,
             id_given: row.id_given,
             reference: row.reference.as_ref().map(reference_bytes),
@@ -163,6 +171,49 @@ pub fn undelivered_entry(offset: Offset, event: Event) -> Result<UndeliveredEntr
     Ok(UndeliveredEntry::Item { offset, item })
 }
 
+/// Returns a message and its conversation, from the JSON event that was stored for it. `None` if the row is damaged.
+#[must_use]
+pub fn stored_message(event: Event) -> Option<(ConversationId, HistoryEntry)> {
+    let message = match event {
+        Event::Message(message) => message_of(message).ok()?,
+        Event::Member(member) => change_of(member).ok()?,
+        _ => return None,
+    };
+    let InboxMessage { conversation, seq, id, from, sent_at, body, .. } = message;
+    Some((conversation, HistoryEntry { seq, id, from, sent_at, body }))
+}
+
+/// Returns the row of a message: the event that applications get, and the body itself if that event does not tell all
+/// of it. `event_of` makes the event for a body.
+pub(crate) fn as_row(body: &Body, event_of: impl FnOnce(&Body) -> Event) -> Event {
+    let hidden = is_hidden(body);
+    let mut shown = body.clone();
+    if !hidden {
+        show(&mut shown);
+    }
+    let mut event = event_of(&shown);
+    if let Event::Message(message) = &mut event {
+        message.raw = (body.has_attributes() || body.kind().is_content()).then(|| raw(body));
+        message.hidden = hidden;
+    }
+    event
+}
+
+/// Writes the kind, the attributes and the bytes of a body in hexadecimal, with colons between them.
+fn raw(body: &Body) -> String {
+    let attributes = hexadecimal(&body.attributes().encode());
+    format!("{:02x}:{attributes}:{}", body.kind().0, hexadecimal(body.bytes()))
+}
+
+fn stored_body(raw: Option<&str>, content: Content) -> Result<Body, BadCommand> {
+    let Some(raw) = raw else { return body(content) };
+    let parts = raw.split(':').map(from_hexadecimal).collect::<Result<Vec<_>, _>>()?;
+    let [kind, attributes, bytes] = parts.as_slice() else { return Err(BadCommand::NotOneBody) };
+    let kind = BodyKind(*kind.first().ok_or(BadCommand::NotOneBody)?);
+    let attributes = Attributes::decode(attributes).map_err(|error| bad("raw", error))?;
+    Ok(Body::new(kind, bytes.clone().into())?.with_attributes(attributes))
+}
+
 /// Returns the result of the message `number`, from the `sent`, `accepted` or `error` event that was stored for it.
 ///
 /// # Errors
@@ -206,7 +257,7 @@ fn message_of(message: Message) -> Result<InboxMessage, BadCommand> {
         with,
         origin: message.origin.as_deref().map(device).transpose()?,
         sent_at: Timestamp(message.sent_at),
-        body: body(message.content)?,
+        body: stored_body(message.raw.as_deref(), message.content)?,
     })
 }
 

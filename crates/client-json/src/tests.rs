@@ -178,7 +178,7 @@ fn every_command_is_read() {
         (json!({"handled": {"number": 7}}), Command::Handled(7)),
         (json!({"quit": {}}), Command::Quit),
     ];
-    let cases = Vec::from_iter(cases.into_iter().chain(encryption_cases(group, device)));
+    let cases = Vec::from_iter(cases.into_iter().chain(encryption_cases(group, device)).chain(timeline_cases()));
     for (value, expected) in &cases {
         assert_eq!(command(value), *expected, "{value}");
     }
@@ -219,6 +219,54 @@ fn encryption_cases(group: ConversationId, device: DeviceId) -> Vec<(Value, Comm
     cases.push((json!({"conversation_encryption": {"with": "bob"}}), about(About::Encryption)));
     cases.push((json!({"allow_plain": {"with": "bob", "on": true}}), about(About::AllowPlain(true))));
     cases
+}
+
+fn timeline_cases() -> Vec<(Value, Command)> {
+    use iris_client_core::{Anchor, Draft, MessageNumber, Reference};
+    let id = "01923456-789a-7fff-bfff-ffffffffffff";
+    let named = json!({"from": "bob", "id": id});
+    let message = Reference::Sent { from: user("bob"), id: MessageId::parse(id).unwrap() };
+    let to = Target::User(user("bob"));
+    let place = Place::Target(to.clone());
+    let compose = |body| Command::Compose { place: place.clone(), body };
+    let timeline = |at| Command::Timeline { place: place.clone(), at, limit: 50 };
+    let reply = Draft::message("yes", Some(Reference::Unsent(MessageNumber(3))), None).unwrap();
+    let rest = json!({"path": "."}).as_object().unwrap().clone();
+    vec![
+        (
+            json!({"send": {"to": "bob", "text": "yes", "reply_to": {"outbox_number": 3}}}),
+            Command::Send { to: to.clone(), body: reply, id: None, durability: Durability::Quorum },
+        ),
+        (
+            json!({"send": {"to": "bob", "file": {"path": "a"}}}),
+            Command::SendFile { to, text: String::new(), reply_to: None, file: json!({"path": "a"}) },
+        ),
+        (
+            json!({"edit": {"with": "bob", "message": named, "text": "no"}}),
+            compose(Draft::edit(message.clone(), "no").unwrap()),
+        ),
+        (
+            json!({"react": {"with": "bob", "message": named, "emoji": ["👍"]}}),
+            compose(Draft::reaction(message.clone(), vec!["👍".to_owned()]).unwrap()),
+        ),
+        (json!({"delete": {"with": "bob", "message": named}}), compose(Draft::deletion(message.clone()).unwrap())),
+        (json!({"timer": {"with": "bob", "seconds": null}}), compose(Draft::timer(None).unwrap())),
+        (json!({"timeline": {"with": "bob"}}), timeline(Anchor::Latest)),
+        (json!({"timeline": {"with": "bob", "before": "k"}}), timeline(Anchor::Before("k".to_owned()))),
+        (json!({"timeline": {"with": "bob", "around": {"seq": 4}}}), timeline(Anchor::AroundSeq(Seq(4)))),
+        (json!({"timeline": {"with": "bob", "around": named}}), timeline(Anchor::AroundMessage(message.clone()))),
+        (
+            json!({"search": {"text": "tea", "limit": 5}}),
+            Command::Search { place: None, text: "tea".to_owned(), limit: 5 },
+        ),
+        (json!({"chats": {}}), Command::Chats),
+        (json!({"fetch_history": {"with": "bob"}}), Command::FetchHistory(place.clone())),
+        (
+            json!({"download": {"with": "bob", "message": named, "path": "."}}),
+            Command::Download { place: place.clone(), message, rest },
+        ),
+        (json!({"cancel": {"transfer": 2}}), Command::Cancel(2)),
+    ]
 }
 
 #[test]
@@ -282,6 +330,14 @@ fn a_reference_survives_a_bad_command() {
         json!({"roster": {"group": "1"}}),
         json!({"settings": {"last_seen": "friends"}}),
         json!({"typing": {"conversation": hex}}),
+        json!({"send": {"to": "bob", "kind": 7, "bytes": "00", "reply_to": {"outbox_number": 1}}}),
+        json!({"send": {"to": "bob", "text": "x", "reply_to": {"from": "bob"}}}),
+        json!({"edit": {"with": "bob", "message": {"outbox_number": 1}, "text": ""}}),
+        json!({"delete": {"with": "bob", "message": {"outbox_number": 1}, "text": "x"}}),
+        json!({"timer": {"with": "bob"}}),
+        json!({"timer": {"with": "bob", "seconds": 5}}),
+        json!({"timeline": {"with": "bob", "limit": 257}}),
+        json!({"timeline": {"with": "bob", "before": "a", "around": "b"}}),
     ] {
         let mut with = value.clone();
         with["ref"] = json!([7]);
@@ -299,6 +355,7 @@ fn refusal_never_repeats_a_value() {
         json!({"group_policy": {"group": "secret", "policy": "secret"}}),
         json!({"group_role": {"group": "0102030405060708090a0b0c0d0e0f10", "user": "bob", "role": "secret"}}),
         json!({"flag": "secret"}),
+        json!({"react": {"with": "bob", "message": {"outbox_number": 1}, "emoji": "secret"}}),
         json!({"recover": {"key": "secret"}}),
     ] {
         let refusal = Line::parse(&value.to_string()).command.unwrap_err().to_string();

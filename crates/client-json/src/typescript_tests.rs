@@ -13,8 +13,8 @@ use ts_rs::TS;
 use self::object::{Object, compact, config, indent};
 use crate::encryption::reach::{FirstKey, Reach};
 use crate::{
-    ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,
-    Marks, Member, Message, Presence, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken, With,
+    ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FileFields, FlagFields, Group, GroupReceipt, Last,
+    Marks, Member, Message, MessageReference, Presence, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken, With,
 };
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/sdk/src/events.ts");
@@ -98,6 +98,8 @@ fn entries() -> Vec<String> {
     let member = Object::of::<Member>().without_flattened::<ChangeFields>().without(&["origin"]);
     vec![
         interface_of::<Content>("", &Object::of::<Content>().take(BODY)),
+        interface_of::<MessageReference>("", &Object::of::<MessageReference>()),
+        interface_of::<FileFields>("", &Object::of::<FileFields>()),
         interface_of::<Message>(" extends Content, OldEntry", &message),
         change(),
         alias_of::<Member>(&format!("Change & OldMember & {member}")),

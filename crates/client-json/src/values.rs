@@ -94,14 +94,19 @@ impl From<&Body> for Content {
             let (encrypted, doubtful) = (kind != BodyKind::TEXT, kind == BodyKind::DOUBTFUL_TEXT);
             return Self { text: Some(text.to_owned()), encrypted, doubtful, ..Self::default() };
         }
-        let unreadable = match kind {
-            BodyKind::ENCRYPTED => Some("waiting"),
-            BodyKind::NO_KEY => Some("no_key"),
-            BodyKind::REJECTED => Some("rejected"),
-            BodyKind::UNSUPPORTED => Some("unsupported"),
-            _ => None,
-        };
+        let unreadable = unreadable_name(kind);
         Self { kind: Some(kind.0), bytes: Some(hexadecimal(body.bytes())), unreadable, ..Self::default() }
+    }
+}
+
+/// Returns the reason why a body of this kind has no content, `None` if it has one.
+pub(crate) const fn unreadable_name(kind: BodyKind) -> Option<&'static str> {
+    match kind {
+        BodyKind::ENCRYPTED => Some("waiting"),
+        BodyKind::NO_KEY => Some("no_key"),
+        BodyKind::REJECTED => Some("rejected"),
+        BodyKind::UNSUPPORTED => Some("unsupported"),
+        _ => None,
     }
 }
 
@@ -182,17 +187,19 @@ impl From<Flags> for FlagFields {
             pinned: flags.has(Flags::PINNED),
             archived: flags.has(Flags::ARCHIVED),
             blocked: flags.has(Flags::BLOCKED),
+            mentions_muted: flags.has(Flags::MENTIONS_MUTED),
         }
     }
 }
 
 impl From<FlagFields> for Flags {
-    fn from(FlagFields { muted, pinned, archived, blocked }: FlagFields) -> Self {
+    fn from(FlagFields { muted, pinned, archived, blocked, mentions_muted }: FlagFields) -> Self {
         let all = [
             (muted, Self::MUTED),
             (pinned, Self::PINNED),
             (archived, Self::ARCHIVED),
             (blocked, Self::BLOCKED),
+            (mentions_muted, Self::MENTIONS_MUTED),
         ];
         let set = all.into_iter().filter(|(is_set, _)| *is_set);
         set.fold(Self::default(), |flags, (_, flag)| flags.changed(flag, flag))

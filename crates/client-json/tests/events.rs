@@ -6,6 +6,8 @@
 #[path = "samples/encryption.rs"]
 mod encryption;
 mod samples;
+#[path = "samples/timeline.rs"]
+mod timeline;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,10 +49,11 @@ fn quoted(text: &str) -> impl Iterator<Item = &str> {
         .filter(|word| !word.is_empty())
 }
 
-/// Returns the names of all fields, also of those within lists, but not of those within a reference.
+/// Returns the names of all fields, also of those within lists, but not of those within a reference. Items and files,
+/// which have a `type`, have tables of their own.
 fn names_in(value: &Value, found: &mut BTreeSet<String>) {
     match value {
-        Value::Object(fields) => {
+        Value::Object(fields) if !fields.contains_key("type") => {
             for (name, value) in fields {
                 found.insert(name.clone());
                 if name != "ref" {
@@ -116,6 +119,8 @@ fn every_event_has_the_documented_fields() {
         events.extend(codec().notice(&Notice::cannot_read(with, vec![user("bob")], false)));
     }
     events.extend(events_about_losses());
+    events.extend(timeline::notices().iter().filter_map(|notice| codec().with_changes(true).notice(notice)));
+    events.extend(timeline::client_events().iter().flat_map(|event| codec().events(event)));
     events.extend(codec().notice(&Notice::load(4)));
     for event in &events {
         let line = serde_json::to_value(event).unwrap();
@@ -138,6 +143,25 @@ fn every_event_has_the_documented_fields() {
     }
     let all: BTreeSet<&str> = documented.keys().map(String::as_str).collect();
     assert_eq!(all, BTreeSet::from_iter(Event::NAMES.iter().copied()));
+}
+
+#[test]
+fn changes_have_events_only_on_request() {
+    let events = Vec::from_iter(timeline::notices().iter().filter_map(|notice| codec().notice(notice)));
+    let names = BTreeSet::from_iter(events.iter().map(Event::name));
+    assert_eq!(names, BTreeSet::from(["chats", "found", "timeline"]));
+}
+
+#[test]
+fn stored_reply_has_its_text_and_is_read_back_whole() {
+    let (reply, edit) = timeline::stored_messages();
+    for (message, shown) in [(reply, r#""a.txt" null"#), (edit, "null true")] {
+        let item = InboxItem::Message(message);
+        let row = serde_json::to_value(codec().item(&item)).unwrap();
+        assert_eq!(format!("{} {}", row["message"]["text"], row["message"]["hidden"]), shown);
+        let entry = undelivered_entry(Offset(5), serde_json::from_str(&row.to_string()).unwrap()).unwrap();
+        assert_eq!(entry, UndeliveredEntry::Item { offset: Offset(5), item });
+    }
 }
 
 #[test]

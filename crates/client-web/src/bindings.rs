@@ -17,6 +17,14 @@ pub fn commands() -> Vec<String> {
     crate::commands().map(str::to_owned).collect()
 }
 
+/// Returns the fields of the `error` with which a command would be refused for its form, and nothing if it is valid.
+#[wasm_bindgen]
+#[must_use]
+pub fn check(command: &str) -> Option<String> {
+    let refused = iris_client_json::Line::parse(command).command.err()?;
+    Some(json!(ErrorEvent::from(refused)).to_string())
+}
+
 /// Makes an invitation key from 32 new random bytes. Returns JSON with the secret `key` for the link, and the bytes of the
 /// public `invitation` for the server.
 #[wasm_bindgen(js_name = createInvitation)]
@@ -75,9 +83,14 @@ impl Machine {
         self.0.disconnected(wall as u64, monotonic as u64);
     }
 
-    pub fn stored(&mut self, token: f64, repeated: &[f64], kept: &str) {
+    pub fn stored(&mut self, token: f64, repeated: &[f64], kept: &str, scans: Vec<u8>, messages: &str) -> Result<(), String> {
         let repeated: Vec<u64> = repeated.iter().map(|offset| *offset as u64).collect();
-        self.0.stored(token as u64, &repeated, kept);
+        self.0.stored(token as u64, &repeated, kept, scans, messages).map_err(|error| error.to_string())
+    }
+
+    #[wasm_bindgen(js_name = fetchHistory)]
+    pub fn fetch_history(&mut self) {
+        self.0.fetch_history();
     }
 
     /// Carries out a command. Returns `{"number": N}` with the number of the message or query, or an `error` event.

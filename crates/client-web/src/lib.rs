@@ -5,7 +5,7 @@
 //! SDK (`web/sdk`) provides those of the browser.
 //!
 //! - [`Machine`] is one device of a user. It also runs natively, for tests.
-//! - `bindings.rs` exports it to JavaScript with wasm-bindgen, only for `wasm32`.
+//! - `bindings.rs` exports it to JavaScript with wasm-bindgen, only for `wasm32`, and `files.rs` the encryption of files.
 //! - `output.rs` and `rows.rs` have the JSON types around events. `web/sdk/src/machine.ts` declares the same types in
 //!   TypeScript. `web/tests/samples.ts`, which a test of this crate writes, proves that they agree.
 //!
@@ -18,6 +18,8 @@ mod bindings;
 #[path = "../../protocol/tests/vectors/client_fields.rs"]
 mod client_fields;
 mod command;
+#[cfg(target_arch = "wasm32")]
+mod files;
 #[cfg(feature = "vectors")]
 #[allow(clippy::unwrap_used, clippy::indexing_slicing)]
 #[path = "../../protocol/tests/vectors/items.rs"]
@@ -34,11 +36,12 @@ mod rows;
 #[allow(clippy::unwrap_used, clippy::indexing_slicing)]
 #[path = "../../protocol/tests/vectors/server_fields.rs"]
 mod server_fields;
+mod table;
 #[cfg(feature = "vectors")]
 mod vectors;
 
 pub use command::{CommandError, commands};
-pub use machine::{InvalidJson, Machine, StartError};
+pub use machine::{DamagedTable, InvalidJson, Machine, StartError};
 pub use options::{Encryption, InvalidOptions};
 pub use output::{AnswerJson, MarkJson, OutputJson};
-pub use rows::{OperationRow, RestoredRows, SettledRow, UndeliveredRow};
+pub use rows::{ErasedRow, OperationRow, RestoredRows, SettledRow, UndeliveredRow};

@@ -2,13 +2,14 @@
 
 use bytes::Bytes;
 use iris_client_core::{ClientCore, Config, Now, Output, Recognised, StoreToken};
-use iris_client_json::{EventCodec, InvalidRow};
+use iris_client_json::{EventCodec, InvalidRow, stored_message};
 use iris_types::{DeviceId, InvalidName, Monotonic, Offset, Timestamp, UserId};
 
 use crate::command::{self, CommandError};
 use crate::options::{Encryption, InvalidOptions};
 use crate::output::{MarkJson, OutputJson};
 use crate::rows::{RestoredRows, UndeliveredRow};
+use crate::table;
 
 /// A [`ClientCore`] whose arguments and results are JSON. Times are in milliseconds.
 #[derive(Debug)]
@@ -41,6 +42,11 @@ pub struct InvalidJson {
     column: usize,
 }
 
+/// Error for results of reads that are not what the machine has stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the local database is damaged: a row of the timeline is malformed")]
+pub struct DamagedTable;
+
 impl Machine {
     /// Creates the state machine from the content of the local database. `restored` is a [`RestoredRows`] in JSON.
     /// `seed` has to be random, and new at each start. Without `encryption` the client sends plain text.
@@ -56,7 +62,7 @@ impl Machine {
     ) -> Result<Self, StartError> {
         let (user, device) = (UserId::new(user)?, DeviceId::new(device)?);
         let restored: RestoredRows = serde_json::from_str(restored).map_err(invalid_json)?;
-        let codec = EventCodec::new(user.clone(), device.clone()).with_origins();
+        let codec = EventCodec::new(user.clone(), device.clone()).with_origins().with_changes(true);
         let (config, restored) = (Config::new(user, device), restored.try_into()?);
         let core = match encryption {
             Some(given) => {
@@ -66,12 +72,17 @@ impl Machine {
             }
             None => ClientCore::new(config, restored, seed),
         };
-        Ok(Self { core, codec, outputs: Vec::new() })
+        Ok(Self { core: core.with_timeline(), codec, outputs: Vec::new() })
     }
 
     /// Mixes random bytes from the browser into future keys.
     pub fn add_entropy(&mut self, entropy: &[u8; 32]) {
         self.core.add_entropy(entropy);
+    }
+
+    /// Fetches the history of all conversations from now on, in the background.
+    pub fn fetch_history(&mut self) {
+        self.core.fetch_all_history(true);
     }
 
     /// Starts the login, after the browser has opened a connection. `token` is the JWT that authenticates the user.
@@ -98,13 +109,31 @@ impl Machine {
     /// Records that all `store` outputs up to `token` are durable. `repeated` lists, in ascending order, the offsets of
     /// stored messages that the device had already received before the server was restored from a backup. The
     /// application does not get them again. `kept` is a JSON array with the results of `find_kept`, as rows of undelivered
-    /// entries. A damaged one counts as missing.
-    pub fn stored(&mut self, token: u64, repeated: &[u64], kept: &str) {
+    /// entries. A damaged one counts as missing. `scans` has the results of `scan`, as `table.rs` describes them. `messages`
+    /// is a JSON array with a list for each `read_messages`, whose elements are events as JSON texts.
+    ///
+    /// # Errors
+    /// [`DamagedTable`] if `scans` or `messages` is malformed. The machine cannot go on then.
+    pub fn stored(
+        &mut self,
+        token: u64,
+        repeated: &[u64],
+        kept: &str,
+        scans: Vec<u8>,
+        messages: &str,
+    ) -> Result<(), DamagedTable> {
+        let scans = table::unpack(scans.into()).ok_or(DamagedTable)?;
+        let messages: Vec<Vec<String>> = serde_json::from_str(messages).map_err(|_| DamagedTable)?;
+        let messages = messages.iter().map(|rows| {
+            let read = rows.iter().filter_map(|row| stored_message(serde_json::from_str(row).ok()?));
+            Recognised::Messages(read.collect())
+        });
         let kept: Vec<UndeliveredRow> = serde_json::from_str(kept).unwrap_or_default();
         let repeated = repeated.iter().map(|offset| Recognised::Repeated(Offset(*offset)));
-        let recognised: Vec<_> =
-            repeated.chain(kept.into_iter().filter_map(UndeliveredRow::into_kept)).collect();
+        let kept = kept.into_iter().filter_map(UndeliveredRow::into_kept);
+        let recognised: Vec<_> = repeated.chain(kept).chain(scans).chain(messages).collect();
         self.core.stored(StoreToken(token), &recognised);
+        Ok(())
     }
 
     /// Carries out a command in JSON, one of [`crate::commands`]. Returns the number that identifies the message or

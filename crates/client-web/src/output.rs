@@ -1,6 +1,6 @@
 //! Outputs of a turn as JSON.
 
-use iris_client_core::{ClientEvent, DecryptedNumber, HandledUpTo, MessageNumber, Output, QueryNumber};
+use iris_client_core::{ClientEvent, DecryptedNumber, HandledUpTo, MessageNumber, Notice, Output, QueryNumber, TimelineNotice};
 use iris_client_json::{ErrorEvent, Event, EventCodec};
 use iris_types::Offset;
 use serde::{Deserialize, Serialize};
@@ -36,6 +36,11 @@ pub enum OutputJson {
     Stopped {
         error: ErrorEvent,
     },
+    /// The answer to the command `file_ticket`.
+    Ticket {
+        query: u64,
+        ticket: String,
+    },
     /// Events for the application. `answer` names the query that they answer, if any. Unless `mark` is `null`, pass it
     /// to [`crate::Machine::handled`] once the application has processed all of them.
     Events {
@@ -68,14 +73,19 @@ impl OutputJson {
         match output {
             Output::Connect { at } => Self::Connect { at: at.0 },
             Output::Disconnect => Self::Disconnect,
-            Output::Notice(notice @ iris_client_core::Notice::Strict { query, .. }) => Self::Events {
+            Output::Notice(Notice::FileTicket { query, result, .. }) => match result {
+                Ok(ticket) => Self::Ticket { query: query.0, ticket: ticket.ticket.clone() },
+                Err(refusal) => Self::Events {
+                    events: vec![Event::Error((*refusal).into())],
+                    answer: Some(AnswerJson { query: query.0, is_complete: true }),
+                    mark: None,
+                },
+            },
+            Output::Notice(notice) => Self::Events {
                 events: Vec::from_iter(codec.notice(notice)),
-                answer: Some(AnswerJson { query: query.0, is_complete: false }),
+                answer: answer_of(notice),
                 mark: None,
             },
-            Output::Notice(notice) => {
-                Self::Events { events: Vec::from_iter(codec.notice(notice)), answer: None, mark: None }
-            }
             Output::Store { token, operations } => Self::Store {
                 token: token.0,
                 operations: operations.iter().map(|operation| OperationRow::new(operation, codec)).collect(),
@@ -97,6 +107,17 @@ impl OutputJson {
             }
         }
     }
+}
+
+/// Returns the query that a notice answers, `None` if nobody has asked for it.
+fn answer_of(notice: &Notice) -> Option<AnswerJson> {
+    let (query, is_complete) = match notice {
+        Notice::Strict { query, .. } => (*query, false),
+        Notice::Timeline(TimelineNotice::Found { query, batch, .. }) => (*query, !batch.more),
+        Notice::Timeline(notice) => (notice.answers()?, true),
+        _ => return None,
+    };
+    Some(AnswerJson { query: query.0, is_complete })
 }
 
 impl From<HandledUpTo> for MarkJson {

@@ -1,7 +1,7 @@
 //! Content of the local database as JSON. Inbox entries and results of messages are stored as the events that the
 //! application gets for them.
 
-use iris_client_core::{MessageName, MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry};
+use iris_client_core::{ErasedMessage, MessageName, MessageNumber, Recognised, Restored, StoreOperation, TableOperation, UndeliveredEntry};
 use iris_client_json::{
     Event, EventCodec, InvalidRow, UnsentRow, With, from_hexadecimal, hexadecimal, known_target,
     settled_send, undelivered_entry,
@@ -68,6 +68,45 @@ pub enum OperationRow {
     PutDecrypted {
         event: Event,
     },
+    /// Stores a row of the timeline's table. Keys are hexadecimal, which keeps their order. `row` is hexadecimal, too, and
+    /// is what a scan has to return.
+    PutRow {
+        key: String,
+        row: String,
+    },
+    DeleteRow {
+        key: String,
+    },
+    /// Deletes the rows with `start <= key < end`.
+    DeleteRows {
+        start: String,
+        end: String,
+    },
+    /// Reads the first `limit` rows of such a range, or the last ones, descending.
+    Scan {
+        start: String,
+        end: String,
+        limit: usize,
+        is_descending: bool,
+    },
+    /// Reads the first `limit` messages behind a conversation and `seq`.
+    ReadMessages {
+        after: Option<(String, u64)>,
+        limit: usize,
+    },
+    Erase {
+        messages: Vec<ErasedRow>,
+    },
+}
+
+/// A message that was deleted or has expired, and the id of its file.
+#[derive(Serialize)]
+pub struct ErasedRow {
+    conversation: String,
+    id: String,
+    from: String,
+    seq: u64,
+    file: Option<String>,
 }
 
 /// Result of a message that this device has sent, stored as the event `sent`, `accepted` or `error`.
@@ -134,7 +173,43 @@ impl OperationRow {
             StoreOperation::PutKeys { name, bytes } => {
                 Self::PutKeys { name: name.clone(), bytes: bytes.as_deref().map(hexadecimal) }
             }
-            StoreOperation::PutDecrypted(message) => Self::PutDecrypted { event: codec.message(message) },
+            StoreOperation::PutDecrypted(message) => Self::PutDecrypted { event: codec.message_row(message) },
+            StoreOperation::Timeline(operation) => Self::of_table(operation),
+            StoreOperation::ReadMessages { after, limit } => Self::ReadMessages {
+                after: after.map(|(conversation, seq)| (conversation.to_string(), seq.0)),
+                limit: *limit,
+            },
+            StoreOperation::Erase(messages) => Self::Erase { messages: messages.iter().map(Into::into).collect() },
+        }
+    }
+
+    fn of_table(operation: &TableOperation) -> Self {
+        match operation {
+            TableOperation::Put(row) => {
+                Self::PutRow { key: hexadecimal(&row.key), row: hexadecimal(&crate::table::pack(row)) }
+            }
+            TableOperation::Delete(key) => Self::DeleteRow { key: hexadecimal(key) },
+            TableOperation::DeleteRange { start, end } => {
+                Self::DeleteRows { start: hexadecimal(start), end: hexadecimal(end) }
+            }
+            TableOperation::Scan(scan) => Self::Scan {
+                start: hexadecimal(&scan.start),
+                end: hexadecimal(&scan.end),
+                limit: scan.limit,
+                is_descending: scan.is_descending,
+            },
+        }
+    }
+}
+
+impl From<&ErasedMessage> for ErasedRow {
+    fn from(erased: &ErasedMessage) -> Self {
+        Self {
+            conversation: erased.name.conversation.to_string(),
+            id: erased.name.id.to_string(),
+            from: erased.name.from.to_string(),
+            seq: erased.seq.0,
+            file: erased.file.map(|file| file.to_string()),
         }
     }
 }

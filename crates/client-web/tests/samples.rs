@@ -13,7 +13,7 @@ mod samples;
 use std::path::PathBuf;
 
 use iris_client_core::{
-    MessageName, MessageNumber, Output, OwnMessage, StoreOperation, StoreToken, UnsentMessage,
+    Draft, ErasedMessage, MessageName, MessageNumber, Output, OwnMessage, Reference, Scan, StoreOperation, StoreToken, TableOperation, TableRow, UnsentMessage,
 };
 use iris_client_json::EventCodec;
 use iris_client_web::{Machine, OutputJson};
@@ -60,10 +60,27 @@ fn operations() -> Vec<StoreOperation> {
         StoreOperation::PutKeys { name: "c/sample".to_owned(), bytes: Some(vec![0, 255].into()) },
         StoreOperation::PutKeys { name: "c/sample".to_owned(), bytes: None },
     ];
+    let edit = Draft::edit(Reference::Unsent(MessageNumber(1)), "ho").unwrap();
+    operations.push(StoreOperation::PutUnsent(UnsentMessage { body: edit, ..unsent(&Target::Group(GROUP), None) }));
+    operations.extend(timeline_operations());
     operations.extend(encryption::messages().into_iter().map(StoreOperation::PutDecrypted));
     operations.extend(settled().into_iter().map(StoreOperation::Settle));
     operations
         .extend(items().into_iter().map(|item| StoreOperation::PutReceived { offset: Offset(5), item }));
+    operations
+}
+
+fn timeline_operations() -> Vec<StoreOperation> {
+    let name = MessageName { conversation: GROUP, id: id(), from: user("bob") };
+    let on_table = [
+        TableOperation::Put(TableRow { key: "a".into(), value: "b".into() }),
+        TableOperation::Delete("a".into()),
+        TableOperation::DeleteRange { start: "a".into(), end: "b".into() },
+        TableOperation::Scan(Scan { start: "a".into(), end: "b".into(), limit: 1, is_descending: true }),
+    ];
+    let mut operations = Vec::from(on_table.map(StoreOperation::Timeline));
+    operations.push(StoreOperation::ReadMessages { after: Some((GROUP, Seq(3))), limit: 1 });
+    operations.push(StoreOperation::Erase(vec![ErasedMessage { name, seq: Seq(3), file: None }]));
     operations
 }
 
@@ -128,7 +145,7 @@ fn typescript_samples_are_current() {
 #[test]
 fn sampled_database_is_accepted() {
     let machine = Machine::new("alice", "laptop", &restored().to_string(), 1, None).unwrap();
-    assert_eq!(machine.unsettled(), 1, "both rows of the outbox have the same number");
+    assert_eq!(machine.unsettled(), 1, "all rows of the outbox have the same number");
 }
 
 #[test]

@@ -43,6 +43,8 @@ impl EventCodec {
                 }))
             }
             Notice::Load { level, is_busy, .. } => Some(Event::Load { level: *level, busy: *is_busy }),
+            Notice::Timeline(notice) => self.timeline(notice),
+            Notice::Changed { .. } => self.change(notice),
             notice => self.loss(notice),
         }
     }

@@ -3,6 +3,8 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::FileFields;
+
 /// Result of a sent message: the server has committed it.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
@@ -42,6 +44,14 @@ pub struct Taken {
     pub reference: Option<Value>,
 }
 
+/// A message as others refer to it: by its author and its id.
+#[derive(Clone, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct MessageReference {
+    pub from: String,
+    pub id: String,
+}
+
 /// A message of a conversation.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(optional_fields))]
@@ -60,6 +70,30 @@ pub struct Message {
     pub group_name: Option<String>,
     #[serde(flatten)]
     pub content: Content,
+    /// The message to which this one replies.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    pub reply_to: Option<MessageReference>,
+    /// With a file, `text` is its caption or else its name.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    pub file: Option<Box<FileFields>>,
+    /// Users whom the text mentions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mentions: Vec<String>,
+    /// `true` if the text is not the first version.
+    #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
+    pub edited: bool,
+    /// Time at which the message disappears.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expires_at: Option<u64>,
+    /// The body with its attributes, if the other fields do not tell all of it. Only rows of a local database have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(skip))]
+    pub raw: Option<String>,
+    /// `true` in a row that applications do not get, such as an edit.
+    #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(skip))]
+    pub hidden: bool,
     /// Device that sent one of the user's own messages. Only with [`crate::EventCodec::with_origins`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub origin: Option<String>,
@@ -212,6 +246,10 @@ pub struct FlagFields {
     pub archived: bool,
     /// `true` if the user has blocked the other member of a direct conversation.
     pub blocked: bool,
+    /// `true` if mentions do not get through `muted`.
+    #[serde(default, skip_serializing_if = "is_false")]
+    #[cfg_attr(test, ts(type = "true"))]
+    pub mentions_muted: bool,
 }
 
 /// Receipt markers: the `seq` of the last message received (`delivered`) and of the last one read.

@@ -10,7 +10,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 44] = [
+const EACH: [&str; 52] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -55,11 +55,19 @@ const EACH: [&str; 44] = [
     r#"{"conversation_encryption":{"with":"bob"}}"#,
     r#"{"allow_plain":{"with":"bob","on":true}}"#,
     r#"{"group_admit":{"group":"G","user":"bob"}}"#,
+    r#"{"edit":{"with":"bob","message":{"outbox_number":1},"text":"ho"}}"#,
+    r#"{"react":{"with":"bob","message":{"outbox_number":1},"emoji":[]}}"#,
+    r#"{"delete":{"group":"G","message":{"outbox_number":1}}}"#,
+    r#"{"timer":{"with":"bob","seconds":3600}}"#,
+    r#"{"timeline":{"with":"bob","limit":20}}"#,
+    r#"{"search":{"text":"tea"}}"#,
+    r#"{"chats":{}}"#,
+    r#"{"fetch_history":{"group":"G"}}"#,
 ];
 
 fn core() -> ClientCore {
     let config = Config::new(UserId::new("alice").unwrap(), DeviceId::new("web").unwrap());
-    ClientCore::with_encryption(config, Restored::default(), 7, EncryptionConfig::default(), &[7; 32])
+    ClientCore::with_encryption(config, Restored::default(), 7, EncryptionConfig::default(), &[7; 32]).with_timeline()
 }
 
 /// Runs a command. Returns the name of the error if it was refused.

@@ -1,0 +1,175 @@
+//! Commands that read the timeline, change a message, or transfer a file.
+
+use iris_client_core::{Anchor, Content, Draft, MessageNumber, Reference};
+use iris_types::limits::PAGE_ITEMS_MAX;
+use iris_types::{Body, MessageId, Seq, Target};
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+
+use super::event::{file_value, reference_value};
+use super::object::Object;
+use crate::fields::read;
+use crate::values::{bad, place, user};
+use crate::{BadCommand, Command, FileFields, Place};
+
+/// Items or hits for a command without `limit`.
+const DEFAULT_LIMIT: usize = 50;
+
+/// Fields that name a message.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Pointer {
+    from: Option<String>,
+    id: Option<String>,
+    outbox_number: Option<u64>,
+}
+
+/// The fields of a command that have not been read yet.
+struct Fields(Map<String, Value>);
+
+/// Returns the command with this name. Other names are tried as commands about encryption.
+pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
+    let parse: fn(&mut Fields) -> Result<Command, BadCommand> = match name {
+        "edit" => |fields| {
+            let body = Draft::edit(fields.message()?, &fields.required::<String>("text")?)?;
+            fields.compose(body)
+        },
+        "react" => |fields| {
+            let body = Draft::reaction(fields.message()?, fields.required("emoji")?)?;
+            fields.compose(body)
+        },
+        "delete" => |fields| {
+            let body = Draft::deletion(fields.message()?)?;
+            fields.compose(body)
+        },
+        "timer" => |fields| {
+            let body = Draft::timer(fields.required("seconds")?)?;
+            fields.compose(body)
+        },
+        "timeline" => |fields| {
+            Ok(Command::Timeline { place: fields.place()?, at: fields.anchor()?, limit: fields.limit()? })
+        },
+        "search" => search,
+        "chats" => |_| Ok(Command::Chats),
+        "fetch_history" => |fields| Ok(Command::FetchHistory(fields.place()?)),
+        "download" => |fields| {
+            let place = fields.place()?;
+            let message = fields.message()?;
+            Ok(Command::Download { place, message, rest: std::mem::take(&mut fields.0) })
+        },
+        "cancel" => |fields| Ok(Command::Cancel(fields.required("transfer")?)),
+        name => return crate::encryption::command(name, fields),
+    };
+    let Value::Object(fields) = fields else { return Err(bad(name, "an object with its fields")) };
+    let mut fields = Fields(fields);
+    let command = parse(&mut fields)?;
+    match fields.0.keys().next() {
+        Some(unknown) => Err(BadCommand::Fields(format!("unknown field `{unknown}`"))),
+        None => Ok(command),
+    }
+}
+
+fn search(fields: &mut Fields) -> Result<Command, BadCommand> {
+    let has_place = ["conversation", "with", "group"].iter().any(|name| fields.0.contains_key(*name));
+    let place = if has_place { Some(fields.place()?) } else { None };
+    Ok(Command::Search { place, text: fields.required("text")?, limit: fields.limit()? })
+}
+
+/// Returns the command for a `send` with a reply or a file. `send` makes it from a body that is complete.
+pub(crate) fn with_content(
+    to: Target,
+    text: String,
+    reply_to: Option<Pointer>,
+    file: Option<Value>,
+    send: impl FnOnce(Target, Body) -> Command,
+) -> Result<Command, BadCommand> {
+    let reply_to = reply_to.map(|pointer| pointer.reference("reply_to")).transpose()?;
+    let file = match file {
+        None => None,
+        // Only a file that is encrypted already has a key.
+        Some(file) if file.get("key").is_some() => Some(read::<FileFields>(file)?.parse()?),
+        Some(file) => return Ok(Command::SendFile { to, text, reply_to, file }),
+    };
+    Ok(send(to, Draft::message(&text, reply_to, file)?))
+}
+
+/// Returns the fields of the command that makes this content, with its name as `command` unless that is `send`. `None`
+/// for other bodies.
+pub(crate) fn given(body: &Body) -> Option<Value> {
+    if !body.kind().is_content() {
+        return None;
+    }
+    let content = Content::of(body)?;
+    let fields = Object::default().maybe("message", content.target().map(reference_value));
+    let fields = match content {
+        Content::Message { text, reply_to, file, .. } => fields
+            .with("text", text)
+            .maybe("reply_to", reply_to.as_ref().map(reference_value))
+            .maybe("file", file.as_ref().map(file_value)),
+        Content::Edit { text, .. } => fields.with("command", "edit").with("text", text),
+        Content::Reaction { emoji, .. } => fields.with("command", "react").with("emoji", emoji),
+        Content::Deletion { .. } => fields.with("command", "delete"),
+        Content::Timer { lifetime, .. } => fields.with("command", "timer").with("seconds", lifetime),
+        _ => return None,
+    };
+    Some(fields.into())
+}
+
+impl Pointer {
+    fn reference(self, field: &str) -> Result<Reference, BadCommand> {
+        match (self.from, self.id, self.outbox_number) {
+            (Some(from), Some(id), None) => {
+                let id = MessageId::parse(&id).map_err(|error| bad(field, error))?;
+                Ok(Reference::Sent { from: user(field, &from)?, id })
+            }
+            (None, None, Some(number)) => Ok(Reference::Unsent(MessageNumber(number))),
+            _ => Err(bad(field, "either from and id, or outbox_number")),
+        }
+    }
+}
+
+impl Fields {
+    fn required<T: DeserializeOwned>(&mut self, name: &str) -> Result<T, BadCommand> {
+        let missing = || BadCommand::Fields(format!("missing field `{name}`"));
+        read(self.0.remove(name).ok_or_else(missing)?).map_err(|error| bad(name, error))
+    }
+
+    fn optional<T: DeserializeOwned>(&mut self, name: &str) -> Result<Option<T>, BadCommand> {
+        read(self.0.remove(name).unwrap_or_default()).map_err(|error| bad(name, error))
+    }
+
+    fn place(&mut self) -> Result<Place, BadCommand> {
+        place(self.optional("conversation")?, self.optional("with")?, self.optional("group")?)
+    }
+
+    fn message(&mut self) -> Result<Reference, BadCommand> {
+        self.required::<Pointer>("message")?.reference("message")
+    }
+
+    fn compose(&mut self, body: Body) -> Result<Command, BadCommand> {
+        Ok(Command::Compose { place: self.place()?, body })
+    }
+
+    fn limit(&mut self) -> Result<usize, BadCommand> {
+        match self.optional("limit")?.unwrap_or(DEFAULT_LIMIT) {
+            limit @ 1..=PAGE_ITEMS_MAX => Ok(limit),
+            _ => Err(bad("limit", format_args!("1 to {PAGE_ITEMS_MAX}"))),
+        }
+    }
+
+    fn anchor(&mut self) -> Result<Anchor, BadCommand> {
+        let before = self.optional("before")?;
+        let after = self.optional("after")?;
+        match (before, after, self.0.remove("around").unwrap_or_default()) {
+            (None, None, Value::Null) => Ok(Anchor::Latest),
+            (Some(key), None, Value::Null) => Ok(Anchor::Before(key)),
+            (None, Some(key), Value::Null) => Ok(Anchor::After(key)),
+            (None, None, Value::String(key)) => Ok(Anchor::Around(key)),
+            (None, None, around) => match around.get("seq").and_then(Value::as_u64) {
+                Some(seq) => Ok(Anchor::AroundSeq(Seq(seq))),
+                None => read::<Pointer>(around)?.reference("around").map(Anchor::AroundMessage),
+            },
+            _ => Err(BadCommand::Fields("at most one of before, after and around".to_owned())),
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! Samples of replies, files, changes and timelines.
+
+use iris_client_core::{
+    ClientEvent, Content, DecryptedNumber, EncryptionEvent, FileSealer, Hit, Item, ItemKind, Notice, Reference,
+    SearchBatch, TimelineNotice, TimelinePage,
+};
+use iris_types::{
+    Attributes, Body, BodyKind, ConversationState, Flags, InboxMessage, Offset, Seq, Shown, Target,
+};
+
+use crate::samples::{AT, GROUP, QUERY, id, user};
+
+fn target() -> Reference {
+    Reference::Sent { from: user("alice"), id: id() }
+}
+
+fn reply(text: &str) -> Content {
+    let mut sealer = FileSealer::new(&[7; 48], 1).unwrap();
+    sealer.seal(&[0]).unwrap();
+    let file = sealer.finish("a.txt", "text/plain").unwrap();
+    Content::Message { text: text.to_owned(), reply_to: Some(target()), file: Some(file), lifetime: Some(3_600) }
+}
+
+fn edit() -> Content {
+    Content::Edit { target: target(), version: 1, text: "ho".to_owned() }
+}
+
+fn message(body: Body) -> InboxMessage {
+    let from = user("bob");
+    let with = from.clone().into();
+    InboxMessage { conversation: GROUP, seq: Seq(3), id: id(), from, with, origin: None, sent_at: AT, body }
+}
+
+/// Returns a reply with a file and an edit, as a database gets them.
+pub(crate) fn stored_messages() -> (InboxMessage, InboxMessage) {
+    let body = |content: Content| Body::new(BodyKind::CONTENT, content.to_bytes().into()).unwrap();
+    let mut quiet = Attributes::new();
+    quiet.quiet = true;
+    (message(body(reply(""))), message(body(edit()).with_attributes(quiet)))
+}
+
+/// Returns events with the fields that a plain text and released flags lack.
+pub(crate) fn client_events() -> Vec<ClientEvent> {
+    let shown = Shown::new(reply("@alice").to_bytes().into(), true);
+    let message = message(Body::new(BodyKind::DECRYPTED_TEXT, "@alice".into()).unwrap().with_shown(shown));
+    let flags = Flags::MENTIONS_MUTED;
+    let state = ConversationState { conversation: GROUP, read: Seq(2), unread: 1, flags, at: AT };
+    let is_list = |event: &ClientEvent| matches!(event, ClientEvent::Conversations { .. });
+    let mut list = crate::samples::client_events().into_iter().find(is_list).unwrap();
+    if let ClientEvent::Conversations { items, .. } = &mut list {
+        items[0].flags = flags;
+    }
+    vec![
+        ClientEvent::Message { offset: Offset(5), message: message.clone() },
+        ClientEvent::Encryption(EncryptionEvent::Decrypted { number: DecryptedNumber(1), message }),
+        ClientEvent::State { offset: Offset(5), state },
+        list,
+    ]
+}
+
+pub(crate) fn notices() -> Vec<Notice> {
+    let mut notices = vec![Notice::Timeline(TimelineNotice::Stale)];
+    for with in [Target::Group(GROUP), user("bob").into()] {
+        let item = Item::new("k".to_owned(), user("bob"), AT, ItemKind::Removed);
+        let mut page = TimelinePage::new(with.clone(), GROUP, vec![item.clone()]);
+        page.anchor = Some(item.key.clone());
+        let mut batch = SearchBatch::default();
+        batch.hits.push(Hit::new(with.clone(), GROUP, item));
+        let of_timeline = [
+            TimelineNotice::Page { query: QUERY, page },
+            TimelineNotice::Found { query: QUERY, batch },
+            TimelineNotice::Changed { with: with.clone(), conversation: GROUP, keys: vec![], gone: vec![] },
+            TimelineNotice::Fetched { with: with.clone(), conversation: GROUP, left: 0 },
+            TimelineNotice::Chats { query: QUERY, chats: Vec::new() },
+        ];
+        notices.extend(of_timeline.map(Notice::Timeline));
+        let changes = [
+            edit(),
+            Content::Reaction { target: target(), version: 1, emoji: vec!["👍".to_owned()] },
+            Content::Deletion { target: target() },
+            Content::Timer { version: 1, lifetime: None },
+        ];
+        notices.extend(changes.map(|content| Notice::changed(with.clone(), user("bob"), Seq(3), id(), AT, content)));
+    }
+    notices
+}
