@@ -7,8 +7,9 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { AXE, faults } from './axe.mjs';
 import { launch } from './browser.mjs';
-import { Browser, openChat, say, waitForText, waitForTicks } from './pages.mjs';
+import { Browser, openChat, say, texts, waitForText, waitForTicks } from './pages.mjs';
 import { PushService } from './pushservice.mjs';
+import { closeAll, connect, giveKeys, itemWhen, live } from './sdkclient.mjs';
 
 const LIMIT = { timeout: 120_000 };
 const service = await PushService.start();
@@ -17,6 +18,7 @@ const directory = mkdtempSync(join(tmpdir(), 'iris-profile-'));
 const profile = await launch(directory);
 
 after(async () => {
+  await closeAll();
   await Promise.all([profile.close(), others.close(), server.stop()]);
   service.close();
   rmSync(directory, { recursive: true, force: true });
@@ -84,17 +86,30 @@ async function waitForShown(worker, expected) {
   assert.deepEqual(shown, expected);
 }
 
+/** Runs in the service worker, and stops the timers after which it gives up, so that a slow machine changes nothing. */
+function stopDeadlines() {
+  self.realTimeout ??= setTimeout;
+  self.setTimeout = (call, ms) => ([500, 1_000, 4_000].includes(ms) && String(call).includes('native') ? 0 : self.realTimeout(call, ms));
+}
+
+/** Returns the service worker of a profile, and a function that hands it what the push service has got. */
+async function workerOf(context, origin) {
+  const control = await context.newCDPSession(context.pages()[0]);
+  const registered = new Promise((resolve) => control.on('ServiceWorker.workerRegistrationUpdated', ({ registrations: [one] }) => one && resolve(one)));
+  await control.send('ServiceWorker.enable');
+  const { registrationId } = await registered;
+  const worker = context.serviceWorkers()[0] ?? (await context.waitForEvent('serviceworker'));
+  await worker.evaluate(stopDeadlines);
+  return [worker, ({ text }) => control.send('ServiceWorker.deliverPushMessage', { origin, registrationId, data: text })];
+}
+
 test('a closed page is notified, from the offer to the click', LIMIT, async () => {
   const [device, given] = await newSubscription();
   await profile.addInitScript(AXE);
   await profile.addInitScript(replacePushManager, given);
   const anna = await joinAs(profile, 'anna');
   const { origin } = new URL(anna.url());
-  const control = await profile.newCDPSession(profile.pages()[0]);
-  const registered = new Promise((resolve) => control.on('ServiceWorker.workerRegistrationUpdated', ({ registrations: [one] }) => one && resolve(one)));
-  await control.send('ServiceWorker.enable');
-  const deliver = async ({ text }) =>
-    control.send('ServiceWorker.deliverPushMessage', { origin, registrationId: (await registered).registrationId, data: text });
+  const [worker, deliver] = await workerOf(profile, origin);
   assert.deepEqual(await (await profile.newCDPSession(anna)).send('Page.getInstallabilityErrors'), { installabilityErrors: [] });
 
   const ben = await others.open(await others.profile(), server, 'ben');
@@ -104,7 +119,7 @@ test('a closed page is notified, from the offer to the click', LIMIT, async () =
   await anna.waitForSelector('.offer');
   assert.deepEqual(await faults(anna, 'offer'), []);
   await profile.grantPermissions(['notifications']);
-  const [worker] = await Promise.all([profile.waitForEvent('serviceworker'), press(anna, 'button:has-text("Notify me")')]);
+  await press(anna, 'button:has-text("Notify me")');
   await press(anna, '[aria-label="Settings"]');
   await anna.waitForSelector('text=Also when this page is closed');
   await press(anna, 'button:has-text("Send a test")');
@@ -151,12 +166,95 @@ test('a closed page is notified, from the offer to the click', LIMIT, async () =
   await worker.evaluate(() => new Promise((waitUntil) => self.dispatchEvent(Object.assign(new Event('pushsubscriptionchange'), { waitUntil }))));
   await say(ben, 'four');
   await showing(worker, () => renewed.next().then(deliver));
-  await waitForShown(worker, [tested, 'ben: New message']);
+  await waitForShown(worker, [tested, 'ben: four']);
   const [address] = await worker.evaluate(click);
   const opened = await profile.newPage();
   await opened.goto(origin + address);
   await waitForText(opened, 'four');
   assert.equal(device.received.length, 1);
+});
+
+test('the service worker reads like one more tab, and gives way to a page', LIMIT, async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'iris-profile-'));
+  const context = await launch(folder);
+  t.after(() => context.close().then(() => rmSync(folder, { recursive: true, force: true })));
+  const [, given] = await newSubscription();
+  await context.addInitScript(replacePushManager, given);
+  await context.grantPermissions(['notifications']);
+  let page = await joinAs(context, 'erin');
+  const { origin } = new URL(page.url());
+  const [worker, deliver] = await workerOf(context, origin);
+  await page.click('[aria-label="Settings"]');
+  await page.getByRole('switch', { name: 'Notifications' }).check();
+  await page.waitForSelector('text=Also when this page is closed');
+  await page.keyboard.press('Escape');
+
+  const finn = await connect(server, 'finn', 'phone');
+  await Promise.all([live(finn), giveKeys(server, 'gus')]);
+  const alarms = [];
+  finn.on('alarm', (alarm) => void alarms.push(alarm));
+  const group = await finn.groups.create({ name: 'Tea', members: ['erin', 'gus'], policy: ['admins_add'] });
+  const send = async (text) => (await (await finn.send({ group, text })).done).sent;
+  // The server's own pushes are 5 seconds apart. The first test shows that they have this form.
+  const push = () => deliver({ text: JSON.stringify({ user: 'erin', conversation: group, unread: 1, from: 'finn', name: 'finn', group: 'Tea' }) });
+  const notified = async (text, expected) => {
+    const sent = await send(text);
+    await showing(worker, push);
+    await waitForShown(worker, [expected]);
+    return { from: 'finn', id: sent.id };
+  };
+  await send('hello');
+  await page.click('.chat-row:has-text("hello")');
+  await waitForText(page, 'hello');
+  await context.setOffline(true);
+  await page.reload();
+  await openChat(page, 'Tea');
+  await waitForText(page, 'hello');
+  await say(page, 'written offline');
+  await waitForText(page, 'written offline');
+  await page.close();
+  await context.setOffline(false);
+
+  // A removal makes the group change its keys.
+  await finn.groups.remove(group, 'gus');
+  await notified('after the **re-key**', 'Tea, finn: after the re-key');
+  await itemWhen(finn, { group }, ({ text }) => text === 'written offline');
+
+  // The worker has stored a message and holds the lock, while it waits for a name.
+  await send('meanwhile');
+  await worker.evaluate(() => {
+    self.realFetch = fetch;
+    self.asks = new Promise((asks) => {
+      self.fetch = (...given) => (String(given[0]).includes('profiles') ? new Promise((resolve) => asks((self.go = resolve) && true)) : self.realFetch(...given));
+    });
+  });
+  await push();
+  await worker.evaluate(() => self.asks);
+  page = await context.newPage();
+  await page.goto(origin);
+  await openChat(page, 'Tea');
+  await say(page, 'from the page');
+  await itemWhen(finn, { group }, ({ text }) => text === 'from the page');
+  assert.deepEqual(await texts(page), ['hello', 'after the re-key', 'written offline', 'meanwhile', 'from the page']);
+  assert.deepEqual(alarms, []);
+  await showing(worker, () => worker.evaluate(() => self.go(Response.error(), Object.assign(self, { fetch: self.realFetch }))));
+
+  // A page that leads answers the worker, and takes the notification back with its message.
+  await page.keyboard.press('Escape');
+  const secret = await notified('a secret', 'Tea, finn: a secret');
+  await finn.delete({ group }, secret);
+  await waitForShown(worker, []);
+  await page.close();
+
+  await finn.setTimer({ group }, 3600);
+  await send('disappears');
+  await showing(worker, push);
+  const [body] = await worker.evaluate(async () => (await self.registration.getNotifications()).map((one) => one.body));
+  assert.match(body, /^\d+ new messages$/);
+
+  // Without a token the worker gives up, by its real clock.
+  await worker.evaluate(() => Object.assign(self, { setTimeout: self.realTimeout, fetch: () => new Promise(() => undefined) }) && true);
+  await notified('unreachable', 'Tea: New message from finn');
 });
 
 test('an iPhone is told to add the page to its Home Screen', LIMIT, async () => {

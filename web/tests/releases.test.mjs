@@ -59,9 +59,19 @@ for (const release of releases) {
     assert.deepEqual((await iris.outbox()).map(({ to, text }) => [to, text]), [['bob', 'on its way'], ['bob', 'written offline']]);
     const lines = ['alice: hello bob', 'bob created Tea', 'bob renamed Tea 🍵', 'bob role alice', 'bob: Grüße 👋\nsecond line', 'bob: at five'];
     assert.deepEqual(await storedLines(iris, dump), lines);
+    const chats = await Promise.all((await iris.chats()).map(async (chat) => (await iris.items(chat)).items));
+    const itemLines = chats.flat().map((item) => line({ ...item, by: item.from }));
+    assert.deepEqual(itemLines.sort(), [...lines, 'alice: on its way', 'alice: written offline'].sort());
     assert.equal((await iris.send({ to: 'bob', text: 'new' })).number, 4);
     assert.equal(iris.encryption.isOn, release !== '0.1');
     if (iris.encryption.isOn) assert.equal((await iris.encryption.summary()).status, 'ready');
+  });
+
+  test(`${release}: a client in the background leaves the database as it is`, LIMIT, async (t) => {
+    const profile = await profileOf(fixture(release), 'alice');
+    const before = await dumpStorage(profile.indexedDB);
+    await assert.rejects(open(t, profile, { background: true }), { code: 'unsupported' });
+    assert.deepEqual(await dumpStorage(profile.indexedDB), before);
   });
 
   test(`${release}: a failed send and a read mark are kept`, LIMIT, async (t) => {

@@ -55,3 +55,16 @@ export async function giveKeys(server, ...users) {
     await iris.close(30_000);
   }
 }
+
+/** Waits until the items of a conversation are as wanted, and returns them. */
+export async function itemsWhen(iris, place, holds) {
+  const timeline = iris.timeline(place);
+  const items = await new Promise((resolve) => timeline.subscribe(({ items, loading }) => !loading && holds(items) && resolve(items)));
+  timeline.close();
+  return items;
+}
+
+/** Waits until a conversation has an item for which the condition holds, and returns it. */
+export async function itemWhen(iris, place, holds) {
+  return (await itemsWhen(iris, place, (items) => items.some(holds))).find(holds);
+}

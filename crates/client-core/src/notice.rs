@@ -135,7 +135,14 @@ impl Notice {
 
     /// Returns a [`Self::Changed`].
     #[must_use]
-    pub const fn changed(with: Target, from: UserId, seq: Seq, id: MessageId, sent_at: Timestamp, content: Content) -> Self {
+    pub const fn changed(
+        with: Target,
+        from: UserId,
+        seq: Seq,
+        id: MessageId,
+        sent_at: Timestamp,
+        content: Content,
+    ) -> Self {
         Self::Changed { with, from, seq, id, sent_at, content }
     }
 

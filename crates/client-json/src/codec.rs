@@ -10,7 +10,8 @@ use iris_types::{
 };
 
 use crate::event::{
-    self, ChangeFields, Content, ErrorEvent, Event, Last, Marks, Member, Message, MessageReference, SettingsFields, Taken,
+    self, ChangeFields, Content, ErrorEvent, Event, Last, Marks, Member, Message, MessageReference,
+    SettingsFields, Taken,
 };
 use crate::stored::as_row;
 use crate::values::{durability_name, policy_names, reference_value, target_fields};
@@ -44,7 +45,13 @@ struct Source<'a> {
 impl EventCodec {
     #[must_use]
     pub const fn new(user: UserId, device: DeviceId) -> Self {
-        Self { user, device, tells_origins: false, tells_changes: false, remembered: crate::encryption::reach::Remembered::new() }
+        Self {
+            user,
+            device,
+            tells_origins: false,
+            tells_changes: false,
+            remembered: crate::encryption::reach::Remembered::new(),
+        }
     }
 
     /// Makes the user's own messages name the device that sent them, which the TypeScript SDK has promised.
@@ -200,7 +207,8 @@ impl EventCodec {
             }),
             Outcome::Accepted => Event::Accepted(Taken { id, to, group, reference }),
             Outcome::Failed(refusal) => {
-                let error = ContentError::of_refusal(refusal).map_or_else(|| refusal.into(), ErrorEvent::from);
+                let error =
+                    ContentError::of_refusal(refusal).map_or_else(|| refusal.into(), ErrorEvent::from);
                 Event::Error(ErrorEvent { id, to, group, reference, ..error })
             }
         }

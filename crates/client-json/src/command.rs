@@ -1,7 +1,8 @@
 //! Commands of an application: one JSON object for each.
 
 use iris_client_core::{
-    Anchor, ContentError, EncryptionQuery, MessageNumber, Query, RecoveryKey, Reference, replace_lone_surrogates,
+    Anchor, ContentError, EncryptionQuery, MessageNumber, Query, RecoveryKey, Reference,
+    replace_lone_surrogates,
 };
 use iris_types::message::{Body, InvalidBody, MessageId};
 use iris_types::request::{MarkRead, Request, SetFlags};

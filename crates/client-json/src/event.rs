@@ -19,7 +19,8 @@ use crate::losses::{BroughtBack, Chat, Losses, Lost, Repeated};
 
 pub use fields::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, FlagFields, Group, GroupReceipt, Last, Marks,
-    Member, Message, MessageReference, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken,
+    Member, Message, MessageReference, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary,
+    Taken,
 };
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
@@ -222,10 +223,16 @@ pub enum Event {
     Timeline(Value),
     #[serde(skip_deserializing)]
     #[cfg_attr(test, ts(skip))]
-    Found { hits: Vec<Value>, more: bool, since: Option<u64> },
+    Found {
+        hits: Vec<Value>,
+        more: bool,
+        since: Option<u64>,
+    },
     #[serde(skip_deserializing)]
     #[cfg_attr(test, ts(skip))]
-    Chats { items: Vec<Value> },
+    Chats {
+        items: Vec<Value>,
+    },
     #[serde(skip_deserializing)]
     #[cfg_attr(test, ts(skip))]
     TimelineChanged(Value),

@@ -284,15 +284,17 @@ impl Send {
 
     fn with_content(self, id: Option<MessageId>) -> Result<Command, BadCommand> {
         if self.kind.is_some() || self.bytes.is_some() {
-            return Err(BadCommand::Fields("reply_to and file go with text, not with kind and bytes".to_owned()));
+            return Err(BadCommand::Fields(
+                "reply_to and file go with text, not with kind and bytes".to_owned(),
+            ));
         }
         let to = target("to", self.to, self.group)?;
         let durability = durability(self.durability.as_deref())?;
         let send = |to, body| Command::Send { to, body, id, durability };
         match with_content(to, self.text.unwrap_or_default(), self.reply_to, self.file, send)? {
-            Command::SendFile { .. } if id.is_some() || self.durability.is_some() => {
-                Err(BadCommand::Fields("a file that is to be uploaded takes neither id nor durability".to_owned()))
-            }
+            Command::SendFile { .. } if id.is_some() || self.durability.is_some() => Err(BadCommand::Fields(
+                "a file that is to be uploaded takes neither id nor durability".to_owned(),
+            )),
             command => Ok(command),
         }
     }
@@ -320,7 +322,12 @@ impl Conversations {
 
 impl Flag {
     fn command(self) -> Result<Command, BadCommand> {
-        let given = [(self.mute, Flags::MUTED), (self.pin, Flags::PINNED), (self.archive, Flags::ARCHIVED), (self.mute_mentions, Flags::MENTIONS_MUTED)];
+        let given = [
+            (self.mute, Flags::MUTED),
+            (self.pin, Flags::PINNED),
+            (self.archive, Flags::ARCHIVED),
+            (self.mute_mentions, Flags::MENTIONS_MUTED),
+        ];
         let (mut mask, mut values) = (Flags::default(), Flags::default());
         for (value, flag) in given {
             if let Some(on) = value {
@@ -329,7 +336,9 @@ impl Flag {
             }
         }
         if mask == Flags::default() {
-            return Err(BadCommand::Fields("at least one of mute, mute_mentions, pin and archive".to_owned()));
+            return Err(BadCommand::Fields(
+                "at least one of mute, mute_mentions, pin and archive".to_owned(),
+            ));
         }
         let place = place(self.conversation, self.with, self.group)?;
         Ok(Command::About(place, About::Flag { mask, values }))

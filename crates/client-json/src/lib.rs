@@ -28,11 +28,14 @@ pub use encryption::{
 };
 pub use event::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,
-    Marks, Member, Message, MessageReference, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken,
+    Marks, Member, Message, MessageReference, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields,
+    Summary, Taken,
 };
 pub use file::FileFields;
 pub use losses::{BroughtBack, Chat, Losses, Lost, Repeated};
-pub use stored::{InvalidRow, UnsentRow, With, known_target, settled_send, stored_message, undelivered_entry};
+pub use stored::{
+    InvalidRow, UnsentRow, With, known_target, settled_send, stored_message, undelivered_entry,
+};
 pub use values::{from_hexadecimal, hexadecimal, reference_bytes, reference_value};
 
 #[cfg(test)]

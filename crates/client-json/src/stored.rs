@@ -1,11 +1,13 @@
 //! Rows of a local database that stores JSON: events that the application has not processed, and messages in the
 //! outbox.
 
-use iris_client_core::{MessageNumber, Outcome, SettledMessage, UndeliveredEntry, UnsentMessage, is_hidden, show};
+use iris_client_core::{
+    MessageNumber, Outcome, SettledMessage, UndeliveredEntry, UnsentMessage, is_hidden, show,
+};
 use iris_types::{
-    Attributes, Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationTitle, ErrorCode, GroupDescription,
-    GroupReceipt, GroupTitle, HistoryEntry, InboxItem, InboxMessage, MessageId, Offset, Receipt, ReceiptMarkers, Refusal,
-    Role, Seq, Settings, Target, Timestamp,
+    Attributes, Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationTitle,
+    ErrorCode, GroupDescription, GroupReceipt, GroupTitle, HistoryEntry, InboxItem, InboxMessage, MessageId,
+    Offset, Receipt, ReceiptMarkers, Refusal, Role, Seq, Settings, Target, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -13,8 +15,8 @@ use serde_json::Value;
 use crate::BadCommand;
 use crate::event::{ChangeFields, Content, Event, Marks, Member, Message, SettingsFields};
 use crate::values::{
-    Names, bad, body, device, durability, durability_name, from_hexadecimal, hexadecimal, id, policy, reference_bytes, reference_value,
-    target, target_fields, user,
+    Names, bad, body, device, durability, durability_name, from_hexadecimal, hexadecimal, id, policy,
+    reference_bytes, reference_value, target, target_fields, user,
 };
 
 /// Reason why a row of a local database is damaged. It contains no values from the row, because they may be private.

@@ -178,7 +178,8 @@ fn every_command_is_read() {
         (json!({"handled": {"number": 7}}), Command::Handled(7)),
         (json!({"quit": {}}), Command::Quit),
     ];
-    let cases = Vec::from_iter(cases.into_iter().chain(encryption_cases(group, device)).chain(timeline_cases()));
+    let cases =
+        Vec::from_iter(cases.into_iter().chain(encryption_cases(group, device)).chain(timeline_cases()));
     for (value, expected) in &cases {
         assert_eq!(command(value), *expected, "{value}");
     }
@@ -249,12 +250,18 @@ fn timeline_cases() -> Vec<(Value, Command)> {
             json!({"react": {"with": "bob", "message": named, "emoji": ["👍"]}}),
             compose(Draft::reaction(message.clone(), vec!["👍".to_owned()]).unwrap()),
         ),
-        (json!({"delete": {"with": "bob", "message": named}}), compose(Draft::deletion(message.clone()).unwrap())),
+        (
+            json!({"delete": {"with": "bob", "message": named}}),
+            compose(Draft::deletion(message.clone()).unwrap()),
+        ),
         (json!({"timer": {"with": "bob", "seconds": null}}), compose(Draft::timer(None).unwrap())),
         (json!({"timeline": {"with": "bob"}}), timeline(Anchor::Latest)),
         (json!({"timeline": {"with": "bob", "before": "k"}}), timeline(Anchor::Before("k".to_owned()))),
         (json!({"timeline": {"with": "bob", "around": {"seq": 4}}}), timeline(Anchor::AroundSeq(Seq(4)))),
-        (json!({"timeline": {"with": "bob", "around": named}}), timeline(Anchor::AroundMessage(message.clone()))),
+        (
+            json!({"timeline": {"with": "bob", "around": named}}),
+            timeline(Anchor::AroundMessage(message.clone())),
+        ),
         (
             json!({"search": {"text": "tea", "limit": 5}}),
             Command::Search { place: None, text: "tea".to_owned(), limit: 5 },

@@ -13,8 +13,9 @@ use ts_rs::TS;
 use self::object::{Object, compact, config, indent};
 use crate::encryption::reach::{FirstKey, Reach};
 use crate::{
-    ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FileFields, FlagFields, Group, GroupReceipt, Last,
-    Marks, Member, Message, MessageReference, Presence, Receipt, RosterItem, Sent, SettingsFields, Summary, Taken, With,
+    ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FileFields, FlagFields, Group,
+    GroupReceipt, Last, Marks, Member, Message, MessageReference, Presence, Receipt, RosterItem, Sent,
+    SettingsFields, Summary, Taken, With,
 };
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/sdk/src/events.ts");

@@ -83,7 +83,14 @@ impl Machine {
         self.0.disconnected(wall as u64, monotonic as u64);
     }
 
-    pub fn stored(&mut self, token: f64, repeated: &[f64], kept: &str, scans: Vec<u8>, messages: &str) -> Result<(), String> {
+    pub fn stored(
+        &mut self,
+        token: f64,
+        repeated: &[f64],
+        kept: &str,
+        scans: Vec<u8>,
+        messages: &str,
+    ) -> Result<(), String> {
         let repeated: Vec<u64> = repeated.iter().map(|offset| *offset as u64).collect();
         self.0.stored(token as u64, &repeated, kept, scans, messages).map_err(|error| error.to_string())
     }

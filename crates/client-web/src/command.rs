@@ -1,6 +1,8 @@
 //! Carries out commands of a web application. They are those of `iris chat --json`, and `iris-client-json` parses them.
 
-use iris_client_core::{ClientCore, NewMessage, Now, Query, QueryError, QueryNumber, SendError, TimelineQuery};
+use iris_client_core::{
+    ClientCore, NewMessage, Now, Query, QueryError, QueryNumber, SendError, TimelineQuery,
+};
 use iris_client_json::{About, BadCommand, Command, ErrorEvent, Line, NAMES, Place, With, reference_bytes};
 use iris_types::request::Request;
 use iris_types::{ErrorCode, FileId, PresenceTarget, Target};
@@ -15,7 +17,11 @@ const OF_LINES: [&str; 5] = ["losses", "download", "cancel", "handled", "quit"];
 #[serde(rename_all = "snake_case")]
 enum SdkCommand {
     /// Asks for a ticket to download a file, or to upload one of `size` encrypted bytes.
-    FileTicket { place: With, id: String, size: Option<u64> },
+    FileTicket {
+        place: With,
+        id: String,
+        size: Option<u64>,
+    },
     EndSearch(u64),
 }
 
@@ -107,10 +113,14 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
             core.discard_lost(lost);
             Ok(0)
         }
-        Command::SendFile { .. } => Err(BadCommand::Fields("file: send it with files.upload".to_owned()).into()),
-        Command::Losses | Command::Download { .. } | Command::Cancel(_) | Command::Handled(_) | Command::Quit => {
-            Err(BadCommand::NotOneCommand.into())
+        Command::SendFile { .. } => {
+            Err(BadCommand::Fields("file: send it with files.upload".to_owned()).into())
         }
+        Command::Losses
+        | Command::Download { .. }
+        | Command::Cancel(_)
+        | Command::Handled(_)
+        | Command::Quit => Err(BadCommand::NotOneCommand.into()),
     }
 }
 
@@ -125,7 +135,8 @@ impl SdkCommand {
     fn run(self, core: &mut ClientCore) -> Result<u64, CommandError> {
         match self {
             Self::FileTicket { place, id, size } => {
-                let target = Target::try_from(place).map_err(|error| BadCommand::Fields(error.to_string()))?;
+                let target =
+                    Target::try_from(place).map_err(|error| BadCommand::Fields(error.to_string()))?;
                 let malformed = || BadCommand::Fields("file: its id has 32 hexadecimal digits".to_owned());
                 let file = FileId::parse(&id).ok_or_else(malformed)?;
                 let query = match size {

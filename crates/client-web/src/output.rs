@@ -1,6 +1,8 @@
 //! Outputs of a turn as JSON.
 
-use iris_client_core::{ClientEvent, DecryptedNumber, HandledUpTo, MessageNumber, Notice, Output, QueryNumber, TimelineNotice};
+use iris_client_core::{
+    ClientEvent, DecryptedNumber, HandledUpTo, MessageNumber, Notice, Output, QueryNumber, TimelineNotice,
+};
 use iris_client_json::{ErrorEvent, Event, EventCodec};
 use iris_types::Offset;
 use serde::{Deserialize, Serialize};

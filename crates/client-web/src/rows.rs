@@ -1,7 +1,10 @@
 //! Content of the local database as JSON. Inbox entries and results of messages are stored as the events that the
 //! application gets for them.
 
-use iris_client_core::{ErasedMessage, MessageName, MessageNumber, Recognised, Restored, StoreOperation, TableOperation, UndeliveredEntry};
+use iris_client_core::{
+    ErasedMessage, MessageName, MessageNumber, Recognised, Restored, StoreOperation, TableOperation,
+    UndeliveredEntry,
+};
 use iris_client_json::{
     Event, EventCodec, InvalidRow, UnsentRow, With, from_hexadecimal, hexadecimal, known_target,
     settled_send, undelivered_entry,
@@ -179,7 +182,9 @@ impl OperationRow {
                 after: after.map(|(conversation, seq)| (conversation.to_string(), seq.0)),
                 limit: *limit,
             },
-            StoreOperation::Erase(messages) => Self::Erase { messages: messages.iter().map(Into::into).collect() },
+            StoreOperation::Erase(messages) => {
+                Self::Erase { messages: messages.iter().map(Into::into).collect() }
+            }
         }
     }
 

@@ -13,7 +13,8 @@ mod samples;
 use std::path::PathBuf;
 
 use iris_client_core::{
-    Draft, ErasedMessage, MessageName, MessageNumber, Output, OwnMessage, Reference, Scan, StoreOperation, StoreToken, TableOperation, TableRow, UnsentMessage,
+    Draft, ErasedMessage, MessageName, MessageNumber, Output, OwnMessage, Reference, Scan, StoreOperation,
+    StoreToken, TableOperation, TableRow, UnsentMessage,
 };
 use iris_client_json::EventCodec;
 use iris_client_web::{Machine, OutputJson};
@@ -61,7 +62,8 @@ fn operations() -> Vec<StoreOperation> {
         StoreOperation::PutKeys { name: "c/sample".to_owned(), bytes: None },
     ];
     let edit = Draft::edit(Reference::Unsent(MessageNumber(1)), "ho").unwrap();
-    operations.push(StoreOperation::PutUnsent(UnsentMessage { body: edit, ..unsent(&Target::Group(GROUP), None) }));
+    operations
+        .push(StoreOperation::PutUnsent(UnsentMessage { body: edit, ..unsent(&Target::Group(GROUP), None) }));
     operations.extend(timeline_operations());
     operations.extend(encryption::messages().into_iter().map(StoreOperation::PutDecrypted));
     operations.extend(settled().into_iter().map(StoreOperation::Settle));

@@ -246,11 +246,9 @@ export class Host {
     const known = await this.#options.database.sendOf(key);
     if (known) return known.number;
     const { ref, command, ...fields } = message;
-    if (command) {
-      const { to, ...rest } = fields as { to?: string };
-      return this.#accept({ [command]: { ...rest, with: to }, ref: { key } });
-    }
-    const number = await this.#accept({ send: { ...fields, id }, ref: { key, ref } });
+    // The other commands name a user by `with`.
+    const given = command ? { [command]: { ...fields, to: undefined, with: 'to' in fields ? fields.to : undefined } } : { send: { ...fields, id } };
+    const number = await this.#accept({ ...given, ref: { key, ref } });
     this.#queueEvent({ name: 'stored', value: { ...message, number, queued: false, failed: null } }, undefined, null);
     return number;
   }

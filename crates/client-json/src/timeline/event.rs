@@ -172,7 +172,10 @@ fn piece_value(piece: &Piece) -> Value {
 }
 
 fn reaction_value(reaction: &Reaction) -> Value {
-    Object::default().with("emoji", reaction.emoji.as_str()).with("users", users_value(&reaction.users)).into()
+    Object::default()
+        .with("emoji", reaction.emoji.as_str())
+        .with("users", users_value(&reaction.users))
+        .into()
 }
 
 fn quote_value(quote: &Quote) -> Value {

@@ -1,8 +1,8 @@
 //! Samples of replies, files, changes and timelines.
 
 use iris_client_core::{
-    ClientEvent, Content, DecryptedNumber, EncryptionEvent, FileSealer, Hit, Item, ItemKind, Notice, Reference,
-    SearchBatch, TimelineNotice, TimelinePage,
+    ClientEvent, Content, DecryptedNumber, EncryptionEvent, FileSealer, Hit, Item, ItemKind, Notice,
+    Reference, SearchBatch, TimelineNotice, TimelinePage,
 };
 use iris_types::{
     Attributes, Body, BodyKind, ConversationState, Flags, InboxMessage, Offset, Seq, Shown, Target,
@@ -18,7 +18,12 @@ fn reply(text: &str) -> Content {
     let mut sealer = FileSealer::new(&[7; 48], 1).unwrap();
     sealer.seal(&[0]).unwrap();
     let file = sealer.finish("a.txt", "text/plain").unwrap();
-    Content::Message { text: text.to_owned(), reply_to: Some(target()), file: Some(file), lifetime: Some(3_600) }
+    Content::Message {
+        text: text.to_owned(),
+        reply_to: Some(target()),
+        file: Some(file),
+        lifetime: Some(3_600),
+    }
 }
 
 fn edit() -> Content {
@@ -80,7 +85,9 @@ pub(crate) fn notices() -> Vec<Notice> {
             Content::Deletion { target: target() },
             Content::Timer { version: 1, lifetime: None },
         ];
-        notices.extend(changes.map(|content| Notice::changed(with.clone(), user("bob"), Seq(3), id(), AT, content)));
+        notices.extend(
+            changes.map(|content| Notice::changed(with.clone(), user("bob"), Seq(3), id(), AT, content)),
+        );
     }
     notices
 }

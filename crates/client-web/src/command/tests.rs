@@ -67,7 +67,8 @@ const EACH: [&str; 52] = [
 
 fn core() -> ClientCore {
     let config = Config::new(UserId::new("alice").unwrap(), DeviceId::new("web").unwrap());
-    ClientCore::with_encryption(config, Restored::default(), 7, EncryptionConfig::default(), &[7; 32]).with_timeline()
+    ClientCore::with_encryption(config, Restored::default(), 7, EncryptionConfig::default(), &[7; 32])
+        .with_timeline()
 }
 
 /// Runs a command. Returns the name of the error if it was refused.
