@@ -3,7 +3,7 @@
 use iris_client_core::{EncryptionQuery, QueryNumber, RecoveryKey};
 use iris_types::{ConversationId, DeviceId, Target, UserId};
 
-use crate::driver::Command;
+use crate::command::Command;
 use crate::{Client, ClientError};
 
 /// [`EncryptionQuery`] documents each query and its answer. Each method returns [`ClientError::Query`] if the query was

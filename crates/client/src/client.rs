@@ -9,11 +9,14 @@ use iris_types::limits::CLIENT_CALLS_MAX;
 use iris_types::{Body, BodyKind, ConversationId, Target};
 use tokio::sync::{mpsc, oneshot};
 
-use crate::clock::{Clock, random, random_seed};
+use crate::clock::{random, random_seed};
+use crate::command::Command;
 use crate::connect::Connector;
 use crate::database::{Database, Wish};
-use crate::driver::{Command, Driver};
+use crate::driver::Driver;
 use crate::events::EventQueue;
+use crate::files::{Folder, Transfers};
+use crate::readers::Readers;
 use crate::{ClientError, ConnectError, Encryption, EncryptionMode, Events, Options};
 
 /// A running client: one device of a user. Clones belong to the same client.
@@ -26,7 +29,7 @@ pub struct Client {
 /// Result of [`Client::close`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Closed {
-    /// Number of messages that are not settled. They stay on the device, and are sent after the next start.
+    /// Number of messages that are not settled, and of uploads. They stay on the device, and are sent after the next start.
     pub unsettled: usize,
     /// Reasons why some of these messages could not be encrypted, each once.
     pub wait_reasons: Vec<WaitReason>,
@@ -41,6 +44,8 @@ pub struct ClientBuilder {
     waits_for_old_clients: bool,
     invitation: Option<crate::InvitationSecret>,
     strict: Option<bool>,
+    reports_changes: bool,
+    fetches_history: bool,
 }
 
 impl ClientBuilder {
@@ -74,16 +79,41 @@ impl ClientBuilder {
         self
     }
 
+    /// With `true`, [`Events::next_update`] also returns [`crate::Notice::Changed`] for edits, reactions, deletions and timers,
+    /// and the changes of the timeline. A [`crate::Subscription`] works without it.
+    pub const fn report_changes(mut self, reports: bool) -> Self {
+        self.reports_changes = reports;
+        self
+    }
+
+    /// With `true`, the client fetches the history of all conversations in the background, so that a search covers it.
+    pub const fn fetch_history(mut self, fetches: bool) -> Self {
+        self.fetches_history = fetches;
+        self
+    }
+
     /// Starts the client, as [`Client::connect`] describes.
     ///
     /// # Errors
     /// Those of [`Client::connect`].
     pub async fn connect(self) -> Result<(Client, Events), ClientError> {
-        let Self { options, wish, waits_for_old_clients, invitation, strict } = self;
+        let Self {
+            options,
+            wish,
+            waits_for_old_clients,
+            invitation,
+            strict,
+            reports_changes,
+            fetches_history,
+        } = self;
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
+            let folder = Folder::of(&options.state_dir);
+            let uploads = database.uploads()?;
+            folder.delete_all_but(uploads.iter().map(|upload| upload.file.id))?;
             let Options { user, device, versions, encryption, .. } = options;
+            let transfers = Transfers::new(user.clone(), folder, connector.clone(), uploads);
             let wish = if matches!(encryption, Encryption::PlainText) { Wish::PlainText } else { wish };
             if wish == Wish::PlainText {
                 database.release_encryption(&restored)?;
@@ -104,12 +134,15 @@ impl ClientBuilder {
                 Some(is_on) => core.with_strict(is_on),
                 None => core,
             };
-            Ok::<_, ClientError>((connector, database, core, mode))
+            let mut core = core.with_timeline();
+            core.fetch_all_history(fetches_history);
+            Ok::<_, ClientError>((connector, database, transfers, core, mode))
         };
-        let (connector, database, core, mode) = blocking(opening).await??;
+        let (connector, database, transfers, core, mode) = blocking(opening).await??;
         let queue = Arc::new(EventQueue::default());
         let (commands, inbox) = mpsc::channel(CLIENT_CALLS_MAX);
-        let driver = Driver::new(core, Clock::start(), connector, database, Arc::clone(&queue), inbox);
+        let readers = Readers::new(reports_changes);
+        let driver = Driver::new(core, connector, database, transfers, readers, Arc::clone(&queue), inbox);
         start(driver);
         Ok((Client { commands, mode }, Events::new(queue)))
     }
@@ -134,6 +167,8 @@ impl Client {
             waits_for_old_clients: false,
             invitation: None,
             strict: None,
+            reports_changes: false,
+            fetches_history: false,
         }
     }
 
@@ -215,6 +250,8 @@ impl Client {
     /// Closes the client. Accepts no more calls, waits until all messages are settled and all queries are answered, and
     /// disconnects. Disconnects earlier if `deadline` has passed, or if the server refuses the device for good. Events
     /// that have already arrived can still be read from [`Events`].
+    ///
+    /// It waits for transfers in the same way, and beyond the deadline for files that are still being encrypted.
     ///
     /// # Errors
     /// [`ClientError::Closed`] if the client has stopped before.

@@ -14,6 +14,7 @@ use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, ServerName};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
 
 use crate::clock::random_seed;
 use crate::race::{Progress, race};
@@ -29,6 +30,8 @@ pub(crate) struct Connector {
     /// because that server may have failed.
     first: Arc<AtomicUsize>,
     tls: TlsConnector,
+    /// The same settings, for the HTTP requests of files.
+    http_tls: TlsConnector,
     token: TokenSource,
     user: UserId,
 }
@@ -47,6 +50,8 @@ impl Connector {
                 .with_protocol_versions(&[&rustls::version::TLS13])?
                 .with_root_certificates(roots(&options.trust)?)
                 .with_no_client_auth();
+        let mut http_tls = tls.clone();
+        http_tls.alpn_protocols = vec![b"http/1.1".to_vec()];
         tls.alpn_protocols = vec![iris_protocol::ALPN.to_vec()];
         let server =
             |address: &str| server_name(address).map(|name| Server { address: address.to_owned(), name });
@@ -57,6 +62,7 @@ impl Connector {
             servers: servers.into(),
             first: Arc::default(),
             tls: TlsConnector::from(Arc::new(tls)),
+            http_tls: TlsConnector::from(Arc::new(http_tls)),
             token: options.token.clone(),
             user: options.user.clone(),
         })
@@ -66,7 +72,16 @@ impl Connector {
     pub(crate) async fn connect(self, at: Instant) -> Result<(Transport, Bytes), ConnectError> {
         tokio::time::sleep_until(at.into()).await;
         let token = self.token().await?;
-        Ok((self.open().await?, token))
+        let (stream, place) = self.open(&self.tls, self.first.load(Ordering::Relaxed)).await?;
+        self.first.store(place + 1, Ordering::Relaxed);
+        Ok((Transport::new(stream), token))
+    }
+
+    /// Opens a connection for HTTP, preferably to the server of the frames. Returns it with that server's address.
+    pub(crate) async fn open_http(&self) -> Result<(TlsStream<TcpStream>, String), ConnectError> {
+        let current = self.first.load(Ordering::Relaxed).saturating_sub(1);
+        let (stream, place) = self.open(&self.http_tls, current).await?;
+        Ok((stream, self.servers[place].address.clone()))
     }
 
     #[allow(clippy::disallowed_methods, reason = "a token source may block")]
@@ -76,11 +91,16 @@ impl Connector {
         asked.await.map_err(|error| TokenError::Provider(error.to_string()))?
     }
 
-    /// Resolves the names of all servers, and returns the first TLS connection that succeeds to one of their addresses.
-    /// Each attempt has its own timeout. Name lookups have only the timeout of the operating system.
-    async fn open(&self) -> Result<Transport, ConnectError> {
+    /// Resolves the names of all servers, and returns the first TLS connection that succeeds to one of their addresses,
+    /// with the index of its server. `first` is the index of the server to try first. Each attempt has its own timeout. Name
+    /// lookups have only the timeout of the operating system.
+    async fn open(
+        &self,
+        tls: &TlsConnector,
+        first: usize,
+    ) -> Result<(TlsStream<TcpStream>, usize), ConnectError> {
         let (mut addresses, mut failure) = (Vec::new(), None);
-        let servers = self.servers.iter().enumerate().cycle().skip(self.first.load(Ordering::Relaxed));
+        let servers = self.servers.iter().enumerate().cycle().skip(first);
         for (place, server) in servers.take(self.servers.len()) {
             match tokio::net::lookup_host(&server.address).await {
                 Ok(found) => addresses.extend(found.map(|address| (address, (place, server)))),
@@ -89,14 +109,10 @@ impl Connector {
         }
         let opened = race(addresses, |address, (place, server), progress| async move {
             let after_ms = HANDSHAKE_MS_MAX;
-            let opened = tokio::time::timeout(
-                Duration::from_millis(after_ms),
-                self.secure(server, address, &progress),
-            );
+            let opened =
+                tokio::time::timeout(Duration::from_millis(after_ms), server.secure(tls, address, &progress));
             let too_late = |_| ConnectError::TimedOut { server: server.address.clone(), after_ms };
-            let transport = opened.await.map_err(too_late)??;
-            self.first.store(place + 1, Ordering::Relaxed);
-            Ok(transport)
+            Ok((opened.await.map_err(too_late)??, place))
         });
         let no_address = || {
             let server = self.servers.iter().map(|server| &*server.address).collect::<Vec<_>>().join(",");
@@ -104,27 +120,25 @@ impl Connector {
         };
         opened.await.unwrap_or_else(|| Err(failure.unwrap_or_else(no_address)))
     }
+}
 
+impl Server {
     async fn secure(
         &self,
-        server: &Server,
+        tls: &TlsConnector,
         address: SocketAddr,
         progress: &Progress,
-    ) -> Result<Transport, ConnectError> {
+    ) -> Result<TlsStream<TcpStream>, ConnectError> {
         let stream = TcpStream::connect(address).await.and_then(|stream| {
             stream.set_nodelay(true)?;
             Ok(stream)
         });
-        let stream = stream.map_err(|error| server.unreachable(error))?;
+        let stream = stream.map_err(|error| self.unreachable(error))?;
         progress.answered();
-        let secured = self.tls.connect(server.name.clone(), stream).await;
-        secured
-            .map(Transport::new)
-            .map_err(|error| ConnectError::Handshake { server: server.address.clone(), error })
+        let secured = tls.connect(self.name.clone(), stream).await;
+        secured.map_err(|error| ConnectError::Handshake { server: self.address.clone(), error })
     }
-}
 
-impl Server {
     fn unreachable(&self, error: io::Error) -> ConnectError {
         ConnectError::Unreachable { server: self.address.clone(), error }
     }

@@ -1,4 +1,4 @@
-//! Local database of a device: outbox, cursor, messages, keys, and events that the application has not processed.
+//! Local database of a device: outbox, cursor, messages, timeline, uploads, keys, and events that the application has not processed.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,17 +8,23 @@ use iris_types::limits::CLIENT_CACHE_BYTES;
 use iris_types::{Body, ConversationId, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, UserId};
 use redb::{Database as Engine, ReadableDatabase, ReadableTable};
 
+use crate::files::{Folder, Upload, UploadChange};
 use crate::row::{
-    WaitingRow, decode_content, decode_message, decode_settled, decode_target, decode_unsent, decode_waiting,
+    WaitingRow, decode_entry, decode_message, decode_settled, decode_target, decode_unsent, decode_upload,
+    decode_waiting,
 };
-use crate::tables::{COUNTERS, KEYS, MESSAGES, OWNER, READ_MARKS, SETTLED, TARGETS, Tables, UNSENT, WAITING};
+use crate::tables::{
+    COUNTERS, KEYS, MESSAGES, OWNER, READ_MARKS, SETTLED, TARGETS, Tables, UNSENT, UPLOADS, WAITING,
+};
 use crate::{DatabaseError, EncryptionMode, first_layout};
 
 /// Version of the database's layout. An earlier one is converted, and a later one is refused.
 const LAYOUT: u64 = 3;
 /// Version of a database that has been used with encryption. It has the same tables. Clients that do not encrypt refuse
 /// it, because they would send its outbox as plain text.
-const LAYOUT_WITH_KEYS: u64 = 4;
+const LAYOUT_WITH_KEYS: u64 = 5;
+/// The same in Iris 0.2. It lacks only tables. That version must not open a later database, whose outbox can have drafts.
+const RELEASED_LAYOUT_WITH_KEYS: u64 = 4;
 const FILE_NAME: &str = "client.redb";
 /// Counter that keeps a device in plain text until its user opts in.
 const STAYS_PLAIN: &str = "stays_plain";
@@ -63,9 +69,13 @@ impl Database {
         Ok((database, restored))
     }
 
-    /// Applies all of the changes durably, or none of them. Returns the messages that the database has from before the
-    /// server was restored from a backup. Blocks.
-    pub(crate) fn apply(&self, operations: &[StoreOperation]) -> Result<Vec<Recognised>, DatabaseError> {
+    /// Applies all of the changes durably, or none of them. Returns the results of the reads among them, and the messages
+    /// that the database has from before the server was restored from a backup. Blocks.
+    pub(crate) fn apply(
+        &self,
+        operations: &[StoreOperation],
+        uploads: &[UploadChange],
+    ) -> Result<Vec<Recognised>, DatabaseError> {
         let transaction = self.engine.begin_write()?;
         let mut recognised = Vec::new();
         {
@@ -73,9 +83,28 @@ impl Database {
             for operation in operations {
                 recognised.extend(tables.apply(operation, &self.user)?);
             }
+            for change in uploads {
+                tables.change_upload(change)?;
+            }
         }
-        transaction.commit()?;
+        if uploads.is_empty() && operations.iter().all(StoreOperation::is_read) {
+            // A commit would wait for the disk.
+            transaction.abort()?;
+        } else {
+            transaction.commit()?;
+        }
         Ok(recognised)
+    }
+
+    /// Returns the files that wait for their upload, in their order. Blocks.
+    pub(crate) fn uploads(&self) -> Result<Vec<Upload>, DatabaseError> {
+        let mut uploads = Vec::new();
+        for row in self.engine.begin_read()?.open_table(UPLOADS)?.iter()? {
+            let (number, row) = row?;
+            let upload = decode_upload(number.value().into(), row.value());
+            uploads.push(upload.ok_or(DatabaseError::Row { table: "uploads" })?);
+        }
+        Ok(uploads)
     }
 
     /// Lets a device choose plain text again if it has met only servers that cannot encrypt. Blocks.
@@ -111,11 +140,8 @@ impl Database {
         from: &UserId,
     ) -> Result<Option<Body>, DatabaseError> {
         let row = self.engine.begin_read()?.open_table(MESSAGES)?.get((&conversation.0, seq.0))?;
-        let Some((_, author, body)) = row.and_then(|row| decode_content(row.value())) else {
-            return Ok(None);
-        };
-        let is_by_author = author.as_ref().unwrap_or(&self.user) == from;
-        Ok((is_by_author && is_kept(body.kind())).then_some(body))
+        let entry = row.and_then(|row| decode_entry(seq, row.value(), &self.user)).map(|(entry, _)| entry);
+        Ok(entry.filter(|entry| entry.from == *from && is_kept(entry.body.kind())).map(|entry| entry.body))
     }
 
     fn counter(&self, name: &str) -> Result<Option<u64>, DatabaseError> {
@@ -180,12 +206,13 @@ impl Database {
     }
 }
 
-/// Deletes the local database in `state_dir`, with the device's messages and keys. This is the last step of signing
+/// Deletes the local database in `state_dir`, with the device's messages, keys and uploads. This is the last step of signing
 /// out, after [`crate::Client::revoke_device`] and [`crate::Events::finished`]. Blocks.
 ///
 /// # Errors
 /// [`DatabaseError::Directory`] if the file cannot be deleted.
 pub fn delete_database(state_dir: &Path) -> Result<(), DatabaseError> {
+    Folder::of(state_dir).delete_all_but([])?;
     let path = state_dir.join(FILE_NAME);
     fs::remove_file(&path).map_err(|error| DatabaseError::Directory { path, error })
 }
@@ -230,6 +257,10 @@ fn claim(engine: &Engine, path: &Path, user: &UserId, device: &DeviceId) -> Resu
                 first_layout::convert(&transaction)?;
                 counters.insert("layout", LAYOUT)?;
                 counters.insert(STAYS_PLAIN, 1)?;
+            }
+            Some(RELEASED_LAYOUT_WITH_KEYS) => {
+                check_owner(&owner, path, user, device)?;
+                counters.insert("layout", LAYOUT_WITH_KEYS)?;
             }
             Some(LAYOUT | LAYOUT_WITH_KEYS) => check_owner(&owner, path, user, device)?,
             Some(found) => {

@@ -10,73 +10,24 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use iris_client_core::{
-    ClientCore, ClientEvent, EncryptionEvent, MessageNumber, NewMessage, Notice, Output, Query, QueryError,
-    QueryNumber, Recognised, RecoveryKey, SendError, StoreOperation, StoreToken, WaitReason,
+    ClientCore, ClientEvent, EncryptionEvent, MessageNumber, Output, Recognised, SendError, StoreOperation,
+    StoreToken, WaitReason,
 };
+use iris_types::Monotonic;
 use iris_types::limits::{ENTROPY_INTERVAL_MS, SLEEP_CHECK_INTERVAL_MS};
-use iris_types::{ConversationId, Monotonic, Target};
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
 
 use crate::clock::{Clock, random};
+use crate::command::{Accepted, Command};
 use crate::connect::Connector;
 use crate::database::Database;
 use crate::events::{EventQueue, FinishOnDrop};
+use crate::files::{TransferEvent, Transfers, UploadChange};
 use crate::previews::Previews;
+use crate::readers::Readers;
 use crate::transport::{TransferredBytes, Transport};
 use crate::{Closed, ConnectError, DatabaseError, Event, Update};
-
-/// Channel on which the driver replies to `Client::ask` with the query's number, or the reason for rejecting it.
-type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;
-
-/// Channel on which the driver tells that a new message is stored.
-type Accepted = oneshot::Receiver<Result<MessageNumber, SendError>>;
-
-/// A call of a method of [`crate::Client`], which the [`Driver`] carries out on its task.
-#[derive(Debug)]
-pub(crate) enum Command {
-    Send {
-        message: NewMessage,
-        reply: oneshot::Sender<Result<MessageNumber, SendError>>,
-    },
-    Ask {
-        query: Box<Query>,
-        reply: QueryReply,
-    },
-    Strict {
-        is_on: Option<bool>,
-        reply: QueryReply,
-    },
-    InstallRecoveryKey {
-        key: RecoveryKey,
-        current: Option<RecoveryKey>,
-        reply: QueryReply,
-    },
-    Typing {
-        target: Target,
-        on: bool,
-    },
-    Target {
-        conversation: ConversationId,
-        reply: oneshot::Sender<Option<Target>>,
-    },
-    Losses {
-        reply: oneshot::Sender<Vec<Notice>>,
-    },
-    SendAgain {
-        lost: MessageNumber,
-        reference: Option<Bytes>,
-        reply: oneshot::Sender<Result<Option<Accepted>, SendError>>,
-    },
-    DiscardLost {
-        lost: MessageNumber,
-        reply: oneshot::Sender<bool>,
-    },
-    Close {
-        deadline: Duration,
-        reply: oneshot::Sender<Closed>,
-    },
-}
 
 /// An event that wakes the [`Driver`], for example a call of the application or bytes from the server.
 enum DriverEvent {
@@ -86,12 +37,13 @@ enum DriverEvent {
     Transferred(io::Result<TransferredBytes>),
     Connected(Result<(Transport, Bytes), ConnectError>),
     Stored(Stored),
+    File(TransferEvent),
     Timer,
 }
 
 /// Result of a database transaction: the arguments for `ClientCore::stored`. They are the token of the last durable
-/// [`Output::Store`], and the messages that the database has from before a restore of the server.
-type Stored = Result<(StoreToken, Vec<Recognised>), DatabaseError>;
+/// [`Output::Store`], and the messages that the database has from before a restore of the server. The changes of uploads follow.
+type Stored = Result<(StoreToken, Vec<Recognised>, Vec<UploadChange>), DatabaseError>;
 type Connecting = Pin<Box<dyn Future<Output = Result<(Transport, Bytes), ConnectError>> + Send>>;
 
 /// Runs the client core with a connection, a clock and a database.
@@ -113,6 +65,8 @@ pub(crate) struct Driver {
     /// Reasons why messages of the outbox cannot be encrypted yet.
     wait_reasons: BTreeMap<MessageNumber, WaitReason>,
     previews: Previews,
+    transfers: Transfers,
+    readers: Readers,
     entropy_added_at: Monotonic,
     closing: Option<Closing>,
     reported_failure: Option<String>,
@@ -138,15 +92,16 @@ enum TaskState {
 impl Driver {
     pub(crate) fn new(
         core: ClientCore,
-        clock: Clock,
         connector: Connector,
         database: Database,
+        transfers: Transfers,
+        readers: Readers,
         queue: Arc<EventQueue>,
         commands: mpsc::Receiver<Command>,
     ) -> Self {
         Self {
             core,
-            clock,
+            clock: Clock::start(),
             connector,
             database: Arc::new(database),
             queue,
@@ -159,6 +114,8 @@ impl Driver {
             accepting: BTreeMap::new(),
             wait_reasons: BTreeMap::new(),
             previews: Previews::default(),
+            transfers,
+            readers,
             entropy_added_at: Monotonic(0),
             closing: None,
             reported_failure: None,
@@ -197,6 +154,7 @@ impl Driver {
             bytes = or_pending(self.transport.as_mut().map(Transport::transfer)) => DriverEvent::Transferred(bytes),
             connected = or_pending(self.connecting.as_mut()) => DriverEvent::Connected(connected),
             stored = or_pending(self.storing.as_mut()) => DriverEvent::Stored(flatten(stored)),
+            event = self.transfers.next() => DriverEvent::File(event),
             () = or_pending(wake_at.map(|at| tokio::time::sleep_until(at.into()))) => DriverEvent::Timer,
         }
     }
@@ -208,7 +166,7 @@ impl Driver {
         let due = [self.core.deadline(), self.previews.deadline()].into_iter().flatten().min();
         let core = due.map(|at| self.clock.instant(at).min(look));
         let close = match &self.closing {
-            Some(Closing::Until { deadline, .. }) => Some(*deadline),
+            Some(Closing::Until { deadline, .. }) => (!self.transfers.is_preparing()).then_some(*deadline),
             Some(Closing::Closed) => return None,
             None => None,
         };
@@ -253,9 +211,11 @@ impl Driver {
             }
             DriverEvent::Stored(stored) => {
                 self.storing = None;
-                let (token, recognised) = stored?;
+                let (token, recognised, uploads) = stored?;
                 self.core.stored(token, &recognised);
+                self.transfers.stored(uploads);
             }
+            DriverEvent::File(event) => self.transfers.handle(event, &mut self.core),
         }
         self.queue.take_handled().into_iter().for_each(|mark| self.core.handled(mark));
         Ok(())
@@ -268,7 +228,25 @@ impl Driver {
                 Ok(number) => drop(self.accepting.insert(number, reply)),
                 Err(error) => drop(reply.send(Err(error))),
             },
+            Some(Command::SendFile { file, reply }) => {
+                let _ = reply.send(self.transfers.send_file(*file));
+            }
+            Some(Command::Download { with, file, destination, reply }) => {
+                let _ = reply.send(self.transfers.download(with, *file, destination));
+            }
+            Some(Command::CancelTransfer { number, reply }) => {
+                let _ = reply.send(self.transfers.cancel(number));
+            }
             Some(Command::Ask { query, reply }) => drop(reply.send(self.core.ask(*query))),
+            Some(Command::Page { query, reply }) => {
+                drop(reply.send(self.core.ask_timeline(query).map(|query| self.readers.await_page(query))));
+            }
+            Some(Command::AskTimeline { query, reply }) => drop(reply.send(self.core.ask_timeline(query))),
+            Some(Command::EndSearch { query, reply }) => {
+                self.core.end_search(query);
+                let _ = reply.send(());
+            }
+            Some(Command::Subscribe { reply }) => drop(reply.send(self.readers.subscribe())),
             Some(Command::Strict { is_on, reply }) => {
                 let _ = reply.send(match is_on {
                     Some(is_on) => self.core.set_strict(is_on),
@@ -310,7 +288,9 @@ impl Driver {
     /// Runs a turn of the client core, and carries out its outputs.
     async fn turn(&mut self) -> Result<TaskState, DatabaseError> {
         let mut outputs = Vec::new();
+        self.transfers.turn(&mut self.core, self.clock.now());
         self.core.turn(self.clock.now(), &mut outputs);
+        self.pass_transfers();
         for output in outputs {
             self.perform(output).await;
         }
@@ -322,6 +302,12 @@ impl Driver {
         }
         self.pass_lists().await?;
         self.finish_closing().await
+    }
+
+    fn pass_transfers(&mut self) {
+        for transfer in self.transfers.news.drain(..) {
+            self.queue.push(Update::Transfer(transfer));
+        }
     }
 
     /// Passes the lists of conversations to the application that have waited for their previews.
@@ -341,7 +327,13 @@ impl Driver {
                 }
             }
             Output::Disconnect => self.disconnect().await,
-            Output::Notice(notice) => self.queue.push(Update::Notice(notice)),
+            Output::Notice(notice) => {
+                if let Some(notice) = self.transfers.intercept_notice(notice)
+                    && let Some(notice) = self.readers.intercept(notice)
+                {
+                    self.queue.push(Update::Notice(notice));
+                }
+            }
             Output::Store { token, operations } => {
                 self.unstored.extend(operations);
                 self.unstored_token = token;
@@ -360,7 +352,9 @@ impl Driver {
                     ClientEvent::Settled(settled) => drop(self.wait_reasons.remove(&settled.number)),
                     _ => {}
                 }
-                if let Some(event) = self.previews.intercept(event, self.clock.now().monotonic) {
+                if let Some(event) = self.transfers.intercept(event)
+                    && let Some(event) = self.previews.intercept(event, self.clock.now().monotonic)
+                {
                     self.queue.push(Event::Machine(event));
                 }
             }
@@ -370,13 +364,21 @@ impl Driver {
     /// Starts a transaction with the collected changes, unless another one is running.
     #[allow(clippy::disallowed_methods, reason = "a commit blocks; there is one at a time")]
     fn store(&mut self) {
-        if self.storing.is_some() || self.unstored.is_empty() {
+        if self.storing.is_some() || !self.has_unstored() {
             return;
         }
         let (database, token) = (Arc::clone(&self.database), self.unstored_token);
         let operations = std::mem::take(&mut self.unstored);
-        let commit = move || database.apply(&operations).map(|recognised| (token, recognised));
+        let uploads = std::mem::take(&mut self.transfers.unstored);
+        let commit = move || {
+            let recognised = database.apply(&operations, &uploads)?;
+            Ok((token, recognised, uploads))
+        };
         self.storing = Some(tokio::task::spawn_blocking(commit));
+    }
+
+    fn has_unstored(&self) -> bool {
+        !self.unstored.is_empty() || !self.transfers.unstored.is_empty()
     }
 
     /// Advances the shutdown, if one was requested. Disconnects once the client is idle, has stopped, or the deadline
@@ -385,14 +387,17 @@ impl Driver {
     async fn finish_closing(&mut self) -> Result<TaskState, DatabaseError> {
         if let Some(Closing::Until { deadline, reply }) = &mut self.closing {
             let is_over = Clock::is_past(*deadline);
-            let is_idle = self.core.is_idle() && self.previews.is_empty();
-            if !(is_idle || self.core.is_stopped() || is_over) {
+            let is_idle = self.core.is_idle() && self.previews.is_empty() && self.transfers.is_empty();
+            if self.transfers.is_preparing() || !(is_idle || self.core.is_stopped() || is_over) {
                 return Ok(TaskState::Running);
             }
-            let (reply, unsettled) = (reply.take(), self.core.unsettled());
+            let reply = reply.take();
+            let unsettled = self.core.unsettled() + self.transfers.stop();
+            self.pass_transfers();
             self.closing = Some(Closing::Closed);
             self.connecting = None;
             self.disconnect().await;
+            self.readers.close();
             self.previews.stop_waiting();
             self.pass_lists().await?;
             if let Some(reply) = reply {
@@ -405,7 +410,7 @@ impl Driver {
                 let _ = reply.send(Closed { unsettled, wait_reasons });
             }
         }
-        let is_stored = self.storing.is_none() && self.unstored.is_empty();
+        let is_stored = self.storing.is_none() && !self.has_unstored();
         let is_closed = matches!(self.closing, Some(Closing::Closed));
         let is_finished = is_closed && is_stored && self.queue.is_done();
         Ok(if is_finished { TaskState::Finished } else { TaskState::Running })

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
-use iris_client_core::{QueryError, SendError};
+use iris_client_core::{ContentError, QueryError, SendError};
 use iris_types::UserId;
 
 /// Error of a call of [`crate::Client`].
@@ -21,6 +21,16 @@ pub enum ClientError {
     Query(#[from] QueryError),
     #[error("the client is closed")]
     Closed,
+}
+
+/// Error of a reply, an edit, a reaction, a deletion or a change of the timer.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum ComposeError {
+    #[error(transparent)]
+    Content(#[from] ContentError),
+    #[error(transparent)]
+    Client(#[from] ClientError),
 }
 
 /// Error of the local database.

@@ -4,11 +4,11 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use iris_client_core::{ClientEvent, HandledUpTo, Notice};
+use iris_client_core::{ClientEvent, HandledUpTo, Notice, TimelineNotice};
 use iris_types::limits::DROPPABLE_EVENTS_MAX;
 use tokio::sync::Notify;
 
-use crate::{ConnectError, DatabaseError};
+use crate::{ConnectError, DatabaseError, Transfer};
 
 /// An event for the application.
 #[derive(Clone, Debug)]
@@ -38,6 +38,8 @@ impl Event {
 pub enum Update {
     Event(Event),
     Notice(Notice),
+    /// An upload or download has begun, advanced or ended.
+    Transfer(Transfer),
 }
 
 impl Update {
@@ -47,13 +49,34 @@ impl Update {
 
     /// Returns `true` if a full queue may drop this, because it needs no confirmation and is no answer.
     fn is_droppable(&self) -> bool {
-        self.event().is_none_or(|event| event.mark().is_none() && !is_answer(event))
+        match self {
+            Self::Event(event) => event.mark().is_none() && !is_answer(event),
+            Self::Notice(Notice::Timeline(
+                TimelineNotice::Page { .. } | TimelineNotice::Found { .. } | TimelineNotice::Chats { .. },
+            )) => false,
+            Self::Notice(_) => true,
+            Self::Transfer(transfer) => !transfer.is_over(),
+        }
     }
 
     const fn is_about_encryption(&self) -> bool {
         matches!(self, Self::Event(Event::Machine(ClientEvent::Encryption(_))) | Self::Notice(_))
             // A server can cause thousands of these, which must not push out an alarm.
-            && !matches!(self, Self::Notice(Notice::Repeated { .. } | Notice::Load { .. }))
+            && !matches!(self, Self::Notice(Notice::Repeated { .. } | Notice::Load { .. } | Notice::Changed { .. } | Notice::Timeline(_)))
+    }
+
+    /// Returns `true` for an update that a later one about the same thing makes obsolete.
+    const fn is_soon_replaced(&self) -> bool {
+        match self {
+            Self::Event(Event::Machine(ClientEvent::Presence(_) | ClientEvent::Typing(_)))
+            | Self::Notice(Notice::Timeline(TimelineNotice::Fetched { .. })) => true,
+            Self::Transfer(transfer) => !transfer.is_over(),
+            _ => false,
+        }
+    }
+
+    const fn is_change_of_timeline(&self) -> bool {
+        matches!(self, Self::Notice(Notice::Timeline(TimelineNotice::Changed { .. } | TimelineNotice::Stale)))
     }
 }
 
@@ -271,12 +294,22 @@ impl Drop for FinishOnDrop {
 }
 
 impl State {
-    /// Drops one event from a full queue: the oldest presence or typing notice, because later ones replace these. If
+    /// Makes room in a full queue. If it has several changes of the timeline, one notice that all is stale replaces them.
+    /// Otherwise drops the oldest notice of presence, typing or progress, because later ones replace these. If
     /// there is none, drops the oldest event that needs no confirmation and is no answer. Events about encryption go
     /// last, because a server could otherwise hide an alarm behind other events.
     fn drop_oldest(&mut self) {
-        let oldest = self.events.iter().position(|update| update.event().is_some_and(is_soon_replaced));
-        let is_harmless = |update: &Update| update.is_droppable() && !update.is_about_encryption();
+        let changes = self.events.iter().filter(|update| update.is_change_of_timeline()).count();
+        if changes > 1 {
+            self.events.retain(|update| !update.is_change_of_timeline());
+            self.events.push_back(Update::Notice(Notice::Timeline(TimelineNotice::Stale)));
+            self.droppable -= changes - 1;
+            return;
+        }
+        let oldest = self.events.iter().position(Update::is_soon_replaced);
+        let is_harmless = |update: &Update| {
+            update.is_droppable() && !update.is_about_encryption() && !update.is_change_of_timeline()
+        };
         let oldest = oldest.or_else(|| self.events.iter().position(is_harmless));
         if let Some(at) = oldest.or_else(|| self.events.iter().position(Update::is_droppable)) {
             self.events.remove(at);
@@ -292,11 +325,6 @@ const fn is_answer(event: &Event) -> bool {
         Event::Machine(event) => event.answers().is_some(),
         Event::ConnectFailed(_) => false,
     }
-}
-
-/// Returns `true` for presence and typing events, which the next such event about the same user makes obsolete.
-const fn is_soon_replaced(event: &Event) -> bool {
-    matches!(event, Event::Machine(ClientEvent::Presence(_) | ClientEvent::Typing(_)))
 }
 
 #[cfg(test)]
@@ -383,6 +411,26 @@ mod tests {
         queue.push(gap(3));
         queue.push(end());
         assert_eq!(queue.lock().events.len(), DROPPABLE_EVENTS_MAX + 2);
+    }
+
+    #[test]
+    fn changes_of_the_timeline_that_overflow_the_queue_become_one_notice() {
+        let queue = EventQueue::default();
+        queue.push(Event::Machine(ClientEvent::Ready));
+        let conversation = ConversationId([1; 16]);
+        let changed = TimelineNotice::Changed {
+            with: conversation.into(),
+            conversation,
+            keys: Vec::new(),
+            gone: Vec::new(),
+        };
+        for _ in 0..DROPPABLE_EVENTS_MAX {
+            queue.push(Update::Notice(Notice::Timeline(changed.clone())));
+        }
+        let state = queue.lock();
+        assert_eq!((state.events.len(), state.droppable), (3, 3));
+        assert!(matches!(state.events[0], Update::Event(Event::Machine(ClientEvent::Ready))));
+        assert!(matches!(state.events[1], Update::Notice(Notice::Timeline(TimelineNotice::Stale))));
     }
 
     #[test]

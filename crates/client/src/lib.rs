@@ -81,6 +81,24 @@
 //! }
 //! ```
 //!
+//! The timeline has the conversations as people see them, with replies, edits, reactions and files. It is read from the device,
+//! so it also works without a connection:
+//!
+//! ```
+//! use iris_client::{Anchor, Client, Reference, UserId};
+//!
+//! # #[allow(dead_code)]
+//! async fn save_files(client: &Client, bob: &UserId) -> Result<(), Box<dyn std::error::Error>> {
+//!     for item in client.timeline(bob, Anchor::Latest, 50).await?.items {
+//!         if let (Some(file), Some(id)) = (item.message().and_then(|message| message.file.clone()), item.id) {
+//!             client.download(bob, file, "downloads").await?; // `Update::Transfer` reports the end.
+//!             client.react(bob, Reference::Sent { from: item.from, id }, vec!["👍".to_owned()]).await?;
+//!         }
+//!     }
+//!     Ok(())
+//! }
+//! ```
+//!
 //! Messages are encrypted end to end unless the options say [`Encryption::PlainText`]. A user's first device needs nothing
 //! for that. A further one sends and receives only after an approved device has approved it, or after it was given the
 //! recovery key. An application has to show at least these events:
@@ -123,20 +141,25 @@ mod ask;
 mod ask_encryption;
 mod client;
 mod clock;
+mod command;
+mod compose;
 mod connect;
 mod database;
 mod deprecated;
 mod driver;
 mod error;
 mod events;
+mod files;
 mod first_layout;
 mod key_file;
 mod losses;
 mod options;
 mod previews;
 mod race;
+mod readers;
 mod row;
 mod tables;
+mod timeline;
 mod token;
 mod transport;
 
@@ -147,25 +170,30 @@ pub use deprecated::{
     ConversationsQuestion, HistoryQuestion, Mark, Marks, Peer, Question, RosterQuestion, SendNumber, Settled,
     Standing, Watched,
 };
-pub use error::{ClientError, ConnectError, DatabaseError, TokenError};
+pub use error::{ClientError, ComposeError, ConnectError, DatabaseError, TokenError};
 pub use events::{Event, Events, Update};
+pub use files::{NewFile, Transfer, TransferError, TransferNumber, TransferState};
 pub use iris_client_core::{
-    Alarm, ClientEvent, Contact, ConversationEncryption, ConversationsQuery, DecryptedNumber, DeviceState,
-    EncryptionConfig, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus, FirstKey,
-    HandledUpTo, HistoryQuery, IdentityChanges, InvalidRecoveryKey, InvitationSecret, KeyChange, LossCause,
-    LostMessage, MessageNumber, NewGroup, NewMessage, Notice, OLD_SERVER, Outcome, OwnDevice, Query,
-    QueryError, QueryNumber, RecoveryKey, RosterQuery, SendError, SettledMessage, Trust as ContactTrust,
-    WaitReason,
+    Alarm, Anchor, ChatSummary, ClientEvent, Contact, Content, ContentError, ConversationEncryption,
+    ConversationsQuery, DecryptedNumber, Details, DeviceState, Draft, EncryptionConfig, EncryptionEvent,
+    EncryptionFailure, EncryptionQuery, EncryptionStatus, FileInfo, FileKey, FirstKey, HandledUpTo,
+    HistoryQuery, Hit, IdentityChanges, InvalidRecoveryKey, InvitationSecret, Item, ItemKind, KeyChange,
+    LossCause, LostMessage, MessageItem, MessageNumber, NewGroup, NewMessage, Notice, OLD_SERVER, Outcome,
+    OwnDevice, Piece, Query, QueryError, QueryNumber, Quote, QuoteState, Reaction, RecoveryKey, Reference,
+    RosterQuery, SearchBatch, SendError, Sending, SettledMessage, TimelineNotice, TimelinePage,
+    TimelineQuery, Trust as ContactTrust, WaitReason, mentions, pieces,
 };
 pub use iris_protocol::Versions;
+pub use iris_types::files::FileRefusal;
 pub use iris_types::request::{self, HistoryFrom, Request};
 pub use iris_types::{
     Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary,
-    ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, Durability, ErrorCode, Flags, GroupChange,
-    GroupDescription, GroupReceipt, GroupSummary, GroupTitle, HistoryEntry, InboxMessage, InvalidText,
-    MembershipStatus, MessageId, Offset, Policy, Presence, PresenceState, PresenceTarget, Preview, Receipt,
-    ReceiptMarkers, ReceiptPage, Refusal, Role, RosterItem, Seq, Settings, SettingsChange, Target, Timestamp,
-    Typing, UserId,
+    ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, Durability, ErrorCode, FileId, Flags,
+    GroupChange, GroupDescription, GroupReceipt, GroupSummary, GroupTitle, HistoryEntry, InboxMessage,
+    InvalidText, MembershipStatus, MessageId, Offset, Policy, Presence, PresenceState, PresenceTarget,
+    Preview, Receipt, ReceiptMarkers, ReceiptPage, Refusal, Role, RosterItem, Seq, Settings, SettingsChange,
+    Target, Timestamp, Typing, UserId,
 };
 pub use options::{Encryption, EncryptionMode, Options, Trust};
+pub use timeline::Subscription;
 pub use token::TokenSource;

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use iris_client_core::{MessageNumber, Notice};
 
-use crate::driver::Command;
+use crate::command::Command;
 use crate::{Client, ClientError};
 
 impl Client {

@@ -23,6 +23,8 @@
 //!          6 · read receipts flag · last seen u8 · typing flag · at u64                         settings
 //!          7                                      the server was restored from a backup
 //!          8 · conversation [16] · seq u64 · message      a message from before the restore
+//! upload   to target · caption text · reply · reference optional text · file (the rest)
+//! reply    0, or 1 · from text · id [16], or 2 · outbox number u64
 //! ```
 //!
 //! The table `targets` holds a `target`. The table `read_marks` holds a `u64` for a `target`.
@@ -30,15 +32,17 @@
 mod fields;
 mod message;
 mod send;
+mod upload;
 mod waiting;
 
 pub(crate) use message::{
-    decode_content, decode_message, decode_target, encode_message, encode_own, encode_target,
+    decode_entry, decode_message, decode_target, encode_message, encode_own, encode_target,
     kind_position_in_message,
 };
 pub(crate) use send::{
     decode_settled, decode_unsent, encode_settled, encode_unsent, kind_position_in_unsent,
 };
+pub(crate) use upload::{decode_upload, encode_upload};
 pub(crate) use waiting::{WaitingRow, decode_waiting, encode_waiting};
 
 #[cfg(test)]

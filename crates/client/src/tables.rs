@@ -1,13 +1,20 @@
 //! Tables of the local database, and their changes by [`StoreOperation`]s.
 
-use iris_client_core::{MessageName, Recognised, StoreOperation, is_kept};
-use iris_types::{ConversationId, Fingerprint, InboxItem, InboxMessage, Offset, Target, UserId};
+use std::collections::BTreeSet;
+use std::ops::Bound;
+
+use bytes::Bytes;
+use iris_client_core::{
+    ErasedMessage, MessageName, Recognised, Scan, StoreOperation, TableOperation, TableRow, is_kept,
+};
+use iris_types::{ConversationId, Fingerprint, InboxItem, InboxMessage, Offset, Seq, Target, UserId};
 use redb::{ReadableTable, TableDefinition, WriteTransaction};
 
 use crate::DatabaseError;
+use crate::files::UploadChange;
 use crate::row::{
-    WaitingRow, decode_content, decode_message, decode_waiting, encode_message, encode_own, encode_settled,
-    encode_target, encode_unsent, encode_waiting,
+    WaitingRow, decode_entry, decode_message, decode_waiting, encode_message, encode_own, encode_settled,
+    encode_target, encode_unsent, encode_upload, encode_waiting,
 };
 
 /// User and device to which the database belongs, under the keys `user` and `device`.
@@ -29,6 +36,10 @@ pub(crate) const TARGETS: TableDefinition<'_, &[u8; 16], &[u8]> = TableDefinitio
 pub(crate) const READ_MARKS: TableDefinition<'_, &[u8], u64> = TableDefinition::new("read_marks");
 /// Inbox entries that the application has not processed, by offset.
 pub(crate) const WAITING: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("waiting");
+/// The timeline. Only the client core knows its keys and values.
+const TIMELINE: TableDefinition<'_, &[u8], &[u8]> = TableDefinition::new("timeline");
+/// Files that wait for their upload, by the numbers of their transfers.
+pub(crate) const UPLOADS: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("uploads");
 /// State of the encryption, by name. Only the client core knows the content.
 pub(crate) const KEYS: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("keys");
 
@@ -52,6 +63,8 @@ pub(crate) struct Tables<'t> {
     read_marks: redb::Table<'t, &'static [u8], u64>,
     waiting: redb::Table<'t, u64, &'static [u8]>,
     keys: redb::Table<'t, &'static str, &'static [u8]>,
+    timeline: redb::Table<'t, &'static [u8], &'static [u8]>,
+    uploads: redb::Table<'t, u64, &'static [u8]>,
     former: redb::Table<'t, &'static [u8; 16], ()>,
     former_names: redb::Table<'t, NameKey<'static>, ()>,
     kept: redb::Table<'t, NameKey<'static>, &'static [u8]>,
@@ -68,14 +81,16 @@ impl<'t> Tables<'t> {
             read_marks: transaction.open_table(READ_MARKS)?,
             waiting: transaction.open_table(WAITING)?,
             keys: transaction.open_table(KEYS)?,
+            timeline: transaction.open_table(TIMELINE)?,
+            uploads: transaction.open_table(UPLOADS)?,
             former: transaction.open_table(FORMER)?,
             former_names: transaction.open_table(FORMER_NAMES)?,
             kept: transaction.open_table(KEPT)?,
         })
     }
 
-    /// Applies one change to the tables of `user`. Returns `None`, unless it concerns a message that the device had
-    /// before the server was restored from a backup.
+    /// Applies one change to the tables of `user`. Returns `None`, unless it reads, or concerns a message that the
+    /// device had before the server was restored from a backup.
     pub(crate) fn apply(
         &mut self,
         operation: &StoreOperation,
@@ -127,7 +142,12 @@ impl<'t> Tables<'t> {
             StoreOperation::PutKeys { name, bytes: None } => drop(self.keys.remove(name.as_str())?),
             StoreOperation::PutDecrypted(message) => self.put_message(message)?,
             StoreOperation::StartOver { at } => self.start_over(*at, user)?,
-            StoreOperation::FindKept(name) => return self.find_kept(name),
+            StoreOperation::FindKept(name) => return self.find_kept(name, user),
+            StoreOperation::Timeline(operation) => return self.apply_to_timeline(operation),
+            StoreOperation::ReadMessages { after, limit } => {
+                return self.read_messages(*after, *limit, user).map(Some);
+            }
+            StoreOperation::Erase(messages) => self.erase(messages, user)?,
             StoreOperation::PutReadMark { target, up_to } => {
                 self.read_marks.insert(encode_target(target).as_slice(), up_to.0)?;
             }
@@ -136,6 +156,93 @@ impl<'t> Tables<'t> {
             }
         }
         Ok(None)
+    }
+
+    fn apply_to_timeline(&mut self, operation: &TableOperation) -> Result<Option<Recognised>, DatabaseError> {
+        match operation {
+            TableOperation::Put(TableRow { key, value }) => drop(self.timeline.insert(&key[..], &value[..])?),
+            TableOperation::Delete(key) => drop(self.timeline.remove(&key[..])?),
+            TableOperation::DeleteRange { start, end } => {
+                self.timeline.retain_in(&start[..]..&end[..], |_, _| false)?;
+            }
+            TableOperation::Scan(scan) => return Ok(Some(Recognised::Rows(self.scan(scan)?))),
+        }
+        Ok(None)
+    }
+
+    fn scan(&self, Scan { start, end, limit, is_descending }: &Scan) -> Result<Vec<TableRow>, DatabaseError> {
+        let mut range = self.timeline.range(&start[..]..&end[..])?;
+        let mut rows = Vec::new();
+        while rows.len() < *limit
+            && let Some(row) = if *is_descending { range.next_back() } else { range.next() }
+        {
+            let (key, value) = row?;
+            let key = Bytes::copy_from_slice(key.value());
+            rows.push(TableRow { key, value: Bytes::copy_from_slice(value.value()) });
+        }
+        Ok(rows)
+    }
+
+    fn read_messages(
+        &self,
+        after: Option<(ConversationId, Seq)>,
+        limit: usize,
+        user: &UserId,
+    ) -> Result<Recognised, DatabaseError> {
+        let start = after
+            .as_ref()
+            .map_or(Bound::Unbounded, |(conversation, seq)| Bound::Excluded((&conversation.0, seq.0)));
+        let mut range = self.messages.range::<(&[u8; 16], u64)>((start, Bound::Unbounded))?;
+        let mut messages = Vec::new();
+        while messages.len() < limit
+            && let Some(row) = range.next()
+        {
+            let (key, row) = row?;
+            let (conversation, seq) = key.value();
+            let entry = decode_entry(Seq(seq), row.value(), user);
+            messages.extend(entry.map(|(entry, _)| (ConversationId(*conversation), entry)));
+        }
+        Ok(Recognised::Messages(messages))
+    }
+
+    /// Removes all copies of messages that were deleted or have expired. No file has to go, because only an upload has a copy.
+    fn erase(&mut self, erased: &[ErasedMessage], user: &UserId) -> Result<(), DatabaseError> {
+        let mut places = BTreeSet::new();
+        for ErasedMessage { name, seq, .. } in erased {
+            let place = (&name.conversation.0, seq.0);
+            let key = (&name.conversation.0, &name.id.to_bytes(), name.from.as_str());
+            self.kept.remove(key)?;
+            let found = self.messages.get(place)?.and_then(|row| decode_entry(*seq, row.value(), user));
+            if let Some((entry, is_received)) = found
+                && entry.id == name.id
+                && entry.from == name.from
+            {
+                self.messages.remove(place)?;
+                places.insert((name.conversation, *seq));
+                if is_received {
+                    self.former_names.insert(key, ())?;
+                }
+            }
+        }
+        self.waiting.retain(|_, row| match decode_waiting(row) {
+            Some(WaitingRow::Message { conversation, seq }) => !places.contains(&(conversation, seq)),
+            Some(WaitingRow::Former(InboxMessage { conversation, id, from, .. })) => {
+                let name = MessageName { conversation, id, from };
+                erased.iter().all(|message| message.name != name)
+            }
+            _ => true,
+        })?;
+        Ok(())
+    }
+
+    pub(crate) fn change_upload(&mut self, change: &UploadChange) -> Result<(), DatabaseError> {
+        match change {
+            UploadChange::Put(upload) => {
+                self.uploads.insert(u64::from(upload.number), encode_upload(upload).as_slice())?
+            }
+            UploadChange::Remove(_, transfer) => self.uploads.remove(u64::from(transfer.number))?,
+        };
+        Ok(())
     }
 
     /// Removes messages and read markers, because the server was restored from a backup and may not have them. Keeps
@@ -159,14 +266,14 @@ impl<'t> Tables<'t> {
         }
         for row in self.messages.iter()? {
             let (key, row) = row?;
-            let Some((id, from, body)) = decode_content(row.value()) else {
+            let Some((entry, is_received)) = decode_entry(Seq::ZERO, row.value(), user) else {
                 continue; // A damaged message is delivered again if the server has it.
             };
-            let name = (key.value().0, &id.to_bytes(), from.as_ref().unwrap_or(user).as_str());
-            if from.is_some() {
+            let name = (key.value().0, &entry.id.to_bytes(), entry.from.as_str());
+            if is_received {
                 self.former_names.insert(name, ())?;
             }
-            if is_kept(body.kind()) {
+            if is_kept(entry.body.kind()) {
                 self.kept.insert(name, row.value())?;
             }
         }
@@ -184,10 +291,10 @@ impl<'t> Tables<'t> {
         Ok(self.former_names.get(name)?.is_some() || self.former.get(&id)?.is_some())
     }
 
-    fn find_kept(&self, name: &MessageName) -> Result<Option<Recognised>, DatabaseError> {
+    fn find_kept(&self, name: &MessageName, user: &UserId) -> Result<Option<Recognised>, DatabaseError> {
         let row = self.kept.get((&name.conversation.0, &name.id.to_bytes(), name.from.as_str()))?;
-        let content = row.and_then(|row| decode_content(row.value()));
-        Ok(content.map(|(.., body)| Recognised::Kept(name.clone(), body)))
+        let found = row.and_then(|row| decode_entry(Seq::ZERO, row.value(), user));
+        Ok(found.map(|(entry, _)| Recognised::Kept(name.clone(), entry.body)))
     }
 
     fn put_message(&mut self, message: &InboxMessage) -> Result<(), DatabaseError> {

@@ -3,10 +3,13 @@
 #![allow(clippy::unwrap_used)]
 
 use bytes::Bytes;
-use iris_client_core::{MemoryDatabase, MessageName, Outcome, OwnMessage, SettledMessage, UnsentMessage};
+use iris_client_core::{
+    ErasedMessage, MemoryDatabase, MessageName, Outcome, OwnMessage, Scan, SettledMessage, TableOperation,
+    TableRow, UnsentMessage,
+};
 use iris_types::{
-    Body, BodyKind, ConversationTitle, ErrorCode, GroupTitle, InboxItem, InboxMessage, MessageId, Settings,
-    Target, Timestamp,
+    Body, BodyKind, ConversationTitle, ErrorCode, GroupTitle, HistoryEntry, InboxItem, InboxMessage,
+    MessageId, Settings, Target, Timestamp,
 };
 
 use super::*;
@@ -66,12 +69,28 @@ impl Choices {
         }
     }
 
+    fn table_operation(&mut self, step: u64) -> TableOperation {
+        let first = self.below(12) as u8;
+        let start = Bytes::from(vec![first; 1 + self.below(2) as usize]);
+        let end = Bytes::from(vec![first + 1 + self.below(8) as u8]);
+        match self.below(12) {
+            0 => TableOperation::Delete(start),
+            1 => TableOperation::DeleteRange { start, end },
+            2..=5 => {
+                let limit = 1 + self.below(4) as usize;
+                TableOperation::Scan(Scan { start, end, limit, is_descending: self.below(2) == 0 })
+            }
+            _ => TableOperation::Put(TableRow { key: start, value: step.to_string().into() }),
+        }
+    }
+
     fn operation(&mut self, step: u64) -> StoreOperation {
         let number = MessageNumber(1 + self.below(step));
         let to = self.target();
         let id = Some(MessageId::from_parts(Timestamp(step), [9; 10]));
         let reference = (self.below(2) == 0).then(|| Bytes::from_static(b"reference"));
-        match self.below(12) {
+        match self.below(20) {
+            12.. => StoreOperation::Timeline(self.table_operation(step)),
             10 => {
                 let bytes = (self.below(3) > 0).then(|| step.to_be_bytes().to_vec().into());
                 StoreOperation::PutKeys { name: format!("u/{}", self.below(4)), bytes }
@@ -144,7 +163,7 @@ fn database_file_restores_the_same_as_memory() {
                 step += 1;
                 operations.push(choices.operation(step));
             }
-            assert_eq!(database.apply(&operations).unwrap(), twin.apply(operations));
+            assert_eq!(database.apply(&operations, &[]).unwrap(), twin.apply(operations));
         }
     }
 }
@@ -186,7 +205,7 @@ fn decrypted_messages_are_kept_over_restores_under_their_conversation_and_author
     let elsewhere = MessageName { conversation: ConversationId([9; 16]), ..name("bob") };
     operations.extend([name("alice"), name("bob"), name("carol"), elsewhere].map(StoreOperation::FindKept));
     let found = [Recognised::Kept(name("alice"), own), Recognised::Kept(name("bob"), bobs)];
-    assert_eq!(database.apply(&operations).unwrap(), found);
+    assert_eq!(database.apply(&operations, &[]).unwrap(), found);
     assert_eq!(twin.apply(operations), found);
 }
 
@@ -211,7 +230,45 @@ fn message_from_before_a_restore_is_recognised_by_conversation_id_and_author() {
         received(5, first),
         received(6, of_0_2),
     ];
-    assert_eq!(database.apply(&operations).unwrap(), [5, 6].map(Offset).map(Recognised::Repeated));
+    assert_eq!(database.apply(&operations, &[]).unwrap(), [5, 6].map(Offset).map(Recognised::Repeated));
+}
+
+#[test]
+fn erased_message_leaves_its_conversation_the_unprocessed_entries_and_what_a_restore_has_kept() {
+    let dir = tempfile::tempdir().unwrap();
+    let open = || Database::open(dir.path(), &user("alice"), &device()).unwrap();
+    let conversation = ConversationId([1; 16]);
+    let message = |number| InboxMessage {
+        conversation,
+        seq: Seq(number),
+        id: MessageId::from_parts(Timestamp(number), [7; 10]),
+        body: Body::new(BodyKind::DECRYPTED_TEXT, Bytes::from_static(b"secret")).unwrap(),
+        ..Choices(1).message(1)
+    };
+    let item = |number| InboxItem::Message(message(number));
+    let received = |number| StoreOperation::PutReceived { offset: Offset(number), item: item(number) };
+    let name = |number| MessageName { conversation, id: message(number).id, from: user("bob") };
+    let erased = |number, seq| ErasedMessage { name: name(number), seq: Seq(seq), file: None };
+    let operations = vec![
+        received(1),
+        StoreOperation::StartOver { at: Offset(2) },
+        received(3),
+        received(4),
+        received(5),
+        // Since the restore, another message has the place of the first.
+        StoreOperation::Erase(vec![erased(1, 4), erased(3, 3)]),
+        StoreOperation::FindKept(name(1)),
+        StoreOperation::ReadMessages { after: None, limit: 1 },
+        StoreOperation::ReadMessages { after: Some((conversation, Seq(4))), limit: 9 },
+    ];
+    let read = |number| {
+        let InboxMessage { seq, id, from, sent_at, body, .. } = message(number);
+        Recognised::Messages(vec![(conversation, HistoryEntry { seq, id, from, sent_at, body })])
+    };
+    assert_eq!(open().0.apply(&operations, &[]).unwrap(), [read(4), read(5)]);
+    assert_eq!(MemoryDatabase::default().apply(operations), [read(4), read(5)]);
+    let offsets: Vec<u64> = open().1.undelivered.iter().map(|entry| entry.offset().0).collect();
+    assert_eq!(offsets, [2, 4, 5]);
 }
 
 #[test]
@@ -252,7 +309,7 @@ fn bodies_of_the_first_layout_keep_their_bytes_and_never_pass_for_decrypted_text
     for (number, (old, new)) in (1..).zip(kinds) {
         let offset = Offset(number);
         let item = |kind| InboxItem::Message(InboxMessage { seq: Seq(number), ..message(BodyKind(kind)) });
-        database.apply(&[StoreOperation::PutReceived { offset, item: item(old) }]).unwrap();
+        database.apply(&[StoreOperation::PutReceived { offset, item: item(old) }], &[]).unwrap();
         expected.push(UndeliveredEntry::Item { offset, item: item(new) });
     }
     database.set_layout(first_layout::LAYOUT).unwrap();
@@ -301,7 +358,7 @@ fn damaged_row_stops_the_change_after_a_restore() {
     let transaction = database.engine.begin_write().unwrap();
     transaction.open_table(WAITING).unwrap().insert(3, [99].as_slice()).unwrap();
     transaction.commit().unwrap();
-    let changed = database.apply(&[StoreOperation::StartOver { at: Offset(9) }]);
+    let changed = database.apply(&[StoreOperation::StartOver { at: Offset(9) }], &[]);
     assert!(matches!(changed, Err(DatabaseError::Row { table: "waiting" })));
 }
 

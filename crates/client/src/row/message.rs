@@ -1,7 +1,7 @@
 //! Database rows of received and sent messages, and of targets.
 
 use iris_client_core::OwnMessage;
-use iris_types::{Body, BodyKind, ConversationId, DeviceId, InboxMessage, MessageId, Seq, Target, UserId};
+use iris_types::{Body, BodyKind, ConversationId, DeviceId, HistoryEntry, InboxMessage, Seq, Target, UserId};
 
 use super::fields::{Reader, put_optional, put_peer, put_target, put_text};
 
@@ -34,14 +34,16 @@ pub(crate) fn decode_message(conversation: ConversationId, seq: Seq, row: &[u8])
     Some(InboxMessage { conversation, seq, id, from, with, origin, sent_at, body: row.body(kind)? })
 }
 
-/// Returns the id, the author and the body in a row of the table `messages`. The author is `None` if this device sent it.
-pub(crate) fn decode_content(row: &[u8]) -> Option<(MessageId, Option<UserId>, Body)> {
-    if let Some(message) = decode_message(ConversationId([0; 16]), Seq::ZERO, row) {
-        return Some((message.id, Some(message.from), message.body));
+/// Returns the message in a row of the table `messages` of `user`, and `true` if the device has received and not sent it.
+pub(crate) fn decode_entry(seq: Seq, row: &[u8], user: &UserId) -> Option<(HistoryEntry, bool)> {
+    if let Some(InboxMessage { id, from, sent_at, body, .. }) =
+        decode_message(ConversationId([0; 16]), seq, row)
+    {
+        return Some((HistoryEntry { seq, id, from, sent_at, body }, true));
     }
     let mut row = Reader(row.strip_prefix(&[OWN])?);
-    let (id, _to, _sent_at, kind) = (row.id()?, row.target()?, row.time()?, BodyKind(row.byte()?));
-    Some((id, None, row.body(kind)?))
+    let (id, _to, sent_at, kind) = (row.id()?, row.target()?, row.time()?, BodyKind(row.byte()?));
+    Some((HistoryEntry { seq, id, from: user.clone(), sent_at, body: row.body(kind)? }, false))
 }
 
 /// Returns the position of the body's kind in a row of the table `messages`, `None` if the row is damaged.

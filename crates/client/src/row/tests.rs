@@ -129,7 +129,8 @@ fn waiting_entries_are_read_back() {
         sent_at: at,
         body: body(),
     };
-    assert_eq!(decode_content(&encode_message(&message)), Some((id(), Some(message.from.clone()), body())));
+    let entry = iris_types::HistoryEntry { seq: Seq(8), id: id(), from: bob(), sent_at: at, body: body() };
+    assert_eq!(decode_entry(Seq(8), &encode_message(&message), &bob()), Some((entry, true)));
     let waiting = WaitingRow::Former(message);
     check(waiting.clone(), encode_waiting(&waiting), 3, decode_waiting);
 }

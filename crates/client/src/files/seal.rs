@@ -1,0 +1,109 @@
+//! Encrypts a file into the state directory. This happens once, so that no changed file is encrypted under the same key.
+
+use std::fs::{self, File};
+use std::io::{self, BufReader, Read, Seek as _, Write as _};
+use std::path::Path;
+
+use image::ImageFormat;
+use iris_client_core::{Draft, FileInfo, FileSealer, safe_media_type};
+use iris_types::limits::FILE_BYTES_MAX;
+
+use super::error::TransferError;
+use super::folder::{Folder, Scratch};
+use super::picture;
+use super::transfer::NewFile;
+use crate::clock::random;
+
+/// Number of bytes at the start of a file by which its type is recognised.
+const SIGNATURE_BYTES: u64 = 32;
+
+/// Returns the description of the file for its message, and its durable encrypted copy. Blocks.
+pub(super) fn seal(new: &NewFile, folder: &Folder) -> Result<(FileInfo, Scratch), TransferError> {
+    let (mut source, size, start) = open(&new.path).map_err(TransferError::unreadable(&new.path))?;
+    if size > FILE_BYTES_MAX {
+        return Err(TransferError::TooLarge);
+    }
+    let name = new.clean_name();
+    let (file, copy) = match picture::format_of(&start).filter(|_| !new.as_file) {
+        Some(format) => {
+            let picture = picture::prepare(BufReader::new(&source), format)?;
+            let name = with_ending(name, picture.format);
+            let media_type = picture.format.to_mime_type();
+            let (mut file, copy) = match &picture.bytes {
+                Some(bytes) => encrypt(bytes.as_slice(), bytes.len() as u64, &name, media_type, new, folder)?,
+                None => {
+                    source.rewind().map_err(TransferError::unreadable(&new.path))?;
+                    encrypt(source, size, &name, media_type, new, folder)?
+                }
+            };
+            file.width = Some(picture.width);
+            file.height = Some(picture.height);
+            file.thumbnail = picture.thumbnail.map(Into::into);
+            (file, copy)
+        }
+        None => encrypt(source, size, &name, safe_media_type(&start, ""), new, folder)?,
+    };
+    // A caption that is too long fails now, and not after the upload.
+    Draft::message(&new.text, new.reply_to.clone(), Some(file.clone()))?;
+    Ok((file, copy))
+}
+
+/// Returns the file, its size and its first bytes.
+fn open(path: &Path) -> io::Result<(File, u64, Vec<u8>)> {
+    // Opening a pipe could block for ever.
+    if !fs::metadata(path)?.is_file() {
+        return Err(io::Error::other("it is not a regular file"));
+    }
+    let mut file = File::open(path)?;
+    let mut start = Vec::new();
+    (&file).take(SIGNATURE_BYTES).read_to_end(&mut start)?;
+    file.rewind()?;
+    let size = file.metadata()?.len();
+    Ok((file, size, start))
+}
+
+fn encrypt(
+    mut source: impl Read,
+    size: u64,
+    name: &str,
+    media_type: &str,
+    new: &NewFile,
+    folder: &Folder,
+) -> Result<(FileInfo, Scratch), TransferError> {
+    let unwritable = TransferError::unwritable(folder.path());
+    let entropy = random().map_err(io::Error::other).map_err(&unwritable)?;
+    let mut sealer = FileSealer::new(&entropy, size).map_err(TransferError::of_file)?;
+    folder.create().map_err(&unwritable)?;
+    let mut copy = Scratch::create(folder.copy_of(sealer.id())).map_err(&unwritable)?;
+    let mut plain = Vec::new();
+    while let Some(length) = sealer.next_bytes() {
+        plain.resize(length, 0);
+        source.read_exact(&mut plain).map_err(TransferError::unreadable(&new.path))?;
+        let part = sealer.seal(&plain).map_err(TransferError::of_file)?;
+        copy.file.write_all(&part).map_err(&unwritable)?;
+    }
+    copy.file.sync_all().and_then(|()| folder.sync()).map_err(&unwritable)?;
+    Ok((sealer.finish(name, media_type).map_err(TransferError::of_file)?, copy))
+}
+
+/// Returns the name of a picture with an ending that fits its format.
+fn with_ending(name: String, format: ImageFormat) -> String {
+    let ending = format.extensions_str().first().copied().unwrap_or_default();
+    match ImageFormat::from_path(&name) {
+        Ok(named) if named == format => name,
+        Ok(_) => Path::new(&name).with_extension(ending).to_string_lossy().into_owned(),
+        Err(_) => format!("{name}.{ending}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn name_of_a_picture_ends_like_its_format() {
+        for (name, expected) in [("a.JPEG", "a.JPEG"), ("a.webp", "a.jpg"), ("v1.2", "v1.2.jpg")] {
+            assert_eq!(with_ending(name.to_owned(), ImageFormat::Jpeg), expected);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! Passes the timeline's notices to the calls and subscriptions that wait for them.
+
+use std::collections::BTreeMap;
+
+use iris_client_core::{Notice, QueryNumber, TimelineNotice, TimelinePage};
+use iris_types::Target;
+use iris_types::limits::DROPPABLE_EVENTS_MAX;
+use tokio::sync::{broadcast, oneshot};
+
+/// The readers of the timeline.
+#[derive(Debug)]
+pub(crate) struct Readers {
+    /// Calls of `Client::timeline`, by query. The client core bounds their number.
+    pages: BTreeMap<QueryNumber, oneshot::Sender<TimelinePage>>,
+    /// Names each conversation that changes. `None` stands for all.
+    changes: broadcast::Sender<Option<Target>>,
+    /// `true` if the application wants notices of changes among its updates.
+    reports_changes: bool,
+}
+
+impl Readers {
+    pub(crate) fn new(reports_changes: bool) -> Self {
+        Self {
+            pages: BTreeMap::new(),
+            changes: broadcast::Sender::new(DROPPABLE_EVENTS_MAX),
+            reports_changes,
+        }
+    }
+
+    /// Returns the channel that gets the answer to a query for a page.
+    pub(crate) fn await_page(&mut self, query: QueryNumber) -> oneshot::Receiver<TimelinePage> {
+        let (sender, receiver) = oneshot::channel();
+        self.pages.insert(query, sender);
+        receiver
+    }
+
+    pub(crate) fn subscribe(&self) -> broadcast::Receiver<Option<Target>> {
+        self.changes.subscribe()
+    }
+
+    /// Ends the subscriptions, because the client has closed.
+    pub(crate) fn close(&mut self) {
+        self.changes = broadcast::Sender::new(1);
+    }
+
+    /// Takes a notice of the client core. Returns it if it belongs among the application's updates.
+    pub(crate) fn intercept(&mut self, notice: Notice) -> Option<Notice> {
+        match notice {
+            Notice::Timeline(TimelineNotice::Page { query, page }) if self.pages.contains_key(&query) => {
+                // The caller may have stopped waiting.
+                drop(self.pages.remove(&query)?.send(page));
+                None
+            }
+            Notice::Timeline(TimelineNotice::Fetched { ref with, .. }) => {
+                self.announce(Some(with));
+                Some(notice)
+            }
+            Notice::Timeline(TimelineNotice::Changed { ref with, .. }) => {
+                self.announce(Some(with));
+                self.reports_changes.then_some(notice)
+            }
+            Notice::Timeline(TimelineNotice::Stale) => {
+                self.announce(None);
+                self.reports_changes.then_some(notice)
+            }
+            Notice::Changed { .. } => self.reports_changes.then_some(notice),
+            notice => Some(notice),
+        }
+    }
+
+    fn announce(&self, changed: Option<&Target>) {
+        // It fails if nobody has subscribed.
+        drop(self.changes.send(changed.cloned()));
+    }
+}

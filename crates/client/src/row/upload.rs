@@ -1,0 +1,50 @@
+//! Database rows of files that wait for their upload.
+
+use bytes::Bytes;
+use iris_client_core::{FileInfo, MessageNumber, Reference};
+
+use super::fields::{Reader, put_optional, put_target, put_text};
+use crate::files::{TransferNumber, Upload};
+
+pub(crate) fn encode_upload(upload: &Upload) -> Vec<u8> {
+    let mut row = Vec::new();
+    put_target(&mut row, &upload.to);
+    put_text(&mut row, upload.text.as_bytes());
+    put_reply(&mut row, upload.reply_to.as_ref());
+    put_optional(&mut row, upload.reference.as_ref(), |row, reference| put_text(row, reference));
+    row.extend_from_slice(&upload.file.to_bytes());
+    row
+}
+
+pub(crate) fn decode_upload(number: TransferNumber, row: &[u8]) -> Option<Upload> {
+    let mut row = Reader(row);
+    let to = row.target()?;
+    let text = str::from_utf8(row.text()?).ok()?.to_owned();
+    let reply_to = reply(&mut row)?;
+    let reference = row.optional(|row| row.text().map(Bytes::copy_from_slice))?;
+    Some(Upload { number, to, text, reply_to, reference, file: FileInfo::from_bytes(row.0)? })
+}
+
+fn put_reply(row: &mut Vec<u8>, reply_to: Option<&Reference>) {
+    match reply_to {
+        Some(Reference::Sent { from, id }) => {
+            row.push(1);
+            put_text(row, from.as_bytes());
+            row.extend(id.to_bytes());
+        }
+        Some(Reference::Unsent(number)) => {
+            row.push(2);
+            row.extend(number.0.to_be_bytes());
+        }
+        _ => row.push(0),
+    }
+}
+
+fn reply(row: &mut Reader<'_>) -> Option<Option<Reference>> {
+    match row.byte()? {
+        0 => Some(None),
+        1 => Some(Some(Reference::Sent { from: row.user()?, id: row.id()? })),
+        2 => Some(Some(Reference::Unsent(MessageNumber(row.u64()?)))),
+        _ => None,
+    }
+}
