@@ -30,6 +30,8 @@ fn converse(options: Options, settings: &Settings) -> Result<Ended> {
             .start_encrypting(settings.encrypt)
             .wait_for_old_clients(has_person)
             .invitation(invitation)
+            .report_changes(settings.changes || settings.mode != Mode::Json)
+            .fetch_history(settings.mode.is_full_screen() || (settings.mode == Mode::Lines && has_person))
             .connect()
             .await?;
         let plain = client.encryption_mode() != EncryptionMode::EndToEnd;

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::Result;
-use iris_client::{Client, Closed, Events, Update};
+use iris_client::{Client, Closed, Events, TransferState, Update};
 use iris_stdio::print_error;
 use iris_types::ErrorCode;
 
@@ -67,6 +67,11 @@ pub(crate) fn conclude(settings: &Settings, Ended { closed, tally }: &Ended) -> 
         );
     }
     if is_unfinished || fails { ExitCode::FAILURE } else { ExitCode::SUCCESS }
+}
+
+/// Returns `true` if a transfer has advanced. The end of a chat waits for transfers as long as they do.
+pub(crate) const fn is_progress(update: &Update) -> bool {
+    matches!(update, Update::Transfer(transfer) if !matches!(transfer.state, TransferState::Interrupted(_)))
 }
 
 /// Closes the client and passes the events that still arrive to `show`.

@@ -1,27 +1,31 @@
 //! `iris chat --json`: reads commands and writes events, one JSON object per line. `docs/chat-json.md` describes them.
 
+mod files;
 mod output;
 mod pipe;
 mod writer;
 
 use std::collections::{BTreeSet, VecDeque};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::Result;
 use iris_client::{
-    Client, ClientError, ClientEvent, Closed, ConversationId, DeviceId, ErrorCode, Event, Events, NewMessage,
-    PresenceTarget, Query, QueryError, QueryNumber, Target, Update, UserId,
+    Anchor, Body, Client, ClientError, ClientEvent, Closed, ConversationId, DeviceId, ErrorCode, Event,
+    Events, FileInfo, NewFile, NewMessage, PresenceTarget, Query, QueryError, QueryNumber, Reference, Target,
+    TimelineQuery, Update, UserId,
 };
-use iris_client_json::{About, BadCommand, Command, Line, Place, reference_bytes};
+use iris_client_json::{About, BadCommand, Command, EventCodec, Line, Place, reference_bytes};
 use iris_stdio::print_error;
 use iris_types::limits::QUERIES_MAX;
 use iris_types::request::Request;
 use serde_json::Value;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, sleep_until};
 
+use self::files::{Download, Lookups};
 use self::output::Output;
 use self::writer::Writer;
-use crate::ending::{Ended, QUIT_TIME_LIMIT};
+use crate::ending::{Ended, QUIT_TIME_LIMIT, is_progress};
 use crate::settings::Settings;
 use crate::{encryption, input, tally};
 
@@ -38,22 +42,26 @@ pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events)
         print_error!("iris: {news}");
     }
     let output = Output::new(settings.confirm);
+    let codec =
+        EventCodec::new(settings.user.clone(), settings.device.clone()).with_changes(settings.changes);
     let mut script = Script {
         client,
         device: settings.device.clone(),
-        writer: Writer::new(settings.user.clone(), settings.device.clone(), output),
+        writer: Writer::new(codec, output),
         held: VecDeque::new(),
         list_query: None,
+        lookups: Lookups::default(),
         watched: BTreeSet::new(),
     };
     let mut ran = script.run(&mut events).await;
     let was_cut_off = script.writer.tally.refusal.is_some();
-    let deadline = Instant::now() + QUIT_TIME_LIMIT;
+    let mut deadline = Instant::now() + QUIT_TIME_LIMIT;
     if ran.is_ok() {
-        ran = script.release_held(&mut events, deadline).await;
+        ran = script.finish(&mut events).await.map(|postponed| deadline = postponed);
     }
-    let Script { client, mut writer, held, .. } = script;
-    let closed = close(client, events, &mut writer, held, deadline).await;
+    let Script { client, mut writer, held, lookups, .. } = script;
+    let abandoned = held.into_iter().map(|held| held.reference).chain(lookups.abandon()).collect();
+    let closed = close(client, events, &mut writer, abandoned, deadline).await;
     ran?;
     let mut tally = writer.tally;
     if !was_cut_off {
@@ -62,18 +70,19 @@ pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events)
     Ok(Ended { closed: closed?, tally })
 }
 
-/// Closes the client, writes the events that still arrive, and gives the script time to read them. The commands in
-/// `held` fail with `busy`.
+/// Closes the client, writes the events that still arrive, and gives the script time to read them. `abandoned` has the
+/// `ref` of each command that has not been executed. These fail with `busy`.
 async fn close(
     client: Client,
     mut events: Events,
     writer: &mut Writer,
-    held: VecDeque<HeldCommand>,
+    abandoned: Vec<Option<Value>>,
     deadline: Instant,
 ) -> Result<Closed> {
-    writer.tally.abandon(held.len());
-    let busy = |held: &HeldCommand| writer.error(ErrorCode::Busy, held.reference.as_ref());
-    let mut written = held.iter().try_for_each(busy);
+    writer.tally.abandon(abandoned.len());
+    writer.tally.is_ending = true;
+    let busy = |reference: &Option<Value>| writer.error(ErrorCode::Busy, reference.as_ref());
+    let mut written = abandoned.iter().try_for_each(busy);
     let closing = client.close(deadline.saturating_duration_since(Instant::now()));
     tokio::pin!(closing);
     let mut closed = None;
@@ -116,6 +125,7 @@ struct Script {
     /// Number of the running query for the conversation list, for which the commands in `held` wait. `None` if there is
     /// no such query.
     list_query: Option<QueryNumber>,
+    lookups: Lookups,
     /// Users whose presence the script watches. Each is paired with a group shared with this user, or with `None` if
     /// the two are contacts through their direct conversation.
     watched: BTreeSet<(UserId, Option<ConversationId>)>,
@@ -123,8 +133,18 @@ struct Script {
 
 struct HeldCommand {
     conversation: ConversationId,
-    about: About,
+    action: Action,
     reference: Option<Value>,
+}
+
+/// A command without its conversation.
+enum Action {
+    About(About),
+    Send(Body),
+    Page(Anchor, usize),
+    Search(String, usize),
+    Fetch,
+    Download(Reference, PathBuf),
 }
 
 impl Script {
@@ -141,6 +161,10 @@ impl Script {
                     self.update(update).await?;
                     continue;
                 }
+                Some((download, found)) = self.lookups.next() => {
+                    self.download(download, found).await?;
+                    continue;
+                }
                 line = lines.recv() => line,
                 () = self.writer.output.read_on(), if is_being_read => continue,
             };
@@ -152,22 +176,36 @@ impl Script {
                 }
                 None => break,
             };
-            if self.line(line).await? {
-                break;
+            match line.command {
+                Ok(Command::Quit) => break,
+                Ok(command) => self.command(command, line.reference).await?,
+                Err(bad) => self.writer.error(bad, line.reference.as_ref())?,
             }
         }
         Ok(())
     }
 
-    /// Waits for the list of conversations and executes the commands in `held`, because a closing client takes none.
-    async fn release_held(&mut self, events: &mut Events, deadline: Instant) -> Result<()> {
-        while !self.held.is_empty()
-            && self.writer.tally.refusal.is_none()
-            && let Ok(Some(update)) = timeout_at(deadline, events.next_update_kept()).await
+    /// Executes the commands in `held` and `lookups`, because a closing client takes none, and waits for the transfers. Returns
+    /// the deadline for the end, which each progress of a transfer postpones.
+    async fn finish(&mut self, events: &mut Events) -> Result<Instant> {
+        let mut deadline = Instant::now() + QUIT_TIME_LIMIT;
+        while self.writer.tally.refusal.is_none()
+            && !(self.held.is_empty() && self.lookups.count() == 0 && self.writer.tally.transfers.is_empty())
         {
-            self.update(update).await?;
+            self.writer.output.take_handled().into_iter().for_each(|mark| events.handled(mark));
+            tokio::select! {
+                update = events.next_update_kept() => {
+                    let Some(update) = update else { break }; // The client has stopped.
+                    if is_progress(&update) {
+                        deadline = Instant::now() + QUIT_TIME_LIMIT;
+                    }
+                    self.update(update).await?;
+                }
+                Some((download, found)) = self.lookups.next() => self.download(download, found).await?,
+                () = sleep_until(deadline) => break,
+            }
         }
-        Ok(())
+        Ok(deadline)
     }
 
     async fn update(&mut self, update: Update) -> Result<()> {
@@ -177,55 +215,74 @@ impl Script {
         }
     }
 
-    /// Executes one command of the script. Returns `true` for `quit`.
-    async fn line(&mut self, line: Line) -> Result<bool> {
-        let reference = line.reference;
-        match line.command {
-            Ok(Command::Quit) => return Ok(true),
-            Ok(Command::Handled(number)) => {
-                if !self.writer.output.confirm(number) {
-                    self.writer.error(BadCommand::NotConfirming, reference.as_ref())?;
-                }
+    /// Executes one command of the script.
+    async fn command(&mut self, command: Command, reference: Option<Value>) -> Result<()> {
+        match command {
+            // The caller has ended its loop instead.
+            Command::Quit => Ok(()),
+            Command::About(place, about) => self.about(place, Action::About(about), reference).await,
+            Command::Compose { place, body } => self.about(place, Action::Send(body), reference).await,
+            Command::Timeline { place, at, limit } => {
+                self.about(place, Action::Page(at, limit), reference).await
             }
-            Ok(Command::Send { to, body, id, durability }) => {
-                let bytes = reference.as_ref().map(reference_bytes);
-                let sent = self.client.send(NewMessage { to, body, id, reference: bytes, durability }).await;
-                if let Err(error) = sent {
-                    self.refused(error, reference)?;
-                }
+            Command::FetchHistory(place) => self.about(place, Action::Fetch, reference).await,
+            Command::Search { place: Some(place), text, limit } => {
+                self.about(place, Action::Search(text, limit), reference).await
             }
-            Ok(Command::Losses) => self.writer.losses(&self.client.losses().await?, reference.as_ref())?,
-            Ok(Command::SendAgain(lost)) => {
+            Command::Download { place, message, rest } => match files::destination(rest) {
+                Ok(path) => self.about(place, Action::Download(message, path), reference).await,
+                Err(bad) => self.writer.error(bad, reference.as_ref()),
+            },
+            Command::Handled(number) if self.writer.output.confirm(number) => Ok(()),
+            Command::Handled(_) => self.writer.error(BadCommand::NotConfirming, reference.as_ref()),
+            Command::Send { to, body, id, durability } => {
+                self.send(NewMessage { id, durability, ..NewMessage::new(to, body) }, reference).await
+            }
+            Command::SendFile { to, text, reply_to, file } => match files::new_file(to, file) {
+                Ok(mut file) => {
+                    file.text = text;
+                    file.reply_to = reply_to;
+                    self.send_file(file, reference).await
+                }
+                Err(bad) => self.writer.error(bad, reference.as_ref()),
+            },
+            Command::Cancel(number) => {
+                self.client.cancel_transfer(number.into()).await?;
+                self.writer.done(reference.as_ref())
+            }
+            Command::Search { place: None, text, limit } => {
+                self.ask_timeline(TimelineQuery::Search { text, with: None, limit }, reference).await
+            }
+            Command::Chats => self.ask_timeline(TimelineQuery::Chats, reference).await,
+            Command::Losses => self.writer.losses(&self.client.losses().await?, reference.as_ref()),
+            Command::SendAgain(lost) => {
                 match self.client.send_again(lost, reference.as_ref().map(reference_bytes)).await {
-                    Ok(Some(_)) => {}
-                    Ok(None) => self.writer.error(BadCommand::NotLost, reference.as_ref())?,
-                    Err(error) => self.refused(error, reference)?,
+                    Ok(Some(_)) => Ok(()),
+                    Ok(None) => self.writer.error(BadCommand::NotLost, reference.as_ref()),
+                    Err(error) => self.refused(error, reference),
                 }
             }
-            Ok(Command::DiscardLost(lost)) => {
+            Command::DiscardLost(lost) => {
                 self.client.discard_lost(lost).await?;
-                self.writer.done(reference.as_ref())?;
+                self.writer.done(reference.as_ref())
             }
-            Ok(Command::Ask(question)) => self.ask(question, reference).await?,
-            Ok(Command::InstallRecoveryKey { key, current }) => {
-                match self.client.install_recovery_key(key, current).await {
-                    Ok(number) => self.writer.expect(number, reference),
-                    Err(error) => self.refused(error, reference)?,
-                }
+            Command::Ask(question) => self.ask(question, reference).await,
+            Command::InstallRecoveryKey { key, current } => {
+                let asked = self.client.install_recovery_key(key, current).await;
+                self.expect(asked, reference)
             }
-            Ok(Command::About(Place::Target(target), about)) => {
-                self.carry_out(target, about, reference).await?;
-            }
-            Ok(Command::About(Place::Conversation(conversation), about)) => {
-                self.about(conversation, about, reference).await?;
-            }
-            Ok(Command::Strict(is_on)) => self.strict(is_on, reference).await?,
-            Ok(Command::Presence { users, group, watch }) => {
-                self.presence(users, group, watch, reference).await?;
-            }
-            Err(bad) => self.writer.error(bad, reference.as_ref())?,
+            Command::Strict(is_on) => self.strict(is_on, reference).await,
+            Command::Presence { users, group, watch } => self.presence(users, group, watch, reference).await,
         }
-        Ok(false)
+    }
+
+    /// Remembers the `ref` for the answer to a query, or writes why the query was not accepted.
+    fn expect(&mut self, asked: Result<QueryNumber, ClientError>, reference: Option<Value>) -> Result<()> {
+        match asked {
+            Ok(number) => self.writer.expect(number, reference),
+            Err(error) => self.refused(error, reference)?,
+        }
+        Ok(())
     }
 
     async fn ask(&mut self, question: impl Into<Query>, reference: Option<Value>) -> Result<()> {
@@ -248,23 +305,18 @@ impl Script {
             Some(is_on) => self.client.set_strict(is_on).await,
             None => self.client.ask_strict().await,
         };
-        match asked {
-            Ok(number) => self.writer.expect(number, reference),
-            Err(error) => self.refused(error, reference)?,
-        }
-        Ok(())
+        self.expect(asked, reference)
     }
 
-    /// Executes a command that names its conversation by id only. If this device does not know the conversation, the
+    /// Executes a command about a conversation. If the command names it by an id that this device does not know, the
     /// command waits until the list of conversations is read.
-    async fn about(
-        &mut self,
-        conversation: ConversationId,
-        about: About,
-        reference: Option<Value>,
-    ) -> Result<()> {
+    async fn about(&mut self, place: Place, action: Action, reference: Option<Value>) -> Result<()> {
+        let conversation = match place {
+            Place::Target(target) => return self.carry_out(target, action, reference).await,
+            Place::Conversation(conversation) => conversation,
+        };
         if let Some(target) = self.client.target(conversation).await? {
-            return self.carry_out(target, about, reference).await;
+            return self.carry_out(target, action, reference).await;
         }
         if self.held.len() >= QUERIES_MAX {
             return self.writer.error(QueryError::TooMany, reference.as_ref());
@@ -275,18 +327,75 @@ impl Script {
                 Err(error) => return self.refused(error, reference),
             }
         }
-        self.held.push_back(HeldCommand { conversation, about, reference });
+        self.held.push_back(HeldCommand { conversation, action, reference });
         Ok(())
     }
 
-    async fn carry_out(&mut self, target: Target, about: About, reference: Option<Value>) -> Result<()> {
-        if let About::Typing(on) = about {
-            self.client.typing(target.clone(), on).await?;
+    async fn carry_out(&mut self, with: Target, action: Action, reference: Option<Value>) -> Result<()> {
+        let query = match action {
+            Action::About(about) => {
+                if let About::Typing(on) = about {
+                    self.client.typing(with.clone(), on).await?;
+                }
+                return match about.query(with) {
+                    Some(query) => self.ask(query, reference).await,
+                    None => self.writer.done(reference.as_ref()),
+                };
+            }
+            Action::Send(body) => return self.send(NewMessage::new(with, body), reference).await,
+            Action::Download(..) if self.lookups.count() >= QUERIES_MAX => {
+                return self.writer.error(QueryError::TooMany, reference.as_ref());
+            }
+            Action::Download(message, path) => {
+                self.lookups.start(&self.client, message, Download { with, path, reference });
+                return Ok(());
+            }
+            Action::Page(at, limit) => TimelineQuery::Page { with, at, limit },
+            Action::Search(text, limit) => TimelineQuery::Search { text, with: Some(with), limit },
+            Action::Fetch => TimelineQuery::Fetch { with },
+        };
+        self.ask_timeline(query, reference).await
+    }
+
+    async fn ask_timeline(&mut self, query: TimelineQuery, reference: Option<Value>) -> Result<()> {
+        let asked = self.client.ask_timeline(query).await;
+        self.expect(asked, reference)
+    }
+
+    async fn send(&mut self, mut message: NewMessage, reference: Option<Value>) -> Result<()> {
+        message.reference = reference.as_ref().map(reference_bytes);
+        match self.client.send(message).await {
+            Ok(_) => Ok(()),
+            Err(error) => self.refused(error, reference),
         }
-        match about.query(target) {
-            Some(query) => self.ask(query, reference).await,
-            None => self.writer.done(reference.as_ref()),
+    }
+
+    async fn send_file(&mut self, mut file: NewFile, reference: Option<Value>) -> Result<()> {
+        file.reference = reference.as_ref().map(reference_bytes);
+        match self.client.send_file(file).await {
+            Ok(number) => _ = self.writer.tally.transfers.insert(number),
+            Err(error) => self.refused(error, reference)?,
         }
+        Ok(())
+    }
+
+    /// Starts a download whose message has been looked up.
+    async fn download(
+        &mut self,
+        download: Download,
+        found: Result<Option<FileInfo>, ClientError>,
+    ) -> Result<()> {
+        let Download { with, path, reference } = download;
+        let started = match found {
+            Ok(Some(file)) => self.client.download(with, file, path).await,
+            Ok(None) => return self.writer.error(files::no_file(), reference.as_ref()),
+            Err(error) => Err(error),
+        };
+        match started {
+            Ok(number) => self.writer.expect_download(number, reference),
+            Err(error) => self.refused(error, reference)?,
+        }
+        Ok(())
     }
 
     /// Reads the presence of users. If `watch` is set, also adds them to the watched users. An empty list with `watch`
@@ -332,9 +441,9 @@ impl Script {
             Event::Machine(ClientEvent::QueryFailed { refusal, .. }) => refusal,
             _ => ErrorCode::UnknownConversation.into(),
         };
-        for HeldCommand { conversation, about, reference } in std::mem::take(&mut self.held) {
+        for HeldCommand { conversation, action, reference } in std::mem::take(&mut self.held) {
             match self.client.target(conversation).await? {
-                Some(target) => self.carry_out(target, about, reference).await?,
+                Some(target) => self.carry_out(target, action, reference).await?,
                 None => self.writer.error(refusal, reference.as_ref())?,
             }
         }

@@ -1,19 +1,27 @@
 //! The line mode of `iris chat`: sends typed lines, and prints messages when they arrive.
 
+mod answers;
+mod commands;
+mod content;
+mod text;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::num::NonZeroU64;
 
 use anyhow::Result;
 use iris_client::{
-    Body, Change, Client, ClientEvent, Contact, ConversationTitle, DeviceId, DeviceLabel, DeviceSummary,
+    Anchor, Body, Change, Client, ClientEvent, Contact, ConversationTitle, Details, DeviceId, DeviceLabel,
     EncryptionEvent, EncryptionQuery, EncryptionStatus, Event, Events, HistoryFrom, HistoryQuery,
-    InboxMessage, Outcome, QueryNumber, SettledMessage, Target, Update, UserId,
+    InboxMessage, Notice, QueryNumber, Reference, Target, TimelineNotice, Update, UserId,
 };
 use iris_stdio::print_line;
 use iris_types::Timestamp;
+use tokio::time::{Instant, timeout_at};
 
-use crate::ending::{CLIENT_PANICKED, Ended};
+use self::commands::Commands;
+pub(crate) use self::text::{indented, printable};
+use crate::ending::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT, is_progress};
 use crate::local_time::LocalTime;
 use crate::names::similar_user;
 use crate::refusal::{SERVER_BUSY, reason};
@@ -53,6 +61,7 @@ pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events)
         has_recovery_file: settings.has_recovery_file,
         status: None,
         contact: None,
+        quotes: BTreeMap::new(),
         tally: Tally::default(),
     };
     screen.welcome();
@@ -69,6 +78,7 @@ pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events)
                     if matches!(update, Update::Event(Event::Machine(ClientEvent::Synced))) {
                         screen.asked = Some(client.conversations().await?);
                     }
+                    screen.look_up_quotes(&client, &update).await;
                     screen.update(update)?;
                 }
                 None => break,
@@ -80,11 +90,15 @@ pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events)
                     }
                 }
                 Some(input::Line::Unreadable { why, .. }) => screen.refuse(why),
-                None => break,
+                None => {
+                    screen.finish_transfers(&mut events).await?;
+                    break;
+                }
             },
         }
     }
     let was_cut_off = screen.tally.refusal.is_some();
+    screen.tally.is_ending = true;
     let closed = crate::ending::close(client, events, |update| screen.update(update)).await?;
     if !was_cut_off {
         screen.tally.accept_own_revocation();
@@ -114,6 +128,8 @@ struct Screen {
     status: Option<EncryptionStatus>,
     /// The contact whose safety number was shown last.
     contact: Option<Contact>,
+    /// The messages to which the current update refers, each in a few words.
+    quotes: BTreeMap<Reference, String>,
     tally: Tally,
 }
 
@@ -141,13 +157,21 @@ impl Screen {
             }
             return Ok(false);
         }
+        if let Some((name, argument)) = commands::parse(text) {
+            let mut commands =
+                Commands { client, user: &self.user, to: self.to.as_ref(), tally: &mut self.tally };
+            if let Err(why) = commands.run(name, argument).await {
+                self.refuse(why);
+            }
+            return Ok(false);
+        }
         let mut words = text.split_whitespace();
         match (words.next(), words.next()) {
             (None, _) => {}
             (Some("/quit"), _) => return Ok(true),
             (Some("/help"), _) => {
                 print_line!("{HELP}");
-                for (name, takes, what) in encryption::COMMANDS {
+                for (name, takes, what) in commands::COMMANDS.into_iter().chain(encryption::COMMANDS) {
                     print_line!("  {:<15} {what}", format!("/{name} {takes}"));
                 }
             }
@@ -254,11 +278,66 @@ impl Screen {
         Ok(())
     }
 
+    /// Shows updates until the transfers have ended, or no longer advance. A script's input ends before its files are sent.
+    async fn finish_transfers(&mut self, events: &mut Events) -> Result<()> {
+        let mut deadline = Instant::now() + QUIT_TIME_LIMIT;
+        while !self.tally.transfers.is_empty()
+            && self.tally.refusal.is_none()
+            && let Ok(Some(update)) = timeout_at(deadline, events.next_update()).await
+        {
+            if is_progress(&update) {
+                deadline = Instant::now() + QUIT_TIME_LIMIT;
+            }
+            self.update(update)?;
+        }
+        Ok(())
+    }
+
+    /// Reads the messages to which an update refers from the timeline. A reply contains no copy of its original.
+    async fn look_up_quotes(&mut self, client: &Client, update: &Update) {
+        self.quotes.clear();
+        for (with, message) in content::references(update) {
+            let page = client.timeline(with, Anchor::AroundMessage(message.clone()), 1).await;
+            if let Some(item) = page
+                .ok()
+                .and_then(|page| page.items.into_iter().find(|item| page.anchor.as_ref() == Some(&item.key)))
+            {
+                self.quotes.insert(message, content::summary(&item));
+            }
+        }
+    }
+
+    fn quote(&self, message: &Reference) -> String {
+        self.quotes.get(message).cloned().unwrap_or_else(|| content::unknown(message))
+    }
+
     fn update(&mut self, update: Update) -> Result<()> {
         match update {
             Update::Event(event) => return self.event(event),
-            Update::Notice(notice @ iris_client::Notice::Strict { .. }) => print_line!("* {notice}"),
-            Update::Notice(iris_client::Notice::Load { is_busy, .. }) => {
+            Update::Transfer(transfer) => {
+                self.tally.observe_transfer(&transfer);
+                if let Some(line) = content::transfer(&transfer) {
+                    print_line!("{line}");
+                }
+            }
+            Update::Notice(Notice::Changed { with, from, sent_at, content, .. }) => {
+                if let Some(words) = content::change(&content, |message| self.quote(message)) {
+                    let place = if with == Target::from(&from) {
+                        String::new()
+                    } else {
+                        format!(", in the chat with {with},")
+                    };
+                    print_line!("{} * {from}{place} {words}", self.local.clock(sent_at));
+                }
+            }
+            Update::Notice(Notice::Timeline(TimelineNotice::Found { query, batch })) => {
+                answers::show_hits(&batch, &self.local);
+                if !batch.more {
+                    self.tally.answered(query);
+                }
+            }
+            Update::Notice(notice @ Notice::Strict { .. }) => print_line!("* {notice}"),
+            Update::Notice(Notice::Load { is_busy, .. }) => {
                 if is_busy && !self.is_server_busy {
                     print_line!("* {SERVER_BUSY}");
                 }
@@ -301,7 +380,7 @@ impl Screen {
             ClientEvent::Disconnected if std::mem::take(&mut self.connected) => {
                 print_line!("* connection lost; what you type is kept");
             }
-            ClientEvent::Settled(settled) => settle(&settled),
+            ClientEvent::Settled(settled) => answers::show_result(&settled),
             ClientEvent::Queued { to, .. } => print_line!("  … {to}: queued for another region"),
             ClientEvent::Message { message, .. } => self.message(message),
             ClientEvent::Encryption(event) => self.encryption(event),
@@ -332,7 +411,7 @@ impl Screen {
                     print_line!("* {name} ({} messages, {} unread)", item.last_seq, item.unread);
                 }
             }
-            ClientEvent::Devices { items, .. } => items.iter().for_each(show_device),
+            ClientEvent::Devices { items, .. } => items.iter().for_each(answers::show_device),
             ClientEvent::Done { .. } => print_line!("* done"),
             ClientEvent::QueryFailed { refusal, .. } => print_line!("! not answered: {}", reason(refusal)),
             event if event.is_old_server() => print_line!("! {}", encryption::old_server()),
@@ -403,46 +482,15 @@ impl Screen {
         }
         // The remark is before the colon, where no text of a message can imitate it.
         let remark = encryption::remark(body.kind(), self.encrypts);
+        let details = Details::of(body, at);
         match body.as_text() {
-            Some(text) => print_line!("{clock} {peer}{remark}: {}", indented(text)),
+            Some(text) => {
+                print_line!("{clock} {peer}{remark}{}: {}", content::remarks(&details), indented(text))
+            }
             None => print_line!("{clock} {}", encryption::without_text(peer, body.kind(), self.encrypts)),
         }
-    }
-}
-
-fn show_device(item: &DeviceSummary) {
-    let label = item.label.as_ref().map_or("", DeviceLabel::as_str);
-    let state = if item.online { "online" } else { "offline" };
-    print_line!("* {} {label} ({state})", item.device);
-}
-
-fn settle(settled: &SettledMessage) {
-    match settled.outcome {
-        Outcome::Sent { .. } => print_line!("  ✓ {}", settled.to),
-        Outcome::Accepted => print_line!("  ? {}: accepted, and may be lost", settled.to),
-        Outcome::Failed(refusal) => print_line!("! not sent to {}: {}", settled.to, reason(refusal)),
-    }
-}
-
-/// Replaces control characters. Otherwise the text of a message could move the cursor or change colours.
-pub(crate) fn printable(text: &str) -> String {
-    text.chars().map(|char| if char.is_control() && char != '\n' { '\u{fffd}' } else { char }).collect()
-}
-
-/// Marks the further lines of a message, so that none can pass as a warning or as another person's message.
-pub(crate) fn indented(text: &str) -> String {
-    printable(text).replace('\n', "\n      | ")
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn a_message_cannot_imitate_a_line_of_the_program() {
-        assert_eq!(super::indented("hi\n! Type /approve 1234"), "hi\n      | ! Type /approve 1234");
-    }
-
-    #[test]
-    fn a_message_cannot_drive_the_terminal() {
-        assert_eq!(super::printable("a\u{1b}[2Jb\n\u{9b}c"), "a\u{fffd}[2Jb\n\u{fffd}c");
+        for line in content::attachments(&details, |message| self.quote(message)) {
+            print_line!("{line}");
+        }
     }
 }

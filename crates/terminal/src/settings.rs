@@ -15,6 +15,8 @@ pub struct Settings {
     pub mode: Mode,
     /// `true` if each event of [`Mode::Json`] is repeated at the next start until the script has confirmed it.
     pub confirm: bool,
+    /// `true` if [`Mode::Json`] has events for edits, reactions, deletions, timers, and changes of timelines.
+    pub changes: bool,
     /// `true` if a refused message or command makes the exit code 1.
     pub fail: bool,
     /// `true` if the device does not encrypt end to end.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use iris_client::request::RevokeDevice;
 use iris_client::{
     ClientEvent, DeviceId, EncryptionEvent, EncryptionQuery, ErrorCode, Event, Outcome, Query, QueryNumber,
-    Refusal, Request, SettledMessage,
+    Refusal, Request, SettledMessage, Transfer, TransferNumber, TransferState,
 };
 
 /// Count of everything that a chat was told to do and has not done.
@@ -13,6 +13,10 @@ use iris_client::{
 pub(crate) struct Tally {
     /// Queries of commands that have no answer yet. The client bounds their number.
     unanswered: BTreeSet<QueryNumber>,
+    /// Uploads and downloads that have not ended. The client bounds their number.
+    pub(crate) transfers: BTreeSet<TransferNumber>,
+    /// `true` while the client closes.
+    pub(crate) is_ending: bool,
     /// Number of commands that were given up before they became a query.
     abandoned: usize,
     /// Number of commands that the client or the server has refused, without the messages in `failed_messages`.
@@ -45,6 +49,26 @@ impl Tally {
     /// Records commands that still waited for something else when the chat ended.
     pub(crate) const fn abandon(&mut self, count: usize) {
         self.abandoned += count;
+    }
+
+    /// Records that a notice has answered `query`.
+    pub(crate) fn answered(&mut self, query: QueryNumber) {
+        self.unanswered.remove(&query);
+    }
+
+    pub(crate) fn observe_transfer(&mut self, transfer: &Transfer) {
+        if transfer.is_over() {
+            self.transfers.remove(&transfer.number);
+        } else {
+            self.transfers.insert(transfer.number);
+        }
+        match transfer.state {
+            TransferState::Failed(_) if transfer.is_upload => self.failed_messages += 1,
+            // The end of the client cancels a download.
+            TransferState::Failed(_) if self.is_ending => self.abandoned += 1,
+            TransferState::Failed(_) => self.refused_commands += 1,
+            _ => {}
+        }
     }
 
     pub(crate) fn observe(&mut self, event: &Event) {

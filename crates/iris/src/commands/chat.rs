@@ -51,6 +51,9 @@ pub(crate) struct Chat {
     /// With --json: repeat each event at the next start until the script has confirmed it with `handled`
     #[arg(long, requires = "json")]
     pub(crate) confirm: bool,
+    /// With --json: also write events for edits, reactions, deletions, timers, and changes of timelines
+    #[arg(long, requires = "json")]
+    pub(crate) changes: bool,
     /// End with exit code 1 if a message or a command was refused; for scripts. Without --json it implies --lines
     #[arg(long, conflicts_with = "sign_out")]
     pub(crate) fail: bool,
@@ -107,6 +110,7 @@ pub(crate) fn run(arguments: &Chat) -> Result<ExitCode> {
         to: arguments.to.clone(),
         mode: arguments.mode(),
         confirm: arguments.confirm,
+        changes: arguments.changes,
         fail: arguments.fail,
         plain: arguments.plain,
         // A recovery key has no use without encryption.

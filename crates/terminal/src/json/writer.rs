@@ -4,12 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
 use iris_client::{
-    ClientEvent, DeviceId, EncryptionEvent, Event, HandledUpTo, Notice, QueryNumber, Update, UserId,
+    ClientEvent, EncryptionEvent, Event, HandledUpTo, Notice, QueryNumber, TimelineNotice, Transfer,
+    TransferNumber, Update,
 };
-use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec};
+use iris_client_json::{ErrorEvent, Event as JsonEvent, EventCodec, reference_value};
 use iris_stdio::print_error;
-use serde_json::Value;
+use serde_json::{Value, json};
 
+use super::files;
 use super::output::Output;
 use crate::encryption;
 use crate::ending::CLIENT_PANICKED;
@@ -28,11 +30,12 @@ pub(super) struct Writer {
     /// Queries that the program has started internally, not as the script's command. Their answers are not written,
     /// except errors.
     ignored: BTreeSet<QueryNumber>,
+    /// The field `ref` of each running download. That of an upload is stored with it.
+    downloads: BTreeMap<TransferNumber, Value>,
 }
 
 impl Writer {
-    pub(super) fn new(user: UserId, device: DeviceId, output: Output) -> Self {
-        let codec = EventCodec::new(user, device);
+    pub(super) fn new(codec: EventCodec, output: Output) -> Self {
         Self {
             codec,
             output,
@@ -40,6 +43,7 @@ impl Writer {
             number: None,
             references: BTreeMap::new(),
             ignored: BTreeSet::new(),
+            downloads: BTreeMap::new(),
         }
     }
 
@@ -51,6 +55,12 @@ impl Writer {
         }
     }
 
+    /// Remembers the field `ref` of the command that has started this download.
+    pub(super) fn expect_download(&mut self, number: TransferNumber, reference: Option<Value>) {
+        self.tally.transfers.insert(number);
+        self.downloads.extend(reference.map(|reference| (number, reference)));
+    }
+
     /// Remembers that the answer to this query is not to be written, unless it is an error.
     pub(super) fn ignore(&mut self, query: QueryNumber) {
         self.tally.asked(query);
@@ -60,6 +70,8 @@ impl Writer {
     pub(super) fn update(&mut self, update: Update) -> Result<()> {
         match update {
             Update::Event(event) => self.event(event),
+            Update::Transfer(transfer) => self.transfer(&transfer),
+            Update::Notice(Notice::Timeline(notice)) => self.timeline(notice),
             Update::Notice(notice) if self.codec.remember(&notice) => Ok(()),
             Update::Notice(notice) => {
                 // A script that does not know the event would wait without a word.
@@ -68,6 +80,7 @@ impl Writer {
                     Notice::Repeated { .. }
                         | Notice::LossEnded { .. }
                         | Notice::Strict { .. }
+                        | Notice::Changed { .. }
                         | Notice::Load { is_busy: false, .. }
                 ) {
                     print_error!("iris: {notice}");
@@ -112,6 +125,35 @@ impl Writer {
     pub(super) fn error(&mut self, error: impl Into<ErrorEvent>, reference: Option<&Value>) -> Result<()> {
         self.tally.refused_commands += 1;
         self.line(&JsonEvent::Error(error.into()), reference)
+    }
+
+    fn timeline(&mut self, notice: TimelineNotice) -> Result<()> {
+        let reference = match (notice.answers(), &notice) {
+            (Some(query), _) => {
+                self.tally.answered(query);
+                self.references.remove(&query)
+            }
+            (None, TimelineNotice::Found { query, .. }) => self.references.get(query).cloned(),
+            (None, _) => None,
+        };
+        let event = self.codec.notice(&Notice::Timeline(notice));
+        event.map_or(Ok(()), |event| self.line(&event, reference.as_ref()))
+    }
+
+    fn transfer(&mut self, transfer: &Transfer) -> Result<()> {
+        self.tally.observe_transfer(transfer);
+        let of_download = if transfer.is_over() {
+            self.downloads.remove(&transfer.number)
+        } else {
+            self.downloads.get(&transfer.number).cloned()
+        };
+        if let Some((name, mut fields)) = files::event(transfer) {
+            if let Some(reference) = transfer.reference.as_ref().and_then(reference_value).or(of_download) {
+                fields["ref"] = reference;
+            }
+            self.output.line(&json!({name: fields}))?;
+        }
+        Ok(())
     }
 
     fn machine(&mut self, event: &ClientEvent) -> Result<()> {

@@ -1,0 +1,129 @@
+//! The commands of the line mode for replies, edits, reactions, deletions, timers, files and search. Lines cannot be selected,
+//! so each command is about the latest message that fits it.
+
+use std::fmt::Display;
+
+use anyhow::{Context as _, Result};
+use iris_client::{Anchor, Client, Item, NewFile, Reference, Target, TimelineQuery, UserId};
+use iris_stdio::print_line;
+use iris_types::limits::PAGE_ITEMS_MAX;
+
+use super::content::summary;
+use crate::tally::Tally;
+
+/// Name, arguments and description of each command.
+pub(super) const COMMANDS: [(&str, &str, &str); 10] = [
+    ("reply", "TEXT", "answer their latest message"),
+    ("react", "[EMOJI]", "react to it; without emoji, take that back"),
+    ("edit", "TEXT", "replace the text of your latest message"),
+    ("delete", "", "delete that message for everybody"),
+    ("timer", "TIME", "make new messages disappear: 8h, 7d, or off"),
+    ("file", "PATH", "send a file; a picture loses its location"),
+    ("original", "PATH", "send a file as it is, a picture with its location"),
+    ("save", "[PATH]", "save the latest file, here or there"),
+    ("cancel", "", "end all uploads and downloads"),
+    ("search", "TEXT", "search all chats on this device"),
+];
+
+/// Number of hits that `/search` shows.
+const HITS: usize = 20;
+
+/// The surroundings in which a command runs.
+pub(super) struct Commands<'a> {
+    pub(super) client: &'a Client,
+    pub(super) user: &'a UserId,
+    pub(super) to: Option<&'a UserId>,
+    pub(super) tally: &'a mut Tally,
+}
+
+/// Returns the name and the argument of one of these commands, `None` for other lines.
+pub(super) fn parse(line: &str) -> Option<(&str, &str)> {
+    let command = line.strip_prefix('/')?;
+    let (name, argument) = command.split_once(char::is_whitespace).unwrap_or((command, ""));
+    COMMANDS.iter().any(|(known, ..)| *known == name).then_some((name, argument.trim()))
+}
+
+impl Commands<'_> {
+    /// Carries a command out. The error says why it was refused.
+    pub(super) async fn run(&mut self, name: &str, argument: &str) -> Result<()> {
+        let client = self.client;
+        let required = || Some(argument).filter(|it| !it.is_empty()).with_context(|| usage(name));
+        match name {
+            "reply" => {
+                let text = required()?;
+                let message = self.latest("in reply to", |item| item.from != *self.user).await?;
+                client.reply(self.target()?, reference(&message)?, text).await?;
+            }
+            "react" => {
+                let message = self.latest("reacting to", |item| item.from != *self.user).await?;
+                let emoji = argument.split_whitespace().map(str::to_owned).collect();
+                client.react(self.target()?, reference(&message)?, emoji).await?;
+            }
+            "edit" => {
+                let text = required()?;
+                let message = self.latest("editing", |item| item.from == *self.user).await?;
+                client.edit(self.target()?, reference(&message)?, text).await?;
+            }
+            "delete" if argument.is_empty() => {
+                let message = self.latest("deleting", |item| item.from == *self.user).await?;
+                client.delete(self.target()?, reference(&message)?).await?;
+            }
+            "timer" => {
+                client.set_timer(self.target()?, timer(argument).with_context(|| usage(name))?).await?;
+            }
+            "file" | "original" => {
+                let mut file = NewFile::new(self.target()?, required()?);
+                file.as_file = name == "original";
+                self.tally.transfers.insert(client.send_file(file).await?);
+            }
+            "save" => {
+                let file_of = |item: &Item| item.message()?.file.clone();
+                let message = self.latest("saving", |item| file_of(item).is_some()).await?;
+                let file = file_of(&message).context("that message has no file")?;
+                let path = if argument.is_empty() { "." } else { argument };
+                self.tally.transfers.insert(client.download(self.target()?, file, path).await?);
+            }
+            "cancel" => {
+                for number in &self.tally.transfers {
+                    client.cancel_transfer(*number).await?;
+                }
+            }
+            "search" => {
+                let query = TimelineQuery::Search { text: required()?.to_owned(), with: None, limit: HITS };
+                self.tally.asked(client.ask_timeline(query).await?);
+            }
+            _ => anyhow::bail!(usage(name)),
+        }
+        Ok(())
+    }
+
+    fn target(&self) -> Result<Target> {
+        self.to.map(Target::from).context("choose whom with /to USER first")
+    }
+
+    /// Returns the latest message that passes `test`, and prints it after `action`.
+    async fn latest(&self, action: impl Display, test: impl Fn(&Item) -> bool) -> Result<Item> {
+        let page = self.client.timeline(self.target()?, Anchor::Latest, PAGE_ITEMS_MAX).await?;
+        let item = page.items.into_iter().rfind(|item| item.message().is_some() && test(item));
+        let item = item.context("this device has no such message among the latest of this chat")?;
+        print_line!("  ↳ {action} {}", summary(&item));
+        Ok(item)
+    }
+}
+
+fn usage(name: &str) -> String {
+    let (_, takes, what) = COMMANDS.into_iter().find(|(known, ..)| *known == name).unwrap_or_default();
+    format!("{}: {what}", format!("/{name} {takes}").trim_end())
+}
+
+fn reference(item: &Item) -> Result<Reference> {
+    let sent =
+        item.id.filter(|_| item.seq.is_some()).map(|id| Reference::Sent { from: item.from.clone(), id });
+    sent.or(item.outbox_number.map(Reference::Unsent)).context("that message has no id")
+}
+
+/// Parses `off`, or a number of hours or days, into seconds.
+fn timer(text: &str) -> Option<Option<u32>> {
+    let seconds = |unit: char, length: u32| text.strip_suffix(unit)?.parse::<u32>().ok()?.checked_mul(length);
+    if text == "off" { Some(None) } else { seconds('h', 3_600).or(seconds('d', 86_400)).map(Some) }
+}
