@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::support::{Chat, DevServer};
 
 /// The bot and its `iris chat`, in a process group of their own.
-struct Bot(Child);
+pub(crate) struct Bot(Child);
 
 impl Bot {
     fn start(server: &DevServer, folder: &Path) -> Self {
@@ -20,6 +20,10 @@ impl Bot {
 
     fn start_as(name: &str, server: &DevServer, folder: &Path) -> Self {
         let script = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../examples/bot/bot.py");
+        Self::start_script(&script, name, server, folder)
+    }
+
+    pub(crate) fn start_script(script: &Path, name: &str, server: &DevServer, folder: &Path) -> Self {
         let mut command = Command::new("python3");
         command.env("PYTHONDONTWRITEBYTECODE", "1").arg(script);
         command.args(["--iris", env!("CARGO_BIN_EXE_iris"), "--key"]).arg(folder.join(format!("{name}.key")));
@@ -41,7 +45,7 @@ impl Drop for Bot {
 }
 
 /// Returns the text of the next message from the bot.
-fn answer(chat: &mut Chat) -> String {
+pub(crate) fn answer(chat: &mut Chat) -> String {
     let message = chat.wait_until("message", |message| message["from"] == "dicebot");
     message["text"].as_str().unwrap().to_owned()
 }

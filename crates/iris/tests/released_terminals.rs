@@ -8,6 +8,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
+use crate::conversations::{texts, timeline_when};
 use crate::support::{Chat, DevServer, iris, run};
 
 /// Starts a server whose directory has the state directories of a release.
@@ -107,6 +108,18 @@ fn state_of_0_2_opens_whole_with_its_keys() {
     assert_sent_once(&mut alice, &mut bob, &json!(true));
     let before = std::fs::read_to_string(server.directory().join("clients/safety-number")).unwrap();
     assert_eq!(alice.ask("contact", json!({"user": "bob"}), "contact")["safety_number"], before);
+}
+
+#[test]
+fn messages_of_both_releases_are_in_the_timeline_without_a_connection() {
+    let unsent = ["unsent one", "unsent two"];
+    for (release, sent) in [("0.1", &["processed"][..]), ("0.2", &["processed", "not processed", "sent"])] {
+        let folder = tempfile::tempdir().unwrap();
+        let mut server = server_with_clients_of(release, folder.path());
+        server.kill();
+        let mut alice = Chat::spawn(laptop(&server, "alice").args(["--json", "--changes"]));
+        timeline_when(&mut alice, &json!({"with": "bob"}), |page| texts(page) == [sent, &unsent].concat());
+    }
 }
 
 #[test]

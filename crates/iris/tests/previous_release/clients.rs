@@ -10,7 +10,7 @@ use crate::encryption::{client_of, done, group, hear, history, say, start, synce
 use crate::support::api::Api;
 use crate::support::{Chat, DevServer, iris, run, write_private};
 
-fn start_old(server: &DevServer, user: &str, device: &str) -> Chat {
+pub(super) fn start_old(server: &DevServer, user: &str, device: &str) -> Chat {
     Chat::spawn(client_of(Command::new(previous()), server, user, device).arg("--json"))
 }
 
@@ -47,7 +47,7 @@ fn talk(devices: &mut [(&str, &mut Chat, &Value)], round: &str) -> Vec<String> {
 }
 
 /// Checks that no device has seen an alarm, an error, a changed identity or a marked message.
-fn assert_calm(chats: &[&Chat]) {
+pub(super) fn assert_calm(chats: &[&Chat]) {
     let is_wrong = |event: &&Value| {
         ["alarm", "error", "identity_changed", "keys_changed"].iter().any(|name| event.get(name).is_some())
             || ["message", "decrypted"].iter().any(|name| event[name]["doubtful"] == true)

@@ -1,10 +1,11 @@
 //! Upgrades from the latest release, with its real binary, as `docs/how-to/upgrade.md` describes them. The variable
-//! `IRIS_PREVIOUS` names that binary; `cargo xtask test --full` builds it. All clients encrypt, and outside `clients` they are those
+//! `IRIS_PREVIOUS` names that binary; `cargo xtask test --full` builds it. All clients encrypt, and outside `clients` and `content` they are those
 //! of the release.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
 mod clients;
 mod cluster;
+mod content;
 mod one_machine;
 mod regions;
 

@@ -10,6 +10,7 @@ pub mod fixture;
 pub mod guide;
 pub mod pages;
 pub mod regions;
+pub mod relay;
 pub mod watch;
 
 use std::io::{BufRead, BufReader, Write};

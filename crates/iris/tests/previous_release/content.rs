@@ -1,0 +1,100 @@
+//! A client and the bot of the release, in conversations with replies, files, edits, reactions, deletions and timers.
+#![allow(clippy::indexing_slicing)]
+
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use super::clients::{assert_calm, start_old};
+use crate::bot::{Bot, answer};
+use crate::conversations::{at, event, post, start, texts, timeline_when};
+use crate::encryption::{client_of, group, hear, history, say, synced};
+use crate::support::{Chat, DevServer, iris, run};
+
+/// The bot as Iris 0.2 has it, in the form of `git show`.
+const RELEASED_BOT: &str = "dea595cf:examples/bot/bot.py";
+
+#[test]
+fn client_of_the_release_chats_along_without_an_alarm_and_sees_all_after_its_upgrade() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut bob = synced(start_old(&server, "bob", "old"));
+    assert_eq!(synced(start_old(&server, "carol", "old")).quit().1, Some(0));
+    let mut alice = synced(start(&server, "alice", "new"));
+    let tea = group(&mut alice, &["bob", "carol"]);
+    let first = post(&mut alice, "alice", "send", at(&tea, json!({"text": "**Tea**, @bob?"})));
+    hear(&mut bob, "**Tea**, @bob?");
+    let yes = post(&mut bob, "bob", "send", at(&tea, json!({"text": "yes"})));
+    hear(&mut alice, "yes");
+    let path = folder.path().join("menu.txt");
+    std::fs::write(&path, "Sencha").unwrap();
+    let mistake = post(&mut alice, "alice", "send", at(&tea, json!({"text": "wrong chat"})));
+    for (command, fields) in [
+        ("send", json!({"text": "good", "reply_to": yes})),
+        ("send", json!({"text": "menu", "file": {"path": path}})),
+        ("edit", json!({"message": first, "text": "Tea?"})),
+        ("react", json!({"message": yes, "emoji": ["👍"]})),
+        ("delete", json!({"message": mistake})),
+        ("timer", json!({"seconds": 3_600})),
+    ] {
+        post(&mut alice, "alice", command, at(&tea, fields));
+    }
+    event(&mut bob, "message", |message| message["unreadable"] == "unsupported");
+    say(&mut bob, &tea, "stamped");
+    assert!(event(&mut alice, "message", |message| message["text"] == "stamped")["expires_at"].is_number());
+    post(&mut alice, "alice", "timer", at(&tea, json!({"seconds": null})));
+    say(&mut alice, &tea, "last");
+    hear(&mut bob, "last");
+
+    // Carol was away, so she gets only the stub of the deleted message.
+    let mut carol = synced(start_old(&server, "carol", "old"));
+    hear(&mut carol, "last");
+    say(&mut carol, &tea, "back");
+    for chat in [&mut alice, &mut bob] {
+        hear(chat, "back");
+    }
+    let old_history = history(&mut carol, &tea);
+    let readable: Vec<&String> = old_history.iter().filter(|text| *text != "unsupported").collect();
+    assert_eq!(readable, ["**Tea**, @bob?", "yes", "stamped", "last", "back"]);
+    assert_calm(&[&alice, &bob, &carol]);
+
+    assert_eq!(bob.quit().1, Some(0));
+    let mut bob = synced(Chat::spawn(client_of(iris(), &server, "bob", "old").args(["--json", "--changes"])));
+    let expected = ["Tea?", "yes", "deleted", "good", "menu", "timer", "stamped", "timer", "last", "back"];
+    timeline_when(&mut bob, &tea, |page| texts(page) == expected);
+    assert_calm(&[&bob]);
+}
+
+#[test]
+fn bot_of_the_release_catches_up_over_pages_of_changes_and_answers_replies() {
+    let folder = tempfile::tempdir().unwrap();
+    let script = folder.path().join("bot.py");
+    let (code, source, errors) =
+        run(Command::new("git").args(["show", RELEASED_BOT]).current_dir(env!("CARGO_MANIFEST_DIR")));
+    assert_eq!(code, Some(0), "{errors}");
+    std::fs::write(&script, &source).unwrap();
+    let page =
+        source.lines().find_map(|line| line.strip_prefix("PAGE = ")).unwrap().parse::<usize>().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    server.introduce("dicebot", "terminal");
+    let mut alice = synced(start(&server, "alice", "a"));
+    let with_bot = json!({"with": "dicebot"});
+    let hello = post(&mut alice, "alice", "send", json!({"to": "dicebot", "text": "hello"}));
+    alice.patience *= 4;
+    for _ in 0..page {
+        alice.command(&json!({"react": at(&with_bot, json!({"message": hello, "emoji": ["👋"]}))}));
+    }
+    let withdrawn = post(&mut alice, "alice", "send", json!({"to": "dicebot", "text": "!roll"}));
+    post(&mut alice, "alice", "delete", at(&with_bot, json!({"message": withdrawn})));
+    post(&mut alice, "alice", "send", json!({"to": "dicebot", "text": "!help", "reply_to": hello}));
+
+    let _bot = Bot::start_script(&script, "dicebot", &server, folder.path());
+    assert!(answer(&mut alice).contains("!roll"));
+    post(&mut alice, "alice", "timer", at(&with_bot, json!({"seconds": 3_600})));
+    post(&mut alice, "alice", "edit", at(&with_bot, json!({"message": hello, "text": "!help"})));
+    alice.send("dicebot", "!roll 1d1");
+    assert_eq!(answer(&mut alice), "🎲 1");
+    let is_answer = |event: &&Value| event["message"]["from"] == "dicebot";
+    assert_eq!(alice.seen.iter().filter(is_answer).count(), 2);
+    assert_calm(&[&alice]);
+}
