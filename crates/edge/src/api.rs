@@ -2,31 +2,17 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use iris_http::{ApiRequest, ApiResponse};
+use iris_http::ApiRequest;
 use iris_types::limits::{KNOWN_ADDRESS_MS, RATE_VISITS_FACTOR, WRONG_PASSWORDS_FACTOR};
-use iris_types::request::ConnectionId;
 use iris_types::{Monotonic, Refusal, UserId};
 
 use crate::admission::{AddressKey, AdmissionLimits, HOUR_MS, MINUTE_MS, rate_limited};
-use crate::inbox::EdgeInbox;
 use crate::rates::{Rate, TokenBuckets};
+use crate::reply::ApiReply;
 
 /// Function that gets each complete request to the HTTP API, with the address of its client. It runs on an event loop,
 /// so it must not block.
 pub type ApiHandler = Arc<dyn Fn(ApiRequest, AddressKey, ApiReply) + Send + Sync>;
-
-/// The way back to the connection that waits for a response. If it is dropped, the connection ends at its deadline.
-pub struct ApiReply {
-    pub(crate) inbox: Arc<EdgeInbox>,
-    pub(crate) connection: ConnectionId,
-}
-
-impl ApiReply {
-    /// Passes the response to the connection's event loop, which drops it if the connection has ended.
-    pub fn send(self, response: ApiResponse) {
-        self.inbox.add_response(self.connection, response);
-    }
-}
 
 /// Rate limits of the HTTP API of one edge.
 ///

@@ -11,7 +11,7 @@ use iris_types::keys::KeyAnswer;
 use iris_types::limits::FILE_TICKET_MS;
 use iris_types::request::Answer;
 
-use crate::api::ApiReply;
+use crate::reply::ApiReply;
 use crate::token::TokenSecret;
 
 /// The part of a server that stores and reads files. Its methods run on an event loop, so they must not block.

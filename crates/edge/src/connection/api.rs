@@ -6,9 +6,9 @@ use iris_http::ApiResponse;
 
 use super::Connection;
 use crate::admission::AddressKey;
-use crate::api::ApiReply;
 use crate::application_protocol::ApplicationProtocol;
 use crate::loop_context::LoopContext;
+use crate::reply::ApiReply;
 use crate::stage::Stage;
 
 impl Connection {

@@ -124,7 +124,8 @@ fn parts_in(directory: &Path) -> Result<Vec<String>> {
 }
 
 fn is_part(name: &str) -> bool {
-    let [cell, file, part] = name.split('_').collect::<Vec<_>>()[..] else { return false };
+    let fields: Vec<&str> = name.split('_').collect();
+    let [cell, file, part] = fields[..] else { return false }; // Something else has put it there.
     cell.parse::<u16>().is_ok() && StoredFile::parse(file).is_some() && part.parse::<u32>().is_ok()
 }
 
