@@ -63,6 +63,14 @@ impl HistoryRead {
         }
     }
 
+    /// Takes the edits that the query before has found. A query that begins at an end of the history finds them anew, because
+    /// the device that has written one may have been reported as lost since.
+    pub(crate) fn go_on_with(&mut self, edits: Edits) {
+        if !matches!(self.plan.page(&self.with).from, HistoryFrom::Latest | HistoryFrom::After(Seq(0))) {
+            self.edits = edits;
+        }
+    }
+
     /// Returns the request for the next page.
     pub(crate) fn request(&self) -> ReadHistory {
         let mut request = self.plan.page(&self.with);

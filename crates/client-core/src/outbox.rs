@@ -24,6 +24,7 @@ use iris_types::{Body, ConversationId, Durability, MessageId, Monotonic, Target,
 pub(crate) use self::encrypted::Turn;
 use self::lane::{Lane, LaneState};
 use crate::backoff::RetryDelay;
+use crate::content::Draft;
 use crate::defect::defect;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
@@ -293,7 +294,9 @@ impl Outbox {
         let Pending { unsent, is_repeat, .. } = self.sends.get(number)?;
         // An application may use an id for two messages. The inbox entry does not tell which of them it is.
         let is_this = (!unsent.id_given || *is_repeat) && unsent.to.conversation(user) == conversation;
-        (is_this && unsent.durability != Durability::Guaranteed).then_some(*number)
+        // A copy of this device has completed the draft, so this one does not know what was sent.
+        let is_known = Draft::of(&unsent.body).is_none_or(|draft| draft.attributes.is_some());
+        (is_this && is_known && unsent.durability != Durability::Guaranteed).then_some(*number)
     }
 
     /// Returns the time of the next retry: a lane opens, or a guaranteed message is repeated. `None` if none is planned.

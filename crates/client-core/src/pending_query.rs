@@ -131,7 +131,7 @@ impl PendingQueries {
         if let QueryKind::History(read) = &mut kind
             && let Some((_, edits)) = self.edits.take_if(|(with, _)| *with == read.with)
         {
-            read.edits = edits;
+            read.go_on_with(edits);
         }
         Ok(self.insert(kind))
     }
