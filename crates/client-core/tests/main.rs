@@ -1,6 +1,7 @@
 //! Tests of the client's rules against a scripted server, in one program.
 
 mod connection;
+mod content;
 mod delivery;
 mod devices;
 mod durability;

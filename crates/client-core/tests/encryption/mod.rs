@@ -11,6 +11,8 @@ mod chance;
 mod chat;
 mod collusion;
 mod contacts;
+mod content;
+mod deletions;
 mod devices;
 mod direct;
 mod false_members;

@@ -72,6 +72,7 @@ pub(crate) struct Device {
     pub(crate) events: Vec<ClientEvent>,
     pub(crate) notices: Vec<Notice>,
     pub(crate) waits_for_old_clients: bool,
+    has_timeline: bool,
     pub(crate) invitation: Option<iris_client_core::InvitationSecret>,
     /// `true` if the application reports each event as processed at once.
     pub(crate) reports_events: bool,
@@ -108,6 +109,8 @@ pub(crate) struct World {
     pub(crate) login_times: Vec<Timestamp>,
     /// `true` while no device can connect.
     pub(crate) is_down: bool,
+    /// `true` if the encrypting devices that are added from now on have a timeline.
+    pub(crate) has_timelines: bool,
     /// Overload level that the server reports. It refuses nothing because of it.
     pub(crate) level: u8,
     /// Number of requests that the server handles next without sending the answers.
@@ -134,6 +137,7 @@ impl World {
             nonces: Vec::new(),
             login_times: Vec::new(),
             is_down: false,
+            has_timelines: false,
             level: 0,
             holds_decisions: 0,
             held: Vec::new(),
@@ -168,6 +172,7 @@ impl World {
             events: Vec::new(),
             notices: Vec::new(),
             waits_for_old_clients: false,
+            has_timeline: self.has_timelines,
             invitation: None,
             reports_events: true,
             holds_stores: false,

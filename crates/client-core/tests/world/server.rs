@@ -1,5 +1,7 @@
 //! A simple server that follows the rules of the domain.
 
+#[path = "attributes.rs"]
+mod attributes;
 #[path = "groups.rs"]
 mod groups;
 #[path = "key_log.rs"]
@@ -80,6 +82,8 @@ pub(crate) struct Server {
     pub(crate) false_creation: Option<Result<ConversationId, ErrorCode>>,
     /// `true` while the server does not know the requests about keys.
     pub(crate) is_old: bool,
+    /// `true` while the server drops the attributes of new messages.
+    pub(crate) strips_attributes: bool,
     pub(crate) key_logs: BTreeMap<ConversationId, KeyLog>,
 }
 
@@ -194,6 +198,7 @@ impl Server {
     ) -> (Sent, Pushes) {
         let SendMessage { id, to, body, .. } = send.clone();
         let conversation = to.conversation(from);
+        let body = self.act_on_attributes(conversation, &body);
         let owners = match &to {
             Target::User(to) => {
                 self.members.insert(conversation, [from.clone(), to.clone()]);
@@ -216,7 +221,7 @@ impl Server {
             offset = offset.or(Some(place).filter(|_| is_own));
         }
         let sent = Sent { id, conversation, seq, sent_at, offset: None, durability: Durability::Quorum };
-        self.dedup.insert((conversation, from.clone(), id), (sent, body));
+        self.dedup.insert((conversation, from.clone(), id), (sent, send.body.clone()));
         (Sent { offset: offset.filter(|_| !self.hides_offsets), ..sent }, pushes)
     }
 

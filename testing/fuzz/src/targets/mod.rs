@@ -1,6 +1,7 @@
 //! The fuzz targets, with one file for each decoder. [`ALL`] lists them.
 
 mod client_session;
+mod content;
 mod data_directory;
 mod e2ee;
 mod events;
@@ -40,6 +41,8 @@ pub const ALL: &[Target] = &[
     Target { name: "data_directory", run: data_directory::run, seeds: data_directory::seeds },
     Target { name: "keys", run: keys::run, seeds: keys::seeds },
     Target { name: "token", run: token::run, seeds: token::seeds },
+    Target { name: "content", run: content::run_content, seeds: content::content_seeds },
+    Target { name: "formatting", run: content::run_formatting, seeds: content::formatting_seeds },
     Target { name: "e2ee_device_list", run: e2ee::run_device_list, seeds: e2ee::device_list_seeds },
     Target { name: "e2ee_prekey", run: e2ee::run_prekey, seeds: e2ee::prekey_seeds },
     Target { name: "e2ee_key_event", run: e2ee::run_key_event, seeds: e2ee::key_event_seeds },

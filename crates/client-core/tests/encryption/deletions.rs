@@ -1,0 +1,174 @@
+//! Deleted and disappearing messages: stubs in the transcript, timers, and restores of the server.
+
+use iris_client_core::{Alarm, Content, Draft, EncryptionQuery, NewMessage, Reference};
+use iris_types::{Attributes, Policy, RemovedMessage, Seq, Timer};
+
+use super::chat::*;
+use super::content::{ALICE, BOB, changes, crafted, details, last_attributes, send, world_with_timelines, write};
+use crate::world::{World, text, user};
+
+const CAROL: usize = 2;
+const HOUR_MS: u64 = 3_600_000;
+
+/// Returns `true` if a device has these words among its keys, which the journal belongs to, or among its messages.
+fn has_stored(world: &World, at: usize, words: &str) -> bool {
+    let has = |bytes: &[u8]| bytes.windows(words.len()).any(|window| window == words.as_bytes());
+    let database = &world.devices[at].database;
+    database.restored().keys.iter().any(|(_, value)| has(value)) || database.messages().values().any(|it| has(it.bytes()))
+}
+
+/// Returns for each message between alice and bob if the server has removed it.
+fn removed(world: &World) -> Vec<bool> {
+    world.server.history_of(&user("alice"), &user("bob")).iter().map(|entry| entry.body.as_stub().is_some()).collect()
+}
+
+/// Lets time pass while all devices sleep.
+fn sleep(world: &mut World, millis: u64) {
+    world.pass_ms(millis);
+    world.calm();
+}
+
+#[test]
+fn device_that_sees_only_the_stub_raises_no_alarm() {
+    // The removed message is the first of the conversation, or follows one in its key epoch.
+    for has_begun in [false, true] {
+        let mut world = world_with_timelines(&["alice", "bob"]);
+        if has_begun {
+            write(&mut world, BOB, &to("alice"), "hello");
+        }
+        world.turn_off(BOB);
+        let secret = write(&mut world, ALICE, &to("bob"), "password");
+        send(&mut world, ALICE, &to("bob"), Draft::edit(secret.clone(), "password 2").unwrap());
+        send(&mut world, ALICE, &to("bob"), Draft::deletion(secret).unwrap());
+        write(&mut world, ALICE, &to("bob"), "sorry");
+        assert_eq!(removed(&world)[usize::from(has_begun)..], [true, true, false, false]);
+        world.restart(BOB);
+        world.calm();
+        write(&mut world, BOB, &to("alice"), "for what?");
+        assert_eq!(world.devices[BOB].shown(), ["alice: sorry"]);
+        assert!(!has_stored(&world, ALICE, "password"));
+        assert_quiet(&world);
+    }
+}
+
+#[test]
+fn stub_of_another_body_contradicts_the_transcript() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    write(&mut world, ALICE, &to("bob"), "one");
+    let stub = world.server.sends.last().unwrap().body.to_stub();
+    world.turn_off(BOB);
+    write(&mut world, ALICE, &to("bob"), "two");
+    write(&mut world, ALICE, &to("bob"), "three");
+    world.server.replace(direct(), Seq(2), |_| stub.clone());
+    world.restart(BOB);
+    world.calm();
+    assert!(matches!(world.devices[BOB].alarms()[..], [Alarm::TranscriptMismatch { .. }]));
+}
+
+#[test]
+fn deletion_by_an_admin_is_announced_only_if_the_server_has_removed_its_target() {
+    let mut world = world_with_timelines(&["alice", "bob", "carol"]);
+    let (_, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob", "carol"]);
+    let target = write(&mut world, BOB, &group, "rude");
+    let Reference::Sent { id, .. } = target else { panic!("it is sent") };
+    // A member has an own message with the same id removed.
+    world.send(CAROL, NewMessage { id: Some(id), ..NewMessage::new(group.clone(), text("decoy")) });
+    world.calm();
+    let mut attributes = Attributes::new();
+    attributes.removes.push(RemovedMessage::new(world.devices[CAROL].seqs_sent()[0], id));
+    send(&mut world, CAROL, &group, crafted(&Content::Deletion { target: target.clone() }, &attributes));
+    assert_eq!(changes(&world, BOB), []);
+    assert!(has_stored(&world, BOB, "rude"));
+
+    send(&mut world, ALICE, &group, Draft::deletion(target.clone()).unwrap());
+    assert_eq!(changes(&world, BOB), [Content::Deletion { target }]);
+    assert!(!has_stored(&world, BOB, "rude"));
+    assert_quiet(&world);
+}
+
+#[test]
+fn signed_lifetime_holds_although_the_server_strips_all_attributes() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    send(&mut world, BOB, &to("alice"), Draft::timer(Some(3_600)).unwrap());
+    assert_eq!(last_attributes(&world).timer, Timer::from_seconds(3_600));
+    world.restart(ALICE);
+    world.server.strips_attributes = true;
+    write(&mut world, ALICE, &to("bob"), "seen in time");
+    assert_eq!(details(&world, BOB)[0].expires_at, Some(world.server.now.plus_millis(HOUR_MS)));
+    world.turn_off(BOB);
+    write(&mut world, ALICE, &to("bob"), "missed");
+    sleep(&mut world, HOUR_MS);
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(world.devices[BOB].shown(), ["alice: seen in time"]);
+    assert_eq!(history(&mut world, BOB, &to("alice")), [""; 0]);
+    for at in [ALICE, BOB] {
+        assert!(!has_stored(&world, at, "seen in time") && !has_stored(&world, at, "missed"));
+    }
+    assert_quiet(&world);
+}
+
+#[test]
+fn unsent_timer_counts_for_later_texts_and_a_new_device_learns_the_timer() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let bodies = [Draft::timer(Some(3_600)), Ok(text("brief")), Draft::timer(None), Ok(text("lasting"))];
+    for body in bodies.into_iter().chain([Draft::timer(Some(7_200))]) {
+        world.send(ALICE, NewMessage::new(to("bob"), body.unwrap()));
+    }
+    world.calm();
+    assert_eq!(Vec::from_iter(details(&world, BOB).iter().map(|it| it.expires_at.is_some())), [true, false]);
+    let laptop = approved(&mut world, BOB, "laptop");
+    history(&mut world, laptop, &to("alice"));
+    world.calm();
+    assert_eq!(world.devices[laptop].core.timer(direct()), Some(7_200));
+    assert_quiet(&world);
+}
+
+#[test]
+fn lost_deletion_is_sent_again_and_no_deleted_text_comes_back() {
+    // After a reset, texts are not repeated. Deletions are.
+    for has_new_reader in [false, true] {
+        let mut world = world_with_timelines(&["alice", "bob"]);
+        let early = write(&mut world, ALICE, &to("bob"), "secret in the backup");
+        let backup = world.server.clone();
+        let late = write(&mut world, ALICE, &to("bob"), "secret after the backup");
+        for target in [early, late] {
+            send(&mut world, ALICE, &to("bob"), Draft::deletion(target).unwrap());
+        }
+        world.turn_off(ALICE);
+        world.restore_server(backup);
+        world.calm();
+        if has_new_reader {
+            world.carry_out(BOB, EncryptionQuery::ResetIdentity);
+            world.calm();
+        }
+        world.restart(ALICE);
+        world.calm();
+        assert_eq!(removed(&world), [true, false, false]);
+        assert_eq!(world.devices[ALICE].core.losses(), []);
+        for (at, other) in [(ALICE, "bob"), (BOB, "alice")] {
+            assert_eq!(history(&mut world, at, &to(other)), [""; 0]);
+            assert!(!has_stored(&world, at, "secret in") && !has_stored(&world, at, "secret after"));
+        }
+        assert_quiet(&world);
+    }
+}
+
+#[test]
+fn restore_neither_repeats_an_expired_message_nor_extends_a_lifetime() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    send(&mut world, ALICE, &to("bob"), Draft::timer(Some(3_600)).unwrap());
+    let backup = world.server.clone();
+    write(&mut world, ALICE, &to("bob"), "expired");
+    sleep(&mut world, HOUR_MS * 2 / 3);
+    write(&mut world, ALICE, &to("bob"), "alive");
+    let end = details(&world, BOB)[1].expires_at;
+    sleep(&mut world, HOUR_MS * 2 / 3);
+    world.restore_server(backup);
+    world.calm();
+    assert_eq!(removed(&world).len(), 2);
+    assert_eq!(last_attributes(&world).expires_at, end);
+    assert_eq!(history(&mut world, BOB, &to("alice")), ["alive"]);
+    assert_eq!(world.devices[ALICE].core.losses(), []);
+    assert_quiet(&world);
+}
