@@ -3,10 +3,12 @@
 #![allow(clippy::unwrap_used)]
 
 use iris_client_core::{
-    Content, ContentError, Draft, FileError, FileInfo, FileOpener, FileSealer, MessageNumber, Piece, Reference, mentions,
-    pieces,
+    Content, ContentError, Draft, FileError, FileInfo, FileOpener, FileSealer, MessageNumber, Piece,
+    Reference, mentions, pieces,
 };
-use iris_types::limits::{BODY_BYTES_MAX, FILE_BYTES_MAX, FILE_PART_BYTES, FILE_PARTS_MAX, FORMAT_MARKERS_MAX};
+use iris_types::limits::{
+    BODY_BYTES_MAX, FILE_BYTES_MAX, FILE_PART_BYTES, FILE_PARTS_MAX, FORMAT_MARKERS_MAX,
+};
 use iris_types::{BodyKind, MessageId};
 
 use crate::world::user;
@@ -18,7 +20,10 @@ fn hex(bytes: &[u8]) -> String {
 }
 
 fn target() -> Reference {
-    Reference::Sent { from: user("alice"), id: MessageId::parse("01923456-789a-7fff-bfff-ffffffffffff").unwrap() }
+    Reference::Sent {
+        from: user("alice"),
+        id: MessageId::parse("01923456-789a-7fff-bfff-ffffffffffff").unwrap(),
+    }
 }
 
 /// Encrypts a file with the key of the published vectors.
@@ -45,8 +50,17 @@ fn open(file: &FileInfo, parts: &[Vec<u8>]) -> Result<Vec<u8>, FileError> {
 /// Returns the pieces of a text, each styled one as `<styles:text>`.
 fn styled(text: &str) -> String {
     let show = |piece: Piece| {
-        let flags = [piece.bold, piece.italic, piece.strike, piece.code, piece.block, piece.quote, piece.mention.is_some()];
-        let mut styles: String = "biscBqm".chars().zip(flags).filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
+        let flags = [
+            piece.bold,
+            piece.italic,
+            piece.strike,
+            piece.code,
+            piece.block,
+            piece.quote,
+            piece.mention.is_some(),
+        ];
+        let mut styles: String =
+            "biscBqm".chars().zip(flags).filter(|(_, is_set)| *is_set).map(|(name, _)| name).collect();
         styles.push_str(piece.language.as_deref().unwrap_or_default());
         if styles.is_empty() { piece.text } else { format!("<{styles}:{}>", piece.text) }
     };
@@ -56,8 +70,18 @@ fn styled(text: &str) -> String {
 #[test]
 fn published_vectors_are_written_and_read() {
     let contents = [
-        Content::Message { text: "Yes".to_owned(), reply_to: Some(target()), file: None, lifetime: Some(3_600) },
-        Content::Message { text: String::new(), reply_to: None, file: Some(seal(b"hello").0), lifetime: None },
+        Content::Message {
+            text: "Yes".to_owned(),
+            reply_to: Some(target()),
+            file: None,
+            lifetime: Some(3_600),
+        },
+        Content::Message {
+            text: String::new(),
+            reply_to: None,
+            file: Some(seal(b"hello").0),
+            lifetime: None,
+        },
         Content::Edit { target: target(), version: 7, text: "No".to_owned() },
         Content::Reaction { target: target(), version: 7, emoji: vec!["👍".to_owned()] },
         Content::Deletion { target: target() },

@@ -186,6 +186,10 @@ pub enum Bug {
     ShownRemovalIgnored,
     /// Planted bug: the client goes on silently if the server withholds a key event that a message has named.
     WithheldKeyEventIgnored,
+    /// Planted bug: the client leaves the stub of a removed message out of its transcript.
+    StubSkipped,
+    /// Planted bug: a deletion does not reach a message of which the timeline has only the stub.
+    DeletedStubUnexplained,
     /// Planted bug: a worker goes on, instead of stopping, if a recipient's inbox that has to be loaded is missing from
     /// memory.
     DefectIgnored,

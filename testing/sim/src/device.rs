@@ -409,6 +409,7 @@ impl World {
             Output::Disconnect => self.close_device_end(index),
             Output::Notice(notice) => {
                 self.encryption.note_reach(index, &notice);
+                self.encryption.note_page(index, &notice);
                 self.note_key_changes(index, &notice);
             }
             Output::Store { token, operations } => {

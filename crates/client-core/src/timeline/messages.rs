@@ -1,5 +1,6 @@
 //! Takes single messages into the table: items, relations and stubs. A message may come again, and in any order.
 
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{BodyKind, ConversationId, Seq, Target};
 
 use super::keys::{self, ITEM, OWN, STUB};
@@ -269,6 +270,7 @@ impl Transaction<'_> {
         let seq = named.seq(self.head.base);
         let stored = seq.and_then(|seq| self.message(ITEM, name, seq));
         let message = stored.clone().or_else(|| self.message(STUB, name, seq?));
+        let message = message.filter(|it| !(it.is_stub() && is_planted(Bug::DeletedStubUnexplained)));
         self.apply_relations(name, &mut named, message, stored.as_ref());
         self.put(keys::name(name), &named);
     }

@@ -3,8 +3,8 @@
 use std::num::NonZeroU64;
 
 use iris_client_core::{
-    ClientEvent, Content, ContentError, Details, Draft, EncryptionQuery, HistoryQuery, MessageNumber, NewMessage, Notice,
-    Outcome, Query, Reference,
+    ClientEvent, Content, ContentError, Details, Draft, EncryptionQuery, HistoryQuery, MessageNumber,
+    NewMessage, Notice, Outcome, Query, Reference,
 };
 use iris_protocol::Versions;
 use iris_types::limits::EDITS_MAX;
@@ -57,7 +57,9 @@ pub(crate) fn crafted(content: &Content, attributes: &Attributes) -> Body {
 }
 
 pub(crate) fn changes(world: &World, at: usize) -> Vec<Content> {
-    let content = |notice: &Notice| if let Notice::Changed { content, .. } = notice { Some(content.clone()) } else { None };
+    let content = |notice: &Notice| {
+        if let Notice::Changed { content, .. } = notice { Some(content.clone()) } else { None }
+    };
     world.devices[at].notices.iter().filter_map(content).collect()
 }
 
@@ -82,7 +84,9 @@ fn refusal(outcome: Outcome) -> Refusal {
 fn page(world: &mut World, from: HistoryFrom, limit: u64) -> (Vec<HistoryEntry>, bool) {
     let seen = world.devices[BOB].events.len();
     let query = HistoryQuery { with: to("alice"), from, limit: NonZeroU64::new(limit).unwrap() };
-    let ClientEvent::HistoryEnd { count, more, .. } = world.ask(BOB, Query::History(query)) else { panic!("refused") };
+    let ClientEvent::HistoryEnd { count, more, .. } = world.ask(BOB, Query::History(query)) else {
+        panic!("refused")
+    };
     let pages = world.devices[BOB].events[seen..].iter().filter_map(|event| match event {
         ClientEvent::HistoryPage { entries, .. } => Some(entries.clone()),
         _ => None,
@@ -165,7 +169,8 @@ fn unsent_message_can_be_answered_and_edited_although_its_id_is_replaced() {
     world.is_down = true;
     world.disconnect(ALICE);
     let first = Reference::Unsent(world.send(ALICE, NewMessage::new(to("bob"), text("helo"))));
-    let drafts = [Draft::edit(first.clone(), "hello"), Draft::message("reply", Some(first), None), Ok(text("last"))];
+    let drafts =
+        [Draft::edit(first.clone(), "hello"), Draft::message("reply", Some(first), None), Ok(text("last"))];
     for draft in drafts {
         world.send(ALICE, NewMessage::new(to("bob"), draft.unwrap()));
     }
@@ -185,7 +190,8 @@ fn impossible_change_fails_with_its_reason_and_holds_up_no_text() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let foreign = write(&mut world, BOB, &to("alice"), "mine");
     let own = write(&mut world, ALICE, &to("bob"), "own");
-    let mut edit = |target: &Reference| send(&mut world, ALICE, &to("bob"), Draft::edit(target.clone(), "new").unwrap());
+    let mut edit =
+        |target: &Reference| send(&mut world, ALICE, &to("bob"), Draft::edit(target.clone(), "new").unwrap());
     assert_eq!(refusal(edit(&foreign)).code, ErrorCode::NotAllowed);
     assert_eq!(refusal(edit(&Reference::Unsent(MessageNumber(99)))), ContentError::UnknownMessage.refusal());
     for _ in 0..EDITS_MAX {
@@ -239,7 +245,10 @@ fn foreign_and_outdated_changes_change_nothing() {
         Content::Timer { version: 1, lifetime: Some(3_600) },
     ];
     for content in forgeries {
-        assert!(matches!(send(&mut world, BOB, &to("alice"), crafted(&content, &Attributes::new())), Outcome::Sent { .. }));
+        assert!(matches!(
+            send(&mut world, BOB, &to("alice"), crafted(&content, &Attributes::new())),
+            Outcome::Sent { .. }
+        ));
     }
     assert_eq!(changes(&world, ALICE), []);
     assert_eq!(world.devices[ALICE].core.timer(direct()), None);

@@ -4,7 +4,9 @@ use iris_client_core::{Alarm, Content, Draft, EncryptionQuery, NewMessage, Refer
 use iris_types::{Attributes, Policy, RemovedMessage, Seq, Timer};
 
 use super::chat::*;
-use super::content::{ALICE, BOB, changes, crafted, details, last_attributes, send, world_with_timelines, write};
+use super::content::{
+    ALICE, BOB, changes, crafted, details, last_attributes, send, world_with_timelines, write,
+};
 use crate::world::{World, text, user};
 
 const CAROL: usize = 2;
@@ -14,12 +16,18 @@ const HOUR_MS: u64 = 3_600_000;
 fn has_stored(world: &World, at: usize, words: &str) -> bool {
     let has = |bytes: &[u8]| bytes.windows(words.len()).any(|window| window == words.as_bytes());
     let database = &world.devices[at].database;
-    database.restored().keys.iter().any(|(_, value)| has(value)) || database.messages().values().any(|it| has(it.bytes()))
+    database.restored().keys.iter().any(|(_, value)| has(value))
+        || database.messages().values().any(|it| has(it.bytes()))
 }
 
 /// Returns for each message between alice and bob if the server has removed it.
 fn removed(world: &World) -> Vec<bool> {
-    world.server.history_of(&user("alice"), &user("bob")).iter().map(|entry| entry.body.as_stub().is_some()).collect()
+    world
+        .server
+        .history_of(&user("alice"), &user("bob"))
+        .iter()
+        .map(|entry| entry.body.as_stub().is_some())
+        .collect()
 }
 
 /// Lets time pass while all devices sleep.

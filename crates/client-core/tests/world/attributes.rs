@@ -23,7 +23,8 @@ impl Server {
 
     /// Replaces the body of a message, in the history and in all inboxes.
     pub(crate) fn replace(&mut self, conversation: ConversationId, seq: Seq, new: impl Fn(&Body) -> Body) {
-        for entry in self.history.entry(conversation).or_default().iter_mut().filter(|entry| entry.seq == seq) {
+        for entry in self.history.entry(conversation).or_default().iter_mut().filter(|entry| entry.seq == seq)
+        {
             entry.body = new(&entry.body);
         }
         for entry in self.inboxes.values_mut().flatten() {

@@ -65,9 +65,10 @@ impl Device {
         };
         let mut keys_seed = [0; 32];
         fastrand::Rng::with_seed(!seed).fill(&mut keys_seed);
-        let core = ClientCore::with_encryption(config, self.database.restored(), seed, encryption, &keys_seed)
-            .waiting_for_old_clients(self.waits_for_old_clients)
-            .with_invitation(self.invitation.clone());
+        let core =
+            ClientCore::with_encryption(config, self.database.restored(), seed, encryption, &keys_seed)
+                .waiting_for_old_clients(self.waits_for_old_clients)
+                .with_invitation(self.invitation.clone());
         if self.has_timeline { core.with_timeline() } else { core }
     }
 

@@ -27,7 +27,12 @@ pub(crate) fn content_seeds() -> Vec<Vec<u8>> {
     });
     let text = "text".to_owned();
     let contents = [
-        Content::Message { text: text.clone(), reply_to: Some(target.clone()), file: file.ok(), lifetime: Some(3_600) },
+        Content::Message {
+            text: text.clone(),
+            reply_to: Some(target.clone()),
+            file: file.ok(),
+            lifetime: Some(3_600),
+        },
         Content::Edit { target: target.clone(), version: 1, text },
         Content::Reaction { target: target.clone(), version: 1, emoji: vec!["👍".to_owned()] },
         Content::Deletion { target },
@@ -50,10 +55,17 @@ pub(crate) fn run_formatting(input: &[u8]) {
     assert!(has_fence || shown == text.chars().filter(is_content).count(), "more than markers is left out");
     for piece in &pieces {
         assert!(!piece.text.is_empty());
-        assert!(piece.mention.as_ref().is_none_or(|user| piece.text == format!("@{user}") && !piece.code && !piece.block));
+        assert!(
+            piece
+                .mention
+                .as_ref()
+                .is_none_or(|user| piece.text == format!("@{user}") && !piece.code && !piece.block)
+        );
     }
 }
 
 pub(crate) fn formatting_seeds() -> Vec<Vec<u8>> {
-    ["**a** *b* ~~c~~ `d` @bob", "> quote\nanswer", "```rust\nlet a;\n```", "[a](https://b/_c_) <b>"].map(Vec::from).to_vec()
+    ["**a** *b* ~~c~~ `d` @bob", "> quote\nanswer", "```rust\nlet a;\n```", "[a](https://b/_c_) <b>"]
+        .map(Vec::from)
+        .to_vec()
 }

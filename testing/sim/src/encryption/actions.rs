@@ -3,7 +3,7 @@
 use std::num::NonZeroU64;
 
 use bytes::Bytes;
-use iris_client_core::{EncryptionQuery, HistoryQuery, NewGroup, NewMessage, Query};
+use iris_client_core::{EncryptionQuery, HistoryQuery, MessageNumber, NewGroup, NewMessage, Query};
 use iris_types::request::HistoryFrom;
 use iris_types::{
     Body, BodyKind, ConversationId, GroupChange, GroupDescription, GroupTitle, Policy, Seq, Target, UserId,
@@ -26,6 +26,9 @@ impl World {
         self.attend(index);
         if self.devices[index].core.is_none() {
             return;
+        }
+        if self.encryption.choices.has_content {
+            return self.act_with_content(index);
         }
         let choices = &self.encryption.choices;
         let (has_changes, has_thefts) =
@@ -56,18 +59,28 @@ impl World {
     }
 
     pub(super) fn write(&mut self, index: usize, to: &Target) {
-        let messages = &mut self.encryption.messages;
-        let number = messages.written.len();
+        let number = self.encryption.messages.written.len();
         let text =
             format!("{CANARY}{number} {}", "x".repeat(self.random.usize(..self.options.body_bytes_max)));
-        let (now, text) = (self.device_now(index), Bytes::from(text));
+        let text = Bytes::from(text);
         let Ok(body) = Body::new(BodyKind::TEXT, text.clone()) else { unreachable!("a short text") };
+        self.submit(index, to, body, text);
+    }
+
+    /// Passes a body with this text to the device, and records it. Returns its outbox number if the device has taken it.
+    pub(super) fn submit(
+        &mut self,
+        index: usize,
+        to: &Target,
+        body: Body,
+        text: Bytes,
+    ) -> Option<MessageNumber> {
+        let number = self.encryption.messages.written.len();
+        let now = self.device_now(index);
         let reference = Some(Bytes::from(number.to_string()));
         let message = NewMessage { reference, ..NewMessage::new(to.clone(), body) };
         let process = &mut self.devices[index];
-        if process.core.as_mut().is_none_or(|core| core.send(message, now).is_err()) {
-            return;
-        }
+        let outbox_number = process.core.as_mut()?.send(message, now).ok()?;
         let (author, conversation) = (process.user.clone(), to.conversation(&process.user));
         let seen = self.encryption.devices[index].last_shown.get(&conversation).copied().unwrap_or_default();
         let (messages, at) = (&mut self.encryption.messages, self.now);
@@ -84,6 +97,7 @@ impl World {
         });
         self.recorder.note(|| format!("d{index} writes text {number} to {to:?}"));
         self.device_turn(index);
+        Some(outbox_number)
     }
 
     /// Lets about two thirds of the members of each conversation write once more, and waits for the delivery.
@@ -161,7 +175,7 @@ impl World {
         }
     }
 
-    fn read_history(&mut self, index: usize, with: Target) {
+    pub(super) fn read_history(&mut self, index: usize, with: Target) {
         let (from, limit) = (HistoryFrom::After(Seq(0)), NonZeroU64::MAX);
         self.ask_noted(index, Query::History(HistoryQuery { with, from, limit }));
     }
@@ -221,7 +235,7 @@ impl World {
         self.random.choice(messages.groups().filter(is_known).collect::<Vec<_>>())
     }
 
-    fn any_target(&mut self, index: usize) -> Target {
+    pub(super) fn any_target(&mut self, index: usize) -> Target {
         if let Some(group) = self.any_group(index).filter(|_| self.random.u8(..3) > 0) {
             return Target::Group(group);
         }

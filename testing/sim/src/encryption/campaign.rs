@@ -40,6 +40,8 @@ pub const BUGS: &[(Bug, Server, Check)] = &[
     (Bug::LostDeviceUnmarked, Server::Honest, Check::G3),
     (Bug::ShownRemovalIgnored, Server::Hostile, Check::Alarm),
     (Bug::WithheldKeyEventIgnored, Server::Hostile, Check::Alarm),
+    (Bug::StubSkipped, Server::Honest, Check::Calm),
+    (Bug::DeletedStubUnexplained, Server::Honest, Check::T1),
 ];
 
 /// Runs seeds, and returns their totals. Passes each seed that fails to `failed` at once, with its first problem.

@@ -11,6 +11,9 @@ pub const HARSH_SEEDS_FROM: u64 = 1_000_000_000_000_000_000;
 /// One of this many seeds with an honest server has a restore.
 const SEEDS_PER_RESTORE: u64 = 8;
 
+/// One of this many seeds with an honest server has replies, edits, reactions and deletions.
+const SEEDS_PER_CONTENT: u64 = 11;
+
 /// Number of times that a user loses all storage during the traffic.
 pub(super) const WIPES: u8 = 3;
 
@@ -42,6 +45,8 @@ pub(super) struct Choices {
     /// Number of times that a user is yet to lose all storage. `None` outside the worlds of G4.
     pub(super) wipes: Option<u8>,
     pub(super) has_restore: bool,
+    /// `true` in the worlds of T1, whose devices keep timelines.
+    pub(super) has_content: bool,
     pub(super) attacks: Vec<Attack>,
 }
 
@@ -67,6 +72,7 @@ impl Choices {
             crashes_per_mille: [0, 0, 10, 40][random.usize(..4)],
             wipes: wipes_of(seed).filter(|_| has_changes && !has_restore(seed)),
             has_restore: !is_hostile && has_restore(seed),
+            has_content: false,
             attacks: if is_hostile { Attack::draw(&mut random) } else { Vec::new() },
         };
         let mut options = Options {
@@ -103,6 +109,22 @@ impl Choices {
             (choices.groups_per_cent, options.users) = (50, 4);
         }
         (choices, options)
+    }
+
+    /// Turns a share of the honest worlds into those of T1. It draws no random number, so that the others stay as they are.
+    pub(super) fn add_content(&mut self, seed: u64, bug: Option<Bug>, options: &mut Options) {
+        self.has_content = match bug {
+            Some(bug) => matches!(bug, Bug::StubSkipped | Bug::DeletedStubUnexplained),
+            None => self.server == Server::Honest && seed % SEEDS_PER_CONTENT == SEEDS_PER_CONTENT - 1,
+        };
+        if self.has_content {
+            self.key_backup = true;
+            self.wipes = None;
+            self.device_changes = if self.has_restore { 0 } else { self.device_changes.max(2) };
+            self.late_per_cent = if self.has_restore { 0 } else { self.late_per_cent };
+            options.days_every_ms = 0;
+            options.refuses_unknown = false;
+        }
     }
 
     /// Returns `true` if the server may show a device false members at its beginning. Only a strict one withstands that.

@@ -31,6 +31,7 @@ impl Scenario {
         let mut keys_seed = [0; 32];
         fastrand::Rng::with_seed(seed).fill(&mut keys_seed);
         let core = ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed);
+        let core = if self.choices.has_content { core.with_timeline() } else { core };
         core.with_one_time_prekeys(self.choices.prekeys)
             .with_strict(self.choices.is_strict())
             .with_invitation(self.invitation_of(index))
@@ -50,7 +51,8 @@ impl Scenario {
 impl World {
     pub(super) fn add_people(&mut self) {
         for person in 0..usize::from(self.options.users) {
-            let is_bot = self.random.u8(..5) == 0 || self.encryption.choices.wipes.is_some();
+            let choices = &self.encryption.choices;
+            let is_bot = self.random.u8(..5) == 0 || choices.wipes.is_some() || choices.has_content;
             let recovery_key = is_bot.then(|| RecoveryKey::from_bytes(&self.random_bytes()));
             let configured_key = recovery_key.clone();
             self.encryption.people.push(Person { recovery_key, configured_key, ..Person::default() });
@@ -161,7 +163,7 @@ impl World {
         self.schedule(at, Event::Act { device: new });
     }
 
-    fn install_copy(&mut self, of: usize, storage: MemoryDatabase, at: u64) -> usize {
+    pub(super) fn install_copy(&mut self, of: usize, storage: MemoryDatabase, at: u64) -> usize {
         let person = self.encryption.devices[of].person;
         self.encryption.people[person].has_lost_keys = true;
         let restored = storage.restored();

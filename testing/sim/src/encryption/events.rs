@@ -22,7 +22,12 @@ impl World {
         self.recorder.note(|| shortened(format!("d{index} stores {operations:?}")));
         for operation in operations {
             match operation {
-                StoreOperation::PutUnsent(unsent) => self.encryption.messages.note_unsent(unsent),
+                StoreOperation::PutUnsent(unsent) => {
+                    self.encryption.messages.note_unsent(unsent);
+                    if self.encryption.choices.has_content {
+                        self.encryption.note_content(unsent);
+                    }
+                }
                 StoreOperation::PutKeys { bytes: Some(bytes), .. } => self.encryption.note_keys(index, bytes),
                 StoreOperation::PutSent(own) => {
                     let (conversation, from) = (own.conversation, &self.devices[index].user.clone());
@@ -193,6 +198,10 @@ impl World {
 
     fn settled(&mut self, index: usize, settled: &SettledMessage) {
         let scenario = &mut self.encryption;
+        // A device sends a lost deletion as a new message by itself.
+        if scenario.choices.has_content && scenario.is_restored && settled.reference.is_none() {
+            return;
+        }
         let Some(number) = number_of(settled.reference.as_ref()) else {
             return scenario
                 .problems
@@ -210,7 +219,7 @@ impl World {
                 ErrorCode::NotMember | ErrorCode::UnknownUser => true,
                 ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
                 ErrorCode::IdTooOld | ErrorCode::Expired => self.days_ms > 0,
-                _ => false,
+                _ => scenario.may_lack_target(number, refusal),
             },
         };
         if !is_excused && !scenario.attacker.is_active {
@@ -236,6 +245,10 @@ impl World {
 
     /// Checks that a message has the text, the author and the conversation with which it was written.
     fn check_shown(&mut self, index: usize, sighting: &Sighting<'_>) {
+        // Edits change what is shown. T1 checks these worlds.
+        if self.encryption.choices.has_content {
+            return;
+        }
         let Sighting { conversation, seq, id, from, body } = *sighting;
         if body.kind() == BodyKind::DOUBTFUL_TEXT && !self.encryption.attacker.is_active {
             self.check_mark(index, id);

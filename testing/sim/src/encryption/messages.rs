@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use iris_client_core::{Restored, UnsentMessage};
+use iris_client_core::{Content, MessageNumber, Reference, Restored, TimelinePage, UnsentMessage};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, CreateGroup, InboxMessage, MessageId, Policy, Seq, Target, UserId,
 };
@@ -84,6 +84,19 @@ pub(super) struct Messages {
     /// The requests that create groups, because the log's message does not name the first members.
     pub(super) creations: BTreeMap<MessageId, CreateGroup>,
     conversations: BTreeMap<ConversationId, Conversation>,
+}
+
+/// The record of the content that devices have sent and shown.
+#[derive(Default)]
+pub(super) struct Contents {
+    /// The content with which each id was committed, or is about to be.
+    pub(super) by_id: BTreeMap<MessageId, Content>,
+    /// The target that the user has chosen for each written change.
+    pub(super) targets: BTreeMap<usize, Reference>,
+    /// The outbox number of the last text of each device in each conversation.
+    pub(super) last_texts: BTreeMap<(usize, ConversationId), MessageNumber>,
+    /// The last page that each device has shown of each conversation.
+    pub(super) pages: BTreeMap<(usize, ConversationId), TimelinePage>,
 }
 
 /// Returns the number of the text that has this reference.

@@ -17,6 +17,7 @@
 //! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
 //! | G4 | a user who loses all storage gets the history back by signing in | `wipes.rs` |
 //! | G5 | senders repair a restore of the server | `restores.rs` |
+//! | T1 | all devices show the same replies, edits, reactions and deletions | `content.rs`, `timelines.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -26,6 +27,7 @@ mod boxes;
 mod calm;
 pub mod campaign;
 mod choices;
+mod content;
 mod delivery;
 mod device_lists;
 mod devices;
@@ -39,6 +41,7 @@ mod phases;
 mod restores;
 mod secrecy;
 mod thief;
+mod timelines;
 mod traffic;
 mod wipes;
 mod wire;
@@ -54,7 +57,7 @@ pub use phases::run;
 use self::attacker::Attacker;
 use self::choices::Choices;
 use self::holdings::{Agreement, Holdings};
-use self::messages::Messages;
+use self::messages::{Contents, Messages};
 use self::people::{Device, Person};
 use self::traffic::Wire;
 
@@ -72,6 +75,7 @@ pub(crate) struct Scenario {
     devices: Vec<Device>,
     people: Vec<Person>,
     messages: Messages,
+    contents: Contents,
     wire: Wire,
     agreement: Agreement,
     promises: Promises,
@@ -136,6 +140,7 @@ pub enum Check {
     G3,
     G4,
     G5,
+    T1,
     Calm,
     Alarm,
     /// A machine has stopped without a reason, or is in an endless loop.
@@ -183,6 +188,8 @@ pub struct Totals {
     /// Messages that a restore has lost, and that are in the history again.
     pub repeated: u64,
     pub reported_lost: u64,
+    /// Lines of timelines that were compared with the log.
+    pub lines: u64,
 }
 
 impl Totals {
@@ -202,6 +209,7 @@ impl Totals {
         self.attacks += other.attacks;
         self.repeated += other.repeated;
         self.reported_lost += other.reported_lost;
+        self.lines += other.lines;
     }
 }
 
@@ -222,6 +230,7 @@ impl std::fmt::Display for Totals {
             "after restores: {} messages repeated, {} reported lost",
             self.repeated, self.reported_lost
         )?;
+        writeln!(f, "timelines: {} lines compared", self.lines)?;
         let Self { key_events, attempts, attacks, .. } = self;
         write!(
             f,

@@ -28,11 +28,15 @@ pub fn run(seed: u64, server: Server, bug: Option<Bug>, lines_max: usize) -> Rep
     plant(bug);
     let (mut choices, mut options) = Choices::draw(seed, server);
     let arrival = Arrival::draw(seed, bug, &mut choices, &mut options);
+    if arrival.is_none() {
+        choices.add_content(seed, bug, &mut options);
+    }
     let described = format!("{choices:?}, newcomer: {arrival:?}\n{options}");
     let mut world = World::new(seed, options, lines_max);
     world.encryption = Scenario { is_on: true, choices, ..Scenario::default() };
     let phases = || match server {
         _ if let Some(arrival) = arrival => world.run_with_newcomer(arrival),
+        Server::Honest if world.encryption.choices.has_content => world.run_with_content(),
         Server::Honest if world.encryption.choices.has_restore => world.run_restored(),
         Server::Honest => world.run_honest(),
         Server::Hostile => world.run_hostile(),

@@ -9,8 +9,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::{ClientCore, EncryptionQuery, LossCause, Notice, Query};
+use iris_store_local::SimDisk;
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
-use iris_types::{Change, ConversationId, GroupChange, MessageId, UserId};
+use iris_types::{Change, ConversationId, GroupChange, KeyEventNumber, MessageId, Seq, UserId};
 
 use super::messages::Committed;
 use super::traffic::SentKeyEvent;
@@ -25,6 +26,13 @@ type Readers = BTreeSet<(UserId, Option<[u8; 16]>)>;
 
 /// The messages and changes that a restore has lost, each with the readers that it had.
 type Lost = Vec<(Committed, Readers)>;
+
+/// The server's disks at one moment, with the ends of its conversations and its key logs.
+pub(super) struct Backup {
+    disks: Vec<SimDisk>,
+    ends: BTreeMap<ConversationId, Seq>,
+    key_logs: BTreeMap<(ConversationId, KeyEventNumber), [u8; 32]>,
+}
 
 fn readers_of(event: Option<&SentKeyEvent>) -> Readers {
     let users = event.and_then(SentKeyEvent::admissions).unwrap_or_default().users.into_iter();
@@ -53,28 +61,12 @@ impl World {
             return;
         }
         self.run_traffic(traffic_ms);
-        self.crash_server(false);
-        let disks =
-            Vec::from_iter([&self.storage].into_iter().chain(&self.other_storages).map(|it| it.disk.copy()));
-        let ends = self.encryption.messages.ends();
-        let key_logs = self.encryption.wire.key_logs.clone();
+        let backup = self.back_up_server();
         self.plan_faults();
         self.run_traffic(traffic_ms);
         self.heal();
-
-        self.recorder.note(|| "phase: restore".to_owned());
-        self.crash_server(false);
-        for (storage, disk) in [&mut self.storage].into_iter().chain(&mut self.other_storages).zip(disks) {
-            storage.disk = disk;
-        }
+        let lost = self.restore_server(backup);
         let scenario = &mut self.encryption;
-        let lost = scenario.messages.cut(&ends).into_iter().map(|message| {
-            let readers = readers_of(scenario.wire.epoch_of(message.conversation, &message.body));
-            (message, readers)
-        });
-        let lost: Lost = lost.collect();
-        scenario.wire.key_logs = key_logs;
-        scenario.problems.1 = WITHOUT_RESTORES;
         let is_acknowledged = |id: &MessageId| {
             scenario
                 .messages
@@ -83,7 +75,6 @@ impl World {
         };
         let acknowledged =
             BTreeSet::from_iter(lost.iter().map(|(message, _)| message.id).filter(is_acknowledged));
-        scenario.is_restored = true;
         scenario.messages.brought_back = lost.iter().filter_map(|(message, _)| departure(message)).collect();
         scenario.note_open_additions();
         self.surprise_senders();
@@ -99,6 +90,38 @@ impl World {
         }
         self.encryption.check_readers(&lost, &acknowledged);
         self.encryption.check_received();
+    }
+
+    pub(super) fn back_up_server(&mut self) -> Backup {
+        self.crash_server(false);
+        let disks =
+            Vec::from_iter([&self.storage].into_iter().chain(&self.other_storages).map(|it| it.disk.copy()));
+        Backup {
+            disks,
+            ends: self.encryption.messages.ends(),
+            key_logs: self.encryption.wire.key_logs.clone(),
+        }
+    }
+
+    /// Puts the disks of a backup back, and returns what the server has lost.
+    pub(super) fn restore_server(&mut self, backup: Backup) -> Lost {
+        self.recorder.note(|| "phase: restore".to_owned());
+        self.crash_server(false);
+        for (storage, disk) in
+            [&mut self.storage].into_iter().chain(&mut self.other_storages).zip(backup.disks)
+        {
+            storage.disk = disk;
+        }
+        let scenario = &mut self.encryption;
+        let lost = scenario.messages.cut(&backup.ends).into_iter().map(|message| {
+            let readers = readers_of(scenario.wire.epoch_of(message.conversation, &message.body));
+            (message, readers)
+        });
+        let lost: Lost = lost.collect();
+        scenario.wire.key_logs = backup.key_logs;
+        scenario.problems.1 = WITHOUT_RESTORES;
+        scenario.is_restored = true;
+        lost
     }
 
     /// Keeps some devices away for a while. Meanwhile a user may reset the identity, as a hostile server could pretend.

@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 use iris_e2ee::{Decrypted, Withdrawal};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Attributes, Body, BodyKind, ConversationId, InboxMessage, Timer};
 
 use super::encrypted::placeholder;
@@ -61,7 +62,9 @@ impl Conversation {
             }
             return Err(Halt::Server);
         }
-        self.passed(w, (message.seq, message.id, &message.from), body);
+        if !is_planted(Bug::StubSkipped) {
+            self.passed(w, (message.seq, message.id, &message.from), body);
+        }
         Ok(())
     }
 }
