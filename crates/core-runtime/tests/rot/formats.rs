@@ -21,7 +21,7 @@ use iris_worker::{Cell, ClusterId, Generation, Isolation};
 
 use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
-use crate::{example_accounts, example_key_log, example_removals, example_user_keys};
+use crate::{example_accounts, example_files, example_key_log, example_removals, example_user_keys};
 
 /// Hash of the examples of each released format.
 const RELEASED: [(Format, u64); 1] = [(Format::FIRST, 2_025_891_254_502_064_576)];
@@ -89,6 +89,7 @@ fn write(disk: &SimDisk) {
     example_user_keys::write_before_flush(&mut server);
     example_key_log::write_before_flush(&mut server);
     example_removals::write_before_flush(&mut server);
+    example_files::write_before_flush(&mut server);
     server.settle();
     server.settle();
     server.maintain();
@@ -100,6 +101,7 @@ fn write(disk: &SimDisk) {
     example_user_keys::write_after_flush(&mut server);
     example_key_log::write_after_flush(&mut server);
     example_removals::write_after_flush(&mut server);
+    example_files::write_after_flush(&mut server);
     disk.kill();
 }
 
@@ -141,6 +143,7 @@ fn seen(server: &mut Server) -> String {
     example_user_keys::describe(server, &mut seen);
     example_key_log::describe(server, &mut seen);
     example_removals::describe(server, &mut seen);
+    example_files::describe(server, &mut seen);
     seen
 }
 

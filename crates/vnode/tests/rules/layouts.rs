@@ -1,9 +1,10 @@
 //! Layouts of events, rows and forwards.
 
 use bytes::Bytes;
+use iris_types::files::CreateFile;
 use iris_types::keys::RevocationCause;
 use iris_types::{
-    Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, Fingerprint, Flags,
+    Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, FileId, Fingerprint, Flags,
     Format, GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy,
     Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timer, Timestamp, VnodeId,
 };
@@ -18,8 +19,8 @@ use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPerio
 use iris_vnode::message_ids::IdKey;
 use iris_vnode::rows::{PendingWork, PurgeRow, UnsentReceipts};
 use iris_vnode::{
-    BodyReference, Devices, EntryBody, Event, Forward, Recipient, RevokedDevice, RevokedDevices, Side,
-    StoredItem, StoredMessage, UserConversation, item, rows, settings,
+    BodyReference, ChunkNumber, Conversation, Devices, EntryBody, Event, Forward, Recipient, RevokedDevice, RevokedDevices, Side,
+    StoredItem, StoredMessage, UserConversation, files, item, rows, settings,
 };
 
 use crate::accounts::sample_account;
@@ -342,6 +343,7 @@ fn stored_layouts_are_unchanged() {
         (Format::REVOCATION_CAUSES, "revocation_causes_", revocation_cause_events()),
         (Format::ATTRIBUTES, "attributes_", crate::attributes::sample_events()),
         (Format::ATTRIBUTES, "purge_", purge_events()),
+        (Format::FILES, "files_", file_events()),
     ];
     for (format, prefix, events) in cases {
         let mut rows = Vec::new();
@@ -375,6 +377,20 @@ fn purge_events() -> Vec<Event> {
         .into_iter()
         .flat_map(|is_done| purge_rows().map(|row| Event::Purge { row, is_done }))
         .collect()
+}
+
+/// Returns the events of two uploads, of which the first gets a message and the second is released.
+fn file_events() -> Vec<Event> {
+    let mut conversation = Conversation::new(ConversationId([3; 16]), user("a"), user("b"), Seq(7));
+    let now = Timestamp(NOW);
+    let chunk = ChunkNumber::default();
+    let [first, second] = [5, 6].map(|number| {
+        let request = CreateFile { target: user("b").into(), file: FileId::from_bytes([number; 16]), size: 300 };
+        files::create(&mut conversation, &user("a"), &request, now, chunk)
+    });
+    let bound = files::bind(&mut conversation, &user("a"), first.stored.file, now, chunk).unwrap();
+    let released = files::release(&mut conversation, second.stored, 300, chunk);
+    [first, second, bound, released].map(Event::from).into()
 }
 
 fn revocation_cause_events() -> Vec<Event> {

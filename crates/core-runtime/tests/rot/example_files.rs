@@ -1,0 +1,50 @@
+//! Uploads and messages with files in the data directories of [`crate::formats`].
+
+use std::fmt::Write as _;
+
+use iris_types::files::{CreateFile, OpenFile};
+use iris_types::keys::{KeyAnswer, KeyRequest};
+use iris_types::request::{Answer, Request, SendMessage};
+use iris_types::{Attributes, FileId};
+
+use crate::formats::to_group;
+use crate::server::{Server, sent, user};
+
+const AUTHOR: &str = "tina";
+const OTHER: &str = "udo";
+/// Numbers of the files that are sent before and after the flush. The next number is that of an upload without a message.
+const SENT: [u8; 2] = [80, 82];
+
+pub(crate) fn write_before_flush(server: &mut Server) {
+    write(server, SENT[0]);
+}
+
+pub(crate) fn write_after_flush(server: &mut Server) {
+    write(server, SENT[1]);
+}
+
+/// Describes the files that can be downloaded. Formats without files have none.
+pub(crate) fn describe(server: &mut Server, seen: &mut String) {
+    for number in SENT[0]..SENT[1] + 2 {
+        let open = OpenFile { target: user(AUTHOR).into(), file: FileId::from_bytes([number; 16]) };
+        let answer = server.ask(OTHER, Request::Keys(KeyRequest::OpenFile(open)));
+        if let Answer::Keys(KeyAnswer::File(Ok(ticket))) = answer {
+            writeln!(seen, "file {number} of {AUTHOR}: {} bytes", ticket.size).unwrap();
+        }
+    }
+}
+
+fn write(server: &mut Server, number: u8) {
+    for number in [number, number + 1] {
+        let file = FileId::from_bytes([number; 16]);
+        let create = CreateFile { target: user(OTHER).into(), file, size: u64::from(number) * 1_000 };
+        let answer = server.ask(AUTHOR, Request::Keys(KeyRequest::CreateFile(create)));
+        assert!(matches!(answer, Answer::Keys(KeyAnswer::File(Ok(_)))), "{answer:?}");
+    }
+    let mut attributes = Attributes::new();
+    attributes.file = Some(FileId::from_bytes([number; 16]));
+    let send = to_group(number, "a file");
+    let body = send.body.with_attributes(attributes);
+    let send = SendMessage { to: user(OTHER).into(), body, ..send };
+    sent(server.ask(AUTHOR, Request::SendMessage(send))).unwrap();
+}
