@@ -4,8 +4,8 @@ use bytes::Bytes;
 use iris_types::files::CreateFile;
 use iris_types::keys::RevocationCause;
 use iris_types::{
-    Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, FileId, Fingerprint, Flags,
-    Format, GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy,
+    Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, FileId, Fingerprint,
+    Flags, Format, GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy,
     Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timer, Timestamp, VnodeId,
 };
 use iris_vnode::codec::put_tagged;
@@ -19,8 +19,8 @@ use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPerio
 use iris_vnode::message_ids::IdKey;
 use iris_vnode::rows::{PendingWork, PurgeRow, UnsentReceipts};
 use iris_vnode::{
-    BodyReference, ChunkNumber, Conversation, Devices, EntryBody, Event, Forward, Recipient, RevokedDevice, RevokedDevices, Side,
-    StoredItem, StoredMessage, UserConversation, files, item, rows, settings,
+    BodyReference, ChunkNumber, Conversation, Devices, EntryBody, Event, Forward, Recipient, RevokedDevice,
+    RevokedDevices, Side, StoredItem, StoredMessage, UserConversation, files, item, rows, settings,
 };
 
 use crate::accounts::sample_account;
@@ -385,7 +385,8 @@ fn file_events() -> Vec<Event> {
     let now = Timestamp(NOW);
     let chunk = ChunkNumber::default();
     let [first, second] = [5, 6].map(|number| {
-        let request = CreateFile { target: user("b").into(), file: FileId::from_bytes([number; 16]), size: 300 };
+        let request =
+            CreateFile { target: user("b").into(), file: FileId::from_bytes([number; 16]), size: 300 };
         files::create(&mut conversation, &user("a"), &request, now, chunk)
     });
     let bound = files::bind(&mut conversation, &user("a"), first.stored.file, now, chunk).unwrap();

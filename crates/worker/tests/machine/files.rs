@@ -191,7 +191,8 @@ fn deleted_file_is_gone_at_once_and_gives_its_quota_back_once() {
     world.send_file("b", &direct("a"), 2).unwrap();
     world.restart();
     assert_eq!(world.upload("a", &direct("b"), 3, 1), Err(FileRefusal::ConversationQuota));
-    let deletion = removing(message(world.id(), "b", "deletion"), &[RemovedMessage::new(first.seq, first.id)]);
+    let deletion =
+        removing(message(world.id(), "b", "deletion"), &[RemovedMessage::new(first.seq, first.id)]);
     world.send_as("a", deletion).unwrap();
     assert_eq!(world.download("b", &direct("a"), 1), Err(FileRefusal::Gone));
     let listed = world.files();
