@@ -32,6 +32,10 @@ struct Screen {
 
 impl Screen {
     fn start(server: &DevServer, user: &str, to: &str) -> Self {
+        Self::start_in(server, user, to, "C")
+    }
+
+    fn start_in(server: &DevServer, user: &str, to: &str, locale: &str) -> Self {
         let controller = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
         grantpt(&controller).unwrap();
         unlockpt(&controller).unwrap();
@@ -43,6 +47,8 @@ impl Screen {
         let child = iris()
             .args(["chat", "--as", user, "--to", to, "--dir"])
             .arg(server.directory())
+            .env("LC_ALL", locale)
+            .env_remove("LANGUAGE")
             .stdin(Stdio::from(line.try_clone().unwrap()))
             .stdout(Stdio::from(line.try_clone().unwrap()))
             .stderr(Stdio::from(line.try_clone().unwrap()))
@@ -136,6 +142,46 @@ fn two_people_chat_on_whole_screens() {
     alice.ended();
     bob.signal(Signal::TERM);
     bob.ended();
+}
+
+#[test]
+fn files_edits_and_reactions_arrive_and_the_history_opens_in_german_without_a_server() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    let mut carol = server.chat("carol", "c");
+    carol.wait_for("synced");
+    let mut bob = Screen::start(&server, "bob", "carol");
+    bob.wait_for("connected");
+    bob.type_in("hello carol\r/to alice\r");
+    carol.wait_for_text("hello carol");
+    let mut alice = Screen::start(&server, "alice", "bob");
+    alice.wait_for("connected");
+    alice.type_in("Zwischenstand\r");
+    bob.wait_for("Zwischenstand");
+    alice.wait_for("✓✓");
+    alice.type_in("\u{1b}[A!\r");
+    bob.wait_for("(edited)");
+    bob.type_in("/react 🎉\r");
+    alice.wait_for("🎉");
+
+    let sent = folder.path().join("plan.bin");
+    let saved = folder.path().join("saved.bin");
+    std::fs::write(&sent, [7; 70_000]).unwrap();
+    alice.type_in(&format!("/file {}\r", sent.display()));
+    bob.wait_for("KiB)");
+    bob.type_in(&format!("/save {}\r", saved.display()));
+    bob.wait_for("Saved");
+    assert_eq!(std::fs::read(&saved).unwrap(), [7; 70_000]);
+    bob.type_in("/forward carol\r");
+    carol.wait_until("message", |message| message["file"]["size"] == 70_000);
+    bob.type_in("/quit\r");
+    bob.ended();
+
+    server.kill();
+    let mut bob = Screen::start_in(&server, "bob", "alice", "de_DE.UTF-8");
+    bob.wait_for("Zwischenstand!");
+    bob.type_in("/search zwischen\r");
+    bob.wait_for("Treffer");
 }
 
 #[test]

@@ -38,7 +38,7 @@ fn converse(options: Options, settings: &Settings) -> Result<Ended> {
         let settings = &Settings { plain, ..settings.clone() };
         match settings.mode {
             #[cfg(feature = "tui")]
-            Mode::FullScreen => crate::tui::run(settings, client, events).await,
+            Mode::FullScreen => crate::tui::run(settings, &state_dir, client, events).await,
             Mode::Lines => lines::run(settings, client, events).await,
             Mode::Json => json::run(settings, client, events).await,
             Mode::SignOut => sign_out::run(&settings.device, &state_dir, client, events).await,

@@ -26,6 +26,7 @@ pub mod settings;
 mod sign_out;
 mod tally;
 pub mod trust;
+mod words;
 
 #[cfg(feature = "tui")]
 mod tui;

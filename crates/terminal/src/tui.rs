@@ -6,22 +6,29 @@
 mod app;
 mod calendar;
 mod compose;
-mod damage;
 mod draw;
 mod effect;
+mod errors;
+mod files;
+mod item;
 mod panel;
+mod search;
 mod slash;
 mod thread;
+mod view;
 mod wrap;
 
 use std::io::{self, Write};
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
-use iris_client::{Client, ClientError, ClientEvent, Event, Events, NewMessage, Refusal, Update};
+use iris_client::{
+    Client, ClientError, ClientEvent, Event, Events, NewFile, NewMessage, Refusal, TimelineQuery, Update,
+};
 use iris_server_files::wall;
 use iris_stdio::print_line;
-use iris_types::limits::SCREEN_DRAW_MS;
+use iris_types::limits::{SCREEN_DRAW_MS, SCREEN_HITS_MAX};
 use ratatui::DefaultTerminal;
 use ratatui::crossterm::event::{
     DisableBracketedPaste, DisableFocusChange, EnableBracketedPaste, EnableFocusChange, Event as Input, read,
@@ -33,10 +40,12 @@ use tokio::sync::mpsc;
 use self::app::App;
 use self::calendar::Calendar;
 use self::effect::Effect;
+use self::files::Forwarding;
 use crate::ending::{CLIENT_PANICKED, Ended};
 use crate::lines::printable;
 use crate::settings::Settings;
 use crate::tally::Tally;
+use crate::words::{choose_language, t};
 
 #[cfg(test)]
 mod tests;
@@ -48,7 +57,13 @@ const LOOK: Duration = Duration::from_secs(20);
 
 /// Runs until the user quits, or the server refuses the device for good. Restores the terminal in any case, even after
 /// a panic.
-pub(crate) async fn run(settings: &Settings, client: Client, events: Events) -> Result<Ended> {
+pub(crate) async fn run(
+    settings: &Settings,
+    state_dir: &Path,
+    client: Client,
+    events: Events,
+) -> Result<Ended> {
+    choose_language(|name| std::env::var(name).ok());
     let mut terminal = ratatui::try_init()?;
     let restored = TerminalGuard;
     execute!(io::stdout(), EnableBracketedPaste, EnableFocusChange)?;
@@ -58,14 +73,16 @@ pub(crate) async fn run(settings: &Settings, client: Client, events: Events) -> 
     app.encryption.has_recovery_file = settings.has_recovery_file;
     app.encryption.news = crate::encryption::kept_plain(client.encryption_mode());
     app.set_losses(&client.losses().await?);
-    let mut screen = Screen { app, client, events, rendered_at: None };
+    client.ask_timeline(TimelineQuery::Chats).await?;
+    let mut screen =
+        Screen { app, client, events, forwarding: Forwarding::new(state_dir), rendered_at: None };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;
     let closed = crate::ending::close(client, events, |update| check_failure(&update));
     let closed = closed.await?;
     drop(restored);
     if refusal.is_some() && !app.compose.is_empty() {
-        print_line!("You were writing: {}", printable(app.compose.text()));
+        print_line!("{}", t!("were-writing", text = printable(app.compose.text())));
     }
     Ok(Ended { closed, tally: Tally::ended_by(refusal) })
 }
@@ -102,6 +119,7 @@ struct Screen {
     app: App,
     client: Client,
     events: Events,
+    forwarding: Forwarding,
     rendered_at: Option<Instant>,
 }
 
@@ -123,9 +141,10 @@ impl Screen {
         let mut is_stale = true;
         loop {
             if is_stale && self.may_draw() {
+                self.read_timeline().await?;
                 self.draw(terminal)?;
-                is_stale = false;
-                // Drawing may have shown that older messages have to be loaded.
+                // Drawing may have shown that other items have to be read, or that the newest one is visible.
+                is_stale = self.app.has_reads();
                 self.carry_out().await?;
             }
             match self.next(&mut keys, is_stale, &mut terminated, &mut hung_up).await {
@@ -137,6 +156,11 @@ impl Screen {
                     match update {
                         Update::Event(event) => self.app.event(event),
                         Update::Notice(notice) => self.app.client_notice(&notice),
+                        Update::Transfer(transfer) => {
+                            let followed = self.forwarding.follow(&self.client, &transfer).await;
+                            let is_forwarded = self.taken(followed)? == Some(true);
+                            self.app.transfer(transfer, is_forwarded);
+                        }
                         _ => {}
                     }
                 }
@@ -172,6 +196,17 @@ impl Screen {
         }
     }
 
+    /// Reads the pages that have changed since the last drawing. One read covers any number of changes.
+    async fn read_timeline(&mut self) -> Result<()> {
+        for read in self.app.reads() {
+            let page = self.client.timeline(read.with.clone(), read.at.clone(), read.limit).await;
+            if let Some(page) = self.taken(page)? {
+                self.app.page_read(&read, page);
+            }
+        }
+        Ok(())
+    }
+
     fn may_draw(&self) -> bool {
         self.rendered_at.is_none_or(|at| at.elapsed() >= Duration::from_millis(SCREEN_DRAW_MS))
     }
@@ -203,24 +238,48 @@ impl Screen {
                 Effect::Quit => return Ok(true),
                 Effect::Bell => io::stdout().write_all(b"\x07")?,
                 Effect::Typing { target, on } => self.client.typing(target, on).await?,
-                Effect::Send { ticket, to, body } => {
-                    let sent = self.client.send(NewMessage::new(to, body)).await;
+                Effect::Send(message) => {
+                    let sent =
+                        self.client.send(NewMessage::new(message.to.clone(), message.body.clone())).await;
                     match self.taken(sent)? {
-                        Some(number) => self.app.sent(ticket, number),
-                        None => self.app.not_sent(ticket),
+                        Some(number) => self.app.sent(number, message),
+                        None => self.app.not_sent(message),
                     }
                 }
                 Effect::SetStrict(is_on) => {
                     let asked = self.client.set_strict(is_on).await;
                     self.taken(asked)?;
                 }
-                Effect::SendAgain { ticket, lost } => {
+                Effect::SendAgain(lost) => {
                     let sent = self.client.send_again(lost, None).await;
-                    match self.taken(sent)?.flatten() {
-                        Some(number) => self.app.sent(ticket, number),
-                        None => self.app.not_sent_again(ticket, &self.client.losses().await?),
+                    if self.taken(sent)?.flatten().is_none() {
+                        self.app.set_losses(&self.client.losses().await?);
                     }
                 }
+                Effect::Search(text) => {
+                    let query = TimelineQuery::Search { text, with: None, limit: SCREEN_HITS_MAX };
+                    let asked = self.client.ask_timeline(query).await;
+                    let query = self.taken(asked)?;
+                    self.app.searching(query);
+                }
+                Effect::EndSearch(query) => self.client.end_search(query).await?,
+                Effect::SendFile { to, path, caption, reply_to, as_file } => {
+                    let mut file = NewFile::new(to, files::expand(&path));
+                    file.text = caption;
+                    file.reply_to = reply_to;
+                    file.as_file = as_file;
+                    let begun = self.client.send_file(file).await;
+                    self.taken(begun)?;
+                }
+                Effect::Save { with, file, path } => {
+                    let begun = self.client.download(with, *file, files::expand(&path)).await;
+                    self.taken(begun)?;
+                }
+                Effect::ForwardFile { with, file, caption, to } => {
+                    let begun = self.forwarding.begin(&self.client, with, *file, caption, to).await;
+                    self.taken(begun)?;
+                }
+                Effect::Cancel(number) => _ = self.client.cancel_transfer(number).await?,
                 Effect::DiscardLost(lost) => drop(self.client.discard_lost(lost).await?),
                 Effect::ListLosses => self.app.set_losses(&self.client.losses().await?),
                 Effect::Ask(question, purpose) => {

@@ -2,6 +2,8 @@
 
 use iris_client::{Contact, DeviceId, EncryptionQuery, RecoveryKey, Target, UserId};
 
+use crate::words::{t, translated};
+
 /// Name, arguments and description of each command.
 pub(crate) const COMMANDS: [(&str, &str, &str); 14] = [
     ("encryption", "", "how this conversation is protected"),
@@ -19,9 +21,6 @@ pub(crate) const COMMANDS: [(&str, &str, &str); 14] = [
     ("approval", "", "ask for approval again after this device was removed"),
     ("reset", "identity", "start over with only this device"),
 ];
-
-const RESET_WARNING: &str =
-    "Your other devices stop, contacts are told, history may be lost. If so: /reset identity";
 
 /// A typed command about encryption.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +46,7 @@ pub(crate) fn parse(text: &str) -> Option<Result<Command, String>> {
     let (name, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
     let rest = rest.trim();
     let (_, takes, what) = COMMANDS.into_iter().find(|(known, ..)| *known == name)?;
-    let usage = || format!("/{name} {takes}: {what}");
+    let usage = || format!("/{name} {takes}: {}", translated(&format!("command-{name}"), &[], what));
     let user = || UserId::new(rest).map_err(|_| usage());
     let device = || DeviceId::new(rest).map_err(|_| usage());
     let key = || RecoveryKey::parse(rest).map_err(|error| error.to_string());
@@ -70,7 +69,7 @@ pub(crate) fn parse(text: &str) -> Option<Result<Command, String>> {
         ("recover", _) => key().map(|key| EncryptionQuery::Recover { key }),
         ("approval", "") => Ok(EncryptionQuery::RequestApproval),
         ("reset", "identity") => Ok(EncryptionQuery::ResetIdentity),
-        ("reset", _) => Err(RESET_WARNING.to_owned()),
+        ("reset", _) => Err(t!("reset-warning")),
         _ => Err(usage()),
     };
     Some(query.map(Command::Ask))
@@ -86,27 +85,22 @@ impl Command {
         shown: Option<&Contact>,
     ) -> Result<Action, String> {
         Ok(Action::Ask(match (self, open) {
-            _ if !encrypts => {
-                return Err(
-                    "This device does not encrypt. Start it with --encrypt to change that.".to_owned()
-                );
-            }
+            _ if !encrypts => return Err(t!("does-not-encrypt")),
             (Self::Strict(is_on), _) => return Ok(Action::SetStrict(is_on)),
             (Self::Ask(query), _) => query,
             (Self::Compared(is_compared), _) => {
-                let Contact { user, safety_number, .. } =
-                    shown.ok_or("Look at it first: /safety USER")?.clone();
+                let Contact { user, safety_number, .. } = shown.ok_or_else(|| t!("look-first"))?.clone();
                 EncryptionQuery::SetCompared { user, safety_number, is_compared }
             }
             (Self::Admit(_), None | Some(Target::User(_))) => {
-                return Err("Open the group first. Only the full-screen mode has groups.".to_owned());
+                return Err(t!("open-group-first"));
             }
-            (_, None) => return Err("Choose a conversation first: /to USER".to_owned()),
+            (_, None) => return Err(t!("choose-first")),
             (Self::Conversation, Some(with)) => EncryptionQuery::Conversation { with },
             (Self::Plain(is_allowed), Some(with)) => EncryptionQuery::AllowPlainText { with, is_allowed },
             (Self::Safety, Some(Target::User(user))) => EncryptionQuery::Contact { user },
             (Self::Safety, Some(Target::Group(_))) => {
-                return Err("With which member? /safety USER".to_owned());
+                return Err(t!("which-member"));
             }
             (Self::Admit(user), Some(Target::Group(group))) => EncryptionQuery::Admit { group, user },
         }))

@@ -5,15 +5,14 @@ use iris_client::{
     EncryptionMode, EncryptionStatus, Notice, OLD_SERVER, OwnDevice, Target, UserId, WaitReason,
 };
 
+use crate::words::{find, t, translated};
+
 /// Groups of digits in one line of a safety number.
 const GROUPS_IN_A_LINE: usize = 4; // layout
 
 /// Returns the sentences for the first start of a device that is older than encryption. `None` at all other starts.
-pub(crate) fn kept_plain(mode: EncryptionMode) -> Option<&'static str> {
-    matches!(mode, EncryptionMode::KeptPlain { is_first_start: true, .. }).then_some(
-        "Iris can now encrypt end to end. This device goes on without that, as before. To turn it on for good, start \
-         once with --encrypt, and do the same on your other devices.",
-    )
+pub(crate) fn kept_plain(mode: EncryptionMode) -> Option<String> {
+    matches!(mode, EncryptionMode::KeptPlain { is_first_start: true, .. }).then(|| t!("kept-plain"))
 }
 
 /// Returns the reason why the device neither sends nor receives until the user acts. `None` if there is none. It leaves out
@@ -25,22 +24,14 @@ pub(crate) fn obstacle(status: &EncryptionStatus) -> Option<String> {
 fn describe_obstacle(status: &EncryptionStatus, shows_code: bool) -> Option<String> {
     match status {
         EncryptionStatus::SettingUp | EncryptionStatus::Ready { .. } => None,
-        EncryptionStatus::WaitingForApproval { code, approvers, .. } if !approvers.is_empty() => Some(format!(
-            "This device sends and receives when it is approved. On {}, approve it with the code {}",
-            names(approvers, " or "),
-            if shows_code { code } else { "in the event `encryption`" }
-        )),
-        EncryptionStatus::WaitingForApproval { .. } => {
-            Some("This device sends and receives when it is approved, but no other device is left to do so".to_owned())
+        EncryptionStatus::WaitingForApproval { code, approvers, .. } if !approvers.is_empty() => {
+            let devices = names(approvers, &format!(" {} ", t!("or")));
+            let code = if shows_code { code } else { "in the event `encryption`" };
+            Some(t!("approve-on", devices = devices, code = code))
         }
-        EncryptionStatus::Removed { is_identity_reset: false } => {
-            Some("This device was removed from your devices, and neither sends nor receives".to_owned())
-        }
-        EncryptionStatus::Removed { is_identity_reset: true } => Some(
-            "Somebody has started over with your account on another device. If that was not you, a stranger has your \
-             account, and only /reset takes it back"
-                .to_owned(),
-        ),
+        EncryptionStatus::WaitingForApproval { .. } => Some(t!("no-approver")),
+        EncryptionStatus::Removed { is_identity_reset: false } => Some(t!("device-removed")),
+        EncryptionStatus::Removed { is_identity_reset: true } => Some(t!("identity-reset")),
     }
 }
 
@@ -51,20 +42,16 @@ pub(crate) fn status(
     has_recovery_file: bool,
 ) -> Option<String> {
     let ways = match status {
-        EncryptionStatus::WaitingForApproval { has_recovery_key: true, .. } => {
-            "Or here: /recover KEY, or /reset"
-        }
-        EncryptionStatus::WaitingForApproval { .. } => "Or here: /reset",
-        EncryptionStatus::Removed { .. } => "To go on: /approval, /recover KEY, or /reset",
+        EncryptionStatus::WaitingForApproval { has_recovery_key: true, .. } => t!("ways-recover"),
+        EncryptionStatus::WaitingForApproval { .. } => t!("ways-reset"),
+        EncryptionStatus::Removed { .. } => t!("ways-removed"),
         EncryptionStatus::SettingUp => return None,
         EncryptionStatus::Ready { has_recovery_key } => {
             return match former {
                 Some(EncryptionStatus::Ready { .. }) => None,
-                Some(former) if obstacle(former).is_some() => Some("This device is approved.".to_owned()),
+                Some(former) if obstacle(former).is_some() => Some(t!("approved")),
                 _ if *has_recovery_key || has_recovery_file => None,
-                _ => Some(
-                    "If you lose all devices, you lose your history. /recovery prevents that.".to_owned(),
-                ),
+                _ => Some(t!("no-recovery-key")),
             };
         }
     };
@@ -73,17 +60,12 @@ pub(crate) fn status(
 
 /// Returns the question to the user about a device that asks for approval.
 pub(crate) fn asks(device: &DeviceId) -> String {
-    format!(
-        "The device {device} has signed in as you. If it is yours, type /approve and the code on its screen. If not: \
-         /refuse {device}"
-    )
+    t!("device-asks", device = device)
 }
 
 /// Returns the sentences about a server that cannot encrypt, with the ways to go on.
 pub(crate) fn old_server() -> String {
-    format!(
-        "Note: {OLD_SERVER}. To write without encryption, type /plain on in a conversation, or start with --plain."
-    )
+    t!("old-server", reason = translated("old-server", &[], OLD_SERVER))
 }
 
 /// Returns the same for the standard error of a script.
@@ -94,30 +76,42 @@ pub(crate) fn old_server_for_scripts() -> String {
 /// Returns the conversation that a notice is about and its sentences, with the ways to go on.
 pub(crate) fn notice(notice: &Notice) -> Option<(&Target, String)> {
     match notice {
-        Notice::CannotRead { with, is_encrypted, .. } => {
+        Notice::CannotRead { with, users, is_encrypted, .. } => {
             let ways = match with {
-                _ if *is_encrypted => "They can take part after an upgrade and a start with --encrypt.",
-                Target::User(_) => "/plain on writes here without encryption.",
-                Target::Group(_) => {
-                    "/plain on writes here without encryption; /plain off encrypts without them."
-                }
+                _ if *is_encrypted => t!("ways-upgrade"),
+                Target::User(_) => t!("ways-plain"),
+                Target::Group(_) => t!("ways-plain-or-not"),
             };
-            Some((with, format!("{notice}. {ways}")))
+            let arguments = [("users", names(users, ", ")), ("count", users.len().to_string())];
+            Some((with, format!("{}. {ways}", translated("cannot-read", &arguments, notice))))
         }
-        Notice::Reach { with, .. } => Some((with, format!("Sent, but {notice}."))),
+        Notice::Reach { with, without_keys, first_keys, .. } => {
+            let invited: Vec<UserId> = first_keys.iter().map(|key| key.user.clone()).collect();
+            let parts = [("sdk-first-keys", &invited), ("sdk-without-keys", without_keys)];
+            let parts = parts.into_iter().filter(|(_, users)| !users.is_empty());
+            let parts: Option<Vec<String>> =
+                parts.map(|(id, users)| find(id, &[("users", names(users, ", "))])).collect();
+            let reason = parts.map_or_else(|| notice.to_string(), |parts| parts.join("; "));
+            Some((with, t!("sent-but", reason = reason)))
+        }
         _ => None,
     }
 }
 
 /// Returns the reason why a message of the user `me` waits, with the command that helps.
 pub(crate) fn waits(reason: &WaitReason, me: &UserId) -> String {
+    let about = |name: &str, user: &UserId| translated(name, &[("user", user.to_string())], reason);
     match reason {
-        _ if reason.is_old_server(me) => OLD_SERVER.to_owned(),
-        WaitReason::IdentityChanged { user } => format!("{reason} with /accept {user}"),
-        WaitReason::Unconfirmed { user } => {
-            format!("{reason}: /encryption lists them, /admit {user} confirms them")
+        _ if reason.is_old_server(me) => translated("old-server", &[], OLD_SERVER),
+        WaitReason::IdentityChanged { user } => {
+            t!("waits-accept", reason = about("wait-identity", user), user = user)
         }
-        WaitReason::NoKeys { .. } | WaitReason::NotApproved | WaitReason::NotAdmitted => reason.to_string(),
+        WaitReason::Unconfirmed { user } => {
+            t!("waits-admit", reason = about("wait-unconfirmed", user), user = user)
+        }
+        WaitReason::NoKeys { user } => about("wait-no-keys", user),
+        WaitReason::NotApproved => about("wait-not-approved", me),
+        WaitReason::NotAdmitted => about("wait-not-admitted", me),
     }
 }
 
@@ -125,44 +119,51 @@ pub(crate) fn waits(reason: &WaitReason, me: &UserId) -> String {
 pub(crate) fn warning(event: &EncryptionEvent, this: &DeviceId) -> Option<String> {
     Some(match event {
         EncryptionEvent::Alarm(alarm @ Alarm::NotAdmitted { user, .. }) => {
-            format!("Warning: {alarm}. If they belong in it, open the group and type /admit {user}")
+            t!("warning-not-admitted", alarm = describe_alarm(alarm), user = user)
         }
-        EncryptionEvent::Alarm(alarm) => format!("Warning: {alarm}."),
+        EncryptionEvent::Alarm(alarm) => t!("warning", alarm = describe_alarm(alarm)),
         EncryptionEvent::IdentityChanged { user, blocks_sending: true } => {
-            format!(
-                "{user} has started over on a new device, or somebody poses as them. Ask them, then: /accept {user}"
-            )
+            t!("identity-changed", user = user)
         }
         EncryptionEvent::ContactDevicesChanged { user, added, removed, trust: ContactTrust::Compared } => {
             let new = added.iter().find(|device| !removed.contains(device))?;
-            format!("{user} has added a device, {new}. You need do nothing.")
+            t!("contact-device-added", user = user, device = new)
         }
         EncryptionEvent::OwnDevicesChanged { added, removed } if !added.contains(this) => {
             let new: Vec<_> = added.iter().filter(|device| !removed.contains(device)).collect();
             new.first()?;
-            format!("New among your devices: {}. If one is not yours: /lost DEVICE", names(&new, ", "))
+            t!("own-device-added", devices = names(&new, ", "))
         }
         _ => return None,
     })
 }
 
+fn describe_alarm(alarm: &Alarm) -> String {
+    let (name, user) = match alarm {
+        Alarm::DeviceListForked { user } => ("alarm-forked", user),
+        Alarm::DeviceListCut { user } => ("alarm-cut", user),
+        Alarm::InvalidKeyEvent { author, .. } => ("alarm-key-event", author),
+        Alarm::ForgedMessage { from, .. } => ("alarm-forged", from),
+        Alarm::PlainText { from, .. } => ("alarm-plain", from),
+        Alarm::TranscriptMismatch { from, .. } => ("alarm-transcript", from),
+        Alarm::NotAdmitted { user, .. } => ("alarm-not-admitted", user),
+    };
+    translated(name, &[("user", user.to_string())], alarm)
+}
+
 /// Returns the title and the lines that show the answer to a query. `None` for other events.
-pub(crate) fn answer(event: &EncryptionEvent, this: &DeviceId) -> Option<(&'static str, Vec<String>)> {
+pub(crate) fn answer(event: &EncryptionEvent, this: &DeviceId) -> Option<(String, Vec<String>)> {
     Some(match event {
         EncryptionEvent::Devices { items, .. } => {
-            ("Devices", items.iter().map(|item| device(item, this)).collect())
+            (t!("devices"), items.iter().map(|item| device(item, this)).collect())
         }
         EncryptionEvent::RecoveryKey { key, .. } => {
-            let lines = [
-                key.reveal().to_string(),
-                String::new(),
-                "Write this recovery key down now: it is not shown again.".to_owned(),
-                "With it, a new device of yours reads all your messages.".to_owned(),
-            ];
-            ("Recovery key", lines.into())
+            let lines =
+                [key.reveal().to_string(), String::new(), t!("recovery-key-write"), t!("recovery-key-use")];
+            (t!("recovery-key"), lines.into())
         }
-        EncryptionEvent::Contact { contact, .. } => ("Safety number", safety_number(contact)),
-        EncryptionEvent::Conversation { state, .. } => ("Encryption", conversation(state)),
+        EncryptionEvent::Contact { contact, .. } => (t!("safety-number"), safety_number(contact)),
+        EncryptionEvent::Conversation { state, .. } => (t!("encryption"), conversation(state)),
         _ => return None,
     })
 }
@@ -171,15 +172,15 @@ fn device(item: &OwnDevice, this: &DeviceId) -> String {
     let label = item.session.as_ref().and_then(|session| session.label.as_ref());
     let label = label.map_or(String::new(), |label| format!(" “{}”", label.as_str()));
     let state = match item.state {
-        DeviceState::Approved => "approved",
-        DeviceState::AsksForApproval => "asks for approval",
-        DeviceState::WithoutKeys => "does not encrypt",
+        DeviceState::Approved => t!("device-approved"),
+        DeviceState::AsksForApproval => t!("device-asking"),
+        DeviceState::WithoutKeys => t!("device-plain"),
     };
     let session = match &item.session {
-        _ if item.device == *this => "this one",
-        Some(session) if session.online => "online",
-        Some(_) => "offline",
-        None => "signed out",
+        _ if item.device == *this => t!("device-this"),
+        Some(session) if session.online => t!("online"),
+        Some(_) => t!("offline"),
+        None => t!("device-signed-out"),
     };
     format!("{}{label}  {state}, {session}", item.device)
 }
@@ -188,84 +189,65 @@ fn safety_number(Contact { user, safety_number, trust, devices }: &Contact) -> V
     let groups: Vec<&str> = safety_number.split(' ').collect();
     let mut lines: Vec<String> = groups.chunks(GROUPS_IN_A_LINE).map(|line| line.join(" ")).collect();
     lines.push(String::new());
-    lines.push(format!("Devices of {user}: {}", names(devices, ", ")));
+    lines.push(t!("devices-of", user = user, devices = names(devices, ", ")));
     if matches!(trust, ContactTrust::Changed { .. }) {
-        lines.push(format!("The number has changed. /accept {user} accepts that without comparing."));
+        lines.push(t!("number-changed", user = user));
     }
     lines.push(match trust {
-        ContactTrust::Compared => "You have compared this number.".to_owned(),
-        _ => format!("Ask {user} in person or on a call. If theirs is the same: /compared yes"),
+        ContactTrust::Compared => t!("number-compared"),
+        _ => t!("number-compare", user = user),
     });
     lines
 }
 
 fn conversation(state: &ConversationEncryption) -> Vec<String> {
     let mut lines = vec![match state.encrypted_from {
-        Some(_) => "Messages are encrypted end to end: the server cannot read them.".to_owned(),
-        None if state.allows_plain_text => "Messages are not encrypted. /plain off ends that.".to_owned(),
-        None => "Messages are encrypted end to end from your next one on.".to_owned(),
+        Some(_) => t!("is-encrypted"),
+        None if state.allows_plain_text => t!("is-plain"),
+        None => t!("will-be-encrypted"),
     }];
     if !state.without_keys.is_empty() {
-        lines.push(format!("No device of theirs can read it yet: {}", names(&state.without_keys, ", ")));
+        lines.push(t!("without-keys", users = names(&state.without_keys, ", ")));
     }
     if !state.not_admitted.is_empty() {
-        lines.push(format!(
-            "Cannot read it until a member types /admit and their name: {}",
-            names(&state.not_admitted, ", ")
-        ));
+        lines.push(t!("not-admitted", users = names(&state.not_admitted, ", ")));
     }
     if let Some(user) = &state.confirmed_by {
-        lines.push(format!("Members first seen from {user}."));
+        lines.push(t!("confirmed-by", user = user));
     }
     if let Some(first) = state.unconfirmed.first() {
-        lines.push(format!(
-            "Your messages wait until you confirm these members: {}",
-            names(&state.unconfirmed, ", ")
-        ));
-        lines.push(format!("If all of them belong here: /admit {first}"));
+        lines.push(t!("unconfirmed", users = names(&state.unconfirmed, ", ")));
+        lines.push(t!("unconfirmed-admit", user = first));
     }
     if state.undecrypted > 0 {
-        lines.push(format!(
-            "{} messages appear by themselves when their authors have been online.",
-            state.undecrypted
-        ));
+        lines.push(t!("undecrypted", count = state.undecrypted));
     }
     lines
 }
 
 /// Returns the line for a user who has started over. It is no warning, and asks for nothing.
 pub(crate) fn keys_changed(user: &UserId, me: &UserId) -> String {
-    if user == me {
-        "Your keys have changed, because you have started over on a device.".to_owned()
-    } else {
-        format!("{user}'s keys have changed, as they do when somebody starts over on a new device.")
-    }
+    if user == me { t!("own-keys-changed") } else { t!("keys-changed", user = user) }
 }
 
 /// Returns the remark beside a text that deserves less trust than the user expects, or an empty text.
-pub(crate) const fn remark(kind: BodyKind, encrypts: bool) -> &'static str {
+pub(crate) fn remark(kind: BodyKind, encrypts: bool) -> String {
     match kind {
-        BodyKind::TEXT if encrypts => " (not encrypted)",
-        BodyKind::DOUBTFUL_TEXT => " (from a lost or unknown device, so perhaps by somebody else)",
-        _ => "",
+        BodyKind::TEXT if encrypts => format!(" ({})", t!("not-encrypted")),
+        BodyKind::DOUBTFUL_TEXT => format!(" ({})", t!("doubtful")),
+        _ => String::new(),
     }
 }
 
 /// Returns the sentence in place of a message that has no text.
 pub(crate) fn without_text(author: &str, kind: BodyKind, encrypts: bool) -> String {
     match kind {
-        BodyKind::ENCRYPTED if encrypts => format!("Waiting for this message from {author}"),
-        BodyKind::ENCRYPTED => {
-            format!("{author} sent an encrypted message, which this device cannot read without --encrypt")
-        }
-        BodyKind::NO_KEY => {
-            format!("This message from {author} was not written for this device, which cannot open it")
-        }
-        BodyKind::REJECTED => {
-            format!("A message in the name of {author} is forged or came without encryption, and is hidden")
-        }
-        BodyKind::UNSUPPORTED => format!("{author} sent something that needs a later version of Iris"),
-        _ => format!("{author} sent something that is not text"),
+        BodyKind::ENCRYPTED if encrypts => t!("body-waiting", author = author),
+        BodyKind::ENCRYPTED => t!("body-encrypted", author = author),
+        BodyKind::NO_KEY => t!("body-no-key", author = author),
+        BodyKind::REJECTED => t!("body-rejected", author = author),
+        BodyKind::UNSUPPORTED => t!("body-unsupported", author = author),
+        _ => t!("body-other", author = author),
     }
 }
 

@@ -6,27 +6,32 @@ mod answers;
 mod encryption;
 mod keys;
 mod losses;
+mod messages;
 mod names;
 mod presence;
-mod previews;
+mod sending;
+mod timeline;
+mod transfers;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client::{
-    ClientEvent, ConversationId, DeviceId, Event, Flags, HistoryFrom, HistoryQuery, InboxMessage,
-    MembershipStatus, MessageNumber, Outcome, PresenceState, PresenceTarget, Query, QueryNumber, Seq,
-    Settings, SettledMessage, Target, Timestamp, Typing, UserId,
+    Change, ClientEvent, ConversationId, Details, DeviceId, Event, Flags, InboxMessage, MembershipStatus,
+    MessageNumber, PresenceState, PresenceTarget, Query, QueryNumber, Reference, RosterQuery, Seq, Settings,
+    Target, Timestamp, Transfer, TransferNumber, Typing, UserId,
 };
-use iris_types::limits::SCREEN_PAGE_MAX;
 use iris_types::request::{MarkRead, Request};
 
 use self::encryption::EncryptionState;
 use super::calendar::Calendar;
 use super::compose::Compose;
-use super::effect::{Effect, Purpose};
+use super::effect::{Effect, Outgoing, Purpose};
 use super::panel::Panel;
-use super::thread::{Pending, ShownContent, ShownMessage, Thread};
+use super::search::Search;
+use super::thread::Thread;
+use super::view::{Position, View};
 use crate::ending::CLIENT_PANICKED;
+use crate::words::t;
 
 /// State of the full-screen mode.
 #[derive(Debug)]
@@ -41,8 +46,15 @@ pub(super) struct App {
     pub(super) selected: Option<ConversationId>,
     pub(super) shows_archived: bool,
     pub(super) compose: Compose,
-    /// Number of lines by which the displayed conversation is scrolled up from its newest message.
-    pub(super) scroll: usize,
+    pub(super) writing: Writing,
+    /// The user's draft, while an edit or a command takes its place in the input line.
+    draft_aside: Option<String>,
+    pub(super) view: View,
+    /// Conversations whose newest item has to be read for the list.
+    stale_previews: BTreeSet<ConversationId>,
+    pub(super) search: Option<Search>,
+    /// Uploads and downloads that are under way.
+    pub(super) transfers: BTreeMap<TransferNumber, Transfer>,
     /// Height of the area for messages, in lines.
     page: usize,
     pub(super) panel: Option<Panel>,
@@ -56,8 +68,8 @@ pub(super) struct App {
     /// `true` while the terminal window is active. Only then do displayed messages count as read.
     has_focus: bool,
     purposes: BTreeMap<QueryNumber, Purpose>,
-    sends: BTreeMap<MessageNumber, (ConversationId, u64)>,
-    tickets: u64,
+    /// Messages in the outbox, which are shown as unsent if they fail.
+    sends: BTreeMap<MessageNumber, Outgoing>,
     watched: Vec<PresenceTarget>,
     /// Typed user names that were replaced by a known name which differs only in letter case. If the user types such a
     /// name again, it is accepted.
@@ -72,6 +84,22 @@ pub(super) struct App {
 pub(super) enum Focus {
     Compose,
     List,
+    /// The user chooses a message of the open conversation.
+    Messages,
+}
+
+/// Meaning of the text in the input line.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) enum Writing {
+    #[default]
+    New,
+    /// A reply to `message`, whose item has this key and author.
+    Reply {
+        message: Reference,
+        key: String,
+        from: UserId,
+    },
+    Edit(Reference),
 }
 
 /// A text at the bottom of the screen. It disappears at the next key press.
@@ -91,12 +119,13 @@ pub(super) enum Link {
 }
 
 /// Sizes of the area for messages, which are known only after the screen is drawn.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct RenderResult {
     pub(super) page: usize,
-    /// Greatest number of lines by which the conversation can be scrolled up. `None` if it is unknown, because drawing
-    /// stopped before it reached the oldest loaded message.
-    pub(super) scroll_max: Option<usize>,
+    /// Position of the view, within its limits. `None` if no conversation was drawn.
+    pub(super) position: Option<Position>,
+    /// `true` if the screen has reached an end of the view's items, and the timeline goes on there.
+    pub(super) needs_items: bool,
 }
 
 impl App {
@@ -111,7 +140,12 @@ impl App {
             selected: None,
             shows_archived: false,
             compose: Compose::default(),
-            scroll: 0,
+            writing: Writing::New,
+            draft_aside: None,
+            view: View::default(),
+            stale_previews: BTreeSet::new(),
+            search: None,
+            transfers: BTreeMap::new(),
             page: 0,
             panel: None,
             notice: None,
@@ -123,7 +157,6 @@ impl App {
             has_focus: true,
             purposes: BTreeMap::new(),
             sends: BTreeMap::new(),
-            tickets: 0,
             watched: Vec::new(),
             insisted: BTreeSet::new(),
             brought_back: BTreeSet::new(),
@@ -138,24 +171,6 @@ impl App {
     /// Removes and returns the effects collected since the last call, for the caller to carry out.
     pub(super) fn effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.effects)
-    }
-
-    /// Records the number that the client has assigned to the message of an [`Effect::Send`] with this `ticket`, so
-    /// that the later result can be matched to the displayed message.
-    pub(super) fn sent(&mut self, ticket: u64, number: MessageNumber) {
-        let holds = |thread: &Thread| thread.pending.iter().any(|pending| pending.ticket == ticket);
-        if let Some((id, _)) = self.threads.iter().find(|(_, thread)| holds(thread)) {
-            self.sends.insert(number, (*id, ticket));
-        }
-    }
-
-    /// Puts the text of a message back into the input line, because the client core has refused to send it.
-    pub(super) fn not_sent(&mut self, ticket: u64) {
-        for thread in self.threads.values_mut() {
-            if let Some(at) = thread.pending.iter().position(|pending| pending.ticket == ticket) {
-                self.compose.set(thread.pending.remove(at).text);
-            }
-        }
     }
 
     /// Records the purpose of the query with this number, so that its answer can be handled accordingly.
@@ -181,16 +196,6 @@ impl App {
         self.mark_read();
     }
 
-    /// Stores the sizes that drawing has measured. Loads older messages if the oldest loaded message is visible.
-    pub(super) fn rendered(&mut self, rendered: RenderResult) {
-        self.page = rendered.page;
-        let Some(scroll_max) = rendered.scroll_max else { return }; // The first message is not visible.
-        self.scroll = self.scroll.min(scroll_max);
-        if self.scroll == scroll_max {
-            self.load_older();
-        }
-    }
-
     /// Returns the conversations as the list shows them: pinned ones first, then by the time of the last message.
     pub(super) fn order(&self) -> Vec<ConversationId> {
         let is_shown = |(id, thread): &(&ConversationId, &Thread)| {
@@ -207,6 +212,11 @@ impl App {
 
     pub(super) fn thread(&self) -> Option<&Thread> {
         self.threads.get(&self.open?)
+    }
+
+    /// Returns the conversation with a user or a group. Adds it to the list if it is not there.
+    fn thread_of(&mut self, target: &Target) -> &mut Thread {
+        self.threads.entry(target.conversation(&self.me)).or_insert_with(|| Thread::new(target.clone()))
     }
 
     /// Returns the number of unread messages in conversations that are not muted.
@@ -240,11 +250,6 @@ impl App {
             ClientEvent::Refused(refusal) => self.link = Link::Lost(Some(refusal.to_string())),
             ClientEvent::Message { message, .. } => self.message(&message),
             ClientEvent::Settled(settled) => self.settled(settled),
-            ClientEvent::Queued { number, .. } => self.queued(number),
-            ClientEvent::Gap { .. } => {
-                self.threads.values_mut().for_each(Thread::forget);
-                self.show_notice("You were away for long: older messages are read from the history.");
-            }
             ClientEvent::ServerRestored { .. } => self.restored(),
             ClientEvent::Receipt { receipt, .. } => {
                 if let Some(thread) = self.threads.get_mut(&receipt.conversation) {
@@ -267,23 +272,20 @@ impl App {
             ClientEvent::SettingsChanged { settings, .. } => self.settings = settings,
             ClientEvent::Presence(presence) => drop(self.presence.insert(presence.user, presence.state)),
             ClientEvent::Typing(typing) => self.typing(typing),
-            ClientEvent::HistoryPage { query, conversation, entries, .. } => {
-                self.history_page(query, conversation, &entries);
-            }
             ClientEvent::Encryption(event) => self.encryption_event(event),
             _ => {}
         }
     }
 
-    /// Requests the conversation list, the settings and the newest messages of the open conversation. Called when the
+    /// Requests the conversation list, the settings and the facts about the open conversation. Called when the
     /// client has finished the sync after a login.
     fn synced(&mut self) {
         self.link = Link::Connected;
         self.ask(Query::Conversations(iris_client::ConversationsQuery::default()), Purpose::List);
         self.ask(Request::ReadSettings, Purpose::Quiet);
         if let Some(id) = self.open {
-            self.load_newest(id);
-            self.ask_encryption(id);
+            self.ask_about(id);
+            self.ask_last_receipts();
         }
     }
 
@@ -292,10 +294,12 @@ impl App {
     fn restored(&mut self) {
         let open = self.open;
         self.threads
-            .retain(|id, thread| Some(*id) == open || !thread.pending.is_empty() || !thread.draft.is_empty());
+            .retain(|id, thread| Some(*id) == open || !thread.unsent.is_empty() || !thread.draft.is_empty());
         self.threads.values_mut().for_each(Thread::start_over);
         self.selected = self.selected.filter(|id| self.threads.contains_key(id));
-        self.show_notice(format!("The {}.", crate::losses::RESTORED));
+        self.view = View::stale();
+        self.stale_previews.extend(self.threads.keys());
+        self.show_notice(t!("restored"));
     }
 
     fn message(&mut self, message: &InboxMessage) {
@@ -306,84 +310,30 @@ impl App {
         thread.name_after(&message.with);
         thread.follow(message, &self.me);
         thread.newest = thread.newest.max(message.seq);
-        let shown = ShownMessage {
-            from: message.from.clone(),
-            at: message.sent_at,
-            content: ShownContent::of(&message.body),
-        };
-        let is_change = matches!(shown.content, ShownContent::Change(_));
-        if thread.is_loaded || !thread.messages.is_empty() {
-            thread.add(message.seq, shown, &self.me);
-        } else {
-            // The conversation is not loaded, so the new message is not added. Opening the conversation loads its
-            // newest messages.
-            thread.last_at = shown.at;
-            thread.preview = shown.sentence(&self.me);
-            thread.typing.remove(&shown.from);
-        }
+        thread.typing.remove(&message.from);
+        let is_change = Change::from_body(&message.body).is_ok();
         if message.from != self.me {
             if message.seq > thread.read {
                 thread.unread += 1;
             }
+            let is_mention = Details::of(&message.body, message.sent_at).mentions.contains(&self.me);
+            if is_mention {
+                thread.mention = message.seq;
+            }
+            let gets_through = is_mention && !thread.flags.has(Flags::MENTIONS_MUTED);
+            let is_muted = thread.flags.has(Flags::MUTED) && !gets_through;
             let is_seen = is_open && self.has_focus;
-            let is_quiet = is_change || thread.flags.has(Flags::MUTED);
-            if !is_seen && !is_quiet {
+            if !is_seen && !is_change && !is_muted {
                 self.effects.push(Effect::Bell);
             }
         }
-        // The change may concern the group's description or the user's role, so both are read again.
-        if is_change && (is_open || message.from != self.me) {
+        // The change may concern the group's description, its members or the user's role, so they are read again.
+        if is_change && is_open {
+            self.ask_group(id);
+        } else if is_change && message.from != self.me {
             self.ask(Request::ReadGroup { group: id }, Purpose::Group(id));
         }
-        self.mark_read();
-    }
-
-    fn queued(&mut self, number: MessageNumber) {
-        let Some((id, ticket)) = self.sends.get(&number) else {
-            return; // An earlier start of the program has sent the message, so it is not shown.
-        };
-        let pending = self.threads.get_mut(id).into_iter().flat_map(|thread| &mut thread.pending);
-        pending.filter(|pending| pending.ticket == *ticket).for_each(|pending| pending.is_queued = true);
-    }
-
-    fn settled(&mut self, settled: SettledMessage) {
-        let id = settled.to.conversation(&self.me);
-        let known = self.sends.remove(&settled.number);
-        self.encryption.waits.remove(&settled.number);
-        let me = self.me.clone();
-        let thread = self.threads.entry(id).or_insert_with(|| Thread::new(settled.to.clone()));
-        let at = known.and_then(|(_, ticket)| thread.pending.iter().position(|one| one.ticket == ticket));
-        match (settled.outcome, at) {
-            (Outcome::Sent { seq, sent_at, .. }, Some(at)) => {
-                let Pending { text, .. } = thread.pending.remove(at);
-                let content = ShownContent::Text(text, thread.kind_of_own(seq));
-                thread.add(seq, ShownMessage { from: me, at: sent_at, content }, &self.me);
-            }
-            // The message was sent by an earlier start of the program. Its text is in the history.
-            (Outcome::Sent { .. }, None) => {
-                if thread.is_loaded {
-                    self.load_newest(id);
-                }
-            }
-            // Only a script that has used the same state directory sends best-effort messages.
-            (Outcome::Accepted, _) => self.show_notice("A message was accepted, and may be lost."),
-            (Outcome::Failed(refusal), Some(at)) => {
-                if let Some(pending) = thread.pending.get_mut(at) {
-                    pending.failed = Some(refusal);
-                }
-                self.show_error(format!(
-                    "Not sent: {}. /resend tries again.",
-                    crate::refusal::reason(refusal)
-                ));
-            }
-            (Outcome::Failed(refusal), None) => {
-                let title = thread.title.clone();
-                self.show_error(format!(
-                    "A message to {title} was not sent: {}",
-                    crate::refusal::reason(refusal)
-                ));
-            }
-        }
+        self.stale_previews.insert(id);
     }
 
     fn typing(&mut self, typing: Typing) {
@@ -405,6 +355,7 @@ impl App {
     }
 
     pub(super) fn open_conversation(&mut self, id: ConversationId) {
+        self.end_writing();
         if let Some(former) = self.open.and_then(|open| self.threads.get_mut(&open)) {
             former.draft = self.compose.text().to_owned();
             former.unread_from = None;
@@ -412,82 +363,64 @@ impl App {
         let Some(thread) = self.threads.get_mut(&id) else { return }; // Only listed ones can be opened.
         self.compose.set(std::mem::take(&mut thread.draft));
         thread.unread_from = (thread.unread > 0).then_some(Seq(thread.read.0 + 1));
-        // The history may have become readable.
-        let (is_loaded, is_group) = (thread.is_loaded && !thread.has_undecrypted(), thread.is_group());
         self.open = Some(id);
         self.focus = Focus::Compose;
-        self.scroll = 0;
-        if is_group {
-            self.ask(Request::ReadGroup { group: id }, Purpose::Group(id));
+        self.view = View::stale();
+        // Otherwise the next sync asks.
+        if self.link == Link::Connected {
+            self.ask_about(id);
+            self.watch();
         }
-        if is_loaded {
-            self.ask_receipts(id, false);
-        } else {
-            self.load_newest(id);
-        }
-        self.ask_encryption(id);
-        self.watch();
-        self.mark_read();
     }
 
     fn ask(&mut self, question: impl Into<Query>, purpose: Purpose) {
         self.effects.push(Effect::Ask(question.into(), purpose));
     }
 
-    fn load_newest(&mut self, id: ConversationId) {
-        let Some(thread) = self.threads.get_mut(&id).filter(|thread| !thread.is_loading) else {
-            return; // The answer is on its way.
-        };
-        thread.is_loading = true;
-        let with = thread.target.clone();
-        self.ask(page(with, HistoryFrom::Latest, SCREEN_PAGE_MAX), Purpose::Newest(id));
-    }
-
-    fn load_older(&mut self) {
-        let open = self.open.and_then(|id| Some((id, self.threads.get_mut(&id)?)));
-        let Some((id, thread)) = open else { return }; // No conversation is open.
-        let Some((first, _)) = thread.messages.first_key_value() else { return }; // It has no messages yet.
-        if thread.is_loading || !thread.is_loaded || !thread.has_more {
-            return;
+    /// Requests the protection of a conversation, and the details of a group.
+    fn ask_about(&mut self, id: ConversationId) {
+        if self.threads.get(&id).is_some_and(Thread::is_group) {
+            self.ask_group(id);
         }
-        thread.is_loading = true;
-        let (with, before) = (thread.target.clone(), HistoryFrom::Before(*first));
-        self.ask(page(with, before, SCREEN_PAGE_MAX), Purpose::Older(id));
+        self.ask_encryption(id);
     }
 
-    /// Reads the receipts of the last message that the user has written in a conversation. If `shown` is set, a panel
-    /// shows them.
-    fn ask_receipts(&mut self, id: ConversationId, shown: bool) {
-        let Some(thread) = self.threads.get(&id) else { return }; // Replaced, see `correct_opened`.
-        match thread.last_own(&self.me) {
-            Some(seq) => {
-                let target = thread.target.clone();
-                self.ask(Query::Receipts { target, seq }, Purpose::Receipts { conversation: id, shown });
-            }
-            None if shown => self.show_notice("You have not written anything here."),
-            None => {}
+    fn ask_group(&mut self, group: ConversationId) {
+        self.ask(Request::ReadGroup { group }, Purpose::Group(group));
+        self.ask(Query::Roster(RosterQuery { group, after: None, limit: None }), Purpose::Members);
+    }
+
+    /// Reads the receipts of the message `seq` of the open conversation. If `shown` is set, a panel shows them.
+    fn ask_receipts(&mut self, seq: Seq, shown: bool) {
+        if let (Some(conversation), Some(thread)) = (self.open, self.thread()) {
+            let target = thread.target.clone();
+            self.ask(Query::Receipts { target, seq }, Purpose::Receipts { conversation, shown });
         }
     }
 
-    /// Marks the open conversation as read, if its newest message is visible and the terminal window has the focus.
+    /// Reads the receipts of the user's last message in the view, for the ticks.
+    fn ask_last_receipts(&mut self) {
+        let own =
+            self.view.items().iter().rev().filter(|item| item.from == self.me).find_map(|item| item.seq);
+        if let Some(seq) = own.filter(|_| self.link == Link::Connected) {
+            self.ask_receipts(seq, false);
+        }
+    }
+
+    /// Marks the open conversation as read, if its newest message is visible and the terminal window has the focus. That
+    /// includes the edits and reactions after that message.
     fn mark_read(&mut self) {
-        if !self.has_focus || self.scroll > 0 || self.panel.is_some() {
-            return;
-        }
+        let is_covered = self.panel.is_some() || self.search.is_some();
+        let can_mark = self.has_focus && !is_covered && self.link == Link::Connected;
+        let Some(last) = self.view.seen_up_to().filter(|_| can_mark) else { return }; // The end is not seen.
         let Some(thread) = self.open.and_then(|open| self.threads.get_mut(&open)) else {
             return; // No conversation is open.
         };
-        let last = thread.last_seq();
-        if !thread.is_loaded || thread.standing == MembershipStatus::Invited || last <= thread.read {
+        if thread.standing == MembershipStatus::Invited || last <= thread.read {
             return;
         }
         (thread.read, thread.unread) = (last, 0);
         let mark = MarkRead { target: thread.target.clone(), up_to: last };
         self.ask(Request::MarkRead(mark), Purpose::Quiet);
     }
-}
-
-fn page(with: Target, from: HistoryFrom, limit: u64) -> Query {
-    let limit = std::num::NonZeroU64::new(limit).unwrap_or(std::num::NonZeroU64::MIN);
-    Query::History(HistoryQuery { with, from, limit })
 }

@@ -4,6 +4,7 @@ use iris_types::Timestamp;
 use jiff::civil::Date;
 
 use crate::local_time::LocalTime;
+use crate::words::t;
 
 /// Converts times to text. It knows the local time zone and the current time.
 #[derive(Clone, Debug)]
@@ -36,13 +37,13 @@ impl Calendar {
     pub(super) fn day_name(&self, day: Date) -> String {
         let today = self.day(self.now);
         if day == today {
-            "Today".to_owned()
+            t!("today")
         } else if Some(day) == today.yesterday().ok() {
-            "Yesterday".to_owned()
+            t!("yesterday")
         } else if day.year() == today.year() {
-            day.strftime("%A, %-d %B").to_string()
+            t!("day-of-this-year", weekday = day.strftime("%a"), day = day.day(), month = day.strftime("%b"))
         } else {
-            day.strftime("%-d %B %Y").to_string()
+            t!("day-of-other-year", day = day.day(), month = day.strftime("%b"), year = day.year())
         }
     }
 
@@ -53,7 +54,7 @@ impl Calendar {
         let days = today.since(day).map_or(0, |span| span.get_days());
         match days {
             0 => self.clock(at),
-            1..=6 => day.strftime("%a").to_string(),
+            1..=6 => t!("short-weekday", weekday = day.strftime("%a")),
             _ => day.strftime("%d.%m.%y").to_string(),
         }
     }
@@ -61,19 +62,23 @@ impl Calendar {
     /// Returns a relative time like `5 minutes ago`.
     pub(super) fn ago(&self, at: Timestamp) -> String {
         let minutes = self.now.0.saturating_sub(at.0) / 60_000;
+        let (day, today) = (self.day(at), self.day(self.now));
         match minutes {
-            0 => "just now".to_owned(),
-            1 => "a minute ago".to_owned(),
-            2..=59 => format!("{minutes} minutes ago"),
-            _ => {
-                let name = match self.day_name(self.day(at)).as_str() {
-                    "Today" => "today".to_owned(),
-                    "Yesterday" => "yesterday".to_owned(),
-                    name => name.to_owned(),
-                };
-                format!("{name} at {}", self.clock(at))
-            }
+            0 => t!("just-now"),
+            1..=59 => t!("minutes-ago", count = minutes),
+            _ if day == today => t!("today-at", time = self.clock(at)),
+            _ if Some(day) == today.yesterday().ok() => t!("yesterday-at", time = self.clock(at)),
+            _ => t!("day-at", day = self.day_name(day), time = self.clock(at)),
         }
+    }
+}
+
+/// Returns the length of a timer, like `7 days`.
+pub(super) fn duration(seconds: u32) -> String {
+    match (seconds % 86_400, seconds % 3_600) {
+        (0, _) => t!("days", count = seconds / 86_400),
+        (_, 0) => t!("hours", count = seconds / 3_600),
+        _ => t!("minutes", count = seconds / 60),
     }
 }
 

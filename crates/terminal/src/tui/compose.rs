@@ -37,8 +37,8 @@ impl Compose {
         self.looking = None;
     }
 
-    /// Returns the text of the input line and clears it. Adds the text to the input history, for recall with the Up
-    /// key.
+    /// Returns the text of the input line and clears it. Adds the text to the input history, for recall with
+    /// [`Self::earlier`].
     pub(super) fn take(&mut self) -> String {
         let text = std::mem::take(&mut self.text);
         self.cursor = 0;
@@ -101,7 +101,7 @@ impl Compose {
         self.cursor = self.text.len();
     }
 
-    /// Replaces the text with the previous entry of the input history. Called for the Up key.
+    /// Replaces the text with the previous entry of the input history.
     pub(super) fn earlier(&mut self) {
         let (at, draft) = match &self.looking {
             Some((at, draft)) => (at.saturating_sub(1), draft.clone()),

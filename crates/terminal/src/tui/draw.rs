@@ -1,18 +1,24 @@
 //! Draws the screen from the state in `App`. Returns the page height and scroll limit, which only drawing determines.
 
+mod item;
 mod list;
 mod messages;
+mod search;
 
+use iris_client::{Transfer, TransferState};
 use ratatui::Frame;
 use ratatui::layout::{Constraint, Layout, Position, Rect};
 use ratatui::style::{Color, Style, Stylize};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Block, Clear, Paragraph};
 
-use super::app::{App, Focus, Link, RenderResult};
+use super::app::{App, Focus, Link, RenderResult, Writing};
+use super::calendar::duration;
+use super::item::{name, size, summary};
 use super::panel::Panel;
 use super::thread::Protection;
 use super::wrap::{cut, width, wrap};
+use crate::words::t;
 
 /// Minimum size of the terminal, in columns and rows.
 const SMALLEST: (u16, u16) = (20, 6);
@@ -20,11 +26,13 @@ const SMALLEST: (u16, u16) = (20, 6);
 const TWO_PANES: u16 = 60;
 /// Maximum number of lines of the input that are visible at once.
 const COMPOSE_LINES: usize = 4;
+/// Maximum number of uploads and downloads that are visible at once.
+const TRANSFER_LINES: usize = 3;
 
 pub(super) fn draw(frame: &mut Frame<'_>, app: &App) -> RenderResult {
     let area = frame.area();
     if area.width < SMALLEST.0 || area.height < SMALLEST.1 {
-        frame.render_widget(Paragraph::new("too small"), area);
+        frame.render_widget(Paragraph::new(t!("too-small")), area);
         return RenderResult::default();
     }
     let banner_lines = banner_lines(app, usize::from(area.width));
@@ -56,6 +64,8 @@ pub(super) fn draw(frame: &mut Frame<'_>, app: &App) -> RenderResult {
     draw_foot(frame, app, foot);
     if let Some(panel) = &app.panel {
         draw_panel(frame, panel, body);
+    } else if let Some(search) = &app.search {
+        search::draw(frame, app, search, body);
     }
     rendered
 }
@@ -66,11 +76,11 @@ fn banner_lines(app: &App, columns: usize) -> Vec<Line<'static>> {
     };
     let mut lines: Vec<Line<'static>> = app.banner().iter().flat_map(|sentence| lines_of(sentence)).collect();
     if app.is_server_busy {
-        lines.extend(lines_of(crate::refusal::SERVER_BUSY));
+        lines.extend(lines_of(&t!("server-busy")));
     }
-    if let Some(news) = app.encryption.news {
+    if let Some(news) = &app.encryption.news {
         // News is no warning, so it does not have the banner's colours.
-        let sentence = format!("{news} (/dismiss hides this)");
+        let sentence = t!("dismiss-hides", sentence = news);
         let calm =
             |line: Line<'static>| Line::from(format!("{:columns$}", line.to_string())).style(Style::reset());
         lines.extend(lines_of(&sentence).map(calm));
@@ -82,12 +92,12 @@ fn draw_head(frame: &mut Frame<'_>, app: &App, area: Rect) {
     let unread = app.unread();
     let left = match unread {
         0 => format!(" {} ", app.me),
-        _ => format!(" {} · {unread} unread ", app.me),
+        _ => format!(" {} · {} ", app.me, t!("head-unread", count = unread)),
     };
     let (state, colour) = match &app.link {
-        Link::Connecting => ("connecting …".to_owned(), Color::Yellow),
-        Link::Connected => ("● connected".to_owned(), Color::Green),
-        Link::Lost(None) => ("○ connection lost; what you write is kept".to_owned(), Color::Yellow),
+        Link::Connecting => (t!("connecting"), Color::Yellow),
+        Link::Connected => (format!("● {}", t!("connected")), Color::Green),
+        Link::Lost(None) => (format!("○ {}", t!("connection-lost")), Color::Yellow),
         Link::Lost(Some(why)) => (format!("○ {why}"), Color::Yellow),
     };
     let room = usize::from(area.width).saturating_sub(width(&left) + 1);
@@ -103,12 +113,11 @@ fn draw_foot(frame: &mut Frame<'_>, app: &App, area: Rect) {
     let line = match &app.notice {
         Some(notice) if notice.is_error => Line::from(cut(&format!(" {}", notice.text), room)).fg(Color::Red),
         Some(notice) => Line::from(cut(&format!(" {}", notice.text), room)),
-        None if app.scroll > 0 => {
-            Line::from(cut(" ↓ newer messages below: PgDn, Esc", room)).fg(Color::Yellow)
+        None if app.focus == Focus::Messages => Line::from(cut(&format!(" {}", t!("foot-selecting")), room)),
+        None if !app.view.is_at_end() => {
+            Line::from(cut(&format!(" {}", t!("foot-newer")), room)).fg(Color::Yellow)
         }
-        None => {
-            Line::from(cut(" Tab list · PgUp/PgDn scroll · Ctrl-N/P next · /help · Ctrl-C leave", room)).dim()
-        }
+        None => Line::from(cut(&format!(" {}", t!("foot")), room)).dim(),
     };
     frame.render_widget(Paragraph::new(line), area);
 }
@@ -118,34 +127,71 @@ fn draw_conversation(frame: &mut Frame<'_>, app: &App, area: Rect) -> RenderResu
     let written = wrap(app.compose.text(), columns);
     let height = written.len().clamp(1, COMPOSE_LINES.min(usize::from(area.height) / 3).max(1));
     let compose_rows = u16::try_from(height).unwrap_or(1);
-    let [title, messages, rule, compose] = Layout::vertical([
+    let transfer_rows = app.transfers.len().min(TRANSFER_LINES).min(usize::from(area.height) / 4);
+    let [title, messages, transfers, rule, compose] = Layout::vertical([
         Constraint::Length(1),
         Constraint::Min(0),
+        Constraint::Length(u16::try_from(transfer_rows).unwrap_or(0)),
         Constraint::Length(1),
         Constraint::Length(compose_rows),
     ])
     .areas(area);
     draw_title(frame, app, title);
     let rendered = messages::draw(frame, app, messages);
-    let dashes = "─".repeat(usize::from(rule.width));
-    frame.render_widget(Paragraph::new(Line::from(dashes).dim()), rule);
+    let lines = app.transfers.values().rev().map(|transfer| transfer_line(transfer, usize::from(area.width)));
+    frame.render_widget(Paragraph::new(lines.collect::<Vec<_>>()), transfers);
+    frame.render_widget(Paragraph::new(rule_line(app, usize::from(rule.width))), rule);
     draw_compose(frame, app, compose, &written, columns);
     rendered
+}
+
+fn transfer_line(transfer: &Transfer, columns: usize) -> Line<'static> {
+    let state = match &transfer.state {
+        TransferState::Preparing => t!("transfer-preparing"),
+        TransferState::Interrupted(reason) => t!("transfer-interrupted", reason = reason),
+        _ => {
+            let percent = transfer.done.saturating_mul(100).checked_div(transfer.size).unwrap_or(0).min(100);
+            t!("transfer-running", percent = percent, size = size(transfer.size))
+        }
+    };
+    let arrow = if transfer.is_upload { '↑' } else { '↓' };
+    let name = cut(&transfer.name, columns / 3);
+    Line::from(cut(&format!(" {arrow} {name}: {state} · {}", t!("transfer-cancel")), columns)).fg(Color::Cyan)
+}
+
+/// Returns the line above the input, which names the message that the user answers or edits.
+fn rule_line(app: &App, columns: usize) -> Line<'static> {
+    let label = match &app.writing {
+        Writing::New => return Line::from("─".repeat(columns)).dim(),
+        Writing::Edit(_) => t!("editing"),
+        Writing::Reply { key, from, .. } => {
+            let text = app.view.item(key).and_then(|item| item.message()).map(summary).unwrap_or_default();
+            t!("replying", quote = cut(&format!("{}: {text}", name(from, &app.me)), columns / 2))
+        }
+    };
+    let label = cut(&format!(" {label} "), columns.saturating_sub(1));
+    let dashes = "─".repeat(columns.saturating_sub(1 + width(&label)));
+    Line::from(vec![Span::from("─").dim(), Span::from(label).fg(Color::Cyan), Span::from(dashes).dim()])
 }
 
 /// Draws the name of the open conversation, its encryption, and the presence of the other user or the number of members.
 fn draw_title(frame: &mut Frame<'_>, app: &App, area: Rect) {
     let Some(thread) = app.thread() else {
-        let line = Line::from(" Choose a conversation: Tab for the list, /to USER for somebody new").dim();
+        let line = Line::from(format!(" {}", t!("choose-conversation"))).dim();
         return frame.render_widget(Paragraph::new(line), area);
     };
     let (about, colour) = messages::about(app, thread);
+    let about = match app.view.page.as_ref().and_then(|page| page.timer) {
+        Some(seconds) => format!("⌛ {}  {about}", duration(seconds)),
+        None => about,
+    };
+    let plain = Span::from(format!("  {}", t!("not-encrypted"))).fg(Color::Yellow);
     let protection = match thread.protection {
-        _ if app.encryption.is_off => Span::from("  not encrypted").fg(Color::Yellow),
-        Some(Protection::Plain) => Span::from("  not encrypted").fg(Color::Yellow),
+        _ if app.encryption.is_off => plain,
+        Some(Protection::Plain) => plain,
         Some(Protection::EncryptedFrom(_)) => Span::from(" 🔒"),
         Some(Protection::NotYet) if app.encryption.is_server_old => Span::default(),
-        Some(Protection::NotYet) => Span::from(" 🔒 from your next message").dim(),
+        Some(Protection::NotYet) => Span::from(format!(" 🔒 {}", t!("encrypted-from-next"))).dim(),
         None => Span::default(),
     };
     let room = usize::from(area.width).saturating_sub(width(&protection.content));
@@ -175,7 +221,7 @@ fn draw_compose(frame: &mut Frame<'_>, app: &App, area: Rect, written: &[String]
     }
     let height = usize::from(area.height);
     let first = (row + 1).saturating_sub(height).min(written.len().saturating_sub(height));
-    let is_here = app.focus == Focus::Compose && app.panel.is_none();
+    let is_here = app.focus == Focus::Compose && app.panel.is_none() && app.search.is_none();
     let mark = if is_here { Span::from("> ").bold() } else { Span::from("> ").dim() };
     let lines = written.iter().enumerate().skip(first).take(height).map(|(at, line)| {
         let mark = if at == 0 { mark.clone() } else { Span::from("  ") };
@@ -210,7 +256,7 @@ fn draw_panel(frame: &mut Frame<'_>, panel: &Panel, area: Rect) {
     let more = if lines.len() > visible { " ↑↓ " } else { "" };
     let block = Block::bordered()
         .title(format!(" {} ", cut(&panel.title, inner)))
-        .title_bottom(Line::from(format!("{more} Esc closes ")).right_aligned());
+        .title_bottom(Line::from(format!("{more} {} ", t!("escape-closes"))).right_aligned());
     let text: Vec<Line<'_>> =
         lines.into_iter().skip(scroll).take(visible).map(|line| Line::from(format!(" {line}"))).collect();
     frame.render_widget(Clear, place);

@@ -6,6 +6,7 @@ use iris_client::{
 
 use super::slash::commands;
 use super::wrap::{one_line, printable};
+use crate::words::t;
 
 /// A panel with a title and lines of text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,34 +22,23 @@ impl Panel {
     }
 
     pub(super) fn help() -> Self {
-        let keys = [
-            "Enter  send            Alt-Enter  new line       Up, Down  what you wrote before",
-            "Tab    the list, or complete a command or name",
-            "Ctrl-N, Ctrl-P         next, previous conversation",
-            "PgUp, PgDn             older, newer messages     Esc  back",
-            "Ctrl-C                 leave",
-            "",
-        ];
-        let command = |(name, takes, what): (&str, &str, &str)| {
-            let call = format!("/{name} {takes}");
-            if what.is_empty() {
-                format!("{:<24} the opposite of /{}", call.trim_end(), &name[2..])
-            } else if call.len() <= 24 {
-                format!("{:<24} {what}", call.trim_end())
-            } else {
-                format!("{}\n{:<24} {what}", call, "")
+        let mut lines: Vec<String> = t!("help-keys").lines().map(str::to_owned).collect();
+        lines.push(String::new());
+        for (name, takes, what) in commands() {
+            let mut call = format!("/{name} {takes}").trim_end().to_owned();
+            if call.len() > 24 {
+                lines.push(std::mem::take(&mut call));
             }
-        };
-        let commands =
-            commands().map(command).flat_map(|text| text.split('\n').map(str::to_owned).collect::<Vec<_>>());
-        Self::new("Help", keys.iter().map(|line| (*line).to_owned()).chain(commands).collect())
+            lines.push(format!("{call:<24} {what}"));
+        }
+        Self::new(t!("help"), lines)
     }
 
     /// Returns the panel with the description and members of a group. `group` is `None` while the description is not
     /// loaded.
     pub(super) fn roster(group: Option<&GroupSummary>, items: &[RosterItem], me: &UserId) -> Self {
         let mut lines = Vec::new();
-        let mut title = "Members".to_owned();
+        let mut title = t!("members-title");
         if let Some(group) = group {
             title = one_line(group.title.as_str());
             if !group.description.as_str().is_empty() {
@@ -61,9 +51,9 @@ impl Panel {
                 .map(|(_, name)| name)
                 .collect();
             if !allowed.is_empty() {
-                lines.push(format!("policy: {}", allowed.join(", ")));
+                lines.push(t!("members-policy", names = allowed.join(", ")));
             }
-            lines.push(format!("{} members, {} invited", group.members, group.invited));
+            lines.push(t!("members-count", members = group.members, invited = group.invited));
             lines.push(String::new());
         }
         let rank = |item: &RosterItem| std::cmp::Reverse(item.role.map_or(0, Role::number));
@@ -71,11 +61,11 @@ impl Panel {
         sorted.sort_by_key(|item| (rank(item), item.user.clone()));
         lines.extend(sorted.into_iter().map(|item| {
             let role = match item.role {
-                Some(Role::Member) => "",
-                Some(role) => role.name(),
-                None => "invited",
+                Some(Role::Member) => String::new(),
+                Some(role) => t!("role", role = role.name()),
+                None => t!("member-invited"),
             };
-            let you = if item.user == *me { " (you)" } else { "" };
+            let you = if item.user == *me { format!(" ({})", t!("you")) } else { String::new() };
             format!("{}{you}  {role}", item.user).trim_end().to_owned()
         }));
         Self::new(title, lines)
@@ -91,40 +81,36 @@ impl Panel {
                 .label
                 .as_ref()
                 .map_or(String::new(), |label: &DeviceLabel| format!(" “{}”", one_line(label.as_str())));
-            let here = if item.device.as_str() == current { ", this one" } else { "" };
-            let state = if item.online { "online".to_owned() } else { at(item) };
+            let here = if item.device.as_str() == current {
+                format!(", {}", t!("device-this"))
+            } else {
+                String::new()
+            };
+            let state = if item.online { t!("online") } else { at(item) };
             format!("{}{label}  {state}{here}", item.device)
         };
-        Self::new("Devices", items.iter().map(line).collect())
+        Self::new(t!("devices"), items.iter().map(line).collect())
     }
 
     pub(super) fn settings(settings: Settings) -> Self {
         let switch = |on| if on { "on" } else { "off" };
-        Self::new(
-            "Settings",
-            vec![
-                format!(
-                    "/set receipts {:<10} others see what you have read, and you what they have",
-                    switch(settings.read_receipts)
-                ),
-                format!("/set lastseen {:<10} who sees when you are here", settings.last_seen.name()),
-                format!(
-                    "/set typing {:<12} others see that you write, and you that they do",
-                    switch(settings.typing)
-                ),
-            ],
-        )
+        let lines = vec![
+            format!("/set receipts {:<10} {}", switch(settings.read_receipts), t!("settings-receipts")),
+            format!("/set lastseen {:<10} {}", settings.last_seen.name(), t!("settings-last-seen")),
+            format!("/set typing {:<12} {}", switch(settings.typing), t!("settings-typing")),
+        ];
+        Self::new(t!("settings"), lines)
     }
 
     pub(super) fn receipts(seq: Seq, page: &ReceiptPage) -> Self {
         let mut lines = vec![
-            format!("{} of {} have it, {} read it", page.delivered, page.members, page.read),
+            t!("receipts-count", delivered = page.delivered, members = page.members, read = page.read),
             String::new(),
         ];
         lines.extend(page.recipients.iter().map(|(user, marks)| {
-            let what = if marks.read >= seq { "read" } else { "delivered" };
+            let what = if marks.read >= seq { t!("receipt-read") } else { t!("receipt-delivered") };
             format!("{user}  {what}")
         }));
-        Self::new("Your last message", lines)
+        Self::new(t!("receipts-title"), lines)
     }
 }

@@ -7,49 +7,86 @@ use iris_client::{
 use iris_types::request::{RenameDevice, Request, RevokeDevice};
 
 use crate::encryption;
+use crate::words::{self, t, translated};
 
-/// Commands of the input line apart from those about encryption, each with its name, arguments and description. An empty description means that the
-/// command reverses the one before it.
-const COMMANDS: [(&str, &str, &str); 34] = [
-    ("to", "USER", "write to somebody"),
-    ("open", "NAME", "open a conversation of the list"),
-    ("next", "", "open the next conversation with something unread"),
-    ("receipts", "", "who has your last message, and who has read it"),
-    ("resend", "", "try again what was not sent, or what the server has lost"),
-    ("discard", "", "forget that instead"),
-    ("mute", "", "no bell for this conversation"),
-    ("unmute", "", ""),
-    ("pin", "", "keep it on top"),
-    ("unpin", "", ""),
-    ("archive", "", "put it away"),
-    ("unarchive", "", ""),
-    ("archived", "", "show what is put away, or hide it again"),
-    ("block", "", "take no more messages of this person; nobody is told"),
-    ("unblock", "", ""),
-    ("group", "TITLE: USER USER ...", "make a group and invite people"),
-    ("members", "", "who is in this group, and what it is about"),
-    ("invite", "USER", "invite somebody to this group"),
-    ("add", "USER", "add somebody, if the group's policy lets you"),
-    ("remove", "USER", "put somebody out"),
-    ("accept", "", "accept the invitation to this group"),
-    ("leave", "", "leave this group, or decline"),
-    ("title", "TITLE", "rename this group"),
-    ("describe", "TEXT", "say what this group is about"),
-    ("role", "USER member|admin|owner", "owner hands the group over"),
-    ("policy", "NAME NAME ...", "what the group allows; without names nothing special"),
-    ("settings", "", "what others may know of you"),
-    ("set", "receipts|typing on|off, lastseen everybody|contacts|nobody", "change that"),
-    ("devices", "", "your devices"),
-    ("rename", "DEVICE LABEL", "what people see of one of them"),
-    ("revoke", "DEVICE", "end one that you no longer use; else /lost"),
-    ("dismiss", "", "hide the warning or news at the top"),
-    ("help", "", "this"),
-    ("quit", "", "leave; what is not sent yet waits for you"),
+/// Name and arguments of each command of the input line, apart from those about encryption.
+const COMMANDS: [(&str, &str); 46] = [
+    ("to", "USER"),
+    ("open", "NAME"),
+    ("next", ""),
+    ("search", "TEXT"),
+    ("reply", ""),
+    ("react", "EMOJI"),
+    ("edit", ""),
+    ("delete", ""),
+    ("forward", "NAME"),
+    ("file", "PATH, or \"PATH\" CAPTION"),
+    ("asfile", "PATH"),
+    ("save", "[PATH]"),
+    ("cancel", ""),
+    ("timer", "8h|7d|off"),
+    ("receipts", ""),
+    ("resend", ""),
+    ("discard", ""),
+    ("mute", ""),
+    ("unmute", ""),
+    ("mentions", "on|off"),
+    ("pin", ""),
+    ("unpin", ""),
+    ("archive", ""),
+    ("unarchive", ""),
+    ("archived", ""),
+    ("block", ""),
+    ("unblock", ""),
+    ("group", "TITLE: USER USER ..."),
+    ("members", ""),
+    ("invite", "USER"),
+    ("add", "USER"),
+    ("remove", "USER"),
+    ("accept", ""),
+    ("leave", ""),
+    ("title", "TITLE"),
+    ("describe", "TEXT"),
+    ("role", "USER member|admin|owner"),
+    ("policy", "NAME NAME ..."),
+    ("settings", ""),
+    ("set", "receipts|typing on|off, lastseen everybody|contacts|nobody"),
+    ("devices", ""),
+    ("rename", "DEVICE LABEL"),
+    ("revoke", "DEVICE"),
+    ("dismiss", ""),
+    ("help", ""),
+    ("quit", ""),
 ];
 
 /// Returns name, arguments and description of all commands.
-pub(super) fn commands() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
-    COMMANDS.into_iter().chain(encryption::COMMANDS)
+pub(super) fn commands() -> impl Iterator<Item = (&'static str, &'static str, String)> {
+    let describe = |name: &str| match name.strip_prefix("un") {
+        Some(opposite) => t!("help-opposite", name = opposite),
+        None => words::text(&format!("command-{name}"), &[]),
+    };
+    let own = COMMANDS.into_iter().map(move |(name, takes)| (name, takes, describe(name)));
+    let shared = encryption::COMMANDS.into_iter();
+    own.chain(
+        shared.map(|(name, takes, what)| (name, takes, translated(&format!("command-{name}"), &[], what))),
+    )
+}
+
+/// A command about one message: the selected one, or else the last one that it suits.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum MessageCommand {
+    Reply,
+    /// Adds this reaction, or takes it back.
+    React(String),
+    Edit,
+    Delete,
+    /// Sends a copy to the conversation with this name.
+    Forward(String),
+    /// Saves the file under this path. An empty one stands for the current folder.
+    Save(String),
+    Receipts,
+    /// Goes to the message that this one quotes.
+    OpenQuote,
 }
 
 /// A command that was typed into the input line.
@@ -58,7 +95,16 @@ pub(super) enum SlashCommand {
     To(UserId),
     Open(String),
     Next,
-    Receipts,
+    Search(String),
+    Message(MessageCommand),
+    File {
+        path: String,
+        caption: String,
+        as_file: bool,
+    },
+    Cancel,
+    /// Sets the seconds after which new messages disappear.
+    Timer(Option<u32>),
     Resend,
     Discard,
     Flag {
@@ -73,7 +119,7 @@ pub(super) enum SlashCommand {
     Settings,
     Devices,
     /// A request that changes the user's settings or devices, and the notice to show when it succeeds.
-    Request(Request, &'static str),
+    Request(Request, String),
     Encryption(encryption::Command),
     Dismiss,
     Help,
@@ -106,10 +152,27 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
     let rest = rest.trim();
     match name {
         "to" => user(rest).map(SlashCommand::To),
-        "open" if rest.is_empty() => Err(usage(name)),
+        "open" | "search" | "react" | "forward" | "file" | "asfile" if rest.is_empty() => Err(usage(name)),
         "open" => Ok(SlashCommand::Open(rest.to_owned())),
         "next" => Ok(SlashCommand::Next),
-        "receipts" => Ok(SlashCommand::Receipts),
+        "search" => Ok(SlashCommand::Search(rest.to_owned())),
+        "reply" | "edit" | "delete" if !rest.is_empty() => Err(usage(name)),
+        "reply" => Ok(SlashCommand::Message(MessageCommand::Reply)),
+        "react" => Ok(SlashCommand::Message(MessageCommand::React(rest.to_owned()))),
+        "edit" => Ok(SlashCommand::Message(MessageCommand::Edit)),
+        "delete" => Ok(SlashCommand::Message(MessageCommand::Delete)),
+        "forward" => Ok(SlashCommand::Message(MessageCommand::Forward(rest.to_owned()))),
+        "save" => Ok(SlashCommand::Message(MessageCommand::Save(split_path(rest).0))),
+        "receipts" => Ok(SlashCommand::Message(MessageCommand::Receipts)),
+        "file" | "asfile" => {
+            let (path, caption) = split_path(rest);
+            Ok(SlashCommand::File { path, caption, as_file: name == "asfile" })
+        }
+        "cancel" => Ok(SlashCommand::Cancel),
+        "timer" if rest == "off" => Ok(SlashCommand::Timer(None)),
+        "timer" => seconds(rest).map(|seconds| SlashCommand::Timer(Some(seconds))).ok_or_else(|| usage(name)),
+        "mentions" if !matches!(rest, "on" | "off") => Err(usage(name)),
+        "mentions" => Ok(SlashCommand::Flag { mask: Flags::MENTIONS_MUTED, on: rest == "off" }),
         "resend" => Ok(SlashCommand::Resend),
         "discard" => Ok(SlashCommand::Discard),
         "mute" | "unmute" => Ok(SlashCommand::Flag { mask: Flags::MUTED, on: name == "mute" }),
@@ -121,18 +184,18 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "members" => Ok(SlashCommand::Members),
         "settings" => Ok(SlashCommand::Settings),
         "set" => {
-            setting(rest).map(|change| SlashCommand::Request(Request::ChangeSettings(change), "Changed."))
+            setting(rest).map(|change| SlashCommand::Request(Request::ChangeSettings(change), t!("changed")))
         }
         "devices" => Ok(SlashCommand::Devices),
         "rename" => {
             let (device, label) = rest.split_once(char::is_whitespace).ok_or_else(|| usage(name))?;
             let label = DeviceLabel::new(label.trim()).map_err(|error| error.to_string())?;
             let device = DeviceId::new(device).map_err(|error| error.to_string())?;
-            Ok(SlashCommand::Request(Request::RenameDevice(RenameDevice { device, label }), "Renamed."))
+            Ok(SlashCommand::Request(Request::RenameDevice(RenameDevice { device, label }), t!("renamed")))
         }
         "revoke" => {
             let device = DeviceId::new(rest).map_err(|error| format!("{error}; {}", usage(name)))?;
-            Ok(SlashCommand::Request(Request::RevokeDevice(RevokeDevice { device }), "Ended, for ever."))
+            Ok(SlashCommand::Request(Request::RevokeDevice(RevokeDevice { device }), t!("revoked")))
         }
         "dismiss" => Ok(SlashCommand::Dismiss),
         "help" => Ok(SlashCommand::Help),
@@ -160,12 +223,12 @@ fn change(name: &str, rest: &str) -> Result<GroupChange, String> {
                 let known = Policy::NAMES.into_iter().find(|(_, name)| *name == word);
                 known.map(|(bit, _)| policy.with(bit)).ok_or_else(|| {
                     let all: Vec<&str> = Policy::NAMES.iter().map(|(_, name)| *name).collect();
-                    format!("A policy is made of {}.", all.join(", "))
+                    t!("policy-names", names = all.join(", "))
                 })
             });
             GroupChange::SetPolicy(policy?)
         }
-        _ => return Err(format!("There is no /{name}; /help shows what there is.")),
+        _ => return Err(t!("no-such-command", name = name)),
     })
 }
 
@@ -197,36 +260,56 @@ fn setting(rest: &str) -> Result<SettingsChange, String> {
     Ok(change)
 }
 
+/// Splits a path from the text after it. Only a path in quotes has such a text. Terminals insert a dropped file in quotes, or
+/// with a backslash before each special character.
+fn split_path(rest: &str) -> (String, String) {
+    let quoted = ['"', '\''].into_iter().find_map(|quote| rest.strip_prefix(quote)?.split_once(quote));
+    if let Some((path, after)) = quoted {
+        return (path.to_owned(), after.trim().to_owned());
+    }
+    let mut path = String::new();
+    let mut chars = rest.chars();
+    while let Some(char) = chars.next() {
+        path.push(if char == '\\' { chars.next().unwrap_or(char) } else { char });
+    }
+    (path, String::new())
+}
+
+/// Reads a number of hours, days or weeks, like `8h`.
+fn seconds(time: &str) -> Option<u32> {
+    [('h', 3_600), ('d', 86_400), ('w', 604_800)]
+        .into_iter()
+        .find_map(|(unit, seconds)| time.strip_suffix(unit)?.parse::<u32>().ok()?.checked_mul(seconds))
+}
+
 fn user(name: &str) -> Result<UserId, String> {
-    UserId::new(name).map_err(|error| format!("Which user? {error}"))
+    UserId::new(name).map_err(|error| t!("which-user", reason = error))
 }
 
 fn title(text: &str) -> Result<GroupTitle, String> {
-    GroupTitle::new(text).map_err(|error| format!("What title? {error}"))
+    GroupTitle::new(text).map_err(|error| t!("which-title", reason = error))
 }
 
 fn usage(name: &str) -> String {
-    let takes = COMMANDS.iter().find(|(known, ..)| *known == name).map_or("", |(_, takes, _)| takes);
+    let takes = COMMANDS.iter().find(|(known, ..)| *known == name).map_or("", |(_, takes)| takes);
     format!("/{name} {takes}")
 }
 
-/// Completes the last word of `text`, as a command or as one of the user `names`. Returns the text extended by the
+/// Completes the last word of `text`, as a command, as one of the user `names` or as a mention of one. Returns the text extended by the
 /// common prefix of all matches, and the matches. Returns `None` if nothing matches.
 pub(super) fn complete<'a>(
     text: &str,
     names: impl Iterator<Item = &'a str>,
 ) -> Option<(String, Vec<String>)> {
-    let (head, word, candidates): (_, _, Vec<String>) = match text.rfind(char::is_whitespace) {
-        None => {
-            let word = text.strip_prefix('/')?;
-            let known = commands().map(|(name, ..)| name.to_owned());
-            ("/", word, known.collect())
+    let last = text.rsplit(char::is_whitespace).next()?;
+    let (word, candidates): (_, Vec<String>) = match last.strip_prefix('@') {
+        Some(word) => (word, names.map(str::to_owned).collect()),
+        None if last == text => {
+            (text.strip_prefix('/')?, commands().map(|(name, ..)| name.to_owned()).collect())
         }
-        Some(at) => {
-            let at = at + text.get(at..)?.chars().next()?.len_utf8();
-            (text.get(..at)?, text.get(at..)?, names.map(str::to_owned).collect())
-        }
+        None => (last, names.map(str::to_owned).collect()),
     };
+    let head = text.strip_suffix(word)?;
     let mut fitting: Vec<String> =
         candidates.into_iter().filter(|candidate| candidate.starts_with(word)).collect();
     fitting.sort();
@@ -251,9 +334,9 @@ mod tests {
 
     #[test]
     fn every_command_is_read_or_says_what_it_takes() {
-        for (name, takes, _) in COMMANDS.iter() {
+        for (name, takes) in COMMANDS.iter() {
             let bare = parse(name);
-            let may_be_bare = takes.is_empty() || matches!(*name, "describe" | "policy");
+            let may_be_bare = takes.is_empty() || matches!(*name, "describe" | "policy" | "save");
             assert_eq!(bare.is_ok(), may_be_bare, "{name}: {bare:?}");
         }
         let bob = || UserId::new("bob").unwrap();
@@ -274,7 +357,7 @@ mod tests {
         let typing = SettingsChange { typing: Some(false), ..SettingsChange::default() };
         assert_eq!(
             parse("set typing off"),
-            Ok(SlashCommand::Request(Request::ChangeSettings(typing), "Changed."))
+            Ok(SlashCommand::Request(Request::ChangeSettings(typing), t!("changed")))
         );
         for wrong in [
             "",
@@ -285,8 +368,23 @@ mod tests {
             "set typing maybe",
             "policy anarchy",
             "revoke",
+            "timer 8",
+            "timer 99999999999d",
+            "delete all",
         ] {
             assert!(parse(wrong).is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn path_is_read_as_terminals_insert_it() {
+        for (typed, path, caption) in [
+            ("my notes.txt", "my notes.txt", ""),
+            (r"/tmp/my\ notes\ \(1\).txt", "/tmp/my notes (1).txt", ""),
+            ("'/tmp/my notes.txt' for you", "/tmp/my notes.txt", "for you"),
+            ("\"it's.txt\"", "it's.txt", ""),
+        ] {
+            assert_eq!(split_path(typed), (path.to_owned(), caption.to_owned()));
         }
     }
 
@@ -299,6 +397,8 @@ mod tests {
         assert_eq!(complete("/invite b"), Some(("/invite bo".to_owned(), 2)));
         assert_eq!(complete("/invite c"), Some(("/invite carol ".to_owned(), 1)));
         assert_eq!(complete("hello ca"), Some(("hello carol ".to_owned(), 1)));
+        assert_eq!(complete("@ca"), Some(("@carol ".to_owned(), 1)));
+        assert_eq!(complete("hello @b"), Some(("hello @bo".to_owned(), 2)));
         assert_eq!(complete("/xyz"), None);
         assert_eq!(complete("hello"), None);
     }

@@ -4,11 +4,15 @@
 mod drawing;
 mod encryption;
 mod flow;
+mod timeline;
+
+use std::collections::BTreeMap;
 
 use iris_client::{
-    Body, BodyKind, Change, ClientEvent, ConversationId, ConversationSummary, ConversationTitle, DeviceId,
-    Event, Flags, GroupTitle, HistoryEntry, InboxMessage, MembershipStatus, MessageId, MessageNumber,
-    Outcome, Preview, Query, QueryNumber, Seq, SettledMessage, Target, Timestamp, UserId,
+    Anchor, Body, BodyKind, Change, ClientEvent, ConversationId, ConversationSummary, ConversationTitle,
+    DeviceId, Event, Flags, GroupTitle, HistoryEntry, InboxMessage, Item, ItemKind, MembershipStatus,
+    MessageId, MessageItem, MessageNumber, Notice, Outcome, Preview, Query, QueryNumber, Sending, Seq,
+    SettledMessage, Target, TimelineNotice, TimelinePage, Timestamp, UserId, pieces,
 };
 use iris_types::Offset;
 use ratatui::Terminal;
@@ -19,6 +23,7 @@ use super::app::App;
 use super::calendar::Calendar;
 use super::draw;
 use super::effect::{Effect, Purpose};
+use super::view::Read;
 
 /// 2026-11-28 20:00 UTC, a Saturday.
 const NOW: u64 = 1_795_896_000_000;
@@ -45,6 +50,8 @@ struct TestScreen {
     done: Vec<Effect>,
     questions: Vec<(QueryNumber, Query, Purpose)>,
     sends: Vec<(MessageNumber, Target, Body)>,
+    /// The items that the device has, by conversation.
+    timeline: BTreeMap<ConversationId, Vec<Item>>,
 }
 
 impl TestScreen {
@@ -57,12 +64,18 @@ impl TestScreen {
             done: Vec::new(),
             questions: Vec::new(),
             sends: Vec::new(),
+            timeline: BTreeMap::new(),
         }
     }
 
     /// Returns a screen after the login, with these conversations in its list.
     fn with_list(columns: u16, rows: u16, items: Vec<ConversationSummary>) -> Self {
         let mut screen = Self::new(columns, rows);
+        for item in &items {
+            let Preview { from, sent_at, text: preview, .. } = item.last.clone();
+            let last = entry(item.last_seq.0, from.as_str(), 0, Body::new(BodyKind::TEXT, preview).unwrap());
+            screen.timeline.insert(item.conversation, vec![item_of(HistoryEntry { sent_at, ..last })]);
+        }
         screen.tell(ClientEvent::Ready);
         screen.tell(ClientEvent::Synced);
         let query = screen.asked(|question| matches!(question, Query::Conversations(_)));
@@ -70,7 +83,31 @@ impl TestScreen {
         screen
     }
 
+    /// Reports an event, after storing what it changes in the timeline.
     fn tell(&mut self, event: ClientEvent) {
+        match event.clone() {
+            ClientEvent::Message { message, .. } => {
+                let InboxMessage { conversation, seq, id, from, with, sent_at, body, .. } = message;
+                self.timeline.entry(conversation).or_default().push(item_of(HistoryEntry {
+                    seq,
+                    id,
+                    from,
+                    sent_at,
+                    body,
+                }));
+                self.changed(&with.target(conversation));
+            }
+            ClientEvent::Settled(SettledMessage { number, to, outcome, .. }) => {
+                let items = self.timeline.entry(to.conversation(&user("alice"))).or_default();
+                let at = items.iter().position(|item| item.outbox_number == Some(number)).unwrap();
+                match outcome {
+                    Outcome::Sent { seq, .. } => items[at].seq = Some(seq),
+                    _ => drop(items.remove(at)),
+                }
+                self.changed(&to);
+            }
+            _ => {}
+        }
         self.app.event(Event::Machine(event));
         self.carry_out();
     }
@@ -99,9 +136,19 @@ impl TestScreen {
                     self.app.asked(purpose.clone(), QueryNumber(self.numbers));
                     self.questions.push((QueryNumber(self.numbers), question, purpose));
                 }
-                Effect::Send { ticket, to, body } => {
-                    self.app.sent(ticket, MessageNumber(self.numbers));
-                    self.sends.push((MessageNumber(self.numbers), to, body));
+                Effect::Send(message) => {
+                    let number = MessageNumber(self.numbers);
+                    if let Some(words) = &message.text {
+                        let mut item = item_of(entry(0, "alice", 0, text(words)));
+                        item.key = format!("unsent {}", number.0);
+                        item.seq = None;
+                        item.outbox_number = Some(number);
+                        item.sending = Some(Sending::Waiting);
+                        self.timeline.entry(message.to.conversation(&item.from)).or_default().push(item);
+                        self.changed(&message.to);
+                    }
+                    self.sends.push((number, message.to.clone(), message.body.clone()));
+                    self.app.sent(number, message);
                 }
                 effect => self.done.push(effect),
             }
@@ -118,21 +165,49 @@ impl TestScreen {
         self.questions.iter().any(|(_, question, _)| is_it(question))
     }
 
-    /// Answers the latest query for a history.
-    fn history(&mut self, with: &Target, entries: Vec<HistoryEntry>, more: bool) {
-        let query = self.asked(|question| matches!(question, Query::History(_)));
-        let (conversation, count) = (with.conversation(&user("alice")), entries.len() as u64);
-        if count > 0 {
-            self.tell(ClientEvent::HistoryPage { query, conversation, with: with.clone(), entries });
-        }
-        self.tell(ClientEvent::HistoryEnd { query, with: with.clone(), count, more });
+    /// Replaces the items of a conversation, and draws them.
+    fn history(&mut self, with: &Target, entries: Vec<HistoryEntry>) {
+        self.timeline.insert(with.conversation(&user("alice")), entries.into_iter().map(item_of).collect());
+        self.changed(with);
+        self.draw();
     }
 
+    fn changed(&mut self, with: &Target) {
+        let conversation = with.conversation(&user("alice"));
+        let changed =
+            TimelineNotice::Changed { with: with.clone(), conversation, keys: Vec::new(), gone: Vec::new() };
+        self.app.client_notice(&Notice::Timeline(changed));
+    }
+
+    fn page(&self, read: &Read) -> TimelinePage {
+        let conversation = read.with.conversation(&user("alice"));
+        let all = self.timeline.get(&conversation).map_or(&[][..], Vec::as_slice);
+        let anchor = all.iter().position(|item| read.at == Anchor::Around(item.key.clone()));
+        let end = anchor.map_or(all.len(), |at| (at + read.limit / 2).min(all.len()));
+        let start = end.saturating_sub(read.limit);
+        let mut page = TimelinePage::new(read.with.clone(), conversation, all[start..end].to_vec());
+        page.anchor = anchor.map(|at| all[at].key.clone());
+        page.has_older = start > 0;
+        page.has_newer = end < all.len();
+        page.last_seq = all.iter().filter_map(|item| item.seq).max().unwrap_or_default();
+        page
+    }
+
+    /// Reads and draws until the screen is up to date.
     fn draw(&mut self) {
-        let mut rendered = super::app::RenderResult::default();
-        self.terminal.draw(|frame| rendered = draw::draw(frame, &self.app)).unwrap();
-        self.app.rendered(rendered);
-        self.carry_out();
+        loop {
+            for read in self.app.reads() {
+                let page = self.page(&read);
+                self.app.page_read(&read, page);
+            }
+            let mut rendered = super::app::RenderResult::default();
+            self.terminal.draw(|frame| rendered = draw::draw(frame, &self.app)).unwrap();
+            self.app.rendered(rendered);
+            self.carry_out();
+            if !self.app.has_reads() {
+                return;
+            }
+        }
     }
 
     /// Returns the rows of the screen without trailing spaces.
@@ -166,6 +241,26 @@ fn entry(seq: u64, from: &str, minutes_ago: u64, body: Body) -> HistoryEntry {
         sent_at: Timestamp(NOW - minutes_ago * MINUTE),
         body,
     }
+}
+
+/// Returns the item that the timeline makes of a message.
+fn item_of(HistoryEntry { seq, id, from, sent_at, body }: HistoryEntry) -> Item {
+    let kind = match body.as_text() {
+        Some(text) => {
+            let mut message = MessageItem::default();
+            text.clone_into(&mut message.text);
+            message.pieces = pieces(text);
+            ItemKind::Message(Box::new(message))
+        }
+        None if body.kind() == BodyKind::CHANGE => ItemKind::Change(body.clone()),
+        None => ItemKind::Unreadable(body.kind()),
+    };
+    let mut item = Item::new(seq.to_string(), from, sent_at, kind);
+    item.seq = Some(seq);
+    item.id = Some(id);
+    item.is_encrypted = body.kind() != BodyKind::TEXT;
+    item.is_doubtful = body.kind() == BodyKind::DOUBTFUL_TEXT;
+    item
 }
 
 fn message(

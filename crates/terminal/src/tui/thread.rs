@@ -1,18 +1,18 @@
 //! State of a single conversation on the screen.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use iris_client::{
-    Body, BodyKind, Change, ConversationSummary, ConversationTitle, Flags, GroupReceipt, GroupSummary,
-    HistoryEntry, InboxMessage, MembershipStatus, MessageNumber, ReceiptMarkers, Refusal, Seq, Target,
+    Body, Change, ChatSummary, ConversationSummary, ConversationTitle, Flags, GroupReceipt, GroupSummary,
+    InboxMessage, Item, ItemKind, MembershipStatus, MessageNumber, ReceiptMarkers, Refusal, Seq, Target,
     Timestamp, UserId,
 };
-use iris_types::limits::SCREEN_MESSAGES_MAX;
 
+use super::item::sentence;
 use super::wrap::one_line;
-use crate::encryption::without_text;
+use crate::words::t;
 
-/// A conversation in the list, with the messages that are loaded.
+/// A conversation in the list. Its messages are in the timeline, of which [`super::view::View`] has a part.
 #[derive(Debug)]
 pub(super) struct Thread {
     pub(super) target: Target,
@@ -23,26 +23,17 @@ pub(super) struct Thread {
     pub(super) unread: u64,
     pub(super) last_at: Timestamp,
     pub(super) preview: String,
-    /// `true` if the last message is encrypted, and has yet to be loaded for the preview.
-    pub(super) needs_preview: bool,
+    /// Seq of the last message that mentions the user, among those that have arrived since the start.
+    pub(super) mention: Seq,
     /// `None` until the client has told it.
     pub(super) protection: Option<Protection>,
     /// The places of the lines about changed keys.
     pub(super) key_changes: Vec<iris_client::KeyChange>,
-    /// The loaded messages by `seq`. They are contiguous, except where damaged data on the server cannot be read.
-    pub(super) messages: BTreeMap<Seq, ShownMessage>,
-    /// The last `seq` of each range of messages that the server cannot read because its data is damaged. A notice is
-    /// drawn there.
-    pub(super) lost: BTreeSet<Seq>,
     /// Greatest `seq` of the conversation that this device has seen, in its inbox or in the list of conversations.
     pub(super) newest: Seq,
-    pub(super) pending: Vec<Pending>,
-    /// `true` once the request for the conversation's newest messages has been answered or refused, so that opening the
-    /// conversation does not request them again.
-    pub(super) is_loaded: bool,
-    pub(super) is_loading: bool,
-    /// `true` if the server has older messages than the loaded ones.
-    pub(super) has_more: bool,
+    /// `true` once the server's list has had the conversation.
+    is_summarised: bool,
+    pub(super) unsent: Vec<Unsent>,
     /// The message that was the first unread one when the conversation was opened. A line is drawn above it.
     pub(super) unread_from: Option<Seq>,
     /// Last message that was received, and last message that was read, by the other user or by every member of the
@@ -51,6 +42,8 @@ pub(super) struct Thread {
     pub(super) counted: Option<GroupReceipt>,
     pub(super) typing: BTreeSet<UserId>,
     pub(super) group: Option<GroupSummary>,
+    /// Members of the group, for the completion of mentions.
+    pub(super) members: Vec<UserId>,
     pub(super) draft: String,
 }
 
@@ -64,33 +57,19 @@ pub(super) enum Protection {
     Plain,
 }
 
-/// A message that is displayed. It may be a text or a change of the group.
+/// A message of this device that is not in the timeline, and waits for `/resend` or `/discard`.
 #[derive(Clone, Debug)]
-pub(super) struct ShownMessage {
-    pub(super) from: UserId,
-    pub(super) at: Timestamp,
-    pub(super) content: ShownContent,
-}
-
-#[derive(Clone, Debug)]
-pub(super) enum ShownContent {
-    Text(String, BodyKind),
-    Change(Change),
-    /// Content that cannot be displayed. The kind tells why.
-    Other(BodyKind),
-}
-
-/// A message of this device that the server has not committed: it is being sent, or has `failed` with a refusal.
-#[derive(Clone, Debug)]
-pub(super) struct Pending {
-    pub(super) ticket: u64,
+pub(super) struct Unsent {
     pub(super) text: String,
     pub(super) at: Timestamp,
-    pub(super) failed: Option<Refusal>,
-    /// `true` if the server has the message, which waits for another region.
-    pub(super) is_queued: bool,
-    /// The number of a message that the server had committed, and has lost in a restore.
-    pub(super) lost: Option<MessageNumber>,
+    pub(super) cause: Cause,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Cause {
+    Refused(Refusal, Body),
+    /// The server had committed the message with this number, and has lost it in a restore.
+    Lost(MessageNumber),
 }
 
 /// Delivery state of a message that the user has sent.
@@ -104,47 +83,9 @@ pub(super) enum Tick {
     Read,
 }
 
-impl ShownContent {
-    pub(super) fn of(body: &Body) -> Self {
-        match (body.as_text(), Change::from_body(body)) {
-            (Some(text), _) => Self::Text(text.to_owned(), body.kind()),
-            (None, Ok(change)) => Self::Change(change),
-            (None, Err(_)) => Self::Other(body.kind()),
-        }
-    }
-}
-
-impl ShownMessage {
-    pub(super) fn of(entry: &HistoryEntry) -> Self {
-        Self { from: entry.from.clone(), at: entry.sent_at, content: ShownContent::of(&entry.body) }
-    }
-
-    /// Returns the message as a single line with its author, for the list of conversations.
-    pub(super) fn sentence(&self, me: &UserId) -> String {
-        let name = |user: &UserId| if user == me { "you".to_owned() } else { user.to_string() };
-        match &self.content {
-            ShownContent::Text(text, _) => format!("{}: {}", name(&self.from), one_line(text)),
-            ShownContent::Change(change) => change_words(&name(&self.from), change, name),
-            ShownContent::Other(kind) => without_text(&name(&self.from), *kind, true),
-        }
-    }
-}
-
-/// Describes a change of a group in a sentence such as "alice added bob". `by` is the name of the user who made the
-/// change, and `name` returns the display name of other users.
-fn change_words(by: &str, change: &Change, name: impl Fn(&UserId) -> String) -> String {
-    match change {
-        Change::Created(title) => format!("{by} made the group “{}”", one_line(title.as_str())),
-        Change::Invited(user) => format!("{by} invited {}", name(user)),
-        Change::Added(user) => format!("{by} added {}", name(user)),
-        Change::Joined => format!("{by} joined"),
-        Change::Removed(user) => format!("{by} removed {}", name(user)),
-        Change::Left(None) => format!("{by} left"),
-        Change::Left(Some(heir)) => format!("{by} left; the group is now owned by {}", name(heir)),
-        Change::Renamed(title) => format!("{by} named the group “{}”", one_line(title.as_str())),
-        Change::Described(_) => format!("{by} changed what the group is about"),
-        Change::Role(role, user) => format!("{by} made {} {}", name(user), role.name()),
-        Change::Policy(_) => format!("{by} changed what the group allows"),
+impl Unsent {
+    pub(super) const fn is_lost(&self) -> bool {
+        matches!(self.cause, Cause::Lost(_))
     }
 }
 
@@ -152,7 +93,7 @@ impl Thread {
     pub(super) fn new(target: Target) -> Self {
         let title = match &target {
             Target::User(user) => user.to_string(),
-            Target::Group(_) => "a group".to_owned(),
+            Target::Group(_) => t!("a-group"),
         };
         Self {
             target,
@@ -163,21 +104,18 @@ impl Thread {
             unread: 0,
             last_at: Timestamp(0),
             preview: String::new(),
-            needs_preview: false,
+            mention: Seq::default(),
             protection: None,
             key_changes: Vec::new(),
-            messages: BTreeMap::new(),
-            lost: BTreeSet::new(),
             newest: Seq::default(),
-            pending: Vec::new(),
-            is_loaded: false,
-            is_loading: false,
-            has_more: false,
+            is_summarised: false,
+            unsent: Vec::new(),
             unread_from: None,
             marks: ReceiptMarkers::default(),
             counted: None,
             typing: BTreeSet::new(),
             group: None,
+            members: Vec::new(),
             draft: String::new(),
         }
     }
@@ -196,80 +134,43 @@ impl Thread {
         }
     }
 
+    /// Takes the state that the device has stored, unless the server has told a newer one since the start.
+    pub(super) fn take_stored(&mut self, chat: &ChatSummary, me: &UserId) {
+        if !self.is_summarised {
+            if let Some(title) = &chat.title {
+                self.name_after(title);
+            }
+            self.standing = chat.standing;
+            self.flags = chat.flags;
+            self.read = chat.read.max(self.read);
+            self.unread = chat.unread;
+            self.newest = chat.last_seq.max(self.newest);
+        }
+        self.set_preview(chat.last.as_ref(), me);
+    }
+
     /// Updates the conversation from an entry of the server's list of conversations.
-    pub(super) fn summarise(&mut self, item: &ConversationSummary, me: &UserId) {
+    pub(super) fn summarise(&mut self, item: &ConversationSummary) {
+        self.is_summarised = true;
         self.name_after(&item.with);
         self.standing = item.standing;
         self.flags = item.flags;
-        self.newest = item.last_seq.max(self.newest);
         // Messages may have arrived or been read after the server made the list. Then the newer values are kept.
-        let is_older = item.last.sent_at < self.last_at;
         self.unread = match item.read < self.read {
             true => item.unread.min(self.unread),
-            false if is_older => item.unread.max(self.unread),
+            false if item.last_seq < self.newest => item.unread.max(self.unread),
             false => item.unread,
         };
+        self.newest = item.last_seq.max(self.newest);
         self.read = item.read.max(self.read);
-        if is_older {
-            return;
-        }
-        let is_newer = std::mem::replace(&mut self.last_at, item.last.sent_at) < item.last.sent_at;
-        if item.last.kind == BodyKind::ENCRYPTED {
-            if is_newer {
-                (self.preview, self.needs_preview) = (String::new(), true);
-            }
-            return;
-        }
-        // The list may contain only the start of the text.
-        let content = match Body::new(item.last.kind, item.last.text.clone()) {
-            Ok(body) => ShownContent::of(&body),
-            Err(_) => ShownContent::Other(item.last.kind),
-        };
-        self.preview =
-            ShownMessage { from: item.last.from.clone(), at: item.last.sent_at, content }.sentence(me);
+        self.last_at = item.last.sent_at.max(self.last_at);
     }
 
-    /// Makes a message the preview, unless a later one is known.
-    pub(super) fn offer_preview(&mut self, shown: &ShownMessage, me: &UserId) {
-        if shown.at >= self.last_at {
-            (self.last_at, self.preview, self.needs_preview) = (shown.at, shown.sentence(me), false);
-        }
-    }
-
-    /// Returns `true` if the keys of a loaded message are missing.
-    pub(super) fn has_undecrypted(&self) -> bool {
-        self.messages
-            .values()
-            .any(|shown| matches!(shown.content, ShownContent::Other(BodyKind::ENCRYPTED | BodyKind::NO_KEY)))
-    }
-
-    /// Returns the users whose keys have changed just before the message `next`, or with `None` after the last one.
-    pub(super) fn key_changes_before(&self, next: Option<Seq>) -> impl Iterator<Item = &UserId> {
-        let changes = self.key_changes.iter().filter(move |change| {
-            let mut later = self.messages.range(change.after..);
-            later.find(|(seq, shown)| **seq > change.after && shown.at > change.at).map(|(seq, _)| *seq)
-                == next
-        });
-        changes.map(|change| &change.user)
-    }
-
-    /// Returns the kind of a text that this device has sent as `seq`.
-    pub(super) fn kind_of_own(&self, seq: Seq) -> BodyKind {
-        match self.protection {
-            Some(Protection::Plain) => BodyKind::TEXT,
-            Some(Protection::EncryptedFrom(from)) if seq < from => BodyKind::TEXT,
-            _ => BodyKind::DECRYPTED_TEXT,
-        }
-    }
-
-    /// Adds a message and updates the preview. Removes the oldest message if too many are loaded.
-    pub(super) fn add(&mut self, seq: Seq, shown: ShownMessage, me: &UserId) {
-        self.offer_preview(&shown, me);
-        self.typing.remove(&shown.from);
-        self.messages.insert(seq, shown);
-        while self.messages.len() > SCREEN_MESSAGES_MAX {
-            self.messages.pop_first();
-            self.has_more = true;
+    /// Shows the newest item of the timeline in the list.
+    pub(super) fn set_preview(&mut self, last: Option<&Item>, me: &UserId) {
+        self.preview = last.map(|item| sentence(item, me, true)).unwrap_or_default();
+        if let Some(item) = last.filter(|item| item.kind != ItemKind::Lost) {
+            self.last_at = item.sent_at;
         }
     }
 
@@ -287,43 +188,13 @@ impl Thread {
         };
     }
 
-    /// Discards the loaded messages after a gap in the inbox, because newer ones may have been missed. They are loaded
-    /// again when the conversation is opened.
-    pub(super) fn forget(&mut self) {
-        self.messages.clear();
-        self.lost.clear();
-        self.is_loaded = false;
-        self.is_loading = false;
-    }
-
     /// Removes everything that was received from the server, because the server was restored to an earlier state. The
     /// title, the draft and unsent messages remain.
     pub(super) fn start_over(&mut self) {
         let former = std::mem::replace(self, Self::new(self.target.clone()));
         self.title = former.title;
-        self.pending = former.pending;
+        self.unsent = former.unsent;
         self.draft = former.draft;
-    }
-
-    /// Returns the greatest `seq` among the messages that are loaded, marked as read, or known to be damaged on the
-    /// server.
-    pub(super) fn last_seq(&self) -> Seq {
-        let loaded = self.messages.last_key_value().map(|(seq, _)| *seq);
-        loaded.max(self.lost.last().copied()).map_or(self.read, |seq| seq.max(self.read))
-    }
-
-    /// Returns `true` if the message directly before `seq` is missing because it is damaged on the server.
-    pub(super) fn is_after_loss(&self, seq: Seq) -> bool {
-        seq.0.checked_sub(1).is_some_and(|before| self.lost.contains(&Seq(before)))
-    }
-
-    /// Returns `true` if messages newer than all loaded ones are missing because they are damaged on the server.
-    pub(super) fn ends_with_loss(&self) -> bool {
-        self.lost.last() > self.messages.last_key_value().map(|(seq, _)| seq)
-    }
-
-    pub(super) fn last_own(&self, me: &UserId) -> Option<Seq> {
-        self.messages.iter().rev().find(|(_, shown)| shown.from == *me).map(|(seq, _)| *seq)
     }
 
     pub(super) fn tick(&self, seq: Seq) -> Tick {

@@ -1,5 +1,9 @@
 //! Prepares texts for the terminal: removes dangerous characters, and breaks lines.
+//!
+//! Every text reaches the screen through [`wrap`] or [`cut`], which replace those characters.
 
+use ratatui::style::Style;
+use ratatui::text::Span;
 use unicode_segmentation::UnicodeSegmentation;
 use unicode_width::UnicodeWidthStr;
 
@@ -8,7 +12,7 @@ pub(super) fn printable(text: &str) -> String {
     let safe = |char: char| match char {
         '\n' => '\n',
         '\t' => ' ',
-        '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => '\u{fffd}',
+        '\u{2028}'..='\u{202e}' | '\u{200e}' | '\u{200f}' | '\u{61c}' | '\u{2066}'..='\u{2069}' => '\u{fffd}',
         char if char.is_control() => '\u{fffd}',
         char => char,
     };
@@ -29,7 +33,7 @@ pub(super) fn width(text: &str) -> usize {
 pub(super) fn wrap(text: &str, columns: usize) -> Vec<String> {
     let columns = columns.max(1);
     let mut lines = Vec::new();
-    for paragraph in text.split('\n') {
+    for paragraph in printable(text).split('\n') {
         let mut line = String::new();
         let mut used = 0;
         for word in paragraph.split_inclusive(' ') {
@@ -56,10 +60,32 @@ pub(super) fn wrap(text: &str, columns: usize) -> Vec<String> {
     lines
 }
 
-/// Shortens a text to at most `columns` columns. An ellipsis replaces the removed part.
+/// Breaks styled pieces into lines as [`wrap`] breaks their text.
+pub(super) fn wrap_styled(pieces: &[(String, Style)], columns: usize) -> Vec<Vec<Span<'static>>> {
+    let pieces: Vec<(String, Style)> = pieces.iter().map(|(text, style)| (printable(text), *style)).collect();
+    let text: String = pieces.iter().map(|(text, _)| text.as_str()).collect();
+    let mut styled = pieces.iter().flat_map(|(text, style)| text.chars().map(move |char| (char, *style)));
+    let mut lines = Vec::new();
+    for line in wrap(&text, columns) {
+        let mut spans: Vec<Span<'static>> = Vec::new();
+        for char in line.chars() {
+            // The lines have all characters but some spaces and the line breaks.
+            let style = styled.find(|(other, _)| *other == char).map(|(_, style)| style).unwrap_or_default();
+            match spans.last_mut() {
+                Some(span) if span.style == style => span.content.to_mut().push(char),
+                _ => spans.push(Span::styled(char.to_string(), style)),
+            }
+        }
+        lines.push(spans);
+    }
+    lines
+}
+
+/// Shortens a text to one line of at most `columns` columns. An ellipsis replaces the removed part.
 pub(super) fn cut(text: &str, columns: usize) -> String {
-    if width(text) <= columns {
-        return text.to_owned();
+    let text = one_line(text);
+    if width(&text) <= columns {
+        return text;
     }
     let mut kept = String::new();
     let mut used = 0;

@@ -61,13 +61,14 @@ pub const ENTROPY_INTERVAL_MS: u64 = 60_000;
 /// oldest are dropped, presence and typing first. The number is twice that of the users whose presence a connection can
 /// watch.
 pub const DROPPABLE_EVENTS_MAX: usize = 512;
-/// Maximum number of messages of one conversation that the full-screen terminal client keeps in memory. It requests
-/// older ones again when needed.
-pub const SCREEN_MESSAGES_MAX: usize = 2_000;
+/// Number of items of the open conversation that the full screen holds. Half of them fill the tallest terminal.
+pub const SCREEN_MESSAGES_MAX: usize = 256;
 /// Maximum number of warnings that the full-screen terminal client keeps until the user dismisses them.
 pub const SCREEN_WARNINGS_MAX: usize = 64;
-/// Messages in each page of history that the full-screen terminal client requests.
-pub const SCREEN_PAGE_MAX: u64 = 64;
+/// Maximum number of hits of a search on the full screen.
+pub const SCREEN_HITS_MAX: usize = 200;
+/// Maximum number of previews that the full screen reads before one drawing, so that a long list does not delay keys.
+pub const SCREEN_PREVIEW_READS_MAX: usize = 16;
 /// Maximum number of lines in the input history of the full-screen terminal client.
 pub const SCREEN_LINES_MAX: usize = 100;
 /// Milliseconds between two updates of the screen in the full-screen terminal client.

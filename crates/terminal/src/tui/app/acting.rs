@@ -1,77 +1,53 @@
 //! Sends the text of the input line, or executes the command in it.
 
-use iris_client::{
-    Body, BodyKind, ConversationId, EncryptionQuery, Flags, GroupChange, MembershipStatus, Query, Role,
-    Target,
-};
+use iris_client::{ConversationId, Draft, EncryptionQuery, Flags, GroupChange, Query, Role, Target};
 use iris_types::request::{BlockUser, Request, SetFlags};
 
 use super::super::effect::{Effect, Purpose};
 use super::super::panel::Panel;
 use super::super::slash::{SlashCommand, parse};
-use super::super::thread::Pending;
-use super::App;
+use super::{App, Writing};
+use crate::words::t;
 
 impl App {
     /// Handles the input line when the user presses Enter: sends its text, or executes it if it is a command.
     pub(super) fn submit(&mut self) {
         let text = self.compose.text().trim_end().to_owned();
+        if let Writing::Edit(message) = &self.writing {
+            return self.send_edit(message.clone(), &text);
+        }
         // To send a message that begins with a slash, the user types two slashes.
-        let (command, message) = match text.strip_prefix('/') {
-            Some(rest) if !rest.starts_with('/') => (Some(rest.to_owned()), String::new()),
-            Some(rest) => (None, rest.to_owned()),
-            None => (None, text.clone()),
-        };
-        if let Some(command) = command {
-            match parse(&command) {
+        match text.strip_prefix('/') {
+            Some(rest) if rest.starts_with('/') => self.send_text(rest),
+            Some(command) => match parse(command) {
                 Ok(mut slash) => {
                     self.compose.take();
+                    self.restore_draft();
                     self.correct_names(&mut slash);
-                    self.act(slash);
+                    let selected = self.view.selected.take();
+                    self.act(slash, selected);
                 }
                 Err(why) => self.show_error(why),
-            }
-        } else if !message.is_empty() {
-            self.send(message);
+            },
+            None if text.is_empty() => {}
+            None => self.send_text(&text),
         }
     }
 
-    fn send(&mut self, text: String) {
-        let Some(id) = self.open else {
-            return self.show_error("Choose whom to write to: /to USER, or Tab for the list.".to_owned());
-        };
-        let body = match Body::new(BodyKind::TEXT, text.clone().into_bytes().into()) {
-            Ok(body) => body,
-            Err(error) => return self.show_error(error.to_string()),
-        };
-        let Some(thread) = self.threads.get_mut(&id) else { return }; // The open conversation exists.
-        if thread.standing == MembershipStatus::Invited {
-            return self.show_error(ACCEPT_FIRST.to_owned());
-        }
-        self.tickets += 1;
-        let (ticket, to) = (self.tickets, thread.target.clone());
-        thread.pending.push(Pending {
-            ticket,
-            text,
-            at: self.calendar.now,
-            failed: None,
-            is_queued: false,
-            lost: None,
-        });
-        thread.unread_from = None;
-        self.compose.take();
-        self.scroll = 0;
-        self.effects.push(Effect::Send { ticket, to, body });
-    }
-
-    fn act(&mut self, slash: SlashCommand) {
+    /// Executes a command. `selected` is the key of the message that the user has chosen for it.
+    fn act(&mut self, slash: SlashCommand, selected: Option<String>) {
         match slash {
             SlashCommand::To(user) => self.open_target(Target::User(user)),
-            SlashCommand::Open(name) => self.open_named(&name),
+            SlashCommand::Open(name) => match self.named(&name).first() {
+                Some(id) => self.open_conversation(*id),
+                None => self.show_error(t!("no-such-conversation", name = name)),
+            },
+            SlashCommand::Search(text) => self.begin_search(text),
+            SlashCommand::Cancel => self.cancel_transfer(),
             SlashCommand::Next => self.open_unread(),
             SlashCommand::Archived => {
                 self.shows_archived = !self.shows_archived;
-                self.show_notice(if self.shows_archived { "With what is put away." } else { "Without it." });
+                self.show_notice(t!("archived-shown", on = self.shows_archived));
             }
             SlashCommand::NewGroup(group) => self.ask(Query::CreateGroup(group), Purpose::NewGroup),
             SlashCommand::Settings => self.ask(Request::ReadSettings, Purpose::Settings),
@@ -85,29 +61,28 @@ impl App {
             SlashCommand::Help => self.panel = Some(Panel::help()),
             SlashCommand::Quit => self.effects.push(Effect::Quit),
             slash => match self.open {
-                Some(id) => self.act_here(id, slash),
-                None => {
-                    self.show_error("Open a conversation first: /to USER, or Tab for the list.".to_owned())
-                }
+                Some(id) => self.act_here(id, slash, selected),
+                None => self.show_error(t!("open-first")),
             },
         }
     }
 
     /// Executes a command that concerns the open conversation.
-    fn act_here(&mut self, id: ConversationId, slash: SlashCommand) {
+    fn act_here(&mut self, id: ConversationId, slash: SlashCommand, selected: Option<String>) {
         let Some(thread) = self.threads.get(&id) else { return }; // The open conversation exists.
         let (target, is_group) = (thread.target.clone(), thread.is_group());
         match (slash, &target) {
-            (SlashCommand::Receipts, _) => self.ask_receipts(id, true),
+            (SlashCommand::Message(command), _) => self.act_on_message(command, selected),
+            (SlashCommand::File { path, caption, as_file }, _) => self.send_file(path, caption, as_file),
+            (SlashCommand::Timer(seconds), _) => _ = self.send_to_open(Draft::timer(seconds), None),
             (SlashCommand::Resend, _) => self.resend(id),
             (SlashCommand::Discard, _) => self.discard(id),
             (SlashCommand::Flag { mask, on }, _) => {
                 let values = if on { mask } else { Flags::default() };
-                self.change(Request::SetFlags(SetFlags { target, mask, values }), "Done.");
+                self.change(Request::SetFlags(SetFlags { target, mask, values }), t!("done"));
             }
             (SlashCommand::Block(on), Target::User(user)) => {
-                let done =
-                    if on { "You take no more messages of them." } else { "You take their messages again." };
+                let done = t!("blocked", on = on);
                 self.change(Request::BlockUser(BlockUser { user: user.clone(), on }), done);
             }
             (SlashCommand::Members, Target::Group(group)) => {
@@ -119,29 +94,29 @@ impl App {
                 let done = done_words(&change);
                 self.change(Query::ChangeGroup { group: *group, change }, done);
             }
-            _ if is_group => self.show_error("That is for conversations with one person.".to_owned()),
-            _ => self.show_error("That is for groups; /group TITLE: USER makes one.".to_owned()),
+            _ if is_group => self.show_error(t!("only-direct")),
+            _ => self.show_error(t!("only-groups")),
         }
     }
 
-    fn change(&mut self, question: impl Into<Query>, done: &'static str) {
+    fn change(&mut self, question: impl Into<Query>, done: String) {
         self.ask(question, Purpose::Change(done));
     }
 
-    fn open_named(&mut self, name: &str) {
+    /// Returns the conversations of the list whose titles fit `name` best: those that equal it, or else begin with it, or
+    /// else contain it.
+    pub(super) fn named(&self, name: &str) -> Vec<ConversationId> {
         let wanted = name.to_lowercase();
-        let order = self.order();
-        let is_it = |begins: bool| {
-            order.iter().copied().find(|id| {
-                let title =
-                    self.threads.get(id).map(|thread| thread.title.to_lowercase()).unwrap_or_default();
-                if begins { title.starts_with(&wanted) } else { title.contains(&wanted) }
-            })
+        let distance = |id: &ConversationId| {
+            let title = self.threads.get(id)?.title.to_lowercase();
+            [title == wanted, title.starts_with(&wanted), title.contains(&wanted)]
+                .into_iter()
+                .position(|fits| fits)
         };
-        match is_it(true).or_else(|| is_it(false)) {
-            Some(id) => self.open_conversation(id),
-            None => self.show_error(format!("No conversation is called “{name}”; /to USER begins one.")),
-        }
+        let mut order = self.order();
+        let best = order.iter().filter_map(distance).min();
+        order.retain(|id| best.is_some() && distance(id) == best);
+        order
     }
 
     fn open_unread(&mut self) {
@@ -150,40 +125,22 @@ impl App {
         };
         match self.order().into_iter().find(unread) {
             Some(id) => self.open_conversation(id),
-            None => self.show_notice("Everything is read."),
+            None => self.show_notice(t!("all-read")),
         }
-    }
-
-    fn resend(&mut self, id: ConversationId) {
-        let Some(thread) = self.threads.get_mut(&id) else { return }; // The open conversation exists.
-        if thread.standing == MembershipStatus::Invited {
-            return self.show_error(ACCEPT_FIRST.to_owned());
-        }
-        let failed = |pending: &Pending| pending.failed.is_some();
-        let texts: Vec<String> =
-            thread.pending.iter().filter(|one| failed(one)).map(|one| one.text.clone()).collect();
-        thread.pending.retain(|pending| !failed(pending));
-        if !self.send_lost_again(id) && texts.is_empty() {
-            return self.show_notice("Nothing failed here.");
-        }
-        texts.into_iter().for_each(|text| self.send(text));
     }
 }
 
-/// Message for a user who writes to a group before accepting its invitation.
-const ACCEPT_FIRST: &str = "You are invited: /accept first, or /leave.";
-
-const fn done_words(change: &GroupChange) -> &'static str {
+fn done_words(change: &GroupChange) -> String {
     match change {
-        GroupChange::Invite(_) => "Invited.",
-        GroupChange::Add(_) => "Added.",
-        GroupChange::Remove(_) => "Removed.",
-        GroupChange::Accept => "You are in.",
-        GroupChange::Leave => "You left.",
-        GroupChange::SetRole(_, Role::Owner) => "Handed over.",
+        GroupChange::Invite(_) => t!("invited"),
+        GroupChange::Add(_) => t!("added"),
+        GroupChange::Remove(_) => t!("member-removed"),
+        GroupChange::Accept => t!("joined"),
+        GroupChange::Leave => t!("left"),
+        GroupChange::SetRole(_, Role::Owner) => t!("handed-over"),
         GroupChange::Rename(_)
         | GroupChange::Describe(_)
         | GroupChange::SetRole(..)
-        | GroupChange::SetPolicy(_) => "Changed.",
+        | GroupChange::SetPolicy(_) => t!("changed"),
     }
 }

@@ -4,15 +4,17 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use iris_client::{
     Contact, ConversationId, DeviceId, DeviceState, EncryptionEvent, EncryptionQuery, EncryptionStatus,
-    InboxMessage, MessageNumber, Notice, Target, WaitReason,
+    MessageNumber, Notice, Target, WaitReason,
 };
 use iris_types::limits::SCREEN_WARNINGS_MAX;
 
 use super::super::effect::{Effect, Purpose};
+use super::super::errors::describe_failure;
 use super::super::panel::Panel;
-use super::super::thread::{Protection, ShownContent, ShownMessage, Thread};
+use super::super::thread::{Protection, Thread};
 use super::App;
 use crate::encryption::{self, Action, Command};
+use crate::words::{t, translated};
 
 /// The screen's knowledge about the encryption of this device.
 #[derive(Debug, Default)]
@@ -20,7 +22,7 @@ pub(crate) struct EncryptionState {
     /// `true` if the device does not encrypt.
     pub(crate) is_off: bool,
     /// Sentences that are no warning, and stay until the user dismisses them.
-    pub(crate) news: Option<&'static str>,
+    pub(crate) news: Option<String>,
     pub(crate) has_recovery_file: bool,
     /// `true` while the server cannot encrypt.
     pub(crate) is_server_old: bool,
@@ -59,8 +61,10 @@ impl App {
         }
         sentences.extend(self.loss_sentences());
         if let Some(first) = state.warnings.front() {
-            let next = if state.warnings.len() > 1 { "shows the next warning" } else { "hides this" };
-            sentences.push(format!("{first} (/dismiss {next})"));
+            sentences.push(match state.warnings.len() {
+                1 => t!("dismiss-hides", sentence = first),
+                _ => t!("dismiss-shows-next", sentence = first),
+            });
         }
         sentences
     }
@@ -82,7 +86,7 @@ impl App {
             _ => true,
         };
         let waiting = state.waits.values().find(|(to, _)| Some(to) == open).map(|(_, reason)| reason);
-        let mut sentences = Vec::from_iter(old_clients.map(|words| format!("{words} (/dismiss hides this)")));
+        let mut sentences = Vec::from_iter(old_clients.map(|words| t!("dismiss-hides", sentence = words)));
         sentences.extend(waiting.filter(is_news).map(|reason| encryption::waits(reason, &self.me)));
         sentences
     }
@@ -102,8 +106,10 @@ impl App {
         if let Notice::KeysChanged { with, changes, .. } = notice {
             let thread = self.threads.entry(with.conversation(&self.me));
             thread.or_insert_with(|| Thread::new(with.clone())).key_changes.clone_from(changes);
-        } else if let Notice::Strict { .. } = notice {
-            self.show_notice(notice.to_string());
+        } else if let Notice::Timeline(notice) = notice {
+            self.timeline_notice(notice);
+        } else if let Notice::Strict { is_on, .. } = notice {
+            self.show_notice(translated("strict", &[("on", is_on.to_string())], notice));
         } else if let Notice::Load { is_busy, .. } = notice {
             self.is_server_busy = *is_busy;
         }
@@ -121,7 +127,7 @@ impl App {
             Ok(Action::SetStrict(is_on)) => self.effects.push(Effect::SetStrict(is_on)),
             Ok(Action::Ask(query)) => {
                 let changes_protection = matches!(query, EncryptionQuery::AllowPlainText { .. });
-                self.ask(query, Purpose::Change("Done."));
+                self.ask(query, Purpose::Change(t!("done")));
                 if let Some(id) = self.open.filter(|_| changes_protection) {
                     self.ask_encryption(id);
                 }
@@ -185,20 +191,7 @@ impl App {
                 let thread = self.threads.entry(conversation).or_insert_with(|| Thread::new(with));
                 thread.protection = Some(Protection::EncryptedFrom(from));
             }
-            EncryptionEvent::Decrypted { message, .. } => self.decrypted(message),
             _ => {}
-        }
-    }
-
-    fn decrypted(&mut self, message: InboxMessage) {
-        let Some(thread) = self.threads.get_mut(&message.conversation) else {
-            return; // The conversation is not in the list yet. Its history has the message.
-        };
-        let content = ShownContent::of(&message.body);
-        let shown = ShownMessage { from: message.from, at: message.sent_at, content };
-        thread.offer_preview(&shown, &self.me);
-        if let Some(waiting) = thread.messages.get_mut(&message.seq) {
-            *waiting = shown;
         }
     }
 
@@ -221,7 +214,9 @@ impl App {
                 items.iter().any(|item| item.device == *device && item.state == DeviceState::AsksForApproval)
             }),
             EncryptionEvent::Contact { contact, .. } => self.encryption.contact = Some(contact),
-            EncryptionEvent::Failed { failure, .. } if is_wanted => self.show_error(failure.to_string()),
+            EncryptionEvent::Failed { failure, .. } if is_wanted => {
+                self.show_error(describe_failure(failure))
+            }
             _ => {}
         }
     }

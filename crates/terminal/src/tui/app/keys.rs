@@ -4,8 +4,8 @@ use iris_client::ConversationId;
 use ratatui::crossterm::event::{KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
 
 use super::super::effect::Effect;
-use super::super::slash::complete;
-use super::{App, Focus};
+use super::super::slash::{MessageCommand, complete};
+use super::{App, Focus, Writing};
 
 impl App {
     pub(in super::super) fn key(&mut self, key: KeyEvent) {
@@ -18,17 +18,18 @@ impl App {
         match key.code {
             KeyCode::Char('c' | 'q') if is_control => self.effects.push(Effect::Quit),
             _ if self.panel.is_some() => self.panel_key(key.code),
+            _ if self.search.is_some() => self.search_key(key.code),
             KeyCode::Char('n') if is_control => self.step(1),
             KeyCode::Char('p') if is_control => self.step(-1),
             KeyCode::Down if is_alt => self.step(1),
             KeyCode::Up if is_alt => self.step(-1),
-            KeyCode::PageUp => self.scroll = self.scroll.saturating_add(self.page.max(2) - 1),
-            KeyCode::PageDown => {
-                self.scroll = self.scroll.saturating_sub(self.page.max(2) - 1);
-                self.mark_read();
-            }
+            KeyCode::PageUp => self.view.scroll(self.page.max(2).cast_signed() - 1),
+            KeyCode::PageDown => self.view.scroll(1 - self.page.max(2).cast_signed()),
+            KeyCode::BackTab => self.begin_selecting(),
             KeyCode::F(1) => self.panel = Some(super::super::panel::Panel::help()),
             code if self.focus == Focus::List => self.list_key(code, is_control || is_alt),
+            _ if self.focus == Focus::Messages && (is_control || is_alt) => {}
+            code if self.focus == Focus::Messages => self.message_key(code),
             KeyCode::Char(char) if is_control => self.control_key(char),
             code => self.compose_key(code, is_alt),
         }
@@ -36,7 +37,10 @@ impl App {
 
     /// Inserts a pasted text.
     pub(in super::super) fn paste(&mut self, text: &str) {
-        if self.panel.is_none() {
+        if self.panel.is_none() && self.search.is_none() {
+            if self.focus == Focus::Messages {
+                self.view.selected = None;
+            }
             self.focus = Focus::Compose;
             self.compose.insert(&text.replace("\r\n", "\n").replace('\r', "\n"));
             self.report_typing();
@@ -82,6 +86,7 @@ impl App {
             'w' => self.compose.delete_word(),
             'a' => self.compose.home(),
             'e' => self.compose.end(),
+            'r' => self.compose.earlier(),
             'j' => self.compose.insert("\n"),
             _ => return,
         }
@@ -99,14 +104,16 @@ impl App {
             KeyCode::Right => return self.compose.right(),
             KeyCode::Home => return self.compose.home(),
             KeyCode::End => return self.compose.end(),
+            KeyCode::Up | KeyCode::Down if matches!(self.writing, Writing::Edit(_)) => return,
+            KeyCode::Up if self.compose.is_empty() && self.last_own().is_some() => {
+                return self.act_on_message(MessageCommand::Edit, None);
+            }
             KeyCode::Up => return self.compose.earlier(),
             KeyCode::Down => return self.compose.later(),
             KeyCode::Tab if self.compose.is_empty() => return self.go_to_list(),
             KeyCode::Tab => return self.complete(),
-            KeyCode::Esc if self.scroll > 0 => {
-                self.scroll = 0;
-                return self.mark_read();
-            }
+            KeyCode::Esc if self.writing != Writing::New || self.draft_aside.is_some() => self.end_writing(),
+            KeyCode::Esc if !self.view.is_at_end() => return self.view.go_to_end(),
             KeyCode::Esc => return self.go_to_list(),
             _ => return,
         }

@@ -5,13 +5,14 @@ use iris_client::{Target, UserId};
 use super::super::slash::SlashCommand;
 use super::App;
 use crate::names::similar_user;
+use crate::words::t;
 
 impl App {
-    /// Returns the users of all direct conversations, and the authors of messages in the open conversation.
+    /// Returns the users of all direct conversations, and the members and authors in the open conversation.
     pub(super) fn known_users(&self) -> impl Iterator<Item = &UserId> {
         let others = self.threads.values().filter_map(|thread| thread.other());
-        let here = self.thread().into_iter().flat_map(|thread| thread.messages.values());
-        others.chain(here.map(|shown| &shown.from))
+        let members = self.thread().into_iter().flat_map(|thread| &thread.members);
+        others.chain(members).chain(self.view.items().iter().map(|item| &item.from))
     }
 
     /// Corrects the letter case of each user name in a command to that of a known user, and tells the user. A name that
@@ -22,7 +23,7 @@ impl App {
                 continue;
             }
             if let Some(known) = similar_user(user, self.known_users()) {
-                self.show_notice(format!("You know {known}. If you mean another {user}, say it again."));
+                self.show_notice(t!("similar-name", known = known, user = user));
                 self.insisted.insert(std::mem::replace(user, known));
             }
         }
@@ -34,7 +35,7 @@ impl App {
         let Some((open, thread)) = self.open.and_then(|open| Some((open, self.threads.get(&open)?))) else {
             return; // No conversation is open.
         };
-        let is_begun = !thread.messages.is_empty() || !thread.pending.is_empty() || thread.last_seq().0 > 0;
+        let is_begun = !self.view.items().is_empty() || !thread.unsent.is_empty() || thread.newest.0 > 0;
         let Some(user) = thread.other().filter(|user| !is_begun && !self.insisted.contains(*user)) else {
             return; // It is a group, has messages, or was named twice.
         };

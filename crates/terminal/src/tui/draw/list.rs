@@ -10,12 +10,13 @@ use ratatui::widgets::Paragraph;
 use crate::tui::app::{App, Focus};
 use crate::tui::thread::Thread;
 use crate::tui::wrap::{cut, width};
+use crate::words::t;
 
 /// Draws two rows for each conversation. Scrolls so that the current conversation is visible.
 pub(super) fn draw(frame: &mut Frame<'_>, app: &App, area: Rect) {
     let order = app.order();
     if order.is_empty() {
-        let hint = Line::from(" No conversations yet").dim();
+        let hint = Line::from(format!(" {}", t!("no-conversations"))).dim();
         return frame.render_widget(Paragraph::new(hint), area);
     }
     let has_keys = app.focus == Focus::List;
@@ -63,24 +64,26 @@ fn name_line(app: &App, thread: &Thread, columns: usize) -> Line<'static> {
 }
 
 fn preview_line(app: &App, thread: &Thread, columns: usize) -> Line<'static> {
+    let is_mentioned = thread.mention > thread.read;
+    let mark = if is_mentioned { "@" } else { "" };
     let badge = match thread.unread {
         0 => " ".to_owned(),
-        count @ 1..=999 => format!(" {count} "),
-        _ => " 999+ ".to_owned(),
+        count @ 1..=999 => format!(" {mark}{count} "),
+        _ => format!(" {mark}999+ "),
     };
     let writer = thread.typing.iter().next();
     let (text, is_live) = match (writer, thread.standing) {
-        (Some(_), _) if !thread.is_group() => ("writing …".to_owned(), true),
-        (Some(user), _) => (format!("{user} is writing …"), true),
-        (None, MembershipStatus::Invited) => ("you are invited".to_owned(), true),
-        (None, MembershipStatus::Gone) => ("you are not in it any more".to_owned(), false),
+        (Some(_), _) if !thread.is_group() => (t!("list-writing"), true),
+        (Some(user), _) => (t!("users-writing", users = user, count = 1), true),
+        (None, MembershipStatus::Invited) => (t!("list-invited"), true),
+        (None, MembershipStatus::Gone) => (t!("not-in-group"), false),
         (None, MembershipStatus::Member) => (preview(app, thread), false),
     };
     let room = columns.saturating_sub(2 + width(&badge));
     let text = cut(&text, room);
     let gap = " ".repeat(room.saturating_sub(width(&text)));
     let text = if is_live { Span::from(text).fg(Color::Green) } else { Span::from(text).dim() };
-    let badge = match (thread.unread, thread.flags.has(Flags::MUTED)) {
+    let badge = match (thread.unread, thread.flags.has(Flags::MUTED) && !is_mentioned) {
         (0, _) => Span::from(badge),
         (_, true) => Span::from(badge).dim(),
         (_, false) => Span::from(badge).bold().fg(Color::Black).bg(Color::Green),

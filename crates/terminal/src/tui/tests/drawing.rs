@@ -25,7 +25,6 @@ fn open_bob(columns: u16, rows: u16) -> TestScreen {
             entry(3, "bob", 31, text("fine")),
             entry(4, "alice", 30, text("bye")),
         ],
-        false,
     );
     screen
 }
@@ -63,7 +62,7 @@ fn a_screen_of_80_by_24_shows_everything_at_a_glance() {
         "                          │ 19:30 you: bye ✓✓",
         "                          │─────────────────────────────────────────────────────",
         "                          │> what I write",
-        " Tab list · PgUp/PgDn scroll · Ctrl-N/P next · /help · Ctrl-C leave",
+        " Tab list · ↑ edit · Shift-Tab messages · PgUp/PgDn · /help · Ctrl-C leave",
     ];
     let rows = screen.rows();
     assert_eq!(rows, expected, "\n{}", rows.join("\n"));
@@ -78,7 +77,7 @@ fn a_narrow_screen_shows_the_list_or_the_conversation() {
     assert!(screen.shows("Tea") && !screen.shows("fine"));
     screen.key(KeyCode::Up);
     screen.key(KeyCode::Enter);
-    assert!(screen.shows("loading"), "{:?}", screen.rows());
+    assert!(screen.shows("carol: Who brings"), "{:?}", screen.rows());
 }
 
 #[test]
@@ -86,7 +85,7 @@ fn every_size_is_drawn_and_none_breaks_it() {
     let mut screen = open_bob(80, 24);
     screen.app.paste(&"long 日本語 words 👩‍👩‍👧 ".repeat(20));
     let rows: Vec<HistoryEntry> =
-        (5..60).map(|seq| entry(seq, "bob", 1, text(&"x ".repeat(seq as usize)))).collect();
+        (5..30).map(|seq| entry(seq, "bob", 1, text(&"x ".repeat(2 * seq as usize)))).collect();
     for entry in rows {
         screen.tell(message(user("bob").into(), direct("bob"), entry.seq.0, "bob", entry.body));
     }
@@ -97,8 +96,9 @@ fn every_size_is_drawn_and_none_breaks_it() {
         for columns in (0..=110).step_by(7).chain(57..=63) {
             for rows in (0..=12).chain([24, 40]) {
                 screen.terminal.backend_mut().resize(columns, rows);
-                for scroll in [0, 7, usize::MAX] {
-                    screen.app.scroll = scroll;
+                for scroll in [0, 7, isize::MAX] {
+                    screen.app.view.go_to_end();
+                    screen.app.view.scroll(scroll);
                     screen.draw();
                 }
                 screen.app.focus = crate::tui::app::Focus::List;
@@ -165,7 +165,6 @@ fn a_group_shows_who_is_in_it_and_what_became_of_it() {
             entry(3, "alice", 70, change(&Change::Joined)),
             entry(9, "carol", 2, text("Who brings the biscuits this time?")),
         ],
-        false,
     );
     for line in ["carol made the group “Tea 🍵”", "carol invited you", "you joined", "carol: Who brings"]
     {
@@ -210,16 +209,16 @@ fn a_group_shows_who_is_in_it_and_what_became_of_it() {
 
 #[test]
 fn help_names_every_command() {
-    let mut screen = TestScreen::new(100, 64);
+    let mut screen = TestScreen::new(100, 90);
     screen.line("/help");
     for (name, ..) in crate::tui::slash::commands() {
         assert!(screen.shows(&format!("/{name}")), "{name}");
     }
     let mut small = TestScreen::new(80, 24);
     small.line("/help");
-    assert!(small.shows("Enter  send") && !small.shows("/quit"));
-    (0..5).for_each(|_| small.key(KeyCode::PageDown));
-    assert!(small.shows("/quit"), "{:#?}", small.rows());
+    assert!(small.shows("Enter  send") && !small.shows("/reset"));
+    (0..9).for_each(|_| small.key(KeyCode::PageDown));
+    assert!(small.shows("/reset"), "{:#?}", small.rows());
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! Tests of what the screen shows about encryption.
 
 use iris_client::{
-    Alarm, ConversationEncryption, DecryptedNumber, EncryptionEvent, EncryptionFailure, EncryptionQuery,
-    EncryptionStatus, HistoryQuery, WaitReason,
+    Alarm, ConversationEncryption, EncryptionEvent, EncryptionFailure, EncryptionQuery, EncryptionStatus,
+    WaitReason,
 };
 
 use super::*;
@@ -20,7 +20,7 @@ impl TestScreen {
         let mut screen = Self::with_list(120, 24, list());
         screen.tell_keys(EncryptionEvent::Status(EncryptionStatus::Ready { has_recovery_key: true }));
         screen.line("/to bob");
-        screen.history(&user("bob").into(), entries, false);
+        screen.history(&user("bob").into(), entries);
         screen
     }
 }
@@ -106,10 +106,7 @@ fn messages_say_how_far_they_can_be_trusted() {
     for shown in ["hi (not encrypted)", "hi (from a lost or", "is forged", "Waiting for this message"] {
         assert!(screen.shows(shown), "{shown}");
     }
-    let late =
-        message(user("bob").into(), direct("bob"), 4, "bob", body(BodyKind::DECRYPTED_TEXT, "at last"));
-    let ClientEvent::Message { message, .. } = late else { unreachable!() };
-    screen.tell_keys(EncryptionEvent::Decrypted { number: DecryptedNumber(1), message });
+    screen.history(&user("bob").into(), vec![entry(4, "bob", 0, body(BodyKind::DECRYPTED_TEXT, "at last"))]);
     assert!(screen.shows("bob: at last") && !screen.shows("Waiting") && !screen.shows("at last ("));
 }
 
@@ -131,33 +128,6 @@ fn alarm_stays_until_it_is_dismissed_and_a_wait_until_the_message_is_sent() {
         Outcome::Sent { conversation, seq: Seq(5), sent_at: Timestamp(NOW), durability },
     ));
     assert!(!screen.shows("/accept bob"));
-}
-
-#[test]
-fn previews_of_encrypted_conversations_are_loaded_one_at_a_time() {
-    let item = |name, minutes_ago| {
-        let last = entry(4, name, minutes_ago, body(BodyKind::ENCRYPTED, "ciphertext"));
-        summary(user(name).into(), direct(name), 4, 0, &last)
-    };
-    let mut screen = TestScreen::with_list(120, 24, vec![item("carol", 9), item("bob", 5)]);
-    for (name, minutes_ago) in [("bob", 5), ("carol", 9)] {
-        let histories = screen.questions.iter().filter_map(|(_, query, _)| match query {
-            Query::History(HistoryQuery { with, limit, .. }) => Some((with.clone(), limit.get())),
-            _ => None,
-        });
-        assert_eq!(Vec::from_iter(histories), [(user(name).into(), 1)]);
-        let last = entry(4, name, minutes_ago, body(BodyKind::DECRYPTED_TEXT, &format!("last of {name}")));
-        screen.history(&user(name).into(), vec![last], true);
-    }
-    screen.tell(ClientEvent::Synced);
-    let query = screen.asked(|query| matches!(query, Query::Conversations(_)));
-    screen.tell(ClientEvent::Conversations {
-        query,
-        items: vec![item("carol", 9), item("bob", 5)],
-        next: None,
-    });
-    assert!(screen.shows("last of bob") && screen.shows("last of carol"));
-    assert!(!screen.has_asked(|query| matches!(query, Query::History(_))));
 }
 
 #[test]

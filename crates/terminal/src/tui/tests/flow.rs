@@ -1,11 +1,6 @@
 //! Tests of the effects that key presses and events have.
 
-use std::ops::RangeInclusive;
-
-use iris_client::{
-    ConversationState, ErrorCode, GroupChange, HistoryFrom, HistoryQuery, ReceiptPage, Refusal,
-};
-use iris_types::limits::SCREEN_MESSAGES_MAX;
+use iris_client::{ConversationState, ErrorCode, GroupChange, ReceiptPage, Refusal};
 use iris_types::request::{MarkRead, Request};
 
 use super::*;
@@ -16,12 +11,12 @@ fn open_bob() -> TestScreen {
     screen.history(
         &user("bob").into(),
         vec![entry(3, "bob", 31, text("fine")), entry(4, "alice", 30, text("bye"))],
-        true,
     );
     screen
 }
 
-fn marked(screen: &TestScreen) -> Vec<u64> {
+fn marked(screen: &mut TestScreen) -> Vec<u64> {
+    screen.draw();
     let mark = |(_, question, _): &(QueryNumber, Query, Purpose)| match question {
         Query::Request(Request::MarkRead(MarkRead { up_to, .. })) => Some(up_to.0),
         _ => None,
@@ -32,25 +27,29 @@ fn marked(screen: &TestScreen) -> Vec<u64> {
 #[test]
 fn what_is_on_the_screen_is_read_and_nothing_else() {
     let mut screen = open_bob();
-    assert_eq!(marked(&screen), [] as [u64; 0], "it was read before");
+    assert_eq!(marked(&mut screen), [] as [u64; 0], "it was read before");
     let say = |screen: &mut TestScreen, seq| {
         screen.tell(message(user("bob").into(), direct("bob"), seq, "bob", text("hello?")));
     };
     say(&mut screen, 5);
-    assert_eq!(marked(&screen), [5]);
+    assert_eq!(marked(&mut screen), [5]);
     screen.app.set_terminal_focus(false);
     say(&mut screen, 6);
-    assert_eq!(marked(&screen), [5], "nobody looks");
+    assert_eq!(marked(&mut screen), [5], "nobody looks");
     assert!(screen.done.contains(&Effect::Bell));
     assert_eq!(screen.app.threads[&direct("bob")].unread, 1);
     screen.app.set_terminal_focus(true);
     screen.carry_out();
-    assert_eq!(marked(&screen), [5, 6]);
-    screen.app.scroll = 3;
+    assert_eq!(marked(&mut screen), [5, 6]);
+    screen.history(
+        &user("bob").into(),
+        (1..=6).map(|seq| entry(seq, "bob", 1, text(&"line\n".repeat(9)))).collect(),
+    );
+    screen.key(KeyCode::PageUp);
     say(&mut screen, 7);
-    assert_eq!(marked(&screen), [5, 6], "the end is not on the screen");
+    assert_eq!(marked(&mut screen), [5, 6], "the end is not on the screen");
     screen.key(KeyCode::Esc);
-    assert_eq!(marked(&screen), [5, 6, 7]);
+    assert_eq!(marked(&mut screen), [5, 6, 7]);
     // The bell does not ring for a muted conversation. Only the open conversation is marked as read.
     screen.done.clear();
     screen.tell(message(user("carol").into(), direct("carol"), 6, "carol", text("psst")));
@@ -62,62 +61,6 @@ fn what_is_on_the_screen_is_read_and_nothing_else() {
 }
 
 #[test]
-fn older_messages_are_asked_for_at_the_top_once() {
-    let mut screen = open_bob();
-    screen.draw();
-    let older =
-        |question: &Query| matches!(question, Query::History(q) if q.from == HistoryFrom::Before(Seq(3)));
-    assert!(screen.has_asked(older), "a short page does not fill the screen");
-    screen.draw();
-    let count = screen.questions.iter().filter(|(_, question, _)| older(question)).count();
-    assert_eq!(count, 1);
-    let entries = vec![entry(1, "bob", 50, text("one")), entry(2, "bob", 49, text("two"))];
-    screen.history(&user("bob").into(), entries, false);
-    screen.draw();
-    assert!(!screen.has_asked(|question| matches!(question, Query::History(_))), "there are no more");
-    assert!(screen.shows("bob: one"));
-}
-
-/// Answers all queries for a history of `last` messages, of which some are lost. Returns the loaded messages.
-fn load_all(screen: &mut TestScreen, name: &str, last: u64, lost: RangeInclusive<u64>) -> Vec<u64> {
-    let is_history = |(_, question, _): &(QueryNumber, Query, Purpose)| matches!(question, Query::History(_));
-    while let Some(at) = screen.questions.iter().position(is_history) {
-        let (query, question, _) = screen.questions.remove(at);
-        let Query::History(HistoryQuery { with, from, limit }) = question else { unreachable!() };
-        let before = if let HistoryFrom::Before(before) = from { before.0 } else { last + 1 };
-        let page = before.saturating_sub(limit.get()).max(1)..before;
-        if page.clone().any(|seq| lost.contains(&seq)) {
-            screen.tell(ClientEvent::QueryFailed { query, refusal: ErrorCode::DataCorrupt.into() });
-        } else {
-            let (conversation, more) = (direct(name), page.start > 1);
-            let entries: Vec<_> = page.map(|seq| entry(seq, name, 99, text("hello"))).collect();
-            let count = entries.len() as u64;
-            screen.tell(ClientEvent::HistoryPage { query, conversation, with: with.clone(), entries });
-            screen.tell(ClientEvent::HistoryEnd { query, with, count, more });
-        }
-        screen.app.scroll = usize::MAX;
-        screen.draw();
-    }
-    screen.app.threads[&direct(name)].messages.keys().map(|seq| seq.0).collect()
-}
-
-#[test]
-fn messages_behind_a_damaged_part_are_shown() {
-    const LOST: &str = "Messages are missing here";
-    for (lost, wanted) in [(20..=33, 1..20), (34..=41, 1..34), (1..=12, 13..42)] {
-        let mut screen = TestScreen::with_list(80, 60, list());
-        screen.tell(message(user("bob").into(), direct("bob"), 41, "bob", text("hello")));
-        screen.line("/to bob");
-        let loaded = load_all(&mut screen, "bob", 41, lost.clone());
-        let behind = (lost.end() + 1)..42;
-        let all: Vec<u64> = if lost.contains(&1) { wanted.collect() } else { wanted.chain(behind).collect() };
-        assert_eq!(loaded, all, "{lost:?}");
-        assert!(screen.shows(LOST), "{lost:?}: {:?}", screen.rows());
-        assert_eq!(screen.app.threads[&direct("bob")].last_seq(), Seq(41), "the lost ones count as read");
-    }
-}
-
-#[test]
 fn a_message_that_is_refused_can_be_sent_again() {
     let mut screen = open_bob();
     screen.line("hello");
@@ -125,7 +68,7 @@ fn a_message_that_is_refused_can_be_sent_again() {
     assert_eq!((to.clone(), body.as_text()), (user("bob").into(), Some("hello")));
     let refused = Outcome::Failed(Refusal::from(ErrorCode::NotAccepted));
     screen.tell(settled(number, to, refused));
-    assert!(screen.shows("✗ not_accepted") && screen.shows("/resend"));
+    assert!(screen.shows("hello ✗ this person") && screen.shows("/resend"));
     screen.line("/resend");
     assert_eq!(screen.sends.len(), 2);
     assert!(screen.shows("you: hello …"));
@@ -138,11 +81,11 @@ fn queued_message_is_shown_as_queued_until_it_expires() {
     let mut screen = open_bob();
     screen.line("hello");
     let (number, to, _) = screen.sends[0].clone();
-    let id = iris_types::MessageId::from_parts(iris_types::Timestamp(1), [1; 10]);
-    screen.tell(ClientEvent::Queued { number, to: to.clone(), id, reference: None });
+    screen.timeline.get_mut(&direct("bob")).unwrap().last_mut().unwrap().sending = Some(Sending::Queued);
+    screen.changed(&to);
     assert!(screen.shows("you: hello … queued"), "{:?}", screen.rows());
     screen.tell(settled(number, to, Outcome::Failed(ErrorCode::Expired.into())));
-    assert!(screen.shows("you: hello ✗ expired") && !screen.shows("queued"), "{:?}", screen.rows());
+    assert!(screen.shows("you: hello ✗ it has waited") && !screen.shows("queued"), "{:?}", screen.rows());
 }
 
 #[test]
@@ -156,7 +99,7 @@ fn resending_keeps_the_message_if_the_user_has_to_join_first() {
     screen.tell(message(title, group, 9, "dave", change(&Change::Invited(user("alice")))));
     screen.line("/resend");
     assert!(screen.shows("/accept first"));
-    assert_eq!(screen.app.threads[&group].pending.len(), 1);
+    assert_eq!(screen.app.threads[&group].unsent.len(), 1);
 }
 
 #[test]
@@ -186,13 +129,14 @@ fn commands_do_what_they_say_where_they_can() {
         matches!(question, Query::ChangeGroup { change: GroupChange::Invite(name), .. } if *name == user("dave"))
     });
     screen.tell(ClientEvent::QueryFailed { query, refusal: ErrorCode::GroupFull.into() });
-    assert!(screen.shows("group_full"));
+    assert!(screen.shows("the group is full"));
     screen.line("/sing");
     assert!(screen.shows("There is no /sing"));
     screen.control('u');
     screen.line("/receipts");
     assert!(screen.shows("not written anything"));
     screen.line("/to bob");
+    screen.draw();
     screen.line("/receipts");
     let query = screen.asked(|question| matches!(question, Query::Receipts { .. }));
     let page = ReceiptPage { delivered: 1, read: 1, members: 1, recipients: Vec::new(), more: false };
@@ -240,23 +184,16 @@ fn drafts_stay_with_their_conversations_and_tab_completes() {
 }
 
 #[test]
-fn what_was_missed_is_loaded_again_and_what_is_held_is_bounded() {
-    let mut screen = open_bob();
-    screen.tell(ClientEvent::Gap { first: Offset(1), last: Offset(9) });
-    screen.tell(ClientEvent::Disconnected);
-    assert!(screen.shows("connection lost"));
+fn stored_conversation_is_shown_and_takes_writing_without_a_connection() {
+    let mut screen = TestScreen::new(80, 24);
+    screen.line("/to bob");
+    screen.history(&user("bob").into(), vec![entry(4, "bob", 30, text("stored"))]);
+    screen.line("offline");
+    assert!(screen.shows("bob: stored") && screen.shows("you: offline …"));
+    assert!(screen.questions.is_empty(), "{:?}", screen.questions);
     screen.tell(ClientEvent::Ready);
     screen.tell(ClientEvent::Synced);
-    assert!(
-        screen.has_asked(|question| matches!(question, Query::History(q) if q.from == HistoryFrom::Latest))
-    );
-    screen.history(&user("bob").into(), vec![entry(9, "bob", 1, text("still here"))], true);
-    assert!(screen.shows("still here"));
-    for seq in 10..=10 + SCREEN_MESSAGES_MAX as u64 {
-        screen.tell(message(user("bob").into(), direct("bob"), seq, "bob", text("x")));
-    }
-    let thread = &screen.app.threads[&direct("bob")];
-    assert_eq!((thread.messages.len(), thread.has_more), (SCREEN_MESSAGES_MAX, true));
+    assert_eq!(marked(&mut screen), [4]);
 }
 
 #[test]
@@ -298,17 +235,15 @@ fn messages_of_before_a_restore_are_replaced_and_the_draft_is_kept() {
     screen.tell(message(user("bob").into(), direct("bob"), 9, "bob", text("from the lost day")));
     assert!(screen.shows("from the lost day"));
     screen.app.paste("not sent yet");
+    screen.timeline.clear();
     screen.tell(ClientEvent::ServerRestored { offset: Offset(9) });
     assert!(screen.shows("The server was restored"));
     assert!(screen.shows("not sent yet"));
     assert!(!screen.shows("from the lost day"));
     screen.tell(ClientEvent::Synced);
-    screen.history(&user("bob").into(), vec![entry(7, "bob", 1, text("from the copy"))], true);
-    assert!(screen.shows("from the copy"));
     screen.tell(message(user("bob").into(), direct("bob"), 8, "bob", text("with a seq that was used")));
     assert!(screen.shows("with a seq that was used"));
-    let thread = &screen.app.threads[&direct("bob")];
-    assert_eq!(thread.last_seq(), Seq(8));
+    assert_eq!(marked(&mut screen), [9, 8]);
 }
 
 /// The random generator SplitMix64. It chooses the events of the test.
@@ -343,13 +278,27 @@ fn any_keys_and_events_leave_a_screen_that_can_be_drawn() {
         KeyCode::Backspace,
         KeyCode::Delete,
         KeyCode::F(1),
+        KeyCode::BackTab,
+        KeyCode::Char('r'),
+        KeyCode::Char('d'),
+        KeyCode::Char('1'),
         KeyCode::Char('/'),
         KeyCode::Char('é'),
         KeyCode::Char('日'),
         KeyCode::Char(' '),
     ];
-    let commands =
-        ["/help", "/to bob", "/to dave", "/open tea", "/members", "/next", "/archived", "/receipts", "hello"];
+    let commands = [
+        "/help",
+        "/to bob",
+        "/to dave",
+        "/open tea",
+        "/members",
+        "/next",
+        "/archived",
+        "/receipts",
+        "/search x",
+        "hello",
+    ];
     for step in 0..3_000 {
         match choices.below(8) {
             0..=3 => screen.key(codes[choices.below(codes.len() as u64) as usize]),
@@ -366,15 +315,8 @@ fn any_keys_and_events_leave_a_screen_that_can_be_drawn() {
                 ));
             }
             _ => {
-                if let Some((query, question, _)) = screen.questions.pop() {
-                    let refusal = ErrorCode::NotMember.into();
-                    match question {
-                        Query::History(question) if choices.below(2) == 0 => {
-                            let (with, more) = (question.with, choices.below(2) == 0);
-                            screen.tell(ClientEvent::HistoryEnd { query, with, count: 0, more });
-                        }
-                        _ => screen.tell(ClientEvent::QueryFailed { query, refusal }),
-                    }
+                if let Some((query, ..)) = screen.questions.pop() {
+                    screen.tell(ClientEvent::QueryFailed { query, refusal: ErrorCode::NotMember.into() });
                 }
             }
         }
@@ -388,7 +330,8 @@ fn any_keys_and_events_leave_a_screen_that_can_be_drawn() {
 fn a_list_that_was_on_its_way_takes_nothing_back() {
     let mut screen = open_bob();
     let carol = direct("carol");
-    let seen = |screen: &TestScreen| {
+    let seen = |screen: &mut TestScreen| {
+        screen.draw();
         let thread = &screen.app.threads[&carol];
         (thread.read.0, thread.unread, thread.preview.contains("news"))
     };
@@ -396,7 +339,7 @@ fn a_list_that_was_on_its_way_takes_nothing_back() {
     let query = screen.asked(|question| matches!(question, Query::Conversations(_)));
     screen.tell(message(user("carol").into(), carol, 6, "carol", text("news")));
     screen.tell(ClientEvent::Conversations { query, items: list(), next: None });
-    assert_eq!(seen(&screen), (3, 3, true));
+    assert_eq!(seen(&mut screen), (3, 3, true));
     // Another device reads the conversation while an older list is on its way. The list must not undo this.
     screen.tell(ClientEvent::Synced);
     let query = screen.asked(|question| matches!(question, Query::Conversations(_)));
@@ -404,5 +347,5 @@ fn a_list_that_was_on_its_way_takes_nothing_back() {
     let state = ConversationState { conversation: carol, read: Seq(6), unread: 0, flags, at };
     screen.tell(ClientEvent::State { offset: Offset(9), state });
     screen.tell(ClientEvent::Conversations { query, items: list(), next: None });
-    assert_eq!(seen(&screen), (6, 0, true));
+    assert_eq!(seen(&mut screen), (6, 0, true));
 }

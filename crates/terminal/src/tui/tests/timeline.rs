@@ -1,0 +1,264 @@
+//! Tests of scrolling, search, and the commands about messages.
+
+use iris_client::{Draft, Hit, Quote, QuoteState, Reaction, Reference, SearchBatch};
+use iris_types::limits::SCREEN_MESSAGES_MAX;
+use ratatui::style::Modifier;
+
+use super::*;
+use crate::words::choose_language;
+
+fn with_bob(entries: Vec<HistoryEntry>) -> TestScreen {
+    let mut screen = TestScreen::with_list(100, 24, list());
+    screen.line("/to bob");
+    screen.history(&user("bob").into(), entries);
+    screen
+}
+
+fn two_messages() -> TestScreen {
+    with_bob(vec![entry(3, "alice", 31, text("helo")), entry(4, "bob", 30, text("question"))])
+}
+
+fn numbered(count: u64) -> TestScreen {
+    with_bob((1..=count).map(|seq| entry(seq, "bob", 1, text(&format!("n{seq}.")))).collect())
+}
+
+/// Returns the numbers of the messages of [`numbered`] in the conversation's pane.
+fn visible(screen: &mut TestScreen) -> Vec<u64> {
+    let rows = screen.rows();
+    rows.iter()
+        .filter_map(|row| row.split_once("│")?.1.split_once("bob: n")?.1.strip_suffix('.')?.parse().ok())
+        .collect()
+}
+
+fn reference(seq: u64, from: &str) -> Reference {
+    Reference::Sent { from: user(from), id: entry(seq, from, 0, text("x")).id }
+}
+
+fn last_sent(screen: &TestScreen) -> Body {
+    screen.sends.last().unwrap().2.clone()
+}
+
+/// Changes the message with this seq in the conversation with bob.
+fn change_item(screen: &mut TestScreen, seq: u64, change: impl FnOnce(&mut MessageItem)) {
+    let items = screen.timeline.get_mut(&direct("bob")).unwrap();
+    let item = items.iter_mut().find(|item| item.seq == Some(Seq(seq))).unwrap();
+    let ItemKind::Message(message) = &mut item.kind else { panic!("{item:?}") };
+    change(message);
+    screen.changed(&user("bob").into());
+}
+
+#[test]
+fn paging_through_a_long_history_skips_nothing_and_holds_a_bounded_part() {
+    let mut screen = numbered(600);
+    for (key, end) in [(KeyCode::PageUp, 1), (KeyCode::PageDown, 600)] {
+        let mut seen = std::collections::BTreeSet::new();
+        for _ in 0..40 {
+            seen.extend(visible(&mut screen));
+            assert!(screen.app.view.items().len() <= SCREEN_MESSAGES_MAX);
+            screen.key(key);
+        }
+        assert_eq!(seen.len(), 600);
+        assert!(visible(&mut screen).contains(&end));
+    }
+    assert!(screen.app.view.is_at_end());
+}
+
+#[test]
+fn new_message_does_not_move_what_the_user_is_reading() {
+    let mut screen = numbered(100);
+    screen.key(KeyCode::PageUp);
+    let before = visible(&mut screen);
+    screen.tell(message(user("bob").into(), direct("bob"), 101, "bob", text("n101.")));
+    assert_eq!(visible(&mut screen), before);
+    screen.key(KeyCode::Esc);
+    assert_eq!(visible(&mut screen).last(), Some(&101));
+}
+
+#[test]
+fn hit_of_a_search_opens_its_conversation_at_that_message() {
+    let mut screen = numbered(600);
+    screen.line("/to carol");
+    screen.line("/search n7");
+    assert_eq!(screen.done.last(), Some(&Effect::Search("n7".to_owned())));
+    let query = QueryNumber(999);
+    screen.app.searching(Some(query));
+    let mut batch = SearchBatch::default();
+    let hit = |index: usize| {
+        Hit::new(user("bob").into(), direct("bob"), screen.timeline[&direct("bob")][index].clone())
+    };
+    batch.hits = vec![hit(78), hit(69)];
+    batch.more = true;
+    batch.since = Some(Timestamp(NOW));
+    screen.app.client_notice(&Notice::Timeline(TimelineNotice::Found { query, batch }));
+    assert!(screen.shows("2 found, searching") && screen.shows("bob: n79.") && screen.shows("Not searched"));
+    screen.key(KeyCode::Down);
+    screen.key(KeyCode::Enter);
+    assert!(screen.done.contains(&Effect::EndSearch(query)));
+    let shown = visible(&mut screen);
+    assert!(shown.contains(&65) && shown.contains(&75), "{shown:?}");
+    screen.key(KeyCode::Char('1'));
+    assert_eq!(last_sent(&screen), Draft::reaction(reference(70, "bob"), vec!["👍".to_owned()]).unwrap());
+}
+
+#[test]
+fn arrow_up_edits_the_last_own_message_and_escape_cancels() {
+    let mut screen = two_messages();
+    screen.key(KeyCode::Up);
+    assert!(screen.shows("> helo") && screen.shows("Editing"));
+    screen.key(KeyCode::Esc);
+    assert!(screen.app.compose.is_empty() && !screen.shows("Editing"));
+    screen.key(KeyCode::Up);
+    screen.key(KeyCode::Enter);
+    assert!(screen.sends.is_empty(), "an unchanged text is no edit");
+    screen.key(KeyCode::Up);
+    screen.line(" again");
+    assert_eq!(last_sent(&screen), Draft::edit(reference(3, "alice"), "helo again").unwrap());
+    change_item(&mut screen, 3, |message| message.is_edited = true);
+    assert!(screen.shows("you: helo (edited)"));
+}
+
+#[test]
+fn chosen_message_is_answered_forwarded_and_deleted_without_losing_the_draft() {
+    let mut screen = two_messages();
+    screen.app.paste("answer");
+    let choose = |screen: &mut TestScreen, ups: usize, key: char| {
+        screen.key(KeyCode::BackTab);
+        (0..ups).for_each(|_| screen.key(KeyCode::Up));
+        screen.key(KeyCode::Char(key));
+    };
+    choose(&mut screen, 0, 'e');
+    assert!(screen.shows("only your own"));
+    choose(&mut screen, 0, 'f');
+    screen.line("car");
+    assert_eq!(
+        (&screen.sends[0].1, screen.sends[0].2.as_text()),
+        (&Target::User(user("carol")), Some("question"))
+    );
+    choose(&mut screen, 1, 'd');
+    screen.key(KeyCode::Esc);
+    assert_eq!(screen.sends.len(), 1);
+    choose(&mut screen, 1, 'd');
+    screen.key(KeyCode::Enter);
+    assert_eq!(last_sent(&screen), Draft::deletion(reference(3, "alice")).unwrap());
+    choose(&mut screen, 0, 'r');
+    assert!(screen.shows("Reply to bob: question") && screen.shows("> answer"));
+    screen.key(KeyCode::Enter);
+    assert_eq!(last_sent(&screen), Draft::message("answer", Some(reference(4, "bob")), None).unwrap());
+    assert!(!screen.shows("Reply to"));
+}
+
+#[test]
+fn typed_deletion_shows_its_message_first() {
+    let mut screen = two_messages();
+    screen.line("/delete");
+    assert!(screen.sends.is_empty() && screen.shows("Enter deletes this message for everybody"));
+    screen.key(KeyCode::Enter);
+    assert_eq!(last_sent(&screen), Draft::deletion(reference(3, "alice")).unwrap());
+}
+
+#[test]
+fn reaction_keeps_the_other_own_ones_and_the_same_one_takes_it_back() {
+    let mut screen = two_messages();
+    change_item(&mut screen, 4, |message| {
+        message.reactions = vec![
+            Reaction::new("👍".to_owned(), vec![user("alice"), user("bob")]),
+            Reaction::new("🎉".to_owned(), vec![user("bob")]),
+        ];
+    });
+    assert!(screen.shows("👍 2 (you)  🎉 bob"));
+    for (typed, expected) in
+        [("/react 🎉", vec!["👍".to_owned(), "🎉".to_owned()]), ("/react 👍", Vec::new())]
+    {
+        screen.line(typed);
+        assert_eq!(last_sent(&screen), Draft::reaction(reference(4, "bob"), expected).unwrap());
+    }
+}
+
+#[test]
+fn timer_is_set_within_its_limits() {
+    let mut screen = two_messages();
+    screen.line("/timer 100d");
+    assert!(screen.sends.is_empty() && screen.shows("between 1 hour and 90 days"));
+    for (typed, seconds) in [("/timer 1w", Some(604_800)), ("/timer off", None)] {
+        screen.line(typed);
+        assert_eq!(last_sent(&screen), Draft::timer(seconds).unwrap());
+    }
+}
+
+#[test]
+fn formatting_becomes_styles_without_markers() {
+    let mut screen = with_bob(vec![entry(4, "bob", 1, text("**B** *I* ~~S~~ <b>\n> Q"))]);
+    let rows = screen.rows();
+    let y = rows.iter().position(|row| row.ends_with("bob: B I S <b>") && row.contains("19:59 bob")).unwrap();
+    assert!(rows[y + 1].ends_with("│ Q"), "{rows:#?}");
+    let buffer = screen.terminal.backend().buffer();
+    for (symbol, modifier) in [("B", Modifier::BOLD), ("I", Modifier::ITALIC), ("S", Modifier::CROSSED_OUT)] {
+        let cell =
+            (0..100).rev().map(|x| &buffer[(x, y as u16)]).find(|cell| cell.symbol() == symbol).unwrap();
+        assert_eq!(cell.modifier, modifier);
+    }
+}
+
+#[test]
+fn mention_is_completed_and_rings_through_a_mute() {
+    let mut screen = two_messages();
+    screen.app.paste("@ca");
+    screen.key(KeyCode::Tab);
+    assert_eq!(screen.app.compose.text(), "@carol ");
+    screen.tell(message(user("carol").into(), direct("carol"), 6, "carol", text("`@alice`")));
+    assert!(!screen.done.contains(&Effect::Bell));
+    screen.tell(message(user("carol").into(), direct("carol"), 7, "carol", text("hi @alice")));
+    assert!(screen.done.contains(&Effect::Bell) && screen.shows("@4"));
+}
+
+#[test]
+fn no_quote_reaction_or_hit_drives_the_terminal() {
+    let hostile = "\u{1b}]0;x\u{7}\u{9b}31m\u{202e}evil\r\n\u{2028}";
+    let mut screen = with_bob(vec![entry(4, "bob", 1, text(&format!("```\n{hostile}\n```")))]);
+    change_item(&mut screen, 4, |message| {
+        let mut quote = Quote::missing(user("carol"), None);
+        quote.state = QuoteState::Shown;
+        quote.text = hostile.to_owned();
+        message.reply_to = Some(quote);
+        message.reactions = vec![Reaction::new(hostile.to_owned(), vec![user("bob")])];
+    });
+    screen.line("/reply");
+    let check = |screen: &mut TestScreen, places: usize| {
+        let rows = screen.rows();
+        let is_safe = |char: char| !char.is_control() && !matches!(char, '\u{202e}' | '\u{2028}');
+        assert!(rows.concat().chars().all(is_safe), "{rows:#?}");
+        assert!(rows.concat().matches("evil").count() >= places, "{rows:#?}");
+    };
+    check(&mut screen, 4);
+    screen.line("/search evil");
+    screen.app.searching(Some(QueryNumber(999)));
+    let mut batch = SearchBatch::default();
+    batch.hits.push(Hit::new(user("bob").into(), direct("bob"), screen.timeline[&direct("bob")][0].clone()));
+    screen.app.client_notice(&Notice::Timeline(TimelineNotice::Found { query: QueryNumber(999), batch }));
+    check(&mut screen, 2);
+}
+
+#[test]
+fn screen_speaks_german_without_a_missing_word() {
+    choose_language(|name| (name == "LANG").then(|| "de_DE.UTF-8".to_owned()));
+    let mut screen = with_bob(vec![
+        entry(1, "bob", 3 * 24 * 60, change(&Change::Added(user("alice")))),
+        entry(2, "alice", 1, change(&Change::Left(None))),
+    ]);
+    for wanted in
+        ["● verbunden", "Mittwoch, 25. November", "bob hat dich hinzugefügt", "du hast die Gruppe verlassen"]
+    {
+        assert!(screen.shows(wanted), "{wanted}: {:#?}", screen.rows());
+    }
+    let descriptions =
+        |commands: Vec<(&str, &str, String)>| Vec::from_iter(commands.into_iter().map(|(.., what)| what));
+    let german = descriptions(crate::tui::slash::commands().collect());
+    choose_language(|_| None);
+    let english = descriptions(crate::tui::slash::commands().collect());
+    assert!(
+        german
+            .iter()
+            .zip(&english)
+            .all(|(german, english)| german != english && !english.starts_with("command-"))
+    );
+}
