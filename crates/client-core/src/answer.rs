@@ -2,12 +2,10 @@
 
 use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
-use iris_protocol::queued::{QueuedRefused, QueuedSent};
-use iris_protocol::read_inbox::OwnSent;
 use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
 use iris_types::{
-    BodyKind, Cursor, Durability, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
+    BodyKind, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
 };
 
 use crate::backoff::RetryDelay;
@@ -317,60 +315,6 @@ impl ClientCore {
         }
     }
 
-    /// Processes an inbox entry that tells the result of a message of this device. It settles the message even if the
-    /// server's answer to the send was lost.
-    fn own_entry(&mut self, entry: &Entry, now: Now) {
-        let user = &self.config.user;
-        match *entry {
-            Entry::OwnSent(OwnSent { id, conversation, seq, sent_at, .. }) => {
-                if let Some(number) = self.outbox.find(id, conversation, user) {
-                    let durability = Durability::Quorum;
-                    self.settle_sent(
-                        number,
-                        &Sent { id, conversation, seq, sent_at, offset: None, durability },
-                        now,
-                    );
-                }
-            }
-            Entry::QueuedSent(QueuedSent { id, conversation, seq, sent_at, .. }) => {
-                let queued = self.outbox.find_queued(id, |to| to.conversation(user) == conversation);
-                let unanswered = || Some((self.outbox.find(id, conversation, user)?, Durability::Quorum));
-                if let Some((number, asked)) = queued.or_else(unanswered) {
-                    let durability = asked.max(Durability::Quorum);
-                    self.settle_sent(
-                        number,
-                        &Sent { id, conversation, seq, sent_at, offset: None, durability },
-                        now,
-                    );
-                } else {
-                    self.outbox.unawaited_result(id);
-                }
-            }
-            Entry::QueuedRefused(QueuedRefused { id, code, .. }) => {
-                match self.outbox.find_queued(id, |_| true) {
-                    Some((number, _)) if self.encryption.is_some() && is_about_encryption(code) => {
-                        self.outbox.unqueue(number, &mut self.outputs);
-                        self.note_queued_refusal(number);
-                        self.refused_send(number, code.into(), Timestamp(0), now);
-                    }
-                    Some((number, _)) if code.is_retryable() => {
-                        let retry = self.retry(code.into(), now);
-                        self.outbox.queued_refused(number, retry, &mut self.outputs);
-                    }
-                    Some((number, _)) if self.outbox.leaves_in_doubt(number, code) => {
-                        match self.outbox.queued_refused_age(number, &mut self.outputs) {
-                            Some(send) => self.queries.look_up(send),
-                            None => self.fail(number, code.into()),
-                        }
-                    }
-                    Some((number, _)) => self.fail(number, code.into()),
-                    None => self.outbox.unawaited_result(id),
-                }
-            }
-            Entry::Whole(_) | Entry::Unknown(_) => {}
-        }
-    }
-
     fn refused(&mut self, request: RequestId, refusal: Refusal, server_time: Timestamp, now: Now) {
         if refusal.code == ErrorCode::IdInFuture {
             self.clock.correct(server_time, now);
@@ -400,7 +344,7 @@ impl ClientCore {
         }
     }
 
-    fn refused_send(&mut self, number: MessageNumber, refusal: Refusal, server_time: Timestamp, now: Now) {
+    pub(crate) fn refused_send(&mut self, number: MessageNumber, refusal: Refusal, server_time: Timestamp, now: Now) {
         if self.refused_encryption(number, refusal, now) {
             return;
         }
@@ -505,9 +449,4 @@ impl ClientCore {
         let cap_ms = if refusal.code.is_retryable() { REQUEST_RETRY_CAP_MS } else { RETRY_CAP_MS };
         RetryDelay::after_refusal(now.monotonic, refusal.retry_after_ms, cap_ms, &mut self.random)
     }
-}
-
-/// Returns `true` for the refusals of a message that the client's encryption handles. None needs the server's time.
-const fn is_about_encryption(code: ErrorCode) -> bool {
-    matches!(code, ErrorCode::KeysChanged | ErrorCode::EncryptionRequired | ErrorCode::IdConflict)
 }

@@ -55,6 +55,7 @@ mod memory;
 mod notice;
 mod outbox;
 mod overload;
+mod own_entry;
 mod pending_query;
 mod pump;
 mod query;

@@ -146,7 +146,10 @@ impl Listed {
     pub(super) fn apply(&self, chat: &mut Chat) {
         chat.title = Some(self.title.clone());
         chat.standing = self.standing;
-        chat.newest = chat.newest.max(self.last_seq.0);
+        if self.last_seq.0 > chat.newest {
+            chat.newest = self.last_seq.0;
+            chat.is_refused = false;
+        }
         apply_state(&self.state, chat);
     }
 }

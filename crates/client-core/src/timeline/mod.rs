@@ -28,6 +28,8 @@ mod relations;
 mod rows;
 mod search;
 mod table;
+#[cfg(test)]
+mod tests;
 mod unsent;
 mod view;
 
