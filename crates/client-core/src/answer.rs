@@ -4,9 +4,7 @@ use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
 use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
-use iris_types::{
-    BodyKind, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
-};
+use iris_types::{BodyKind, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp};
 
 use crate::backoff::RetryDelay;
 use crate::core::new_message_id;
@@ -344,7 +342,13 @@ impl ClientCore {
         }
     }
 
-    pub(crate) fn refused_send(&mut self, number: MessageNumber, refusal: Refusal, server_time: Timestamp, now: Now) {
+    pub(crate) fn refused_send(
+        &mut self,
+        number: MessageNumber,
+        refusal: Refusal,
+        server_time: Timestamp,
+        now: Now,
+    ) {
         if self.refused_encryption(number, refusal, now) {
             return;
         }

@@ -12,4 +12,5 @@ mod overload;
 mod restored;
 mod sending;
 mod standing;
+mod timeline;
 mod world;

@@ -49,8 +49,10 @@ impl ClientCore {
 
     /// Takes the messages that were decrypted after they had passed.
     pub(super) fn late_messages_arrived(&mut self) {
-        for message in std::mem::take(&mut self.outputs.decrypted) {
-            self.arrived(&arrival_of(message, true));
+        let messages = std::mem::take(&mut self.outputs.decrypted);
+        let Some(timeline) = &mut self.timeline else { return }; // The client has no timeline.
+        for message in messages {
+            timeline.intake.add(&arrival_of(message, true), &mut self.outputs);
         }
     }
 
@@ -66,15 +68,16 @@ impl ClientCore {
         timeline.lookups.0.retain(|lookup| lookup.name.conversation != message.conversation);
     }
 
-    /// Takes the end that the server has given to a message of this device.
+    /// Takes the inbox entry of a message of this device.
     pub(crate) fn own_entry_arrived(&mut self, entry: &Entry) {
-        if let Entry::OwnSent(sent) = entry
-            && let Some(at) = sent.expires_at
-        {
-            let name =
-                MessageName { conversation: sent.conversation, id: sent.id, from: self.config.user.clone() };
-            self.arrived(&Arrival::Stamped(name, sent.seq, at));
-        }
+        let Some(timeline) = &mut self.timeline else { return }; // The client has no timeline.
+        let (conversation, id, facts) = match entry {
+            Entry::OwnSent(sent) => (sent.conversation, sent.id, (sent.seq, sent.expires_at)),
+            Entry::QueuedSent(sent) => (sent.conversation, sent.id, (sent.seq, None)),
+            _ => return,
+        };
+        let name = MessageName { conversation, id, from: self.config.user.clone() };
+        timeline.intake.add(&Arrival::OwnEntry(name, facts), &mut self.outputs);
     }
 
     /// Takes lines of the server's list, if they differ from the stored ones.
@@ -211,12 +214,6 @@ impl ClientCore {
         }
         if has_new_status && timeline.fetcher.demands.forget_rechecks() {
             report(TimelineNotice::Stale, &mut self.outputs);
-        }
-    }
-
-    fn arrived(&mut self, arrival: &Arrival) {
-        if let Some(timeline) = &mut self.timeline {
-            timeline.intake.add(arrival, &mut self.outputs);
         }
     }
 }

@@ -35,8 +35,8 @@ pub(super) struct Intake {
 /// Something that changes the timeline.
 pub(super) enum Arrival {
     Message(ArrivedMessage),
-    /// The end that the server has given to a message of this device.
-    Stamped(MessageName, Seq, Timestamp),
+    /// The inbox entry of a message of this device, with the end that the server has given to it.
+    OwnEntry(MessageName, (Seq, Option<Timestamp>)),
     Listed(Listed),
     State(ConversationState),
     /// The user has read a conversation up to this `seq` on this device.
@@ -86,7 +86,10 @@ impl Field for Arrival {
     fn put(&self, writer: &mut Writer) {
         match self {
             Self::Message(message) => message.put(writer.u8(0)),
-            Self::Stamped(name, seq, at) => name.put(writer.u8(1).u64(seq.0).u64(at.0)),
+            Self::OwnEntry(name, facts) => {
+                name.put(writer.u8(1));
+                facts.put(writer);
+            }
             Self::Listed(listed) => listed.put(writer.u8(2)),
             Self::State(state) => state.put(writer.u8(3)),
             Self::Read(conversation, seq) => seq.put(writer.u8(4).bytes(&conversation.0)),
@@ -100,11 +103,7 @@ impl Field for Arrival {
     fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
         Ok(match reader.u8()? {
             0 => Self::Message(Field::get(reader)?),
-            1 => {
-                let seq = Field::get(reader)?;
-                let at = Field::get(reader)?;
-                Self::Stamped(Field::get(reader)?, seq, at)
-            }
+            1 => Self::OwnEntry(Field::get(reader)?, Field::get(reader)?),
             2 => Self::Listed(Field::get(reader)?),
             3 => Self::State(Field::get(reader)?),
             4 => Self::Read(Field::get(reader)?, Field::get(reader)?),
@@ -205,7 +204,7 @@ impl Transaction<'_> {
     fn arrive(&mut self, arrival: Arrival) {
         match arrival {
             Arrival::Message(message) => self.message_arrived(message),
-            Arrival::Stamped(name, seq, at) => self.stamp(&name, seq, at),
+            Arrival::OwnEntry(name, (seq, expires_at)) => self.own_entry_arrived(&name, seq, expires_at),
             Arrival::Listed(listed) => {
                 let conversation = listed.state.conversation;
                 let chat = self.open_chat(conversation, &listed.title.target(conversation));
@@ -236,6 +235,19 @@ impl Transaction<'_> {
                 self.head.imported = last;
                 self.head.is_imported = last.is_none();
             }
+        }
+    }
+
+    fn own_entry_arrived(&mut self, name: &MessageName, seq: Seq, expires_at: Option<Timestamp>) {
+        // The entry has no body. A database that was restored from a copy lacks the message, and has to fetch it.
+        if self.chat(name.conversation).is_some_and(|chat| chat.newest < seq.0)
+            && let Some(chat) = self.change_chat(name.conversation)
+        {
+            chat.newest = seq.0;
+            self.announce(name.conversation, None);
+        }
+        if let Some(at) = expires_at {
+            self.stamp(name, seq, at);
         }
     }
 

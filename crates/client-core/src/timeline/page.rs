@@ -182,9 +182,9 @@ impl Transaction<'_> {
         let mut stale = lines.lines.iter().filter(|line| is_outdated(line) || lacks_key(line));
         let first = seq_of(stale.next()?.position);
         let last = stale.next_back().map_or(first, |line| seq_of(line.position));
-        // The relations of a message come behind it.
-        let end = if lines.lines.iter().any(is_outdated) { lines.seqs.end } else { last.saturating_add(1) };
-        Some(Recheck { first, last, before: end.min(chat.newest.saturating_add(1)), epoch: self.head.epoch })
+        // The relations of a message come behind it, and may be affected, too.
+        let before = lines.seqs.end.min(chat.newest.saturating_add(1));
+        Some(Recheck { first, last, before, epoch: self.head.epoch })
     }
 
     /// Adds one line wherever stubs without an explanation lie between two lines.

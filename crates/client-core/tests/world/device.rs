@@ -61,7 +61,8 @@ impl Device {
     pub(super) fn start(&self, seed: u64) -> ClientCore {
         let config = Config { versions: self.versions, ..Config::new(self.user.clone(), self.name.clone()) };
         let Some(encryption) = self.encryption.clone() else {
-            return ClientCore::new(config, self.database.restored(), seed);
+            let core = ClientCore::new(config, self.database.restored(), seed);
+            return if self.has_timeline { core.with_timeline() } else { core };
         };
         let mut keys_seed = [0; 32];
         fastrand::Rng::with_seed(!seed).fill(&mut keys_seed);

@@ -72,7 +72,8 @@ pub(crate) struct Device {
     pub(crate) events: Vec<ClientEvent>,
     pub(crate) notices: Vec<Notice>,
     pub(crate) waits_for_old_clients: bool,
-    has_timeline: bool,
+    /// `true` if the device has a timeline. A change takes effect at the next start.
+    pub(crate) has_timeline: bool,
     pub(crate) invitation: Option<iris_client_core::InvitationSecret>,
     /// `true` if the application reports each event as processed at once.
     pub(crate) reports_events: bool,
@@ -109,7 +110,7 @@ pub(crate) struct World {
     pub(crate) login_times: Vec<Timestamp>,
     /// `true` while no device can connect.
     pub(crate) is_down: bool,
-    /// `true` if the encrypting devices that are added from now on have a timeline.
+    /// `true` if the devices that are added from now on have a timeline. One that does not encrypt needs a restart.
     pub(crate) has_timelines: bool,
     /// Overload level that the server reports. It refuses nothing because of it.
     pub(crate) level: u8,

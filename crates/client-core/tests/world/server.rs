@@ -48,6 +48,10 @@ pub(crate) struct Server {
     pub(crate) groups: BTreeMap<ConversationId, Group>,
     /// Messages of groups that the asking user may not see, by seq.
     pub(crate) hidden: BTreeMap<ConversationId, RangeInclusive<u64>>,
+    /// Messages that the server has lost by damage, by seq. A page of history that has one is refused.
+    pub(crate) damaged: Option<RangeInclusive<u64>>,
+    /// Number of pages of history that were read.
+    pub(crate) history_reads: usize,
     dedup: BTreeMap<Key, (Sent, Body)>,
     /// Refusals of the next sends. `None` accepts one.
     pub(crate) refuse_sends: VecDeque<Option<Refusal>>,
@@ -143,7 +147,7 @@ impl Server {
                 self.refused(ErrorCode::CursorInvalid)
             }
             Request::ReadInbox { after, .. } => self.page(user, after),
-            Request::ReadHistory(read) => Answer::HistoryPage(self.history_page(user, &read)),
+            Request::ReadHistory(read) => self.read_history(user, &read),
             Request::ListConversations(list) => Answer::Conversations(self.conversations(user, list)),
             Request::Keys(_) if self.is_old => self.refused(ErrorCode::UnknownOpcode),
             Request::Keys(request) => self.key_request(user, device, request, &mut pushes),
@@ -223,6 +227,24 @@ impl Server {
         let sent = Sent { id, conversation, seq, sent_at, offset: None, durability: Durability::Quorum };
         self.dedup.insert((conversation, from.clone(), id), (sent, send.body.clone()));
         (Sent { offset: offset.filter(|_| !self.hides_offsets), ..sent }, pushes)
+    }
+
+    /// Appends texts to a direct conversation, as if they had left the inboxes long ago.
+    pub(crate) fn fill(&mut self, from: &str, to: &str, texts: impl Iterator<Item = String>) {
+        let members = [super::user(from), super::user(to)];
+        let conversation = ConversationId::direct(&members[0], &members[1]);
+        for words in texts {
+            let mut random = [0; 10];
+            let count = self.history.get(&conversation).map_or(0, Vec::len) as u32;
+            random[6..].copy_from_slice(&count.to_be_bytes());
+            self.write(
+                conversation,
+                &members[0],
+                MessageId::from_parts(self.now, random),
+                super::text(&words),
+            );
+            self.members.insert(conversation, members.clone());
+        }
     }
 
     /// Appends a message to a conversation.
@@ -313,6 +335,18 @@ impl Server {
         let inbox = self.inboxes.get(user).map_or(&[][..], Vec::as_slice);
         let entries = inbox.iter().skip(start as usize).take(self.page_items).cloned().collect();
         Answer::InboxPage(InboxPage { after, gap, entries, last: self.last(user) })
+    }
+
+    fn read_history(&mut self, user: &UserId, read: &ReadHistory) -> Answer {
+        self.history_reads += 1;
+        let page = self.history_page(user, read);
+        let is_lost =
+            |entry: &HistoryEntry| self.damaged.as_ref().is_some_and(|lost| lost.contains(&entry.seq.0));
+        if page.entries.iter().any(is_lost) {
+            self.refused(ErrorCode::DataCorrupt)
+        } else {
+            Answer::HistoryPage(page)
+        }
     }
 
     fn history_page(&self, user: &UserId, read: &ReadHistory) -> HistoryPage {

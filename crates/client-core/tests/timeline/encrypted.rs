@@ -1,0 +1,117 @@
+//! Timelines of devices that encrypt: relations, read markers, doubts and restores.
+
+use iris_client_core::{Anchor, Draft, EncryptionQuery, Item, ItemKind};
+use iris_types::request::{MarkRead, Request};
+use iris_types::{DeviceId, Seq};
+
+use super::{lines, whole_page};
+use crate::encryption::chat::{approved, assert_quiet, direct, to};
+use crate::encryption::content::{ALICE, BOB, send, world_with_timelines, write};
+use crate::world::{World, user};
+
+/// Returns the items of a device's chat, without the fields that only the sending device has.
+fn items(world: &mut World, at: usize) -> Vec<Item> {
+    let other = if world.devices[at].user == user("alice") { "bob" } else { "alice" };
+    // A first look has the device check its doubts.
+    whole_page(world, at, &to(other), &Anchor::Latest, 50);
+    world.calm();
+    let mut items = whole_page(world, at, &to(other), &Anchor::Latest, 50).items;
+    for item in &mut items {
+        item.key.clear();
+        item.outbox_number = None;
+        if let ItemKind::Message(message) = &mut item.kind
+            && let Some(quote) = &mut message.reply_to
+        {
+            quote.key = None;
+        }
+    }
+    items
+}
+
+#[test]
+fn author_reader_and_a_new_device_have_the_same_items() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let first = write(&mut world, ALICE, &to("bob"), "helo");
+    let second = write(&mut world, ALICE, &to("bob"), "password");
+    for body in [
+        Draft::edit(first.clone(), "hello"),
+        Draft::edit(second.clone(), "passphrase"),
+        Draft::deletion(second),
+    ] {
+        send(&mut world, ALICE, &to("bob"), body.unwrap());
+    }
+    for body in
+        [Draft::reaction(first.clone(), vec!["👍".to_owned()]), Draft::message("hi", Some(first), None)]
+    {
+        send(&mut world, BOB, &to("alice"), body.unwrap());
+    }
+    world.calm();
+    let laptop = approved(&mut world, BOB, "laptop");
+    world.calm();
+    let expected = items(&mut world, BOB);
+    assert_eq!(lines(&expected), ["hello", "(deleted by alice)", "hi"]);
+    for at in [ALICE, BOB, laptop] {
+        assert_eq!(items(&mut world, at), expected, "device {at}");
+        let database = &world.devices[at].database;
+        assert!(!database.contains(b"password") && !database.contains(b"passphrase"), "device {at}");
+    }
+    assert_quiet(&world);
+}
+
+#[test]
+fn read_marker_at_the_last_item_moves_past_hidden_messages() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let first = write(&mut world, ALICE, &to("bob"), "one");
+    write(&mut world, ALICE, &to("bob"), "two");
+    send(&mut world, ALICE, &to("bob"), Draft::edit(first, "1").unwrap());
+    world.is_down = true;
+    world.disconnect(BOB);
+    for (marked, stored) in [(1, 1), (2, 3)] {
+        world.devices[BOB]
+            .core
+            .ask(Request::MarkRead(MarkRead { target: to("alice"), up_to: Seq(marked) }))
+            .unwrap();
+        world.drain();
+        assert_eq!(world.devices[BOB].database.restored().read_marks, [(to("alice"), Seq(stored))]);
+    }
+}
+
+#[test]
+fn loss_of_a_device_marks_its_stored_texts_and_takes_back_its_edits() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let laptop = approved(&mut world, ALICE, "laptop");
+    let target = write(&mut world, ALICE, &to("bob"), "pay alice");
+    world.calm();
+    write(&mut world, laptop, &to("bob"), "hurry");
+    send(&mut world, laptop, &to("bob"), Draft::edit(target, "pay the thief").unwrap());
+    assert_eq!(lines(&items(&mut world, BOB)), ["pay the thief", "hurry"]);
+    world.carry_out(
+        ALICE,
+        EncryptionQuery::RemoveDevice { device: DeviceId::new("laptop").unwrap(), is_lost: true },
+    );
+    world.calm();
+    write(&mut world, ALICE, &to("bob"), "it was stolen");
+    world.calm();
+    assert_eq!(lines(&items(&mut world, BOB)), ["pay alice", "(doubtful) hurry", "it was stolen"]);
+}
+
+#[test]
+fn deletion_outlasts_a_restore_that_has_lost_it() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let secret = write(&mut world, ALICE, &to("bob"), "password");
+    write(&mut world, ALICE, &to("bob"), "stays");
+    world.calm();
+    let backup = world.server.clone();
+    send(&mut world, ALICE, &to("bob"), Draft::deletion(secret).unwrap());
+    world.calm();
+    world.turn_off(ALICE);
+    world.restore_server(backup);
+    world.calm();
+    assert!(world.server.history_of(&user("alice"), &user("bob"))[0].body.as_stub().is_none());
+    let page = whole_page(&mut world, BOB, &to("alice"), &Anchor::Latest, 50);
+    assert_eq!(
+        (lines(&page.items), page.conversation),
+        (vec!["(deleted by alice)".to_owned(), "stays".to_owned()], direct())
+    );
+    assert!(!world.devices[BOB].database.contains(b"password"));
+}

@@ -1,0 +1,162 @@
+//! History from the server: on demand and in the background, with kills, overload, damage and restores.
+
+use iris_client_core::{Anchor, ClientEvent, Reference, TimelineNotice, TimelineQuery};
+use iris_types::{ErrorCode, Refusal, Seq};
+
+use super::{
+    BOB, alice, fetch_all, go_offline, lines, newest, notices, numbers, page, whole_page, world_with_history,
+};
+use crate::world::{Death, World, message, user};
+
+#[test]
+fn page_is_answered_at_once_and_fetches_only_what_it_lacks() {
+    let mut world = world_with_history(100, 10);
+    let first = page(&mut world, BOB, &alice(), Anchor::Latest, 15);
+    assert!(first.items.is_empty() && first.is_fetching && first.has_older);
+    assert_eq!(newest(&mut world, 15), numbers(86, 100));
+    world.calm();
+    assert_eq!(world.server.history_reads, 2);
+}
+
+#[test]
+fn jump_fetches_back_to_its_message_and_reports_progress() {
+    let mut world = world_with_history(100, 10);
+    let id = world.server.history_of(&user("alice"), &user("bob"))[44].id;
+    let anchor = Anchor::AroundMessage(Reference::Sent { from: user("alice"), id });
+    assert_eq!(page(&mut world, BOB, &alice(), anchor.clone(), 4).anchor, None);
+    world.calm();
+    let left = notices(&world, BOB).filter_map(|notice| match notice {
+        TimelineNotice::Fetched { left, .. } => Some(*left),
+        _ => None,
+    });
+    assert_eq!(Vec::from_iter(left), [90, 80, 70, 60, 50, 40]);
+    let around = page(&mut world, BOB, &alice(), anchor, 4);
+    assert_eq!(lines(&around.items), numbers(43, 46));
+    assert_eq!(around.anchor.as_ref(), Some(&around.items[2].key));
+    assert!(around.has_older && around.has_newer && !around.is_fetching);
+}
+
+#[test]
+fn kills_during_fetching_leave_no_hole() {
+    let run = |death| {
+        let mut world = world_with_history(20, 4);
+        let alices = world.add("alice", "phone");
+        world.send(alices, message("bob", "21"));
+        world.devices[BOB].dies = death;
+        fetch_all(&mut world);
+        let stores = world.devices[BOB].stores_seen();
+        world.devices[BOB].dies = None;
+        go_offline(&mut world);
+        let stored = lines(&page(&mut world, BOB, &alice(), Anchor::Latest, 50).items);
+        assert_eq!(stored, numbers(22 - stored.len() as u64, 21), "{death:?}");
+        world.is_down = false;
+        fetch_all(&mut world);
+        go_offline(&mut world);
+        let all = page(&mut world, BOB, &alice(), Anchor::Latest, 50);
+        assert_eq!((lines(&all.items), all.has_older), (numbers(1, 21), false), "{death:?}");
+        stores
+    };
+    for store in 1..=run(None) {
+        run(Some(Death::BeforeStore(store)));
+        run(Some(Death::AfterStore(store)));
+    }
+}
+
+#[test]
+fn kill_after_the_cursor_has_moved_loses_no_item() {
+    for store in 1..=3 {
+        let mut world = world_with_history(0, 4);
+        let alices = world.add("alice", "phone");
+        world.calm();
+        world.is_down = true;
+        world.devices[BOB].dies = Some(Death::AfterStore(world.devices[BOB].stores_seen() + store));
+        world.send(alices, message("bob", "1"));
+        world.calm();
+        assert_eq!(world.devices[BOB].deaths, 1);
+        assert_eq!(lines(&page(&mut world, BOB, &alice(), Anchor::Latest, 5).items), ["1"]);
+    }
+}
+
+#[test]
+fn background_yields_to_overload_but_a_reader_does_not_wait() {
+    let mut world = world_with_history(100, 10);
+    world.level = 1;
+    world.calm();
+    fetch_all(&mut world);
+    assert_eq!(world.server.history_reads, 0);
+    assert_eq!(newest(&mut world, 5), numbers(96, 100));
+    world.level = 0;
+    world.calm();
+    assert_eq!(world.server.history_reads, 10);
+}
+
+#[test]
+fn application_fetches_page_by_page_and_hears_of_a_refusal() {
+    let fetch = |world: &mut World| {
+        let query = world.devices[BOB].core.ask_timeline(TimelineQuery::Fetch { with: alice() }).unwrap();
+        world.await_answer(BOB, query)
+    };
+    let mut world = world_with_history(15, 10);
+    world.calm();
+    world.server.refuse_reads.extend([ErrorCode::Busy, ErrorCode::NotMember].map(Refusal::from));
+    assert!(
+        matches!(fetch(&mut world), ClientEvent::QueryFailed { refusal, .. } if refusal.code == ErrorCode::NotMember)
+    );
+    world.disconnect(BOB);
+    for reads in [1, 2, 2] {
+        assert!(matches!(fetch(&mut world), ClientEvent::Done { .. }));
+        assert_eq!(world.server.history_reads, reads);
+    }
+}
+
+#[test]
+fn parts_that_the_server_has_lost_are_shown_and_nothing_else_is_left_out() {
+    for (first, last) in [(1, 3), (8, 8), (5, 17), (19, 20), (1, 20)] {
+        let mut world = world_with_history(20, 10);
+        world.server.damaged = Some(first..=last);
+        world.devices[BOB].core.conversations().unwrap();
+        world.calm();
+        let expected = [numbers(1, first - 1), vec!["Lost".to_owned()], numbers(last + 1, 20)].concat();
+        assert_eq!(newest(&mut world, 50), expected);
+        let reads = world.server.history_reads;
+        world.calm();
+        assert_eq!(newest(&mut world, 50), expected);
+        assert_eq!(world.server.history_reads, reads, "a lost part is looked for once");
+
+        world.server.damaged = None;
+        world.restart(BOB);
+        assert_eq!(newest(&mut world, 50), numbers(1, 20), "a repaired part comes back");
+    }
+}
+
+#[test]
+fn messages_that_the_inbox_has_dropped_come_from_the_history() {
+    let mut world = world_with_history(2, 10);
+    let alices = world.add("alice", "phone");
+    assert_eq!(newest(&mut world, 50), numbers(1, 2));
+    world.turn_off(BOB);
+    world.send(alices, message("bob", "3"));
+    world.calm();
+    world.server.trimmed_to.insert(user("bob"), world.server.last(&user("bob")).0);
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(newest(&mut world, 50), numbers(1, 3));
+}
+
+#[test]
+fn restore_of_the_server_replaces_the_items() {
+    let mut world = world_with_history(2, 10);
+    let alices = world.add("alice", "phone");
+    world.calm();
+    let backup = world.server.clone();
+    world.send(alices, message("bob", "lost"));
+    world.calm();
+    assert_eq!(newest(&mut world, 50), ["1", "2", "lost"]);
+    world.turn_off(alices);
+    world.restore_server(backup);
+    world.server.fill("alice", "bob", ["3".to_owned()].into_iter());
+    world.calm();
+    assert!(notices(&world, BOB).any(|notice| *notice == TimelineNotice::Stale));
+    let all = whole_page(&mut world, BOB, &alice(), &Anchor::Latest, 50);
+    assert_eq!((lines(&all.items), all.last_seq), (numbers(1, 3), Seq(3)));
+}
