@@ -191,6 +191,7 @@ struct State {
     finished: bool,
 }
 
+#[allow(clippy::large_enum_variant, reason = "it is only returned, never stored")]
 enum Popped {
     Update(Update),
     Empty,

@@ -1,7 +1,7 @@
 //! Database rows of received and sent messages, and of targets.
 
 use iris_client_core::OwnMessage;
-use iris_types::{Body, BodyKind, ConversationId, DeviceId, HistoryEntry, InboxMessage, Seq, Target, UserId};
+use iris_types::{BodyKind, ConversationId, DeviceId, HistoryEntry, InboxMessage, Seq, Target, UserId};
 
 use super::fields::{Reader, put_optional, put_peer, put_target, put_text};
 
