@@ -152,7 +152,10 @@ impl ClientCore {
 
     /// Takes the steps of the journal that are due.
     pub(crate) fn pump_journal(&mut self, now: Now) {
-        self.forget_ended(self.clock.read(now));
+        // A wrong clock of the device must not end messages early.
+        if let Some(confirmed) = self.clock.confirmed(now) {
+            self.forget_ended(confirmed);
+        }
         if !self.link.is_ready() || !self.inbox.is_accepted() {
             return; // The sync may still show a restore.
         }
