@@ -25,6 +25,11 @@ export function progressOf(file: FileInfo): number | undefined {
   return running.value.get(nameOf(file))?.done;
 }
 
+/** Returns `true` if a download has failed in a way that another attempt cannot mend. */
+export function isFinal(error: unknown): boolean {
+  return ['file_damaged', 'file_gone'].includes(codeOf(error));
+}
+
 export function cancelDownload(file: FileInfo): void {
   running.value.get(nameOf(file))?.controller.abort();
 }

@@ -4,8 +4,8 @@ import { signal } from '@preact/signals';
 
 /** Milliseconds after which a recording stops by itself, and waits to be sent. */
 const DURATION_MS_MAX = 30 * 60_000;
-/** Formats in the order of preference: every browser plays MP4. */
-const TYPES = ['audio/mp4', 'audio/webm;codecs=opus', 'audio/ogg;codecs=opus'];
+/** Formats in the order of preference: every browser plays AAC in MP4. */
+const TYPES = ['audio/mp4;codecs=mp4a.40.2', 'audio/webm;codecs=opus', 'audio/mp4', 'audio/ogg;codecs=opus'];
 
 export interface VoiceNote {
   blob: Blob;

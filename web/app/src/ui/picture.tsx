@@ -5,10 +5,11 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { cancelDownload, download, progressOf } from '../model/downloads.js';
+import { cancelDownload, download, isFinal, progressOf } from '../model/downloads.js';
 import { explain } from '../model/errors.js';
 import { sizeText } from '../model/files.js';
 import { measure } from '../model/pictures.js';
+import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { useAddress } from './blob-address.js';
 import { FormDialog } from './forms.js';
@@ -37,8 +38,12 @@ export function Picture({ app, chat, file, save, failed }: Props): JSX.Element {
   const address = useAddress(whole ?? thumbnail);
   const done = progressOf(file);
 
-  const load = async (): Promise<void> => {
-    const blob = await download(app, chat, file).catch((error: unknown) => failed(explain(error)));
+  const load = async (isAsked: boolean): Promise<void> => {
+    const blob = await download(app, chat, file).catch((error: unknown) => {
+      // After any other failure the thumbnail stays, and a click tries again.
+      if (isFinal(error)) failed(explain(error));
+      else if (isAsked) say(explain(error));
+    });
     if (!blob) return;
     if (blob.type.startsWith('image/') && (await measure(blob))) setWhole(blob);
     else failed(t('files-cannot-show'));
@@ -52,7 +57,7 @@ export function Picture({ app, chat, file, save, failed }: Props): JSX.Element {
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
-      void load();
+      void load(false);
     });
     observer.observe(frame.current);
     return () => observer.disconnect();
@@ -60,7 +65,7 @@ export function Picture({ app, chat, file, save, failed }: Props): JSX.Element {
 
   const clicked = (): void => {
     if (whole) setOpen(true);
-    else if (done === undefined) void load();
+    else if (done === undefined) void load(true);
     else cancelDownload(file);
   };
   const label = whole ? 'files-open-picture' : done === undefined ? 'files-load-picture' : 'files-cancel-download';

@@ -6,7 +6,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { cancelDownload, download, progressOf } from '../model/downloads.js';
+import { cancelDownload, download, isFinal, progressOf } from '../model/downloads.js';
 import { explain } from '../model/errors.js';
 import { Recording, canRecord, clockText } from '../model/recorder.js';
 import { say } from '../model/voice.js';
@@ -109,7 +109,7 @@ export function VoicePlayer({ app, chat, file, failed }: Props & { file: FileInf
   const durationMs = file.duration_ms ?? 0;
   const toggle = (): void => {
     if (isLoading) cancelDownload(file);
-    else if (!audio.current) download(app, chat, file).then(setBlob, (error: unknown) => failed(explain(error)));
+    else if (!audio.current) download(app, chat, file).then(setBlob, (error: unknown) => (isFinal(error) ? failed : say)(explain(error)));
     else if (isPlaying) audio.current.pause();
     // The event `error` reports a failure.
     else audio.current.play().catch(() => undefined);
