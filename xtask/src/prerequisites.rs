@@ -52,7 +52,8 @@ pub(crate) fn install(root: &Path, tier: Tier) -> Result<Outcome> {
     let programs = install_programs(&[PROGRAMS, tier.choose(&[], FULL_PROGRAMS)].concat());
     let tools = tools::install(root)?.and(install_promtool(root)?);
     let collector = if tier == Tier::Full { tools::install_collector(root)? } else { Outcome::PASSED };
-    Ok(programs.and(install_target(root, WASM_TARGET)).and(tools).and(collector))
+    let seaweedfs = if tier == Tier::Quick { Outcome::PASSED } else { tools::install_seaweedfs(root)? };
+    Ok(programs.and(install_target(root, WASM_TARGET)).and(tools).and(collector).and(seaweedfs))
 }
 
 /// Unpacks `promtool` from its Debian package, unless it is there. Installing the package would start a Prometheus.

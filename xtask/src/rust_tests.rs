@@ -22,6 +22,8 @@ const DAMAGED_DISKS: &str = "(binary_id(iris-core-runtime::rot) & not test(/^for
 const LONG: &str = "test(/(^|::)long::/)";
 const PREVIOUS_RELEASE: &str = "test(/(^|::)previous_release::/)";
 const END_TO_END: &str = "binary_id(iris::end_to_end)";
+/// Tests that need SeaweedFS. Without it they are left out, and the step that installs it is reported as skipped.
+const S3: &str = "test(/^files::s3::/)";
 
 /// The tests need up to half an hour of processor time. nextest ends a single test that hangs much earlier.
 const LIMIT: Duration = Duration::from_secs(1_800);
@@ -84,8 +86,10 @@ pub(crate) fn many_worlds(root: &Path) -> Result<Outcome> {
 
 fn nextest(root: &Path, filter: &str) -> Result<Command> {
     list(root)?;
+    let filter =
+        if tools::has_seaweedfs(root) { filter.to_owned() } else { format!("({filter}) & not {S3}") };
     let mut command = tools::cargo(root);
-    command.args(["nextest", "run", "--no-fail-fast", "--status-level", "slow", "--filterset", filter]);
+    command.args(["nextest", "run", "--no-fail-fast", "--status-level", "slow", "--filterset", &filter]);
     command.arg("--binaries-metadata").arg(list_file(root));
     Ok(command)
 }

@@ -43,17 +43,28 @@ pub(crate) fn install(root: &Path) -> Result<Outcome> {
 
 /// Installs `otel-tui`, which contains the OpenTelemetry Collector, unless it is there. Debian has no collector.
 pub(crate) fn install_collector(root: &Path) -> Result<Outcome> {
-    if !is_present(root, "otel-tui") && process::is_present("micromamba", "--version") {
-        let mut package = Command::new("micromamba");
-        package.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
-        package.arg(collector_directory(root)).arg("otel-tui");
+    install_package("otel-tui", &collector_directory(root), || is_present(root, "otel-tui"))
+}
+
+/// Installs SeaweedFS, a real S3 service for the tests of files, unless it is there. Debian does not have it.
+pub(crate) fn install_seaweedfs(root: &Path) -> Result<Outcome> {
+    // The tests start it with the options of this version.
+    install_package("seaweedfs=4.18", &seaweedfs_directory(root), || has_seaweedfs(root))
+}
+
+/// Installs a package of conda-forge into `directory`, unless its program `is_there`.
+fn install_package(package: &str, directory: &Path, is_there: impl Fn() -> bool) -> Result<Outcome> {
+    if !is_there() && process::is_present("micromamba", "--version") {
+        let mut command = Command::new("micromamba");
+        command.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
+        command.arg(directory).arg(package);
         // The next look tells if it has worked.
-        let _ = process::run(package, INSTALL_LIMIT)?;
+        let _ = process::run(command, INSTALL_LIMIT)?;
     }
-    Ok(if is_present(root, "otel-tui") {
+    Ok(if is_there() {
         Outcome::PASSED
     } else {
-        Outcome::Skipped("install otel-tui, for example from conda-forge".to_owned())
+        Outcome::Skipped(format!("install {package}, for example from conda-forge"))
     })
 }
 
@@ -65,8 +76,16 @@ pub(crate) fn cargo(root: &Path) -> Command {
 }
 
 pub(crate) fn is_present(root: &Path, tool: &str) -> bool {
+    succeeds(root, tool, "--version")
+}
+
+pub(crate) fn has_seaweedfs(root: &Path) -> bool {
+    succeeds(root, "weed", "version")
+}
+
+fn succeeds(root: &Path, tool: &str, argument: &str) -> bool {
     let mut command = Command::new(tool);
-    command.arg("--version").env("PATH", search_path(root)).stdout(Stdio::null()).stderr(Stdio::null());
+    command.arg(argument).env("PATH", search_path(root)).stdout(Stdio::null()).stderr(Stdio::null());
     command.status().is_ok_and(|status| status.success())
 }
 
@@ -82,12 +101,18 @@ fn collector_directory(root: &Path) -> PathBuf {
     process::target_directory(root).join("collector")
 }
 
+fn seaweedfs_directory(root: &Path) -> PathBuf {
+    process::target_directory(root).join("seaweedfs")
+}
+
 fn search_path(root: &Path) -> OsString {
     let mut path = directory(root).join("bin").into_os_string();
     path.push(":");
     path.push(promtool_directory(root));
     path.push(":");
     path.push(collector_directory(root).join("bin"));
+    path.push(":");
+    path.push(seaweedfs_directory(root).join("bin"));
     path.push(":");
     path.push(env::var_os("PATH").unwrap_or_default());
     path

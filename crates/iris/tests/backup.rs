@@ -12,7 +12,7 @@ use crate::support;
 use crate::support::{Chat, DevServer, iris, run};
 
 /// Runs a command of `iris` for this server. Returns exit code, output and errors.
-fn command(server: &DevServer, arguments: &[&str]) -> (Option<i32>, String, String) {
+pub(crate) fn command(server: &DevServer, arguments: &[&str]) -> (Option<i32>, String, String) {
     run(iris().args(arguments).arg("--dir").arg(server.directory()))
 }
 

@@ -22,6 +22,7 @@ mod documented_clusters;
 mod edges_apart;
 mod encryption;
 mod exit_codes;
+mod files;
 mod groups;
 mod health;
 mod interface;

@@ -32,7 +32,7 @@ fn get(stream: &mut (impl Read + Write), host: &str, path: &str, more: &str) -> 
     String::from_utf8_lossy(&answer).into_owned()
 }
 
-fn plain(address: &str) -> TcpStream {
+pub(crate) fn plain(address: &str) -> TcpStream {
     let stream = TcpStream::connect(address).unwrap();
     stream.set_read_timeout(Some(support::PATIENCE)).unwrap();
     stream
@@ -55,13 +55,13 @@ pub(crate) fn tls(
 }
 
 /// A WebSocket on which a user has logged in, as in a browser.
-struct Browser<S> {
+pub(crate) struct Browser<S> {
     socket: tungstenite::WebSocket<S>,
-    machine: ClientConnection,
+    pub(crate) machine: ClientConnection,
 }
 
 impl<S: Read + Write> Browser<S> {
-    fn open(stream: S, host: &str, scheme: &str, token: &str) -> Self {
+    pub(crate) fn open(stream: S, host: &str, scheme: &str, token: &str) -> Self {
         let mut request = format!("ws://{host}/ws").into_client_request().unwrap();
         let origin = HeaderValue::from_str(&format!("{scheme}://{host}")).unwrap();
         request.headers_mut().insert("Origin", origin);
@@ -80,7 +80,7 @@ impl<S: Read + Write> Browser<S> {
         browser
     }
 
-    fn wait(&mut self, wanted: impl Fn(&ClientEvent) -> bool) -> ClientEvent {
+    pub(crate) fn wait(&mut self, wanted: impl Fn(&ClientEvent) -> bool) -> ClientEvent {
         loop {
             let mut frames = Vec::new();
             if self.machine.transmit(&mut frames) {

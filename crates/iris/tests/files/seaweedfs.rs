@@ -1,0 +1,130 @@
+//! A real S3 service on this machine. `cargo xtask test` installs it.
+
+use std::fs::File;
+use std::os::fd::OwnedFd;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command};
+use std::time::{Duration, Instant};
+
+use rustix::net::{self, AddressFamily, SocketFlags, SocketType, sockopt};
+use serde_json::json;
+
+use crate::support::{PATIENCE, run, write_private};
+
+const SERVICES: [&str; 4] = ["master", "volume", "filer", "s3"];
+const KEY_ID: &str = "iris";
+pub(super) const SECRET: &str = "secret-of-the-test";
+
+/// A process that runs SeaweedFS. It is killed when this value is dropped.
+pub(super) struct SeaweedFs {
+    directory: PathBuf,
+    /// For each of [`SERVICES`], its ports for HTTP and gRPC. The sockets keep other tests off them.
+    ports: [[(u16, OwnedFd); 2]; 4],
+    child: Option<Child>,
+}
+
+fn reserved_port() -> (u16, OwnedFd) {
+    let socket =
+        net::socket_with(AddressFamily::INET, SocketType::STREAM, SocketFlags::CLOEXEC, None).unwrap();
+    sockopt::set_socket_reuseaddr(&socket, true).unwrap();
+    net::bind(&socket, &std::net::SocketAddr::from(([127, 0, 0, 1], 0))).unwrap();
+    let address = std::net::SocketAddr::try_from(net::getsockname(&socket).unwrap()).unwrap();
+    (address.port(), socket)
+}
+
+impl SeaweedFs {
+    /// Starts the service, without a bucket, in a new folder below `folder`.
+    pub(super) fn start(folder: &Path) -> Self {
+        let directory = folder.join("seaweedfs");
+        std::fs::create_dir(&directory).unwrap();
+        let identity = json!({
+            "name": KEY_ID,
+            "credentials": [{"accessKey": KEY_ID, "secretKey": SECRET}],
+            "actions": ["Admin", "Read", "Write", "List"],
+        });
+        std::fs::write(directory.join("s3.json"), json!({"identities": [identity]}).to_string()).unwrap();
+        let ports = SERVICES.map(|_| [reserved_port(), reserved_port()]);
+        let mut service = Self { directory, ports, child: None };
+        write_private(&service.secret_file(), format!("{SECRET}\n").as_bytes());
+        service.restart();
+        service
+    }
+
+    pub(super) fn restart(&mut self) {
+        let mut command = Command::new("weed");
+        command.current_dir(&self.directory).args([
+            "server",
+            "-dir=.",
+            "-ip=127.0.0.1",
+            "-ip.bind=127.0.0.1",
+        ]);
+        command.args(["-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=256"]);
+        command.args(["-volume.max=64", "-volume.minFreeSpace=0", "-filer", "-filer.localSocket=filer.sock"]);
+        command.args(["-s3", "-s3.config=s3.json", "-s3.localSocket=s3.sock", "-s3.port.iceberg=0"]);
+        for (service, [(http, _), (grpc, _)]) in SERVICES.iter().zip(&self.ports) {
+            command.args([format!("-{service}.port={http}"), format!("-{service}.port.grpc={grpc}")]);
+        }
+        let log = self.directory.join("log");
+        command.stderr(File::create(&log).unwrap());
+        self.child = Some(command.spawn().expect("`weed` is on the PATH: see CONTRIBUTING.md"));
+        let deadline = Instant::now() + 2 * PATIENCE;
+        while self.request("GET", "").is_none() {
+            assert!(Instant::now() < deadline, "{}", std::fs::read_to_string(&log).unwrap());
+            std::thread::sleep(Duration::from_millis(250)); // poll: it does not tell when it is ready
+        }
+    }
+
+    pub(super) fn kill(&mut self) {
+        if let Some(mut child) = self.child.take() {
+            let _ = child.kill();
+            let _ = child.wait();
+        }
+        // No option moves these sockets to another place.
+        for (service, [_, (grpc, _)]) in SERVICES.iter().zip(&self.ports) {
+            let _ = std::fs::remove_file(format!("/tmp/seaweedfs-{service}-grpc-{grpc}.sock"));
+        }
+    }
+
+    pub(super) fn secret_file(&self) -> PathBuf {
+        self.directory.join("s3.secret")
+    }
+
+    /// Creates a bucket, and returns the configuration for it.
+    pub(super) fn new_bucket(&self, bucket: &str) -> String {
+        self.request("PUT", bucket).unwrap();
+        self.section(bucket)
+    }
+
+    pub(super) fn section(&self, bucket: &str) -> String {
+        let endpoint = self.endpoint();
+        let secret = self.secret_file().display().to_string();
+        format!(
+            "[files.s3]\nendpoint = '{endpoint}'\nbucket = '{bucket}'\naccess_key_id = '{KEY_ID}'\n\
+             secret_key_file = '{secret}'\n"
+        )
+    }
+
+    /// Returns the listing of a bucket, which is XML.
+    pub(super) fn objects(&self, bucket: &str) -> String {
+        self.request("GET", bucket).unwrap()
+    }
+
+    fn endpoint(&self) -> String {
+        format!("http://127.0.0.1:{}", self.ports[3][0].0)
+    }
+
+    /// Returns the body of the response, `None` if the request has failed.
+    fn request(&self, method: &str, path: &str) -> Option<String> {
+        let mut curl = Command::new("curl");
+        curl.args(["--silent", "--fail", "--max-time", "30", "--noproxy", "*", "--request", method]);
+        curl.args(["--aws-sigv4", "aws:amz:us-east-1:s3", "--user", &format!("{KEY_ID}:{SECRET}")]);
+        let (code, body, _) = run(curl.arg(format!("{}/{path}", self.endpoint())));
+        (code == Some(0)).then_some(body)
+    }
+}
+
+impl Drop for SeaweedFs {
+    fn drop(&mut self) {
+        self.kill();
+    }
+}
