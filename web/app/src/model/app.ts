@@ -83,7 +83,8 @@ export class App {
     const url = `${location.protocol === 'https:' ? 'wss:' : 'ws:'}//${location.host}/ws`;
     const tokens = new Tokens(session, profile);
     if (session.isAccount) openDirectory(user, await profile.names(user));
-    const preferences = await profile.preferences(user);
+    // Events come as soon as the client is connected, so nothing may be awaited between that and `#listen`.
+    const [preferences, marks, drafts] = await Promise.all([profile.preferences(user), profile.marks(user), profile.drafts(user)]);
     const iris = await Iris.connect({
       url,
       user,
@@ -102,9 +103,8 @@ export class App {
     iris.replaceFormerDevices().catch((error: unknown) => console.error('iris: a former device was not replaced', error));
     const app = new App(iris, session, profile, tokens, recovery?.isFirstSignIn ? undefined : recovery?.key);
     profile.listen((change) => app.#heard(change));
-    app.preferences.value = await profile.preferences(user);
+    app.preferences.value = preferences;
     app.recovery.start();
-    const [marks, drafts] = await Promise.all([profile.marks(user), profile.drafts(user)]);
     app.#recall(marks, drafts);
     await app.#listen();
     followHistory({ user, read: () => layersOf(app), show: (layers) => showLayers(app, layers) });

@@ -31,11 +31,11 @@ export class Search {
     this.#batches = () => iris.search(text, { limit: HITS_MAX, ...(place && { place }) });
     this.#failed = failed;
     this.#stops = [
-      iris.onNotice('fetching', () => this.results.value.hits.length < HITS_MAX && this.#repeatIn(REPEAT_MS)),
-      // A deleted or edited text must not stay among the hits.
+      iris.onNotice('fetching', () => this.results.value.hits.length < HITS_MAX && this.#repeat()),
       iris.onNotice('timeline_changed', ({ conversation, keys, gone }) => {
         const changed = new Set([...keys, ...gone]);
-        if (this.results.value.hits.some(({ item }) => item.conversation === conversation && changed.has(item.key))) this.#repeatIn(REPEAT_MS);
+        const hits = this.results.value.hits.filter(({ item }) => item.conversation === conversation && changed.has(item.key));
+        for (const hit of hits) this.#readAgain(iris, hit).catch(failed);
       }),
     ];
     this.#timer = setTimeout(() => void this.#run(), TYPING_MS);
@@ -47,9 +47,21 @@ export class Search {
     for (const stop of this.#stops) stop();
   }
 
-  #repeatIn(ms: number): void {
+  /** Replaces a hit that has changed, so that no deleted or edited text stays among them. */
+  async #readAgain(iris: Iris, hit: Hit): Promise<void> {
+    const { key } = hit.item;
+    const { items } = await iris.items('with' in hit ? { with: hit.with } : { group: hit.group }, { around: key, limit: 1 });
+    const item = items.find((one) => one.key === key && one.type === 'message');
+    const isHit = (one: Hit): boolean => one.item.conversation === hit.item.conversation && one.item.key === key;
+    const hits = this.results.value.hits.flatMap((one) => (isHit(one) ? (item ? { ...one, item } : []) : one));
+    this.results.value = { ...this.results.value, hits };
+    // A run that is under way may have passed the item before it changed.
+    if (this.#timer !== undefined) this.#isOutdated = true;
+  }
+
+  #repeat(): void {
     this.#isOutdated = true;
-    this.#timer ??= setTimeout(() => void this.#run(), ms);
+    this.#timer ??= setTimeout(() => void this.#run(), REPEAT_MS);
   }
 
   /** Shows the hits of the first run as they come. A later run replaces them when it has ended, so that the list does not flicker. */
@@ -68,6 +80,6 @@ export class Search {
     }
     this.results.value = { ...results, isRunning: false };
     this.#timer = undefined;
-    if (this.#isOutdated && !this.#isClosed) this.#repeatIn(REPEAT_MS);
+    if (this.#isOutdated && !this.#isClosed) this.#repeat();
   }
 }

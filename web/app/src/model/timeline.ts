@@ -60,7 +60,7 @@ export class Timeline {
     });
   }
 
-  /** Ends the move, because the page has made it. */
+  /** Ends the move, because the page has made it or given it up. */
   arrived(): void {
     this.move.value = undefined;
   }

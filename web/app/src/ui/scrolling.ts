@@ -26,6 +26,8 @@ export interface Scrolling {
   /** The key of the item to which the last jump has led. */
   found: string | undefined;
   onScroll: () => void;
+  /** Gives up a move that waits for older history, because the person scrolls. */
+  onGesture: () => void;
 }
 
 export function useScrolling(app: App, chat: Chat, firstUnread: Item | undefined): Scrolling {
@@ -100,7 +102,13 @@ export function useScrolling(app: App, chat: Chat, firstUnread: Item | undefined
     return (): void => observer.disconnect();
   }, []);
 
-  return { scroller, isAtEnd, found, onScroll: looked };
+  const onGesture = (): void => {
+    if (!move?.isRead || !scroller.current) return;
+    timeline.arrived();
+    timeline.holdAt(middleKey(scroller.current));
+  };
+
+  return { scroller, isAtEnd, found, onScroll: looked, onGesture };
 }
 
 /** Returns the rows that are on the screen, wholly or in part. */

@@ -28,15 +28,17 @@ interface Props {
 
 export function Timeline({ app, chat }: Props): JSX.Element {
   const { timeline } = chat;
-  const { items, has_newer, loading } = timeline.state.value;
+  const { items, has_newer, loading, fetching } = timeline.state.value;
   const firstUnread = timeline.firstUnread(app.unreadLine.value, app.user);
-  const { scroller, isAtEnd, found, onScroll } = useScrolling(app, chat, firstUnread);
+  const { scroller, isAtEnd, found, onScroll, onGesture } = useScrolling(app, chat, firstUnread);
   const [menu, setMenu] = useState<MenuRequest>();
   const [focused, setFocused] = useState<string>();
   const isLive = app.state.value.status === 'live';
   const hasItems = items.length > 0;
   useEffect(() => void (isLive && hasItems && lookAtMarks(app, chat)), [app, chat, isLive, hasItems]);
 
+  // While the history is fetched back to the first unread message, its pages would rush through the window.
+  const isOnItsWay = timeline.move.value?.to === 'unread' && !firstUnread && fetching && app.state.value.status !== 'connecting';
   const lines = linesOf(chat, app.keys.warnings.value, app.user);
   const tabStop = items.find(({ key }) => key === focused) ?? items.findLast((item) => !isLine(item));
   const rows = items.flatMap((item, at) => [
@@ -55,17 +57,19 @@ export function Timeline({ app, chat }: Props): JSX.Element {
         aria-label={t('chat-messages-with', { name: chat.name.value })}
         aria-live="off"
         onScroll={onScroll}
+        onWheel={onGesture}
+        onTouchMove={onGesture}
         onKeyDown={moveFocus}
         onFocusIn={({ target }) => setFocused((target as Element).closest<HTMLElement>('[data-key]')?.dataset.key)}
       >
         <div class="timeline-column">
-          <Top app={app} chat={chat} />
-          {rows.filter(Boolean)}
+          {isOnItsWay ? <Skeletons /> : <Top app={app} chat={chat} />}
+          {!isOnItsWay && rows.filter(Boolean)}
           {!has_newer && !loading && <Lines app={app} lines={lines.get(items.length)} />}
           {!has_newer && !loading && <Bottom app={app} chat={chat} />}
         </div>
       </div>
-      {timeline.move.value?.isRead && isLive && <Progress app={app} chat={chat} />}
+      {timeline.move.value?.isRead && <Progress app={app} chat={chat} />}
       {!isAtEnd && (
         <div class="to-end">
           {chat.unread > 0 && <span class="badge">{chat.unread > 99 ? '99+' : chat.unread}</span>}
