@@ -239,6 +239,21 @@ test('a limit is changed, and set back to its default', LIMIT, async (t) => {
   await (await visit(t, await server.admin('invite', '--user', 'tim'))).waitForSelector('text=Choose how you sign in to Example Org');
 });
 
+test('a retention is set, and lifted again', LIMIT, async (t) => {
+  const page = await join(t, 'rhea', 'Rhea', '--role', 'administrator');
+  const saved = async (days) => {
+    const answer = page.waitForResponse((response) => response.url().endsWith('/admin/settings/change'));
+    await page.fill('[name=retention_days]', days);
+    await page.press('[name=retention_days]', 'Enter');
+    return (await (await answer).json()).retention_days;
+  };
+  await open(page, 'limits', 'Limits');
+  assert.equal(await saved('365'), 365);
+  await page.reload();
+  assert.equal(await page.inputValue('[name=retention_days]'), '365');
+  assert.equal(await saved(''), null);
+});
+
 test('a group whose suspended owner a restore has brought back gets another', LIMIT, async (t) => {
   const own = await Server.start();
   t.after(() => own.stop());
