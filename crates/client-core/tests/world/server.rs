@@ -237,12 +237,8 @@ impl Server {
             let mut random = [0; 10];
             let count = self.history.get(&conversation).map_or(0, Vec::len) as u32;
             random[6..].copy_from_slice(&count.to_be_bytes());
-            self.write(
-                conversation,
-                &members[0],
-                MessageId::from_parts(self.now, random),
-                super::text(&words),
-            );
+            let body = Body::new(iris_types::BodyKind::TEXT, words.into()).unwrap();
+            self.write(conversation, &members[0], MessageId::from_parts(self.now, random), body);
             self.members.insert(conversation, members.clone());
         }
     }
