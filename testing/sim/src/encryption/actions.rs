@@ -64,11 +64,11 @@ impl World {
             format!("{CANARY}{number} {}", "x".repeat(self.random.usize(..self.options.body_bytes_max)));
         let text = Bytes::from(text);
         let Ok(body) = Body::new(BodyKind::TEXT, text.clone()) else { unreachable!("a short text") };
-        self.submit(index, to, body, text);
+        self.write_body(index, to, body, text);
     }
 
     /// Passes a body with this text to the device, and records it. Returns its outbox number if the device has taken it.
-    pub(super) fn submit(
+    pub(super) fn write_body(
         &mut self,
         index: usize,
         to: &Target,

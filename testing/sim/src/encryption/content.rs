@@ -97,7 +97,7 @@ impl World {
             }
             _ => {
                 let Ok(body) = Draft::message(&text, None, None) else { unreachable!("a short text") };
-                let number = self.submit(index, &to, body, Bytes::from(text));
+                let number = self.write_body(index, &to, body, Bytes::from(text));
                 return self
                     .encryption
                     .contents
@@ -108,7 +108,7 @@ impl World {
         let Ok(body) = draft else { unreachable!("short and valid content") };
         let number = self.encryption.messages.written.len();
         self.encryption.contents.targets.extend(target.map(|target| (number, target)));
-        self.submit(index, &to, body, Bytes::from(text));
+        self.write_body(index, &to, body, Bytes::from(text));
     }
 
     fn run_traffic_with_faults(&mut self, duration_ms: u64) {
