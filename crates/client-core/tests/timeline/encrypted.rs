@@ -1,11 +1,11 @@
 //! Timelines of devices that encrypt: relations, read markers, doubts and restores.
 
-use iris_client_core::{Anchor, Draft, EncryptionQuery, Item, ItemKind};
+use iris_client_core::{Anchor, ClientEvent, Draft, EncryptionQuery, Item, ItemKind, StoreOperation};
 use iris_types::request::{MarkRead, Request};
-use iris_types::{DeviceId, Seq};
+use iris_types::{Body, BodyKind, DeviceId, InboxMessage, Seq};
 
 use super::{lines, whole_page};
-use crate::encryption::chat::{approved, assert_quiet, direct, to};
+use crate::encryption::chat::{approved, assert_quiet, direct, to, world_of};
 use crate::encryption::content::{ALICE, BOB, send, world_with_timelines, write};
 use crate::world::{World, user};
 
@@ -114,4 +114,23 @@ fn deletion_outlasts_a_restore_that_has_lost_it() {
         (vec!["(deleted by alice)".to_owned(), "stays".to_owned()], direct())
     );
     assert!(!world.devices[BOB].database.contains(b"password"));
+}
+
+#[test]
+fn message_that_an_earlier_version_could_not_show_is_fetched_again() {
+    let mut world = world_of(&["alice", "bob"]);
+    let question = write(&mut world, BOB, &to("alice"), "lunch?");
+    send(&mut world, ALICE, &to("bob"), Draft::message("yes", Some(question), None).unwrap());
+    let bob = &mut world.devices[BOB];
+    let reply = bob.events.iter().find_map(|event| match event {
+        ClientEvent::Message { message, .. } => Some(message.clone()),
+        _ => None,
+    });
+    let body = Body::new(BodyKind::UNSUPPORTED, vec![0].into()).unwrap();
+    bob.database.apply(vec![StoreOperation::PutDecrypted(InboxMessage { body, ..reply.unwrap() })]);
+    bob.has_timeline = true;
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(lines(&items(&mut world, BOB)), ["lunch?", "yes"]);
+    assert_quiet(&world);
 }
