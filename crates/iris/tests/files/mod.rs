@@ -1,5 +1,11 @@
 //! Tests of the server's side of files, with the real binary. [`s3`] repeats them with a bucket.
-#![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods, clippy::indexing_slicing)]
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::disallowed_methods,
+    clippy::indexing_slicing
+)]
 
 mod device;
 mod s3;

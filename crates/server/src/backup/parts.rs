@@ -56,7 +56,14 @@ impl BackupDirectory {
     /// Writes the parts of the backup `name` into the data directory `data`. Returns those that are missing or damaged.
     pub(super) fn restore_parts(&self, name: &str, data: &Path) -> Result<Vec<String>> {
         let mut lost = Vec::new();
-        for part in self.listed_parts(name)? {
+        let parts = if let Ok(listed) = self.listed_parts(name) {
+            listed
+        } else {
+            // The parts of all backups include those of this one. The sweep deletes the others.
+            lost.push(format!("{name}/{LIST}"));
+            names_in(&self.folder(FILES_FOLDER))?.into_iter().filter(|part| is_part(part)).collect()
+        };
+        for part in parts {
             let Ok(bytes) = read_with_hash(&self.folder(FILES_FOLDER).join(&part)) else {
                 lost.push(format!("{FILES_FOLDER}/{part}"));
                 continue; // One file must not keep all messages from being restored.
@@ -211,6 +218,17 @@ mod tests {
         assert_eq!(after_pruning().len(), 3);
         fs::remove_dir_all(backups.folder(FIRST)).unwrap();
         assert_eq!(after_pruning(), BTreeSet::from([2, 3].map(part)));
+    }
+
+    #[test]
+    fn damaged_list_is_named_and_loses_no_part() {
+        let folder = tempfile::tempdir().unwrap();
+        let backups = BackupDirectory::make(folder.path()).unwrap();
+        add(&backups, FIRST, &[1]);
+        fs::write(backups.folder(FIRST).join(LIST), "rot").unwrap();
+        let data = tempfile::tempdir().unwrap();
+        assert_eq!(backups.restore_parts(FIRST, data.path()).unwrap(), [format!("{FIRST}/parts")]);
+        assert_eq!(parts_in(&data.path().join(FILES_FOLDER)).unwrap(), [part(1)]);
     }
 
     #[test]
