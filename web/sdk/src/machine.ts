@@ -13,8 +13,7 @@ import type { Losses } from './losses.js';
 import type { CannotRead } from './notices.js';
 import { joinScans, type Scan, type TableChange } from './table.js';
 import type { Outgoing } from './types.js';
-import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
-import * as module from './wasm/iris_client_web.js';
+import initialize, { check, commands, Machine as Bound } from './wasm/iris_client_web.js';
 
 /** Kept with a send. */
 export interface SendReference {
@@ -229,7 +228,7 @@ export function machineCommands(): ReadonlySet<string> {
 
 /** Throws the error with which the machine would refuse the fields of a send. */
 export function checkSend(send: Command): void {
-  const refusal = module.check(JSON.stringify({ send }));
+  const refusal = check(JSON.stringify({ send }));
   if (refusal !== undefined) throw IrisError.refused(JSON.parse(refusal) as Refusal);
 }
 

@@ -3,7 +3,7 @@
 import { IrisError } from '../error.js';
 import type { FileInfo } from '../events.js';
 import { withEntropy } from '../machine.js';
-import * as module from '../wasm/iris_client_web.js';
+import { Opener, safeMediaType, Sealer } from '../wasm/iris_client_web.js';
 
 /** Bytes of an id and a key. */
 const SEED_BYTES = 48;
@@ -20,7 +20,7 @@ export type PutPart = (id: string, part: number, bytes: Uint8Array) => Promise<v
 
 /** Encrypts a file under a new key. One part at a time is in memory. */
 export async function seal(blob: Blob, name: string, put: PutPart): Promise<Sealed> {
-  const sealer = failingAs('file_too_large', () => withEntropy((seed) => new module.Sealer(seed, blob.size), SEED_BYTES));
+  const sealer = failingAs('file_too_large', () => withEntropy((seed) => new Sealer(seed, blob.size), SEED_BYTES));
   try {
     const sealed = { sealedSize: 0, parts: 0 };
     let start = 0;
@@ -44,7 +44,7 @@ export async function seal(blob: Blob, name: string, put: PutPart): Promise<Seal
  * @throws `file_damaged` otherwise.
  */
 export async function open(file: FileInfo, partOf: (part: number, parts: number) => Promise<Uint8Array>): Promise<Blob> {
-  const opener = failingAs('file_damaged', () => new module.Opener(file.key));
+  const opener = failingAs('file_damaged', () => new Opener(file.key));
   try {
     const parts = opener.parts();
     const plain: Blob[] = [];
@@ -52,7 +52,7 @@ export async function open(file: FileInfo, partOf: (part: number, parts: number)
     for (let part = 0; part < parts; part += 1) {
       const sealed = await partOf(part, parts);
       const bytes = failingAs('file_damaged', () => opener.open(sealed)) as Uint8Array<ArrayBuffer>;
-      type ??= module.safeMediaType(bytes, file.type);
+      type ??= safeMediaType(bytes, file.type);
       // A browser can move blobs to its disk.
       plain.push(new Blob([bytes]));
     }
@@ -65,7 +65,7 @@ export async function open(file: FileInfo, partOf: (part: number, parts: number)
 
 /** Returns the bytes as a picture, or undefined unless they are JPEG, PNG, WebP or GIF. */
 export function asPicture(bytes: Uint8Array<ArrayBuffer>): Blob | undefined {
-  const type = module.safeMediaType(bytes, 'image/png');
+  const type = safeMediaType(bytes, 'image/png');
   return type.startsWith('image/') ? new Blob([bytes], { type }) : undefined;
 }
 
