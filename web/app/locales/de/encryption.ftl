@@ -3,7 +3,7 @@
 recovery-opens-messages-in-browser = Das öffnet deine Nachrichten in diesem Browser.
 recovery-not-opened-messages-try = Das hat deine Nachrichten nicht geöffnet. Versuche einen der anderen Wege.
 recovery-after-signing-in-on = Danach bringt die Anmeldung auf einem neuen Gerät deine Nachrichten zurück.
-recovery-signs-in-but-cannot = Damit meldest du dich an, aber deine Nachrichten kann es in diesem Browser nicht zurückbringen.
+recovery-signs-in-but-cannot = Damit meldest du dich an, aber deine Nachrichten bringt es in diesem Browser nicht zurück.
 recovery-i-do-not-any = Das habe ich nicht mehr
 recovery-give-password-passkey-once = { $kind ->
         [password] Gib dieses Passwort einmal ein, damit es

@@ -3,7 +3,7 @@
 files-attach = Bild oder Datei anhängen
 files-send-to = An { $name } senden
 files-send = Senden
-files-caption = Beschriftung
+files-caption = Text dazu
 files-leave-out = { $name } weglassen
 files-as-file = Als Datei senden
 files-as-file-hint = Behält das Original, samt allem, was die Kamera darin gespeichert hat, etwa dem Ort.
@@ -39,4 +39,4 @@ error-files_off = Dieser Server speichert keine Dateien. Frag die Serververwaltu
 error-user_quota = Du hast so viele Dateien gesendet, wie an einem Tag erlaubt sind. Versuche es morgen wieder.
 error-conversation_quota = Dieser Chat hat keinen Platz für weitere Dateien. Lösche einige, oder frag die Serververwaltung.
 error-disk_full = Der Server hat keinen Platz für Dateien. Sag der Serververwaltung Bescheid. Texte kannst du weiter senden.
-error-too_many_uploads = Zu viele Uploads sind unvollendet. Versuche es später noch einmal.
+error-too_many_uploads = Zu viele Uploads sind noch nicht fertig. Versuche es später noch einmal.
