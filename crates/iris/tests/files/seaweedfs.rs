@@ -6,12 +6,14 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
+use rcgen::{CertificateParams, KeyPair};
 use rustix::net::{self, AddressFamily, SocketFlags, SocketType, sockopt};
 use serde_json::json;
 
 use crate::support::{PATIENCE, run, write_private};
 
 const SERVICES: [&str; 4] = ["master", "volume", "filer", "s3"];
+const CERTIFICATE: &str = "s3.pem";
 const KEY_ID: &str = "iris";
 pub(super) const SECRET: &str = "secret-of-the-test";
 
@@ -43,6 +45,10 @@ impl SeaweedFs {
             "actions": ["Admin", "Read", "Write", "List"],
         });
         std::fs::write(directory.join("s3.json"), json!({"identities": [identity]}).to_string()).unwrap();
+        let key = KeyPair::generate().unwrap();
+        let params = CertificateParams::new(vec!["127.0.0.1".to_owned()]).unwrap();
+        std::fs::write(directory.join(CERTIFICATE), params.self_signed(&key).unwrap().pem()).unwrap();
+        write_private(&directory.join("s3.key"), key.serialize_pem().as_bytes());
         let ports = SERVICES.map(|_| [reserved_port(), reserved_port()]);
         let mut service = Self { directory, ports, child: None };
         write_private(&service.secret_file(), format!("{SECRET}\n").as_bytes());
@@ -61,6 +67,7 @@ impl SeaweedFs {
         command.args(["-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=256"]);
         command.args(["-volume.max=64", "-volume.minFreeSpace=0", "-filer", "-filer.localSocket=filer.sock"]);
         command.args(["-s3", "-s3.config=s3.json", "-s3.localSocket=s3.sock", "-s3.port.iceberg=0"]);
+        command.args([&format!("-s3.cert.file={CERTIFICATE}"), "-s3.key.file=s3.key"]);
         for (service, [(http, _), (grpc, _)]) in SERVICES.iter().zip(&self.ports) {
             command.args([format!("-{service}.port={http}"), format!("-{service}.port.grpc={grpc}")]);
         }
@@ -98,9 +105,10 @@ impl SeaweedFs {
     pub(super) fn section(&self, bucket: &str) -> String {
         let endpoint = self.endpoint();
         let secret = self.secret_file().display().to_string();
+        let certificate = self.directory.join(CERTIFICATE).display().to_string();
         format!(
             "[files.s3]\nendpoint = '{endpoint}'\nbucket = '{bucket}'\naccess_key_id = '{KEY_ID}'\n\
-             secret_key_file = '{secret}'\n"
+             secret_key_file = '{secret}'\nca_file = '{certificate}'\n"
         )
     }
 
@@ -110,7 +118,7 @@ impl SeaweedFs {
     }
 
     fn endpoint(&self) -> String {
-        format!("http://127.0.0.1:{}", self.ports[3][0].0)
+        format!("https://127.0.0.1:{}", self.ports[3][0].0)
     }
 
     /// Returns the body of the response, `None` if the request has failed.
@@ -118,6 +126,7 @@ impl SeaweedFs {
         let mut curl = Command::new("curl");
         curl.args(["--silent", "--fail", "--max-time", "30", "--noproxy", "*", "--request", method]);
         curl.args(["--aws-sigv4", "aws:amz:us-east-1:s3", "--user", &format!("{KEY_ID}:{SECRET}")]);
+        curl.arg("--cacert").arg(self.directory.join(CERTIFICATE));
         let (code, body, _) = run(curl.arg(format!("{}/{path}", self.endpoint())));
         (code == Some(0)).then_some(body)
     }
