@@ -4,12 +4,8 @@ use iris_tables::Window;
 use iris_types::limits::RETENTION_DAYS_MAX;
 use iris_types::{Body, BodyKind, ErrorCode, Role, Stub, Timer, Timestamp};
 
-use crate::codec::{Malformed, TaggedFields, put_tagged, put_varint};
 use crate::conversation::{Author, Conversation, Members};
 use crate::{ChunkNumber, Event, rows};
-
-/// Tag of the timer in the row of a group, and in that of the members of a direct conversation.
-const TIMER_TAG: u64 = 1;
 
 /// Checks that `author`, who may write in the conversation, has the rights that the attributes of `body` need.
 pub(crate) fn check_attributes(
@@ -50,8 +46,9 @@ pub(crate) fn stamp(
 
 /// Returns `true` if `retry` is the body with which the message `stored` was sent.
 ///
-/// The server may have set or lowered `expires_at`, may have left pairs out of `removes`, and may have replaced the body by a stub. Mentions are not
-/// compared, because a client leaves them out for a server that has not finished its upgrade.
+/// The server may have set or lowered `expires_at`, may have left pairs out of `removes`, and may have replaced
+/// the body by a stub. Mentions are not compared, because a client leaves them out for a server that has not finished its
+/// upgrade.
 pub(crate) fn is_retry_of(stored: &Body, retry: &Body) -> bool {
     let first = stored.attributes();
     let again = retry.attributes();
@@ -103,23 +100,4 @@ impl Conversation {
             Members::NotCreated => None,
         }
     }
-}
-
-/// Appends a timer that is on to a row, as a tagged field with its seconds.
-pub(crate) fn put_timer(bytes: &mut Vec<u8>, timer: Timer) {
-    if let Some(seconds) = timer.seconds() {
-        let mut field = Vec::new();
-        put_varint(&mut field, seconds.into());
-        put_tagged(bytes, TIMER_TAG, &field);
-    }
-}
-
-/// Reads the tagged fields at the end of a row that [`put_timer`] has completed.
-pub(crate) fn read_timer(mut tagged: TaggedFields) -> Result<Timer, Malformed> {
-    let field = tagged.take(TIMER_TAG)?;
-    tagged.end()?;
-    let Some(mut field) = field else { return Ok(Timer::OFF) };
-    let timer = Timer::from_seconds(field.count()?).filter(|timer| *timer != Timer::OFF);
-    field.end()?;
-    timer.ok_or(field.malformed())
 }

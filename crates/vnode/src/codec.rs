@@ -7,7 +7,7 @@
 use bytes::{BufMut, Bytes};
 use iris_types::{
     Attributes, Body, BodyKind, ConversationId, ConversationTitle, DeviceId, DeviceLabel, Epoch, GroupTitle,
-    MessageId, Offset, Position, Seq, Timestamp, UserId, VnodeId,
+    MessageId, Offset, Position, Seq, Timer, Timestamp, UserId, VnodeId,
 };
 
 /// Bytes that precede the attributes of a body. No body and no reference to one begins with them, because none is empty.
@@ -15,6 +15,9 @@ use iris_types::{
 /// Attributes stand before their body, and not at the end of the value, because rows, events, forwards and packets
 /// contain bodies in many places.
 const ATTRIBUTES_MARK: [u8; 3] = [0; 3];
+
+/// Tag of the timer in the row of a group, and in that of the members of a direct conversation.
+const TIMER_TAG: u64 = 1;
 
 /// Error for stored bytes that cannot be decoded. It names the kind of value, for example "group row", and never
 /// contains the data.
@@ -373,6 +376,25 @@ pub fn put_body_without_bytes(into: &mut impl BufMut, body: &Body) {
     }
     into.put_u8(body.kind().0);
     put_varint(into, body.bytes().len() as u64);
+}
+
+/// Appends a timer that is on to a row, as a tagged field with its seconds.
+pub(crate) fn put_timer(bytes: &mut Vec<u8>, timer: Timer) {
+    if let Some(seconds) = timer.seconds() {
+        let mut field = Vec::new();
+        put_varint(&mut field, seconds.into());
+        put_tagged(bytes, TIMER_TAG, &field);
+    }
+}
+
+/// Reads the tagged fields at the end of a row that [`put_timer`] has completed.
+pub(crate) fn read_timer(mut tagged: TaggedFields) -> Result<Timer, Malformed> {
+    let field = tagged.take(TIMER_TAG)?;
+    tagged.end()?;
+    let Some(mut field) = field else { return Ok(Timer::OFF) };
+    let timer = Timer::from_seconds(field.count()?).filter(|timer| *timer != Timer::OFF);
+    field.end()?;
+    timer.ok_or(field.malformed())
 }
 
 #[cfg(test)]

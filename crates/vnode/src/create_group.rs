@@ -55,14 +55,8 @@ pub fn decide(
         return Decision::Refused { code: ErrorCode::Unavailable, after: conversation.last_change };
     };
     let membership = initial_membership(create.policy);
-    let info = GroupInfo {
-        title: create.title.clone(),
-        description: create.description.clone(),
-        policy: create.policy,
-        created_at: now,
-        request,
-        timer: Timer::OFF,
-    };
+    let CreateGroup { title, description, policy, .. } = create.clone();
+    let info = GroupInfo { title, description, policy, created_at: now, request, timer: Timer::OFF };
     let mut group = Group::new(info);
     let mut recipients = Vec::with_capacity(others.len() + 1);
     let mut events = vec![Event::Group { group: conversation.id, info: group.info.encode() }];

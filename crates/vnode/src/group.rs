@@ -13,8 +13,9 @@ use iris_types::{
     Timer, Timestamp, UserId,
 };
 
-use crate::attributes::{put_timer, read_timer};
-use crate::codec::{Malformed, Reader, put_date, put_name, put_sized, put_tagged, put_varint};
+use crate::codec::{
+    Malformed, Reader, put_date, put_name, put_sized, put_tagged, put_timer, put_varint, read_timer,
+};
 use crate::conversation::KeyLogEnd;
 
 /// Tag of [`Member::key_log_end`] in a member's row.

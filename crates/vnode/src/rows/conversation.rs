@@ -8,9 +8,9 @@ use iris_types::{
 };
 
 use super::build;
-use crate::attributes::{put_timer, read_timer};
 use crate::codec::{
-    Malformed, Reader, TaggedFields, put_body_without_bytes, put_name, put_sent_at, put_tagged, put_varint,
+    Malformed, Reader, TaggedFields, put_body_without_bytes, put_name, put_sent_at, put_tagged, put_timer,
+    put_varint, read_timer,
 };
 use crate::conversation::{Author, Direct, DirectMember, DirectMembers, Members, Side};
 use crate::group::{Group, GroupInfo, LastSent, Member};

@@ -8,7 +8,7 @@ use iris_tables::{MemTable, Table, Window};
 use iris_types::{ConversationId, ConversationTitle, MembershipStatus, Offset, Seq, UserId, VnodeId};
 use iris_vnode::page::Row;
 use iris_vnode::rows::{self, ConversationListRow, LastMessage, ListRowKind, MessageRow};
-use iris_vnode::{Malformed, Members};
+use iris_vnode::{Malformed, Members, UserConversation};
 
 use super::draft::{Draft, malformed};
 use super::streams::under_way;
@@ -34,6 +34,12 @@ pub(super) fn correct(draft: &mut Draft<'_>, missed: &BTreeSet<VnodeId>) -> Resu
                 let listed =
                     draft.get(home, Table::ConversationLists, &key)?.map(ConversationListRow::decode);
                 let listed = listed.transpose().map_err(malformed)?.map_or(Seq::ZERO, |row| row.last);
+                let state_key = rows::list_key(&user, id, ListRowKind::UserConversation);
+                let state =
+                    draft.get(home, Table::ConversationLists, &state_key)?.map(UserConversation::decode);
+                let state = state.transpose().map_err(malformed)?.filter(|_| listed > Seq::ZERO);
+                // Quiet messages after the row's message are not missed.
+                let listed = state.map_or(listed, |state| state.newest(listed));
                 if (listed.0..last.0).all(|before| coming.contains(&(user.clone(), id, Seq(before + 1)))) {
                     continue; // The list is up to date, or will be when the forwards have arrived.
                 }
