@@ -9,10 +9,10 @@ use iris_edge::DrainPace;
 use iris_link::{CoreLink, ToCore};
 use iris_protocol::client::{ClientEvent, Entry};
 use iris_protocol::server::ServerConfig;
-use iris_protocol::{DrainHint, Versions};
+use iris_protocol::{Capabilities, DrainHint, Versions};
 use iris_types::limits::{DEFERRABLE_REQUESTS_MIN, DEFERRED_READ_MS_MAX};
 use iris_types::request::RequestId;
-use iris_types::{ErrorCode, InboxEntry, InboxItem, Offset};
+use iris_types::{ErrorCode, Format, InboxEntry, InboxItem, Offset};
 use rustls::HandshakeKind;
 use rustls::crypto::aws_lc_rs::{cipher_suite, default_provider, kx_group};
 
@@ -55,6 +55,33 @@ fn clients_of_all_versions_exchange_messages_over_any_event_loop() {
         assert_eq!(statistics.event_loop_cpu_us.len(), 2);
         world.edge.stop().unwrap();
     }
+}
+
+/// A core whose data still has the first format.
+struct BeforeUpgrade(Arc<dyn CoreLink>);
+
+impl CoreLink for BeforeUpgrade {
+    fn submit(&self, batch: &mut Vec<ToCore>) {
+        self.0.submit(batch);
+    }
+
+    fn format(&self) -> Format {
+        Format::FIRST
+    }
+}
+
+#[test]
+fn attributes_are_offered_only_once_the_format_is_raised() {
+    let offered = |world: World| {
+        let mut alice = Client::begin(&world, "alice", Versions::ALL);
+        match alice.wait(|event| matches!(event, ClientEvent::Ready { .. })) {
+            ClientEvent::Ready { capabilities, .. } => capabilities,
+            _ => unreachable!(),
+        }
+    };
+    let before_upgrade = World::behind(1, ServerConfig::default(), |core| Arc::new(BeforeUpgrade(core)));
+    assert_eq!(offered(before_upgrade), Capabilities::LOAD);
+    assert_eq!(offered(World::new()), Capabilities::ALL);
 }
 
 #[test]

@@ -236,6 +236,7 @@ fn every_message_to_the_edge_arrives_unchanged() {
         ToEdge::Redirect { session, cell: iris_types::CellId(3) },
         serving(7),
         ToEdge::Cores(["one:1".to_owned(), "[::1]:2".to_owned()].into()),
+        ToEdge::Format(iris_types::Format::ATTRIBUTES),
         ToEdge::Load(LoadReport {
             load: Load { level: Level::ShedsSends, refused_percent: 9, wait_ms: 70 },
             room: 8,

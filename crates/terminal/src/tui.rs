@@ -125,6 +125,7 @@ struct Screen {
 
 /// An event that wakes the main loop of the full-screen mode. `Client(None)` means that the client has closed, and
 /// `Input(None)` that the terminal has.
+#[allow(clippy::large_enum_variant, reason = "only one exists at a time")]
 enum ScreenEvent {
     Client(Option<Update>),
     Input(Option<Input>),
