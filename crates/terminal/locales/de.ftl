@@ -170,7 +170,7 @@ transfer-running = {$percent} % von {$size}
 transfer-interrupted = unterbrochen, neuer Versuch: {$reason}
 transfer-cancel = /cancel bricht ab
 transfer-failed = {$name}: {$reason}
-transfer-as-file = {$name} lässt sich nicht als Bild senden. /asfile sendet die Datei unverändert, mit Metadaten.
+transfer-as-file = {$name} lässt sich nicht als Bild senden. /original sendet die Datei unverändert, mit Metadaten.
 saved = Gespeichert als {$path}
 no-transfer = Gerade wird keine Datei gesendet oder gespeichert.
 
@@ -266,7 +266,7 @@ command-edit = deine letzte Nachricht ändern
 command-delete = deine letzte Nachricht für alle löschen
 command-forward = die letzte Nachricht an einen Chat der Liste senden
 command-file = eine Datei senden; ein Bild verliert seinen Aufnahmeort
-command-asfile = eine Datei unverändert senden
+command-original = eine Datei unverändert senden
 command-save = die letzte Datei speichern
 command-cancel = Senden oder Speichern einer Datei abbrechen
 command-timer = neue Nachrichten verschwinden lassen, nach 1h bis 90d

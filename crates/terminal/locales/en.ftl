@@ -161,7 +161,7 @@ transfer-running = {$percent} % of {$size}
 transfer-interrupted = interrupted, trying again: {$reason}
 transfer-cancel = /cancel stops it
 transfer-failed = {$name}: {$reason}
-transfer-as-file = {$name} cannot be sent as a picture. /asfile sends it as it is, with its metadata.
+transfer-as-file = {$name} cannot be sent as a picture. /original sends it as it is, with its metadata.
 saved = Saved as {$path}
 no-transfer = No file is being sent or saved.
 
@@ -257,7 +257,7 @@ command-edit = edit your last message
 command-delete = delete your last message for everybody
 command-forward = send the last message to a conversation of the list
 command-file = send a file; a picture loses its location
-command-asfile = send a file as it is
+command-original = send a file as it is
 command-save = save the last file
 command-cancel = stop sending or saving a file
 command-timer = let new messages disappear, after 1h to 90d

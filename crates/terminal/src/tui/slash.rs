@@ -21,7 +21,7 @@ const COMMANDS: [(&str, &str); 46] = [
     ("delete", ""),
     ("forward", "NAME"),
     ("file", "PATH, or \"PATH\" CAPTION"),
-    ("asfile", "PATH"),
+    ("original", "PATH"),
     ("save", "[PATH]"),
     ("cancel", ""),
     ("timer", "8h|7d|off"),
@@ -152,7 +152,7 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
     let rest = rest.trim();
     match name {
         "to" => user(rest).map(SlashCommand::To),
-        "open" | "search" | "react" | "forward" | "file" | "asfile" if rest.is_empty() => Err(usage(name)),
+        "open" | "search" | "react" | "forward" | "file" | "original" if rest.is_empty() => Err(usage(name)),
         "open" => Ok(SlashCommand::Open(rest.to_owned())),
         "next" => Ok(SlashCommand::Next),
         "search" => Ok(SlashCommand::Search(rest.to_owned())),
@@ -164,9 +164,9 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "forward" => Ok(SlashCommand::Message(MessageCommand::Forward(rest.to_owned()))),
         "save" => Ok(SlashCommand::Message(MessageCommand::Save(split_path(rest).0))),
         "receipts" => Ok(SlashCommand::Message(MessageCommand::Receipts)),
-        "file" | "asfile" => {
+        "file" | "original" => {
             let (path, caption) = split_path(rest);
-            Ok(SlashCommand::File { path, caption, as_file: name == "asfile" })
+            Ok(SlashCommand::File { path, caption, as_file: name == "original" })
         }
         "cancel" => Ok(SlashCommand::Cancel),
         "timer" if rest == "off" => Ok(SlashCommand::Timer(None)),
