@@ -26,6 +26,9 @@ pub(super) async fn upload(
             return Ok(());
         }
         let mut done = file.parts() - missing.len() as u32;
+        if done > 0 {
+            server.report(Report::Progress(done)).await;
+        }
         for part in missing {
             let copy = copy.clone();
             let bytes = blocking(move || read_part(&copy, part).map_err(TransferError::unreadable(&copy)));
