@@ -27,6 +27,7 @@ const STANDARD: &[(&str, &str)] = &[
     ("app.browser.test.mjs", "."),
     ("history.browser.test.mjs", "."),
     ("chatting.browser.test.mjs", "people reply, react, edit and delete"),
+    ("files.browser.test.mjs", "a turned photo arrives upright"),
     ("habits.browser.test.mjs", "a chat follows the keyboard"),
     ("habits.browser.test.mjs", "a pasted list is corrected"),
     ("releases.browser.test.mjs", "unsent messages, the draft and the theme are there"),
