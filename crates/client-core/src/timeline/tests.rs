@@ -120,7 +120,7 @@ impl Device {
 
     fn receive(&mut self, messages: &[InboxMessage]) {
         for message in messages {
-            let offset = Offset(self.core.inbox.cursor().0 + 1);
+            let offset = Offset(self.core.inbox.cursor().0 - self.core.inbox.base().0 + 1);
             let entry = Entry::Whole(InboxEntry { offset, item: InboxItem::Message(message.clone()) });
             self.core.store_entries(None, vec![entry], self.now).unwrap();
         }
@@ -303,6 +303,22 @@ fn message_is_erased_at_its_time_with_its_edits_and_never_returns() {
     );
     device.receive(&[first.clone(), stub(&first)]);
     assert!(device.lines().is_empty() && !device.has("secret") && !device.has("hidden"));
+}
+
+#[test]
+fn restore_neither_prolongs_a_message_nor_hides_its_kept_body_from_erasure() {
+    let repeated = disappearing(1, "repeated");
+    let mut device = Device::with(&[repeated.clone(), disappearing(2, "only kept"), text(3, "deleted")]);
+    assert!(device.core.start_over(iris_types::ErrorCode::CursorInvalid.into(), device.now));
+    device.pass(HOUR_MS / 2);
+    device.receive(&[
+        InboxMessage { seq: Seq(2), sent_at: device.now.wall, ..repeated },
+        InboxMessage { seq: Seq(1), ..content(4, "alice", &Content::Deletion { target: target(3) }) },
+    ]);
+    assert_eq!(device.lines(), ["repeated"]);
+    assert!(device.has("only kept") && !device.has("deleted"));
+    device.pass(HOUR_MS / 2 + 2);
+    assert!(device.lines().is_empty() && !device.has("repeated") && !device.has("only kept"));
 }
 
 #[test]
