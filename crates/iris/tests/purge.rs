@@ -1,6 +1,6 @@
 //! The promise of deletion on both engines: after 7 days, the bytes of a removed message are nowhere in the store.
 //!
-//! One worker runs on a simulated clock. The engines get no layer of encryption, so that a search of all their files or
+//! In the tests of a week, one worker runs on a simulated clock. The engines get no layer of encryption, so that a search of all their files or
 //! tables also finds bytes that the engine no longer offers.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
@@ -23,6 +23,10 @@ use iris_types::{
 use iris_worker::{
     Input, Output, Placement, SharedCache, Worker, WorkerConfig, WorkerIndex, WorkerLimits, execute,
 };
+use serde_json::json;
+
+use crate::support::configured::Configured;
+use crate::support::{iris, run};
 
 const HOUR: u64 = 3_600_000;
 const START: u64 = (20_500 * 24 + 12) * HOUR;
@@ -278,4 +282,19 @@ fn removed_bytes_are_in_no_table_of_postgresql_after_seven_days() {
     for kill_step in [None, Some(3)] {
         check_week(PostgresServer::start(""), kill_step);
     }
+}
+
+#[test]
+fn retention_tells_devices_the_end_of_new_messages() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = Configured::new(folder.path(), &[]);
+    server.start();
+    let set = ["admin", "settings", "--set", "retention_days=30", "--config"];
+    assert_eq!(run(iris().args(set).arg(server.file("iris.toml"))).0, Some(0));
+    server.wait_for_log("days to keep messages: 30", 1);
+    let mut anna = server.chat("anna", "phone");
+    server.chat("ben", "phone").ask("send", json!({"to": "anna", "text": "for a month"}), "sent");
+    let message = anna.wait_for("message");
+    let end = message["sent_at"].as_u64().unwrap() + 30 * 24 * HOUR;
+    assert_eq!(message["expires_at"], end, "{message}");
 }

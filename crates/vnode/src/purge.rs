@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use iris_tables::{RunMeta, Table, Window};
 use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX, PURGE_DELAY_DAYS, REMOVAL_ROWS_MAX};
-use iris_types::{Attributes, ConversationId, Timestamp};
+use iris_types::{Attributes, ConversationId, RemovedMessage, Timestamp};
 
 use crate::removal::{Redaction, Removals};
 use crate::rows::PurgeRow;
@@ -74,6 +74,12 @@ impl PurgeRows {
     #[must_use]
     pub fn removal_count(&self) -> usize {
         self.removals.len()
+    }
+
+    /// Returns `true` if a removal row names this message of a conversation.
+    #[must_use]
+    pub fn has_removal(&self, conversation: ConversationId, name: RemovedMessage) -> bool {
+        self.redaction(Cutoff::default()).removed_ids((conversation, name.seq)).any(|id| id == name.id)
     }
 
     /// Returns `true` if there are so many removal rows that the purge must not wait.

@@ -178,7 +178,7 @@ impl Redaction {
                 || self.removed_ids(key).any(|removed| removed == id))
     }
 
-    fn removed_ids(&self, key: MessageKey) -> impl Iterator<Item = MessageId> {
+    pub(crate) fn removed_ids(&self, key: MessageKey) -> impl Iterator<Item = MessageId> {
         self.removals.range((key, Timestamp(0))..=(key, Timestamp(u64::MAX))).map(|(_, id)| *id)
     }
 }

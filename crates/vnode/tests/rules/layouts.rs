@@ -373,7 +373,7 @@ fn purge_rows() -> [PurgeRow; 3] {
 }
 
 fn purge_events() -> Vec<Event> {
-    [false, true]
+    [true, false]
         .into_iter()
         .flat_map(|is_done| purge_rows().map(|row| Event::Purge { row, is_done }))
         .collect()

@@ -20,7 +20,8 @@ use crate::tasks::Task;
 /// Version of the runs in the result of a look-up. It is constant, because authors and ids of messages never change.
 const ANY_RUNS: u64 = 0;
 
-/// Returns the existing messages that the first command in a conversation's queue removes. Fails with `busy` if the
+/// Returns the existing messages that the first command in a conversation's queue removes, except those that a recent
+/// deletion has removed. Fails with `busy` if the
 /// vnode has no room for their rows.
 #[inline]
 pub(crate) fn find_targets(
@@ -64,7 +65,8 @@ fn look_up(
     let mut read =
         TargetsRead { conversation: state.key, pending: front.number, found: Vec::new(), names: Vec::new() };
     let mut keys = Vec::new();
-    for name in names {
+    // Repeated deletions of one message must not use up the rows.
+    for name in names.into_iter().filter(|name| !hosted.purge_rows.has_removal(state.id, *name)) {
         let key = rows::message_key(state.id, name.seq);
         if let Some(send) = conversation.uncommitted.iter().find(|send| send.accepted.seq == name.seq) {
             read.found.extend(RemovalTarget::of(name, &send.accepted.message));

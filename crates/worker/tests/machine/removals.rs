@@ -78,7 +78,7 @@ fn deleted_message_is_a_stub_at_once_and_its_bytes_are_gone_after_a_week() {
         (2, 4_096, false, false),
     ] {
         let mut world = World::new(workers, WorkerLimits { body_copies_bytes_max, ..small() });
-        let group = is_group.then(|| Target::Group(world.group("a", Policy::default(), &["b", "c", "d"])));
+        let group = is_group.then(|| Target::Group(world.group("a", Policy::ADMINS_ADD, &["b", "c", "d"])));
         let to_b = group.clone().unwrap_or(direct("b"));
         let to_a = group.unwrap_or(direct("a"));
         let (kept, removed) = (secret("kept"), secret("removed"));
@@ -122,7 +122,7 @@ fn deleted_message_is_a_stub_at_once_and_its_bytes_are_gone_after_a_week() {
 #[test]
 fn only_the_author_and_admins_remove_and_nobody_removes_a_change_of_the_group() {
     let mut world = World::new(2, small());
-    let group = world.group("owner", Policy::default(), &["admin", "author", "member"]);
+    let group = world.group("owner", Policy::ADMINS_ADD, &["admin", "author", "member"]);
     let change = sent(world.change("owner", group, "role admin admin")).unwrap();
     let to = Target::Group(group);
     for is_flushed in [false, true] {
@@ -198,17 +198,35 @@ fn read_that_outlasts_the_rewrite_still_gets_a_stub() {
 #[test]
 fn many_deletions_start_the_purge_early_and_are_refused_at_the_limit() {
     let mut world = World::new(1, WorkerLimits::default());
-    let targets: Vec<_> = (0..REMOVES_MAX).map(|_| name_of(world.send("a", "a", "text"))).collect();
+    let delete_new = |world: &mut World| {
+        world.answers.clear();
+        let sends: Vec<_> = (0..REMOVES_MAX).map(|_| world.text_for(&direct("a"), "text")).collect();
+        let requests: Vec<_> = sends.into_iter().map(|send| world.begin("a", send)).collect();
+        world.pass(10);
+        let targets: Vec<_> =
+            requests.iter().map(|id| name_of(sent(world.answer(*id).unwrap()).unwrap())).collect();
+        world.delete("a", &direct("a"), &targets)
+    };
     world.hold = vec!["merge"];
     for _ in 0..REMOVAL_ROWS_MAX / REMOVES_MAX {
-        world.pass(100);
-        world.delete("a", &direct("a"), &targets).unwrap();
+        delete_new(&mut world).unwrap();
     }
-    assert_eq!(world.delete("a", &direct("a"), &targets[..1]), Err(ErrorCode::Busy));
-    world.send("a", "a", "texts go on");
+    assert_eq!(delete_new(&mut world), Err(ErrorCode::Busy));
     world.release();
     (0..30).for_each(|_| world.pass(60_000));
-    world.delete("a", &direct("a"), &targets).unwrap();
+    delete_new(&mut world).unwrap();
+}
+
+#[test]
+fn repeated_deletions_of_one_message_take_no_further_rows() {
+    let mut world = World::new(1, small());
+    let target = name_of(world.send("a", "b", "text"));
+    let rows = [(); 2].map(|()| {
+        world.delete("a", &direct("b"), &[target]).unwrap();
+        world.pass_hours(2);
+        world.statistics(|all| all.removal_rows)
+    });
+    assert!(rows[0] > 0 && rows[1] == rows[0], "{rows:?}");
 }
 
 /// Returns a world in which `a` has sent `text` to `b` under a timer of a day.
@@ -246,10 +264,10 @@ fn clock_that_is_wrong_for_a_short_time_hides_messages_but_destroys_none() {
     let text = secret("disappearing");
     let mut world = disappearing(&text, 4_096);
     world.set_retention(Some(30));
+    world.pass_hours(12);
     // The purge of this deletion is due by the wrong clock.
     let mistake = name_of(world.send("a", "b", "mistake"));
     world.delete("a", &direct("b"), &[mistake]).unwrap();
-    world.pass_hours(3);
     let purges = world.statistics(|all| all.purges);
     // A second jump does not confirm the first one.
     for _ in 0..3 {
@@ -269,7 +287,7 @@ fn clock_that_is_wrong_for_a_short_time_hides_messages_but_destroys_none() {
 fn retention_covers_older_messages_and_previews_and_can_be_taken_back_for_an_hour() {
     let mut world = World::new(2, small());
     let (old, young) = (secret("old"), secret("young"));
-    let group = world.group("a", Policy::default(), &["c"]);
+    let group = world.group("a", Policy::ADMINS_ADD, &["c"]);
     world.say("a", group, &old).unwrap();
     world.send("a", "b", &old);
     world.settle();
@@ -355,7 +373,7 @@ fn exactly_the_removed_messages_are_stubs_and_purged_whenever_the_server_is_kill
         let mut random = fastrand::Rng::with_seed(seed);
         let body_copies_bytes_max = if seed % 2 == 0 { 4_096 } else { 0 };
         let mut world = World::new(2, WorkerLimits { body_copies_bytes_max, ..small() });
-        let group = Target::Group(world.group("a", Policy::default(), &["b", "c"]));
+        let group = Target::Group(world.group("a", Policy::ADMINS_ADD, &["b", "c"]));
         let mut model: Vec<Modelled> = Vec::new();
         for step in 0..50 {
             match random.u8(..4) {
