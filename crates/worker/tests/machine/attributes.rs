@@ -55,7 +55,7 @@ fn quiet_message_is_delivered_but_neither_unread_nor_the_last_message() {
     {
         let mut world = World::new(workers, WorkerLimits { body_copies_bytes_max, ..small() });
         let (to_b, to_a) = if is_group {
-            let group = Target::Group(world.group("a", Policy::default(), &["b", "c", "d"]));
+            let group = Target::Group(world.group("a", Policy::ADMINS_ADD, &["b", "c", "d"]));
             (group.clone(), group)
         } else {
             (Target::User(user("b")), Target::User(user("a")))
@@ -88,7 +88,7 @@ fn quiet_message_is_delivered_but_neither_unread_nor_the_last_message() {
 #[test]
 fn group_receipts_are_about_the_last_message_that_is_not_quiet() {
     let mut world = World::new(1, small());
-    let group = world.group("a", Policy::default(), &["b"]);
+    let group = world.group("a", Policy::ADMINS_ADD, &["b"]);
     let text = world.say("a", group, "text").unwrap();
     let send = quiet(to_group(world.id(), group, "reaction"));
     let reaction = world.send_as("a", send).unwrap();
@@ -110,7 +110,7 @@ fn timer_stamps_later_messages_that_are_not_quiet_until_it_is_turned_off() {
     for is_group in [false, true] {
         let mut world = World::new(2, small());
         let (to_b, to_a) = if is_group {
-            let group = Target::Group(world.group("a", Policy::default(), &["b"]));
+            let group = Target::Group(world.group("a", Policy::ADMINS_ADD, &["b"]));
             (group.clone(), group)
         } else {
             (Target::User(user("b")), Target::User(user("a")))
@@ -152,7 +152,7 @@ fn timer_stamps_later_messages_that_are_not_quiet_until_it_is_turned_off() {
 #[test]
 fn only_admins_set_the_timer_of_a_group() {
     let mut world = World::new(1, small());
-    let group = world.group("a", Policy::default(), &["b"]);
+    let group = world.group("a", Policy::ADMINS_ADD, &["b"]);
     let set = |world: &mut World, who| {
         let send = timer(to_group(world.id(), group, "on"), 3_600);
         world.send_as(who, send).err()
