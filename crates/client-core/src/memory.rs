@@ -252,7 +252,10 @@ impl MemoryDatabase {
             StoreOperation::DropReadMark(target) => drop(self.read_marks.remove(&target)),
             StoreOperation::PutKeys { name, bytes: Some(bytes) } => drop(self.keys.insert(name, bytes)),
             StoreOperation::PutKeys { name, bytes: None } => drop(self.keys.remove(&name)),
-            StoreOperation::PutDecrypted(message) => self.put_received(&message),
+            StoreOperation::PutDecrypted(message) => {
+                self.targets.insert(message.conversation, message.with.target(message.conversation));
+                self.put_received(&message);
+            }
             StoreOperation::Timeline(operation) => return self.change_timeline(operation),
             StoreOperation::ReadMessages { after, limit } => return Some(self.read_messages(after, limit)),
             StoreOperation::Erase(messages) => messages.into_iter().for_each(|message| self.erase(message)),

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::clients::{assert_calm, start_old};
 use crate::bot::{Bot, answer};
 use crate::conversations::{at, event, post, start, texts, timeline_when};
-use crate::encryption::{client_of, group, hear, history, say, synced};
+use crate::encryption::{client_of, group, hear, say, synced};
 use crate::support::{Chat, DevServer, iris, run};
 
 /// The bot as Iris 0.2 has it, in the form of `git show`.
@@ -53,8 +53,10 @@ fn client_of_the_release_chats_along_without_an_alarm_and_sees_all_after_its_upg
     for chat in [&mut alice, &mut bob] {
         hear(chat, "back");
     }
-    let old_history = history(&mut carol, &tea);
-    let readable: Vec<&String> = old_history.iter().filter(|text| *text != "unsupported").collect();
+    let before = carol.seen.len();
+    carol.ask("history", at(&tea, json!({"limit": 100})), "history_end");
+    let readable: Vec<&str> =
+        carol.seen[before..].iter().filter_map(|event| event["message"]["text"].as_str()).collect();
     assert_eq!(readable, ["**Tea**, @bob?", "yes", "stamped", "last", "back"]);
     assert_calm(&[&alice, &bob, &carol]);
 
@@ -80,9 +82,8 @@ fn bot_of_the_release_catches_up_over_pages_of_changes_and_answers_replies() {
     let mut alice = synced(start(&server, "alice", "a"));
     let with_bot = json!({"with": "dicebot"});
     let hello = post(&mut alice, "alice", "send", json!({"to": "dicebot", "text": "hello"}));
-    alice.patience *= 4;
     for _ in 0..page {
-        alice.command(&json!({"react": at(&with_bot, json!({"message": hello, "emoji": ["👋"]}))}));
+        post(&mut alice, "alice", "react", at(&with_bot, json!({"message": hello, "emoji": ["👋"]})));
     }
     let withdrawn = post(&mut alice, "alice", "send", json!({"to": "dicebot", "text": "!roll"}));
     post(&mut alice, "alice", "delete", at(&with_bot, json!({"message": withdrawn})));
