@@ -3,9 +3,13 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use iris_client_core::{MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry, is_kept};
-use iris_types::limits::CLIENT_CACHE_BYTES;
-use iris_types::{Body, ConversationId, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, UserId};
+use iris_client_core::{
+    MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry, is_hidden, is_kept,
+};
+use iris_types::limits::{CLIENT_CACHE_BYTES, PAGE_ITEMS_MAX};
+use iris_types::{
+    Body, ConversationId, ConversationSummary, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, UserId,
+};
 use redb::{Database as Engine, ReadableDatabase, ReadableTable};
 
 use crate::files::{Folder, Upload, UploadChange};
@@ -132,16 +136,25 @@ impl Database {
         }
     }
 
-    /// Returns the body of a message by `from`, if this device has decrypted or written it. Blocks.
-    pub(crate) fn decrypted(
-        &self,
-        conversation: ConversationId,
-        seq: Seq,
-        from: &UserId,
-    ) -> Result<Option<Body>, DatabaseError> {
-        let row = self.engine.begin_read()?.open_table(MESSAGES)?.get((&conversation.0, seq.0))?;
-        let entry = row.and_then(|row| decode_entry(seq, row.value(), &self.user)).map(|(entry, _)| entry);
-        Ok(entry.filter(|entry| entry.from == *from && is_kept(entry.body.kind())).map(|entry| entry.body))
+    /// Returns the body of a conversation's last message, if this device has decrypted or written it. Blocks.
+    ///
+    /// The summary has its author and time, but not its `seq`, because edits and reactions may have followed it.
+    pub(crate) fn last_message(&self, summary: &ConversationSummary) -> Result<Option<Body>, DatabaseError> {
+        let ConversationSummary { conversation, last_seq, last, .. } = summary;
+        let messages = self.engine.begin_read()?.open_table(MESSAGES)?;
+        for row in
+            messages.range((&conversation.0, 0)..=(&conversation.0, last_seq.0))?.rev().take(PAGE_ITEMS_MAX)
+        {
+            let (key, row) = row?;
+            if let Some((entry, _)) = decode_entry(Seq(key.value().1), row.value(), &self.user)
+                && entry.sent_at <= last.sent_at
+                && !is_hidden(&entry.body)
+            {
+                let is_last = entry.sent_at == last.sent_at && entry.from == last.from;
+                return Ok((is_last && is_kept(entry.body.kind())).then_some(entry.body));
+            }
+        }
+        Ok(None)
     }
 
     fn counter(&self, name: &str) -> Result<Option<u64>, DatabaseError> {

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionStatus, is_hidden, show};
+use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionStatus, show};
 use iris_types::limits::{KEY_WAIT_MS_MAX, QUERIES_MAX};
 use iris_types::{BodyKind, ConversationSummary, Monotonic};
 
@@ -84,8 +84,7 @@ fn fill(mut lists: Vec<ClientEvent>, database: &Database) -> Result<Vec<ClientEv
     for list in &mut lists {
         if let ClientEvent::Conversations { items, .. } = list {
             for item in items.iter_mut().filter(|item| lacks_preview(item)) {
-                let body = database.decrypted(item.conversation, item.last_seq, &item.last.from)?;
-                if let Some(mut body) = body.filter(|body| !is_hidden(body)) {
+                if let Some(mut body) = database.last_message(item)? {
                     show(&mut body);
                     item.last.kind = body.kind();
                     item.last.text = body.preview();

@@ -109,6 +109,12 @@ fn reply_edit_and_reaction_look_the_same_on_all_devices_and_only_texts_are_unrea
     );
     assert_eq!(event(&mut bob, "edited", |_| true)["text"], "Tea at **five**?");
     assert_eq!((unread(&mut alice), unread(&mut bob)), (json!(1), unread_before));
+    for chat in [&mut alice, &mut bob] {
+        assert_eq!(
+            chat.ask("conversations", json!({}), "conversations")["items"][0]["last"]["text"],
+            "Yes, @alice"
+        );
+    }
     let foreign = bob.ask("edit", at(&with_alice, json!({"message": question, "text": "No tea"})), "sent");
     assert!(foreign["name"].is_string(), "{foreign}");
 
