@@ -58,8 +58,14 @@ impl Timers {
         let bytes = Writer::stored(KIND, |writer| {
             writer.bytes(&conversation.0).u64(rank.0).bytes(&rank.1).u32(lifetime.unwrap_or(0));
         });
-        let name = format!("{PREFIX}{:032x}", u128::from_be_bytes(conversation.0));
-        outputs.store(StoreOperation::PutKeys { name, bytes: Some(bytes) });
+        outputs.store(StoreOperation::PutKeys { name: name(conversation), bytes: Some(bytes) });
+    }
+
+    /// Forgets the timer of a group that the user enters again, because it may have changed meanwhile.
+    pub(crate) fn forget(&mut self, group: ConversationId, outputs: &mut TurnOutputs) {
+        if self.0.remove(&group).is_some() {
+            outputs.store(StoreOperation::PutKeys { name: name(group), bytes: None });
+        }
     }
 
     fn read(&mut self, bytes: &[u8]) -> Result<(), Malformed> {
@@ -70,4 +76,8 @@ impl Timers {
         self.0.insert(conversation, (rank, lifetime));
         Ok(())
     }
+}
+
+fn name(conversation: ConversationId) -> String {
+    format!("{PREFIX}{:032x}", u128::from_be_bytes(conversation.0))
 }

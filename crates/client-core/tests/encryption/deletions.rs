@@ -1,7 +1,7 @@
 //! Deleted and disappearing messages: stubs in the transcript, timers, and restores of the server.
 
 use iris_client_core::{Alarm, Content, Draft, EncryptionQuery, NewMessage, Reference};
-use iris_types::{Attributes, Policy, RemovedMessage, Seq, Timer};
+use iris_types::{Attributes, GroupChange, Policy, RemovedMessage, Seq, Timer};
 
 use super::chat::*;
 use super::content::{
@@ -179,4 +179,17 @@ fn restore_neither_repeats_an_expired_message_nor_extends_a_lifetime() {
     assert_eq!(history(&mut world, BOB, &to("alice")), ["alive"]);
     assert_eq!(world.devices[ALICE].core.losses(), []);
     assert_quiet(&world);
+}
+
+#[test]
+fn member_who_comes_back_does_not_keep_the_former_timer() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let (id, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
+    send(&mut world, ALICE, &group, Draft::timer(Some(3_600)).unwrap());
+    assert_eq!(world.devices[BOB].core.timer(id), Some(3_600));
+    change(&mut world, ALICE, id, GroupChange::Remove(user("bob")));
+    send(&mut world, ALICE, &group, Draft::timer(None).unwrap());
+    change(&mut world, ALICE, id, GroupChange::Add(user("bob")));
+    world.calm();
+    assert_eq!(world.devices[BOB].core.timer(id), None);
 }

@@ -220,6 +220,9 @@ impl ClientCore {
         if !is_known && change.is_none() && !is_encrypted {
             return Ok(());
         }
+        if let Some(encryption) = self.encryption.as_mut().filter(|_| is_entry) {
+            encryption.timers.forget(message.conversation, &mut self.outputs);
+        }
         if let Some(change) = &change
             && let Some(Err(halt)) =
                 self.with_conversation(&target, now, |it, w| it.await_removal(w, message, change, patience))
