@@ -158,7 +158,6 @@ fn change(
 ) -> FileEvent {
     conversation.last_change = chunk;
     let uploads: &mut Uploads = conversation.uploads.get_or_insert_default();
-    uploads.changed_in = chunk;
     apply(uploads);
     FileEvent { stored, row, uploads: uploads.encode() }
 }

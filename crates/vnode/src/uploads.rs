@@ -5,7 +5,6 @@ use iris_types::files::StoredFile;
 use iris_types::limits::UNBOUND_FILE_MS;
 use iris_types::{ConversationId, FileId, Timestamp, UserId};
 
-use crate::ChunkNumber;
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 
 /// The size of all files of a conversation, and its uploads that have no message yet.
@@ -17,8 +16,6 @@ use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 pub struct Uploads {
     pub(crate) bytes: u64,
     pub(crate) unbound: Vec<Unbound>,
-    /// Chunk of the last change since the conversation was loaded. It is not stored.
-    pub changed_in: ChunkNumber,
 }
 
 /// An upload that has no message yet. It stays after it has expired, until it is released.

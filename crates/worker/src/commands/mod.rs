@@ -6,7 +6,7 @@ pub(crate) mod queue;
 pub(crate) mod recipients;
 pub(crate) mod run;
 
-use iris_types::files::{CreateFile, OpenFile, StoredFile};
+use iris_types::files::{CreateFile, OpenFile};
 use iris_types::keys::{PutKeyEvent, PutKeyEventPart, ReadKeyEvent, ReadKeyLog};
 use iris_types::request::{
     BlockUser, ConnectionId, Login, ReadHistory, ReadReceipts, ReadRoster, Registration, Request, RequestId,
@@ -23,6 +23,7 @@ use iris_vnode::removal::RemovalTarget;
 use crate::admin::{AdminCommand, AdminId};
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, ReplyTo, WatchPresence};
+use crate::files::state::Collection;
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
 use crate::regions::cells::state::TwinStream;
 
@@ -209,7 +210,7 @@ pub(crate) enum ConversationCommand {
     CreateFile(CreateFile),
     OpenFile(OpenFile),
     /// Releases a file if it is no longer needed. Only the collector's command becomes this one.
-    CollectFile(StoredFile),
+    CollectFile(Collection),
 }
 
 impl ConversationCommand {

@@ -185,7 +185,9 @@ fn run_conversation_command(
             decide_create_file(vnodes, cx, slot, &caller, &author, &create)
         }
         ConversationCommand::OpenFile(open) => run_open_file(vnodes, cx, slot, caller, &open),
-        ConversationCommand::CollectFile(stored) => run_collect_file(vnodes, cx, slot, caller, stored),
+        ConversationCommand::CollectFile(collection) => {
+            run_collect_file(vnodes, cx, slot, caller, collection)
+        }
     }
 }
 

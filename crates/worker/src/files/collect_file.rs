@@ -1,19 +1,21 @@
 //! Handles the collector's question whether a file is still needed, and releases it if it is not.
 
+use iris_types::Target;
 use iris_types::files::StoredFile;
 use iris_vnode::account::AccountAnswer;
 use iris_vnode::{ChunkNumber, files, rows};
 
 use super::NOT_LOADED;
 use super::read::read_file;
-use super::state::{Found, Purpose};
+use super::state::{Collection, Ended, Found, Purpose};
 use crate::admin::AdminAnswer;
 use crate::answers::after_commit;
-use crate::commands::Caller;
+use crate::commands::enqueue::conversation_command;
+use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::ephemeral::ReplyTo;
 use crate::log::commit::commit;
-use crate::memory::refs::{ConversationKey, ConversationRef};
+use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Effect;
 
@@ -22,8 +24,9 @@ pub(crate) fn run_collect_file(
     cx: &mut Context,
     slot: ConversationRef,
     caller: Caller,
-    stored: StoredFile,
+    collection: Collection,
 ) {
+    let Collection { stored, ended } = collection;
     let state = vnodes.conversations.get(slot);
     let Some((state, conversation)) = state.and_then(|state| Some((state, state.conversation.as_ref()?)))
     else {
@@ -32,48 +35,37 @@ pub(crate) fn run_collect_file(
     if conversation.id != stored.conversation {
         return keep(cx, &caller);
     }
+    let vnode = state.vnode;
+    if let Some(Ended { size, read_at }) = ended {
+        // Another collector may have released this file since the read. Its size must not be given back twice.
+        let is_current = vnodes.get(vnode).is_some_and(|hosted| hosted.file_released_in <= read_at);
+        return if is_current { release(vnodes, cx, slot, &caller, stored, size) } else { keep(cx, &caller) };
+    }
     let unbound =
         files::unbound(conversation).iter().find(|upload| upload.stored_in(conversation.id) == stored);
     match unbound.map(|upload| (upload.is_expired(cx.clocks.now), upload.size)) {
         Some((true, size)) => release(vnodes, cx, slot, &caller, stored, size),
         Some((false, _)) => keep(cx, &caller),
         None => {
-            let vnode = state.vnode;
-            let purpose = Purpose::Collect { conversation: state.key, read_at: cx.log.committed };
-            read_file(
-                vnodes,
-                cx,
-                caller,
-                vnode,
-                rows::file_key(stored)..rows::key_behind_file(stored),
-                purpose,
-            );
+            let keys = rows::file_key(stored)..rows::key_behind_file(stored);
+            let purpose = Purpose::Collect { read_at: cx.log.committed };
+            read_file(vnodes, cx, caller, vnode, keys, purpose);
         }
     }
 }
 
-/// Releases `ended`, a file whose message is gone. Its row was read when `read_at` was the last committed chunk.
-///
-/// If the conversation's files have changed since, another collector may have released this one. It is then left for the
-/// next collection, so that its size is not given back twice.
+/// Queues the release of a file whose message is gone. Its conversation may have left the memory during the read.
 pub(super) fn finish_collect(
     vnodes: &mut Vnodes,
     cx: &mut Context,
-    caller: &Caller,
-    conversation: ConversationKey,
+    caller: Caller,
+    found: Found,
     read_at: ChunkNumber,
-    ended: &Found,
 ) {
-    let slot = vnodes.conversation_index.get(&conversation).copied().filter(|slot| {
-        let state = vnodes.conversations.get(*slot).filter(|state| vnodes.accepts(state.vnode));
-        let loaded = state.and_then(|state| state.conversation.as_ref());
-        loaded
-            .is_some_and(|loaded| loaded.uploads.as_ref().is_none_or(|uploads| uploads.changed_in <= read_at))
-    });
-    match slot {
-        Some(slot) => release(vnodes, cx, slot, caller, ended.stored, ended.row.size),
-        None => keep(cx, caller),
-    }
+    let Found { stored, row } = found;
+    let target = row.other.map_or(Target::Group(stored.conversation), Target::User);
+    let collection = Collection { stored, ended: Some(Ended { size: row.size, read_at }) };
+    conversation_command(vnodes, cx, caller, &target, ConversationCommand::CollectFile(collection));
 }
 
 pub(super) fn keep(cx: &mut Context, caller: &Caller) {
@@ -93,6 +85,9 @@ fn release(
     let loaded = state.and_then(|state| Some((state.vnode, state.conversation.as_mut()?)));
     let Some((vnode, conversation)) = loaded else { return cx.defect(NOT_LOADED) };
     let event = files::release(conversation, stored, size, chunk);
+    if let Some(hosted) = vnodes.get_mut(vnode) {
+        hosted.file_released_in = chunk;
+    }
     commit(vnodes, cx, vnode, event.into(), None);
     answer(cx, caller, true, chunk);
 }

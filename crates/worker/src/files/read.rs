@@ -71,8 +71,8 @@ pub(crate) fn file_rows_read(
             finish_open(cx, &caller, Some(&found), may_read)
         }
         (Purpose::Open { may_read, .. }, Ok(_)) => finish_open(cx, &caller, None, may_read),
-        (Purpose::Collect { conversation, read_at }, Ok(Some((found, false)))) => {
-            finish_collect(vnodes, cx, &caller, conversation, read_at, &found)
+        (Purpose::Collect { read_at }, Ok(Some((found, false)))) => {
+            finish_collect(vnodes, cx, caller, found, read_at)
         }
         (Purpose::Collect { .. }, Ok(_)) => keep(cx, &caller),
     }

@@ -1,11 +1,9 @@
-//! The state of a read of a file's row and message.
+//! The state of a read of a file's row and message, and of its collection.
 
 use iris_types::Seq;
 use iris_types::files::StoredFile;
 use iris_vnode::ChunkNumber;
 use iris_vnode::rows::FileRow;
-
-use crate::memory::refs::ConversationKey;
 
 /// A read that is under way.
 #[derive(Debug)]
@@ -20,7 +18,7 @@ pub(super) enum Purpose {
     /// The caller may read the messages in the ranges `visible`, once the chunk `may_read` is committed.
     Open { visible: Vec<(Seq, Seq)>, may_read: ChunkNumber },
     /// The read began when `read_at` was the last committed chunk.
-    Collect { conversation: ConversationKey, read_at: ChunkNumber },
+    Collect { read_at: ChunkNumber },
 }
 
 /// A file that is bound to a message.
@@ -28,4 +26,25 @@ pub(super) enum Purpose {
 pub(super) struct Found {
     pub(super) stored: StoredFile,
     pub(super) row: FileRow,
+}
+
+/// The collector's question about a file.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Collection {
+    pub(super) stored: StoredFile,
+    /// `None` until a read has shown that the file's message is gone.
+    pub(super) ended: Option<Ended>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Ended {
+    pub(super) size: u64,
+    /// Last committed chunk when the read began.
+    pub(super) read_at: ChunkNumber,
+}
+
+impl Collection {
+    pub(crate) const fn of(stored: StoredFile) -> Self {
+        Self { stored, ended: None }
+    }
 }

@@ -14,7 +14,7 @@ use iris_vnode::page::Row;
 use iris_vnode::purge::PurgeRows;
 use iris_vnode::stream_ends::StreamEnds;
 use iris_vnode::streams::{Incoming, Outgoing};
-use iris_vnode::{Event, Map};
+use iris_vnode::{ChunkNumber, Event, Map};
 
 use crate::calls::blocks::SharedCache;
 use crate::memory::refs::UserRef;
@@ -59,6 +59,8 @@ pub(crate) struct Vnode {
     /// Users and groups with receipts that are not sent yet.
     pub(crate) owed_receipts: OwedReceipts,
     pub(crate) purge_rows: PurgeRows,
+    /// Chunk in which this worker has last released a file of the vnode.
+    pub(crate) file_released_in: ChunkNumber,
     /// Users whose cursors or devices have changed since the last flush began. The next flush leaves out the inbox
     /// entries that all devices of such a user have acknowledged.
     pub(crate) users_with_new_cursors: std::collections::BTreeSet<UserRef>,
@@ -127,6 +129,7 @@ impl Vnode {
             stream_ends,
             owed_receipts: OwedReceipts::default(),
             purge_rows: PurgeRows::default(),
+            file_released_in: ChunkNumber::default(),
             users_with_new_cursors: std::collections::BTreeSet::new(),
         }
     }

@@ -14,6 +14,7 @@ use crate::commands::enqueue::{conversation_change, conversation_command};
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::ephemeral::ReplyTo;
+use crate::files::state::Collection;
 use crate::loading::state::Listing;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::change_group::change_group;
@@ -59,7 +60,8 @@ pub(crate) fn run_group_command(
         }
         GroupCommand::CollectFile { stored, other } => {
             let target = other.map_or(Target::Group(stored.conversation), Target::User);
-            conversation_command(vnodes, cx, caller, &target, ConversationCommand::CollectFile(stored));
+            let command = ConversationCommand::CollectFile(Collection::of(stored));
+            conversation_command(vnodes, cx, caller, &target, command);
         }
         GroupCommand::Read { group, after } => {
             conversation_command(

@@ -204,6 +204,30 @@ fn deleted_file_is_gone_at_once_and_gives_its_quota_back_once() {
 }
 
 #[test]
+fn two_collectors_release_a_file_once() {
+    let mut world = with_quota(100, 3);
+    world.upload("a", &direct("b"), 1, MIB).unwrap();
+    let first = world.send_file("a", &direct("b"), 1).unwrap();
+    let deletion =
+        removing(message(world.id(), "b", "deletion"), &[RemovedMessage::new(first.seq, first.id)]);
+    world.send_as("a", deletion).unwrap();
+    let listed = world.files().remove(0);
+    world.settle();
+    world.restart_without_cache();
+    world.hold = vec!["load"];
+    for id in [1, 2] {
+        let call = AccountCall::CollectFile { stored: listed.stored, other: listed.other.clone() };
+        let command = AdminCommand::of_account_call(user("a"), call);
+        world.tell_user("a", Input::Admin { id: AdminId(id), command });
+    }
+    world.release();
+    let answers: Vec<_> = world.admin.drain(..).map(|answer| answer.of_account_call()).collect();
+    let count =
+        |is_released| answers.iter().filter(|it| **it == AccountAnswer::Collected { is_released }).count();
+    assert_eq!((count(true), count(false)), (1, 1));
+}
+
+#[test]
 fn file_ends_with_its_disappearing_message() {
     // After four days, the purge has replaced the message by a stub.
     for hours in [48, 5 * 24] {
