@@ -9,8 +9,8 @@ import { giveKeys } from './sdkclient.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
 const ACCENTED = [...'áƀçðéƒĝĥíĵķĺɱñóþǫŕšţúṽŵẋýž'];
-/** Words that are the same in every language. */
-const UNTRANSLATED = /Iris|English|Deutsch|[KMGT]iB|localhost|Chrome|Linux|Android/g;
+/** Names, which are the same in every language. */
+const UNTRANSLATED = /Iris|English|Deutsch|[KMGT]iB|localhost|Chrome|Linux|Android|Anna Schmidt|Ben Weber|web-[0-9a-f]+/g;
 
 /** Replaces each letter, and doubles most vowels, which makes a text about a third longer. */
 function pseudo(text) {

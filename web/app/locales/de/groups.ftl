@@ -2,6 +2,7 @@
 
 names-names-1-64-letters = Namen haben 1 bis 64 Buchstaben, Ziffern oder . _ @ + -
 names-there-more-than-one = Es gibt mehrere: { $users }. Wähle eine Person.
+names-found = Gefunden: { $name }
 names-searching = Suche …
 names-do-not-know-anybody = Du kennst noch niemanden namens { $user }. Prüfe jeden Buchstaben, auch die Großschreibung: Iris weiß nicht, ob es diese Person gibt.
 colleagues-everybody = Alle

@@ -24,6 +24,7 @@ account-link-does-not-bring = Dieser Link bringt deine früheren Nachrichten nic
 account-recovery-key-brings-them = Auch dein Wiederherstellungsschlüssel bringt sie zurück.{" "}
 account-if-still-device-on = { $warning } Hast du noch ein Gerät, auf dem du sie gelesen hast, öffne den Link dort, oder melde dich als Nächstes dort an. { $key }Sonst sind sie endgültig verloren.
 account-i-still-my-passkey = Ich habe meinen Passkey noch: Nachrichten behalten
+account-welcome-name = Willkommen, { $name }
 account-welcome-back = Willkommen zurück, { $name }
 account-choose-how-sign-in = Wähle, wie du dich künftig anmeldest. Dein bisheriges Passwort oder dein Passkey endet, und deine anderen Geräte werden abgemeldet.
 account-to = {" "}bei { $organisation }

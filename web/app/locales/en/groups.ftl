@@ -2,6 +2,7 @@
 
 names-names-1-64-letters = Names have 1 to 64 letters, digits or . _ @ + -
 names-there-more-than-one = There is more than one: { $users }. Choose one.
+names-found = Found: { $name }
 names-searching = Searching…
 names-do-not-know-anybody = You do not know anybody called { $user } yet. Check each letter, also capitals: Iris cannot tell whether there is such a person.
 colleagues-everybody = Everybody

@@ -24,6 +24,7 @@ account-link-does-not-bring = This link does not bring back your earlier message
 account-recovery-key-brings-them = Your recovery key brings them back too.{" "}
 account-if-still-device-on = { $warning } If you still have a device on which you have read them, open the link there, or sign in there next. { $key }Otherwise they are gone for good.
 account-i-still-my-passkey = I still have my passkey: keep my messages
+account-welcome-name = Welcome, { $name }
 account-welcome-back = Welcome back, { $name }
 account-choose-how-sign-in = Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.
 account-to = {" "}to { $organisation }

@@ -135,7 +135,7 @@ function Choice({ link, owner, profile, signedIn }: Props & { link: string; owne
   const organisation = useOrganisation();
   return (
     <>
-      <h1>{recovery ? t('account-welcome-back', { name }) : `Welcome, ${name}`}</h1>
+      <h1>{recovery ? t('account-welcome-back', { name }) : t('account-welcome-name', { name })}</h1>
       <p>
         {recovery
           ? t('account-choose-how-sign-in')

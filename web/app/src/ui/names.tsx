@@ -50,7 +50,7 @@ export function PersonName({ user }: { user: string }) {
 /** Stands below a field, also while nothing is wrong: it says which names there are. */
 export function NameHint({ id, typed }: { id?: string; typed: Typed }) {
   const isWrong = typed.is === 'invalid' || typed.is === 'nobody' || (typed.is === 'ambiguous' && !hasDirectory());
-  const found = typed.is === 'known' ? `Found: ${displayName(typed.user)}` : t('names-type-first-letters-of');
+  const found = typed.is === 'known' ? t('names-found', { name: displayName(typed.user) }) : t('names-type-first-letters-of');
   return (
     <p id={id} class={`hint${isWrong ? ' is-wrong' : ''}`} role="status">
       {hasDirectory() && (typed.is === 'known' || typed.is === 'nothing') ? found : aboutName(typed)}
