@@ -38,8 +38,9 @@ struct Client {
 
 impl Bucket<'_> {
     pub(crate) fn open(self) -> Result<AmazonS3, FileStoreError> {
-        // A device repeats a request that fails, so the store's own attempts would only keep its memory longer.
-        let retry = RetryConfig { max_retries: 1, ..RetryConfig::default() };
+        // A device repeats a request that fails, so the library's own attempts would only keep its memory longer, and
+        // each would be a line in the log.
+        let retry = RetryConfig { max_retries: 0, ..RetryConfig::default() };
         // The signature covers the host without the usual port.
         let usual_port = if self.tls.is_some() { ":443" } else { ":80" };
         let endpoint = self.endpoint.trim_end_matches('/');

@@ -72,7 +72,7 @@ impl<S: Read + Write> Browser<S> {
             capabilities: Capabilities::ALL,
             token: token.to_owned().into_bytes().into(),
             device: DeviceId::new("browser").unwrap(),
-            nonce: [7; 16],
+            nonce: *iris_server_files::random().unwrap(),
             at: Timestamp(u64::try_from(now.as_millis()).unwrap()),
         };
         let mut browser = Self { socket, machine: ClientConnection::new(login, Monotonic(0)) };

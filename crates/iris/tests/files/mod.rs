@@ -21,8 +21,9 @@ use iris_types::{Attributes, FileId};
 
 use self::device::{Device, contents, response};
 use crate::backup::done;
+use crate::support::configured::Configured;
 use crate::support::findings::wrong_clock;
-use crate::support::{DevServer, PATIENCE};
+use crate::support::{DevServer, PATIENCE, iris, run};
 
 /// Starts a server with few vnodes. `section` is its configuration of files.
 fn start(directory: &Path, section: &str) -> DevServer {
@@ -85,25 +86,49 @@ fn deletes_files_without_a_message(mut server: DevServer, stored: impl Fn() -> S
     wait_until_left([true, false, false]);
 }
 
-/// Moves a server with two files to one with the configuration `section`, directly and through an export.
-fn moves_every_file(folder: &Path, mut old: DevServer, sections: [&str; 2]) {
+/// Writes the configuration with which commands find the data of `iris dev` in `directory`, and returns its path.
+fn configuration(directory: &Path, section: &str) -> String {
+    let path = |name| format!("'{}'", directory.join(name).display());
+    let data = path("data");
+    let key = path("master.key");
+    let before_admin = format!("{section}[admin]");
+    let changes = [
+        ("\"data\"", data.as_str()),
+        ("\"master.key\"", key.as_str()),
+        ("vnodes = 256", "vnodes = 8"),
+        ("[admin]", before_admin.as_str()),
+    ];
+    Configured::new(&directory.with_extension("commands"), &changes).file("iris.toml").display().to_string()
+}
+
+/// Moves a server with two files to a second one directly, and to a third through an export. `sections` are their
+/// configurations of files.
+fn moves_every_file(folder: &Path, sections: [&str; 3]) {
+    let admin = |arguments: &[&str]| {
+        let (code, said, errors) = run(iris().arg("admin").args(arguments));
+        assert_eq!(code, Some(0), "{said}{errors}");
+    };
+    let mut old = start(&folder.join("old"), sections[0]);
     let sizes = [(1, MIB + 7), (2, 3)];
     let mut alice = Device::log_in(&old, "alice");
     for (number, size) in sizes {
         alice.send_file("bob", number, &contents(size));
     }
+    drop(alice);
     assert_eq!(old.stop(), Some(0));
+    let from = configuration(old.directory(), sections[0]);
     let export = folder.join("export").display().to_string();
-    done(&old, &["admin", "export", "--to", &export]);
+    admin(&["export", "--to", &export, "--config", &from]);
     let key = old.directory().join("master.key").display().to_string();
-    let directory = old.directory().display().to_string();
-    let sources = [&["--from", &directory][..], &["--from", &export, "--master-key-file", &key]];
-    for (number, (source, section)) in sources.into_iter().zip(sections).enumerate() {
-        let mut new = start(&folder.join(format!("new-{number}")), section);
-        assert_eq!(new.stop(), Some(0));
-        std::fs::remove_dir_all(new.data()).unwrap();
-        done(&new, &[&["admin", "import"], source].concat());
-        new.restart();
+    let direct: &[&str] = &["--from", &from];
+    let exported: &[&str] = &["--from", &export, "--master-key-file", &key];
+    for (name, source, section) in [("second", direct, sections[1]), ("third", exported, sections[2])] {
+        let directory = folder.join(name);
+        std::fs::create_dir(&directory).unwrap();
+        std::fs::copy(&key, directory.join("master.key")).unwrap();
+        let to = configuration(&directory, section);
+        admin(&[&["import", "--config", to.as_str()][..], source].concat());
+        let new = start(&directory, section);
         for (number, size) in sizes {
             assert!(download(&new, number) == contents(size));
         }
@@ -153,7 +178,7 @@ fn files_without_a_message_are_deleted() {
 #[test]
 fn import_brings_every_file() {
     let folder = tempfile::tempdir().unwrap();
-    moves_every_file(folder.path(), start(&folder.path().join("old"), ""), ["", ""]);
+    moves_every_file(folder.path(), [""; 3]);
 }
 
 #[test]
@@ -203,6 +228,7 @@ fn restored_backup_opens_every_file_and_names_a_damaged_part() {
     assert_eq!(alice.create("bob", 2, unfinished.len()).unwrap().put(0, &unfinished[..MIB]), 204);
     done(&server, &["backup", "--to", to]);
     alice.delete("bob", sent);
+    drop(alice);
     assert_eq!(server.stop(), Some(0));
     std::fs::remove_dir_all(server.data()).unwrap();
     done(&server, &["restore", to]);

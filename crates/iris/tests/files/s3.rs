@@ -79,8 +79,7 @@ mod long {
     fn import_brings_every_file_into_and_out_of_a_bucket() {
         let folder = tempfile::tempdir().unwrap();
         let service = SeaweedFs::start(folder.path());
-        let old = start(&folder.path().join("old"), &service.new_bucket("old"));
-        moves_every_file(folder.path(), old, ["", &service.new_bucket("new")]);
+        moves_every_file(folder.path(), [&service.new_bucket("old"), "", &service.new_bucket("new")]);
     }
 
     /// Lets each of two real clients send a file to the other.
