@@ -152,6 +152,7 @@ confirm-deletion = Enter löscht diese Nachricht für alle. Esc behält sie.
 type-reaction = Tippe ein Emoji, dann Enter. Dasselbe nimmt es zurück.
 type-recipient = Tippe den Namen eines Chats aus der Liste, dann Enter.
 type-folder = Enter speichert die Datei im aktuellen Ordner. Oder tippe einen Pfad.
+type-command = Tippe einen Befehl für diese Nachricht, dann Enter.
 forwarding = Wird an {$title} weitergeleitet.
 fetching-message = Lade den Verlauf bis zu dieser Nachricht …
 message-gone = Diese Nachricht ist nicht mehr in diesem Chat.

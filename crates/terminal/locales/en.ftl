@@ -143,6 +143,7 @@ confirm-deletion = Enter deletes this message for everybody. Esc keeps it.
 type-reaction = Type an emoji, and Enter. The same one takes it back.
 type-recipient = Type the name of a conversation in the list, and Enter.
 type-folder = Enter saves the file in the current folder. Or type a path.
+type-command = Type a command for this message, and Enter.
 forwarding = Forwarding to {$title}.
 fetching-message = Fetching the history up to that message …
 message-gone = That message is not in this conversation any more.

@@ -47,6 +47,7 @@ impl App {
             KeyCode::Char('+') => return self.begin_command("/react ", t!("type-reaction")),
             KeyCode::Char('f') => return self.begin_command("/forward ", t!("type-recipient")),
             KeyCode::Char('s') => return self.begin_command("/save ", t!("type-folder")),
+            KeyCode::Char('/') => return self.begin_command("/", t!("type-command")),
             KeyCode::Char(key)
                 if let Some((_, emoji)) = QUICK_REACTIONS.iter().find(|(digit, _)| *digit == key) =>
             {

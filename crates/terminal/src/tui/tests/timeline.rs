@@ -134,9 +134,12 @@ fn chosen_message_is_answered_forwarded_and_deleted_without_losing_the_draft() {
         (&screen.sends[0].1, screen.sends[0].2.as_text()),
         (&Target::User(user("carol")), Some("question"))
     );
+    choose(&mut screen, 1, '/');
+    screen.line("react 🎉");
+    assert_eq!(last_sent(&screen), Draft::reaction(reference(3, "alice"), vec!["🎉".to_owned()]).unwrap());
     choose(&mut screen, 1, 'd');
     screen.key(KeyCode::Esc);
-    assert_eq!(screen.sends.len(), 1);
+    assert_eq!(screen.sends.len(), 2);
     choose(&mut screen, 1, 'd');
     screen.key(KeyCode::Enter);
     assert_eq!(last_sent(&screen), Draft::deletion(reference(3, "alice")).unwrap());
