@@ -30,12 +30,13 @@ export interface BubbleProps {
   closes: boolean;
   /** The search or a click on a quote has led here. */
   isFound: boolean;
+  hasMenu: boolean;
   /** The tab key stops at this message and its buttons. The arrow keys lead to the others. */
   isTabStop: boolean;
   openMenu: (request: MenuRequest) => void;
 }
 
-export function Bubble({ app, chat, item, opens, closes, isFound, isTabStop, openMenu }: BubbleProps): JSX.Element {
+export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTabStop, openMenu }: BubbleProps): JSX.Element {
   const [isHovered, setHovered] = useState(false);
   const own = item.from === app.user;
   const author = own ? t('message-you') : displayName(item.from);
@@ -68,7 +69,7 @@ export function Bubble({ app, chat, item, opens, closes, isFound, isTabStop, ope
     menuAt(event.clientX, event.clientY);
   };
 
-  const states = { 'is-own': own, opens, closes, 'is-found': isFound, 'is-waiting': item.sending, 'is-deleted': item.type === 'deleted' };
+  const states = { 'is-own': own, opens, closes, 'is-found': isFound, 'has-menu': hasMenu, 'is-waiting': item.sending, 'is-deleted': item.type === 'deleted' };
   const classes = Object.entries(states).flatMap(([name, on]) => (on ? name : []));
   return (
     <article

@@ -23,7 +23,7 @@ interface Gestures {
   swipe: (() => void) | undefined;
 }
 
-type Handlers = Pick<DOMAttributes<HTMLElement>, 'onPointerDown' | 'onPointerMove' | 'onPointerUp' | 'onPointerCancel' | 'onTouchEnd'>;
+type Handlers = Pick<DOMAttributes<HTMLElement>, 'onPointerDown' | 'onPointerMove' | 'onPointerUp' | 'onPointerCancel' | 'onTouchMove' | 'onTouchEnd'>;
 
 /** Returns the handlers for an element. Its style `--swipe` follows the finger, from 0 to 1 and a little further. */
 export function useGestures({ press, swipe }: Gestures): Handlers {
@@ -65,6 +65,8 @@ export function useGestures({ press, swipe }: Gestures): Handlers {
       if (start?.isSwipe && clientX - start.x >= SWIPE_PIXELS) swipe?.();
     },
     onPointerCancel: ({ currentTarget }) => end(currentTarget),
+    // Otherwise Chromium takes a quick swipe for a fling, and the next tap only stops that.
+    onTouchMove: (event) => touch.current?.isSwipe && event.cancelable && event.preventDefault(),
     // Lifting the finger must not click on what the long press has opened below it.
     onTouchEnd: (event) => hasPressed.current && event.cancelable && event.preventDefault(),
   };

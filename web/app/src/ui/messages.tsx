@@ -81,7 +81,7 @@ export const Row = memo(
       </>
     );
   },
-  ['item', 'opens', 'closes', 'day', 'unread', 'isFound', 'isTabStop'],
+  ['item', 'opens', 'closes', 'day', 'unread', 'isFound', 'hasMenu', 'isTabStop'],
 );
 
 /** A message that was refused. It is in no timeline, and waits for the person's decision. */

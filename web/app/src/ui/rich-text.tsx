@@ -29,7 +29,7 @@ export function RichText({ item, me, tabIndex }: Props): JSX.Element {
   const draw = (piece: Piece): ComponentChild => (piece.block ? <CodeBlock code={piece.text} tabIndex={tabIndex} /> : styled(piece, me));
   return (
     <div class="bubble-text" dir="auto">
-      {runsOf(pieces).map((run) => (run[0]?.quote ? <blockquote>{run.map(draw)}</blockquote> : run.map(draw)))}
+      {runsOf(pieces.map(withoutBreakAfterBlock)).map((run) => (run[0]?.quote ? <blockquote>{run.map(draw)}</blockquote> : run.map(draw)))}
     </div>
   );
 }
@@ -41,6 +41,13 @@ export function PlainText({ text }: { text: string }): JSX.Element {
       {withLinks(text)}
     </div>
   );
+}
+
+/** A block of code or a quotation ends its line, so the line break behind it would be an empty line. */
+function withoutBreakAfterBlock(piece: Piece, at: number, pieces: readonly Piece[]): Piece {
+  const before = pieces[at - 1];
+  const isAfterBlock = before?.block || (before?.quote && !piece.quote);
+  return isAfterBlock && !piece.block ? { ...piece, text: piece.text.replace(/^\r?\n/, '') } : piece;
 }
 
 /** Returns the pieces in runs that are either all quoted or all not. */

@@ -108,7 +108,7 @@ export function useScrolling(app: App, chat: Chat, firstUnread: Item | undefined
     timeline.holdAt(middleKey(scroller.current));
   };
 
-  return { scroller, isAtEnd, found, onScroll: looked, onGesture };
+  return { scroller, isAtEnd, found: move ? undefined : found, onScroll: looked, onGesture };
 }
 
 /** Returns the rows that are on the screen, wholly or in part. */

@@ -43,7 +43,17 @@ export function Timeline({ app, chat }: Props): JSX.Element {
   const tabStop = items.find(({ key }) => key === focused) ?? items.findLast((item) => !isLine(item));
   const rows = items.flatMap((item, at) => [
     lines.has(at) && <Lines key={`before ${item.key}`} app={app} lines={lines.get(at)} />,
-    <Row key={item.key} app={app} chat={chat} item={item} {...placeOf(items, at, firstUnread)} isFound={item.key === found} isTabStop={item === tabStop} openMenu={setMenu} />,
+    <Row
+      key={item.key}
+      app={app}
+      chat={chat}
+      item={item}
+      {...placeOf(items, at, firstUnread)}
+      isFound={item.key === found}
+      hasMenu={item.key === menu?.key}
+      isTabStop={item === tabStop}
+      openMenu={setMenu}
+    />,
   ]);
   const subject = menu && timeline.find(menu.key);
 

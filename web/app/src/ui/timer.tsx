@@ -55,7 +55,7 @@ export function TimerMark({ chat }: Pick<Props, 'chat'>): JSX.Element | null {
   return (
     <span class="timer-mark" role="img" aria-label={label} title={label}>
       <Icon name="timer" size={13} />
-      {durationText(timer)}
+      <span>{durationText(timer)}</span>
     </span>
   );
 }
