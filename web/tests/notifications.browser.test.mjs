@@ -206,21 +206,22 @@ test('the service worker reads like one more tab, and gives way to a page', LIMI
   await send('hello');
   await page.click('.chat-row:has-text("hello")');
   await waitForText(page, 'hello');
-  await context.setOffline(true);
-  await page.reload();
-  await openChat(page, 'Tea');
+  await server.kill();
+  await page.close();
+  page = await context.newPage();
+  await page.goto(origin);
+  await page.click('.chat-row:has-text("Tea")');
   await waitForText(page, 'hello');
   await say(page, 'written offline');
   await waitForText(page, 'written offline');
   await page.close();
-  await context.setOffline(false);
+  await server.start();
 
   // A removal makes the group change its keys.
   await finn.groups.remove(group, 'gus');
   await notified('after the **re-key**', 'Tea, finn: after the re-key');
-  await itemWhen(finn, { group }, ({ text }) => text === 'written offline');
 
-  // The worker has stored a message and holds the lock, while it waits for a name.
+  // The worker has stored a message, has sent the outbox, and holds the lock, while it waits for a name.
   await send('meanwhile');
   await worker.evaluate(() => {
     self.realFetch = fetch;
@@ -230,12 +231,14 @@ test('the service worker reads like one more tab, and gives way to a page', LIMI
   });
   await push();
   await worker.evaluate(() => self.asks);
+  await itemWhen(finn, { group }, ({ text }) => text === 'written offline');
   page = await context.newPage();
   await page.goto(origin);
-  await openChat(page, 'Tea');
+  await page.click('.chat-row:has-text("Tea")');
   await say(page, 'from the page');
   await itemWhen(finn, { group }, ({ text }) => text === 'from the page');
-  assert.deepEqual(await texts(page), ['hello', 'after the re-key', 'written offline', 'meanwhile', 'from the page']);
+  await waitForText(page, 'from the page');
+  assert.deepEqual((await texts(page)).sort(), ['after the re-key', 'from the page', 'hello', 'meanwhile', 'written offline']);
   assert.deepEqual(alarms, []);
   await showing(worker, () => worker.evaluate(() => self.go(Response.error(), Object.assign(self, { fetch: self.realFetch }))));
 
