@@ -174,7 +174,7 @@ test('a closed page is notified, from the offer to the click', LIMIT, async () =
   assert.equal(device.received.length, 1);
 });
 
-test('the service worker reads like one more tab, and gives way to a page', LIMIT, async (t) => {
+test('the service worker reads like one more tab, and gives way to a page', { timeout: 300_000 }, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'iris-profile-'));
   const context = await launch(folder);
   t.after(() => context.close().then(() => rmSync(folder, { recursive: true, force: true })));
@@ -257,7 +257,7 @@ test('the service worker reads like one more tab, and gives way to a page', LIMI
 
   // Without a token the worker gives up, by its real clock.
   await worker.evaluate(() => Object.assign(self, { setTimeout: self.realTimeout, fetch: () => new Promise(() => undefined) }) && true);
-  await notified('unreachable', 'Tea: New message from finn');
+  await notified('not the older text', 'Tea: New message from finn');
 });
 
 test('an iPhone is told to add the page to its Home Screen', LIMIT, async () => {

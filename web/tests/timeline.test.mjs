@@ -70,6 +70,7 @@ test('replies, reactions, edits and deletions reach both timelines, and released
     assert.deepEqual([reply.reply_to.text, reply.reply_to.edited, reply.reply_to.key], ['it is hunter3', true, message.key]);
   }
   assert.deepEqual((await bob.iris.stored(first.conversation)).map(({ text }) => text), [first.text, 'wrong chat']);
+  assert.equal((await bob.iris.conversations())[0].last.text, 'wrong chat');
   assert.ok(await isStored(bob.indexedDB, 'hunter3'));
 
   await sent(ann.iris.delete(ann.place, first));

@@ -22,7 +22,7 @@ let closed: Promise<unknown> = Promise.resolve();
  */
 export async function read(worker: ServiceWorkerRegistration, subscriber: Subscriber, conversation: string): Promise<Notice[]> {
   const syncEnd = after(SYNC_MS_MAX);
-  const arrived = new Set([conversation]);
+  const arrived = new Set<string>();
   const opening = closed.then(() => open(subscriber));
   const synced = opening.then((iris) => sync(iris, conversation, arrived));
   const reading = Promise.race([synced.catch(report), syncEnd]).then(async () => {
@@ -62,7 +62,7 @@ async function open({ user, device, encrypts, invitationKey }: Subscriber): Prom
   });
 }
 
-/** Resolves when the device has the newest messages of the conversation, with their keys. Adds the chats of new messages to `arrived`. */
+/** Resolves when the device has the newest messages of the conversation, with their keys. Adds the chats that have news to `arrived`. */
 async function sync(iris: Iris, conversation: string, arrived: Set<string>): Promise<void> {
   // A page that leads shows its own notifications.
   for (const name of ['message', 'member'] as const) iris.on(name, (entry) => void (iris.state.leads && arrived.add(entry.conversation)));
@@ -74,6 +74,7 @@ async function sync(iris: Iris, conversation: string, arrived: Set<string>): Pro
   const timeline = iris.timeline(chat, { limit: ITEMS });
   await new Promise<void>((resolve) => timeline.subscribe(({ items, last_seq }) => (last_seq >= chat.seq && !items.some(waits) ? resolve() : undefined)));
   timeline.close();
+  arrived.add(conversation);
 }
 
 async function noticesOf(iris: Iris, arrived: ReadonlySet<string>): Promise<Notice[]> {

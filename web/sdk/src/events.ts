@@ -65,6 +65,16 @@ export interface Message extends Content, OldEntry {
   to?: string;
   group?: string;
   group_name?: string;
+  /** The message to which this one replies. */
+  reply_to?: MessageReference;
+  /** With a file, `text` is its caption or else its name. */
+  file?: FileInfo;
+  /** Users whom the text mentions. */
+  mentions: Array<string>;
+  /** `true` if the text is not the first version. */
+  edited?: true;
+  /** Time at which the message disappears. */
+  expires_at?: number;
   sent_at: number;
   /** `true` if the message belongs to the answer of a history command. */
   history?: true;
@@ -85,16 +95,6 @@ export interface Message extends Content, OldEntry {
    * - `unsupported`: this version cannot show it.
    */
   unreadable?: 'waiting' | 'no_key' | 'rejected' | 'unsupported';
-  /** The message to which this one replies. */
-  reply_to?: MessageReference;
-  /** With a file, `text` is its caption or else its name. */
-  file?: FileInfo;
-  /** Users whom the text mentions. */
-  mentions?: Array<string>;
-  /** `true` if the text is not the first version. */
-  edited?: true;
-  /** Time at which the message disappears. */
-  expires_at?: number;
 }
 
 /** Description of a group change: its kind, the user whom it concerns, and the new values. */
