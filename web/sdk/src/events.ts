@@ -70,7 +70,7 @@ export interface Message extends Content, OldEntry {
   /** With a file, `text` is its caption or else its name. */
   file?: FileInfo;
   /** Users whom the text mentions. */
-  mentions: Array<string>;
+  mentions?: Array<string>;
   /** `true` if the text is not the first version. */
   edited?: true;
   /** Time at which the message disappears. */

@@ -78,6 +78,7 @@ pub struct Message {
     pub file: Option<Box<FileFields>>,
     /// Users whom the text mentions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(type = "Array<string>"))]
     pub mentions: Vec<String>,
     /// `true` if the text is not the first version.
     #[serde(default, skip_serializing_if = "is_false")]
