@@ -59,31 +59,32 @@ fn survives_kills_during_an_upload(server: &mut DevServer) {
     assert!(download(server, 1) == bytes);
 }
 
-/// `stored` returns the names of everything in the store.
-fn deletes_files_without_a_message(mut server: DevServer, stored: impl Fn() -> String) {
-    let mut alice = Device::log_in(&server, "alice");
+/// Sends the files `a1` and `a2`, deletes the second, and uploads `a3` without a message. `stored` returns the names of
+/// everything in the store.
+fn deletes_the_file_of_a_deleted_message(server: &mut DevServer, stored: &dyn Fn() -> String) {
+    let mut alice = Device::log_in(server, "alice");
     let [_, deleted] = [0xa1, 0xa2].map(|number| alice.send_file("bob", number, &contents(MIB + 1)));
     alice.create("bob", 0xa3, 9).unwrap().upload(&contents(9));
     alice.delete("bob", deleted);
     assert_eq!(alice.open("bob", 0xa2).err(), Some(FileRefusal::Gone));
-    let wait_until_left = |expected: [bool; 3]| {
-        let deadline = Instant::now() + PATIENCE;
-        while ["a1", "a2", "a3"].map(|digits| stored().contains(&digits.repeat(16))) != expected {
-            assert!(Instant::now() < deadline, "{}", stored());
-            std::thread::sleep(Duration::from_millis(100)); // poll: the server does not tell
-        }
-    };
     // A server collects when it starts.
     server.kill();
     server.restart();
-    wait_until_left([true, false, true]);
-    assert!(download(&server, 0xa1) == contents(MIB + 1));
-    server.kill();
-    let clock: Vec<String> =
-        wrong_clock("+3d").iter().map(|(name, value)| format!("{name}={value}")).collect();
-    let prefix: Vec<&str> = ["env"].into_iter().chain(clock.iter().map(String::as_str)).collect();
-    let _later = server.under(&prefix).started();
-    wait_until_left([true, false, false]);
+    wait_until_left(stored, [true, false, true]);
+    assert!(download(server, 0xa1) == contents(MIB + 1));
+}
+
+/// Waits until the store has the `expected` ones of the files `a1`, `a2` and `a3`.
+fn wait_until_left(stored: &dyn Fn() -> String, expected: [bool; 3]) {
+    let deadline = Instant::now() + PATIENCE;
+    loop {
+        let names = stored();
+        if ["a1", "a2", "a3"].map(|digits| names.contains(&digits.repeat(16))) == expected {
+            return;
+        }
+        assert!(Instant::now() < deadline, "{names}");
+        std::thread::sleep(Duration::from_millis(100)); // poll: the server does not tell
+    }
 }
 
 /// Writes the configuration with which commands find the data of `iris dev` in `directory`, and returns its path.
@@ -165,14 +166,19 @@ fn upload_survives_kills() {
 #[test]
 fn files_without_a_message_are_deleted() {
     let folder = tempfile::tempdir().unwrap();
-    let server = start(&folder.path().join("dev"), "");
+    let mut server = start(&folder.path().join("dev"), "");
     let files = server.data().join("files/0");
-    deletes_files_without_a_message(server, || {
-        std::fs::read_dir(&files)
-            .unwrap()
-            .map(|entry| format!("{:?}\n", entry.unwrap().file_name()))
-            .collect()
-    });
+    let stored = || {
+        let entries = std::fs::read_dir(&files).unwrap();
+        entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect::<String>()
+    };
+    deletes_the_file_of_a_deleted_message(&mut server, &stored);
+    server.kill();
+    let clock: Vec<String> =
+        wrong_clock("+3d").iter().map(|(name, value)| format!("{name}={value}")).collect();
+    let prefix: Vec<&str> = ["env"].into_iter().chain(clock.iter().map(String::as_str)).collect();
+    let _later = server.under(&prefix).started();
+    wait_until_left(&stored, [true, false, false]);
 }
 
 #[test]
@@ -219,7 +225,7 @@ fn server_without_files_says_so_and_takes_texts() {
 #[test]
 fn restored_backup_opens_every_file_and_names_a_damaged_part() {
     let folder = tempfile::tempdir().unwrap();
-    let mut server = start(&folder.path().join("dev"), "");
+    let mut server = DevServer::start(&folder.path().join("dev"));
     let backups = folder.path().join("backups");
     let to = backups.to_str().unwrap();
     let mut alice = Device::log_in(&server, "alice");

@@ -4,19 +4,19 @@ use iris_types::Attributes;
 
 use super::device::{Device, contents};
 use super::seaweedfs::{SECRET, SeaweedFs};
-use super::{MIB, deletes_files_without_a_message, download, start, survives_kills_during_an_upload};
+use super::{MIB, deletes_the_file_of_a_deleted_message, download, start, survives_kills_during_an_upload};
 use crate::support::configured::Configured;
 use crate::support::findings::{advice, check_ok};
 use crate::support::write_private;
 
 #[test]
-fn upload_survives_kills_and_files_without_a_message_are_deleted() {
+fn upload_survives_kills_and_the_file_of_a_deleted_message_is_deleted() {
     let folder = tempfile::tempdir().unwrap();
     let service = SeaweedFs::start(folder.path());
     let mut server = start(&folder.path().join("dev"), &service.new_bucket("iris"));
     survives_kills_during_an_upload(&mut server);
     assert!(!server.data().join("files").exists());
-    deletes_files_without_a_message(server, || service.objects("iris"));
+    deletes_the_file_of_a_deleted_message(&mut server, &|| service.objects("iris"));
 }
 
 #[test]
