@@ -159,25 +159,6 @@ fn upload_resumes_after_a_kill_of_either_side_and_holds_up_no_text() {
 }
 
 #[test]
-fn cancelled_upload_leaves_nothing_and_the_next_one_goes() {
-    let mut world = World::start();
-    world.write("long", 3 * MIB);
-    world.write("empty", 0);
-    world.restart_alice_behind_a_relay();
-    for name in ["long", "empty"] {
-        world.alice.command(&json!({"send": world.file(name), "ref": name}));
-    }
-    let stalled = world.alice.wait_until("transfer", |transfer| transfer["done"] == 2 * MIB);
-    done(&mut world.alice, "cancel", json!({"transfer": stalled["transfer"]}));
-    assert_eq!(event(&mut world.alice, "error", |error| error["ref"] == "long")["name"], "cancelled");
-    event(&mut world.alice, "sent", |sent| sent["ref"] == "empty");
-    let message = world.bob.wait_for_text("empty");
-    assert_eq!(world.read(&message), b"");
-    assert_eq!(world.bob.texts(), ["empty"]);
-    assert_eq!(world.local_copies(), [] as [PathBuf; 0]);
-}
-
-#[test]
 fn rotated_picture_arrives_upright_without_its_location_unless_it_is_sent_as_a_file() {
     let mut world = World::start();
     let original = rotated_picture();
@@ -233,31 +214,6 @@ fn each_failure_has_its_name_and_reason_and_saves_nothing() {
 }
 
 #[test]
-fn restored_backup_opens_every_file() {
-    let mut world = World::start();
-    let backups = world.path("backups");
-    let backups = backups.to_str().unwrap();
-    let mut sent = Vec::new();
-    // The second backup shares the parts of the first.
-    for (name, size) in [("one", MIB + 5), ("two", 70)] {
-        let bytes = world.write(name, size);
-        sent.push((world.send(world.file(name)), bytes));
-        backup::done(&world.server, &["backup", "--to", backups, "--keep", "1"]);
-    }
-    backup::done(&world.server, &["backup", "--check", backups]);
-    world.alice.kill();
-    world.bob.kill();
-    assert_eq!(world.server.stop(), Some(0));
-    std::fs::remove_dir_all(world.server.data()).unwrap();
-    backup::done(&world.server, &["restore", backups]);
-    world.server.restart();
-    world.bob = synced(start(&world.server, "bob", "b"));
-    for (message, bytes) in sent {
-        assert!(world.read(&message) == bytes);
-    }
-}
-
-#[test]
 fn script_whose_input_ends_at_once_sends_its_file() {
     let mut world = World::start();
     world.alice.kill();
@@ -275,6 +231,50 @@ mod long {
     use std::time::Duration;
 
     use super::*;
+
+    #[test]
+    fn cancelled_upload_leaves_nothing_and_the_next_one_goes() {
+        let mut world = World::start();
+        world.write("long", 3 * MIB);
+        world.write("empty", 0);
+        world.restart_alice_behind_a_relay();
+        for name in ["long", "empty"] {
+            world.alice.command(&json!({"send": world.file(name), "ref": name}));
+        }
+        let stalled = world.alice.wait_until("transfer", |transfer| transfer["done"] == 2 * MIB);
+        done(&mut world.alice, "cancel", json!({"transfer": stalled["transfer"]}));
+        assert_eq!(event(&mut world.alice, "error", |error| error["ref"] == "long")["name"], "cancelled");
+        event(&mut world.alice, "sent", |sent| sent["ref"] == "empty");
+        let message = world.bob.wait_for_text("empty");
+        assert_eq!(world.read(&message), b"");
+        assert_eq!(world.bob.texts(), ["empty"]);
+        assert_eq!(world.local_copies(), [] as [PathBuf; 0]);
+    }
+
+    #[test]
+    fn restored_backup_opens_every_file() {
+        let mut world = World::start();
+        let backups = world.path("backups");
+        let backups = backups.to_str().unwrap();
+        let mut sent = Vec::new();
+        // The second backup shares the parts of the first.
+        for (name, size) in [("one", MIB + 5), ("two", 70)] {
+            let bytes = world.write(name, size);
+            sent.push((world.send(world.file(name)), bytes));
+            backup::done(&world.server, &["backup", "--to", backups, "--keep", "1"]);
+        }
+        backup::done(&world.server, &["backup", "--check", backups]);
+        world.alice.kill();
+        world.bob.kill();
+        assert_eq!(world.server.stop(), Some(0));
+        std::fs::remove_dir_all(world.server.data()).unwrap();
+        backup::done(&world.server, &["restore", backups]);
+        world.server.restart();
+        world.bob = synced(start(&world.server, "bob", "b"));
+        for (message, bytes) in sent {
+            assert!(world.read(&message) == bytes);
+        }
+    }
 
     /// Returns a figure of a process's memory, in bytes.
     fn memory(pid: u32, name: &str) -> u64 {
