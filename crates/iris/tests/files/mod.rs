@@ -182,12 +182,6 @@ fn files_without_a_message_are_deleted() {
 }
 
 #[test]
-fn import_brings_every_file() {
-    let folder = tempfile::tempdir().unwrap();
-    moves_every_file(folder.path(), [""; 3]);
-}
-
-#[test]
 fn stranger_gets_no_ticket_and_a_ticket_opens_nothing_else() {
     let folder = tempfile::tempdir().unwrap();
     let server = start(&folder.path().join("dev"), "");
@@ -253,6 +247,12 @@ fn restored_backup_opens_every_file_and_names_a_damaged_part() {
 
 mod long {
     use super::*;
+
+    #[test]
+    fn import_brings_every_file() {
+        let folder = tempfile::tempdir().unwrap();
+        moves_every_file(folder.path(), [""; 3]);
+    }
 
     #[test]
     fn largest_file_needs_little_memory() {
