@@ -1,7 +1,7 @@
 //! Converts events of the client core into JSON events.
 
 use bytes::Bytes;
-use iris_client_core::{ClientEvent, ContentError, Details, Outcome, OwnMessage, Reference, SettledMessage};
+use iris_client_core::{ClientEvent, ContentError, Details, Notice, Outcome, OwnMessage, Reference, SettledMessage};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary, ConversationTitle,
     DeviceId, DeviceLabel, DeviceSummary, ErrorCode, GroupReceipt, GroupSummary, HistoryEntry, InboxItem,
@@ -66,6 +66,11 @@ impl EventCodec {
     pub const fn with_changes(mut self, is_on: bool) -> Self {
         self.tells_changes = is_on;
         self
+    }
+
+    /// Keeps a notice whose content belongs into a later event. Returns `false` for all other notices.
+    pub fn remember(&mut self, notice: &Notice) -> bool {
+        self.remembered.keep(notice)
     }
 
     /// Returns the JSON events for an event of the client core, in order. [`ClientEvent::Stored`] and most

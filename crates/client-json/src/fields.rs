@@ -2,7 +2,7 @@
 
 use std::num::NonZeroU64;
 
-use iris_client_core::{ConversationsQuery, HistoryQuery, NewGroup, Query, RosterQuery};
+use iris_client_core::{ConversationsQuery, HistoryQuery, MessageNumber, NewGroup, Query, RosterQuery};
 use iris_types::request::{BlockUser, HistoryFrom, RenameDevice, Request, RevokeDevice};
 use iris_types::{Audience, DeviceLabel, Flags, GroupChange, MessageId, Role, Seq, SettingsChange, UserId};
 use serde::Deserialize;
@@ -177,6 +177,12 @@ pub(crate) struct OneDevice {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
+struct OneLost {
+    outbox_number: u64,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 struct Handled {
     number: u64,
 }
@@ -205,7 +211,11 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             let User { user: name_of } = read(fields)?;
             Ok(ask(Request::BlockUser(BlockUser { user: user("user", &name_of)?, on: name == "block" })))
         }
-        "losses" | "send_again" | "discard_lost" => crate::losses::command(name, fields),
+        "losses" => read(fields).map(|Nothing {}| Command::Losses),
+        "send_again" | "discard_lost" => {
+            let number = MessageNumber(read::<OneLost>(fields)?.outbox_number);
+            Ok(if name == "send_again" { Command::SendAgain(number) } else { Command::DiscardLost(number) })
+        }
         "presence" => read::<Presence>(fields)?.command(),
         "settings" => read::<Settings>(fields)?.command(),
         "devices" => read(fields).map(|Nothing {}| ask(Request::ListDevices)),

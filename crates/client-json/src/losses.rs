@@ -1,12 +1,10 @@
-//! Commands and events about what a restore of the server has lost.
+//! Events about what a restore of the server has lost.
 
-use iris_client_core::{LostMessage, MessageNumber, Notice};
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use iris_client_core::{LostMessage, Notice};
+use serde::Serialize;
 
-use crate::fields::{Nothing, read};
 use crate::values::target_fields;
-use crate::{BadCommand, Command, Content, Event, EventCodec};
+use crate::{Content, Event, EventCodec};
 
 /// The event `lost`: an acknowledged message that the server has lost, and that the device does not repeat.
 #[derive(Clone, PartialEq, Serialize)]
@@ -61,21 +59,6 @@ pub struct Chat {
 pub struct Losses {
     pub lost: Vec<Lost>,
     pub brought_back: Vec<BroughtBack>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct OneLost {
-    outbox_number: u64,
-}
-
-/// Returns the command `losses`, `send_again` or `discard_lost`.
-pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> {
-    if name == "losses" {
-        return read(fields).map(|Nothing {}| Command::Losses);
-    }
-    let number = MessageNumber(read::<OneLost>(fields)?.outbox_number);
-    Ok(if name == "send_again" { Command::SendAgain(number) } else { Command::DiscardLost(number) })
 }
 
 impl EventCodec {

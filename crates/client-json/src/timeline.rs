@@ -5,4 +5,5 @@ mod command;
 mod event;
 mod object;
 
-pub(crate) use command::{Pointer, command, given, with_content};
+pub(crate) use command::{Pointer, command, with_content};
+pub(crate) use event::given;

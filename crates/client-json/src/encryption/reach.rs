@@ -6,8 +6,6 @@ use iris_client_core::{MessageNumber, Notice, QueryNumber};
 use iris_types::limits::{OUTBOX_SENDS_MAX, QUERIES_MAX};
 use serde::{Deserialize, Serialize};
 
-use crate::EventCodec;
-
 /// A member who has not signed in yet, and is reached by an invitation key. The person who has invited them, or who runs
 /// the server, may be able to read what they get.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,12 +37,10 @@ impl Remembered {
     pub(crate) const fn new() -> Self {
         Self { sends: BTreeMap::new(), queries: BTreeMap::new() }
     }
-}
 
-impl EventCodec {
     /// Keeps a notice whose content belongs into a later event. Returns `false` for all other notices.
-    pub fn remember(&mut self, notice: &Notice) -> bool {
-        let Remembered { sends, queries } = &mut self.remembered;
+    pub(crate) fn keep(&mut self, notice: &Notice) -> bool {
+        let Self { sends, queries } = self;
         match notice {
             Notice::Reach { number, without_keys, first_keys, .. } => {
                 if sends.len() >= OUTBOX_SENDS_MAX {

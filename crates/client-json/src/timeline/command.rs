@@ -1,13 +1,11 @@
 //! Commands that read the timeline, change a message, or transfer a file.
 
-use iris_client_core::{Anchor, Content, Draft, MessageNumber, Reference};
+use iris_client_core::{Anchor, Draft, MessageNumber, Reference};
 use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::{Body, MessageId, Seq, Target};
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-use super::event::{file_value, reference_value};
-use super::object::Object;
 use crate::fields::read;
 use crate::values::{bad, place, user};
 use crate::{BadCommand, Command, FileFields, Place};
@@ -91,28 +89,6 @@ pub(crate) fn with_content(
         Some(file) => return Ok(Command::SendFile { to, text, reply_to, file }),
     };
     Ok(send(to, Draft::message(&text, reply_to, file)?))
-}
-
-/// Returns the fields of the command that makes this content, with its name as `command` unless that is `send`. `None`
-/// for other bodies.
-pub(crate) fn given(body: &Body) -> Option<Value> {
-    if !body.kind().is_content() {
-        return None;
-    }
-    let content = Content::of(body)?;
-    let fields = Object::default().maybe("message", content.target().map(reference_value));
-    let fields = match content {
-        Content::Message { text, reply_to, file, .. } => fields
-            .with("text", text)
-            .maybe("reply_to", reply_to.as_ref().map(reference_value))
-            .maybe("file", file.as_ref().map(file_value)),
-        Content::Edit { text, .. } => fields.with("command", "edit").with("text", text),
-        Content::Reaction { emoji, .. } => fields.with("command", "react").with("emoji", emoji),
-        Content::Deletion { .. } => fields.with("command", "delete"),
-        Content::Timer { lifetime, .. } => fields.with("command", "timer").with("seconds", lifetime),
-        _ => return None,
-    };
-    Some(fields.into())
 }
 
 impl Pointer {

@@ -4,7 +4,7 @@ use iris_client_core::{
     ChatSummary, Content, FileInfo, Hit, Item, ItemKind, MessageItem, Notice, Piece, Quote, QuoteState,
     Reaction, Reference, Sending, TimelineNotice, TimelinePage,
 };
-use iris_types::{Change, ConversationId, ConversationTitle, Target, UserId};
+use iris_types::{Body, Change, ConversationId, ConversationTitle, Target, UserId};
 use serde_json::Value;
 
 use super::object::Object;
@@ -59,7 +59,29 @@ impl EventCodec {
     }
 }
 
-pub(super) fn reference_value(reference: &Reference) -> Value {
+/// Returns the fields of the command that makes this content, with its name as `command` unless that is `send`. `None`
+/// for other bodies.
+pub(crate) fn given(body: &Body) -> Option<Value> {
+    if !body.kind().is_content() {
+        return None;
+    }
+    let content = Content::of(body)?;
+    let fields = Object::default().maybe("message", content.target().map(reference_value));
+    let fields = match content {
+        Content::Message { text, reply_to, file, .. } => fields
+            .with("text", text)
+            .maybe("reply_to", reply_to.as_ref().map(reference_value))
+            .maybe("file", file.as_ref().map(file_value)),
+        Content::Edit { text, .. } => fields.with("command", "edit").with("text", text),
+        Content::Reaction { emoji, .. } => fields.with("command", "react").with("emoji", emoji),
+        Content::Deletion { .. } => fields.with("command", "delete"),
+        Content::Timer { lifetime, .. } => fields.with("command", "timer").with("seconds", lifetime),
+        _ => return None,
+    };
+    Some(fields.into())
+}
+
+fn reference_value(reference: &Reference) -> Value {
     match reference {
         Reference::Sent { from, id } => {
             Object::default().with("from", from.as_str()).with("id", id.to_string()).into()
@@ -69,7 +91,7 @@ pub(super) fn reference_value(reference: &Reference) -> Value {
     }
 }
 
-pub(super) fn file_value(file: &FileInfo) -> Value {
+fn file_value(file: &FileInfo) -> Value {
     Object::default().with_all(&FileFields::from(file)).into()
 }
 
