@@ -1,7 +1,9 @@
 //! Converts events of the client core into JSON events.
 
 use bytes::Bytes;
-use iris_client_core::{ClientEvent, ContentError, Details, Notice, Outcome, OwnMessage, Reference, SettledMessage};
+use iris_client_core::{
+    ClientEvent, ContentError, Details, Notice, Outcome, OwnMessage, Reference, SettledMessage,
+};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary, ConversationTitle,
     DeviceId, DeviceLabel, DeviceSummary, ErrorCode, GroupReceipt, GroupSummary, HistoryEntry, InboxItem,

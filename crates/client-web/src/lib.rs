@@ -37,6 +37,8 @@ mod rows;
 #[path = "../../protocol/tests/vectors/server_fields.rs"]
 mod server_fields;
 mod table;
+#[cfg(target_arch = "wasm32")]
+mod unicode;
 #[cfg(feature = "vectors")]
 mod vectors;
 

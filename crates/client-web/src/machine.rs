@@ -72,7 +72,11 @@ impl Machine {
             }
             None => ClientCore::new(config, restored, seed),
         };
-        Ok(Self { core: core.with_timeline(), codec, outputs: Vec::new() })
+        #[cfg(target_arch = "wasm32")]
+        let core = core.with_timeline_and_nfkd(crate::unicode::nfkd);
+        #[cfg(not(target_arch = "wasm32"))]
+        let core = core.with_timeline();
+        Ok(Self { core, codec, outputs: Vec::new() })
     }
 
     /// Mixes random bytes from the browser into future keys.

@@ -18,9 +18,15 @@ impl ClientCore {
     /// Lets the client keep a timeline in its database. Call it before the first turn, and at each start: a timeline misses
     /// the deletions that arrive while it is off, until it fetches that part of the history.
     #[must_use]
-    pub fn with_timeline(mut self) -> Self {
+    pub fn with_timeline(self) -> Self {
+        self.with_timeline_and_nfkd(super::search::nfkd)
+    }
+
+    /// Does the same with the platform's own normalisation to NFKD, so that a program need not carry Unicode's tables for it.
+    #[must_use]
+    pub fn with_timeline_and_nfkd(mut self, nfkd: fn(&str) -> String) -> Self {
         let intake = Intake::new(self.inbox.base(), self.random.u64(..));
-        let mut timeline = Timeline::new(intake, self.inbox.cursor() == Offset::ZERO);
+        let mut timeline = Timeline::new(intake, self.inbox.cursor() == Offset::ZERO, nfkd);
         for message in self.outbox.messages() {
             timeline.put_unsent(message, &self.config.user, None);
         }

@@ -15,7 +15,7 @@ use super::fields::decode;
 use super::intake::{Arrival, Intake};
 use super::keys::{self, CHAT, HEAD};
 use super::rows::{Head, earlier, structured};
-use super::search::Search;
+use super::search::{Decompose, Search};
 use super::table::{Table, Turn};
 use super::unsent::Unsent;
 use crate::{MessageName, QueryNumber, UnsentMessage};
@@ -30,6 +30,7 @@ pub(crate) struct Timeline {
     /// Queries that have not begun, each with the number of the arrivals that it has to see.
     pub(super) asked: VecDeque<(QueryNumber, TimelineQuery, u64)>,
     pub(super) searches: VecDeque<Search>,
+    decompose: Decompose,
     /// Answers that the client has not passed on.
     pub(super) answers: Vec<TimelineNotice>,
     /// The job that waits for its reads.
@@ -70,7 +71,7 @@ pub(super) struct Clocks {
 }
 
 impl Timeline {
-    pub(super) fn new(intake: Intake, is_new_database: bool) -> Self {
+    pub(super) fn new(intake: Intake, is_new_database: bool, decompose: Decompose) -> Self {
         Self {
             table: Table::default(),
             intake,
@@ -78,6 +79,7 @@ impl Timeline {
             lookups: Lookups::default(),
             asked: VecDeque::new(),
             searches: VecDeque::new(),
+            decompose,
             answers: Vec::new(),
             job: Some(Job::Load(keys::start(CHAT), is_new_database)),
             next_hidden: None,
@@ -182,7 +184,9 @@ impl Timeline {
             }
             Job::Query(query, TimelineQuery::Search { text, with, limit }) => {
                 let only = with.as_ref().map(|with| with.conversation(turn.me));
-                self.searches.push_back(Search::new(*query, text, *limit, only, &self.table.chats, turn.now));
+                let search =
+                    Search::new(*query, text, *limit, only, &self.table.chats, turn.now, self.decompose);
+                self.searches.push_back(search);
             }
             Job::Query(query, TimelineQuery::Fetch { with }) => {
                 self.fetcher.demands.add_query(with.conversation(turn.me), with, *query);

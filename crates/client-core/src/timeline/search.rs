@@ -16,11 +16,15 @@ use super::table::Transaction;
 use super::view::View;
 use crate::QueryNumber;
 
+/// A function that returns a text in Unicode's normalisation form NFKD.
+pub(super) type Decompose = fn(&str) -> String;
+
 /// A search that is not finished.
 pub(super) struct Search {
     pub(super) query: QueryNumber,
     /// Normalised text to look for.
     sought: String,
+    decompose: Decompose,
     /// The conversations with items that are not read yet, ascending by their `until`.
     cursors: Vec<Cursor>,
     /// Hits, the newest first, which wait because another conversation may have newer ones.
@@ -47,13 +51,18 @@ impl fmt::Debug for Search {
     }
 }
 
+pub(super) fn nfkd(text: &str) -> String {
+    text.nfkd().collect()
+}
+
 /// Returns a text in the form in which it is compared: decomposed by NFKD, without accents, and in lower case.
-fn normalise(text: &str) -> String {
+fn normalise(text: &str, decompose: Decompose) -> String {
     if text.is_ascii() {
         return text.to_ascii_lowercase();
     }
     let mut normalised = String::with_capacity(text.len());
-    let letters = text.nfkd().filter(|character| canonical_combining_class(*character) == 0);
+    let decomposed = decompose(text);
+    let letters = decomposed.chars().filter(|character| canonical_combining_class(*character) == 0);
     for character in letters.flat_map(char::to_lowercase) {
         match character {
             // These two have no capital of their own in ordinary writing.
@@ -74,10 +83,12 @@ impl Search {
         only: Option<ConversationId>,
         chats: &BTreeMap<ConversationId, Chat>,
         now: Timestamp,
+        decompose: Decompose,
     ) -> Self {
-        let sought = normalise(text.trim());
+        let sought = normalise(text.trim(), decompose);
         let since = only.filter(|only| !chats.contains_key(only)).map(|_| now);
-        let mut search = Self { query, sought, cursors: Vec::new(), held: Vec::new(), left: limit, since };
+        let mut search =
+            Self { query, sought, decompose, cursors: Vec::new(), held: Vec::new(), left: limit, since };
         for (conversation, chat) in chats.iter().filter(|(id, _)| only.is_none_or(|only| only == **id)) {
             if chat.hole().is_some() {
                 search.since = search.since.max(Some(chat.complete_since().unwrap_or(now)));
@@ -140,7 +151,7 @@ impl Search {
     }
 
     fn matches(&self, item: &Item) -> bool {
-        let has = |text: &str| normalise(text).contains(self.sought.as_str());
+        let has = |text: &str| normalise(text, self.decompose).contains(self.sought.as_str());
         item.message().is_some_and(|it| has(&it.text) || it.file.as_ref().is_some_and(|file| has(&file.name)))
     }
 }
@@ -160,8 +171,8 @@ mod tests {
             ("İstanbul", "istanbul"),
         ];
         for (one, other) in pairs {
-            assert_eq!(normalise(one), normalise(other));
+            assert_eq!(normalise(one, nfkd), normalise(other, nfkd));
         }
-        assert_ne!(normalise("कि"), normalise("का"), "a vowel sign is no accent");
+        assert_ne!(normalise("कि", nfkd), normalise("का", nfkd), "a vowel sign is no accent");
     }
 }
