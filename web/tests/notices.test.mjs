@@ -1,9 +1,10 @@
 // Notifications and subscriptions in browsers that differ from Chromium.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { IDBFactory } from 'fake-indexeddb';
 import { model } from './model.mjs';
 
-const { showInstead, subscribe } = await model('notices');
+const { isHeard, showInstead, subscribe } = await model('notices');
 
 test('a browser that ignores tags shows one notification for each chat, and a quiet one makes no second sound', async () => {
   let shown = [];
@@ -14,12 +15,18 @@ test('a browser that ignores tags shows one notification for each chat, and a qu
       shown = [...shown, notification];
     },
   };
-  const show = (conversation, body, quiet) => showInstead(worker, 'Ben', body, { user: 'anna', conversation }, quiet);
+  const show = (conversation, body, quiet) => showInstead(worker, { title: 'Ben', body, about: { user: 'anna', conversation } }, quiet);
   for (const [conversation, body, quiet] of [['a', 'one'], ['b', 'two'], ['a', 'three'], ['b', 'four', true]]) await show(conversation, body, quiet);
   assert.deepEqual(shown.map(({ body, silent }) => [body, silent]), [['three', undefined], ['four', true]]);
   worker.getNotifications = () => Promise.reject(new Error('refused'));
   await show('a', 'five');
   assert.equal(shown.at(-1).body, 'five');
+});
+
+test('only a mention gets through a mute, unless that is muted, too', () => {
+  const chats = [{ muted: false }, { muted: true }, { muted: true, mentions_muted: true }];
+  const heard = (message) => chats.map((chat) => isHeard(chat, message, 'anna'));
+  assert.deepEqual([{}, { mentions: ['ben'] }, { mentions: ['anna'] }].map(heard), [[true, false, false], [true, false, false], [true, true, false]]);
 });
 
 test('a subscription that the server has lost is replaced for all users of the browser, and never registered again', async () => {
@@ -35,9 +42,15 @@ test('a subscription that the server has lost is replaced for all users of the b
     }
     return Response.json({ key: 'AQID', found: stored.get(user) === endpoint });
   };
-  const request = (result) => Object.defineProperty({ result }, 'onsuccess', { set: (done) => done() });
-  const store = { getAllKeys: () => request(['anna', 'ben', 'carl']), getAll: () => request([{ notifications: true }, { notifications: true }, {}]) };
-  globalThis.indexedDB = { open: () => request({ transaction: () => ({ objectStore: () => store }), close: () => undefined }) };
+  globalThis.indexedDB = new IDBFactory();
+  const opening = indexedDB.open('iris-app');
+  opening.onupgradeneeded = () => {
+    const [sessions, preferences] = ['sessions', 'preferences'].map((name) => opening.result.createObjectStore(name));
+    for (const user of ['anna', 'ben', 'carl']) {
+      sessions.put({ user, device: 'web' }, user);
+      preferences.put({ notifications: user !== 'carl' }, user);
+    }
+  };
   let current = null;
   let made = 0;
   const pushManager = {
