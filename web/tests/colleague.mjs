@@ -56,7 +56,7 @@ function readScreen() {
   const all = (selector, read = (element) => element.textContent.trim()) => [...document.querySelectorAll(selector)].map(read);
   const textOf = (bubble) => bubble.querySelector('.bubble-text').textContent;
   const partsOf = (message) => {
-    const parts = [...message.querySelectorAll('.quote-text, .reaction, .bubble-edited, .file-card strong, .picture:not(.is-preview)')];
+    const parts = [...message.querySelectorAll('.quote-text, .reaction, .bubble-edited, .file-card strong, .picture:has(img)')];
     return parts.map((part) => `${textOf(message)} has ${part.matches('.picture') ? 'a picture' : part.textContent}`);
   };
   return {

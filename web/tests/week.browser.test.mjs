@@ -346,6 +346,7 @@ day('Wednesday: Erin sends files and a message that disappears, Carol replaces h
   const [old] = carol.devices;
   await old.use(async () => {
     await old.openChat('Project');
+    await old.page.getByLabel('Open the picture plan.png').waitFor();
     await longPress(old.page, 'My notes');
     await menuEntry(old.page, '🙏').tap();
     written(project, 'My notes').parts.push('🙏');

@@ -3,7 +3,7 @@
 import type { FileInfo } from '@iris/sdk';
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { cancelDownload, download, isFinal, progressOf } from '../model/downloads.js';
@@ -41,10 +41,13 @@ export function VoiceButton({ app, chat }: Props): JSX.Element {
     if (started && (app.open.value !== chat || !button.current)) await started.stop();
     else if (started) keep(chat, started);
   };
-  const end = (): void => {
-    keep(chat, undefined);
-    button.current?.form?.querySelector('textarea')?.focus();
-  };
+  const end = (): void => keep(chat, undefined);
+  // The field is hidden behind the bar, and can take the focus only when that is gone.
+  const wasRecording = useRef(false);
+  useLayoutEffect(() => {
+    if (wasRecording.current && !recording) button.current?.form?.querySelector('textarea')?.focus();
+    wasRecording.current = recording !== undefined;
+  }, [recording]);
   return (
     <>
       <button ref={button} type="button" class="send" aria-label={t('files-record')} title={t('files-record')} disabled={!canRecord() || recording !== undefined} onClick={() => void start()}>
