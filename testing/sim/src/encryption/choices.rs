@@ -121,7 +121,7 @@ impl Choices {
             self.key_backup = true;
             self.wipes = None;
             self.device_changes = if self.has_restore { 0 } else { self.device_changes.max(2) };
-            self.late_per_cent = if self.has_restore { 0 } else { self.late_per_cent };
+            self.late_per_cent = 0;
             options.days_every_ms = 0;
             options.refuses_unknown = false;
         }

@@ -41,7 +41,6 @@ impl World {
     pub(super) fn run_with_content(&mut self) {
         let traffic_ms = self.options.traffic_ms;
         self.add_people();
-        // The other users may sign in after the group's first messages.
         while self.can_continue() && self.now < 4 * traffic_ms && self.first_ready_device().is_none() {
             self.pass(self.now + 100);
         }
@@ -73,6 +72,9 @@ impl World {
     pub(super) fn act_with_content(&mut self, index: usize) {
         let has_changes =
             self.encryption.choices.device_changes > 0 && self.encryption.devices[index].is_ready();
+        if has_changes && self.encryption.devices[index].old_storage.is_none() && self.random.bool() {
+            self.copy_storage(index);
+        }
         let to = self.any_target(index);
         let target = self.any_reference(index, &to);
         let conversation = to.conversation(&self.devices[index].user);
@@ -85,8 +87,7 @@ impl World {
             && !self.encryption.choices.has_restore;
         let text = format!("{CANARY}{}", self.encryption.messages.written.len());
         let draft = match (self.random.u8(..20), target.clone()) {
-            (0, _) if has_changes => return self.add_or_restore_device(index),
-            (1 | 2, _) if has_changes => return self.copy_storage(index),
+            (0..=2, _) if has_changes => return self.add_or_restore_device(index),
             (3, _) => return self.read_history(index, to),
             (4..=5, Some(target)) => Draft::message(&text, Some(target), None),
             (6..=9, Some(target)) if is_own => Draft::edit(target, &text),
@@ -154,7 +155,7 @@ impl World {
         let at = self.now + self.random.u64(..1_000);
         let device = &mut self.encryption.devices[index];
         let person = device.person;
-        let new = match device.old_storage.take() {
+        let new = match device.old_storage.take_if(|_| self.random.u8(..3) > 0) {
             Some(storage) => {
                 self.switch_off(index);
                 self.install_copy(index, storage, at)

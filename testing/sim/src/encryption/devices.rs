@@ -58,6 +58,11 @@ impl World {
             self.encryption.people.push(Person { recovery_key, configured_key, ..Person::default() });
             let is_late = self.random.u8(..100) < self.encryption.choices.late_per_cent;
             let at = self.random.u64(..if is_late { self.options.traffic_ms * 3 / 2 } else { 500 });
+            // The last user finds messages in the group whose keys the others have to share first.
+            let choices = &self.encryption.choices;
+            let is_last = person + 1 == usize::from(self.options.users);
+            let comes_last = is_last && choices.has_content && !choices.has_restore;
+            let at = if comes_last { at + self.options.traffic_ms * 3 / 4 } else { at };
             for _ in 0..if self.random.u8(..3) == 0 { 2 } else { 1 } {
                 let at = at + self.random.u64(..300);
                 self.install(person, None, MemoryDatabase::default(), at);

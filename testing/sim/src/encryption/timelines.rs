@@ -13,6 +13,9 @@ use super::messages::Committed;
 use super::{Check, Scenario};
 use crate::world::World;
 
+/// Maximum number of times that devices read their pages. Each look closes at least one hole in a history.
+const LOOKS_MAX: usize = 64;
+
 /// A line of a conversation, as the check compares it.
 #[derive(Debug, PartialEq, Eq)]
 enum Line {
@@ -96,25 +99,22 @@ fn fold(message: &Committed, content: &Content, log: &[(&Committed, &Content)]) 
 }
 
 impl World {
-    /// Lets every device look at all its conversations. The first looks make it fetch what it lacks, and ask for keys.
+    /// Lets every device look at all its conversations, as an application does after each change, until none fetches any
+    /// more. Returns `false` if that does not end.
     pub(super) fn read_timelines(&mut self) -> bool {
-        (0..3).all(|_| {
-            self.encryption.contents.pages.clear();
-            for index in self.encryption.live_devices() {
-                for with in self.encryption.messages.targets_of(&self.devices[index].user, true) {
-                    if let Some(core) = &mut self.devices[index].core {
-                        // A missing answer is reported by the check.
-                        _ = core.ask_timeline(TimelineQuery::Page {
-                            with,
-                            at: Anchor::Latest,
-                            limit: PAGE_ITEMS_MAX,
-                        });
-                    }
-                }
-                self.device_turn(index);
+        for _ in 0..LOOKS_MAX {
+            self.ask_for_pages();
+            if !self.settle() {
+                return false;
             }
-            self.settle()
-        })
+            if self.encryption.contents.pages.values().all(|page| !page.is_fetching) {
+                // These pages may have been read before the keys came that they have asked for.
+                self.ask_for_pages();
+                return self.settle();
+            }
+        }
+        self.encryption.problems.add(Check::T1, "a device goes on fetching history".to_owned());
+        false
     }
 
     pub(super) fn check_timelines(&mut self) {
@@ -146,6 +146,23 @@ impl World {
                     scenario.problems.add(Check::T1, text);
                 }
             }
+        }
+    }
+
+    fn ask_for_pages(&mut self) {
+        self.encryption.contents.pages.clear();
+        for index in self.encryption.live_devices() {
+            for with in self.encryption.messages.targets_of(&self.devices[index].user, true) {
+                if let Some(core) = &mut self.devices[index].core {
+                    // A missing answer is reported by the check.
+                    _ = core.ask_timeline(TimelineQuery::Page {
+                        with,
+                        at: Anchor::Latest,
+                        limit: PAGE_ITEMS_MAX,
+                    });
+                }
+            }
+            self.device_turn(index);
         }
     }
 }
