@@ -14,6 +14,8 @@ async function profile() {
   const context = await browser.profile();
   await context.route(`${server.origin}/files/**`, async (route) => {
     const [, , root, ...rest] = new URL(route.request().url()).pathname.split('/');
+    // The server has users' files below the same path.
+    if (!ROOTS[root]) return route.fallback();
     const name = rest.join('/');
     const body = await readFile(new URL(`${ROOTS[root]}${name}`, import.meta.url));
     return route.fulfill({ contentType: TYPES[name.split('.').at(-1)], body });
@@ -119,4 +121,25 @@ test('the last tab goes in the middle of sending, and the next one sends the res
   const texts = await bob.evaluate(() => window.told.filter(({ name }) => name === 'message').map(({ value }) => value.text));
   assert.deepEqual(texts, Array.from({ length: 10 }, (_, at) => `kept ${at}`));
   await Promise.all([mine.close(), theirs.close()]);
+});
+
+test('a tab that follows has timeline, search and files, and goes on with its upload when the leader is closed', LIMIT, async () => {
+  const context = await profile();
+  await tab(context, 'tove', 'web');
+  const leader = await tab(context, 'sven', 'web');
+  const follower = await tab(context, 'sven', 'web');
+  await follower.evaluate(() => window.iris.timeline({ with: 'tove' }).subscribe(({ items }) => Object.assign(window, { items })) && true);
+  await send(leader, 'tove', 'Crème brûlée');
+  await follower.waitForFunction(() => window.items[0]?.seq === 1);
+  const firstHit = () => window.iris.search('CREME').next().then(({ value }) => value.hits[0].item.text);
+  assert.equal(await follower.evaluate(firstHit), 'Crème brûlée');
+
+  const held = new Promise((resolve) => leader.route(/\/files\/[0-9a-f]{32}\/0$/, resolve));
+  await follower.evaluate(() => window.iris.files.upload({ to: 'tove', name: 'a.txt', blob: new Blob(['the bytes']) }));
+  await held;
+  await leader.close();
+  await follower.waitForFunction(() => window.items[1]?.seq === 2);
+  const text = await follower.evaluate(async () => (await window.iris.files.download({ with: 'tove' }, window.items[1])).text());
+  assert.deepEqual([text, await follower.evaluate(() => window.items.length)], ['the bytes', 2]);
+  await context.close();
 });
