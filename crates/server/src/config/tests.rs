@@ -106,8 +106,9 @@ fn a_value_out_of_bounds_is_named_with_its_line() {
 #[test]
 fn printed_schedule_of_backups_is_the_default_and_wrong_ones_are_refused() {
     let parse = |text: &str| Config::parse(text, Path::new("iris.toml")).unwrap().backup.unwrap();
-    let short =
-        DEFAULT.replace("# [backup]", "[backup]").replace("# directory = \"/var", "directory = \"/var");
+    let short = DEFAULT
+        .replace("# [backup]", "[backup]")
+        .replace("# directory = \"/var/backups", "directory = \"/var/backups");
     let with = |key: &str| short.replace("# keep = 168", key);
     assert_eq!(
         parse(&short),
