@@ -28,7 +28,7 @@ function moveClock(aheadMs) {
 function watchScreen(kinds) {
   const reported = new Set();
   const look = () => {
-    const previews = [...document.querySelectorAll('.chat-row-preview')].filter(({ textContent }) => /this message|cannot read/i.test(textContent));
+    const previews = [...document.querySelectorAll('.chat-row-preview')].filter(({ textContent }) => /(?<!deleted )this message(?! was deleted)|cannot read/i.test(textContent));
     for (const [kind, selector] of Object.entries(kinds)) {
       for (const { textContent } of [...document.querySelectorAll(selector), ...(kind === 'unreadable' ? previews : [])]) {
         if (textContent !== '' && !reported.has(textContent)) globalThis.reportTrouble(kind, textContent);
