@@ -15,6 +15,8 @@ use crate::{build, process};
 const SEEDS: u64 = 1_000;
 /// Lowest simulator seed that belongs to a commit. Lower seeds are run at every commit.
 const FIRST: u64 = 1_000_000;
+/// First seed of the worlds with replies, edits, reactions and deletions.
+const CONTENT_FROM: &str = "900000000000000000";
 const LIMIT: Duration = Duration::from_secs(1_200);
 
 /// Runs the seeds that belong to the checked-out commit.
@@ -69,6 +71,7 @@ pub(crate) fn encryption(root: &Path, tier: Tier) -> Result<Outcome> {
         root,
         &[
             &["--encryption", "--seeds", tier.choose("12", "120")],
+            &["--encryption", "--from", CONTENT_FROM, "--seeds", tier.choose("4", "40")],
             &["--encryption", "--regions", "--seeds", tier.choose("4", "60")],
             &["--encryption", "--hostile", "--seeds", tier.choose("4", "40")],
         ],

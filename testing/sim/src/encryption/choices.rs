@@ -11,8 +11,9 @@ pub const HARSH_SEEDS_FROM: u64 = 1_000_000_000_000_000_000;
 /// One of this many seeds with an honest server has a restore.
 const SEEDS_PER_RESTORE: u64 = 8;
 
-/// One of this many seeds with an honest server has replies, edits, reactions and deletions.
-const SEEDS_PER_CONTENT: u64 = 11;
+/// Seeds whose honest worlds have replies, edits, reactions and deletions. They are a range of their own, because T1 takes
+/// the place of the checks that know only texts.
+const CONTENT_SEEDS: std::ops::Range<u64> = 900_000_000_000_000_000..HARSH_SEEDS_FROM;
 
 /// Number of times that a user loses all storage during the traffic.
 pub(super) const WIPES: u8 = 3;
@@ -111,11 +112,11 @@ impl Choices {
         (choices, options)
     }
 
-    /// Turns a share of the honest worlds into those of T1. It draws no random number, so that the others stay as they are.
+    /// Turns the honest worlds of [`CONTENT_SEEDS`] into those of T1. It draws no random number, so that the others stay as they are.
     pub(super) fn add_content(&mut self, seed: u64, bug: Option<Bug>, options: &mut Options) {
         self.has_content = match bug {
             Some(bug) => matches!(bug, Bug::StubSkipped | Bug::DeletedStubUnexplained),
-            None => self.server == Server::Honest && seed % SEEDS_PER_CONTENT == SEEDS_PER_CONTENT - 1,
+            None => self.server == Server::Honest && CONTENT_SEEDS.contains(&seed),
         };
         if self.has_content {
             self.key_backup = true;
