@@ -1,1 +1,2558 @@
-"use strict";(()=>{function c(e){return e.replace(/[\u202a-\u202e\u2066-\u2069]/g,"").replace(/[\u2028\u2029]/g," ")}var T={bad_frame:"The server could not read that. Load the page again.",unknown_opcode:"This server cannot do that yet.",unsupported_version:"Iris was updated. Load the page again.",wrong_state:"That came at the wrong moment. Try again.",timed_out:"The server did not answer in time. Try again.",bad_token:"Your sign-in link is not valid any more.",token_expired:"Your sign-in link has run out.",token_revoked:"Your sign-in link is not valid any more.",wrong_device:"Your sign-in link was made for another device.",stale_timestamp:"The clock of this device is wrong. Trying again with the time of the server.",nonce_replayed:"Signing in did not work. Trying again.",replaced:"This device is connected from another place.",invalid_name:"This name is not possible. Names have 1 to 64 letters, digits or . _ @ + -",too_many_devices:"You have as many devices as allowed. Revoke one that you no longer use.",device_revoked:"This browser was signed out from another device.",unknown_device:"This device is gone already.",invalid_body:"This message is empty or too long.",id_conflict:"This message was sent before with another text.",id_too_old:"This message waited too long to be sent. Send it again.",id_in_future:"The clock of this device is wrong. Try again.",out_of_order:"An earlier message has to go first. Try again.",invalid_id:"This message could not be sent. Send it again.",expired:"This message waited too long to be sent. Send it again.",cursor_ahead:"The server was restored from a backup. Load the page again.",cursor_invalid:"The server was restored from a backup. Load the page again.",not_member:"You are not in this group.",group_full:"This group is full.",not_allowed:"Only those who lead this group may do that.",unknown_member:"This person is not in the group.",not_accepted:"They do not take your messages.",unknown_conversation:"There is no such chat.",invalid_group:"This name or description is too long for a group, or has characters that cannot be used.",unknown_user:"Nobody on this server has this name, or that account is closed.",busy:"Too much is waiting at the moment. Try again soon.",storage_full:"The server has no room for new messages. Tell whoever runs it. Your message is kept.",data_corrupt:"The server cannot read a part of its data. Tell whoever runs it.",draining:"The server is restarting. Try again soon.",unavailable:"The server cannot be reached. Try again soon.",rate_limited:"That was too often in a short time. Try again in a minute.",not_replicated:"The message is stored, but not on every machine yet. Trying again.",keys_changed:"The people or devices in this chat have just changed. Try again.",device_list_changed:"Your devices have just changed. Try again.",parts_missing:"The connection was interrupted. Try again.",encryption_required:"Only encrypted messages are accepted here.",too_many_keys:"The server has no room for more of your keys.",wrong_code:"That is not the code of your new device. Look at its screen again.",wrong_recovery_key:"This is not your recovery key. Look again at what you typed.",no_recovery_key:"You have no recovery key. Approve this browser on another device, or start over.",has_recovery_key:"You have a recovery key, and only that key can replace it.",not_approved:"This browser is not approved yet.",no_such_device:"This device does not wait for approval any more.",device_list_unusable:"Your list of devices is full, or the server shows another one. Start over with new keys.",no_keys:"They are not set up for encrypted messages yet.",safety_number_changed:"The safety number has just changed. Compare the new one.",already_encrypted:"This chat is encrypted, and stays so.",unconfirmed:"First check who is in this group: open the lock at the top of the chat.",keys_unavailable:"This browser cannot write in this chat yet. Try again when another member has been online.",bad_command:"Iris cannot take this. Look again at what you typed: it may be too long or too short, or have an invisible character that hides or reverses text.",closed:"Iris was closed in this tab. Load the page again.",database_failed:"This browser cannot keep your messages: its storage is full, switched off or was deleted.",unsupported:"This server cannot do that yet."},k="Something went wrong. Load the page again.";function g(e){return T[e]??k}var d=class extends Error{constructor(n,t,i={}){super(t);this.code=n;this.fields=i}code;fields};var S=["busy","data_corrupt","draining","rate_limited","storage_full","too_many_devices","unavailable"],x=["name","title","label","taken_by"];async function l(e,o){let n=await fetch(`/api/v1/${e}`,{method:"POST",headers:{"Content-Type":"application/json"},body:JSON.stringify(o),referrerPolicy:"same-origin"}).catch(()=>{}),t=await n?.text().then(O).catch(()=>{});if(n?.ok&&t)return t;let i=t?.code??"unavailable";throw new d(i,S.includes(i)?g(i):t?.detail??g(i),{...t})}function O(e){return JSON.parse(e,(o,n)=>x.includes(o)&&typeof n=="string"?c(n):n)}function f(e){return Uint8Array.from(atob(e.replaceAll("-","+").replaceAll("_","/")),o=>o.charCodeAt(0))}var m="Iris",N="/assets/icon-192.png";function y({user:e,conversation:o}){return`${e} ${o??"test"}`}async function w(e,o,n,t,i=!1){let r=y(t),s=!1;if(!A()){let u=(await e.getNotifications().catch(()=>[])).filter(({data:a})=>a&&y(a)===r);for(let a of u)a.close();s=u.length>0}let h={body:n,tag:r,data:t,icon:N,renotify:!i,...i&&s&&{silent:!0}};await e.showNotification(o,h)}function A(){return"renotify"in(globalThis.Notification?.prototype??{})}function v({user:e,conversation:o=""}){return`/#${new URLSearchParams({open:o,as:e}).toString()}`}async function P({pushManager:e},o,n){let{key:t}=await l("notifications/key",{});if(t===null)return!1;let i=await e.getSubscription();if(i&&await j(i,o,t))return await p(i,t,o,n),!0;await i?.unsubscribe();let r=await e.subscribe({userVisibleOnly:!0,applicationServerKey:f(t)});return await p(r,t,o,n),await L(r,t,o),!0}async function b(e){for(let{user:o,hideNames:n}of await _())if(await P(e,o,n).catch(()=>!1))return}async function j({options:e,endpoint:o},n,t){if(new Uint8Array(e.applicationServerKey??new ArrayBuffer(0)).join()!==f(t).join())return!1;try{return(await l("notifications/find",{user:n,endpoint:o})).found}catch(i){if(i instanceof d&&["upgrading","not_found"].includes(i.code))return!0;throw i}}async function p(e,o,n,t){let{endpoint:i,keys:r}=e.toJSON();await l("notifications/subscribe",{user:n,endpoint:i,keys:r,key:o,hide_names:t})}async function L(e,o,n){for(let{user:t,hideNames:i}of await _())t!==n&&await p(e,o,t,i).catch(()=>{})}async function _(){let e=n=>new Promise((t,i)=>{n.onsuccess=()=>t(n.result),n.onerror=()=>i(n.error)}),o=await e(indexedDB.open("iris-app"));try{let n=o.transaction("preferences").objectStore("preferences"),[t,i]=await Promise.all([e(n.getAllKeys()),e(n.getAll())]);return t.flatMap((r,s)=>i[s]?.notifications?[{user:String(r),hideNames:i[s].hideNames??!1}]:[])}finally{o.close()}}var E=300;self.addEventListener("install",e=>e.waitUntil(self.skipWaiting()));self.addEventListener("push",e=>e.waitUntil(U(C(e))));self.addEventListener("pushsubscriptionchange",e=>e.waitUntil(b(self.registration)));self.addEventListener("notificationclick",e=>{e.notification.close(),e.waitUntil(R(e.notification.data))});function C(e){try{return{user:"",...e.data?.json()}}catch{return{user:""}}}function U({user:e,conversation:o,unread:n=1,name:t,group:i,test:r}){let s=o===void 0?{user:e}:{user:e,conversation:o},h=n>1?`${n} new messages`:"New message",u=i===void 0||t===void 0?"":`${n>1?", the last":""} from ${t}`,a=r?"This is a test. Notifications work on this device.":h+u;return w(self.registration,c(i??t??m),c(a),s)}async function R(e){let n=(await self.clients.matchAll({type:"window",includeUncontrolled:!0})).filter(({url:r})=>new URL(r).pathname==="/"),t=await Promise.all(n.map(Y)),i=n[t.indexOf(e.user)]??n[t.indexOf(void 0)];if(!i)return void await self.clients.openWindow(v(e));i.postMessage({kind:"open",...e}),await i.focus()}function Y(e){return new Promise(o=>{let{port1:n,port2:t}=new MessageChannel;n.onmessage=({data:i})=>o(i),e.postMessage({kind:"who"},[t]),setTimeout(o,E)})}})();
+"use strict";(()=>{var p={name:"Q7XQpQbgoVDAI8PPfvtznkeJJ/CIwnZGTgHpraLIWEU=",files:{"/":"sha256-aTXzx4tcI0B9gTe/oS07t6dvXqHUtOpBJrbrgAG/XYU=","/assets/emoji-de.json":"sha256-QwcG+usq37zDRvs2NXKMLrCzxZpzbQd1jPGgzQBEyAk=","/assets/emoji-en.json":"sha256-n1+XNxMG8gVFvPCoMZgUQ1MJokmjXKFGszZsZSyZi3M=","/assets/icon-192.png":"sha256-I8tJzrC2tSWoNjmKdOKSmFlnThFfrf/XhKHrMtpVgGU=","/assets/icon-512.png":"sha256-5QFWI/rp2bHlDnCCE4bUI0C0dlfdmWxm5aAN5ho6CZ8=","/assets/icon-maskable.png":"sha256-bn8m2+tmZXxBPNXfFtO2HRNTnxdQWn6xCOHU7jo8cAU=","/assets/icon.svg":"sha256-BygNwBQ5tl1n/v6NwSox+gkbuEg1G4X4iWGd4WqS6zA=","/assets/iris.css":"sha256-5EsuPH0pq0iITW/y+0LPb18lzJslNDqCjHrTLMl9J5o=","/assets/iris.js":"sha256-IqCVd0P6dM7wELzUyNTp6WlGviKnF4+oaMr58Es870o=","/assets/iris.webmanifest":"sha256-YT80tythvdj19yC4LNzgu8o1qIoEDRg/UZI78ACS32I=","/assets/iris_client_web_bg.wasm":"sha256-7o6V1kQahV3sHxZmDEV5rayvmIe1bscP7cc/uH6YgHM=","/assets/password.js":"sha256-DVZCeG9dfe79s07yRM9DM+OettlTY3kt8/IFj3LZdnE=","/assets/ticker.js":"sha256-T5vUJLkpqNPa2KaiW61r6j22tXB1s1qZVUAqRY5dPQI=","/assets/words-de.txt":"sha256-4ZUvMXleEkcI4ZeysitLlt9j9PoPyec7z8qMrbWjrLI="}};var C=class{constructor(e){this.value=e}valueOf(){return this.value}},b=class extends C{constructor(e="???"){super(e)}toString(e){return`{${this.value}}`}},O=class extends C{constructor(e,t={}){super(e),this.opts=t}toString(e){if(e)try{return e.memoizeIntlObject(Intl.NumberFormat,this.opts).format(this.value)}catch(t){e.reportError(t)}return this.value.toString(10)}},j=class n extends C{static supportsValue(e){if(typeof e=="number"||e instanceof Date)return!0;if(e instanceof C)return n.supportsValue(e.valueOf());if("Temporal"in globalThis){let t=globalThis.Temporal;if(e instanceof t.Instant||e instanceof t.PlainDateTime||e instanceof t.PlainDate||e instanceof t.PlainMonthDay||e instanceof t.PlainTime||e instanceof t.PlainYearMonth)return!0}return!1}constructor(e,t={}){e instanceof n?(t={...e.opts,...t},e=e.value):e instanceof C&&(e=e.valueOf()),typeof e=="object"&&"calendarId"in e&&t.calendar===void 0&&(t={...t,calendar:e.calendarId}),super(e),this.opts=t}[Symbol.toPrimitive](e){return e==="string"?this.toString():this.toNumber()}toNumber(){let e=this.value;if(typeof e=="number")return e;if(e instanceof Date)return e.getTime();if("epochMilliseconds"in e)return e.epochMilliseconds;if("toZonedDateTime"in e)return e.toZonedDateTime("UTC").epochMilliseconds;throw new TypeError("Unwrapping a non-number value as a number")}toString(e){if(e)try{return e.memoizeIntlObject(Intl.DateTimeFormat,this.opts).format(this.value)}catch(t){e.reportError(t)}return typeof this.value=="number"||this.value instanceof Date?new Date(this.value).toISOString():this.value.toString()}};var en=100,Yr="⁨",Qr="⁩";function Zr(n,e,t){if(t===e||t instanceof O&&e instanceof O&&t.value===e.value)return!0;if(e instanceof O&&typeof t=="string"){let r=n.memoizeIntlObject(Intl.PluralRules,e.opts).select(e.value);if(t===r)return!0}return!1}function tn(n,e,t){return e[t]?X(n,e[t].value):(n.reportError(new RangeError("No default")),new b)}function ot(n,e){let t=[],r=Object.create(null);for(let s of e)s.type==="narg"?r[s.name]=ae(n,s.value):t.push(ae(n,s));return{positional:t,named:r}}function ae(n,e){switch(e.type){case"str":return e.value;case"num":return new O(e.value,{minimumFractionDigits:e.precision});case"var":return es(n,e);case"mesg":return ts(n,e);case"term":return ns(n,e);case"func":return rs(n,e);case"select":return ss(n,e);default:return new b}}function es(n,{name:e}){let t;if(n.params)if(Object.prototype.hasOwnProperty.call(n.params,e))t=n.params[e];else return new b(`$${e}`);else if(n.args&&Object.prototype.hasOwnProperty.call(n.args,e))t=n.args[e];else return n.reportError(new ReferenceError(`Unknown variable: $${e}`)),new b(`$${e}`);if(t instanceof C)return t;switch(typeof t){case"string":return t;case"number":return new O(t);case"object":if(j.supportsValue(t))return new j(t);default:return n.reportError(new TypeError(`Variable type not supported: $${e}, ${typeof t}`)),new b(`$${e}`)}}function ts(n,{name:e,attr:t}){let r=n.bundle._messages.get(e);if(!r)return n.reportError(new ReferenceError(`Unknown message: ${e}`)),new b(e);if(t){let s=r.attributes[t];return s?X(n,s):(n.reportError(new ReferenceError(`Unknown attribute: ${t}`)),new b(`${e}.${t}`))}return r.value?X(n,r.value):(n.reportError(new ReferenceError(`No value: ${e}`)),new b(e))}function ns(n,{name:e,attr:t,args:r}){let s=`-${e}`,i=n.bundle._terms.get(s);if(!i)return n.reportError(new ReferenceError(`Unknown term: ${s}`)),new b(s);if(t){let a=i.attributes[t];if(a){n.params=ot(n,r).named;let c=X(n,a);return n.params=null,c}return n.reportError(new ReferenceError(`Unknown attribute: ${t}`)),new b(`${s}.${t}`)}n.params=ot(n,r).named;let o=X(n,i.value);return n.params=null,o}function rs(n,{name:e,args:t}){let r=n.bundle._functions[e];if(!r)return n.reportError(new ReferenceError(`Unknown function: ${e}()`)),new b(`${e}()`);if(typeof r!="function")return n.reportError(new TypeError(`Function ${e}() is not callable`)),new b(`${e}()`);try{let s=ot(n,t);return r(s.positional,s.named)}catch(s){return n.reportError(s),new b(`${e}()`)}}function ss(n,{selector:e,variants:t,star:r}){let s=ae(n,e);if(s instanceof b)return tn(n,t,r);for(let i of t){let o=ae(n,i.key);if(Zr(n,s,o))return X(n,i.value)}return tn(n,t,r)}function at(n,e){if(n.dirty.has(e))return n.reportError(new RangeError("Cyclic reference")),new b;n.dirty.add(e);let t=[],r=n.bundle._useIsolating&&e.length>1;for(let s of e){if(typeof s=="string"){t.push(n.bundle._transform(s));continue}if(n.placeables++,n.placeables>en)throw n.dirty.delete(e),new RangeError(`Too many placeables expanded: ${n.placeables}, max allowed is ${en}`);r&&t.push(Yr),t.push(ae(n,s).toString(n)),r&&t.push(Qr)}return n.dirty.delete(e),t.join("")}function X(n,e){return typeof e=="string"?n.bundle._transform(e):at(n,e)}var Pe=class{constructor(e,t,r){this.dirty=new WeakSet,this.params=null,this.placeables=0,this.bundle=e,this.errors=t,this.args=r}reportError(e){if(!this.errors||!(e instanceof Error))throw e;this.errors.push(e)}memoizeIntlObject(e,t){let r=this.bundle._intls.get(e);r||(r={},this.bundle._intls.set(e,r));let s=JSON.stringify(t);return r[s]||(r[s]=new e(this.bundle.locales,t)),r[s]}};function ct(n,e){let t=Object.create(null);for(let[r,s]of Object.entries(n))e.includes(r)&&(t[r]=s.valueOf());return t}var nn=["unitDisplay","currencyDisplay","useGrouping","minimumIntegerDigits","minimumFractionDigits","maximumFractionDigits","minimumSignificantDigits","maximumSignificantDigits"];function rn(n,e){let t=n[0];if(t instanceof b)return new b(`NUMBER(${t.valueOf()})`);if(t instanceof O)return new O(t.valueOf(),{...t.opts,...ct(e,nn)});if(t instanceof j)return new O(t.toNumber(),{...ct(e,nn)});throw new TypeError("Invalid argument to NUMBER")}var is=["dateStyle","timeStyle","fractionalSecondDigits","dayPeriod","hour12","weekday","era","year","month","day","hour","minute","second","timeZoneName"];function sn(n,e){let t=n[0];if(t instanceof b)return new b(`DATETIME(${t.valueOf()})`);if(t instanceof j||t instanceof O)return new j(t,ct(e,is));throw new TypeError("Invalid argument to DATETIME")}var on=new Map;function an(n){let e=Array.isArray(n)?n.join(" "):n,t=on.get(e);return t===void 0&&(t=new Map,on.set(e,t)),t}var ce=class{constructor(e,{functions:t,useIsolating:r=!0,transform:s=i=>i}={}){this._terms=new Map,this._messages=new Map,this.locales=Array.isArray(e)?e:[e],this._functions={NUMBER:rn,DATETIME:sn,...t},this._useIsolating=r,this._transform=s,this._intls=an(e)}hasMessage(e){return this._messages.has(e)}getMessage(e){return this._messages.get(e)}addResource(e,{allowOverrides:t=!1}={}){let r=[];for(let s=0;s<e.body.length;s++){let i=e.body[s];if(i.id.startsWith("-")){if(t===!1&&this._terms.has(i.id)){r.push(new Error(`Attempt to override an existing term: "${i.id}"`));continue}this._terms.set(i.id,i)}else{if(t===!1&&this._messages.has(i.id)){r.push(new Error(`Attempt to override an existing message: "${i.id}"`));continue}this._messages.set(i.id,i)}}return r}formatPattern(e,t=null,r=null){if(typeof e=="string")return this._transform(e);let s=new Pe(this,r,t);try{return at(s,e).toString(s)}catch(i){if(s.errors&&i instanceof Error)return s.errors.push(i),new b().toString(s);throw i}}};var dt=/^(-?[a-zA-Z][\w-]*) *= */gm,cn=/\.([a-zA-Z][\w-]*) *= */y,os=/\*?\[/y,ut=/(-?[0-9]+(?:\.([0-9]+))?)/y,as=/([a-zA-Z][\w-]*)/y,dn=/([$-])?([a-zA-Z][\w-]*)(?:\.([a-zA-Z][\w-]*))?/y,cs=/^[A-Z][A-Z0-9_-]*$/,ke=/([^{}\n\r]+)/y,ds=/([^\\"\n\r]*)/y,un=/\\([\\"])/y,ln=/\\u([a-fA-F0-9]{4})|\\U([a-fA-F0-9]{6})/y,us=/^\n+/,fn=/ +$/,ls=/ *\r?\n/g,fs=/( *)$/,ms=/{\s*/y,mn=/\s*}/y,ps=/\[\s*/y,hs=/\s*] */y,gs=/\s*\(\s*/y,ys=/\s*->\s*/y,ws=/\s*:\s*/y,bs=/\s*,?\s*/y,_s=/\s+/y,de=class{constructor(e){this.body=[],dt.lastIndex=0;let t=0;for(;;){let f=dt.exec(e);if(f===null)break;t=dt.lastIndex;try{this.body.push(c(f[1]))}catch(y){if(y instanceof SyntaxError)continue;throw y}}function r(f){return f.lastIndex=t,f.test(e)}function s(f,y){if(e[t]===f)return t++,!0;if(y)throw new y(`Expected ${f}`);return!1}function i(f,y){if(r(f))return t=f.lastIndex,!0;if(y)throw new y(`Expected ${f.toString()}`);return!1}function o(f){f.lastIndex=t;let y=f.exec(e);if(y===null)throw new SyntaxError(`Expected ${f.toString()}`);return t=f.lastIndex,y}function a(f){return o(f)[1]}function c(f){let y=l(),_=d();if(y===null&&Object.keys(_).length===0)throw new SyntaxError("Expected message value or attributes");return{id:f,value:y,attributes:_}}function d(){let f=Object.create(null);for(;r(cn);){let y=a(cn),_=l();if(_===null)throw new SyntaxError("Expected attribute value");f[y]=_}return f}function l(){let f;if(r(ke)&&(f=a(ke)),e[t]==="{"||e[t]==="}")return g(f?[f]:[],1/0);let y=Qt();return y?f?g([f,y],y.length):(y.value=it(y.value,us),g([y],y.length)):f?it(f,fn):null}function g(f=[],y){for(;;){if(r(ke)){f.push(a(ke));continue}if(e[t]==="{"){f.push(v());continue}if(e[t]==="}")throw new SyntaxError("Unbalanced closing brace");let N=Qt();if(N){f.push(N),y=Math.min(y,N.length);continue}break}let _=f.length-1,B=f[_];typeof B=="string"&&(f[_]=it(B,fn));let oe=[];for(let N of f)N instanceof xe&&(N=N.value.slice(0,N.value.length-y)),N&&oe.push(N);return oe}function v(){i(ms,SyntaxError);let f=E();if(i(mn))return f;if(i(ys)){let y=P();return i(mn,SyntaxError),{type:"select",selector:f,...y}}throw new SyntaxError("Unclosed placeable")}function E(){if(e[t]==="{")return v();if(r(dn)){let[,f,y,_=null]=o(dn);if(f==="$")return{type:"var",name:y};if(i(gs)){let B=x();if(f==="-")return{type:"term",name:y,attr:_,args:B};if(cs.test(y))return{type:"func",name:y,args:B};throw new SyntaxError("Function names must be all upper-case")}return f==="-"?{type:"term",name:y,attr:_,args:[]}:{type:"mesg",name:y,attr:_}}return H()}function x(){let f=[];for(;;){switch(e[t]){case")":return t++,f;case void 0:throw new SyntaxError("Unclosed argument list")}f.push(S()),i(bs)}}function S(){let f=E();return f.type!=="mesg"?f:i(ws)?{type:"narg",name:f.name,value:H()}:f}function P(){let f=[],y=0,_;for(;r(os);){s("*")&&(_=y);let B=ie(),oe=l();if(oe===null)throw new SyntaxError("Expected variant value");f[y++]={key:B,value:oe}}if(y===0)return null;if(_===void 0)throw new SyntaxError("Expected default variant");return{variants:f,star:_}}function ie(){i(ps,SyntaxError);let f;return r(ut)?f=Ee():f={type:"str",value:a(as)},i(hs,SyntaxError),f}function H(){if(r(ut))return Ee();if(e[t]==='"')return zr();throw new SyntaxError("Invalid expression")}function Ee(){let[,f,y=""]=o(ut),_=y.length;return{type:"num",value:parseFloat(f),precision:_}}function zr(){s('"',SyntaxError);let f="";for(;;){if(f+=a(ds),e[t]==="\\"){f+=Jr();continue}if(s('"'))return{type:"str",value:f};throw new SyntaxError("Unclosed string literal")}}function Jr(){if(r(un))return a(un);if(r(ln)){let[,f,y]=o(ln),_=parseInt(f||y,16);return _<=55295||57344<=_?String.fromCodePoint(_):"�"}throw new SyntaxError("Unknown escape sequence")}function Qt(){let f=t;switch(i(_s),e[t]){case".":case"[":case"*":case"}":case void 0:return!1;case"{":return Zt(e.slice(f,t))}return e[t-1]===" "?Zt(e.slice(f,t)):!1}function it(f,y){return f.replace(y,"")}function Zt(f){let y=f.replace(ls,`
+`),_=fs.exec(f)[1].length;return new xe(y,_)}}},xe=class{constructor(e,t){this.value=e,this.length=t}};var vs={en:"English",de:"Deutsch"},z=lt("en",`list-chats = Chats
+list-all-chats = All chats
+list-archived = Archived
+list-settings = Settings
+list-new-chat = New chat
+list-search = Search
+list-search-label = Search chats
+list-server-too-old = The server is too old to encrypt. Your messages wait, unless you choose to send them without encryption.
+list-offline = Offline. Messages are sent when you are back.
+list-connecting = Connecting…
+list-mentioned = You were mentioned
+list-unread = { $count } unread
+list-draft = Draft:
+list-lost = Lost by the server
+list-invited = You are invited
+list-unreadable = A message that the server cannot read
+list-no-messages = No messages yet
+list-loading = Loading chats
+list-no-archived = No archived chats.
+list-no-chats = No chats yet.
+list-start = Start a chat
+search-in-chat = Search in this chat
+search-text = Text to find
+search-position = { $at } of { $count }
+search-none = None
+search-older = Older
+search-newer = Newer
+search-end = End search
+search-messages = Messages
+search-running = Searching…
+search-nothing = Nothing found for “{ $text }”.
+search-count =
+    { $count ->
+        [one] 1 message found
+       *[other] { $count } messages found
+    }
+search-newest-only = These are the newest { $count } matches. Type more to find older ones.
+search-since = Searched back to { $time }. Older messages are not on this device yet.
+chat-with = Chat with { $name }
+chat-about = About { $name }
+chat-info = Info
+chat-unnamed-group = Group
+chat-members =
+    { $count ->
+        [one] 1 member
+       *[other] { $count } members
+    }
+chat-online = online
+chat-suspended = account suspended
+chat-typing = typing…
+chat-typing-names =
+    { $count ->
+        [one] { $names } is typing…
+       *[other] { $names } are typing…
+    }
+chat-invited = You are invited to this group.
+chat-join = Join
+chat-decline = Decline
+chat-decline-title = Decline the invitation?
+chat-decline-text = To join “{ $name }” later, you need a new invitation.
+chat-decline-verb = Decline it
+chat-gone = You are not in this group any more.
+chat-blocked = You blocked { $name }.
+chat-unblock = Unblock
+chat-only-admins = Only admins write in this group.
+chat-none-open = No chat is open
+chat-pick = Pick a chat
+chat-pick-hint = Your conversations are on the left.
+chat-hello = Hello, { $name }
+chat-hello-hint = Write to anybody on this server by their name.
+chat-messages-with = Messages with { $name }
+chat-loading-messages = Loading messages
+chat-say-hello = Say hello to { $name }
+chat-beginning = The beginning of your chat with { $name }
+chat-beginning-of-group = The beginning of { $name }
+chat-unread-line = New messages
+chat-new-messages = { $count } new messages
+chat-to-newest = To the newest message
+chat-fetching = Fetching older messages…
+chat-fetching-left = { $count } left
+chat-older-offline = Older messages come when you are online again.
+chat-jump-offline = That message is not on this device. Try again when you are online.
+chat-jump-gone = That message is not available.
+chat-drop = Drop files to send them to { $name }
+chat-plain-text-ends = Older messages are not encrypted. From here on, they are.
+chat-review = Review
+chat-brought-back = { $name } was no longer in this group, but the server was restored from a backup that still lists them. They read along until they are removed again.
+chat-brought-back-encrypted = { $name } was no longer in this group, but the server was restored from a backup that still lists them. They cannot read what you write.
+chat-restored = The server was restored from a backup. Missing messages come back as their senders connect.
+chat-connected-again = Connected again
+chat-send-failed = A message to { $name } could not be sent
+chat-change-failed = Your change in the chat with { $name } was not made. { $reason }
+message-label = { $author }: { $text }, { $time }
+message-you = You
+message-edited = edited
+message-expires = Disappears on { $time }
+message-deleted = This message was deleted
+message-deleted-by-you = You deleted this message
+message-deleted-by = { $name } deleted this message as an admin
+message-removed = Removed on the server
+message-lost = Messages are missing here: the server cannot read them any more
+message-unverified = Sender not verified: { $text }
+message-doubt = This may not be from { $name }: the device that sent it was reported lost, or could not be verified. Do not rely on it.
+message-doubt-own = This may not be from you: the device that sent it was reported lost, or could not be verified. Do not rely on it.
+message-own-no-key = This device cannot open this message.
+message-other-kind = Message of kind { $kind }; this client cannot show it.
+unreadable-waiting = Waiting for this message. It appears when its sender is next online.
+unreadable-no_key = This device cannot open this message. If you need it, ask the sender to send it again.
+unreadable-unsupported = This version of Iris cannot show this message.
+unreadable-rejected = Not shown: this message may be forged.
+message-not-sent = Not sent. { $reason }
+message-send-again = Send again
+message-discard = Delete
+message-yours-of = Your message of { $time }
+message-lost-by-restore = Lost by the server, which was restored from a backup.
+message-copy-code = Copy the code
+message-not-copied = This browser does not let Iris copy. Select the text, and copy it yourself.
+ticks-waiting = Sending
+ticks-queued = Queued
+ticks-sent = Sent
+ticks-delivered = Delivered
+ticks-read = Read
+ticks-failed = Not sent
+quote-jump = Go to this message
+quote-missing = Message not available
+quote-deleted = Deleted message
+reaction-by = { $emoji }: { $names }
+reaction-others = { $count } more
+reaction-added = You reacted with { $emoji }
+reaction-removed = You took back { $emoji }
+reaction-too-many = You can give a message { $count } reactions. Take one back first.
+menu-open = Message menu
+menu-react = React
+menu-all-emoji = All emoji
+menu-reply = Reply
+menu-edit = Edit
+menu-copy = Copy text
+menu-save = Save file
+menu-forward = Forward
+menu-readers = Who has read it
+menu-reactions = Reactions
+menu-delete = Delete for everybody
+delete-title = Delete this message?
+delete-own = It is removed from the server and from everybody’s devices, and a note takes its place. Somebody may have read or copied it already.
+delete-as-admin = This message of { $name } is removed from the server and from everybody’s devices. All members see that you deleted it.
+forward-title = Forward to
+forward-search = Find a chat
+forward-no-chat = No chat has such a name.
+forward-done = Forwarded to { $names }
+info-title = About this message
+info-read-by = Read by
+info-delivered-to = Delivered to
+info-counts = Read by { $read } of { $members }. People who have turned off read receipts do not count as readers.
+info-loading = Asking the server…
+info-offline = You see who has read it when you are online again.
+composer-placeholder = Message
+composer-label = Message to { $name }
+composer-send = Send
+composer-emoji = Emoji
+composer-mention = People to mention
+composer-replying = Reply to { $name }
+composer-replying-to-self = Reply to yourself
+composer-editing = Edit message
+composer-cancel-reply = Cancel the reply
+composer-cancel-edit = Cancel the edit
+emoji-search = Search emoji
+emoji-tone = Skin tone
+emoji-loading = Loading emoji…
+emoji-failed = The emoji did not arrive. Check your connection, and open this again.
+emoji-found =
+    { $count ->
+        [one] 1 emoji found
+       *[other] { $count } emoji found
+    }
+timer-setting = Disappearing messages
+timer-hint = New messages are deleted for everybody, this long after they are sent.
+timer-admins-only = Only admins change this.
+timer-off = Off
+timer-mark = Disappearing messages: { $duration }
+timer-set-by = { $name } set disappearing messages to { $duration }
+timer-set-by-you = You set disappearing messages to { $duration }
+timer-off-by = { $name } turned off disappearing messages
+timer-off-by-you = You turned off disappearing messages
+error-not_supported = This needs an encrypted chat, and a server that is up to date.
+error-unknown_message = That message is not in the chat any more.
+error-too_many_edits = A message can be edited 30 times. Write a new one.
+error-invalid_reaction = A message takes up to 8 reactions of yours.
+error-invalid_timer = A timer lasts from 1 hour to 90 days.
+console-invitation = Invitation
+console-recovery-link = Recovery link
+console-change-of-name = Change of name
+console-change-of-role = Change of role
+console-suspension = Suspension
+console-resumption = Resumption
+console-erasure = Erasure
+console-lost-or-stolen-device = Lost or stolen device
+console-sign-out-of-device = Sign-out of a device
+console-sign-out-everywhere = Sign-out everywhere
+console-new-owner-of-group = New owner of a group
+console-change-of-limits = Change of limits
+console-backup = Backup
+console-revocation-of-token = Revocation of a token
+console-rotation-of-key = Rotation of a key
+console-change-of-cluster = Change of the cluster
+console-end-of-isolation = End of an isolation
+console-move-to-another-region = Move to another region
+console-salvage-from-lost-region = Salvage from a lost region
+console-end-of-upgrade = End of an upgrade
+console-drill-of-overload = Drill of overload
+console-refused = Refused
+console-result-unknown = Result unknown
+console-audit-log = Audit log
+console-every-change-by-administrator = Every change by an administrator, in the console or on the server. Nobody can edit it.
+console-no-entry-matches = No entry matches.
+console-no-recent-entry-matches = No recent entry matches.
+console-show-older-entries = Show older entries
+console-by = By
+console-about = About
+console-action = Action
+console-all = All
+console-filter = Filter
+console-time = Time
+console-save-as-csv = Save as CSV
+console-there-older-entries-save = There are older entries: save them, too
+console-groups-without-owner = Groups without an owner
+console-when-owner-suspended-member = When an owner is suspended, a member normally takes over. Here you choose one if that has not happened.
+console-every-group-has-owner = Every group has an owner.
+console-all-groups-so-far = All groups so far have an owner.
+console-it-has-no-owner = It has no owner.
+console-its-owner-cannot-sign = Its owner, { $owner }, cannot sign in.
+console-for = for { $title }
+console-choose-owner = Choose an owner{ $group }
+console-look-at-more-groups = Look at more groups
+console-owns = { $name } owns { $title }
+console-new-owner-of = New owner of { $title }
+console-owner-can-remove-members = The owner can remove members and change the group. All members see your choice.
+console-list-more-members = List more members
+console-make-owner = Make owner
+console-people-and-characters = { $people } people and { $characters } characters
+console-list-at-most-paste = A list has at most { $limits }. Paste it in parts.
+console-no-name-or-address = No name or address was found. Write one person on each line.
+console-somebody-above-gets-user = Somebody above gets this user name. If this is another person, choose another one.
+console-by-name = {" "}by { $name }
+console-user-name-taken-if = The user name { $user } is taken{ $by }. If this is another person, choose another one.
+console-link-browser-kept-used = The link that this browser has kept was used or replaced meanwhile.
+console-each-person-gets-link = Each person gets a link, chooses a passkey or a password with it, and stays signed in.
+console-names-one-on-each = Names, one on each line
+console-can-also-paste-recipients = You can also paste the recipients of a mail, or rows of a spreadsheet with or without their header. You see the accounts before they are made.
+console-check-list = Check the list
+console-links = Links
+console-send-each-one-in = Send each one in a way that only its person reads: it also opens the messages written before their first sign-in. It works once, within { $duration }. Until then, this browser can show it again under Users.
+console-copy-all = Copy all
+console-person = Person
+console-link = Link
+console-link-for = Link for { $name }
+console-copy-link-for = Copy the link for { $name }
+console-nothing-has-changed = Nothing has changed
+console-saved = Saved
+console-limits = Limits
+console-changes-apply-everybody-within = Changes apply to everybody within seconds. An empty field means the default.
+console-name-of-organisation = Name of the organisation
+console-people-see-when-they = People see it when they sign in.
+console-passwords-bring-messages-back = Passwords bring messages back
+console-people-who-lose-all = People who lose all devices sign in, and have their messages. But so does whoever steals a password, or guesses one with a copy of the server’s data. Without this, everybody is asked to write down a recovery key, unless a passkey does the job.
+console-retention = Days to keep messages
+console-retention-reason = The server removes older messages and their files, in all chats. After an hour, that cannot be undone. Messages that are sent from now on also disappear from devices. From 30 to 3,650 days.
+console-retention-none = For ever
+console-default-is = { $reason } The default is { $value }.
+console-loading = Loading
+console-overview = Overview
+console-users = Users
+console-groups = Groups
+console-chats = Chats
+console-go-to-chats = Go to the chats
+console-sign-in-first = Sign in first
+console-console-needs-account-owner = The console needs the account of an owner or administrator.
+console-this-page-is-for = This page is for administrators
+console-owner-can-give-that = An owner can give { $user } that role.
+console-console-cannot-start = The console cannot start
+console-iris-is-starting = Iris is starting
+console-iris-is-running = Iris is running
+console-iris-refuses-new-messages = Iris refuses new messages
+console-iris-waits-for-its = Iris waits for its database
+console-iris-is-stopping = Iris is stopping
+console-node-cores-see-no = The node { $node } and its cores see no problem.
+console-nothing-needs-your-attention = Nothing needs your attention.
+console-state = State
+console-thing-needs-things-need = { $count } { $count ->
+        [one] thing needs
+       *[other] things need
+    } your attention.
+console-at = {" "}at { $node }
+console-cluster = Cluster
+console-figures-those-node-which = The figures are those of the node { $node }, which has { $count } { $count ->
+        [one] link
+       *[other] links
+    } to cores. The problems include those that the cores report.
+console-disk = Disk
+console-free-below-new-messages = { $free } are free. Below { $reserve }, new messages are refused.
+console-certificate = Certificate
+console-it-is-valid-until = It is valid until
+console-it-ended-on = It ended on
+console-server-renews-it-by = The server renews it by itself.
+console-renew-yourself = You have to renew it yourself.
+console-backups = Backups
+console-backing-up = Backing up…
+console-back-up-now = Back up now
+console-version = Version
+console-this-is-iris = This is Iris { $version }.
+console-none-are-scheduled = None are scheduled.
+console-node-does-not-keep = This node does not keep the data, so it does not know about their backups.
+console-there-is-none-yet = There is none yet.
+console-last-one-was-made = The last one was made { $ago }.
+console-last-check-succeeded-failed = The last check { $result ->
+        [good] succeeded
+       *[other] failed
+    } { $ago }.
+console-none-has-been-checked = None has been checked yet.
+console-one-is-due-every = One is due at intervals of { $every }. { $made } { $checked }
+console-browser-refuses-copy-select = This browser refuses to copy. Select the link, and copy it yourself.
+console-link-is-links-are = { $count } { $count ->
+        [one] link is
+       *[other] links are
+    } made
+console-preview = Preview
+console-person-people-no-link = { $count } { $count ->
+        [one] person has
+       *[other] people have
+    } no link
+console-account-accounts-will-be = { $count } { $count ->
+        [one] account
+       *[other] accounts
+    } will be made
+console-look-at-user-names = Look at the user names: they never change. { $more }
+console-make-links = Make the links
+console-leave-them-out = Leave them out
+console-back-to-list = Back to the list
+console-correct = Correct { $name }
+console-line-lines-not-taken = { $count } { $count ->
+        [one] line is
+       *[other] lines are
+    } not taken for a person
+console-correct-names = Correct the names
+console-name = Name
+console-small-letters-z-digits = Small letters a to z, digits and . _ @ + -. If this is empty, it follows from the name.
+console-use-these-names = Use these names
+console-password = the password
+console-recovery-key = a recovery key
+console-if-loses-all-devices = If { $name } loses all devices, the messages are lost too. Iris tells { $name } how to change that.
+console-after-loss-all-devices = After the loss of all devices, { $ways } brings the messages back.
+console-or-recovery-key = , or the recovery key
+console-if-can-still-sign = {" "}If { $name } can still sign in, that brings them back, and no link is needed.
+console-whoever-link-gets-account = Whoever has the link gets this account. Using it replaces the password and the passkeys, and signs out all devices.{" "}
+console-link-does-not-bring = The link does not bring back earlier messages: that takes a device on which { $name } has read them{ $key }. Otherwise they are gone for good.{ $instead }
+console-standard-user-chats-cannot = A standard user chats, and cannot open the console.
+console-administrator-uses-console-can = An administrator uses the console, and can take over every account but those of owners with a recovery link.
+console-owner-can-do-everything = An owner can do everything in the console, also erase accounts and take your own role away. An open link of this account ends.
+console-change-name = Change the name
+console-access = Access
+console-only-owner-can-change = Only an owner can change the account of an owner.
+console-nobody-changes-their-own = Nobody changes their own role or suspends themselves, so an owner always remains.
+console-name-is-changed = The name is changed
+console-signs-in-with = Signs in with { $methods }.
+console-not-chosen-password-or = Has not chosen a password or passkey yet.
+console-link-is-open-until = {" "}A link is open until { $time }.
+console-changes-of-this-account = Changes of this account
+console-sign-out = Sign out { $device }?
+console-for-device-no-longer = This is for a device that { $name } no longer uses. It gets no new messages, and a browser deletes its copy when it next connects. The messages written on it stay as they are.{" "}
+console-if-somebody-else-may = If somebody else may have it, choose “Lost or stolen” instead: you cannot choose that later.
+console-sign-out-this-device = Sign out this device
+console-device-is-signed-out = The device is signed out
+console-is-lost-or-stolen = Is { $device } lost or stolen?
+console-device-locked-out-at = The device is locked out at once. When { $name } next opens Iris on another device, everybody also sees a warning on all messages written on this one, even those that { $name } wrote.{" "}
+console-cannot-be-undone-if = This cannot be undone. If { $name } merely no longer uses it, choose “Sign out” instead.
+console-device-is-locked-out = The device is locked out
+console-sign-out-everywhere-question = Sign { $name } out everywhere?
+console-every-device-sign-in = Every device has to sign in again, and keeps its messages. { $name } can then revoke a lost one as lost or stolen. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.
+console-sign-out-everywhere-text = Sign out everywhere
+console-all-devices-are-signed = All devices are signed out
+console-has-no-device = { $name } has no device.
+console-sign-out-device = Sign out { $device }
+console-lost-or-stolen = Lost or stolen: { $device }
+console-lost-or-stolen-text = Lost or stolen
+console-all-devices = All devices
+console-for-when-do-not = For when you do not know which one is lost.
+console-connected = Connected.
+console-last-connected = Last connected { $ago }.
+console-never-connected = Never connected.
+console-signed-in-since = Signed in since { $time }.
+console-signed-out-or-uses = Signed out, or uses a token.
+console-make-link-for = Make a link for { $name }?
+console-make-link = Make the link
+console-suspend = Suspend { $name }?
+console-signed-out-everywhere-at = { $name } is signed out everywhere at once, cannot sign in, leaves all groups and is no longer found. The messages stay. You can undo this, but groups have to add { $name } anew.
+console-suspend-text = Suspend
+console-is-suspended = { $name } is suspended
+console-for-somebody-who-cannot = For somebody who cannot sign in any more.
+console-make-recovery-link = Make a recovery link
+console-for-somebody-who-leaves = For somebody who leaves.
+console-replace-link-for = Replace the link for { $name }?
+console-former-link-ends-can = The former link ends. { $name } can then read the messages written so far only once their author or another member is online. Whoever has the new link gets this account.
+console-replace-link = Replace the link
+console-send-link-again-if = Send the link again if it has expired or was mislaid. Replace it if somebody else may have it.
+console-only-browser-made-link = Only the browser that has made the link can send it again. Here you can replace it.
+console-send-again = Send again
+console-replace = Replace
+console-make-owner-administrator-standard = Make { $name } { $role ->
+        [owner] owner
+        [administrator] administrator
+       *[other] standard user
+    }?
+console-change-applies-at-once = { $rights } The change applies at once.
+console-change-role = Change the role
+console-role-is-changed = The role is changed
+console-role = Role
+console-make-owner-administrator-standard-user = Make { $role ->
+        [owner] owner
+        [administrator] administrator
+       *[other] standard user
+    }
+console-let-in-again = Let { $name } in again?
+console-password-passkeys-work-again = The password and the passkeys work again, and the direct chats are there. Groups have to add { $name } anew.
+console-resume = Resume
+console-can-sign-in-again = { $name } can sign in again
+console-erase = Erase { $name }?
+console-cannot-be-undone-name = This cannot be undone. Name, password, passkeys, devices and inbox are deleted. Others keep the messages, from “Former colleague”. The user name is never given out again.
+console-erase-for-ever = Erase for ever
+console-is-erased = { $name } is erased
+console-cannot-sign-in = { $name } cannot sign in.
+console-owner-can-erase-account = An owner can erase an account 30 days after its suspension.
+console-erase-text = Erase
+console-link-is-ready = The link is ready
+console-link-is-made = The link is made
+console-and-is-not-shown = , and is not shown again
+console-works-once-within-send = It works once, within { $duration }{ $once }. Send it in a way that only its person reads.
+console-copy-link = Copy the link
+console-active = Active
+console-suspended = Suspended
+console-search = Search
+console-search-users = Search users
+console-no-recovery = No recovery
+console-never-seen = never seen
+console-last-seen = last seen { $ago }
+console-standard-user = Standard user
+console-administrator = Administrator
+console-just-now = just now
+console-ago = { $duration } ago
+console-disk-unreadable = This node cannot read how much room is left.
+console-disk-elsewhere = This node does not keep the data, so it does not know how much room is left.
+console-correct-marked = Correct or leave out the { $count ->
+        [one] one
+       *[other] { $count }
+    } marked in red.
+console-a-command = A command
+console-a-passkey = a passkey
+console-with-password = a password
+console-with-passkeys = { $count } { $count ->
+        [one] passkey
+       *[other] passkeys
+    }
+console-link-count = { $count } { $count ->
+        [one] link
+       *[other] links
+    }
+console-member-count = { $count } { $count ->
+        [one] member
+       *[other] members
+    }
+console-people-online = { $count ->
+        [one] person is
+       *[other] people are
+    } online
+console-devices-connected = { $count ->
+        [one] device is
+       *[other] devices are
+    } connected
+console-messages-last-minute = { $count ->
+        [one] message
+       *[other] messages
+    } in the last minute
+console-duration-day = { $count } { $count ->
+        [one] day
+       *[other] days
+    }
+console-duration-hour = { $count } { $count ->
+        [one] hour
+       *[other] hours
+    }
+console-duration-minute = { $count } { $count ->
+        [one] minute
+       *[other] minutes
+    }
+console-duration-second = { $count } { $count ->
+        [one] second
+       *[other] seconds
+    }
+limit-messages_per_minute = Messages a minute
+limit-messages_per_minute-reason = Messages and changes of groups of one user, from all devices. It keeps a faulty program from flooding others.
+limit-messages_burst = Messages at once
+limit-messages_burst-reason = Messages that a user may send at once after a pause, such as those written while offline.
+limit-group_members = Members of a group
+limit-group_members-reason = Each message is stored for every member. A group that is larger already keeps its members, but gets no new ones.
+limit-logins_per_minute = Connections of a device a minute
+limit-logins_per_minute-reason = It slows down a device that reconnects again and again. Each reload of the page counts as one.
+limit-failed_logins_per_hour = Wrong passwords an hour
+limit-failed_logins_per_hour-reason = Attempts for one account from one address. It slows down guessing. Passkeys and signed-in devices are not affected.
+limit-file_mib_per_user_day = Uploads a day, in MiB
+limit-file_mib_per_user_day-reason = Files and pictures that one user may send in a day. With 0, nobody can send any.
+limit-file_mib_per_conversation = Files of a conversation, in MiB
+limit-file_mib_per_conversation-reason = All files and pictures in one chat. Deleted ones stop counting after a while, usually within an hour.
+recovery-opens-messages-in-browser = This opens your messages in this browser.
+recovery-not-opened-messages-try = That has not opened your messages. Try one of the other ways.
+recovery-after-signing-in-on = After this, signing in on a new device brings your messages back.
+recovery-signs-in-but-cannot = It signs you in, but cannot bring your messages back in this browser.
+recovery-i-do-not-any = I do not have it any more
+recovery-give-password-passkey-once = Give this { $kind ->
+        [password] password
+       *[other] passkey
+    } once, so that it still brings your messages back afterwards.
+warnings-keys-changed-happens-when = Your keys have changed. That happens when you get a new password by a link, or start over. If that was you, you do not have to do anything.
+warnings-keys-changed-happens-after = { $name }’s keys have changed. That happens after a forgotten password, a new invitation or a fresh start. You do not have to do anything.
+warnings-has-added-device = { $name } has added a device.
+warnings-server-gives-conflicting-information = The server gives conflicting information about { $person ->
+        [me] your
+       *[other] { $name }’s
+    } devices. Iris ignores it. Write nothing confidential until whoever runs the server has explained this.
+warnings-server-gives-outdated-information = The server gives outdated information about { $person ->
+        [me] your
+       *[other] { $name }’s
+    } devices. Iris ignores it. Ask whoever runs the server whether it was restored from a backup.
+warnings-iris-blocked-attempt-in = Iris has blocked an attempt in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name to change who can read this chat. Tell whoever runs the server.
+warnings-message-in-name-forged = A message in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name is forged, so Iris does not show it. Tell whoever runs the server.
+warnings-message-in-name-came = A message in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name came without encryption. Anybody could have written it, so Iris does not show it. Tell whoever runs the server.
+warnings-devices-were-not-shown = Your devices were not shown the same messages in this chat. Compare them to see what is missing.
+warnings-were-not-shown-same = You and { $name } were not shown the same messages in this chat. Ask them in person or on a call what is missing.
+warnings-server-listed-as-member = The server has listed { $person ->
+        [me] you
+       *[other] { $name }
+    } as a member, although no member had let them in. They cannot read this chat until a member admits them.
+warnings-cannot-read-encrypted-messages = { $names } cannot read encrypted messages until they update Iris or turn encryption on.
+warnings-not-signed-in-yet = { $names } { $count ->
+        [one] has
+       *[other] have
+    } not signed in yet, and will find your messages here. Until their first sign-in, whoever has invited them or runs the server may be able to read this.
+warnings-not-set-up-for = { $names } { $count ->
+        [one] is
+       *[other] are
+    } not set up for encrypted messages. They get yours once they have signed in or updated Iris, and you are online.
+warnings-others = { $count } others
+approval-new-device-can-read = The new device can read your messages now
+approval-approval-of-this-browser = Approval of this browser
+approval-no-connection-server-trying = No connection to the server. Trying again.
+approval-your-messages-are-locked = Your messages are locked
+approval-only-own-devices-can = Only your own devices can read them, and you have none left that could let this browser in.
+approval-to-get-your-messages = To get your messages
+approval-approve-this-browser = Approve this browser
+approval-only-devices-approved-can = Only devices that you have approved can read your messages. Type this code into Iris on a device that has them:
+approval-iris-is-open-on = Iris is open on: { $devices }
+approval-if-device-signed-out = If that device was signed out, sign in there first.
+approval-to-type-code = To type the code
+approval-without-another-device = Without another device
+approval-lost-your-other-devices = Lost your other devices?
+approval-recovery-key-if-written = Your recovery key, if you have written it down
+approval-use-recovery-key = Use the recovery key
+approval-otherwise-can-go-on = { $key ->
+        [yes] Otherwise you
+       *[other] You
+    } can go on without your earlier messages. Your chats and groups stay.
+approval-browser-not-approved-any = This browser is not approved any more
+approval-somebody-chosen-start-over = Somebody has chosen “Start over” on another device that is signed in as you. If that was not you, tell whoever runs this server, change your password, and start over here.
+approval-removed-from-devices-so = It was removed from your devices, so it cannot read new messages. Another of your devices can approve it again.
+approval-me-ask-for-approval = That was me: ask for approval
+approval-ask-for-approval = Ask for approval
+approval-device-signed-out-if = The device is signed out. If it was not yours, change your password.
+approval-has-signed-in-as = “{ $device }” has signed in as you
+approval-if-type-code-shows = If that was you, type the code that it shows, and it gets your messages. If not, refuse it.
+approval-type-its-code = Type its code
+approval-refuse = Refuse
+approval-later = Later
+approval-approve-device = Approve a device
+approval-new-device-shows-code = Your new device shows a code. Type it here, and that device can read all your messages, also the old ones. Never type a code that somebody has sent or told you.
+approval-code-on-new-device = Code on the new device
+limits-what-encryption-does-not = What encryption does not protect
+limits-what-server-still-sees = What the server still sees
+limits-who-talks-whom-when = Who talks to whom, and when
+limits-roughly-how-long-each = Roughly how long each message and file is
+limits-names-descriptions-groups-their = Names and descriptions of groups, their members and roles
+limits-name-names-devices = Your name, and the names of your devices
+limits-what-received-read = What you have received and read
+limits-when-online-or-typing = When you are online or typing
+limits-your-network-addresses = Your network addresses
+limits-does-not-see-what = It does not see what you write. That is why Iris searches on your device. It learns whom a message mentions, and when it is deleted or disappears.
+limits-your-devices-and-your = Your devices and your password
+limits-anybody-who-one-devices = Anybody who has one of your devices or your recovery key can read all your messages. So can anybody who has your password or passkey, unless recovery with it is turned off. If you lose a device, remove it as lost under Devices.
+limits-dishonest-server = A dishonest server
+limits-could-pretend-be-somebody = It could pretend to be somebody you have not written to before. Comparing safety numbers shows that.
+limits-could-hold-back-messages = It could hold back messages, or leave some out of the history.
+limits-could-hide-member-or = It could hide that a member or a device was removed. They could then still read what you write.
+limits-could-deliver-changed-version = It could deliver a changed version of this page that gives your messages away. If you fear that, use the terminal client from a source that you trust.
+limits-also-good-to-know = Also good to know
+limits-reader-can-prove-others = A reader can prove to others that you wrote a message.
+limits-protection-from-future-quantum = Protection from future quantum computers is not complete.
+limits-no-independent-experts-reviewed = No independent experts have reviewed this encryption yet.
+lock-not-encrypted = Not encrypted
+lock-encryption-off-in-browser = Encryption is off in this browser. Whoever runs the server can read what you write.
+lock-iris-cannot-look-up = Iris cannot look up the encryption of this chat at the moment.
+lock-encrypted-end-to-end = Encrypted end to end
+lock-messages-locked-on-sender = Messages are locked on the sender’s device, and opened only on the devices of the people in this chat.
+lock-chose-write-without-encryption = You chose to write without encryption here. Whoever runs the server can read these messages.
+lock-next-one-turns-encryption = Your next one turns encryption on, for good.
+lock-whoever-runs-server-can = Whoever runs the server can read the messages so far. { $next }
+lock-waiting-to-encrypt = Waiting to encrypt
+lock-encrypted-from-first-message = Encrypted from the first message
+lock-what-write-locked-on = What you write is locked on your device, and opened only on the devices of the people in this chat.
+lock-server-too-old-encrypt = The server is too old to encrypt. Your messages wait until it is updated.
+lock-your-messages-wait-until = { $reason } Your messages wait until then.
+lock-members-first-seen-from = Members first seen from { $name }
+lock-browser-learned-from-them = This browser learned from them who is in this group, and has checked every change since. Everybody who can read along is in the member list.
+lock-safety-numbers = Safety numbers
+lock-do-not-do-be = You do not have to do this. To be sure that nobody poses as somebody here, compare this number with them in person or on a call: you should both see the same.
+lock-your-devices-and-recovery = Your devices and recovery key
+lock-write-without-encryption = Write without encryption
+lock-whoever-runs-server-can-read = Whoever runs the server can read such messages.
+lock-is-this-still = Is this still { $name }?
+lock-one-message-messages-not = { $count ->
+        [one] One message is
+       *[other] { $count } messages are
+    } not shown yet. That changes by itself when the sender is next online.
+lock-who-will-read-your = Who will read your messages
+lock-messages-here-wait-until = Your messages here wait until you admit these people. If somebody does not belong here, do not write, and ask whoever leads the group.
+lock-admitted = Admitted
+lock-admit = Admit { $name }
+lock-admit-all = Admit all { $count }
+lock-not-admitted = Not admitted
+lock-server-lists-these-people = The server lists these people as members, but no member has let them in, so they cannot read this chat. Admit only those who belong here.
+lock-admit-text = Admit
+lock-loading-safety-number = Loading the safety number
+lock-ask-them-in-person = Ask them in person or on a call whether they have started over. Your messages wait until you accept the change.
+lock-number-new-because-keys = This number is new, because { $name }’s keys have changed. { $advice }
+lock-accept = Accept
+lock-mark-as-compared = Mark as compared
+lock-if-number-ever-changes = If the number ever changes, Iris asks you before it sends more.
+lock-devices-of = Devices of { $name }: { $devices }
+plain-offer-of-encryption = Offer of encryption
+plain-iris-can-now-encrypt = Iris can now encrypt your messages, so that only the people in a chat can read them. Until you turn that on, whoever runs the server can, too.
+plain-chat-encrypted-read-write = This chat is encrypted. To read and write here, turn encryption on in this browser.
+plain-turn-on-encryption = Turn on encryption?
+plain-only-people-in-chat = Only the people in a chat can then read what you write, and the server cannot. Your earlier messages stay as they are.
+plain-colleagues-who-not-turned = Colleagues who have not turned it on cannot read encrypted messages. A message to them waits, and you can send it without encryption.
+plain-then-do-same-on = Then do the same on your other devices. Encryption cannot be turned off again.
+plain-turn-on = Turn on
+recovery-key-show-recovery-key = Show the recovery key
+recovery-key-recovery-key = Recovery key
+recovery-key-recovery-key-long-code = A recovery key is a long code that brings your messages back when you have lost all your devices. Have paper or a password manager ready.
+recovery-key-takes-place-password-for = It takes the place of your password for this. A new device then needs this key, a passkey, or another of your devices.
+recovery-key-key-now-stops-working = The key that you have now stops working.
+recovery-key-messages-stay-contacts-see = Your messages stay. Your contacts see a line that says that your keys have changed.
+recovery-key-your-present-recovery-key = Your present recovery key
+recovery-key-i-have-lost-it = I have lost it
+recovery-key-show-new-key = Show the new key
+recovery-key-show-key = Show the key
+recovery-key-browser-refuses-copy-select = This browser refuses to copy. Select the key, and copy it yourself.
+recovery-key-write-down-keep-apart = Write it down, and keep it apart from this device. Give it to nobody, also not to whoever runs this server.
+recovery-key-copy = Copy
+recovery-key-i-have-written-it = I have written it down
+recovery-your-passkey = your passkey
+recovery-your-password-or-passkey = your password or passkey
+recovery-your-password = your password
+recovery-organisation-wants-recovery-key = Your organisation wants a recovery key, and not your password, to bring your messages back if you lose your devices.
+recovery-if-lose-devices-messages = If you lose your devices, your messages are lost too.
+recovery-done-signing-in-now = Done. Signing in now brings your messages back.
+recovery-give-once-signing-in = { $danger } Give { $credential } once, and signing in brings them back.
+recovery-protect-my-messages = Protect my messages
+recovery-passkey-cannot-bring-them = { $danger } Your passkey cannot bring them back. A password can, or a recovery key from Settings.
+recovery-recovery-key-brings-them = { $danger } A recovery key brings them back.
+recovery-protection-of-your-messages = Protection of your messages
+recovery-use = Use { $credential }
+recovery-sign-in-on-new = Sign in on a new device with { $credential }, and your messages are back. A recovery key on paper does the same if you lose that too.
+recovery-recovery-key-brings-messages = Your recovery key brings your messages back.
+recovery-messages-would-be-lost = Your messages would be lost too.
+recovery-if-lose-all-devices = If you lose all your devices
+recovery-my-password-brings-my = My password brings my messages back
+recovery-whoever-learns-or-guesses = Whoever learns or guesses it can read them too.
+recovery-let-passkey-bring-my = Let passkey { $number } bring my messages back
+recovery-done = Done
+recovery-let-bring-your-messages = Let { $credential } bring your messages back?
+recovery-signing-in-with-then = Signing in with { $credential } then opens all your messages on a new device, without any other device.
+recovery-your-recovery-key = Your recovery key
+recovery-turn-this-on = Turn this on
+recovery-start-over-with-new = Start over with new keys?
+recovery-messages-stay-other-devices = Your messages stay. Your other devices have to be let in again, and a recovery key that you have written down stops working.
+recovery-will-not-be-able = You will not be able to read your earlier messages here, and that cannot be undone.
+recovery-if-still-device-with = { $warning } If you still have a device with them, sign in there instead.
+recovery-chats-groups-stay-contacts = Your chats and groups stay. Your contacts see a line that says that your keys have changed.
+recovery-start-over = Start over
+wait-review = Review
+wait-send-without-encryption = Send without encryption
+wait-encrypt-without-them = Encrypt without them
+wait-not-sent-yet-server = Not sent yet: the server is too old to encrypt. Ask whoever runs it to update it.
+wait-not-sent-yet = Not sent yet. { $reason }
+wait-not-sent-yet-not = Not sent yet: { $name } is not set up for encrypted messages. Once they are, Iris sends this by itself while it is open here.
+wait-not-sent-yet-keys = Not sent yet: { $name }’s keys have changed. Make sure that it is still them.
+wait-not-sent-yet-iris = Not sent yet. Iris sends this by itself once this browser is approved.
+wait-not-sent-yet-member = Not sent yet: a member of this group has to admit you. Ask one to open the lock at the top of this chat.
+wait-not-sent-yet-first = Not sent yet: first check who will read it.
+lock-no-devices = none
+error-bad_frame = The server could not read that. Load the page again.
+error-unknown_opcode = This server cannot do that yet.
+error-unsupported_version = Iris was updated. Load the page again.
+error-wrong_state = That came at the wrong moment. Try again.
+error-timed_out = The server did not answer in time. Try again.
+error-bad_token = Your sign-in link is not valid any more.
+error-token_expired = Your sign-in link has run out.
+error-token_revoked = Your sign-in link is not valid any more.
+error-wrong_device = Your sign-in link was made for another device.
+error-stale_timestamp = The clock of this device is wrong. Trying again with the time of the server.
+error-nonce_replayed = Signing in did not work. Trying again.
+error-replaced = This device is connected from another place.
+error-invalid_name = This name is not possible. Names have 1 to 64 letters, digits or . _ @ + -
+error-too_many_devices = You have as many devices as allowed. Revoke one that you no longer use.
+error-device_revoked = This browser was signed out from another device.
+error-unknown_device = This device is gone already.
+error-invalid_body = This message is empty or too long.
+error-id_conflict = This message was sent before with another text.
+error-id_too_old = This message waited too long to be sent. Send it again.
+error-id_in_future = The clock of this device is wrong. Try again.
+error-out_of_order = An earlier message has to go first. Try again.
+error-invalid_id = This message could not be sent. Send it again.
+error-expired = This message waited too long to be sent. Send it again.
+error-cursor_ahead = The server was restored from a backup. Load the page again.
+error-cursor_invalid = The server was restored from a backup. Load the page again.
+error-not_member = You are not in this group.
+error-group_full = This group is full.
+error-not_allowed = Only those who lead this group may do that.
+error-unknown_member = This person is not in the group.
+error-not_accepted = They do not take your messages.
+error-unknown_conversation = There is no such chat.
+error-invalid_group = This name or description is too long for a group, or has characters that cannot be used.
+error-unknown_user = Nobody on this server has this name, or that account is closed.
+error-busy = Too much is waiting at the moment. Try again soon.
+error-storage_full = The server has no room for new messages. Tell whoever runs it. Your message is kept.
+error-data_corrupt = The server cannot read a part of its data. Tell whoever runs it.
+error-draining = The server is restarting. Try again soon.
+error-unavailable = The server cannot be reached. Try again soon.
+error-rate_limited = That was too often in a short time. Try again in a minute.
+error-not_replicated = The message is stored, but not on every machine yet. Trying again.
+error-keys_changed = The people or devices in this chat have just changed. Try again.
+error-device_list_changed = Your devices have just changed. Try again.
+error-parts_missing = The connection was interrupted. Try again.
+error-encryption_required = Only encrypted messages are accepted here.
+error-too_many_keys = The server has no room for more of your keys.
+error-wrong_code = That is not the code of your new device. Look at its screen again.
+error-wrong_recovery_key = This is not your recovery key. Look again at what you typed.
+error-no_recovery_key = You have no recovery key. Approve this browser on another device, or start over.
+error-has_recovery_key = You have a recovery key, and only that key can replace it.
+error-not_approved = This browser is not approved yet.
+error-no_such_device = This device does not wait for approval any more.
+error-device_list_unusable = Your list of devices is full, or the server shows another one. Start over with new keys.
+error-no_keys = They are not set up for encrypted messages yet.
+error-safety_number_changed = The safety number has just changed. Compare the new one.
+error-already_encrypted = This chat is encrypted, and stays so.
+error-unconfirmed = First check who is in this group: open the lock at the top of the chat.
+error-keys_unavailable = This browser cannot write in this chat yet. Try again when another member has been online.
+error-bad_command = Iris cannot take this. Look again at what you typed: it may be too long or too short, or have an invisible character that hides or reverses text.
+error-closed = Iris was closed in this tab. Load the page again.
+error-database_failed = This browser cannot keep your messages: its storage is full, switched off or was deleted.
+error-unsupported = This server cannot do that yet.
+error-unknown = Something went wrong. Load the page again.
+api-wrong_password = The user name or the password is wrong.
+api-upgrading = This server is being upgraded. Try again when that is finished.
+api-recovery_changed = Another of your devices has changed this at the same moment. Try again.
+api-password_recovery_off = Your organisation does not let passwords bring messages back.
+api-wrong_passkey = This passkey is not accepted. Try again, or ask for a recovery link.
+api-invalid_link = This link is wrong, used or expired. Ask for a new one.
+api-invalid_code = This code is wrong, used or expired. Make a new one.
+api-no_session = The session has ended. Sign in again.
+api-suspended = This account is suspended.
+api-reauthentication_required = Give your password or a passkey again.
+api-not_allowed = Only administrators and owners may do this.
+api-owners_only = Only an owner may do this.
+api-own_account = You cannot do this to your own account. Ask another owner or administrator.
+api-no_account = There is no such account.
+api-exists = This user name is taken. Give another one.
+api-target_suspended = This user is suspended. Resume the account first.
+api-conflict = This owner's account has changed at the same moment. Look at it again.
+api-groups_not_left = The user is suspended, but has not left all groups. Suspend the user again.
+api-device_exists = You have a device of this name already. Sign in as a new device.
+api-too_many_passkeys = An account has at most 10 passkeys. Remove one first.
+api-last_credential = This is your only way to sign in. Add a password or another passkey first.
+api-backup_too_soon = A backup was made on request less than 15 minutes ago.
+api-no_group = There is no such group.
+api-has_owner = This group has an owner, who decides about it.
+api-not_member = The new owner has to be a member of the group who is not suspended.
+api-erased = This user was erased. The name cannot be used again.
+api-not_suspended = Only a suspended account can be erased. Suspend it first.
+api-too_early = An account can be erased 30 days after its suspension.
+files-attach = Attach a picture or file
+files-send-to = Send to { $name }
+files-send = Send
+files-caption = Caption
+files-leave-out = Leave out { $name }
+files-as-file = Send as file
+files-as-file-hint = Keeps the original, with what the camera has stored in it, such as the location.
+files-no-canvas = This browser’s protection against fingerprinting would spoil a picture, so Iris sends the original. It may contain the location.
+files-too-many = Iris sends at most { $count } files at once. Add the others afterwards.
+files-picture-undecodable = { $name } cannot be read as a picture. Choose “Send as file”.
+files-uploads = Files that are being sent
+files-progress = { $done } of { $size }
+files-upload-waits = Waiting for the server. This goes on by itself.
+files-cancel-upload = Do not send { $name }
+files-kind-picture = Picture
+files-kind-voice = Voice message
+files-open-picture = Open the picture { $name }
+files-load-picture = Load the picture { $name }
+files-cancel-download = Stop loading { $name }
+files-save = Save { $name }
+files-cannot-show = This is no picture that Iris can show. You can save it.
+files-cannot-play = This browser cannot play this. You can save it.
+files-record = Record a voice message
+files-recording = Recording
+files-recording-stopped = Stopped
+files-discard-recording = Discard the recording
+files-send-recording = Send the voice message
+files-no-microphone = Iris cannot use a microphone. Connect one, and allow it in the browser’s settings for this page.
+files-play = Play the voice message
+files-pause = Pause
+files-position = Position in the voice message
+error-file_too_large = This file is too large. Iris sends files of up to 100 MiB.
+error-file_unreadable = This file cannot be read. If it is a folder, pack it into a ZIP file first.
+error-file_damaged = This file is damaged, so Iris does not open it. Ask for it again.
+error-file_gone = This file is no longer on the server.
+error-files_off = This server stores no files. Ask whoever runs it.
+error-user_quota = You have sent as many files as one day allows. Try again tomorrow.
+error-conversation_quota = This chat has no room for more files. Delete some, or ask whoever runs the server.
+error-disk_full = The server has no room for files. Tell whoever runs it. You can still send texts.
+error-too_many_uploads = Too many uploads are unfinished. Try again later.
+user-name = User name
+member = Member
+invite-people = Invite people
+save = Save
+try-again = Try again
+console = Console
+copied = Copied
+leave-out = Leave out { $name }
+or = {" "}or{" "}
+revoke-as-lost-or = Revoke as lost or stolen
+devices = Devices
+sign-out = Sign out
+recovery = Recovery
+invited = Invited
+nobody-here-has-such = Nobody here has such a name.
+show-more = Show more
+owner = Owner
+main-starting = Starting
+format-yesterday = Yesterday
+format-today = Today
+format-last-seen-just-now = last seen just now
+format-last-seen-min-ago = last seen { $minutes } min ago
+format-at = at { $time }
+format-last-seen = last seen { $when }
+not-now = Not now
+new-password-at-least = New password, at least 12 characters
+use-this-password = Use this password
+add-device = Add a device
+sign-out-of-this = Sign out of this browser
+start-over-with-new = Start over with new keys
+approve = Approve
+busy-server-busy-messages-will = The server is busy. Your messages will be sent.
+cancel = Cancel
+choose-password = Choose a password
+renamed = Renamed
+rename = Rename
+name-of-person = Name of a person
+name-of-group = Name of the group
+leave-out-user = Leave out { $user }
+new-members-see-older = New members see older messages
+forms-type-to-confirm = Type { $word } to confirm
+members = Members
+invited-not-here-yet = Invited, not here yet
+cannot-read-yet = Cannot read yet
+encryption = Encryption
+turn-on-encryption = Turn on encryption
+parts-close = Close
+make-recovery-key = Make a recovery key
+replace-recovery-key = Replace the recovery key
+voice-news = News
+names-names-1-64-letters = Names have 1 to 64 letters, digits or . _ @ + -
+names-there-more-than-one = There is more than one: { $users }. Choose one.
+names-found = Found: { $name }
+names-searching = Searching…
+names-do-not-know-anybody = You do not know anybody called { $user } yet. Check each letter, also capitals: Iris cannot tell whether there is such a person.
+colleagues-everybody = Everybody
+dialogs-new-chat = New chat
+dialogs-new-group = New group
+dialogs-chat-with = Chat with { $name }
+dialogs-new-group-text = New group
+dialogs-clear = Clear
+dialogs-members-with-you = { $count } members, with you
+dialogs-add-people = Add people
+dialogs-add-people-without-asking = Add people without asking them
+dialogs-off-they-are-invited = Off: they are invited.
+dialogs-create-group = Create group
+group-settings-turning-off-takes-nothing = Turning this off takes nothing from those who are here.
+group-settings-only-admins-write = Only admins write
+group-settings-all-members-change-name = All members change name and description
+group-settings-all-members-invite-people = All members invite people
+group-settings-admins-add-people-without = Admins add people without asking them
+group-settings-all-members-add-people = All members add people without asking them
+group-settings-add-description = Add a description
+group-settings-change-description = Change the description
+group-settings-too-long-description-up = This is too long: a description has up to { $max } bytes, and this one has { $excess } more.
+group-settings-description-is-saved = The description is saved
+group-settings-description-of-group = Description of the group
+group-settings-description = Description
+group-settings-members-invited-people-see = Members and invited people see it. Like the name of the group, it is not encrypted.
+group-settings-permissions = Permissions
+group-settings-only-admins-change-these = Only admins change these.
+group-added = Added
+group-add = Add
+group-invite = Invite
+group-everybody-in-group-already = Everybody is in this group already
+group-leave-this-group = Leave this group?
+group-get-no-further-messages = You get no further messages from “{ $name }”, and only a member can bring you back.{ $successor }
+group-leave = Leave
+group-you-left-group = You left the group
+group-can-read-along-but = Can read along, but the server does not list them
+group-leave-group = Leave group
+group-1-person-not-in = 1 person is not in this group yet.
+group-people-not-in-group = { $count } people are not in this group yet.
+group-includes-anybody-who-left = { $question } That includes anybody who has left it or was removed. They can only be removed one by one.
+group-of-done = { $done } of { $count } done.
+group-member-members = { $count } { $count ->
+        [one] member
+       *[other] members
+    }
+group-last-one-so-nobody = {" "}You are the last one, so nobody can.
+group-another-member-becomes-owner = {" "}Another member becomes the owner. To choose who, make that person the owner first.
+group-name-person-bring-in = Name of a person to bring in
+group-not-admitted-so-cannot = Not admitted, so cannot read
+group-changed = Changed
+group-remove = Remove { $name }?
+group-gets-no-further-messages = { $name } gets no further messages from this group.
+group-remove-text = Remove
+group-make-owner = Make { $name } the owner?
+group-become-admin-only-can = You become an admin, and only { $name } can undo that.
+group-hand-over = Hand over
+group-you = (you)
+group-invited = invited
+group-removed = Removed { $name }
+group-withdraw = Withdraw
+group-role-of = Role of { $user }
+group-admin = Admin
+group-remove-from-group = Remove from group
+names-type-first-letters-of = Type the first letters of a name.
+group-add-everybody-question = Add everybody?
+group-invite-everybody-question = Invite everybody?
+group-add-everybody = Add everybody
+group-invite-everybody = Invite everybody
+group-role = { $role ->
+        [owner] owner
+        [admin] admin
+       *[other] member
+    }
+change-created = { $by ->
+        [me] You
+       *[other] { $who }
+    } created the group “{ $title }”
+change-invited = { $by ->
+        [me] You
+       *[other] { $who }
+    } invited { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-added = { $by ->
+        [me] You
+       *[other] { $who }
+    } added { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-joined = { $by ->
+        [me] You
+       *[other] { $who }
+    } joined
+change-removed = { $by ->
+        [me] You
+       *[other] { $who }
+    } removed { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-left = { $by ->
+        [me] You
+       *[other] { $who }
+    } left
+change-left-with-successor = { $by ->
+        [me] You
+       *[other] { $who }
+    } left; { $to ->
+        [me] you are
+       *[other] { $whom } is
+    } the owner now
+change-renamed = { $by ->
+        [me] You
+       *[other] { $who }
+    } renamed the group to “{ $title }”
+change-description-removed = { $by ->
+        [me] You
+       *[other] { $who }
+    } removed the description
+change-described = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the description
+change-role = { $by ->
+        [me] You
+       *[other] { $who }
+    } made { $to ->
+        [me] you
+       *[other] { $whom }
+    } { $role }
+change-policy = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed what members may do
+change-other = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the group
+notify-count =
+    { $count ->
+        [one] New message
+       *[other] { $count } new messages
+    }
+notify-count-from =
+    { $count ->
+        [one] New message from { $name }
+       *[other] { $count } new messages, the last from { $name }
+    }
+notify-test = This is a test. Notifications work on this device.
+notify-offer-label = Offer of notifications
+notify-offer = Do you want to hear of messages when this page is closed?
+notify-offer-home-screen = Do you want to hear of messages when Iris is closed? { notify-home-screen }
+notify-offer-yes = Notify me
+notify-offer-no = No, thanks
+notify-offer-close = Close
+notify-home-screen = Tap Share, then “Add to Home Screen”. Open Iris from there, sign in, and switch notifications on.
+notify-switch = Notifications
+notify-unsupported = Not supported by this browser.
+notify-denied = Your browser blocks them for this page.
+notify-not-in-front = When this page is not in front.
+notify-reach-on = Also when this page is closed.
+notify-reach-no-account = Only while this page is open, because you have no account.
+notify-reach-not-in-browser = Only while this page is open: this browser has no push service, or cannot reach it.
+notify-reach-not-on-server = Only while this page is open: this server sends none.
+notify-reach-no-answer = The server does not have this setting yet. It gets it when this page connects again.
+notify-shows = Notifications show
+notify-shows-hint = On this device. Disappearing messages never show their text.
+notify-detail-text = Sender and text
+notify-detail-sender = Sender
+notify-detail-nothing = Nothing
+notify-mentions = Notify me of mentions
+notify-mentions-hint = Although this chat is muted.
+notify-send-test = Send a test to my devices
+notify-sending = Sending…
+notify-this-browser = This browser
+notify-test-failed = The test has failed
+notify-result-sent = Sent. If nothing appears, look at the notification settings of that device.
+notify-result-not_subscribed = Not sent. Notifications are not set up there.
+notify-result-gone = Its push service has ended the subscription. That device renews it when Iris is open there.
+notify-result-refused = Its push service has refused the notification.
+notify-result-unreachable = The server cannot reach its push service. Tell whoever runs this server.
+notify-result-not_allowed = The server may not contact its push service. Tell whoever runs this server.
+notify-result-dropped = The server is too busy. Try again later.
+device-browser = Browser
+device-on = { $browser } on { $system }
+devices-waits-for-your-approval = Waits for your approval.{" "}
+devices-cannot-read-your-messages = Cannot read your messages.{" "}
+devices-use-iris-on-these = You use Iris on these devices. Remove any that you have lost, no longer use or do not know.
+devices-loading-devices = Loading devices
+devices-first-seen = First seen { $time }
+devices-this-browser = This browser.
+devices-signed-out = Signed out.
+devices-will-leave-list-by = It will leave this list by itself.
+devices-connected = Connected
+devices-last-here = Last here { $time }
+devices-revoke = Revoke { $device }
+devices-device-is-removed = The device is removed
+devices-deletes-copy-messages-in = This deletes the copy of your messages in this browser.
+devices-revoke-for-ever = Revoke for ever
+devices-device-is-signed-out = The device is signed out.
+devices-if-no-longer-use = If you no longer use it: the device is signed out and gets no new messages. Nobody else notices.
+devices-if-somebody-else-may = If somebody else may have it: the same, and everybody sees a warning on all messages written on it, also your own. You cannot choose this later.
+devices-device-that-was-signed = A device that was signed out
+devices-name-of-device = Name of the device
+panels-settings = Settings
+panels-appearance = Appearance
+panels-theme = Theme
+panels-as-system = As system
+panels-light = Light
+panels-dark = Dark
+panels-messages = Messages
+panels-enter-sends = Enter sends
+panels-shift-enter-make-new = Shift and Enter make a new line.
+panels-ctrl-and-enter-send = Ctrl and Enter send.
+panels-privacy = Privacy
+panels-read-receipts = Read receipts
+panels-off-neither-give-nor = Off: you neither give nor see them.
+panels-typing = Typing
+panels-off-neither-show-nor = Off: you neither show nor see it.
+panels-last-seen = Last seen
+panels-who-sees-when-were = Who sees when you were here; you see theirs alike.
+panels-everybody = Everybody
+panels-contacts = Contacts
+panels-nobody = Nobody
+panels-your-name-is-changed = Your name is changed
+panels-change-your-name = Change your name
+panels-strict-checks = Strict checks
+panels-for-those-who-do = For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in.
+panels-group = Group
+panels-contact = Contact
+panels-this-chat = This chat
+panels-mute = Mute
+panels-pin-to-top = Pin to the top
+panels-archive = Archive
+panels-unblock = Unblock
+panels-block = Block
+rename-display-name = Display name
+rename-everybody-sees-also-on = Everybody sees it, also on earlier messages. The user name { $user } stays.
+panels-language = Language
+panels-language-of-browser = As browser
+panels-translation-note = The German translation is machine-made.
+account-session-has-ended = The session has ended.
+account-cookie-belongs-to-another = The cookie belongs to another device.
+passkeys-browser-gave-no-passkey = The browser gave no passkey. Try again, or use a password.
+password-rules-password-12-256-characters = A password has 12 to 256 characters. A few words are easy to remember.
+password-rules-password-too-easy-guess = This password is too easy to guess. Choose a few words that do not belong together.
+password-rules-password-little-more-than = This password is little more than your user name. Choose another.
+password-user-name-or-password = The user name or the password is wrong.
+password-browser-could-not-check = This browser could not check the password. Check your connection, close other tabs, and try again.
+reauthentication-needs-password-or-passkey = This needs your password or passkey.
+account-sign-in-with-passkey = Sign in with a passkey
+account-password = Password
+account-sign-in-with-password = Sign in with the password
+account-welcome = Welcome
+account-end-link-missing = The end of this link is missing
+account-copy-whole-link-from = Copy the whole link from your invitation, and open it again. Without its end, messages that were written to you so far show only once their authors are online.
+account-go-on-without-it = Go on without it
+account-link-does-not-work = This link does not work any more
+account-link-cannot-be-checked = This link cannot be checked now
+account-link-works-once-not = A link works once, and not for long. If you have used it, sign in. Otherwise ask for a new one.
+account-go-on = Go on
+account-link-does-not-bring = This link does not bring back your earlier messages.
+account-recovery-key-brings-them = Your recovery key brings them back too.{" "}
+account-if-still-device-on = { $warning } If you still have a device on which you have read them, open the link there, or sign in there next. { $key }Otherwise they are gone for good.
+account-i-still-my-passkey = I still have my passkey: keep my messages
+account-welcome-name = Welcome, { $name }
+account-welcome-back = Welcome back, { $name }
+account-choose-how-sign-in = Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.
+account-to = {" "}to { $organisation }
+account-choose-how-sign-in-then = Choose how you sign in{ $where }. You then stay signed in on this device.
+account-use-passkey = Use a passkey
+account-fingerprint-face-or-screen = Your fingerprint, face or screen lock, with nothing to remember. Your device may ask twice. Or choose a password:
+account-your-user-name = Your user name
+adding-device-shows-code-already = The device shows a code already
+adding-code-has-run-out = The code has run out.
+adding-show-new-code = Show a new code
+adding-scan-with-camera-phone = Scan this with the camera of your phone.
+adding-qr-code-signs-phone = QR code that signs your phone in
+adding-or-open-on-new = Or open { $address } on the new device, choose “Use a code from another device”, and type your user name, { $user }, and:
+adding-works-once-within-minutes = It works once, within { $minutes } minutes, also for { $command } in a terminal. Show it to nobody: it signs in as you.
+adding-open-new-address-sign = Open the new address and sign in. Then come back to this tab, and type the code that you see there.
+adding-passkey-works-only-at = Your passkey works only at this old address. Choose a password in Settings before you go.
+adding-open = Open { $address }
+adding-another-device = Another device
+code-sign-in-with-code = Sign in with a code
+code-sign-in-as = Sign in as { $user }?
+code-go-on-only-if = Go on only if you are { $user }, and this code comes from a device of your own.
+code-sign-in-on-this = Sign in on this device
+code-use-passkey-or-password = Use a passkey or password instead
+code-use-code-from-another = Use a code from another device
+code-on-device-on-which = On a device on which you use Iris, choose Devices, then “Add a device”.
+code-code-from-other-device = Code from the other device
+code-sign-in-with-code-text = Sign in with the code
+credentials-signing-in = Signing in
+credentials-passkey = Passkey { $number }
+credentials-remove-passkey = Remove passkey { $number }
+credentials-passkey-is-added = The passkey is added
+credentials-add-passkey = Add a passkey
+credentials-change-password = Change the password
+credentials-password-is-set = The password is set
+credentials-new-password = New password
+credentials-other-devices-signed-out = Your other devices are signed out. Your passkeys keep working.
+credentials-somebody-else-may-know = Somebody else may know the old one
+credentials-passkey-is-removed = The passkey is removed
+credentials-remove-this-passkey = Remove this passkey?
+credentials-cannot-sign-in-any = It cannot sign in any more. To sign out a device that is lost, revoke it under Devices.
+credentials-somebody-else-may-used = Somebody else may have used it
+credentials-remove-passkey-text = Remove the passkey
+credentials-recovery-key-written-down = {" "}The recovery key that you have written down stops working.
+credentials-they-could-then-read = They could then read your messages. Iris keeps them out from now on, and shows you your devices.{ $written }
+credentials-if-do-not-know = { $done }. If you do not know one of these devices, revoke it as lost.
+moved-new-address = New address
+moved-take-your-messages-along = Take your messages along now.
+moved-open-new-sign-in = Open a new sign-in link, and keep this page open to approve it.
+moved-iris-moved-address-will = Iris has moved to { $address }, and this address will stop working. { $advice }
+moved-move-to-new-address = Move to the new address
+moved-if-passkey-does-not = If your passkey does not work here
+moved-iris-has-moved-to = Iris has moved to { $address }.
+moved-iris-new-address-open = Iris has a new address. { $condition }, open { $addresses } in the browser that you have used so far, and follow the steps there.
+reauthentication-somebody-else-may-be = Somebody else may be at this browser. After this, you are not asked for 30 minutes.
+reauthentication-confirm-that-it-is = Confirm that it is you
+reauthentication-confirm-with-passkey = Confirm with a passkey
+reauthentication-password-of = Password of { $user }
+reauthentication-confirm-with-password = Confirm with the password
+reauthentication-use-another-browser-or = {" "}Use another browser, or ask for a recovery link.
+reauthentication-needs-passkey-does-not = This needs a passkey that does not work here.{ $advice }
+screens-welcome-to-iris = Welcome to Iris
+screens-sign-in-to = Sign in to { $organisation }.
+screens-go-on-as = Go on as
+screens-new-here-or-lost = New here, or lost your password or passkey? Whoever runs this server makes you a link.
+screens-your-account-is-suspended = Your account is suspended
+screens-you-were-signed-out = You were signed out
+screens-signing-in-works-again = Signing in works again only when an administrator has lifted that. Ask whoever runs this server.
+screens-sign-in-again-go = Sign in again to go on. Your messages are kept.
+screens-delete-messages-from-browser = Delete the messages of { $user } from this browser
+screens-this-browser-was-signed = This browser was signed out
+screens-or-administrator-removed-from = You or an administrator removed it from your devices, so its copy of your messages was deleted.
+screens-sign-in-again = Sign in again
+screens-iris-had-to-stop = Iris had to stop
+screens-you-are-still-signed = You are still signed in.
+screens-load-again = Load again
+screens-whoever-runs-server-makes = Whoever runs this server makes a new one for { $user }.
+screens-sign-in-link-run = Your sign-in link has run out
+screens-links-last-at-most = Links last at most a day. { $ask } Your messages are kept.
+screens-sign-in-link-not = Your sign-in link is not valid any more
+screens-your-messages-are-kept = { $ask } Your messages are kept.
+screens-link-for-another-device = This link is for another device
+screens-each-sign-in-link = Each sign-in link is made for one device. Ask whoever runs this server for one for this browser. Your messages are kept.
+screens-removed-from-devices-so = It was removed from the devices of { $user }, so its copy of the messages was deleted. To use it again, ask whoever runs this server for a new sign-in link.
+screens-too-many-devices = Too many devices
+screens-as-many-devices-as = { $user } has as many devices as allowed. Open Iris on one of them, go to Devices, and revoke one that is not used any more.
+screens-open-elsewhere = Open elsewhere
+screens-device-connected-from-another = This device is connected from another place.
+screens-use-it-here = Use it here
+screens-this-link-does-not = This link does not work
+screens-name-in-not-possible = The name in it is not possible. { $ask }
+screens-browser-could-not-keep = This browser could not keep your messages
+screens-storage-full-switched-off = Its storage is full, switched off or was deleted. Make room, then load the page again. Nothing that was sent is lost.
+screens-iris-could-not-start = Iris could not start
+screens-browser-keeps-nothing-for = This browser keeps nothing for Iris
+screens-part-page-did-not = A part of the page did not arrive, or this browser is too old. Check your connection, then load the page again.
+screens-storage-switched-off-for = Storage is switched off for this page. Allow it to keep data (in the settings for cookies and site data), or use another window or browser.
+screens-browser-used-another-version = This browser has used another version of Iris
+screens-version-cannot-read-what = This version cannot read what that one has stored. Nothing was deleted. Your messages are back when whoever runs the server updates it. Until then, use another browser or a private window.
+screens-iris-was-updated = Iris was updated
+screens-close-other-tabs-windows = Close its other tabs and windows to go on. Your messages are kept.
+signout-sign-out = Sign out?
+signout-without-recovery-key-will = Without a recovery key you will never be able to read your messages again.
+signout-they-come-back-when = They come back when you sign in again with your password or passkey.
+signout-get-them-back-will = To get them back, you will need the recovery key that you have written down.
+signout-only-device-messages-signing = This is the only device that has your messages, and signing out deletes them here. { $outlook }
+signout-one-message-messages-not = { $count ->
+        [one] One message has
+       *[other] { $count } messages have
+    } not been sent yet. Signing out deletes everything that this browser keeps for { $user }, also what was not sent.
+signout-stay-signed-in = Stay signed in
+signout-delete-and-sign-out = Delete and sign out
+`);function lt(n,e){let t=new ce(n,{useIsolating:!1});return t.addResource(new de(e)),t}function A(n,e={}){let t=z.getMessage(n)?.value;return t?z.formatPattern(t,e,[]):n}function Oe(n){return z.hasMessage(n)}function Ss(){return z.locales[0]}function pn(n){return n.map(t=>t.toLowerCase().split("-")[0]??"").find(t=>Object.hasOwn(vs,t))??"en"}async function hn(n,e=fetch){if(n!==Ss()){if(n==="en"){z=lt("en",`list-chats = Chats
+list-all-chats = All chats
+list-archived = Archived
+list-settings = Settings
+list-new-chat = New chat
+list-search = Search
+list-search-label = Search chats
+list-server-too-old = The server is too old to encrypt. Your messages wait, unless you choose to send them without encryption.
+list-offline = Offline. Messages are sent when you are back.
+list-connecting = Connecting…
+list-mentioned = You were mentioned
+list-unread = { $count } unread
+list-draft = Draft:
+list-lost = Lost by the server
+list-invited = You are invited
+list-unreadable = A message that the server cannot read
+list-no-messages = No messages yet
+list-loading = Loading chats
+list-no-archived = No archived chats.
+list-no-chats = No chats yet.
+list-start = Start a chat
+search-in-chat = Search in this chat
+search-text = Text to find
+search-position = { $at } of { $count }
+search-none = None
+search-older = Older
+search-newer = Newer
+search-end = End search
+search-messages = Messages
+search-running = Searching…
+search-nothing = Nothing found for “{ $text }”.
+search-count =
+    { $count ->
+        [one] 1 message found
+       *[other] { $count } messages found
+    }
+search-newest-only = These are the newest { $count } matches. Type more to find older ones.
+search-since = Searched back to { $time }. Older messages are not on this device yet.
+chat-with = Chat with { $name }
+chat-about = About { $name }
+chat-info = Info
+chat-unnamed-group = Group
+chat-members =
+    { $count ->
+        [one] 1 member
+       *[other] { $count } members
+    }
+chat-online = online
+chat-suspended = account suspended
+chat-typing = typing…
+chat-typing-names =
+    { $count ->
+        [one] { $names } is typing…
+       *[other] { $names } are typing…
+    }
+chat-invited = You are invited to this group.
+chat-join = Join
+chat-decline = Decline
+chat-decline-title = Decline the invitation?
+chat-decline-text = To join “{ $name }” later, you need a new invitation.
+chat-decline-verb = Decline it
+chat-gone = You are not in this group any more.
+chat-blocked = You blocked { $name }.
+chat-unblock = Unblock
+chat-only-admins = Only admins write in this group.
+chat-none-open = No chat is open
+chat-pick = Pick a chat
+chat-pick-hint = Your conversations are on the left.
+chat-hello = Hello, { $name }
+chat-hello-hint = Write to anybody on this server by their name.
+chat-messages-with = Messages with { $name }
+chat-loading-messages = Loading messages
+chat-say-hello = Say hello to { $name }
+chat-beginning = The beginning of your chat with { $name }
+chat-beginning-of-group = The beginning of { $name }
+chat-unread-line = New messages
+chat-new-messages = { $count } new messages
+chat-to-newest = To the newest message
+chat-fetching = Fetching older messages…
+chat-fetching-left = { $count } left
+chat-older-offline = Older messages come when you are online again.
+chat-jump-offline = That message is not on this device. Try again when you are online.
+chat-jump-gone = That message is not available.
+chat-drop = Drop files to send them to { $name }
+chat-plain-text-ends = Older messages are not encrypted. From here on, they are.
+chat-review = Review
+chat-brought-back = { $name } was no longer in this group, but the server was restored from a backup that still lists them. They read along until they are removed again.
+chat-brought-back-encrypted = { $name } was no longer in this group, but the server was restored from a backup that still lists them. They cannot read what you write.
+chat-restored = The server was restored from a backup. Missing messages come back as their senders connect.
+chat-connected-again = Connected again
+chat-send-failed = A message to { $name } could not be sent
+chat-change-failed = Your change in the chat with { $name } was not made. { $reason }
+message-label = { $author }: { $text }, { $time }
+message-you = You
+message-edited = edited
+message-expires = Disappears on { $time }
+message-deleted = This message was deleted
+message-deleted-by-you = You deleted this message
+message-deleted-by = { $name } deleted this message as an admin
+message-removed = Removed on the server
+message-lost = Messages are missing here: the server cannot read them any more
+message-unverified = Sender not verified: { $text }
+message-doubt = This may not be from { $name }: the device that sent it was reported lost, or could not be verified. Do not rely on it.
+message-doubt-own = This may not be from you: the device that sent it was reported lost, or could not be verified. Do not rely on it.
+message-own-no-key = This device cannot open this message.
+message-other-kind = Message of kind { $kind }; this client cannot show it.
+unreadable-waiting = Waiting for this message. It appears when its sender is next online.
+unreadable-no_key = This device cannot open this message. If you need it, ask the sender to send it again.
+unreadable-unsupported = This version of Iris cannot show this message.
+unreadable-rejected = Not shown: this message may be forged.
+message-not-sent = Not sent. { $reason }
+message-send-again = Send again
+message-discard = Delete
+message-yours-of = Your message of { $time }
+message-lost-by-restore = Lost by the server, which was restored from a backup.
+message-copy-code = Copy the code
+message-not-copied = This browser does not let Iris copy. Select the text, and copy it yourself.
+ticks-waiting = Sending
+ticks-queued = Queued
+ticks-sent = Sent
+ticks-delivered = Delivered
+ticks-read = Read
+ticks-failed = Not sent
+quote-jump = Go to this message
+quote-missing = Message not available
+quote-deleted = Deleted message
+reaction-by = { $emoji }: { $names }
+reaction-others = { $count } more
+reaction-added = You reacted with { $emoji }
+reaction-removed = You took back { $emoji }
+reaction-too-many = You can give a message { $count } reactions. Take one back first.
+menu-open = Message menu
+menu-react = React
+menu-all-emoji = All emoji
+menu-reply = Reply
+menu-edit = Edit
+menu-copy = Copy text
+menu-save = Save file
+menu-forward = Forward
+menu-readers = Who has read it
+menu-reactions = Reactions
+menu-delete = Delete for everybody
+delete-title = Delete this message?
+delete-own = It is removed from the server and from everybody’s devices, and a note takes its place. Somebody may have read or copied it already.
+delete-as-admin = This message of { $name } is removed from the server and from everybody’s devices. All members see that you deleted it.
+forward-title = Forward to
+forward-search = Find a chat
+forward-no-chat = No chat has such a name.
+forward-done = Forwarded to { $names }
+info-title = About this message
+info-read-by = Read by
+info-delivered-to = Delivered to
+info-counts = Read by { $read } of { $members }. People who have turned off read receipts do not count as readers.
+info-loading = Asking the server…
+info-offline = You see who has read it when you are online again.
+composer-placeholder = Message
+composer-label = Message to { $name }
+composer-send = Send
+composer-emoji = Emoji
+composer-mention = People to mention
+composer-replying = Reply to { $name }
+composer-replying-to-self = Reply to yourself
+composer-editing = Edit message
+composer-cancel-reply = Cancel the reply
+composer-cancel-edit = Cancel the edit
+emoji-search = Search emoji
+emoji-tone = Skin tone
+emoji-loading = Loading emoji…
+emoji-failed = The emoji did not arrive. Check your connection, and open this again.
+emoji-found =
+    { $count ->
+        [one] 1 emoji found
+       *[other] { $count } emoji found
+    }
+timer-setting = Disappearing messages
+timer-hint = New messages are deleted for everybody, this long after they are sent.
+timer-admins-only = Only admins change this.
+timer-off = Off
+timer-mark = Disappearing messages: { $duration }
+timer-set-by = { $name } set disappearing messages to { $duration }
+timer-set-by-you = You set disappearing messages to { $duration }
+timer-off-by = { $name } turned off disappearing messages
+timer-off-by-you = You turned off disappearing messages
+error-not_supported = This needs an encrypted chat, and a server that is up to date.
+error-unknown_message = That message is not in the chat any more.
+error-too_many_edits = A message can be edited 30 times. Write a new one.
+error-invalid_reaction = A message takes up to 8 reactions of yours.
+error-invalid_timer = A timer lasts from 1 hour to 90 days.
+console-invitation = Invitation
+console-recovery-link = Recovery link
+console-change-of-name = Change of name
+console-change-of-role = Change of role
+console-suspension = Suspension
+console-resumption = Resumption
+console-erasure = Erasure
+console-lost-or-stolen-device = Lost or stolen device
+console-sign-out-of-device = Sign-out of a device
+console-sign-out-everywhere = Sign-out everywhere
+console-new-owner-of-group = New owner of a group
+console-change-of-limits = Change of limits
+console-backup = Backup
+console-revocation-of-token = Revocation of a token
+console-rotation-of-key = Rotation of a key
+console-change-of-cluster = Change of the cluster
+console-end-of-isolation = End of an isolation
+console-move-to-another-region = Move to another region
+console-salvage-from-lost-region = Salvage from a lost region
+console-end-of-upgrade = End of an upgrade
+console-drill-of-overload = Drill of overload
+console-refused = Refused
+console-result-unknown = Result unknown
+console-audit-log = Audit log
+console-every-change-by-administrator = Every change by an administrator, in the console or on the server. Nobody can edit it.
+console-no-entry-matches = No entry matches.
+console-no-recent-entry-matches = No recent entry matches.
+console-show-older-entries = Show older entries
+console-by = By
+console-about = About
+console-action = Action
+console-all = All
+console-filter = Filter
+console-time = Time
+console-save-as-csv = Save as CSV
+console-there-older-entries-save = There are older entries: save them, too
+console-groups-without-owner = Groups without an owner
+console-when-owner-suspended-member = When an owner is suspended, a member normally takes over. Here you choose one if that has not happened.
+console-every-group-has-owner = Every group has an owner.
+console-all-groups-so-far = All groups so far have an owner.
+console-it-has-no-owner = It has no owner.
+console-its-owner-cannot-sign = Its owner, { $owner }, cannot sign in.
+console-for = for { $title }
+console-choose-owner = Choose an owner{ $group }
+console-look-at-more-groups = Look at more groups
+console-owns = { $name } owns { $title }
+console-new-owner-of = New owner of { $title }
+console-owner-can-remove-members = The owner can remove members and change the group. All members see your choice.
+console-list-more-members = List more members
+console-make-owner = Make owner
+console-people-and-characters = { $people } people and { $characters } characters
+console-list-at-most-paste = A list has at most { $limits }. Paste it in parts.
+console-no-name-or-address = No name or address was found. Write one person on each line.
+console-somebody-above-gets-user = Somebody above gets this user name. If this is another person, choose another one.
+console-by-name = {" "}by { $name }
+console-user-name-taken-if = The user name { $user } is taken{ $by }. If this is another person, choose another one.
+console-link-browser-kept-used = The link that this browser has kept was used or replaced meanwhile.
+console-each-person-gets-link = Each person gets a link, chooses a passkey or a password with it, and stays signed in.
+console-names-one-on-each = Names, one on each line
+console-can-also-paste-recipients = You can also paste the recipients of a mail, or rows of a spreadsheet with or without their header. You see the accounts before they are made.
+console-check-list = Check the list
+console-links = Links
+console-send-each-one-in = Send each one in a way that only its person reads: it also opens the messages written before their first sign-in. It works once, within { $duration }. Until then, this browser can show it again under Users.
+console-copy-all = Copy all
+console-person = Person
+console-link = Link
+console-link-for = Link for { $name }
+console-copy-link-for = Copy the link for { $name }
+console-nothing-has-changed = Nothing has changed
+console-saved = Saved
+console-limits = Limits
+console-changes-apply-everybody-within = Changes apply to everybody within seconds. An empty field means the default.
+console-name-of-organisation = Name of the organisation
+console-people-see-when-they = People see it when they sign in.
+console-passwords-bring-messages-back = Passwords bring messages back
+console-people-who-lose-all = People who lose all devices sign in, and have their messages. But so does whoever steals a password, or guesses one with a copy of the server’s data. Without this, everybody is asked to write down a recovery key, unless a passkey does the job.
+console-retention = Days to keep messages
+console-retention-reason = The server removes older messages and their files, in all chats. After an hour, that cannot be undone. Messages that are sent from now on also disappear from devices. From 30 to 3,650 days.
+console-retention-none = For ever
+console-default-is = { $reason } The default is { $value }.
+console-loading = Loading
+console-overview = Overview
+console-users = Users
+console-groups = Groups
+console-chats = Chats
+console-go-to-chats = Go to the chats
+console-sign-in-first = Sign in first
+console-console-needs-account-owner = The console needs the account of an owner or administrator.
+console-this-page-is-for = This page is for administrators
+console-owner-can-give-that = An owner can give { $user } that role.
+console-console-cannot-start = The console cannot start
+console-iris-is-starting = Iris is starting
+console-iris-is-running = Iris is running
+console-iris-refuses-new-messages = Iris refuses new messages
+console-iris-waits-for-its = Iris waits for its database
+console-iris-is-stopping = Iris is stopping
+console-node-cores-see-no = The node { $node } and its cores see no problem.
+console-nothing-needs-your-attention = Nothing needs your attention.
+console-state = State
+console-thing-needs-things-need = { $count } { $count ->
+        [one] thing needs
+       *[other] things need
+    } your attention.
+console-at = {" "}at { $node }
+console-cluster = Cluster
+console-figures-those-node-which = The figures are those of the node { $node }, which has { $count } { $count ->
+        [one] link
+       *[other] links
+    } to cores. The problems include those that the cores report.
+console-disk = Disk
+console-free-below-new-messages = { $free } are free. Below { $reserve }, new messages are refused.
+console-certificate = Certificate
+console-it-is-valid-until = It is valid until
+console-it-ended-on = It ended on
+console-server-renews-it-by = The server renews it by itself.
+console-renew-yourself = You have to renew it yourself.
+console-backups = Backups
+console-backing-up = Backing up…
+console-back-up-now = Back up now
+console-version = Version
+console-this-is-iris = This is Iris { $version }.
+console-none-are-scheduled = None are scheduled.
+console-node-does-not-keep = This node does not keep the data, so it does not know about their backups.
+console-there-is-none-yet = There is none yet.
+console-last-one-was-made = The last one was made { $ago }.
+console-last-check-succeeded-failed = The last check { $result ->
+        [good] succeeded
+       *[other] failed
+    } { $ago }.
+console-none-has-been-checked = None has been checked yet.
+console-one-is-due-every = One is due at intervals of { $every }. { $made } { $checked }
+console-browser-refuses-copy-select = This browser refuses to copy. Select the link, and copy it yourself.
+console-link-is-links-are = { $count } { $count ->
+        [one] link is
+       *[other] links are
+    } made
+console-preview = Preview
+console-person-people-no-link = { $count } { $count ->
+        [one] person has
+       *[other] people have
+    } no link
+console-account-accounts-will-be = { $count } { $count ->
+        [one] account
+       *[other] accounts
+    } will be made
+console-look-at-user-names = Look at the user names: they never change. { $more }
+console-make-links = Make the links
+console-leave-them-out = Leave them out
+console-back-to-list = Back to the list
+console-correct = Correct { $name }
+console-line-lines-not-taken = { $count } { $count ->
+        [one] line is
+       *[other] lines are
+    } not taken for a person
+console-correct-names = Correct the names
+console-name = Name
+console-small-letters-z-digits = Small letters a to z, digits and . _ @ + -. If this is empty, it follows from the name.
+console-use-these-names = Use these names
+console-password = the password
+console-recovery-key = a recovery key
+console-if-loses-all-devices = If { $name } loses all devices, the messages are lost too. Iris tells { $name } how to change that.
+console-after-loss-all-devices = After the loss of all devices, { $ways } brings the messages back.
+console-or-recovery-key = , or the recovery key
+console-if-can-still-sign = {" "}If { $name } can still sign in, that brings them back, and no link is needed.
+console-whoever-link-gets-account = Whoever has the link gets this account. Using it replaces the password and the passkeys, and signs out all devices.{" "}
+console-link-does-not-bring = The link does not bring back earlier messages: that takes a device on which { $name } has read them{ $key }. Otherwise they are gone for good.{ $instead }
+console-standard-user-chats-cannot = A standard user chats, and cannot open the console.
+console-administrator-uses-console-can = An administrator uses the console, and can take over every account but those of owners with a recovery link.
+console-owner-can-do-everything = An owner can do everything in the console, also erase accounts and take your own role away. An open link of this account ends.
+console-change-name = Change the name
+console-access = Access
+console-only-owner-can-change = Only an owner can change the account of an owner.
+console-nobody-changes-their-own = Nobody changes their own role or suspends themselves, so an owner always remains.
+console-name-is-changed = The name is changed
+console-signs-in-with = Signs in with { $methods }.
+console-not-chosen-password-or = Has not chosen a password or passkey yet.
+console-link-is-open-until = {" "}A link is open until { $time }.
+console-changes-of-this-account = Changes of this account
+console-sign-out = Sign out { $device }?
+console-for-device-no-longer = This is for a device that { $name } no longer uses. It gets no new messages, and a browser deletes its copy when it next connects. The messages written on it stay as they are.{" "}
+console-if-somebody-else-may = If somebody else may have it, choose “Lost or stolen” instead: you cannot choose that later.
+console-sign-out-this-device = Sign out this device
+console-device-is-signed-out = The device is signed out
+console-is-lost-or-stolen = Is { $device } lost or stolen?
+console-device-locked-out-at = The device is locked out at once. When { $name } next opens Iris on another device, everybody also sees a warning on all messages written on this one, even those that { $name } wrote.{" "}
+console-cannot-be-undone-if = This cannot be undone. If { $name } merely no longer uses it, choose “Sign out” instead.
+console-device-is-locked-out = The device is locked out
+console-sign-out-everywhere-question = Sign { $name } out everywhere?
+console-every-device-sign-in = Every device has to sign in again, and keeps its messages. { $name } can then revoke a lost one as lost or stolen. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.
+console-sign-out-everywhere-text = Sign out everywhere
+console-all-devices-are-signed = All devices are signed out
+console-has-no-device = { $name } has no device.
+console-sign-out-device = Sign out { $device }
+console-lost-or-stolen = Lost or stolen: { $device }
+console-lost-or-stolen-text = Lost or stolen
+console-all-devices = All devices
+console-for-when-do-not = For when you do not know which one is lost.
+console-connected = Connected.
+console-last-connected = Last connected { $ago }.
+console-never-connected = Never connected.
+console-signed-in-since = Signed in since { $time }.
+console-signed-out-or-uses = Signed out, or uses a token.
+console-make-link-for = Make a link for { $name }?
+console-make-link = Make the link
+console-suspend = Suspend { $name }?
+console-signed-out-everywhere-at = { $name } is signed out everywhere at once, cannot sign in, leaves all groups and is no longer found. The messages stay. You can undo this, but groups have to add { $name } anew.
+console-suspend-text = Suspend
+console-is-suspended = { $name } is suspended
+console-for-somebody-who-cannot = For somebody who cannot sign in any more.
+console-make-recovery-link = Make a recovery link
+console-for-somebody-who-leaves = For somebody who leaves.
+console-replace-link-for = Replace the link for { $name }?
+console-former-link-ends-can = The former link ends. { $name } can then read the messages written so far only once their author or another member is online. Whoever has the new link gets this account.
+console-replace-link = Replace the link
+console-send-link-again-if = Send the link again if it has expired or was mislaid. Replace it if somebody else may have it.
+console-only-browser-made-link = Only the browser that has made the link can send it again. Here you can replace it.
+console-send-again = Send again
+console-replace = Replace
+console-make-owner-administrator-standard = Make { $name } { $role ->
+        [owner] owner
+        [administrator] administrator
+       *[other] standard user
+    }?
+console-change-applies-at-once = { $rights } The change applies at once.
+console-change-role = Change the role
+console-role-is-changed = The role is changed
+console-role = Role
+console-make-owner-administrator-standard-user = Make { $role ->
+        [owner] owner
+        [administrator] administrator
+       *[other] standard user
+    }
+console-let-in-again = Let { $name } in again?
+console-password-passkeys-work-again = The password and the passkeys work again, and the direct chats are there. Groups have to add { $name } anew.
+console-resume = Resume
+console-can-sign-in-again = { $name } can sign in again
+console-erase = Erase { $name }?
+console-cannot-be-undone-name = This cannot be undone. Name, password, passkeys, devices and inbox are deleted. Others keep the messages, from “Former colleague”. The user name is never given out again.
+console-erase-for-ever = Erase for ever
+console-is-erased = { $name } is erased
+console-cannot-sign-in = { $name } cannot sign in.
+console-owner-can-erase-account = An owner can erase an account 30 days after its suspension.
+console-erase-text = Erase
+console-link-is-ready = The link is ready
+console-link-is-made = The link is made
+console-and-is-not-shown = , and is not shown again
+console-works-once-within-send = It works once, within { $duration }{ $once }. Send it in a way that only its person reads.
+console-copy-link = Copy the link
+console-active = Active
+console-suspended = Suspended
+console-search = Search
+console-search-users = Search users
+console-no-recovery = No recovery
+console-never-seen = never seen
+console-last-seen = last seen { $ago }
+console-standard-user = Standard user
+console-administrator = Administrator
+console-just-now = just now
+console-ago = { $duration } ago
+console-disk-unreadable = This node cannot read how much room is left.
+console-disk-elsewhere = This node does not keep the data, so it does not know how much room is left.
+console-correct-marked = Correct or leave out the { $count ->
+        [one] one
+       *[other] { $count }
+    } marked in red.
+console-a-command = A command
+console-a-passkey = a passkey
+console-with-password = a password
+console-with-passkeys = { $count } { $count ->
+        [one] passkey
+       *[other] passkeys
+    }
+console-link-count = { $count } { $count ->
+        [one] link
+       *[other] links
+    }
+console-member-count = { $count } { $count ->
+        [one] member
+       *[other] members
+    }
+console-people-online = { $count ->
+        [one] person is
+       *[other] people are
+    } online
+console-devices-connected = { $count ->
+        [one] device is
+       *[other] devices are
+    } connected
+console-messages-last-minute = { $count ->
+        [one] message
+       *[other] messages
+    } in the last minute
+console-duration-day = { $count } { $count ->
+        [one] day
+       *[other] days
+    }
+console-duration-hour = { $count } { $count ->
+        [one] hour
+       *[other] hours
+    }
+console-duration-minute = { $count } { $count ->
+        [one] minute
+       *[other] minutes
+    }
+console-duration-second = { $count } { $count ->
+        [one] second
+       *[other] seconds
+    }
+limit-messages_per_minute = Messages a minute
+limit-messages_per_minute-reason = Messages and changes of groups of one user, from all devices. It keeps a faulty program from flooding others.
+limit-messages_burst = Messages at once
+limit-messages_burst-reason = Messages that a user may send at once after a pause, such as those written while offline.
+limit-group_members = Members of a group
+limit-group_members-reason = Each message is stored for every member. A group that is larger already keeps its members, but gets no new ones.
+limit-logins_per_minute = Connections of a device a minute
+limit-logins_per_minute-reason = It slows down a device that reconnects again and again. Each reload of the page counts as one.
+limit-failed_logins_per_hour = Wrong passwords an hour
+limit-failed_logins_per_hour-reason = Attempts for one account from one address. It slows down guessing. Passkeys and signed-in devices are not affected.
+limit-file_mib_per_user_day = Uploads a day, in MiB
+limit-file_mib_per_user_day-reason = Files and pictures that one user may send in a day. With 0, nobody can send any.
+limit-file_mib_per_conversation = Files of a conversation, in MiB
+limit-file_mib_per_conversation-reason = All files and pictures in one chat. Deleted ones stop counting after a while, usually within an hour.
+recovery-opens-messages-in-browser = This opens your messages in this browser.
+recovery-not-opened-messages-try = That has not opened your messages. Try one of the other ways.
+recovery-after-signing-in-on = After this, signing in on a new device brings your messages back.
+recovery-signs-in-but-cannot = It signs you in, but cannot bring your messages back in this browser.
+recovery-i-do-not-any = I do not have it any more
+recovery-give-password-passkey-once = Give this { $kind ->
+        [password] password
+       *[other] passkey
+    } once, so that it still brings your messages back afterwards.
+warnings-keys-changed-happens-when = Your keys have changed. That happens when you get a new password by a link, or start over. If that was you, you do not have to do anything.
+warnings-keys-changed-happens-after = { $name }’s keys have changed. That happens after a forgotten password, a new invitation or a fresh start. You do not have to do anything.
+warnings-has-added-device = { $name } has added a device.
+warnings-server-gives-conflicting-information = The server gives conflicting information about { $person ->
+        [me] your
+       *[other] { $name }’s
+    } devices. Iris ignores it. Write nothing confidential until whoever runs the server has explained this.
+warnings-server-gives-outdated-information = The server gives outdated information about { $person ->
+        [me] your
+       *[other] { $name }’s
+    } devices. Iris ignores it. Ask whoever runs the server whether it was restored from a backup.
+warnings-iris-blocked-attempt-in = Iris has blocked an attempt in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name to change who can read this chat. Tell whoever runs the server.
+warnings-message-in-name-forged = A message in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name is forged, so Iris does not show it. Tell whoever runs the server.
+warnings-message-in-name-came = A message in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name came without encryption. Anybody could have written it, so Iris does not show it. Tell whoever runs the server.
+warnings-devices-were-not-shown = Your devices were not shown the same messages in this chat. Compare them to see what is missing.
+warnings-were-not-shown-same = You and { $name } were not shown the same messages in this chat. Ask them in person or on a call what is missing.
+warnings-server-listed-as-member = The server has listed { $person ->
+        [me] you
+       *[other] { $name }
+    } as a member, although no member had let them in. They cannot read this chat until a member admits them.
+warnings-cannot-read-encrypted-messages = { $names } cannot read encrypted messages until they update Iris or turn encryption on.
+warnings-not-signed-in-yet = { $names } { $count ->
+        [one] has
+       *[other] have
+    } not signed in yet, and will find your messages here. Until their first sign-in, whoever has invited them or runs the server may be able to read this.
+warnings-not-set-up-for = { $names } { $count ->
+        [one] is
+       *[other] are
+    } not set up for encrypted messages. They get yours once they have signed in or updated Iris, and you are online.
+warnings-others = { $count } others
+approval-new-device-can-read = The new device can read your messages now
+approval-approval-of-this-browser = Approval of this browser
+approval-no-connection-server-trying = No connection to the server. Trying again.
+approval-your-messages-are-locked = Your messages are locked
+approval-only-own-devices-can = Only your own devices can read them, and you have none left that could let this browser in.
+approval-to-get-your-messages = To get your messages
+approval-approve-this-browser = Approve this browser
+approval-only-devices-approved-can = Only devices that you have approved can read your messages. Type this code into Iris on a device that has them:
+approval-iris-is-open-on = Iris is open on: { $devices }
+approval-if-device-signed-out = If that device was signed out, sign in there first.
+approval-to-type-code = To type the code
+approval-without-another-device = Without another device
+approval-lost-your-other-devices = Lost your other devices?
+approval-recovery-key-if-written = Your recovery key, if you have written it down
+approval-use-recovery-key = Use the recovery key
+approval-otherwise-can-go-on = { $key ->
+        [yes] Otherwise you
+       *[other] You
+    } can go on without your earlier messages. Your chats and groups stay.
+approval-browser-not-approved-any = This browser is not approved any more
+approval-somebody-chosen-start-over = Somebody has chosen “Start over” on another device that is signed in as you. If that was not you, tell whoever runs this server, change your password, and start over here.
+approval-removed-from-devices-so = It was removed from your devices, so it cannot read new messages. Another of your devices can approve it again.
+approval-me-ask-for-approval = That was me: ask for approval
+approval-ask-for-approval = Ask for approval
+approval-device-signed-out-if = The device is signed out. If it was not yours, change your password.
+approval-has-signed-in-as = “{ $device }” has signed in as you
+approval-if-type-code-shows = If that was you, type the code that it shows, and it gets your messages. If not, refuse it.
+approval-type-its-code = Type its code
+approval-refuse = Refuse
+approval-later = Later
+approval-approve-device = Approve a device
+approval-new-device-shows-code = Your new device shows a code. Type it here, and that device can read all your messages, also the old ones. Never type a code that somebody has sent or told you.
+approval-code-on-new-device = Code on the new device
+limits-what-encryption-does-not = What encryption does not protect
+limits-what-server-still-sees = What the server still sees
+limits-who-talks-whom-when = Who talks to whom, and when
+limits-roughly-how-long-each = Roughly how long each message and file is
+limits-names-descriptions-groups-their = Names and descriptions of groups, their members and roles
+limits-name-names-devices = Your name, and the names of your devices
+limits-what-received-read = What you have received and read
+limits-when-online-or-typing = When you are online or typing
+limits-your-network-addresses = Your network addresses
+limits-does-not-see-what = It does not see what you write. That is why Iris searches on your device. It learns whom a message mentions, and when it is deleted or disappears.
+limits-your-devices-and-your = Your devices and your password
+limits-anybody-who-one-devices = Anybody who has one of your devices or your recovery key can read all your messages. So can anybody who has your password or passkey, unless recovery with it is turned off. If you lose a device, remove it as lost under Devices.
+limits-dishonest-server = A dishonest server
+limits-could-pretend-be-somebody = It could pretend to be somebody you have not written to before. Comparing safety numbers shows that.
+limits-could-hold-back-messages = It could hold back messages, or leave some out of the history.
+limits-could-hide-member-or = It could hide that a member or a device was removed. They could then still read what you write.
+limits-could-deliver-changed-version = It could deliver a changed version of this page that gives your messages away. If you fear that, use the terminal client from a source that you trust.
+limits-also-good-to-know = Also good to know
+limits-reader-can-prove-others = A reader can prove to others that you wrote a message.
+limits-protection-from-future-quantum = Protection from future quantum computers is not complete.
+limits-no-independent-experts-reviewed = No independent experts have reviewed this encryption yet.
+lock-not-encrypted = Not encrypted
+lock-encryption-off-in-browser = Encryption is off in this browser. Whoever runs the server can read what you write.
+lock-iris-cannot-look-up = Iris cannot look up the encryption of this chat at the moment.
+lock-encrypted-end-to-end = Encrypted end to end
+lock-messages-locked-on-sender = Messages are locked on the sender’s device, and opened only on the devices of the people in this chat.
+lock-chose-write-without-encryption = You chose to write without encryption here. Whoever runs the server can read these messages.
+lock-next-one-turns-encryption = Your next one turns encryption on, for good.
+lock-whoever-runs-server-can = Whoever runs the server can read the messages so far. { $next }
+lock-waiting-to-encrypt = Waiting to encrypt
+lock-encrypted-from-first-message = Encrypted from the first message
+lock-what-write-locked-on = What you write is locked on your device, and opened only on the devices of the people in this chat.
+lock-server-too-old-encrypt = The server is too old to encrypt. Your messages wait until it is updated.
+lock-your-messages-wait-until = { $reason } Your messages wait until then.
+lock-members-first-seen-from = Members first seen from { $name }
+lock-browser-learned-from-them = This browser learned from them who is in this group, and has checked every change since. Everybody who can read along is in the member list.
+lock-safety-numbers = Safety numbers
+lock-do-not-do-be = You do not have to do this. To be sure that nobody poses as somebody here, compare this number with them in person or on a call: you should both see the same.
+lock-your-devices-and-recovery = Your devices and recovery key
+lock-write-without-encryption = Write without encryption
+lock-whoever-runs-server-can-read = Whoever runs the server can read such messages.
+lock-is-this-still = Is this still { $name }?
+lock-one-message-messages-not = { $count ->
+        [one] One message is
+       *[other] { $count } messages are
+    } not shown yet. That changes by itself when the sender is next online.
+lock-who-will-read-your = Who will read your messages
+lock-messages-here-wait-until = Your messages here wait until you admit these people. If somebody does not belong here, do not write, and ask whoever leads the group.
+lock-admitted = Admitted
+lock-admit = Admit { $name }
+lock-admit-all = Admit all { $count }
+lock-not-admitted = Not admitted
+lock-server-lists-these-people = The server lists these people as members, but no member has let them in, so they cannot read this chat. Admit only those who belong here.
+lock-admit-text = Admit
+lock-loading-safety-number = Loading the safety number
+lock-ask-them-in-person = Ask them in person or on a call whether they have started over. Your messages wait until you accept the change.
+lock-number-new-because-keys = This number is new, because { $name }’s keys have changed. { $advice }
+lock-accept = Accept
+lock-mark-as-compared = Mark as compared
+lock-if-number-ever-changes = If the number ever changes, Iris asks you before it sends more.
+lock-devices-of = Devices of { $name }: { $devices }
+plain-offer-of-encryption = Offer of encryption
+plain-iris-can-now-encrypt = Iris can now encrypt your messages, so that only the people in a chat can read them. Until you turn that on, whoever runs the server can, too.
+plain-chat-encrypted-read-write = This chat is encrypted. To read and write here, turn encryption on in this browser.
+plain-turn-on-encryption = Turn on encryption?
+plain-only-people-in-chat = Only the people in a chat can then read what you write, and the server cannot. Your earlier messages stay as they are.
+plain-colleagues-who-not-turned = Colleagues who have not turned it on cannot read encrypted messages. A message to them waits, and you can send it without encryption.
+plain-then-do-same-on = Then do the same on your other devices. Encryption cannot be turned off again.
+plain-turn-on = Turn on
+recovery-key-show-recovery-key = Show the recovery key
+recovery-key-recovery-key = Recovery key
+recovery-key-recovery-key-long-code = A recovery key is a long code that brings your messages back when you have lost all your devices. Have paper or a password manager ready.
+recovery-key-takes-place-password-for = It takes the place of your password for this. A new device then needs this key, a passkey, or another of your devices.
+recovery-key-key-now-stops-working = The key that you have now stops working.
+recovery-key-messages-stay-contacts-see = Your messages stay. Your contacts see a line that says that your keys have changed.
+recovery-key-your-present-recovery-key = Your present recovery key
+recovery-key-i-have-lost-it = I have lost it
+recovery-key-show-new-key = Show the new key
+recovery-key-show-key = Show the key
+recovery-key-browser-refuses-copy-select = This browser refuses to copy. Select the key, and copy it yourself.
+recovery-key-write-down-keep-apart = Write it down, and keep it apart from this device. Give it to nobody, also not to whoever runs this server.
+recovery-key-copy = Copy
+recovery-key-i-have-written-it = I have written it down
+recovery-your-passkey = your passkey
+recovery-your-password-or-passkey = your password or passkey
+recovery-your-password = your password
+recovery-organisation-wants-recovery-key = Your organisation wants a recovery key, and not your password, to bring your messages back if you lose your devices.
+recovery-if-lose-devices-messages = If you lose your devices, your messages are lost too.
+recovery-done-signing-in-now = Done. Signing in now brings your messages back.
+recovery-give-once-signing-in = { $danger } Give { $credential } once, and signing in brings them back.
+recovery-protect-my-messages = Protect my messages
+recovery-passkey-cannot-bring-them = { $danger } Your passkey cannot bring them back. A password can, or a recovery key from Settings.
+recovery-recovery-key-brings-them = { $danger } A recovery key brings them back.
+recovery-protection-of-your-messages = Protection of your messages
+recovery-use = Use { $credential }
+recovery-sign-in-on-new = Sign in on a new device with { $credential }, and your messages are back. A recovery key on paper does the same if you lose that too.
+recovery-recovery-key-brings-messages = Your recovery key brings your messages back.
+recovery-messages-would-be-lost = Your messages would be lost too.
+recovery-if-lose-all-devices = If you lose all your devices
+recovery-my-password-brings-my = My password brings my messages back
+recovery-whoever-learns-or-guesses = Whoever learns or guesses it can read them too.
+recovery-let-passkey-bring-my = Let passkey { $number } bring my messages back
+recovery-done = Done
+recovery-let-bring-your-messages = Let { $credential } bring your messages back?
+recovery-signing-in-with-then = Signing in with { $credential } then opens all your messages on a new device, without any other device.
+recovery-your-recovery-key = Your recovery key
+recovery-turn-this-on = Turn this on
+recovery-start-over-with-new = Start over with new keys?
+recovery-messages-stay-other-devices = Your messages stay. Your other devices have to be let in again, and a recovery key that you have written down stops working.
+recovery-will-not-be-able = You will not be able to read your earlier messages here, and that cannot be undone.
+recovery-if-still-device-with = { $warning } If you still have a device with them, sign in there instead.
+recovery-chats-groups-stay-contacts = Your chats and groups stay. Your contacts see a line that says that your keys have changed.
+recovery-start-over = Start over
+wait-review = Review
+wait-send-without-encryption = Send without encryption
+wait-encrypt-without-them = Encrypt without them
+wait-not-sent-yet-server = Not sent yet: the server is too old to encrypt. Ask whoever runs it to update it.
+wait-not-sent-yet = Not sent yet. { $reason }
+wait-not-sent-yet-not = Not sent yet: { $name } is not set up for encrypted messages. Once they are, Iris sends this by itself while it is open here.
+wait-not-sent-yet-keys = Not sent yet: { $name }’s keys have changed. Make sure that it is still them.
+wait-not-sent-yet-iris = Not sent yet. Iris sends this by itself once this browser is approved.
+wait-not-sent-yet-member = Not sent yet: a member of this group has to admit you. Ask one to open the lock at the top of this chat.
+wait-not-sent-yet-first = Not sent yet: first check who will read it.
+lock-no-devices = none
+error-bad_frame = The server could not read that. Load the page again.
+error-unknown_opcode = This server cannot do that yet.
+error-unsupported_version = Iris was updated. Load the page again.
+error-wrong_state = That came at the wrong moment. Try again.
+error-timed_out = The server did not answer in time. Try again.
+error-bad_token = Your sign-in link is not valid any more.
+error-token_expired = Your sign-in link has run out.
+error-token_revoked = Your sign-in link is not valid any more.
+error-wrong_device = Your sign-in link was made for another device.
+error-stale_timestamp = The clock of this device is wrong. Trying again with the time of the server.
+error-nonce_replayed = Signing in did not work. Trying again.
+error-replaced = This device is connected from another place.
+error-invalid_name = This name is not possible. Names have 1 to 64 letters, digits or . _ @ + -
+error-too_many_devices = You have as many devices as allowed. Revoke one that you no longer use.
+error-device_revoked = This browser was signed out from another device.
+error-unknown_device = This device is gone already.
+error-invalid_body = This message is empty or too long.
+error-id_conflict = This message was sent before with another text.
+error-id_too_old = This message waited too long to be sent. Send it again.
+error-id_in_future = The clock of this device is wrong. Try again.
+error-out_of_order = An earlier message has to go first. Try again.
+error-invalid_id = This message could not be sent. Send it again.
+error-expired = This message waited too long to be sent. Send it again.
+error-cursor_ahead = The server was restored from a backup. Load the page again.
+error-cursor_invalid = The server was restored from a backup. Load the page again.
+error-not_member = You are not in this group.
+error-group_full = This group is full.
+error-not_allowed = Only those who lead this group may do that.
+error-unknown_member = This person is not in the group.
+error-not_accepted = They do not take your messages.
+error-unknown_conversation = There is no such chat.
+error-invalid_group = This name or description is too long for a group, or has characters that cannot be used.
+error-unknown_user = Nobody on this server has this name, or that account is closed.
+error-busy = Too much is waiting at the moment. Try again soon.
+error-storage_full = The server has no room for new messages. Tell whoever runs it. Your message is kept.
+error-data_corrupt = The server cannot read a part of its data. Tell whoever runs it.
+error-draining = The server is restarting. Try again soon.
+error-unavailable = The server cannot be reached. Try again soon.
+error-rate_limited = That was too often in a short time. Try again in a minute.
+error-not_replicated = The message is stored, but not on every machine yet. Trying again.
+error-keys_changed = The people or devices in this chat have just changed. Try again.
+error-device_list_changed = Your devices have just changed. Try again.
+error-parts_missing = The connection was interrupted. Try again.
+error-encryption_required = Only encrypted messages are accepted here.
+error-too_many_keys = The server has no room for more of your keys.
+error-wrong_code = That is not the code of your new device. Look at its screen again.
+error-wrong_recovery_key = This is not your recovery key. Look again at what you typed.
+error-no_recovery_key = You have no recovery key. Approve this browser on another device, or start over.
+error-has_recovery_key = You have a recovery key, and only that key can replace it.
+error-not_approved = This browser is not approved yet.
+error-no_such_device = This device does not wait for approval any more.
+error-device_list_unusable = Your list of devices is full, or the server shows another one. Start over with new keys.
+error-no_keys = They are not set up for encrypted messages yet.
+error-safety_number_changed = The safety number has just changed. Compare the new one.
+error-already_encrypted = This chat is encrypted, and stays so.
+error-unconfirmed = First check who is in this group: open the lock at the top of the chat.
+error-keys_unavailable = This browser cannot write in this chat yet. Try again when another member has been online.
+error-bad_command = Iris cannot take this. Look again at what you typed: it may be too long or too short, or have an invisible character that hides or reverses text.
+error-closed = Iris was closed in this tab. Load the page again.
+error-database_failed = This browser cannot keep your messages: its storage is full, switched off or was deleted.
+error-unsupported = This server cannot do that yet.
+error-unknown = Something went wrong. Load the page again.
+api-wrong_password = The user name or the password is wrong.
+api-upgrading = This server is being upgraded. Try again when that is finished.
+api-recovery_changed = Another of your devices has changed this at the same moment. Try again.
+api-password_recovery_off = Your organisation does not let passwords bring messages back.
+api-wrong_passkey = This passkey is not accepted. Try again, or ask for a recovery link.
+api-invalid_link = This link is wrong, used or expired. Ask for a new one.
+api-invalid_code = This code is wrong, used or expired. Make a new one.
+api-no_session = The session has ended. Sign in again.
+api-suspended = This account is suspended.
+api-reauthentication_required = Give your password or a passkey again.
+api-not_allowed = Only administrators and owners may do this.
+api-owners_only = Only an owner may do this.
+api-own_account = You cannot do this to your own account. Ask another owner or administrator.
+api-no_account = There is no such account.
+api-exists = This user name is taken. Give another one.
+api-target_suspended = This user is suspended. Resume the account first.
+api-conflict = This owner's account has changed at the same moment. Look at it again.
+api-groups_not_left = The user is suspended, but has not left all groups. Suspend the user again.
+api-device_exists = You have a device of this name already. Sign in as a new device.
+api-too_many_passkeys = An account has at most 10 passkeys. Remove one first.
+api-last_credential = This is your only way to sign in. Add a password or another passkey first.
+api-backup_too_soon = A backup was made on request less than 15 minutes ago.
+api-no_group = There is no such group.
+api-has_owner = This group has an owner, who decides about it.
+api-not_member = The new owner has to be a member of the group who is not suspended.
+api-erased = This user was erased. The name cannot be used again.
+api-not_suspended = Only a suspended account can be erased. Suspend it first.
+api-too_early = An account can be erased 30 days after its suspension.
+files-attach = Attach a picture or file
+files-send-to = Send to { $name }
+files-send = Send
+files-caption = Caption
+files-leave-out = Leave out { $name }
+files-as-file = Send as file
+files-as-file-hint = Keeps the original, with what the camera has stored in it, such as the location.
+files-no-canvas = This browser’s protection against fingerprinting would spoil a picture, so Iris sends the original. It may contain the location.
+files-too-many = Iris sends at most { $count } files at once. Add the others afterwards.
+files-picture-undecodable = { $name } cannot be read as a picture. Choose “Send as file”.
+files-uploads = Files that are being sent
+files-progress = { $done } of { $size }
+files-upload-waits = Waiting for the server. This goes on by itself.
+files-cancel-upload = Do not send { $name }
+files-kind-picture = Picture
+files-kind-voice = Voice message
+files-open-picture = Open the picture { $name }
+files-load-picture = Load the picture { $name }
+files-cancel-download = Stop loading { $name }
+files-save = Save { $name }
+files-cannot-show = This is no picture that Iris can show. You can save it.
+files-cannot-play = This browser cannot play this. You can save it.
+files-record = Record a voice message
+files-recording = Recording
+files-recording-stopped = Stopped
+files-discard-recording = Discard the recording
+files-send-recording = Send the voice message
+files-no-microphone = Iris cannot use a microphone. Connect one, and allow it in the browser’s settings for this page.
+files-play = Play the voice message
+files-pause = Pause
+files-position = Position in the voice message
+error-file_too_large = This file is too large. Iris sends files of up to 100 MiB.
+error-file_unreadable = This file cannot be read. If it is a folder, pack it into a ZIP file first.
+error-file_damaged = This file is damaged, so Iris does not open it. Ask for it again.
+error-file_gone = This file is no longer on the server.
+error-files_off = This server stores no files. Ask whoever runs it.
+error-user_quota = You have sent as many files as one day allows. Try again tomorrow.
+error-conversation_quota = This chat has no room for more files. Delete some, or ask whoever runs the server.
+error-disk_full = The server has no room for files. Tell whoever runs it. You can still send texts.
+error-too_many_uploads = Too many uploads are unfinished. Try again later.
+user-name = User name
+member = Member
+invite-people = Invite people
+save = Save
+try-again = Try again
+console = Console
+copied = Copied
+leave-out = Leave out { $name }
+or = {" "}or{" "}
+revoke-as-lost-or = Revoke as lost or stolen
+devices = Devices
+sign-out = Sign out
+recovery = Recovery
+invited = Invited
+nobody-here-has-such = Nobody here has such a name.
+show-more = Show more
+owner = Owner
+main-starting = Starting
+format-yesterday = Yesterday
+format-today = Today
+format-last-seen-just-now = last seen just now
+format-last-seen-min-ago = last seen { $minutes } min ago
+format-at = at { $time }
+format-last-seen = last seen { $when }
+not-now = Not now
+new-password-at-least = New password, at least 12 characters
+use-this-password = Use this password
+add-device = Add a device
+sign-out-of-this = Sign out of this browser
+start-over-with-new = Start over with new keys
+approve = Approve
+busy-server-busy-messages-will = The server is busy. Your messages will be sent.
+cancel = Cancel
+choose-password = Choose a password
+renamed = Renamed
+rename = Rename
+name-of-person = Name of a person
+name-of-group = Name of the group
+leave-out-user = Leave out { $user }
+new-members-see-older = New members see older messages
+forms-type-to-confirm = Type { $word } to confirm
+members = Members
+invited-not-here-yet = Invited, not here yet
+cannot-read-yet = Cannot read yet
+encryption = Encryption
+turn-on-encryption = Turn on encryption
+parts-close = Close
+make-recovery-key = Make a recovery key
+replace-recovery-key = Replace the recovery key
+voice-news = News
+names-names-1-64-letters = Names have 1 to 64 letters, digits or . _ @ + -
+names-there-more-than-one = There is more than one: { $users }. Choose one.
+names-found = Found: { $name }
+names-searching = Searching…
+names-do-not-know-anybody = You do not know anybody called { $user } yet. Check each letter, also capitals: Iris cannot tell whether there is such a person.
+colleagues-everybody = Everybody
+dialogs-new-chat = New chat
+dialogs-new-group = New group
+dialogs-chat-with = Chat with { $name }
+dialogs-new-group-text = New group
+dialogs-clear = Clear
+dialogs-members-with-you = { $count } members, with you
+dialogs-add-people = Add people
+dialogs-add-people-without-asking = Add people without asking them
+dialogs-off-they-are-invited = Off: they are invited.
+dialogs-create-group = Create group
+group-settings-turning-off-takes-nothing = Turning this off takes nothing from those who are here.
+group-settings-only-admins-write = Only admins write
+group-settings-all-members-change-name = All members change name and description
+group-settings-all-members-invite-people = All members invite people
+group-settings-admins-add-people-without = Admins add people without asking them
+group-settings-all-members-add-people = All members add people without asking them
+group-settings-add-description = Add a description
+group-settings-change-description = Change the description
+group-settings-too-long-description-up = This is too long: a description has up to { $max } bytes, and this one has { $excess } more.
+group-settings-description-is-saved = The description is saved
+group-settings-description-of-group = Description of the group
+group-settings-description = Description
+group-settings-members-invited-people-see = Members and invited people see it. Like the name of the group, it is not encrypted.
+group-settings-permissions = Permissions
+group-settings-only-admins-change-these = Only admins change these.
+group-added = Added
+group-add = Add
+group-invite = Invite
+group-everybody-in-group-already = Everybody is in this group already
+group-leave-this-group = Leave this group?
+group-get-no-further-messages = You get no further messages from “{ $name }”, and only a member can bring you back.{ $successor }
+group-leave = Leave
+group-you-left-group = You left the group
+group-can-read-along-but = Can read along, but the server does not list them
+group-leave-group = Leave group
+group-1-person-not-in = 1 person is not in this group yet.
+group-people-not-in-group = { $count } people are not in this group yet.
+group-includes-anybody-who-left = { $question } That includes anybody who has left it or was removed. They can only be removed one by one.
+group-of-done = { $done } of { $count } done.
+group-member-members = { $count } { $count ->
+        [one] member
+       *[other] members
+    }
+group-last-one-so-nobody = {" "}You are the last one, so nobody can.
+group-another-member-becomes-owner = {" "}Another member becomes the owner. To choose who, make that person the owner first.
+group-name-person-bring-in = Name of a person to bring in
+group-not-admitted-so-cannot = Not admitted, so cannot read
+group-changed = Changed
+group-remove = Remove { $name }?
+group-gets-no-further-messages = { $name } gets no further messages from this group.
+group-remove-text = Remove
+group-make-owner = Make { $name } the owner?
+group-become-admin-only-can = You become an admin, and only { $name } can undo that.
+group-hand-over = Hand over
+group-you = (you)
+group-invited = invited
+group-removed = Removed { $name }
+group-withdraw = Withdraw
+group-role-of = Role of { $user }
+group-admin = Admin
+group-remove-from-group = Remove from group
+names-type-first-letters-of = Type the first letters of a name.
+group-add-everybody-question = Add everybody?
+group-invite-everybody-question = Invite everybody?
+group-add-everybody = Add everybody
+group-invite-everybody = Invite everybody
+group-role = { $role ->
+        [owner] owner
+        [admin] admin
+       *[other] member
+    }
+change-created = { $by ->
+        [me] You
+       *[other] { $who }
+    } created the group “{ $title }”
+change-invited = { $by ->
+        [me] You
+       *[other] { $who }
+    } invited { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-added = { $by ->
+        [me] You
+       *[other] { $who }
+    } added { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-joined = { $by ->
+        [me] You
+       *[other] { $who }
+    } joined
+change-removed = { $by ->
+        [me] You
+       *[other] { $who }
+    } removed { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-left = { $by ->
+        [me] You
+       *[other] { $who }
+    } left
+change-left-with-successor = { $by ->
+        [me] You
+       *[other] { $who }
+    } left; { $to ->
+        [me] you are
+       *[other] { $whom } is
+    } the owner now
+change-renamed = { $by ->
+        [me] You
+       *[other] { $who }
+    } renamed the group to “{ $title }”
+change-description-removed = { $by ->
+        [me] You
+       *[other] { $who }
+    } removed the description
+change-described = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the description
+change-role = { $by ->
+        [me] You
+       *[other] { $who }
+    } made { $to ->
+        [me] you
+       *[other] { $whom }
+    } { $role }
+change-policy = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed what members may do
+change-other = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the group
+notify-count =
+    { $count ->
+        [one] New message
+       *[other] { $count } new messages
+    }
+notify-count-from =
+    { $count ->
+        [one] New message from { $name }
+       *[other] { $count } new messages, the last from { $name }
+    }
+notify-test = This is a test. Notifications work on this device.
+notify-offer-label = Offer of notifications
+notify-offer = Do you want to hear of messages when this page is closed?
+notify-offer-home-screen = Do you want to hear of messages when Iris is closed? { notify-home-screen }
+notify-offer-yes = Notify me
+notify-offer-no = No, thanks
+notify-offer-close = Close
+notify-home-screen = Tap Share, then “Add to Home Screen”. Open Iris from there, sign in, and switch notifications on.
+notify-switch = Notifications
+notify-unsupported = Not supported by this browser.
+notify-denied = Your browser blocks them for this page.
+notify-not-in-front = When this page is not in front.
+notify-reach-on = Also when this page is closed.
+notify-reach-no-account = Only while this page is open, because you have no account.
+notify-reach-not-in-browser = Only while this page is open: this browser has no push service, or cannot reach it.
+notify-reach-not-on-server = Only while this page is open: this server sends none.
+notify-reach-no-answer = The server does not have this setting yet. It gets it when this page connects again.
+notify-shows = Notifications show
+notify-shows-hint = On this device. Disappearing messages never show their text.
+notify-detail-text = Sender and text
+notify-detail-sender = Sender
+notify-detail-nothing = Nothing
+notify-mentions = Notify me of mentions
+notify-mentions-hint = Although this chat is muted.
+notify-send-test = Send a test to my devices
+notify-sending = Sending…
+notify-this-browser = This browser
+notify-test-failed = The test has failed
+notify-result-sent = Sent. If nothing appears, look at the notification settings of that device.
+notify-result-not_subscribed = Not sent. Notifications are not set up there.
+notify-result-gone = Its push service has ended the subscription. That device renews it when Iris is open there.
+notify-result-refused = Its push service has refused the notification.
+notify-result-unreachable = The server cannot reach its push service. Tell whoever runs this server.
+notify-result-not_allowed = The server may not contact its push service. Tell whoever runs this server.
+notify-result-dropped = The server is too busy. Try again later.
+device-browser = Browser
+device-on = { $browser } on { $system }
+devices-waits-for-your-approval = Waits for your approval.{" "}
+devices-cannot-read-your-messages = Cannot read your messages.{" "}
+devices-use-iris-on-these = You use Iris on these devices. Remove any that you have lost, no longer use or do not know.
+devices-loading-devices = Loading devices
+devices-first-seen = First seen { $time }
+devices-this-browser = This browser.
+devices-signed-out = Signed out.
+devices-will-leave-list-by = It will leave this list by itself.
+devices-connected = Connected
+devices-last-here = Last here { $time }
+devices-revoke = Revoke { $device }
+devices-device-is-removed = The device is removed
+devices-deletes-copy-messages-in = This deletes the copy of your messages in this browser.
+devices-revoke-for-ever = Revoke for ever
+devices-device-is-signed-out = The device is signed out.
+devices-if-no-longer-use = If you no longer use it: the device is signed out and gets no new messages. Nobody else notices.
+devices-if-somebody-else-may = If somebody else may have it: the same, and everybody sees a warning on all messages written on it, also your own. You cannot choose this later.
+devices-device-that-was-signed = A device that was signed out
+devices-name-of-device = Name of the device
+panels-settings = Settings
+panels-appearance = Appearance
+panels-theme = Theme
+panels-as-system = As system
+panels-light = Light
+panels-dark = Dark
+panels-messages = Messages
+panels-enter-sends = Enter sends
+panels-shift-enter-make-new = Shift and Enter make a new line.
+panels-ctrl-and-enter-send = Ctrl and Enter send.
+panels-privacy = Privacy
+panels-read-receipts = Read receipts
+panels-off-neither-give-nor = Off: you neither give nor see them.
+panels-typing = Typing
+panels-off-neither-show-nor = Off: you neither show nor see it.
+panels-last-seen = Last seen
+panels-who-sees-when-were = Who sees when you were here; you see theirs alike.
+panels-everybody = Everybody
+panels-contacts = Contacts
+panels-nobody = Nobody
+panels-your-name-is-changed = Your name is changed
+panels-change-your-name = Change your name
+panels-strict-checks = Strict checks
+panels-for-those-who-do = For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in.
+panels-group = Group
+panels-contact = Contact
+panels-this-chat = This chat
+panels-mute = Mute
+panels-pin-to-top = Pin to the top
+panels-archive = Archive
+panels-unblock = Unblock
+panels-block = Block
+rename-display-name = Display name
+rename-everybody-sees-also-on = Everybody sees it, also on earlier messages. The user name { $user } stays.
+panels-language = Language
+panels-language-of-browser = As browser
+panels-translation-note = The German translation is machine-made.
+account-session-has-ended = The session has ended.
+account-cookie-belongs-to-another = The cookie belongs to another device.
+passkeys-browser-gave-no-passkey = The browser gave no passkey. Try again, or use a password.
+password-rules-password-12-256-characters = A password has 12 to 256 characters. A few words are easy to remember.
+password-rules-password-too-easy-guess = This password is too easy to guess. Choose a few words that do not belong together.
+password-rules-password-little-more-than = This password is little more than your user name. Choose another.
+password-user-name-or-password = The user name or the password is wrong.
+password-browser-could-not-check = This browser could not check the password. Check your connection, close other tabs, and try again.
+reauthentication-needs-password-or-passkey = This needs your password or passkey.
+account-sign-in-with-passkey = Sign in with a passkey
+account-password = Password
+account-sign-in-with-password = Sign in with the password
+account-welcome = Welcome
+account-end-link-missing = The end of this link is missing
+account-copy-whole-link-from = Copy the whole link from your invitation, and open it again. Without its end, messages that were written to you so far show only once their authors are online.
+account-go-on-without-it = Go on without it
+account-link-does-not-work = This link does not work any more
+account-link-cannot-be-checked = This link cannot be checked now
+account-link-works-once-not = A link works once, and not for long. If you have used it, sign in. Otherwise ask for a new one.
+account-go-on = Go on
+account-link-does-not-bring = This link does not bring back your earlier messages.
+account-recovery-key-brings-them = Your recovery key brings them back too.{" "}
+account-if-still-device-on = { $warning } If you still have a device on which you have read them, open the link there, or sign in there next. { $key }Otherwise they are gone for good.
+account-i-still-my-passkey = I still have my passkey: keep my messages
+account-welcome-name = Welcome, { $name }
+account-welcome-back = Welcome back, { $name }
+account-choose-how-sign-in = Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.
+account-to = {" "}to { $organisation }
+account-choose-how-sign-in-then = Choose how you sign in{ $where }. You then stay signed in on this device.
+account-use-passkey = Use a passkey
+account-fingerprint-face-or-screen = Your fingerprint, face or screen lock, with nothing to remember. Your device may ask twice. Or choose a password:
+account-your-user-name = Your user name
+adding-device-shows-code-already = The device shows a code already
+adding-code-has-run-out = The code has run out.
+adding-show-new-code = Show a new code
+adding-scan-with-camera-phone = Scan this with the camera of your phone.
+adding-qr-code-signs-phone = QR code that signs your phone in
+adding-or-open-on-new = Or open { $address } on the new device, choose “Use a code from another device”, and type your user name, { $user }, and:
+adding-works-once-within-minutes = It works once, within { $minutes } minutes, also for { $command } in a terminal. Show it to nobody: it signs in as you.
+adding-open-new-address-sign = Open the new address and sign in. Then come back to this tab, and type the code that you see there.
+adding-passkey-works-only-at = Your passkey works only at this old address. Choose a password in Settings before you go.
+adding-open = Open { $address }
+adding-another-device = Another device
+code-sign-in-with-code = Sign in with a code
+code-sign-in-as = Sign in as { $user }?
+code-go-on-only-if = Go on only if you are { $user }, and this code comes from a device of your own.
+code-sign-in-on-this = Sign in on this device
+code-use-passkey-or-password = Use a passkey or password instead
+code-use-code-from-another = Use a code from another device
+code-on-device-on-which = On a device on which you use Iris, choose Devices, then “Add a device”.
+code-code-from-other-device = Code from the other device
+code-sign-in-with-code-text = Sign in with the code
+credentials-signing-in = Signing in
+credentials-passkey = Passkey { $number }
+credentials-remove-passkey = Remove passkey { $number }
+credentials-passkey-is-added = The passkey is added
+credentials-add-passkey = Add a passkey
+credentials-change-password = Change the password
+credentials-password-is-set = The password is set
+credentials-new-password = New password
+credentials-other-devices-signed-out = Your other devices are signed out. Your passkeys keep working.
+credentials-somebody-else-may-know = Somebody else may know the old one
+credentials-passkey-is-removed = The passkey is removed
+credentials-remove-this-passkey = Remove this passkey?
+credentials-cannot-sign-in-any = It cannot sign in any more. To sign out a device that is lost, revoke it under Devices.
+credentials-somebody-else-may-used = Somebody else may have used it
+credentials-remove-passkey-text = Remove the passkey
+credentials-recovery-key-written-down = {" "}The recovery key that you have written down stops working.
+credentials-they-could-then-read = They could then read your messages. Iris keeps them out from now on, and shows you your devices.{ $written }
+credentials-if-do-not-know = { $done }. If you do not know one of these devices, revoke it as lost.
+moved-new-address = New address
+moved-take-your-messages-along = Take your messages along now.
+moved-open-new-sign-in = Open a new sign-in link, and keep this page open to approve it.
+moved-iris-moved-address-will = Iris has moved to { $address }, and this address will stop working. { $advice }
+moved-move-to-new-address = Move to the new address
+moved-if-passkey-does-not = If your passkey does not work here
+moved-iris-has-moved-to = Iris has moved to { $address }.
+moved-iris-new-address-open = Iris has a new address. { $condition }, open { $addresses } in the browser that you have used so far, and follow the steps there.
+reauthentication-somebody-else-may-be = Somebody else may be at this browser. After this, you are not asked for 30 minutes.
+reauthentication-confirm-that-it-is = Confirm that it is you
+reauthentication-confirm-with-passkey = Confirm with a passkey
+reauthentication-password-of = Password of { $user }
+reauthentication-confirm-with-password = Confirm with the password
+reauthentication-use-another-browser-or = {" "}Use another browser, or ask for a recovery link.
+reauthentication-needs-passkey-does-not = This needs a passkey that does not work here.{ $advice }
+screens-welcome-to-iris = Welcome to Iris
+screens-sign-in-to = Sign in to { $organisation }.
+screens-go-on-as = Go on as
+screens-new-here-or-lost = New here, or lost your password or passkey? Whoever runs this server makes you a link.
+screens-your-account-is-suspended = Your account is suspended
+screens-you-were-signed-out = You were signed out
+screens-signing-in-works-again = Signing in works again only when an administrator has lifted that. Ask whoever runs this server.
+screens-sign-in-again-go = Sign in again to go on. Your messages are kept.
+screens-delete-messages-from-browser = Delete the messages of { $user } from this browser
+screens-this-browser-was-signed = This browser was signed out
+screens-or-administrator-removed-from = You or an administrator removed it from your devices, so its copy of your messages was deleted.
+screens-sign-in-again = Sign in again
+screens-iris-had-to-stop = Iris had to stop
+screens-you-are-still-signed = You are still signed in.
+screens-load-again = Load again
+screens-whoever-runs-server-makes = Whoever runs this server makes a new one for { $user }.
+screens-sign-in-link-run = Your sign-in link has run out
+screens-links-last-at-most = Links last at most a day. { $ask } Your messages are kept.
+screens-sign-in-link-not = Your sign-in link is not valid any more
+screens-your-messages-are-kept = { $ask } Your messages are kept.
+screens-link-for-another-device = This link is for another device
+screens-each-sign-in-link = Each sign-in link is made for one device. Ask whoever runs this server for one for this browser. Your messages are kept.
+screens-removed-from-devices-so = It was removed from the devices of { $user }, so its copy of the messages was deleted. To use it again, ask whoever runs this server for a new sign-in link.
+screens-too-many-devices = Too many devices
+screens-as-many-devices-as = { $user } has as many devices as allowed. Open Iris on one of them, go to Devices, and revoke one that is not used any more.
+screens-open-elsewhere = Open elsewhere
+screens-device-connected-from-another = This device is connected from another place.
+screens-use-it-here = Use it here
+screens-this-link-does-not = This link does not work
+screens-name-in-not-possible = The name in it is not possible. { $ask }
+screens-browser-could-not-keep = This browser could not keep your messages
+screens-storage-full-switched-off = Its storage is full, switched off or was deleted. Make room, then load the page again. Nothing that was sent is lost.
+screens-iris-could-not-start = Iris could not start
+screens-browser-keeps-nothing-for = This browser keeps nothing for Iris
+screens-part-page-did-not = A part of the page did not arrive, or this browser is too old. Check your connection, then load the page again.
+screens-storage-switched-off-for = Storage is switched off for this page. Allow it to keep data (in the settings for cookies and site data), or use another window or browser.
+screens-browser-used-another-version = This browser has used another version of Iris
+screens-version-cannot-read-what = This version cannot read what that one has stored. Nothing was deleted. Your messages are back when whoever runs the server updates it. Until then, use another browser or a private window.
+screens-iris-was-updated = Iris was updated
+screens-close-other-tabs-windows = Close its other tabs and windows to go on. Your messages are kept.
+signout-sign-out = Sign out?
+signout-without-recovery-key-will = Without a recovery key you will never be able to read your messages again.
+signout-they-come-back-when = They come back when you sign in again with your password or passkey.
+signout-get-them-back-will = To get them back, you will need the recovery key that you have written down.
+signout-only-device-messages-signing = This is the only device that has your messages, and signing out deletes them here. { $outlook }
+signout-one-message-messages-not = { $count ->
+        [one] One message has
+       *[other] { $count } messages have
+    } not been sent yet. Signing out deletes everything that this browser keeps for { $user }, also what was not sent.
+signout-stay-signed-in = Stay signed in
+signout-delete-and-sign-out = Delete and sign out
+`);return}try{let t=await e(`/assets/words-${n}.txt`);t.ok&&(z=lt(n,await t.text()))}catch(t){console.error("iris: the catalogue cannot be loaded",t)}}}function gn(n){return Oe(`error-${n}`)?A(`error-${n}`):A("error-unknown")}function ue(n){return n.replace(/[\u202a-\u202e\u2066-\u2069]/g,"").replace(/[\u2028\u2029]/g," ")}var le=class extends Error{constructor(t,r,s={}){super(r);this.code=t;this.fields=s}code;fields};var Es=["busy","data_corrupt","draining","rate_limited","storage_full","too_many_devices","unavailable"],Ps=["name","title","label","taken_by"];async function F(n,e){let t=await fetch(`/api/v1/${n}`,{method:"POST",headers:{"Content-Type":"application/json"},body:JSON.stringify(e),referrerPolicy:"same-origin"}).catch(()=>{}),r=await t?.text().then(xs).catch(()=>{});if(t?.ok&&r)return r;let s=r?.code??"unavailable";throw new le(s,ks(s,r?.detail),{...r})}function ks(n,e){return Oe(`api-${n}`)?A(`api-${n}`):Es.includes(n)||e===void 0?gn(n):e}function xs(n){return JSON.parse(n,(e,t)=>Ps.includes(e)&&typeof t=="string"?ue(t):t)}function ft(n){return Uint8Array.from(atob(n.replaceAll("-","+").replaceAll("_","/")),e=>e.charCodeAt(0))}var bn="Iris",Os="invitation key",Ts="/assets/icon-192.png",yn=300;function As({hideNames:n,hideText:e}){return n?"nothing":e?"sender":"text"}function _n(n,e,t){let{mentions:r=[]}=e;return!n.muted||!n.mentions_muted&&r.includes(t)}async function Is(n,{place:e,message:t}){if(!e||!t)return!1;let{items:r,anchor:s}=await n.items(e,{around:t,limit:1});return r.some(({key:i,type:o})=>i===s&&o==="deleted")}async function vn(n,e){for(let t of await n.getNotifications()){let r=t.data;r.user===e.user&&await Is(e,r)&&t.close()}}function wn({user:n,conversation:e}){return`${n} ${e??"test"}`}async function Sn(n,{title:e,body:t,about:r},s=!1){let i=wn(r),o=!1;if(!Rs()){let l=(await n.getNotifications().catch(()=>[])).filter(({data:g})=>g&&wn(g)===i);for(let g of l)g.close();o=l.length>0}let a=[...ue(t)],d={body:a.length>yn?`${a.slice(0,yn).join("")}…`:a.join(""),tag:i,data:r,icon:Ts,renotify:!s,...s&&o&&{silent:!0}};await n.showNotification(ue(e),d)}function Rs(){return"renotify"in(globalThis.Notification?.prototype??{})}function En({user:n,conversation:e=""}){return`/#${new URLSearchParams({open:e,as:n}).toString()}`}async function Ms({pushManager:n},e,t){let{key:r}=await F("notifications/key",{});if(r===null)return!1;let s=await n.getSubscription();if(s&&await Ns(s,e,r))return await mt(s,r,e,t),!0;await s?.unsubscribe();let i=await n.subscribe({userVisibleOnly:!0,applicationServerKey:ft(r)});return await mt(i,r,e,t),await Cs(i,r,e),!0}async function Pn(n){for(let{user:e,detail:t}of await Te())if(await Ms(n,e,t==="nothing").catch(()=>!1))return}async function Ns({options:n,endpoint:e},t,r){if(new Uint8Array(n.applicationServerKey??new ArrayBuffer(0)).join()!==ft(r).join())return!1;try{return(await F("notifications/find",{user:t,endpoint:e})).found}catch(s){if(s instanceof le&&["upgrading","not_found"].includes(s.code))return!0;throw s}}async function mt(n,e,t,r){let{endpoint:s,keys:i}=n.toJSON();await F("notifications/subscribe",{user:t,endpoint:s,keys:i,key:e,hide_names:r})}async function Cs(n,e,t){for(let{user:r,detail:s}of await Te())r!==t&&await mt(n,e,r,s==="nothing").catch(()=>{})}async function Te(){let n=r=>new Promise((s,i)=>{r.onsuccess=()=>s(r.result),r.onerror=()=>i(r.error)}),e=indexedDB.open("iris-app");e.onupgradeneeded=()=>e.transaction?.abort();let t=await n(e);try{let r=t.transaction(["sessions","preferences"]),s=r.objectStore("preferences"),i=[];for(let{user:o,device:a}of await n(r.objectStore("sessions").getAll())){let c=await n(s.get(o));if(!c?.notifications)continue;let d=await n(s.get([o,Os]));i.push({user:o,device:a,detail:As(c),encrypts:c.encrypts,language:c.language,invitationKey:d})}return i}finally{t.close()}}var pt=`iris-${p.name}`,js=3e3,Us=64,ht=[];async function gt(){try{let n=await caches.open(pt);if(await n.match("/",{ignoreVary:!0}))return;await n.addAll(Object.entries(p.files).map(([e,t])=>new Request(e,{integrity:t})));for(let e of await caches.keys())e!==pt&&await caches.delete(e)}catch(n){console.error("iris: the page cannot be stored for a start without a connection",n)}}function L(n){return caches.match(n,{cacheName:pt,ignoreVary:!0}).catch(()=>{})}function kn(n){let{origin:e,pathname:t}=new URL(n.request.url);n.request.method!=="GET"||e!==location.origin||!Object.hasOwn(p.files,t)||n.respondWith(n.request.mode==="navigate"?Ds(n,t):Bs(n,t))}async function Ds(n,e){let t=fetch(n.request),r=new Promise(o=>setTimeout(o,js)),s=await Promise.race([t,r]).catch(()=>{});if(xn(s))return n.waitUntil(gt()),s;let i=await L(e);return i&&ht.push(n.resultingClientId)>Us&&ht.shift(),i??t}async function Bs(n,e){let t=ht.includes(n.clientId)?await L(e):void 0;if(t)return t;let r=fetch(n.request),s=await r.catch(()=>{});return xn(s)?s:await L(e)??r}function xn(n){return n!==void 0&&n.status<500}var Fs=new TextEncoder().encode("0123456789abcdef");function Ae(n){return Array.from(atob(n),e=>e.charCodeAt(0).toString(16).padStart(2,"0")).join("")}function On(n){return btoa(n.replace(/../g,e=>String.fromCharCode(Number.parseInt(e,16))))}function J(n){let e=t=>{let r=n.charCodeAt(t);return(r&15)+9*(r>>6)};return new Uint8Array(n.length/2).map((t,r)=>16*e(2*r)+e(2*r+1))}function Ie(n){let e=t=>(n[t>>1]??0)>>(t%2===0?4:0)&15;return new TextDecoder().decode(new Uint8Array(2*n.length).map((t,r)=>Fs[e(r)]??0))}var m=class n extends Error{constructor(t,r,s=!1,i=0){super(r);this.code=t;this.retryable=s;this.retryAfterMs=i;this.name="IrisError"}code;retryable;retryAfterMs;static refused(t){let{name:r,reason:s=r.replaceAll("_"," "),retryable:i,retry_after_ms:o}=t;return new n(r,s,i,o)}static from(t){return new n(t.code,t.message,t.retryable,t.retryAfterMs)}plain(){let{code:t,message:r,retryable:s,retryAfterMs:i}=this;return{code:t,message:r,retryable:s,retryAfterMs:i}}};function T(n){return n instanceof m?n:new m("bad_command",n instanceof Error?n.message:String(n))}function h(n){return new Promise((e,t)=>{n.onsuccess=()=>e(n.result),n.onerror=()=>t(new m("database_failed",n.error?.message??"failed"))})}function U(n){return new Promise((e,t)=>{n.oncomplete=()=>e(),n.onabort=()=>t(new m("database_failed",n.error?.message??"aborted"))})}function Re(n){try{n.abort()}catch{}}function Tn(n,e){e.type==="put_row"?n.put(J(e.row),e.key):e.type==="delete_row"?n.delete(e.key):e.start<e.end&&n.delete(IDBKeyRange.bound(e.start,e.end,!1,!0))}async function An(n,{start:e,end:t,limit:r,is_descending:s}){let i=c=>IDBKeyRange.bound(c,t,!1,!0);if(!s)return h(n.getAll(i(e),r));let o=n.openKeyCursor(i(e),"prev"),a=await h(o);return a?(r>1&&(a.advance(r-1),a=await h(o)),(await h(n.getAll(i(a?.key??e)))).reverse()):[]}function In(n){let e=new Uint8Array(n.flat().reduce((r,s)=>r+s.length,4*n.length)),t=0;for(let r of n){new DataView(e.buffer).setUint32(t,r.length),t+=4;for(let s of r)e.set(s,t),t+=s.length}return e}var Y=class{__destroy_into_raw(){let e=this.__wbg_ptr;return this.__wbg_ptr=0,Rn.unregister(this),e}free(){let e=this.__destroy_into_raw();u.__wbg_machine_free(e,0)}addEntropy(e){let t=D(e,u.__wbindgen_malloc),r=w,s=u.machine_addEntropy(this.__wbg_ptr,t,r);if(s[1])throw M(s[0])}command(e,t,r){let s,i;try{let o=+t,a=+r,c=k(e,u.__wbindgen_malloc,u.__wbindgen_realloc),d=w,l=u.machine_command(this.__wbg_ptr,c,d,o,a);return s=l[0],i=l[1],R(l[0],l[1])}finally{u.__wbindgen_free(s,i,1)}}connected(e,t,r){let s=+t,i=+r,o=k(e,u.__wbindgen_malloc,u.__wbindgen_realloc),a=w;u.machine_connected(this.__wbg_ptr,o,a,s,i)}deadline(){let e=u.machine_deadline(this.__wbg_ptr);return e[0]===0?void 0:e[1]}disconnected(e,t){u.machine_disconnected(this.__wbg_ptr,e,t)}fetchHistory(){u.machine_fetchHistory(this.__wbg_ptr)}handled(e){let t=k(e,u.__wbindgen_malloc,u.__wbindgen_realloc),r=w,s=u.machine_handled(this.__wbg_ptr,t,r);if(s[1])throw M(s[0])}isIdle(){return u.machine_isIdle(this.__wbg_ptr)!==0}isReady(){return u.machine_isReady(this.__wbg_ptr)!==0}isStopped(){return u.machine_isStopped(this.__wbg_ptr)!==0}losses(){let e,t;try{let r=u.machine_losses(this.__wbg_ptr);return e=r[0],t=r[1],R(r[0],r[1])}finally{u.__wbindgen_free(e,t,1)}}constructor(e,t,r,s,i,o){let a=BigInt.asIntN(64,s),c,d,l,g,v,E,x,S,P,ie;try{c=k(e,u.__wbindgen_malloc,u.__wbindgen_realloc),d=w,l=k(t,u.__wbindgen_malloc,u.__wbindgen_realloc),g=w,v=k(r,u.__wbindgen_malloc,u.__wbindgen_realloc),E=w,x=qs(i)?0:k(i,u.__wbindgen_malloc,u.__wbindgen_realloc),S=w,P=D(o,u.__wbindgen_malloc),ie=w}catch(Ee){throw P&&u.__wbindgen_free(P,ie*1,1),x&&u.__wbindgen_free(x,S*1,1),v&&u.__wbindgen_free(v,E*1,1),l&&u.__wbindgen_free(l,g*1,1),c&&u.__wbindgen_free(c,d*1,1),Ee}let H=u.machine_new(c,d,l,g,v,E,a,x,S,P,ie);if(H[2])throw M(H[1]);return this.__wbg_ptr=H[0],Rn.register(this,this.__wbg_ptr,this),this}probe(e,t){u.machine_probe(this.__wbg_ptr,e,t)}received(e,t,r){let s=+t,i=+r,o=D(e,u.__wbindgen_malloc),a=w;u.machine_received(this.__wbg_ptr,o,a,s,i)}stored(e,t,r,s,i){let o=+e,a,c,d,l,g,v,E,x;try{a=$s(t,u.__wbindgen_malloc),c=w,d=k(r,u.__wbindgen_malloc,u.__wbindgen_realloc),l=w,g=D(s,u.__wbindgen_malloc),v=w,E=k(i,u.__wbindgen_malloc,u.__wbindgen_realloc),x=w}catch(P){throw E&&u.__wbindgen_free(E,x*1,1),g&&u.__wbindgen_free(g,v*1,1),d&&u.__wbindgen_free(d,l*1,1),a&&u.__wbindgen_free(a,c*8,8),P}let S=u.machine_stored(this.__wbg_ptr,o,a,c,d,l,g,v,E,x);if(S[1])throw M(S[0])}transmit(){let e=u.machine_transmit(this.__wbg_ptr);var t=_t(e[0],e[1]).slice();return u.__wbindgen_free(e[0],e[1]*1,1),t}turn(e,t){let r,s;try{let i=u.machine_turn(this.__wbg_ptr,e,t);return r=i[0],s=i[1],R(i[0],i[1])}finally{u.__wbindgen_free(r,s,1)}}unsettled(){return u.machine_unsettled(this.__wbg_ptr)>>>0}};Symbol.dispose&&(Y.prototype[Symbol.dispose]=Y.prototype.free);var Q=class{__destroy_into_raw(){let e=this.__wbg_ptr;return this.__wbg_ptr=0,Mn.unregister(this),e}free(){let e=this.__destroy_into_raw();u.__wbg_opener_free(e,0)}finish(){let e=u.opener_finish(this.__wbg_ptr);if(e[1])throw M(e[0])}constructor(e){let t=k(e,u.__wbindgen_malloc,u.__wbindgen_realloc),r=w,s=u.opener_new(t,r);if(s[2])throw M(s[1]);return this.__wbg_ptr=s[0],Mn.register(this,this.__wbg_ptr,this),this}open(e){let t=D(e,u.__wbindgen_malloc),r=w,s=u.opener_open(this.__wbg_ptr,t,r);if(s[3])throw M(s[2]);var i=_t(s[0],s[1]).slice();return u.__wbindgen_free(s[0],s[1]*1,1),i}parts(){return u.opener_parts(this.__wbg_ptr)>>>0}};Symbol.dispose&&(Q.prototype[Symbol.dispose]=Q.prototype.free);var Z=class{__destroy_into_raw(){let e=this.__wbg_ptr;return this.__wbg_ptr=0,Nn.unregister(this),e}free(){let e=this.__destroy_into_raw();u.__wbg_sealer_free(e,0)}finish(e,t){let r,s;try{let a,c,d,l;try{a=k(e,u.__wbindgen_malloc,u.__wbindgen_realloc),c=w,d=k(t,u.__wbindgen_malloc,u.__wbindgen_realloc),l=w}catch(v){throw d&&u.__wbindgen_free(d,l*1,1),a&&u.__wbindgen_free(a,c*1,1),v}let g=u.sealer_finish(this.__wbg_ptr,a,c,d,l);var i=g[0],o=g[1];if(g[3])throw i=0,o=0,M(g[2]);return r=i,s=o,R(i,o)}finally{u.__wbindgen_free(r,s,1)}}id(){let e,t;try{let i=u.sealer_id(this.__wbg_ptr);var r=i[0],s=i[1];if(i[3])throw r=0,s=0,M(i[2]);return e=r,t=s,R(r,s)}finally{u.__wbindgen_free(e,t,1)}}constructor(e,t){let r=+t,s=D(e,u.__wbindgen_malloc),i=w,o=u.sealer_new(s,i,r);if(o[2])throw M(o[1]);return this.__wbg_ptr=o[0],Nn.register(this,this.__wbg_ptr,this),this}nextBytes(){let e=u.sealer_nextBytes(this.__wbg_ptr);return e===Number.MAX_SAFE_INTEGER?void 0:e}seal(e){let t=D(e,u.__wbindgen_malloc),r=w,s=u.sealer_seal(this.__wbg_ptr,t,r);if(s[3])throw M(s[2]);var i=_t(s[0],s[1]).slice();return u.__wbindgen_free(s[0],s[1]*1,1),i}};Symbol.dispose&&(Z.prototype[Symbol.dispose]=Z.prototype.free);function Cn(n){let e=k(n,u.__wbindgen_malloc,u.__wbindgen_realloc),t=w,r=u.check(e,t),s;return r[0]!==0&&(s=R(r[0],r[1]),u.__wbindgen_free(r[0],r[1]*1,1)),s}function jn(){let n=u.commands();var e=Ws(n[0],n[1]);return u.__wbindgen_free(n[0],n[1]*4,4),e}function bt(n,e){let t,r;try{let s,i,o,a;try{s=D(n,u.__wbindgen_malloc),i=w,o=k(e,u.__wbindgen_malloc,u.__wbindgen_realloc),a=w}catch(d){throw o&&u.__wbindgen_free(o,a*1,1),s&&u.__wbindgen_free(s,i*1,1),d}let c=u.safeMediaType(s,i,o,a);return t=c[0],r=c[1],R(c[0],c[1])}finally{u.__wbindgen_free(t,r,1)}}function Ls(){return{__proto__:null,"./iris_client_web_bg.js":{__proto__:null,__wbg___wbindgen_throw_4c88d8bf264fd984:function(e,t){throw new Error(R(e,t))},__wbg_call_76b25c3d58a8e772:function(e,t,r,s,i){let o=String.prototype.normalize.call(R(t,r),R(s,i)),a=k(o,u.__wbindgen_malloc,u.__wbindgen_realloc),c=w;wt().setInt32((e>>>0)+4,c,!0),wt().setInt32((e>>>0)+0,a,!0)},__wbindgen_generic_0000000000000001:function(e,t){return R(e,t)},__wbindgen_init_externref_table:function(){let e=u.__wbindgen_externrefs;e.set(0,void 0),e.set(1024,void 0),e.set(1025,null),e.set(1026,!0),e.set(1027,!1)}}}}var Rn=typeof FinalizationRegistry>"u"?{register:()=>{},unregister:()=>{}}:new FinalizationRegistry(n=>u.__wbg_machine_free(n,1)),Mn=typeof FinalizationRegistry>"u"?{register:()=>{},unregister:()=>{}}:new FinalizationRegistry(n=>u.__wbg_opener_free(n,1)),Nn=typeof FinalizationRegistry>"u"?{register:()=>{},unregister:()=>{}}:new FinalizationRegistry(n=>u.__wbg_sealer_free(n,1));function Ws(n,e){n=n>>>0;let t=wt(),r=[];for(let s=n;s<n+4*e;s+=4)r.push(u.__wbindgen_externrefs.get(t.getUint32(s,!0)));return u.__externref_drop_slice(n,e),r}function _t(n,e){return n=n>>>0,V().subarray(n/1,n/1+e)}var W=null;function wt(){return(W===null||W.buffer.detached===!0||W.buffer.detached===void 0&&W.buffer!==u.memory.buffer)&&(W=new DataView(u.memory.buffer)),W}var me=null;function Ks(){return(me===null||me.byteLength===0)&&(me=new Float64Array(u.memory.buffer)),me}function R(n,e){return n=n>>>0,Hs(V().subarray(n,n+e))}var pe=null;function V(){return(pe===null||pe.byteLength===0)&&(pe=new Uint8Array(u.memory.buffer)),pe}function qs(n){return n==null}function D(n,e){let t=e(n.length*1,1)>>>0;return V().set(n,t/1),w=n.length,t}function $s(n,e){let t=e(n.length*8,8)>>>0;return Ks().set(n,t/8),w=n.length,t}function k(n,e,t){if(t===void 0){let a=he.encode(n),c=e(a.length,1)>>>0;return V().subarray(c,c+a.length).set(a),w=a.length,c}let r=n.length,s=e(r,1)>>>0,i=V(),o=0;for(;o<r;o++){let a=n.charCodeAt(o);if(a>127)break;i[s+o]=a}if(o!==r){o!==0&&(n=n.slice(o)),s=t(s,r,r=o+n.length*3,1)>>>0;let a=V().subarray(s+o,s+r),c=he.encodeInto(n,a);o+=c.written,s=t(s,r,o,1)>>>0}return w=o,s}function M(n){let e=u.__wbindgen_externrefs.get(n);return u.__externref_table_dealloc(n),e}var Me=new TextDecoder("utf-8",{ignoreBOM:!0});Me.decode();var Gs=2146435072,yt=0;function Hs(n){return yt+=n.length,yt>=Gs&&(Me=new TextDecoder("utf-8",{ignoreBOM:!0}),Me.decode(),yt=n.length),Me.decode(n)}var he=new TextEncoder;"encodeInto"in he||(he.encodeInto=function(n,e){let t=he.encode(n);return e.set(t),{read:n.length,written:t.length}});var w=0,Xs,zs,u;function Js(n,e){return zs=n,u=n.exports,Xs=e,W=null,me=null,pe=null,u.__wbindgen_start(),u}async function Vs(n,e){if(typeof Response=="function"&&n instanceof Response){if(!n.ok)throw new Error(`failed to fetch Wasm: ${n.status} ${n.statusText} fetching '${n.url}'`);if(typeof WebAssembly.instantiateStreaming=="function")try{return await WebAssembly.instantiateStreaming(n,e)}catch(s){if(t(n.type)&&n.headers.get("Content-Type")!=="application/wasm")console.warn("`WebAssembly.instantiateStreaming` failed because your server does not serve Wasm with `application/wasm` MIME type. Falling back to `WebAssembly.instantiate` which is slower. Original error:\n",s);else throw s}let r=await n.arrayBuffer();return await WebAssembly.instantiate(r,e)}else{let r=await WebAssembly.instantiate(n,e);return r instanceof WebAssembly.Instance?{instance:r,module:n}:r}function t(r){switch(r){case"basic":case"cors":case"default":return!0}return!1}}var fe;async function Un(n){return u!==void 0?u:(fe===void 0&&(fe=Ys(n),fe.catch(()=>{fe=void 0})),fe)}async function Ys(n){n!==void 0&&(Object.getPrototypeOf(n)===Object.prototype?{module_or_path:n}=n:console.warn("using deprecated parameters for the initialization function; pass a single object instead"));let e=Ls();(typeof n=="string"||typeof Request=="function"&&n instanceof Request||typeof URL=="function"&&n instanceof URL)&&(n=fetch(n));let{instance:t,module:r}=await Vs(await n,e);return Js(t,r)}var Qs=32,vt;function Ce(n){return vt??=Zs(n).catch(e=>{throw vt=void 0,e}),vt}async function Zs(n){let e=n??new URL("./wasm/iris_client_web_bg.wasm",location.href);if(e instanceof URL&&e.protocol==="file:"){let t="node:fs/promises",{readFile:r}=await import(t);e=await r(e)}return Un({module_or_path:e})}function Dn(){return new Set(jn())}function Bn(n){let e=Cn(JSON.stringify({send:n}));if(e!==void 0)throw m.refused(JSON.parse(e))}function ge(n,e=Qs){let t=crypto.getRandomValues(new Uint8Array(e));try{return n(t)}finally{t.fill(0)}}var Ne=class{#e;constructor(e,t,r,s){let i=crypto.getRandomValues(new BigUint64Array(1))[0]??0n,o=s===!1?void 0:JSON.stringify(s);this.#e=ge(a=>new Y(e,t,JSON.stringify(r),i,o,a))}addEntropy(){ge(e=>this.#e.addEntropy(e))}connected(e,t){this.#e.connected(e,t.wall,t.monotonic)}received(e,t){this.#e.received(e,t.wall,t.monotonic)}disconnected(e){this.#e.disconnected(e.wall,e.monotonic)}stored(e,{repeated:t,kept:r,scans:s,messages:i}){let o=i.map(a=>a.map(c=>JSON.stringify(c)));this.#e.stored(e,Float64Array.from(t),JSON.stringify(r),In(s),JSON.stringify(o))}fetchHistory(){this.#e.fetchHistory()}probe(e){this.#e.probe(e.wall,e.monotonic)}command(e,t){return JSON.parse(this.#e.command(JSON.stringify(e),t.wall,t.monotonic))}handled(e){this.#e.handled(JSON.stringify(e))}turn(e){return JSON.parse(this.#e.turn(e.wall,e.monotonic))}transmit(){return this.#e.transmit()}deadline(){return this.#e.deadline()}losses(){return JSON.parse(this.#e.losses()).losses}unsettled(){return this.#e.unsettled()}isIdle(){return this.#e.isIdle()}isStopped(){return this.#e.isStopped()}free(){this.#e.free()}};var ei=0,St=1,ti=["created","invited","added","joined","removed","left","renamed","described","role","policy"],ni=["member","admin","owner"],ri=["admins_add","members_add","members_invite","members_describe","only_admins_write","open_history","critical"],si=["deviceRename","deviceRevoke","groupCreate","groupInvite","groupAdd","groupRemove","groupAccept","groupLeave","groupRename","groupDescribe","groupRole","groupPolicy"],Fn=Symbol("settings as handed out");function Et(){return new Set([...Dn(),...si])}function Ln({body:n,reference:e,...t}){let r=t.text!==void 0||t.bytes!==void 0,s=t.ref===void 0&&typeof e=="string";return{...t,...n&&!r&&ii(n),...s&&{ref:e}}}function Wn(n){let{readReceipts:e,lastSeen:t,at:r,[Fn]:s,...i}=n;return e!==void 0&&i.read_receipts===s?.read_receipts&&(i.read_receipts=e),t!==void 0&&i.last_seen===s?.last_seen&&(i.last_seen=t),i}function Kn(n){switch(n.name){case"message":case"decrypted":return[{name:n.name,value:ye(n.value)}];case"member":return[{name:n.name,value:ye(n.value)}];case"stored":return[{name:n.name,value:Pt(n.value)}];case"sent":return[{name:n.name,value:{...n.value,reference:Xn(n.value.ref),outcome:kt({sent:n.value})}}];case"error":return[{name:n.name,value:Tt(n.value)}];case"group_receipt":return[n,{name:"groupReceipt",value:n.value}];case"conversation":return[{name:n.name,value:{...n.value,flags:zn(n.value)}}];case"settings":return[{name:n.name,value:xt(n.value)}];case"presence":return[{name:n.name,value:Ot(n.value)}];default:return[n]}}function ye(n){let e=n,t={sentAt:e.sent_at,title:e.group_name??null,origin:e.origin??null};return"change"in e?{...n,...t,from:e.by,with:null,body:Jn(e)}:{...n,...t,with:e.group===void 0?e.to??e.from:null,body:At(e)}}function qn(n){return{...n,entries:n.entries.map(ye),conversation:n.entries[0]?.conversation??null}}function Pt(n){return{...n,body:At(n),reference:Xn(n.ref),failed:n.failed&&Tt(n.failed)}}function kt(n){if("error"in n)return{...n,type:"failed",refusal:Tt(n.error)};if("accepted"in n)return n;let{conversation:e,seq:t,sent_at:r}=n.sent;return{...n,type:"sent",conversation:e,seq:t,sentAt:r}}function $n(n){let{last:e}=n,t="change"in e?Jn(e):At(e.text===null?{kind:e.kind}:e),r="group"in n?n.name:null;return{...n,title:r,lastSeq:n.seq,flags:zn(n),last:{...e,sentAt:e.sent_at,body:t}}}function Gn(n){return{...n,title:n.name,createdAt:n.created_at,lastSeq:n.seq}}function xt(n){return{...n,readReceipts:n.read_receipts,lastSeen:n.last_seen,[Fn]:n}}function Ot(n){return{...n,lastSeen:n.last_seen}}function Hn(n){return{...n,registeredAt:n.registered_at,lastLogin:n.last_login}}function Tt(n){return{...n,retryAfterMs:n.retry_after_ms}}function Xn(n){return typeof n=="string"?n:null}function zn({muted:n,pinned:e,archived:t,blocked:r}){return{muted:n,pinned:e,archived:t,blocked:r}}function ii({kind:n,text:e,base64:t}){if(n===St&&e!==void 0)return{text:e};try{return{kind:n,bytes:Ae(t??"")}}catch{throw new m("bad_command","body: base64 is not valid")}}function At({text:n,kind:e=St,bytes:t=""}){return n===void 0?{kind:e,base64:On(t)}:{kind:St,text:n}}function Jn(n){let{fields:e,numbers:t=[],text:r=""}=oi(n),s=[ti.indexOf(n.change)+1,...t,...new TextEncoder().encode(r)],i={change:n.change,type:n.change,user:n.user,...e};return{kind:ei,base64:btoa(String.fromCharCode(...s)),change:i}}function oi(n){switch(n.change){case"created":case"renamed":return{fields:{name:n.name,title:n.name},text:n.name};case"joined":return{};case"left":return{fields:{...n.owner&&{owner:n.owner},heir:n.owner??null},text:n.owner??""};case"described":return{fields:{description:n.description},text:n.description};case"role":return{fields:{role:n.role},numbers:[ni.indexOf(n.role)+1],text:n.user};case"policy":return{fields:{policy:n.policy},numbers:[n.policy.reduce((e,t)=>e|1<<ri.indexOf(t),0)]};default:return{text:n.user}}}var we=["parts","copies","uploads"],je=class{#e;constructor(e){this.#e=e}async part(e,t){return h(this.#e("readonly").objectStore("parts").get([e,t]))}async putPart(e,t,r,s){let i=this.#e("readwrite",s),o=i.objectStore("copies"),a=o.get(e),c=i.objectStore("parts").getKey([e,t]);c.onsuccess=()=>{c.result===void 0&&(i.objectStore("parts").put(r,[e,t]),o.put({id:e,bytes:(a.result?.bytes??0)+r.length,usedAt:Date.now()},e))},await U(i)}async use(e){let t=this.#e("readwrite","relaxed"),r=U(t),s=t.objectStore("uploads").getAllKeys(),i=t.objectStore("copies").getAll();i.onsuccess=()=>{let o=i.result.find(d=>d.id===e);o&&t.objectStore("copies").put({...o,usedAt:Date.now()},e);let a=i.result.filter(d=>d!==o&&!s.result.includes(d.id)),c=o?.bytes??0;for(let[d,l]of a.sort((g,v)=>v.usedAt-g.usedAt).entries())c+=l.bytes,(c>536870912||d+1>=2048)&&Ue(t,l.id)},await r}async drop(e){let t=this.#e("readwrite");Ue(t,e),t.objectStore("uploads").delete(e),await U(t)}async uploads(){return(await h(this.#e("readonly").objectStore("uploads").getAll())).sort((t,r)=>t.order-r.order)}async nextOrder(){let e=await this.uploads();if(e.length>=32)throw new m("busy",`${32} files wait to be sent: wait for them, or cancel some`,!0);return(e.at(-1)?.order??0)+1}async putUpload(e){let t=this.#e("readwrite");t.objectStore("uploads").put(e,e.file.id),await U(t)}async finishUpload(e){let t=this.#e("readwrite");t.objectStore("uploads").delete(e),await U(t),await this.use(e)}};function Ue(n,e){n.objectStore("parts").delete(IDBKeyRange.bound([e],[e,[]])),n.objectStore("copies").delete(e)}var ui=12;function Yn(){return crypto.subtle.generateKey({name:"AES-GCM",length:256},!1,["encrypt","decrypt"])}async function Qn(n,e,t){let r=crypto.getRandomValues(new Uint8Array(ui));return{nonce:r,ciphertext:await crypto.subtle.encrypt(er(e,r),n,J(t))}}async function Zn(n,e,{nonce:t,ciphertext:r}){try{return Ie(new Uint8Array(await crypto.subtle.decrypt(er(e,t),n,r)))}catch{throw new m("database_failed","a stored key is damaged")}}function er(n,e){return{name:"AES-GCM",iv:e,additionalData:new TextEncoder().encode(n)}}var fi={code:300,name:"invalid_body",retryable:!1,retry_after_ms:0};async function tr(n,e){let t=r=>n.objectStore(r);await K(t("messages"),r=>hi(r,e)),await K(t("unsent"),or),await K(t("settled"),r=>({number:r.number,event:wi(r)})),await K(t("failed"),yi),await K(t("sends"),r=>bi(r,n)),await K(t("waiting"),_i),await K(t("targets"),r=>"user"in r?{with:r.user}:r),await mi(n),n.db.deleteObjectStore("marks"),n.db.createObjectStore("former")}async function nr(n,e){let{held:t=[]}=await n.query();if(!t.some(o=>o.name===e))return;let r=new BroadcastChannel(e),s=setTimeout(()=>r.close(),1e4);r.onmessage=({data:o})=>{if(o.event?.value.reason?.code!=="database_failed")return;let a={code:"replaced",message:"a newer version has taken over this device",retryable:!1,retryAfterMs:0};r.postMessage({...o,event:{name:"state",value:{...o.event.value,reason:a}}}),clearTimeout(s),r.close()};let i={name:"read",command:{group:"0".repeat(32),seq:1}};r.postMessage({kind:"call",tab:"conversion",id:0,name:"say",given:i})}async function K(n,e){let t=null;for(;;){let r=await h(n.getAllKeys(t,512)),s=await h(n.getAll(t,512));for(let[i,o]of s.entries())n.put(await e(o),n.keyPath===null?r[i]:void 0);if(r.length<512)return;t=IDBKeyRange.lowerBound(r.at(-1),!0)}}async function mi(n){for(let e of await h(n.objectStore("unsent").getAll())){if(!rr(e.kind))continue;let{number:t,ref:r}=e,i={..."to"in e?{to:e.to}:{group:e.group},...fi};n.objectStore("unsent").delete(t),n.objectStore("failed").put({unsent:e,refusal:i});let o={error:{...i,...r&&{ref:r}}};n.objectStore("settled").put({number:t,event:o}),r?.key!==void 0&&n.objectStore("sends").put({number:t,key:r.key,outcome:o})}}function rr(n){return n!==void 0&&(n===2||n>=240)}function pi(n){return rr(n)?n===2?223:n-16:n}function hi(n,e){let{conversation:t,seq:r,id:s,from:i,title:o,origin:a,body:c,offset:d}=n,l={conversation:t,seq:r,id:s,sent_at:n.sentAt,...o!==null&&{group_name:o},...a!==null&&{origin:a},...d!==void 0&&{offset:d}};if(c.change&&n.with===null)return{...l,group:t,by:i,...gi(c.change,i)};let g=n.with===null?{group:t}:i===e&&{to:n.with};return{...l,from:i,...g,...sr({...c,kind:pi(c.kind)})}}function gi(n,e){switch(n.type){case"created":case"renamed":return{change:n.type,user:e,name:n.title};case"invited":case"added":case"removed":return{change:n.type,user:n.user};case"joined":return{change:n.type,user:e};case"left":return{change:n.type,user:e,...n.heir!==null&&{owner:n.heir}};case"described":return{change:n.type,user:e,description:n.description};case"role":return{change:n.type,user:n.user,role:n.role};case"policy":return{change:n.type,user:e,policy:n.policy}}}function sr({kind:n,text:e,base64:t=""}){return e===void 0?{kind:n,bytes:Ae(t)}:{text:e}}function Rt(n){return"user"in n?{to:n.user}:n}function ir(n){if(n===null)return{};let{key:e,reference:t}=JSON.parse(n);return{ref:t===void 0?{key:e}:{key:e,ref:t}}}function or({number:n,to:e,body:t,id:r,idGiven:s,reference:i}){return{number:n,...Rt(e),...sr(t),id:r,id_given:s,...ir(i)}}function Mt({code:n,name:e,retryable:t,retryAfterMs:r}){return{code:n,name:e,retryable:t,retry_after_ms:r}}function yi({unsent:n,refusal:e}){return{unsent:or(n),refusal:{...Rt(n.to),...Mt(e)}}}function wi({to:n,id:e,reference:t,outcome:r}){let s={...Rt(n),...ir(t)};return r.type==="failed"?{error:{...s,...e!==null&&{id:e},...Mt(r.refusal)}}:{sent:{...s,id:e??"",conversation:r.conversation,seq:r.seq,sent_at:r.sentAt}}}async function bi({number:n,key:e,outcome:t},r){if(!t)return{number:n,key:e,outcome:t};if(t.type==="failed"){let d=await h(r.objectStore("failed").get(n));return{number:n,key:e,outcome:{error:d?.refusal??{to:"",...Mt(t.refusal)}}}}let{conversation:s,seq:i,sentAt:o}=t,a=await h(r.objectStore("messages").get([s,i])),c=a&&"to"in a?{to:a.to}:{group:s};return{number:n,key:e,outcome:{sent:{...c,id:a?.id??"",conversation:s,seq:i,sent_at:o}}}}function _i(n){let{offset:e}=n;return"first"in n?{offset:e,event:{gap:{first:n.first,last:e}}}:"item"in n?{offset:e,event:vi(n.item)}:n}function vi(n){let{at:e}=n;switch(n.type){case"receipt":return{receipt:{conversation:n.conversation,user:n.user,...n.marks,at:e}};case"groupReceipt":{let{type:t,...r}=n;return{group_receipt:{...r,conversation:n.group}}}case"state":return{conversation:{conversation:n.conversation,read:n.read,unread:n.unread,...n.flags,at:e}};case"settings":{let{readReceipts:t,lastSeen:r,typing:s}=n.settings;return{settings:{read_receipts:t,last_seen:r,typing:s,at:e}}}}}var Nt=5;async function ar(n,e,t,r,s){if(!s)return Si(n,e);let i=n.open(e,Nt),o=Nt,a;i.onupgradeneeded=({oldVersion:d})=>{let l=i.transaction;o=d,Ei(l,d,t).catch(g=>{a=g instanceof m?g:new m("database_failed",`layout ${d}: ${T(g).message}`),Re(l)})};let c=await h(i).catch(d=>{throw i.error?.name==="VersionError"?dr("a newer version of Iris"):a??d});return c.onversionchange=()=>c.close(),o===1&&r&&await nr(r,e),c}async function Si(n,e){let t=n.open(e);t.onupgradeneeded=()=>t.transaction?.abort();let r=await h(t).catch(()=>{});if(r?.version!==Nt)throw r?.close(),new m("unsupported","the local database is missing or has another layout: open the application first");return r.onversionchange=()=>r.close(),r}async function cr(n){return await h(n.transaction("counters").objectStore("counters").get("heritage"))??{isPlain:!1,tabs:n.name}}async function Ei(n,e,t){let r=n.db;if(e===0)Pi(r);else if(e===1)await tr(n,t),n.objectStore("counters").put({isPlain:!0,tabs:`${r.name}/converted`},"heritage");else if(e!==3&&e!==4)throw dr(`a version of Iris that was not released (layout ${e})`);e<4&&r.createObjectStore("keys");for(let s of["timeline",...we])r.createObjectStore(s)}function Pi(n){n.createObjectStore("counters"),n.createObjectStore("unsent",{keyPath:"number"}),n.createObjectStore("settled",{keyPath:"number"}),n.createObjectStore("messages",{keyPath:["conversation","seq"]}).createIndex("offset","offset"),n.createObjectStore("former"),n.createObjectStore("targets"),n.createObjectStore("readMarks"),n.createObjectStore("waiting",{keyPath:"offset"}),n.createObjectStore("failed",{keyPath:"unsent.number"}),n.createObjectStore("sends",{keyPath:"number"}).createIndex("key","key")}function dr(n){return new m("unsupported",`the local database was written by ${n}, and is left as it is: use that version, or delete it with Iris.forget`)}function ur(n){return"change"in n?{group:n.group}:n.group===void 0?{with:n.to??n.from}:{group:n.group}}function De(n){return"change"in n?{name:"member",value:n}:{name:"message",value:n}}var ki=0,jt=["counters","unsent","settled","messages","targets","readMarks","waiting","failed","sends","former","keys","timeline"];function Ut(n){return n.type==="find_kept"||n.type==="scan"||n.type==="read_messages"}function mr(n,e){let t=r=>n.objectStore(r);switch(e.type){case"put_unsent":{let{unsent:r}=e;Mi(t("counters"),"lastNumber",r.number),t("unsent").put(r);let s=r.ref?.key;s!==void 0&&t("sends").put({number:r.number,key:s,outcome:null});break}case"settle":Ii(n,e.settled);break;case"drop_settled":t("settled").delete(e.number);break;case"put_sent":Ct(n,e.event);break;case"put_received":{let{offset:r,event:s}=e,i=Ct(n,s,r),o=i?{offset:r,conversation:i.conversation,seq:i.seq}:{offset:r,event:s};t("waiting").put(o);break}case"put_decrypted":return xi(n,e.event);case"put_read_mark":t("readMarks").put(e.up_to,fr(e.target));break;case"drop_read_mark":t("readMarks").delete(fr(e.target));break;case"set_shown":t("waiting").delete(IDBKeyRange.upperBound(e.offset));break;case"set_cursor":t("counters").put(e.offset,"cursor"),t("counters").put(e.fingerprint,"fingerprint");break;case"start_over":return Ti(n,e.at);case"erase":return Oi(n,e.messages);default:Tn(t("timeline"),e)}}function Ct(n,e,t){let r=Bt(e);if(!r)return;let s=t===void 0?r:{...r,offset:t};return n.objectStore("messages").put(s),n.objectStore("targets").put(ur(r),r.conversation),r}async function xi(n,e){let t=Bt(e);if(!t)return;let r=await h(n.objectStore("messages").get([t.conversation,t.seq]));Ct(n,e,r?.offset)}async function Oi(n,e){let t=n.objectStore("messages"),r=n.objectStore("waiting"),s=n.objectStore("former"),i=await Promise.all(e.map(({conversation:d,seq:l})=>h(t.get([d,l])))),o=new Set(e.map(({conversation:d,id:l,from:g})=>`${d} ${l} ${g}`)),a=i.filter(d=>d!==void 0).filter(d=>o.has(be(d)));for(let d of a)t.delete([d.conversation,d.seq]),s.put(!0,be(d));for(let d of e)s.delete(Be(d)),d.file!==null&&Ue(n,d.file);let c=new Set(a.map(({conversation:d,seq:l})=>`${d} ${l}`));for(let d of await h(r.getAll()))("event"in d?"message"in d.event&&o.has(be(d.event.message)):c.has(`${d.conversation} ${d.seq}`))&&r.delete(d.offset)}async function Ti(n,e){let[t,r]=[n.objectStore("messages"),n.objectStore("waiting")];n.objectStore("counters").put(e,"base"),n.objectStore("readMarks").clear();for(let s of await h(r.getAll())){if("event"in s)continue;let i=await h(t.get([s.conversation,s.seq]));i&&r.put({offset:s.offset,event:_e(i)})}r.put({offset:e,event:{restored:{}}}),await Ai(n)}async function Ai(n){let[e,t]=[n.objectStore("messages"),n.objectStore("former")],r=e.openCursor();for(let s=await h(r);s;s=await h(r)){let{offset:i,...o}=s.value;t.put(!0,be(o)),!("change"in o)&&!o.unreadable&&o.kind!==ki&&(o.encrypted||o.text===void 0)&&t.put(o,Be(o)),s.continue()}e.clear()}function Be({conversation:n,id:e,from:t}){return[n,e,t]}function be(n){return`${n.conversation} ${n.id} ${"change"in n?n.by:n.from}`}async function pr(n,{offset:e,event:t},r){let s=Bt(t);if(!s)return;let i=n.objectStore("former");(await Promise.all([s.id,be(s)].map(a=>h(i.getKey(a))))).every(a=>a===void 0)||(r.push(e),n.objectStore("waiting").delete(e),n.objectStore("messages").put(s))}function Ii(n,e){let{number:t,event:r}=e,s=n.objectStore("unsent");if("error"in r){let a=s.get(t);a.onsuccess=()=>{if(a.result){let c={unsent:a.result,refusal:r.error};n.objectStore("failed").put(c)}s.delete(t)}}else s.delete(t);n.objectStore("settled").put(e);let i=("error"in r?r.error:"sent"in r?r.sent:r.accepted).ref?.key,o=n.objectStore("sends");i!==void 0&&o.put({number:t,key:i,outcome:r}),t>1024&&Ri(o,t-1024)}function Ri(n,e){let t=n.openCursor(IDBKeyRange.upperBound(e));t.onsuccess=()=>{let r=t.result;r&&(r.value.outcome&&r.delete(),r.continue())}}function Mi(n,e,t){let r=n.get(e);r.onsuccess=()=>{t>(r.result??0)&&n.put(t,e)}}function fr(n){return"with"in n?`u:${n.with}`:`g:${n.group}`}function hr(n){let e=n.slice(2);return n.startsWith("u:")?{with:e}:{group:e}}function ee(n){let{offset:e,raw:t,...r}=n;return r}function Dt(n){return!n.hidden&&("change"in n||n.expires_at===void 0||n.expires_at>Date.now())}function Bt(n){return"message"in n?n.message:"member"in n?n.member:void 0}function _e(n){let{offset:e,...t}=n;return"change"in t?{member:t}:{message:t}}var te=class n{constructor(e,t){this.heritage=t;this.#e=e}heritage;files=new je((e,t)=>this.#o(we,e,t));#e;#t=!0;#r;static async open(e,t,r,s,i=!0){let o=await ar(e,Wt(t,r),t,s,i);return new n(o,await cr(o))}async endPlain(){if(!this.heritage.isPlain)return;this.heritage.isPlain=!1;let e=this.#o(["counters"],"readwrite");e.objectStore("counters").put(this.heritage,"heritage"),await U(e)}async restore(){let{storageKey:e}=await this.#n(),t=this.#o(jt,"readonly"),r=S=>t.objectStore(S),[s,i,o,a,c,d,l,g,v,E]=await Promise.all([h(r("counters").get("cursor")),h(r("counters").get("fingerprint")),h(r("counters").get("base")),h(r("counters").get("lastNumber")),h(r("unsent").getAll()),h(r("settled").getAll()),h(r("waiting").getAll()),Ft(r("targets")),Ft(r("readMarks")),Ft(r("keys"))]);this.#t=o!==void 0;let x=await Promise.all(l.map(async S=>{if("event"in S)return S;let P=await h(r("messages").get([S.conversation,S.seq]));if(!P)throw new m("database_failed","an undelivered message is missing");return{offset:S.offset,event:_e(P)}}));return{cursor:s??0,fingerprint:i??null,base:o??0,last_number:a??0,unsent:c,settled:d,undelivered:x,targets:g,read_marks:v.map(([S,P])=>[hr(S),P]),keys:await Promise.all(E.map(async([S,P])=>[S,await Zn(e,S,P)]))}}async#n(){let e={number:0,storageKey:await Yn()},t=this.#o(["counters"],"readwrite"),r=t.objectStore("counters"),s=r.get("leader"),i=r.get("storageKey");return i.onsuccess=()=>{e.number=(s.result??0)+1,r.put(e.number,"leader"),i.result===void 0?r.put(e.storageKey,"storageKey"):e.storageKey=i.result},await U(t),this.#r=e,e}async apply(e){let t={repeated:[],kept:[],scans:[],messages:[]};if(e.every(Ut)){let i=this.#o(["former","messages","timeline"],"readonly");return await Promise.all(e.map(o=>gr(i,o,t))),t}let r=await this.#c(e),s=e.some(i=>i.type==="erase"&&i.messages.some(({file:o})=>o!==null));return await this.#i(i=>this.#s(i,r,e,t),s?we:[]),{...t,repeated:t.repeated.sort((i,o)=>i-o)}}async#s(e,t,r,s){for(let[i,o]of t)o?e.objectStore("keys").put(o,i):e.objectStore("keys").delete(i);for(let i of r)i.type!=="put_keys"&&(await(Ut(i)?gr(e,i,s):mr(e,i)),i.type==="start_over"&&(this.#t=!0),i.type==="put_received"&&this.#t&&await pr(e,i,s.repeated))}async#c(e){let t=this.#r?.storageKey;if(!t)throw yr();let r=new Map(e.flatMap(s=>s.type==="put_keys"?[[s.name,s.bytes]]:[]));return Promise.all([...r].map(async([s,i])=>[s,i===null?null:await Qn(t,s,i)]))}async restoredAt(){return await h(this.#a("counters").get("base"))??0}async messages(e,t,r){let s=IDBKeyRange.bound([e,0],[e,t],!1,!0),i=this.#a("messages"),o=[];return await Ni(i.openCursor(s,"prev"),a=>(Dt(a)&&o.push(ee(a)),o.length<r)),o.reverse()}async receivedBetween(e,t){if(t<=e)return[];let r=this.#a("messages").index("offset");return(await h(r.getAll(IDBKeyRange.bound(e,t,!0,!1)))).filter(Dt)}async unsent(){return h(this.#a("unsent").getAll())}async failed(){return h(this.#a("failed").getAll())}async failedSend(e){return h(this.#a("failed").get(e))}async takeFailed(e){let t;return await this.#i(r=>{let s=r.objectStore("failed"),i=s.get(e);i.onsuccess=()=>{t=i.result,s.delete(e)}}),t}async sendOf(e){let t=this.#a("sends");return h(t.index("key").get(e))}async keepUnseen(e){await this.#i(t=>{let r=t.objectStore("counters"),s=r.get("unseen");s.onsuccess=()=>r.put([...s.result??[],e].slice(-256),"unseen")})}async takeUnseen(){let e=await h(this.#a("counters").get("unseen"));return e&&await this.#i(t=>t.objectStore("counters").delete("unseen")),e??[]}close(){this.#e.close()}#a(e){return this.#o([e],"readonly").objectStore(e)}#o(e,t,r="strict"){try{return this.#e.transaction(e,t,{durability:r})}catch(s){throw new m("database_failed",s instanceof Error?s.message:String(s))}}async#i(e,t=[]){let r=this.#o([...jt,...t],"readwrite"),s=r.objectStore("counters").get("leader"),i=!1;s.onsuccess=()=>{i=s.result!==this.#r?.number,i&&r.abort()};try{await Promise.all([U(r),(async()=>e(r))()])}catch(o){throw Re(r),i?yr():o}}};async function gr(n,e,t){if(e.type==="find_kept"){let r=await h(n.objectStore("former").get(Be(e)));r&&t.kept.push({offset:0,event:_e(r)})}else if(e.type==="scan"){let r=t.scans.push([])-1;t.scans[r]=await An(n.objectStore("timeline"),e)}else{let r=t.messages.push([])-1,s=e.after&&IDBKeyRange.lowerBound(e.after,!0);t.messages[r]=(await h(n.objectStore("messages").getAll(s,e.limit))).map(_e)}}function yr(){return new m("replaced","another tab has taken over this device")}function Wt(n,e){return`iris:${n}:${e}`}async function Fe(n,e){let t=Wt(e,"");return(await n.databases?.().catch(()=>{})??[]).flatMap(({name:s})=>s?.startsWith(t)?s.slice(t.length):[])}function Le(n,e,t){let r=n.deleteDatabase(Wt(e,t));return new Promise((s,i)=>{r.onsuccess=()=>s(),r.onblocked=()=>s(),r.onerror=()=>i(new m("database_failed",r.error?.message??"failed"))})}async function Ft(n){let[e,t]=await Promise.all([h(n.getAllKeys()),h(n.getAll())]);return t.map((r,s)=>[String(e[s]),r])}function Ni(n,e){return new Promise((t,r)=>{n.onerror=()=>r(new m("database_failed",n.error?.message??"failed")),n.onsuccess=()=>{let s=n.result;!s||!e(s.value)?t():s.continue()}})}var Kt="name",wr="device",Ci=8;async function br(n,e){let t=n.open(vr(e));t.onupgradeneeded=()=>{t.result.createObjectStore(Kt).add(ji(),wr)};let r=await h(t);try{return await h(r.transaction(Kt).objectStore(Kt).get(wr))}finally{r.close()}}async function _r(n,e){await h(n.deleteDatabase(vr(e)))}function vr(n){return`iris-device:${n}`}function ji(){let n=crypto.getRandomValues(new Uint8Array(Ci));return`app-${Array.from(n,e=>e.toString(16).padStart(2,"0")).join("")}`}var We=class{#e=new Map;#t=new Set;on(e,t){let r=this.#e.get(e)??new Set;return this.#e.set(e,r),r.add(t),()=>r.delete(t)}iterate(){let e=new qt(()=>this.#t.delete(e));return this.#t.add(e),e}async emit(e){let s=[...this.#e.get(e.name)??[]].map(o=>({value:a})=>o(a)).map(o=>Ui(o,e));for(let o of this.#t)s.push(o.give(e));let i=s.filter(o=>o!==void 0);i.length>0&&await Promise.all(i)}end(){for(let e of this.#t)e.return()}};function Ui(n,e){let t=r=>console.error("iris: a handler failed",r);try{let r=n(e);return r instanceof Promise?r.catch(t):void 0}catch(r){t(r);return}}var qt=class{#e;#t=[];#r;#n;#s=!1;constructor(e){this.#e=e}[Symbol.asyncIterator](){return this}give(e){if(!this.#s)return new Promise(t=>{this.#t.push({event:e,taken:t}),this.#c()})}next(){return this.#r?.(),this.#r=void 0,this.#s?Promise.resolve({done:!0,value:void 0}):new Promise(e=>{this.#n=e,this.#c()})}return(){this.#s=!0,this.#e(),this.#r?.();for(let{taken:e}of this.#t)e();return this.#t=[],this.#n?.({done:!0,value:void 0}),Promise.resolve({done:!0,value:void 0})}#c(){let e=this.#n&&this.#t.shift();!e||!this.#n||(this.#r=e.taken,this.#n({done:!1,value:e.event}),this.#n=void 0)}};var Ke=class{#e;#t;isOn;constructor(e,t,r=!0){this.isOn=r,this.#e=e,this.#t=t}async summary(){return await this.#e("encryption","encryption",{})}waits(){return this.#t()}async devices(){return(await this.#e("device_keys","device_keys",{})).items}approve(e){return this.#r("device_approve",{code:e})}refuse(e){return this.#r("device_refuse",{device:e})}remove(e,{lost:t=!1}={}){return this.#r("device_remove",{device:e,lost:t})}async createRecoveryKey(e){return(await this.#e("recovery_key","recovery_create",{current:e})).key}async installRecoveryKey(e,t){return(await this.#e("recovery_key","recovery_create",{key:e,current:t})).key}recover(e){return this.#r("recover",{key:e})}requestApproval(){return this.#r("approval_request",{})}resetIdentity(){return this.#r("identity_reset",{})}contact(e){return this.#e("contact","contact",{user:e})}setCompared({user:e,safety_number:t},r){return this.#r("contact_compared",{user:e,safety_number:t,on:r})}accept(e){return this.#r("contact_accept",{user:e})}setStrict(e){return this.#r("strict",{on:e})}async isStrict(){return(await this.#e("strict","strict",{})).on}conversation(e){return this.#e("conversation_encryption","conversation_encryption",{...e})}allowPlain(e,t){return this.#r("allow_plain",{...e,on:t})}admit(e,t){return this.#r("group_admit",{group:e,user:t})}async#r(e,t){await this.#e("done",e,t)}};var qe=class{#e;constructor(e){this.#e=e}async create(e){return(await this.#e("group","group_create",{...e})).group}invite(e,t){return this.#t("group_invite",{group:e,user:t})}add(e,t){return this.#t("group_add",{group:e,user:t})}remove(e,t){return this.#t("group_remove",{group:e,user:t})}accept(e){return this.#t("group_accept",{group:e})}leave(e){return this.#t("group_leave",{group:e})}rename(e,t){return this.#t("group_rename",{group:e,name:t})}describe(e,t){return this.#t("group_describe",{group:e,description:t})}role(e,t,r){return this.#t("group_role",{group:e,user:t,role:r})}policy(e,t){return this.#t("group_policy",{group:e,policy:t})}async get(e){return Gn(await this.#e("group","group",{group:e}))}async roster(e,t,r){let s=await this.#e("roster","roster",{group:e,limit:t,after:r});return{...s,members:s.items}}async#t(e,t){await this.#e("done",e,t)}},$e=class{#e;#t;constructor(e,t){this.#e=e,this.#t=t}async watch(e,t){await this.#e("done","presence",{users:e,group:t,watch:!0})}look(e,t){return this.#t(e,t)}};var Di=48;async function Sr(n,e,t){let r=ne("file_too_large",()=>ge(s=>new Z(s,n.size),Di));try{let s={sealedSize:0,parts:0},i=0;for(let o=r.nextBytes();o!==void 0;o=r.nextBytes()){let a=await $t(n.slice(i,i+o)),c=ne("file_unreadable",()=>r.seal(a));await t(r.id(),s.parts,c),i+=o,s.sealedSize+=c.length,s.parts+=1}return{...s,file:JSON.parse(ne("bad_command",()=>r.finish(e,n.type)))}}finally{r.free()}}async function Er(n,e){let t=ne("file_damaged",()=>new Q(n.key));try{let r=t.parts(),s=[],i;for(let o=0;o<r;o+=1){let a=await e(o,r),c=ne("file_damaged",()=>t.open(a));i??=bt(c,n.type),s.push(new Blob([c]))}return ne("file_damaged",()=>t.finish()),new Blob(s,{type:i??""})}finally{t.free()}}function Pr(n){let e=bt(n,"image/png");return e.startsWith("image/")?new Blob([n],{type:e}):void 0}async function $t(n){try{return new Uint8Array(await n.arrayBuffer())}catch{throw new m("file_unreadable","the file cannot be read: it is a folder, or was changed or moved since it was chosen")}}function ne(n,e){try{return e()}catch(t){throw new m(n,String(t))}}var Ge=class{#e;#t;#r=0;#n=[];constructor(e,t){this.#e=e,this.#t=t}async parts(e){let t=await this.#s(e,"",{method:"GET"});return JSON.parse(new TextDecoder().decode(t)).parts}async put(e,t,r){await this.#s(e,`/${t}`,{method:"PUT",body:r})}get(e,t){return this.#s(e,`/${t}`,{method:"GET"})}async#s(e,t,r){for(let s=500;;s=Math.min(2*s,15e3))try{return await this.#a(()=>this.#c(e,t,r))}catch(i){if(e.signal.aborted)throw re();if(i instanceof m&&!i.retryable)throw i;e.ticket=void 0,e.waits(),await Ki(Math.max(s,i instanceof m?i.retryAfterMs:0),e.signal)}}async#c(e,t,r){e.ticket??=await Gt(e.signal,()=>e.askTicket());let s=new URL(`/files/${e.id}${t}`,new URL(this.#e,globalThis.location?.href)).href.replace(/^ws/,"http"),i=new AbortController,o=setTimeout(()=>i.abort(),12e4),a={Authorization:`Bearer ${e.ticket}`},c=async()=>{let d=await this.#t(s,{...r,headers:a,signal:i.signal,credentials:"omit",redirect:"error"});if(!d.ok)throw await Wi(d);return new Uint8Array(await d.arrayBuffer())};try{return await Gt(e.signal,c)}finally{clearTimeout(o),i.abort()}}async#a(e){this.#r<2?this.#r+=1:await new Promise(t=>this.#n.push(t));try{return await e()}finally{let t=this.#n.shift();t?t():this.#r-=1}}};async function Wi(n){let{status:e,headers:t}=n,{error:r,message:s}=await n.json().catch(()=>({}));if(r==="no_part")return new m("file_damaged","the server lacks a part of the file: ask its sender to send it again");let i=[401,408,429,502,503,504].includes(e),o=Math.min(1e3*Number(t.get("Retry-After"))||0,15e3);return new m(r??"unavailable",s??`a request for a file was answered with the status ${e}`,i,o)}function re(){return new m("cancelled","the transfer was cancelled")}function Gt(n,e){return n.aborted?Promise.reject(re()):new Promise((t,r)=>{let s=()=>r(re());n.addEventListener("abort",s),e().then(t,r).finally(()=>n.removeEventListener("abort",s))})}async function Ki(n,e){let t;await Gt(e,()=>new Promise(s=>t=setTimeout(s,n))).finally(()=>clearTimeout(t))}var He=class{#e;#t=new Map;#r=Promise.resolve();#n=!1;constructor(e){this.#e=e}load(){return this.#s(async()=>{for(let e of await this.#e.store.uploads()){if(this.#t.has(e.file.id))continue;let t={upload:e,transfer:Xe(e),run:void 0};this.#t.set(e.file.id,t),this.#e.tell(t.transfer)}return this.#c(),[...this.#t.values()].map(({transfer:e})=>e)})}resume(e){return this.#s(async()=>{let t=this.#t.get(e);if(t?.transfer.state!=="failed")return;let{error:r,...s}=t.upload;await this.#e.store.putUpload(s),t.upload=s,t.transfer=Xe(s),this.#e.tell(t.transfer),this.#c()})}cancel(e){return this.#s(async()=>{let t=this.#t.get(e);t&&(t.run?.controller.abort(),await t.run?.ended,t.transfer.state!=="done"&&(this.#t.delete(e),await this.#e.store.drop(e),this.#i(t,{state:"cancelled"}),this.#c()))})}stop(){this.#n=!0;for(let{run:e}of this.#t.values())e?.controller.abort()}#s(e){let t=this.#r.then(e);return this.#r=t.catch(()=>{}),t}#c(){let e=new Set;for(let t of this.#t.values()){let r=qi(t.upload.target);if(this.#n||e.has(r)||["failed","done"].includes(t.transfer.state)||(e.add(r),t.run))continue;let s=new AbortController;t.run={controller:s,ended:this.#a(t,s.signal)}}}async#a(e,t){let{store:r,send:s,isSent:i}=this.#e,{id:o}=e.upload.file,a;try{if(await i(e.upload)||await this.#o(e,t),t.aborted)return;let c=await s(e.upload);this.#i(e,{state:"done",done:e.transfer.size,number:c}),a=async()=>{await r.finishUpload(o),this.#t.delete(o)}}catch(c){if(t.aborted)return;let d=T(c).plain();e.upload={...e.upload,error:d},this.#i(e,{state:"failed",error:d}),a=async()=>{this.#t.has(o)&&await r.putUpload(e.upload)}}e.run=void 0,this.#s(a).catch(()=>{}),this.#c()}async#o(e,t){let{store:r,remote:s,askTicket:i}=this.#e,{file:o,parts:a}=e.upload,c={id:o.id,signal:t,askTicket:()=>i(e.upload),waits:()=>this.#i(e,{state:"waiting"})},d=new Set(await s.parts(c));for(let l=0;l<a;l+=1){if(d.has(l))continue;this.#i(e,{state:"running",done:Math.floor(o.size*l/a)});let g=await r.part(o.id,l);if(!g)throw new m("file_damaged","the browser has lost a part of the file: cancel it, and send it again");await s.put(c,l,g)}}#i(e,t){e.transfer={...e.transfer,...t},this.#e.tell(e.transfer)}};function Xe({target:n,file:e,message:{text:t},error:r}){let{id:s,name:i,type:o,size:a}=e;return{...n,id:s,name:i,type:o,size:a,done:0,...t&&{text:t},...r?{state:"failed",error:r}:{state:"waiting"}}}function qi(n){return"to"in n?`u:${n.to}`:`g:${n.group}`}function q({from:n,id:e,outbox_number:t,sending:r}){if(t!==void 0&&(r!==void 0||e===void 0))return{outbox_number:t};if(n!==void 0&&e!==void 0)return{from:n,id:e};throw new m("bad_command","a message is named by from and id, or by outbox_number")}var $i=/[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/g;function $(n){return n.replace($i,"�")}var ze=class{#e;#t;#r;#n;#s=Promise.resolve();constructor(e,t,r,s){this.#e=e,this.#t=t,this.#r=r,this.#n=s}async upload(e){let t=this.#s.then(()=>this.#a(e));this.#s=t.catch(()=>{});let r=await t;return await this.#r("uploads",{}),Xe(r)}uploads(){return this.#r("uploads",{})}async cancel(e){await this.#r("cancelUpload",{id:e})}async resume(e){await this.#r("resumeUpload",{id:e})}async download(e,{file:t},r={}){if(!t)throw new m("bad_command","the message has no file");let{id:s,size:i}=t,o=new AbortController,a=()=>o.abort(),c=r.signal?[r.signal,this.#n]:[this.#n];if(c.some(({aborted:l})=>l))throw re();for(let l of c)l.addEventListener("abort",a);let d={id:s,signal:o.signal,askTicket:()=>this.#r("ticket",{place:e,id:s}),waits:()=>{}};try{return await Er(t,async(l,g)=>{let v=await this.#c(d,l);return r.onProgress?.(Math.floor(i*(l+1)/g),i),v})}catch(l){throw l instanceof m&&["file_damaged","file_gone"].includes(l.code)&&await this.#e.drop(s),l}finally{for(let l of c)l.removeEventListener("abort",a);await this.#e.use(s).catch(()=>{})}}thumbnail({thumbnail:e}){return e===void 0?void 0:Pr(J(e))}async#c(e,t){if(e.signal.aborted)throw re();let r=await this.#e.part(e.id,t);if(r)return r;let s=await this.#t.get(e,t);return await this.#e.putPart(e.id,t,s,"relaxed").catch(()=>{}),s}async#a(e){let{blob:t,text:r,reply_to:s,ref:i}=e,o="to"in e?{to:e.to}:{group:e.group},a={...r&&{text:$(r)},...s&&{reply_to:q(s)},ref:i},c=await Gi(e),d=await this.#e.nextOrder(),l;try{let g=await Sr(t,$(e.name??t.name??""),(E,x,S)=>(l=E,this.#e.putPart(E,x,S,"strict"))),v={...g,file:{...g.file,...c},target:o,message:a,order:d};return Bn({...o,...a,file:v.file}),await this.#e.putUpload(v),v}catch(g){throw l!==void 0&&await this.#e.drop(l).catch(()=>{}),g}}};async function Gi({width:n,height:e,duration_ms:t,thumbnail:r}){if(r&&r.size>16384)throw new m("bad_command",`thumbnail: at most ${16384} bytes`);return{...n&&{width:Math.round(n)},...e&&{height:Math.round(e)},...t&&{duration_ms:Math.round(t)},...r&&{thumbnail:Ie(await $t(r))}}}function Or(n){return n.name==="sent"||n.name==="accepted"||n.name==="error"}function G({number:n,id:e,id_given:t,queued:r,raw:s,ref:i,given:o,...a}){if(!o)return{...a,ref:i?.ref};let{kind:c,bytes:d,...l}=a;return{...l,...o,ref:i?.ref}}function Je(n,e){if("sent"in e){let{ref:s,...i}=e.sent;return{name:"sent",value:{...i,number:n,ref:s?.ref}}}if("accepted"in e){let{ref:s,...i}=e.accepted;return{name:"accepted",value:{...i,number:n,ref:s?.ref}}}let{ref:t,...r}=e.error;return{name:"error",value:{...r,number:n,ref:t?.ref}}}async function Tr({factory:n,locks:e,user:t,device:r,send:s}){if(!e)return;let i=(await Fe(n,t)).filter(o=>o!==r);for(let o of i){let a=await te.open(n,t,o,e);await e.request(a.heritage.tabs,{ifAvailable:!0},async d=>{if(!d)return;let l=(await a.failed()).map(({unsent:g})=>({...g,id:null}));for(let g of[...await a.unsent(),...l])await s(Hi(g,o));a.close(),await Le(n,t,o)}).finally(()=>a.close())}}function Hi(n,e){let{number:t,id:r,ref:s}=n;return{key:s?.key??`${e}:${t}`,message:G(n),id:r}}var Ve=class{#e={keys_changed:new Set,cannot_read:new Set,lost:new Set,brought_back:new Set,loss_ended:new Set,repeated:new Set,load:new Set,timeline_changed:new Set,timeline_stale:new Set,edited:new Set,reaction:new Set,deleted:new Set,timer:new Set,fetching:new Set,transfer:new Set};on(e,t){return this.#e[e].add(t),()=>{this.#e[e].delete(t)}}deliver({name:e,value:t}){if(!Object.hasOwn(this.#e,e))return!1;for(let r of[...this.#e[e]])try{r(t)}catch(s){console.error("iris: a handler failed",s)}return!0}};var zi=2;async function Ar(n,e){let{conversation:t,seq:r,last:s}=n;if(!("kind"in s)||s.kind!==zi)return n;let[i]=await e.messages(t,r+1,1);if(i?.sent_at!==s.sent_at||"change"in i||i.from!==s.from||!i.encrypted||i.text===void 0)return n;let{read:o}=new TextEncoder().encodeInto(i.text,new Uint8Array(160)),a=i.text.slice(0,o);return{...n,last:{from:s.from,sent_at:s.sent_at,text:a,...i.doubtful&&{doubtful:!0}}}}var Ir=["online","focus","pageshow"];function Rr(n){if(typeof document>"u")return()=>{};let e=()=>{document.visibilityState==="visible"&&n()};for(let t of Ir)addEventListener(t,n);return document.addEventListener("visibilitychange",e),()=>{for(let t of Ir)removeEventListener(t,n);document.removeEventListener("visibilitychange",e)}}function Mr(n){if(typeof Worker>"u"||n===void 0)return new ve;try{return new Ht(new Worker(n,{type:"module",name:"iris-ticker"}))}catch{return new ve}}var ve=class{#e;after(e,t){clearTimeout(this.#e),this.#e=setTimeout(t,e)}cancel(){clearTimeout(this.#e)}end(){this.cancel()}},Ht=class{#e;#t=new ve;#r=0;#n;constructor(e){this.#e=e,e.onmessage=({data:t})=>{t===this.#r&&this.#s()}}after(e,t){this.#r+=1,this.#n=t,this.#e.postMessage({id:this.#r,ms:e}),this.#t.after(e,()=>this.#s())}cancel(){this.#n=void 0,this.#t.cancel()}end(){this.cancel(),this.#e.terminate()}#s(){let e=this.#n;this.cancel(),e?.()}};if(typeof document>"u"&&typeof self<"u"&&self.name==="iris-ticker"){let n;self.onmessage=({data:{id:e,ms:t}})=>{clearTimeout(n),n=setTimeout(()=>self.postMessage(e),t)}}var Ye=class{#e;#t;#r;#n="opening";constructor(e,t,r){this.#t=r,this.#e=e(t),this.#e.binaryType="arraybuffer",this.#e.onopen=()=>this.#s(),this.#e.onmessage=s=>this.#c(s.data),this.#e.onclose=()=>this.#a(),this.#e.onerror=()=>this.#a(),this.#r=setTimeout(()=>this.#a(),15e3)}get isOpen(){return this.#n==="open"}get hasRoom(){return this.#n==="open"&&this.#e.bufferedAmount<262144}send(e){if(this.#n==="open")for(let t of Yi(e))this.#e.send(t)}close(){this.#n!=="closed"&&(this.#n="closed",this.#o())}#s(){this.#n==="opening"&&(this.#n="open",clearTimeout(this.#r),this.#t.opened())}#c(e){this.#n==="open"&&(e instanceof ArrayBuffer?this.#t.received(new Uint8Array(e)):this.#a())}#a(){this.#n!=="closed"&&(this.#n="closed",this.#o(),this.#t.closed())}#o(){clearTimeout(this.#r);let e=this.#e;e.onopen=e.onmessage=e.onclose=null,e.onerror=()=>{},e.close()}};function*Yi(n){let e=0,t=0;for(;t<n.length;){let r=3+((n[t+1]??0)<<8|(n[t+2]??0));t>e&&t+r-e>131072&&(yield n.subarray(e,t),e=t),t+=r}t>e&&(yield n.subarray(e,t))}var Qe=class{#e;#t;#r;#n;#s=[];#c=0;#a;#o;#i=!1;#u=!1;#d=!1;#l=Number.NEGATIVE_INFINITY;#h=I().monotonic;constructor(e){this.#e=e,this.#t=e.machine,this.#o=Mr(e.ticker)}start(){this.#m()}command(e){if(this.#d)throw new m("closed","the client was closed");let t=this.#t.command(e,I());if(queueMicrotask(()=>this.#m()),"error"in t)throw m.refused(t.error);return t.number}handled(e){this.#d||(this.#t.handled(e),this.#m())}nudge(){let e=I().monotonic;if(this.#d||e<this.#l+1e3)return;this.#l=e;let t=this.#n;if(!t){this.#t.probe(I()),this.#m();return}!t.timer&&e<t.at+3e3||(this.#r?.close(),this.#r=void 0,this.#v(e))}losses(){if(this.#d)throw new m("closed","the client was closed");return this.#t.losses()}unsettled(){return this.#d?0:this.#t.unsettled()}isIdle(){return this.#d||this.#t.isStopped()||this.#t.isIdle()}async stop(){if(this.#d)return;this.#d=!0,this.#_(),this.#o.end(),(await this.#a??!0)&&this.#s.length>0&&await this.#e.database.apply(this.#s).catch(console.error),this.#t.free()}#m(){if(!this.#d){if(this.#i){this.#u=!0;return}this.#i=!0,I().monotonic>=this.#h+6e4&&this.#g();try{do{this.#u=!1;for(let e of this.#t.turn(I()))this.#f(e)}while(this.#u)}finally{this.#i=!1}this.#d||(this.#w(),this.#b(),this.#p(),this.#e.turned())}}#g(){this.#h=I().monotonic,this.#t.addEntropy()}#f(e){switch(e.type){case"connect":this.#v(e.at);break;case"disconnect":this.#_();break;case"store":for(let t of e.operations)this.#s.push(t);this.#c=e.token;break;default:this.#e.report(e)}}#w(){if(this.#a||this.#s.length===0)return;let[e,t]=[this.#s,this.#c];this.#s=[],this.#a=this.#e.database.apply(e).then(r=>{if(this.#a=void 0,this.#d)return!0;try{this.#t.stored(t,r)}catch(s){return this.#P(s),!1}return this.#m(),!0},r=>(this.#a=void 0,this.#P(r),!1))}#P(e){if(this.#d)return;this.#d=!0,this.#_(),this.#o.end();let{code:t,message:r}=T(e);this.#e.databaseFailed(new m(t==="replaced"?t:"database_failed",r))}#b(){if(!this.#r?.hasRoom)return;let e=this.#t.transmit();e.length>0&&this.#r.send(e)}#p(){let e=this.#r?.isOpen&&!this.#r.hasRoom,t=this.#t.deadline(),r=t===void 0?6e4:Math.max(0,t-I().monotonic),s=Math.min(r,e?20:6e4);if(t===void 0&&!e){this.#o.cancel();return}let i=Date.now()+s;this.#o.after(s,()=>{Date.now()>i+5e3&&this.#t.probe(I()),this.#m()})}#v(e){clearTimeout(this.#n?.timer);let t={at:e,timer:void 0};this.#n=t;let r=Math.max(0,e-I().monotonic);t.timer=setTimeout(()=>{t.timer=void 0,this.#k(t)},r)}async#k(e){let t=()=>this.#n===e&&!this.#d;try{let r=await so(15e3,Promise.resolve(this.#e.token()));if(!t())return;this.#r=new Ye(this.#e.openSocket,this.#e.url,{opened:()=>{this.#n=void 0,this.#g(),this.#t.connected(r,I()),this.#m()},received:s=>{this.#t.received(s,I()),this.#m()},closed:()=>{this.#r=void 0,this.#n===e?this.#x(ro(this.#e.url)):this.#O()}})}catch(r){t()&&this.#x(T(r).message)}}#x(e){this.#n=void 0,this.#e.connectFailed(new m("unavailable",e,!0)),this.#O()}#O(){this.#t.disconnected(I()),this.#m()}#_(){clearTimeout(this.#n?.timer),this.#n=void 0,this.#r?.close(),this.#r=void 0}};function ro(n){let e=globalThis.location;return e===void 0||new URL(n,e.href).host===e.host?"the server cannot be reached":`the server cannot be reached, or refuses this page's origin: ${e.origin} has to be in \`origins\` of its section [web]`}function I(){return{wall:Date.now(),monotonic:Math.floor(performance.now())}}async function so(n,e){let t,r=new Promise((s,i)=>{t=setTimeout(()=>i(new m("timed_out","no token in time",!0)),n)});try{return await Promise.race([e,r])}finally{clearTimeout(t)}}var Ze=class{#e;#t=new Map;constructor(e){this.#e=e}next(e,t){let r=this.#t.get(e)??this.#r(e,t);return r.batches.length>0?Promise.resolve(r.batches.splice(0)):new Promise((s,i)=>{r.waiting={resolve:s,reject:i}})}found(e,t){let r=[...this.#t.values()].find(s=>s.query===e);r&&(r.waiting?r.waiting.resolve([t]):r.batches.push(t),r.waiting=void 0)}end(e){let t=this.#t.get(e);t&&(this.#t.delete(e),t.waiting?.reject(new m("busy",`at most ${4} searches run at a time`,!0)),this.#e({end_search:t.query}))}rejectAll(e){for(let{waiting:t}of this.#t.values())t?.reject(e);this.#t.clear()}#r(e,t){let[r]=this.#t.keys();r!==void 0&&this.#t.size>=4&&this.end(r);let s={query:this.#e({search:t}),batches:[]};return this.#t.set(e,s),s}};var oo=["alarm","identity_changed","keys_changed","members_confirmed","approval_requested","send_waits","cannot_read"],ao=["alarm","identity_changed","contact_changed","members_confirmed","encrypted"],co=["timeline_changed","timeline_stale","fetching","transfer"],tt=class n{#e;#t;#r;#n=new Ze(e=>this.#t.command(e));#s=new Map;#c=new Map;#a=new Map;#o=[];#i=[];#u=0;#d=!1;#l={status:"connecting",reason:null,leads:!0,encryption:null};constructor(e,t){this.#e=e,this.#t=new Qe({...e,machine:t,report:s=>this.#k(s),turned:()=>this.#p(),connectFailed:s=>this.#E({reason:s.plain()}),databaseFailed:s=>this.#A(s)});let r=({file:s})=>`file:${s.id}`;this.#r=new He({store:e.database.files,remote:e.remote,askTicket:({target:s,file:i,sealedSize:o})=>this.#g({place:"to"in s?{with:s.to}:s,id:i.id,size:o}),isSent:async s=>await e.database.sendOf(r(s))!==void 0,send:s=>this.#h({key:r(s),message:{...s.target,...s.message,file:s.file}}),tell:s=>this.#y({name:"transfer",value:s},void 0,null)})}static async start(e){let{database:t,told:r}=e,s=await t.restore(),i=new Ne(e.user,e.device,s,e.encryption);e.fetchHistory&&i.fetchHistory();let o=new n(e,i);o.#y({name:"state",value:o.#l},void 0,null);let a=s.undelivered[0],c=a?a.offset-1:s.cursor;r.offset??=e.isBackground?s.cursor:c,r.offset<s.base&&s.base<=c&&o.#I(s.base,null);let d=await t.receivedBetween(r.offset,c);for(let l of d)o.#T(De(ee(l)),l.offset,null);if(!e.isBackground){for(let l of await t.takeUnseen())o.#y(l,void 0,null);await o.#r.load()}return o.#t.start(),o}get state(){return this.#l}get offset(){return this.#e.told.offset??0}async call(e,t){switch(e){case"send":return this.#h(t);case"search":{let{id:r,fields:s}=t;return this.#n.next(r,s)}case"endSearch":return this.#n.end(t.id),null;case"uploads":return this.#r.load();case"cancelUpload":return await this.#r.cancel(t.id),null;case"resumeUpload":return await this.#r.resume(t.id),null;case"ticket":return this.#g(t);case"ask":return this.#f(t);case"say":{let{command:r,fields:s}=t;return this.#t.command({[r]:s}),null}case"resend":return this.#w(t.number);case"discard":return await this.#b(t.number),null;case"losses":return this.#t.losses();case"sendAgain":return this.#P(t.number);case"waits":return[...this.#a.values()];case"nudge":return this.#t.nudge(),null;default:throw new m("unsupported","no such call")}}idle(){return this.#v()?Promise.resolve():new Promise(e=>this.#i.push(e))}unsettled(){return this.#t.unsettled()}async stop(){this.#r.stop(),this.#R(new m("closed","the client was closed",!0)),await this.#t.stop()}async#h({key:e,message:t,id:r}){let s=await this.#e.database.sendOf(e);if(s)return s.number;let{ref:i,command:o,...a}=t,c=o?{[o]:{...a,to:void 0,with:"to"in a?a.to:void 0}}:{send:{...a,id:r}},d=await this.#m({...c,ref:{key:e,ref:i}});return this.#y({name:"stored",value:{...t,number:d,queued:!1,failed:null}},void 0,null),d}#m(e){let t=this.#t.command(e);return new Promise((r,s)=>this.#c.set(t,{resolve:r,reject:s}))}async#g({place:e,id:t,size:r}){if(this.#l.status==="connecting")throw new m("unavailable","there is no connection",!0);let[s]=await this.#f({command:"file_ticket",fields:{place:e,id:t,size:r}}).catch(i=>{throw i instanceof m&&i.code==="unknown_opcode"?new m("not_supported","the server carries only texts: ask its operator to upgrade it"):i});if(!s||!("file_ticket"in s))throw new m("bad_frame","no ticket among the answers");return s.file_ticket.ticket}#f({command:e,fields:t}){if(this.#l.status==="stopped")return Promise.reject(this.#M());let r=this.#t.command({[e]:t});return new Promise((s,i)=>this.#s.set(r,{resolve:s,reject:i,events:[]}))}async#w(e){let t=await this.#e.database.failedSend(e),r=`resend:${e}`;if(!t)return(await this.#e.database.sendOf(r))?.number??null;let s=await this.#h({key:r,message:G(t.unsent)});return await this.#b(e),s}async#P(e){let t=`again:${e}`,r=this.#t.losses().lost.find(({outbox_number:l})=>l===e),s=this.#t.command({send_again:{outbox_number:e},ref:{key:t}});if(!r||s===0)return(await this.#e.database.sendOf(t))?.number??null;await new Promise((l,g)=>this.#c.set(s,{resolve:l,reject:g}));let i="with"in r?{to:r.with}:{group:r.group},{text:o,kind:a=0,bytes:c=""}=r,d=o===void 0?{kind:a,bytes:c}:{text:o};return this.#y({name:"stored",value:{...i,...d,number:s,queued:!1,failed:null}},void 0,null),s}async#b(e){let t=await this.#e.database.takeFailed(e);return t&&this.#y({name:"discarded",value:{number:e}},void 0,null),t}#p(){if(!(this.#i.length===0||!this.#v()))for(let e of this.#i.splice(0))e()}#v(){return!this.#d&&this.#t.isIdle()}#k(e){switch(e.type){case"stored":this.#c.get(e.number)?.resolve(e.number),this.#c.delete(e.number);break;case"queued":this.#y({name:"queued",value:{number:e.number}},void 0,null);break;case"ticket":this.#s.get(e.query)?.resolve([{file_ticket:{ticket:e.ticket}}]),this.#s.delete(e.query);break;case"refused":this.#E({reason:m.refused(e.error).plain()});break;case"stopped":this.#A(m.refused(e.error));break;case"events":if(e.answer)this.#x(e.answer,e);else for(let t of e.events)this.#O(t,e.mark);break}}#x({query:e,is_complete:t},{events:r,mark:s}){for(let a of r)"found"in a&&this.#n.found(e,a.found);let i=this.#s.get(e);if(i?.events.push(...r),s&&this.#t.handled(s),!t)return;this.#s.delete(e);let o=r.find(a=>"error"in a);o?i?.reject(m.refused(o.error)):i?.resolve(i.events)}#O(e,t){"send_waits"in e?this.#_(e.send_waits,t):"ready"in e?this.#E({status:"syncing",reason:null}):"synced"in e?this.#E({status:"live"}):"disconnected"in e?this.#E({status:"connecting"}):"encryption"in e?this.#E({encryption:e.encryption}):t?.type==="send"?this.#S(t.number,e,t):this.#T(uo(e),t?.type==="entries"?t.offset:void 0,t)}#_(e,t){let r=e.name==="old_server"?{...e,name:"no_keys",old_server:!0}:e;this.#a.set(r.outbox_number,r),this.#y({name:"send_waits",value:r},void 0,t)}#T(e,t,r){let{told:s}=this.#e,i=t!==void 0&&s.offset!==void 0&&t<=s.offset;t!==void 0&&!i&&(s.offset=t),this.#y(i?void 0:e,t,r)}#I(e,t){this.#T({name:"restored",value:{}},e,t)}#S(e,t,r){let{outcomes:s}=this.#e.told,i=s.has(e);this.#a.delete(e),zt(s,e),this.#y(i?void 0:Je(e,t),void 0,r)}#E(e){this.#l.status!=="stopped"&&(this.#l={...this.#l,...e},this.#y({name:"state",value:this.#l},void 0,null))}#A(e){this.#r.stop(),this.#E({status:"stopped",reason:e.plain()}),this.#R(e)}#M(){let{reason:e}=this.#l;return e?m.from(e):new m("closed","the client has stopped")}#R(e){for(let{reject:t}of[...this.#s.values(),...this.#c.values()])t(e);this.#n.rejectAll(e),this.#s.clear(),this.#c.clear()}#y(e,t,r){if(e&&co.includes(e.name)){this.#e.tell(e,void 0);return}if(e&&this.#e.isBackground&&ao.includes(e.name)&&this.#e.database.keepUnseen(e).catch(console.error),et({offset:t,mark:r})&&++this.#u>256){let s=this.#o.findIndex(o=>et(o)&&!oo.includes(o.event?.name)),i=s>=0?s:this.#o.findIndex(et);i>=0&&this.#o.splice(i,1),this.#u-=1}this.#o.push({event:e,offset:t,mark:r}),this.#d||this.#N()}async#N(){this.#d=!0;for(let e=this.#o.shift();e;e=this.#o.shift())et(e)&&(this.#u-=1),e.event&&await this.#e.tell(e.event,e.offset),e.mark&&!this.#e.isBackground&&this.#t.handled(e.mark);this.#d=!1,this.#p()}};function uo(n){let[[e,t]=[]]=Object.entries(n);return{name:e,value:t}}function et({offset:n,mark:e}){return n===void 0&&!e}function zt(n,e){n.add(e);for(let t of n){if(n.size<=4096)break;n.delete(t)}}var Jt={level:0,busy:!1},nt=class{#e;#t=crypto.randomUUID();#r={offset:void 0,outcomes:new Set};#n=new Map;#s=new AbortController;#c=0;#a=!1;#o;#i;#u={status:"connecting",reason:null,leads:!1,encryption:null};#d=Jt;#l=[];#h;#m;#g=Promise.resolve();constructor(e){this.#e=e;let{channel:t,locks:r,database:s}=e;if(t&&(t.onmessage=({data:a})=>this.#v(a)),this.#p({kind:"join"}),!r){this.#g=this.#f();return}let i=s.heritage.tabs,o=e.isBackground?{ifAvailable:!0}:{signal:this.#s.signal};this.#g=r.request(i,o,a=>a&&this.#f()).catch(a=>{this.#s.signal.aborted||this.#w(T(a))})}get state(){return this.#u}get load(){return this.#d}call(e,t){if(this.#s.signal.aborted)return Promise.reject(new m("closed","the client was closed"));if(this.#i)return this.#i.call(e,t);if(this.#u.status==="stopped"&&this.#u.leads)return Promise.reject(this.#P());if(this.#n.size>=1024)return Promise.reject(new m("busy","too many calls wait for the tab that leads",!0));let r=++this.#c;return new Promise((s,i)=>{this.#n.set(r,{name:e,given:t,resolve:s,reject:i}),this.#o!==void 0&&this.#p({kind:"call",tab:this.#t,id:r,name:e,given:t})})}async close(e){if(this.#i){let r,s=new Promise(i=>{r=setTimeout(i,e)});await Promise.race([this.#i.idle(),s]),clearTimeout(r)}let t=this.#i?.unsettled()??0;this.#s.abort(),await this.#i?.stop();for(let{reject:r}of this.#n.values())r(new m("closed","the client was closed"));return this.#n.clear(),this.#m?.(),await this.#g,this.#e.channel?.close(),this.#u={...this.#u,status:"closed"},await this.#e.emit({name:"state",value:this.#u}),t}async#f(){if(this.#s.signal.aborted)return;this.#o=this.#t,await this.#h,await this.#S(jr(Jt));try{let t=(r,s)=>(this.#e.isBackground||this.#p({kind:"event",leader:this.#t,event:r,offset:s}),this.#S(r));this.#i=await tt.start({...this.#e,told:this.#r,tell:t})}catch(t){await this.#w(T(t));return}if(this.#s.signal.aborted)return this.#i.stop();this.#b();let e=this.#i;for(let t of this.#n.values())e.call(t.name,t.given).then(t.resolve,r=>t.reject(T(r)));this.#n.clear(),this.#e.leaderChanged(),await new Promise(t=>{this.#m=t,this.#a&&t()}),!(!this.#a||this.#s.signal.aborted)&&(this.#i=void 0,this.#o=void 0,await e.stop())}async#w(e){let t={status:"stopped",reason:e.plain(),leads:!0,encryption:null};await this.#S({name:"state",value:t});for(let{reject:r}of this.#n.values())r(e);this.#n.clear()}#P(){let{reason:e}=this.#u;return e?m.from(e):new m("closed","the client has stopped")}#b(){!this.#i||this.#e.isBackground||this.#p({kind:"leader",leader:this.#t,state:this.#i.state,offset:this.#i.offset,load:this.#d})}#p(e){if(!(this.#s.signal.aborted&&e.kind!=="reply"))try{this.#e.channel?.postMessage(e)}catch(t){console.error("iris: the other tabs cannot be told",t)}}#v(e){if(!this.#s.signal.aborted)switch(e.kind){case"join":this.#b(),this.#k();break;case"leader":this.#x(e);break;case"event":e.leader===this.#o&&this.#O(e);break;case"call":this.#E(e);break;case"reply":e.tab===this.#t&&this.#A(e);break}}#k(){!this.#e.isBackground||this.#o!==this.#t||(this.#a=!0,this.#m?.())}#x({leader:e,state:t,offset:r,load:s=Jt}){if(!(this.#o===e||this.#i)){this.#o=e,this.#r.offset??=r,this.#_({upTo:r}),this.#_({event:{name:"state",value:t},offset:void 0}),this.#_({event:jr(s),offset:void 0});for(let[i,{name:o,given:a}]of this.#n)this.#p({kind:"call",tab:this.#t,id:i,name:o,given:a});this.#e.leaderChanged()}}#O({event:e,offset:t}){this.#l.length<4096?this.#_({event:e,offset:t}):t!==void 0&&(this.#l[this.#l.length-1]={upTo:t})}#_(e){this.#l.push(e),this.#h??=this.#T()}async#T(){for(let e=this.#l.shift();e;e=this.#l.shift())"upTo"in e?await this.#I(e.upTo):e.offset===void 0?await this.#S(e.event):e.offset>(this.#r.offset??0)&&(this.#r.offset=e.offset,await this.#S(e.event));this.#h=void 0}async#I(e){let t=this.#r.offset??e,r=await this.#e.database.restoredAt().catch(()=>0);t<r&&r<=e&&(this.#r.offset=t=r,await this.#S({name:"restored",value:{}}));let s=await this.#e.database.receivedBetween(t,e).catch(()=>[]);for(let i of s)this.#r.offset=i.offset??t,await this.#S(De(ee(i)));this.#r.offset=Math.max(this.#r.offset??0,e)}async#S(e){Or(e)&&zt(this.#r.outcomes,e.value.number);let t=mo(e);if(t?.level!==this.#d.level){if(this.#d=t??this.#d,e.name==="state"){let r=this.#o===this.#t;this.#u={...e.value,leads:r},await this.#e.emit({name:"state",value:this.#u});return}await this.#e.emit(e)}}#E({tab:e,id:t,name:r,given:s}){!this.#i||this.#e.isBackground||this.#i.call(r,s).then(i=>this.#p({kind:"reply",tab:e,id:t,result:i}),i=>{let o=T(i);o.code!=="closed"&&this.#p({kind:"reply",tab:e,id:t,error:o.plain()})})}#A({id:e,result:t,error:r}){let s=this.#n.get(e);this.#n.delete(e),r?s?.reject(m.from(r)):s?.resolve(t)}};function jr(n){return{name:"load",value:n}}function mo({name:n,value:e}){return n==="load"?e:void 0}var po={items:[],has_older:!1,has_newer:!1,timer:null,last_seq:0,fetching:!1,loading:!0,error:null},rt=class{#e;#t;#r=new Set;#n;#s=po;#c;#a=Promise.resolve();#o;constructor(e,t){this.#e=e,this.#t=t,this.#n=e.watch(()=>{this.#u()}),this.#u()}get state(){return this.#s}subscribe(e){return this.#r.add(e),e(this.#s),()=>{this.#r.delete(e)}}older(){return this.#i(this.#s.items[0]?.key)}async newer(){await this.#i(this.#s.items.at(-1)?.key),this.#s.has_newer||await this.latest()}latest(){return this.#i(void 0)}async jump(e){let t=typeof e=="object"&&"id"in e?{from:e.from,id:e.id}:e;return await this.#i(t),this.#s.anchor}close(){this.#n(),this.#r.clear()}#i(e){return this.#c=e,this.#u()}#u(){return this.#o??=this.#a.then(()=>(this.#o=void 0,this.#a=this.#d(),this.#a)),this.#o}async#d(){let e=this.#c;try{let t=await this.#e.read({limit:this.#t,...e!==void 0&&{around:e}});if(e!==this.#c)return;let{anchor:r,has_older:s,has_newer:i,timer:o,last_seq:a,fetching:c}=t,d=ho(t.items,this.#s.items);this.#l({items:d,...r!==void 0&&{anchor:r},has_older:s,has_newer:i,timer:o,last_seq:a,fetching:c,loading:!1,error:null})}catch(t){this.#l({...this.#s,loading:!1,error:T(t).plain()})}}#l(e){this.#s=e;for(let t of[...this.#r])try{t(e)}catch(r){console.error("iris: a handler failed",r)}}};function Ur(n,e){return"with"in n?"with"in e&&n.with===e.with:"group"in e&&n.group===e.group}function ho(n,e){let t=new Map(e.map(r=>[r.key,r]));return n.map(r=>{let s=t.get(r.key);return s&&JSON.stringify(s)===JSON.stringify(r)?s:r})}var yo=new TextEncoder,Se=class n{constructor(e,t,r,s){this.user=e;this.device=t;this.#e=s,this.#s=Et(),this.groups=new qe((c,d,l)=>this.#f(c,d,l)),this.presence=new $e((c,d,l)=>this.#f(c,d,l),(c,d)=>this.#P(c,d));let i=r.encryption??(s.heritage.isPlain?!1:{});this.encryption=new Ke((c,d,l)=>this.#f(c,d,l),()=>this.#n.call("waits",{}),i!==!1),this.#d=i!==!1,this.#t.on("sent",c=>this.#p(c.number,{sent:c})),this.#t.on("accepted",c=>this.#p(c.number,{accepted:c})),this.#t.on("error",c=>this.#p(c.number,{error:c}));let o=Br(r);this.#i=r.indexedDB??indexedDB,this.#u=o;let a=new Ge(r.url,r.fetch??((c,d)=>fetch(c,d)));this.#n=new nt({...r,isBackground:r.background===!0,fetchHistory:r.fetchHistory===!0,database:s,remote:a,encryption:i&&{...i,waitForOldClients:r.waitForOldClients===!0,invitationKey:r.invitationKey},locks:o,channel:o?new BroadcastChannel(s.heritage.tabs):void 0,openSocket:r.openSocket??(c=>new WebSocket(c)),ticker:r.ticker??new URL("./ticker.js",location.href),emit:c=>this.#l(c),leaderChanged:()=>{this.#v()}}),this.files=new ze(s.files,a,(c,d)=>this.#n.call(c,d),this.#a.signal),this.#o=Rr(()=>{this.#n.call("nudge",{}).catch(()=>{})})}user;device;groups;presence;encryption;files;devices={list:async()=>(await this.#f("devices","devices",{})).items.map(Hn),rename:async(e,t)=>{await this.#f("done","device_rename",{device:e,name:t})},revoke:async e=>{await this.#f("done","device_revoke",{device:e})}};#e;#t=new We;#r=new Ve;#n;#s;#c=new Map;#a=new AbortController;#o;#i;#u;#d;static async connect(e){if(e.device===void 0)return n.connectUnnamed(e);await Ce(e.wasm);let t=await te.open(e.indexedDB??indexedDB,e.user,e.device,Br(e),e.background!==!0);return e.encryption&&await t.endPlain(),new n(e.user,e.device,e,t)}static async connectUnnamed(e){let t=await br(e.indexedDB??indexedDB,e.user);return n.connect({...e,device:t,token:()=>e.token(t)})}static async forget(e,t,r=indexedDB){let s=new Set([t,...await Fe(r,e)]);await Promise.all([...s].map(i=>Le(r,e,i))),await _r(r,e)}async replaceFormerDevices(){await new Promise(s=>{let i=({status:a,encryption:c})=>{a!=="live"&&c?.status!=="ready"||(o(),s())},o=this.on("state",i);i(this.state)});let{user:e,device:t}=this,r=s=>this.#n.call("send",s);await Tr({factory:this.#i,locks:this.#u,user:e,device:t,send:r})}can(e){return this.#s.has(e)}get state(){return this.#n.state}get load(){return this.#n.load}on(e,t){return this.#t.on(e,t)}onNotice(e,t){return this.#r.on(e,t)}events(){return this.#t.iterate()}async send(e){let t=Ln(e),{text:r,ref:s,reply_to:i}=t,o=crypto.randomUUID();if(s!==void 0&&yo.encode(JSON.stringify(s)).length>900)throw new m("bad_command",`ref: at most ${900} bytes of JSON`);this.#m();let a={...t,...r!==void 0&&{text:$(r)},...i&&{reply_to:q(i)}},c=await this.#n.call("send",{key:o,message:a});return{number:c,done:this.#b(c,o)}}async edit(e,t,r){return this.#h(e,{command:"edit",message:q(t),text:$(r)})}async react(e,t,r){return this.#h(e,{command:"react",message:q(t),emoji:[...r]})}async delete(e,t){return this.#h(e,{command:"delete",message:q(t)})}async setTimer(e,t){return this.#h(e,{command:"timer",seconds:t})}timeline(e,{limit:t=120}={}){let r=s=>{let i=[this.onNotice("timeline_changed",o=>Ur(o,e)&&s()),this.onNotice("timeline_stale",s),this.on("state",s)];return()=>{for(let o of i)o()}};return new rt({read:s=>this.items(e,s),watch:r},t)}async items(e,t={}){return this.#f("timeline","timeline",{...Lr(e),...t})}async chats(){return(await this.#f("chats","chats",{})).items}async*search(e,{place:t,limit:r=256}={}){let s=crypto.randomUUID(),i={...t&&Lr(t),text:$(e),limit:Math.min(r,256)},o=new Set,a=({conversation:c,item:d})=>o.size<o.add(`${c} ${d.key}`).size;try{for(let c=!0;c;)for(let d of await this.#n.call("search",{id:s,fields:i}))c=d.more,yield{...d,hits:d.hits.filter(a)}}finally{this.#n.call("endSearch",{id:s}).catch(()=>{})}}async outbox(){let[e,t]=await Promise.all([this.#e.unsent(),this.#e.failed()]);return[...e.map(s=>({...G(s),number:s.number,queued:s.queued??!1,failed:null})),...t.map(({unsent:s,refusal:i})=>({...G(s),number:s.number,queued:!1,failed:i}))].sort((s,i)=>s.number-i.number).map(Pt)}resend(e){return this.#n.call("resend",{number:e})}async discard(e){await this.#n.call("discard",{number:e})}losses(){return this.#n.call("losses",{})}sendAgain(e){return this.#n.call("sendAgain",{number:e})}async discardLost(e){await this.#n.call("say",{command:"discard_lost",fields:{outbox_number:e}})}async page(e,t={}){let r=Math.min(t.limit??256,256),s=await this.#w("history",{...e,...t,limit:r}),i=await Promise.all(s.flatMap(wo).map(o=>this.#g(o)));return qn({entries:i,more:Fr("history_end",s).more})}async*history(e,t={}){let r=t.limit??Number.POSITIVE_INFINITY,s={...t};for(;r>0;){let i=await this.page(e,{...s,limit:Math.min(r,256)}),[o,a]=[i.entries[0],i.entries.at(-1)];if(!o||!a||(yield i,r-=i.entries.length,!i.more))return;s=t.after===void 0?{before:o.seq}:{after:a.seq}}}async stored(e,t=Number.MAX_SAFE_INTEGER,r=256){return(await this.#e.messages(e,t,r)).map(ye)}async conversations(){let{items:e}=await this.#f("conversations","conversations",{});return Promise.all(e.map(async t=>$n(await Ar(t,this.#e))))}async read(e,t){await this.#f("done","read",{...st(e),seq:t})}async receipts(e,t){return this.#f("receipts","receipts",{...st(e),seq:t})}async flag(e,t){await this.#f("done","flag",{...st(e),...t})}async typing(e,t){await this.#n.call("say",{command:"typing",fields:{...st(e),on:t}})}async block(e){await this.#f("done","block",{user:e})}async unblock(e){await this.#f("done","unblock",{user:e})}async settings(){return xt(await this.#f("settings","settings",{}))}async changeSettings(e){await this.#f("done","settings",Wn(e))}async close(e=1e3){this.#o(),this.#a.abort();let t=await this.#n.close(e);return this.#t.end(),this.#e.close(),t}async#l(e){if(!this.#r.deliver(e))for(let t of Kn(e))await this.#t.emit(t)}async#h(e,t){let r=crypto.randomUUID(),s="with"in e?{to:e.with}:{group:e.group},i=await this.#n.call("send",{key:r,message:{...s,...t}});return{number:i,done:this.#b(i,r)}}#m(){this.#d&&(this.#d=!1,globalThis.navigator?.storage?.persist?.().catch(()=>{}))}async#g(e){let t=s=>!("change"in s)&&(s.unreadable==="waiting"||s.unreadable==="no_key");if(!t(e))return e;let[r]=await this.stored(e.conversation,e.seq+1,1);return r?.seq===e.seq&&r.id===e.id&&!t(r)?{...r,history:!0}:e}async#f(e,t,r){return Fr(e,await this.#w(t,r))}#w(e,t){if(!this.can(e))throw new m("unsupported",`this client does not know ${e}`);return this.#n.call("ask",{command:e,fields:t})}async#P(e,t){return(await this.#w("presence",{users:e,group:t})).flatMap(s=>"presence"in s?Ot(s.presence):[])}#b(e,t){return new Promise(r=>{this.#c.set(e,{key:t,resolve:r}),this.#k(e,t)})}#p(e,t){this.#c.get(e)?.resolve(kt(t)),this.#c.delete(e)}async#v(){for(let[e,{key:t}]of[...this.#c])await this.#k(e,t)}async#k(e,t){let r=await this.#e.sendOf(t).catch(()=>{});if(!r?.outcome)return;let s=Je(r.number,r.outcome);this.#p(e,{[s.name]:s.value})}};function Br({locks:n}){return n===void 0?globalThis.navigator?.locks:n??void 0}function Fr(n,e){let t=e.map(r=>r[n]).find(r=>r!==void 0);if(t===void 0)throw new m("bad_frame",`no ${n} among the answers`);return t}function wo(n){return"message"in n?[n.message]:"member"in n?[n.member]:[]}function Lr(n){return"with"in n?{with:n.with}:{group:n.group}}function st(n){return"to"in n?{with:n.to}:n}var bo=4e3,qr=1e3,$r=32,Wr="/assets/iris_client_web_bg.wasm",Vt=Promise.resolve();async function Gr(n,e,t){let r=Yt(bo),s=new Set,i=Vt.then(()=>_o(e)),o=i.then(d=>vo(d,t,s)),a=Promise.race([o.catch(Kr),r]).then(async()=>{let d=await i;return await vn(n,d),So(d,s)}),c=Promise.race([a,r.then(()=>Yt(qr))]).catch(Kr);return Vt=c.then(async()=>(await i).close(0)).catch(()=>{}),await c??[]}function Hr(){return Vt}async function _o({user:n,device:e,encrypts:t,invitationKey:r}){let s=async()=>{let i=await F("token",{user:n,device:e});if(i.device!==e)throw new Error("the cookie belongs to another device");return i.token};return Se.connect({url:`${location.origin.replace(/^http/,"ws")}/ws`,user:n,device:e,token:s,background:!0,...t===!1&&{encryption:!1},waitForOldClients:!0,invitationKey:r,wasm:await(await L(Wr))?.arrayBuffer()??Wr,ticker:"/assets/ticker.js"})}async function vo(n,e,t){for(let o of["message","member"])n.on(o,a=>{n.state.leads&&t.add(a.conversation)});await new Promise(o=>n.on("state",({status:a})=>a==="live"?o():void 0));let r=(await n.conversations()).find(o=>o.conversation===e);if(!r)return;let s=o=>o.type==="unreadable"&&o.unreadable==="waiting"&&(o.seq??0)>r.read,i=n.timeline(r,{limit:$r});await new Promise(o=>i.subscribe(({items:a,last_seq:c})=>c>=r.seq&&!a.some(s)?o():void 0)),i.close(),t.add(e)}async function So(n,e){let t=(await n.chats()).filter(({conversation:i})=>e.has(i)),r=(await Promise.all(t.map(i=>Eo(n,i)))).flat(),s=await ko(n.user,r.map(({item:i})=>i.from));return r.map(({chat:i,item:o})=>{let a=s.get(o.from)??o.from,c="with"in i?{with:i.with}:{group:i.group},d=Po(o);return{title:i.name===void 0?a:`${i.name}, ${a}`,body:d??A("notify-count",{count:Math.max(i.unread,1)}),about:{user:n.user,conversation:i.conversation,...o.id!==void 0&&{place:c,message:{from:o.from,id:o.id}}}}})}async function Eo(n,e){let{items:t}=await n.items(e,{limit:$r}),r=i=>(i.seq??0)>e.read&&i.from!==n.user&&!["deleted","removed","lost"].includes(i.type),s=t.findLast(i=>r(i)&&_n(e,i,n.user));return s?[{chat:e,item:s}]:[]}function Po(n){if(n.type!=="message"||n.expires_at!==void 0||n.doubtful)return;let{pieces:e,file:t}=n;return!t||n.text!==""?e.map(({text:r})=>r).join(""):t.duration_ms!==void 0?A("files-kind-voice"):t.width===void 0?t.name:A("files-kind-picture")}async function ko(n,e){let t=F("users/profiles",{user:n,users:[...new Set(e)]}),r=await Promise.race([t,Yt(qr/2)]).catch(()=>{});return new Map(r?.users.map(({user:s,name:i})=>[s,i]))}function Yt(n){return new Promise(e=>setTimeout(e,n))}function Kr(n){console.error("iris: the text of a notification cannot be read",n)}var Xr=300;self.addEventListener("install",n=>n.waitUntil(gt().then(()=>self.skipWaiting())));self.addEventListener("fetch",kn);self.addEventListener("push",n=>n.waitUntil(Oo(xo(n))));self.addEventListener("pushsubscriptionchange",n=>n.waitUntil(Pn(self.registration)));self.addEventListener("notificationclick",n=>{n.notification.close(),n.waitUntil(Ao(n.notification.data))});function xo(n){try{return{user:"",...n.data?.json()}}catch{return{user:""}}}async function Oo(n){let{user:e,conversation:t}=n,r=(await Te().catch(()=>[])).find(d=>d.user===e),s=hn(pn(r?.language?[r.language]:navigator.languages),async d=>await L(d)??fetch(d));await Promise.race([s,new Promise(d=>setTimeout(d,Xr))]);let o=r?.detail==="text"&&t!==void 0?await Gr(self.registration,r,t):[],a=o.filter(({about:d})=>d.conversation!==t),c=o.find(({about:d})=>d.conversation===t)??To(n);for(let d of[...a,c])await Sn(self.registration,d);await Hr()}function To({user:n,conversation:e,unread:t=1,name:r,group:s,test:i}){let o=e===void 0?{user:n}:{user:n,conversation:e},a=s===void 0||r===void 0?A("notify-count",{count:t}):A("notify-count-from",{count:t,name:r});return{title:s??r??bn,body:i?A("notify-test"):a,about:o}}async function Ao(n){let t=(await self.clients.matchAll({type:"window",includeUncontrolled:!0})).filter(({url:i})=>new URL(i).pathname==="/"),r=await Promise.all(t.map(Io)),s=t[r.indexOf(n.user)]??t[r.indexOf(void 0)];if(!s)return void await self.clients.openWindow(En(n));s.postMessage({kind:"open",...n}),await s.focus()}function Io(n){return new Promise(e=>{let{port1:t,port2:r}=new MessageChannel;t.onmessage=({data:s})=>e(s),n.postMessage({kind:"who"},[r]),setTimeout(e,Xr)})}})();

@@ -1,3 +1,5 @@
-/** Conversions between two notations of bytes. Strings in between have one byte in each character. */
+/** Conversions between notations of bytes. */
 export declare function base64ToHexadecimal(base64: string): string;
 export declare function hexadecimalToBase64(hexadecimal: string): string;
+export declare function bytesOf(hexadecimal: string): Uint8Array<ArrayBuffer>;
+export declare function hexadecimalOf(bytes: Uint8Array): string;

@@ -6,15 +6,18 @@
  * tabs of a browser profile share the database. Only the tab that holds the connection writes, and only it reads the keys.
  */
 import type { Entry } from './events.js';
+import { FileStore } from './files/store.js';
 import { type Heritage } from './layouts.js';
 import type { Recognised, Restored, StoreOperation, Unsent } from './machine.js';
 import type { FailedSend, KnownSend, StoredEntry } from './stores.js';
+import type { NamedEvent } from './types.js';
 export declare class Database {
     #private;
     readonly heritage: Heritage;
+    readonly files: FileStore;
     private constructor();
     /** Opens the database of a device. Creates it, or converts one of an earlier release. */
-    static open(factory: IDBFactory, user: string, device: string, locks?: LockManager): Promise<Database>;
+    static open(factory: IDBFactory, user: string, device: string, locks?: LockManager, mayUpgrade?: boolean): Promise<Database>;
     /** Records that a device from before encryption encrypts from now on. Any tab may do so. */
     endPlain(): Promise<void>;
     /** Makes this tab the only one that can write, and returns the contents for its machine. */
@@ -37,6 +40,10 @@ export declare class Database {
     takeFailed(number: number): Promise<FailedSend | undefined>;
     /** Returns a send by the key that its tab gave it. */
     sendOf(key: string): Promise<KnownSend | undefined>;
+    /** Stores an event of the moment that no application has seen. The oldest make room. */
+    keepUnseen(event: NamedEvent): Promise<void>;
+    /** Removes the events of {@link keepUnseen}, and returns them. */
+    takeUnseen(): Promise<NamedEvent[]>;
     close(): void;
 }
 /** Returns the name of a device's database. */

@@ -6,12 +6,16 @@
  * tabs of a browser profile share the database. Only the tab that holds the connection writes, and only it reads the keys.
  */
 import { IrisError } from './error.js';
+import { FILE_STORES, FileStore } from './files/store.js';
 import { decryptKey, encryptKey, makeStorageKey } from './keys.js';
 import { openEngine, readHeritage } from './layouts.js';
-import { answer } from './requests.js';
-import { applyOne, eventOf, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
+import { PASSING_EVENTS_MAX } from './limits.js';
+import { abort, answer, completion } from './requests.js';
+import { applyOne, eventOf, isRead, isShown, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
+import { scan } from './table.js';
 export class Database {
     heritage;
+    files = new FileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
     #engine;
     /** `former` may have ids. */
     #hasFormer = true;
@@ -21,8 +25,8 @@ export class Database {
         this.#engine = engine;
     }
     /** Opens the database of a device. Creates it, or converts one of an earlier release. */
-    static async open(factory, user, device, locks) {
-        const engine = await openEngine(factory, databaseName(user, device), user, locks);
+    static async open(factory, user, device, locks, mayUpgrade = true) {
+        const engine = await openEngine(factory, databaseName(user, device), user, locks, mayUpgrade);
         return new Database(engine, await readHeritage(engine));
     }
     /** Records that a device from before encryption encrypts from now on. Any tab may do so. */
@@ -94,37 +98,36 @@ export class Database {
     }
     /** Applies all operations in order and durably, or none. */
     async apply(operations) {
-        const repeated = [];
+        const found = { repeated: [], kept: [], scans: [], messages: [] };
+        if (operations.every(isRead)) {
+            const transaction = this.#transaction(['former', 'messages', 'timeline'], 'readonly');
+            await Promise.all(operations.map((operation) => read(transaction, operation, found)));
+            return found;
+        }
         const keys = await this.#encrypted(operations);
-        await this.#write((transaction) => {
-            for (const [name, key] of keys) {
-                if (key)
-                    transaction.objectStore('keys').put(key, name);
-                else
-                    transaction.objectStore('keys').delete(name);
-            }
-            for (const operation of operations) {
-                if (operation.type === 'put_keys' || operation.type === 'find_kept')
-                    continue;
-                applyOne(transaction, operation);
-                if (operation.type === 'start_over')
-                    this.#hasFormer = true;
-                if (operation.type === 'put_received' && this.#hasFormer)
-                    skipFormer(transaction, operation, repeated);
-            }
-        });
-        return { repeated: repeated.sort((one, other) => one - other), kept: await this.#findKept(operations) };
+        // Other transactions do not lock the stores of files, so that texts do not wait for their parts.
+        const erasesFile = operations.some((operation) => operation.type === 'erase' && operation.messages.some(({ file }) => file !== null));
+        await this.#write((transaction) => this.#applyAll(transaction, keys, operations, found), erasesFile ? FILE_STORES : []);
+        return { ...found, repeated: found.repeated.sort((one, other) => one - other) };
     }
-    /** Carries out the searches, in a transaction of their own, because a `start_over` moves the messages until its end. */
-    async #findKept(operations) {
-        const keys = operations.filter((operation) => operation.type === 'find_kept').map(keptKey);
-        if (keys.length === 0)
-            return [];
-        const former = this.#store('former');
-        const found = await Promise.all(keys.map((key) => answer(former.get(key))));
-        return found.flatMap((entry) => (entry ? { offset: 0, event: eventOf(entry) } : []));
+    async #applyAll(transaction, keys, operations, found) {
+        for (const [name, key] of keys) {
+            if (key)
+                transaction.objectStore('keys').put(key, name);
+            else
+                transaction.objectStore('keys').delete(name);
+        }
+        for (const operation of operations) {
+            if (operation.type === 'put_keys')
+                continue;
+            await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, operation));
+            if (operation.type === 'start_over')
+                this.#hasFormer = true;
+            if (operation.type === 'put_received' && this.#hasFormer)
+                await skipFormer(transaction, operation, found.repeated);
+        }
     }
-    /** Returns the last value that the operations give to each key, encrypted. Null stands for a deletion. */
+    /** Returns the last value that the operations give to each key, encrypted. */
     async #encrypted(operations) {
         const storageKey = this.#leadership?.storageKey;
         if (!storageKey)
@@ -142,7 +145,8 @@ export class Database {
         const store = this.#store('messages');
         const found = [];
         await eachBackwards(store.openCursor(range, 'prev'), (message) => {
-            found.push(plain(message));
+            if (isShown(message))
+                found.push(plain(message));
             return found.length < limit;
         });
         return found.reverse();
@@ -152,7 +156,7 @@ export class Database {
         if (upTo <= after)
             return [];
         const index = this.#store('messages').index('offset');
-        return answer(index.getAll(IDBKeyRange.bound(after, upTo, true, false)));
+        return (await answer(index.getAll(IDBKeyRange.bound(after, upTo, true, false)))).filter(isShown);
     }
     /** Returns the sends that wait for the server, in the order of acceptance. */
     async unsent() {
@@ -184,6 +188,21 @@ export class Database {
         const store = this.#store('sends');
         return answer(store.index('key').get(key));
     }
+    /** Stores an event of the moment that no application has seen. The oldest make room. */
+    async keepUnseen(event) {
+        await this.#write((transaction) => {
+            const counters = transaction.objectStore('counters');
+            const request = counters.get('unseen');
+            request.onsuccess = () => counters.put([...(request.result ?? []), event].slice(-PASSING_EVENTS_MAX), 'unseen');
+        });
+    }
+    /** Removes the events of {@link keepUnseen}, and returns them. */
+    async takeUnseen() {
+        const unseen = await answer(this.#store('counters').get('unseen'));
+        if (unseen)
+            await this.#write((transaction) => transaction.objectStore('counters').delete('unseen'));
+        return unseen ?? [];
+    }
     close() {
         this.#engine.close();
     }
@@ -191,9 +210,9 @@ export class Database {
         return this.#transaction([name], 'readonly').objectStore(name);
     }
     /** Throws if the database was deleted, or the browser has closed it. */
-    #transaction(names, mode) {
+    #transaction(names, mode, durability = 'strict') {
         try {
-            return this.#engine.transaction(names, mode, { durability: 'strict' });
+            return this.#engine.transaction(names, mode, { durability });
         }
         catch (error) {
             throw new IrisError('database_failed', error instanceof Error ? error.message : String(error));
@@ -203,8 +222,8 @@ export class Database {
      * Fails, and changes nothing, if another tab has begun to lead. A tab that was frozen and wakes late would otherwise use a
      * sender key a second time, because the machine sends nothing before it is stored.
      */
-    async #write(work) {
-        const transaction = this.#transaction(STORES, 'readwrite');
+    async #write(work, further = []) {
+        const transaction = this.#transaction([...STORES, ...further], 'readwrite');
         const leader = transaction.objectStore('counters').get('leader');
         let isReplaced = false;
         leader.onsuccess = () => {
@@ -213,23 +232,33 @@ export class Database {
                 transaction.abort();
         };
         try {
-            work(transaction);
+            await Promise.all([completion(transaction), (async () => work(transaction))()]);
         }
         catch (error) {
-            transaction.abort();
-            throw error;
+            abort(transaction);
+            throw isReplaced ? replaced() : error;
         }
-        await completion(transaction).catch((error) => Promise.reject(isReplaced ? replaced() : error));
+    }
+}
+/** Carries out a read. Its result takes its place in `found` at once, so that reads may overlap. */
+async function read(transaction, operation, found) {
+    if (operation.type === 'find_kept') {
+        const entry = await answer(transaction.objectStore('former').get(keptKey(operation)));
+        if (entry)
+            found.kept.push({ offset: 0, event: eventOf(entry) });
+    }
+    else if (operation.type === 'scan') {
+        const at = found.scans.push([]) - 1;
+        found.scans[at] = await scan(transaction.objectStore('timeline'), operation);
+    }
+    else {
+        const at = found.messages.push([]) - 1;
+        const range = operation.after && IDBKeyRange.lowerBound(operation.after, true);
+        found.messages[at] = (await answer(transaction.objectStore('messages').getAll(range, operation.limit))).map(eventOf);
     }
 }
 function replaced() {
     return new IrisError('replaced', 'another tab has taken over this device');
-}
-function completion(transaction) {
-    return new Promise((resolve, reject) => {
-        transaction.oncomplete = () => resolve();
-        transaction.onabort = () => reject(new IrisError('database_failed', transaction.error?.message ?? 'aborted'));
-    });
 }
 /** Returns the name of a device's database. */
 export function databaseName(user, device) {

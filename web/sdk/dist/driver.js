@@ -150,7 +150,13 @@ export class Driver {
             this.#storing = undefined;
             if (this.#isStopped)
                 return true;
-            this.#machine.stored(token, recognised);
+            try {
+                this.#machine.stored(token, recognised);
+            }
+            catch (error) {
+                this.#fail(error);
+                return false;
+            }
             this.#turn();
             return true;
         }, (error) => {

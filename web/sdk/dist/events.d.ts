@@ -28,6 +28,28 @@ export interface Content {
     kind?: number;
     bytes?: string;
 }
+/** A message as others refer to it: by its author and its id. */
+export interface MessageReference {
+    from: string;
+    id: string;
+}
+/** The file of a message. All of it is the sender's word. */
+export interface FileInfo {
+    id: string;
+    /** Without paths, control characters and direction characters. */
+    name: string;
+    /** Media type. A download has it only if it is audio, or if the bytes are JPEG, PNG, WebP or GIF. */
+    type: string;
+    /** Bytes before encryption. */
+    size: number;
+    /** Opaque and secret. With it the file is decrypted and checked. */
+    key: string;
+    width?: number;
+    height?: number;
+    duration_ms?: number;
+    /** Hexadecimal bytes of a small picture. */
+    thumbnail?: string;
+}
 /** A message of a conversation. */
 export interface Message extends Content, OldEntry {
     id: string;
@@ -39,6 +61,16 @@ export interface Message extends Content, OldEntry {
     to?: string;
     group?: string;
     group_name?: string;
+    /** The message to which this one replies. */
+    reply_to?: MessageReference;
+    /** With a file, `text` is its caption or else its name. */
+    file?: FileInfo;
+    /** Users whom the text mentions. */
+    mentions?: Array<string>;
+    /** `true` if the text is not the first version. */
+    edited?: true;
+    /** Time at which the message disappears. */
+    expires_at?: number;
     sent_at: number;
     /** `true` if the message belongs to the answer of a history command. */
     history?: true;
@@ -145,6 +177,8 @@ export interface Flags {
     archived: boolean;
     /** `true` if the user has blocked the other member of a direct conversation. */
     blocked: boolean;
+    /** `true` if mentions do not get through `muted`. */
+    mentions_muted?: true;
 }
 /**
  * Preview of the last message of a conversation. `text` is the beginning of a text message. Otherwise it is `null`,
@@ -285,6 +319,8 @@ export interface JsonEvents<Reference = unknown> extends EncryptionEvents, Encry
         archived: boolean;
         /** `true` if the user has blocked the other member of a direct conversation. */
         blocked: boolean;
+        /** `true` if mentions do not get through `muted`. */
+        mentions_muted?: true;
     };
     /** The event `receipt`: up to which messages `user`, the other member of a direct conversation, has received and read. */
     receipt: {

@@ -2,8 +2,12 @@
 import type { Database } from './database.js';
 import { type DriverOptions } from './driver.js';
 import type { EncryptionOptions, SendWaits } from './encryption.js';
+import type { With } from './events.js';
+import type { Remote } from './files/remote.js';
+import type { SearchBatch } from './items.js';
 import type { Losses } from './losses.js';
-import { type MachineEvent } from './machine.js';
+import { type Given, type MachineEvent } from './machine.js';
+import type { Transfer } from './transfers.js';
 import { type NamedEvent, type NewMessage, type State } from './types.js';
 /** Events that a tab has received already. A new leader continues from there. */
 export interface Told {
@@ -16,6 +20,10 @@ export interface HostOptions {
     user: string;
     device: string;
     database: Database;
+    remote: Remote;
+    /** Confirms no events, and leaves uploads alone. */
+    isBackground: boolean;
+    fetchHistory: boolean;
     url: string;
     token: DriverOptions['token'];
     openSocket: DriverOptions['openSocket'];
@@ -34,10 +42,50 @@ export interface Calls {
         /** `key` names the send. `id`: of a message that another device may have sent already. */
         arguments: {
             key: string;
-            message: NewMessage;
+            message: NewMessage & Given;
             id?: string | null;
         };
         result: number;
+    };
+    /** Begins a search, or goes on with it. */
+    search: {
+        arguments: {
+            id: string;
+            fields: Record<string, unknown>;
+        };
+        result: SearchBatch[];
+    };
+    endSearch: {
+        arguments: {
+            id: string;
+        };
+        result: null;
+    };
+    /** Takes up newly stored uploads. */
+    uploads: {
+        arguments: Record<string, never>;
+        result: Transfer[];
+    };
+    cancelUpload: {
+        arguments: {
+            id: string;
+        };
+        result: null;
+    };
+    resumeUpload: {
+        arguments: {
+            id: string;
+        };
+        result: null;
+    };
+    /** Asks for a ticket to download a file, or to upload one of `size` encrypted bytes. */
+    ticket: {
+        arguments: {
+            place: With;
+            id: string;
+            size?: number;
+        };
+        result: string;
     };
     /** A command with an answer: the events that answer it. */
     ask: {
@@ -86,6 +134,8 @@ export interface Calls {
         result: null;
     };
 }
+/** Makes a call at the tab that leads. */
+export type Call = <Name extends keyof Calls>(name: Name, given: Calls[Name]['arguments']) => Promise<Calls[Name]['result']>;
 export declare class Host {
     #private;
     private constructor();

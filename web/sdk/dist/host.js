@@ -1,15 +1,24 @@
 /** The tab that holds the connection: carries out the calls of all tabs, and sends them all events in order. */
 import { Driver } from './driver.js';
 import { IrisError } from './error.js';
+import { Uploader } from './files/uploader.js';
 import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
 import { entryEvent } from './entries.js';
 import { Machine, } from './machine.js';
+import { Searches } from './searches.js';
+import { plain } from './stores.js';
 import { messageOf, outcomeEvent } from './types.js';
 /** Events of the moment that are dropped last. */
 const MAJOR = ['alarm', 'identity_changed', 'keys_changed', 'members_confirmed', 'approval_requested', 'send_waits', 'cannot_read'];
+/** Events of the moment that a client in the background stores for the next leader, because they would not come again. */
+const KEPT_FOR_APPLICATION = ['alarm', 'identity_changed', 'contact_changed', 'members_confirmed', 'encrypted'];
+/** Notices that describe a state. They do not wait in the queue, where they could be dropped. */
+const IMMEDIATE = ['timeline_changed', 'timeline_stale', 'fetching', 'transfer'];
 export class Host {
     #options;
     #driver;
+    #uploader;
+    #searches = new Searches((command) => this.#driver.command(command));
     #questions = new Map();
     #accepting = new Map();
     /** The reasons why messages of the outbox wait, for tabs that come later. */
@@ -29,25 +38,41 @@ export class Host {
             connectFailed: (error) => this.#change({ reason: error.plain() }),
             databaseFailed: (error) => this.#stopped(error),
         });
+        const keyOf = ({ file }) => `file:${file.id}`;
+        this.#uploader = new Uploader({
+            store: options.database.files,
+            remote: options.remote,
+            askTicket: ({ target, file, sealedSize }) => this.#ticket({ place: 'to' in target ? { with: target.to } : target, id: file.id, size: sealedSize }),
+            isSent: async (upload) => (await options.database.sendOf(keyOf(upload))) !== undefined,
+            send: (upload) => this.#send({ key: keyOf(upload), message: { ...upload.target, ...upload.message, file: upload.file } }),
+            tell: (value) => this.#queueEvent({ name: 'transfer', value }, undefined, null),
+        });
     }
     /** Goes on where the former leader ended. */
     static async start(options) {
         const { database, told } = options;
         const restored = await database.restore();
         const machine = new Machine(options.user, options.device, restored, options.encryption);
+        if (options.fetchHistory)
+            machine.fetchHistory();
         const host = new Host(options, machine);
         host.#queueEvent({ name: 'state', value: host.#state }, undefined, null);
         // An application has processed everything up to here: this one, or one before it.
         const first = restored.undelivered[0];
         const taken = first ? first.offset - 1 : restored.cursor;
-        if (told.offset === undefined)
-            told.offset = taken;
+        // A client in the background gets only what is new to the device.
+        told.offset ??= options.isBackground ? restored.cursor : taken;
         // The former leader's application has processed these, but this tab did not receive them.
         if (told.offset < restored.base && restored.base <= taken)
             host.#tellRestored(restored.base, null);
         const missed = await database.receivedBetween(told.offset, taken);
-        for (const { offset, ...entry } of missed)
-            host.#tellEntry(entryEvent(entry), offset, null);
+        for (const row of missed)
+            host.#tellEntry(entryEvent(plain(row)), row.offset, null);
+        if (!options.isBackground) {
+            for (const event of await database.takeUnseen())
+                host.#queueEvent(event, undefined, null);
+            await host.#uploader.load();
+        }
         host.#driver.start();
         return host;
     }
@@ -62,6 +87,23 @@ export class Host {
         switch (name) {
             case 'send':
                 return this.#send(given);
+            case 'search': {
+                const { id, fields } = given;
+                return this.#searches.next(id, fields);
+            }
+            case 'endSearch':
+                this.#searches.end(given.id);
+                return null;
+            case 'uploads':
+                return this.#uploader.load();
+            case 'cancelUpload':
+                await this.#uploader.cancel(given.id);
+                return null;
+            case 'resumeUpload':
+                await this.#uploader.resume(given.id);
+                return null;
+            case 'ticket':
+                return this.#ticket(given);
             case 'ask':
                 return this.#ask(given);
             case 'say': {
@@ -97,6 +139,7 @@ export class Host {
         return this.#driver.unsettled();
     }
     async stop() {
+        this.#uploader.stop();
         this.#rejectAll(new IrisError('closed', 'the client was closed', true));
         await this.#driver.stop();
     }
@@ -105,11 +148,29 @@ export class Host {
         const known = await this.#options.database.sendOf(key);
         if (known)
             return known.number;
-        const { ref, ...fields } = message;
-        const number = this.#driver.command({ send: { ...fields, id }, ref: { key, ref } });
-        await new Promise((resolve, reject) => this.#accepting.set(number, { resolve, reject }));
+        const { ref, command, ...fields } = message;
+        // The other commands name a user by `with`.
+        const given = command ? { [command]: { ...fields, to: undefined, with: 'to' in fields ? fields.to : undefined } } : { send: { ...fields, id } };
+        const number = await this.#accept({ ...given, ref: { key, ref } });
         this.#queueEvent({ name: 'stored', value: { ...message, number, queued: false, failed: null } }, undefined, null);
         return number;
+    }
+    /** Runs a command that adds to the outbox. Resolves with the number when that is durable. */
+    #accept(command) {
+        const number = this.#driver.command(command);
+        return new Promise((resolve, reject) => this.#accepting.set(number, { resolve, reject }));
+    }
+    async #ticket({ place, id, size }) {
+        // Questions that wait for a connection would take the room of others.
+        if (this.#state.status === 'connecting')
+            throw new IrisError('unavailable', 'there is no connection', true);
+        const [answer] = await this.#ask({ command: 'file_ticket', fields: { place, id, size } }).catch((error) => {
+            const isOld = error instanceof IrisError && error.code === 'unknown_opcode';
+            throw isOld ? new IrisError('not_supported', 'the server carries only texts: ask its operator to upgrade it') : error;
+        });
+        if (!answer || !('file_ticket' in answer))
+            throw new IrisError('bad_frame', 'no ticket among the answers');
+        return answer.file_ticket.ticket;
     }
     #ask({ command, fields }) {
         if (this.#state.status === 'stopped')
@@ -165,6 +226,10 @@ export class Host {
             case 'queued':
                 this.#queueEvent({ name: 'queued', value: { number: report.number } }, undefined, null);
                 break;
+            case 'ticket':
+                this.#questions.get(report.query)?.resolve([{ file_ticket: { ticket: report.ticket } }]);
+                this.#questions.delete(report.query);
+                break;
             case 'refused':
                 this.#change({ reason: IrisError.refused(report.error).plain() });
                 break;
@@ -182,6 +247,9 @@ export class Host {
         }
     }
     #answer({ query, is_complete }, { events, mark }) {
+        for (const event of events)
+            if ('found' in event)
+                this.#searches.found(query, event.found);
         const question = this.#questions.get(query);
         question?.events.push(...events);
         if (mark)
@@ -242,6 +310,7 @@ export class Host {
         this.#queueEvent({ name: 'state', value: this.#state }, undefined, null);
     }
     #stopped(error) {
+        this.#uploader.stop();
         this.#change({ status: 'stopped', reason: error.plain() });
         this.#rejectAll(error);
     }
@@ -252,10 +321,17 @@ export class Host {
     #rejectAll(error) {
         for (const { reject } of [...this.#questions.values(), ...this.#accepting.values()])
             reject(error);
+        this.#searches.rejectAll(error);
         this.#questions.clear();
         this.#accepting.clear();
     }
     #queueEvent(event, offset, mark) {
+        if (event && IMMEDIATE.includes(event.name)) {
+            void this.#options.tell(event, undefined);
+            return;
+        }
+        if (event && this.#options.isBackground && KEPT_FOR_APPLICATION.includes(event.name))
+            this.#options.database.keepUnseen(event).catch(console.error);
         if (isPassing({ offset, mark }) && ++this.#passing > PASSING_EVENTS_MAX) {
             const minor = this.#queue.findIndex((queued) => isPassing(queued) && !MAJOR.includes(queued.event?.name));
             const oldest = minor >= 0 ? minor : this.#queue.findIndex(isPassing);
@@ -275,7 +351,7 @@ export class Host {
                 this.#passing -= 1;
             if (next.event)
                 await this.#options.tell(next.event, next.offset);
-            if (next.mark)
+            if (next.mark && !this.#options.isBackground)
                 this.#driver.handled(next.mark);
         }
         this.#isTelling = false;

@@ -29,11 +29,17 @@ export { machineCommands, outgoing, type Body, type Peer, type Reader } from './
 export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';
 export type { Groups, NewGroup, Presence } from './features.js';
+export type { Files } from './files.js';
+export type { Fetch } from './files/remote.js';
 export { createInvitation, type Invitation } from './invitation.js';
-export { Iris, type Options, type Sending, type UnnamedOptions } from './iris.js';
+export { Iris, type Sending } from './iris.js';
+export type * from './items.js';
 export type { BroughtBack, LossEnded, Losses, Lost, Repeated } from './losses.js';
 export { loadMachine } from './machine.js';
 export type { CannotRead, KeyChange, KeysChanged, Load, NoticeTypes } from './notices.js';
+export type { Options, UnnamedOptions } from './options.js';
 export { newRecoveryKey } from './recovery.js';
+export type { Timeline, TimelineState } from './timeline.js';
+export type * from './transfers.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';

@@ -1,52 +1,15 @@
 /** The client of an application. */
 import { type Handler } from './emitter.js';
-import { Encryption, type EncryptionOptions } from './encryption.js';
+import { Encryption } from './encryption.js';
 import { Groups, Presence } from './features.js';
+import { Files } from './files.js';
+import type { ChatSummary, MessagePointer, SearchBatch, TimelinePage, TimelineQuestion } from './items.js';
 import type { Entry } from './events.js';
 import type { Losses } from './losses.js';
 import { type Load, type NoticeTypes } from './notices.js';
-import type { OpenSocket } from './transport.js';
+import type { Options, UnnamedOptions } from './options.js';
+import { Timeline } from './timeline.js';
 import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outcome, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
-export interface Options {
-    /** `wss://…/ws`; `ws:` only where the server allows it. */
-    url: string;
-    user: string;
-    /** Name of this installation, the same at each start. See the protocol's section 8. */
-    device: string;
-    /** Returns a token that is valid now. Called before each connection. */
-    token: () => string | Promise<string>;
-    /**
-     * Messages are encrypted end to end unless this is `false`. Such a client writes plain text, and can neither read nor write
-     * in encrypted conversations. Among tabs, the option of the one that holds the connection counts.
-     *
-     * A device whose database is from release 0.1 stays in plain text until it is once given options, if only `{}`.
-     */
-    encryption?: EncryptionOptions | false;
-    /**
-     * `true`: the first encrypted message of a group waits while some of its users have no client that encrypts, because it would
-     * shut them out. The app then has to ask its user, and to answer with {@link Encryption.allowPlain}. The notice `cannot_read`
-     * names these users either way.
-     */
-    waitForOldClients?: boolean;
-    /**
-     * The text behind `&key=` in the user's invitation link, with which the device reads the messages from before the first
-     * sign-in. Pass it at each start until the status of encryption has been `ready`. It must never reach the server.
-     */
-    invitationKey?: string | undefined;
-    /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
-    wasm?: BufferSource | URL | string;
-    /** Address of `ticker.js`. The default is the file beside this one. */
-    ticker?: URL | string;
-    /** Parts of a browser, for environments that lack them. Without locks this must be the only client of the device. */
-    indexedDB?: IDBFactory;
-    locks?: LockManager | null;
-    openSocket?: OpenSocket;
-}
-/** Options of {@link Iris.connectUnnamed}. */
-export interface UnnamedOptions extends Omit<Options, 'device' | 'token'> {
-    /** Returns a token that is valid now for this device. Called before each connection. */
-    token: (device: string) => string | Promise<string>;
-}
 /** A send in the outbox. */
 export interface Sending {
     number: number;
@@ -62,6 +25,7 @@ export declare class Iris {
     readonly groups: Groups;
     readonly presence: Presence;
     readonly encryption: Encryption;
+    readonly files: Files;
     /** The user's devices. */
     readonly devices: {
         list: () => Promise<Device[]>;
@@ -108,6 +72,30 @@ export declare class Iris {
     events(): AsyncIterableIterator<NamedEvent>;
     /** Sends a message, connected or not. When it resolves the message is in the local database. */
     send(given: NewMessage): Promise<Sending>;
+    /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
+    edit(place: With, message: MessagePointer, text: string): Promise<Sending>;
+    /** Sets all of this user's reactions to a message: at most 8, or none. */
+    react(place: With, message: MessagePointer, emoji: readonly string[]): Promise<Sending>;
+    /** Deletes a message for everybody. Its author and the admins of its group may do so. */
+    delete(place: With, message: MessagePointer): Promise<Sending>;
+    /** Lets later messages disappear after 1 hour to 90 days, or with `null` stay. In a group only admins may do so. */
+    setTimer(place: With, seconds: number | null): Promise<Sending>;
+    /** Opens a window on the timeline of a conversation. Close it when it is no longer shown. */
+    timeline(place: With, { limit }?: {
+        limit?: number;
+    }): Timeline;
+    /** Reads a part of a timeline from the device, connected or not. */
+    items(place: With, question?: TimelineQuestion): Promise<TimelinePage>;
+    /** Returns the conversations as the device has last known them, connected or not. The one with the latest item is the first. */
+    chats(): Promise<ChatSummary[]>;
+    /**
+     * Searches the stored items of one conversation or of all, regardless of case and accents. Leaving the loop ends the search.
+     * `limit` bounds the hits of all batches together, and is at most 256.
+     */
+    search(text: string, { place, limit }?: {
+        place?: With;
+        limit?: number;
+    }): AsyncGenerator<SearchBatch, void>;
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     outbox(): Promise<Outgoing[]>;
     /** Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send. */
@@ -138,9 +126,10 @@ export declare class Iris {
     read(target: Target, seq: number): Promise<void>;
     /** Returns the members who have received and read a message. */
     receipts(target: Target, seq: number): Promise<Receipts>;
-    /** Changes the user's flags for a conversation. Those that are left out stay. */
+    /** Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set. */
     flag(target: Target, flags: {
         mute?: boolean;
+        mute_mentions?: boolean;
         pin?: boolean;
         archive?: boolean;
     }): Promise<void>;

@@ -6,13 +6,18 @@ import { Emitter } from './emitter.js';
 import { Encryption } from './encryption.js';
 import { IrisError } from './error.js';
 import { Groups, Presence } from './features.js';
+import { Files } from './files.js';
+import { Remote } from './files/remote.js';
 import { takeOver } from './former.js';
-import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX } from './limits.js';
+import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX, WINDOW_ITEMS } from './limits.js';
 import { loadMachine } from './machine.js';
 import { Notices } from './notices.js';
+import { pointerOf } from './pointer.js';
 import { withPreview } from './previews.js';
+import { onReturn } from './returns.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
+import { isSamePlace, Timeline } from './timeline.js';
 import { messageOf, outcomeEvent } from './types.js';
 const encoder = new TextEncoder();
 /** A device of a user. */
@@ -23,6 +28,7 @@ export class Iris {
     groups;
     presence;
     encryption;
+    files;
     /** The user's devices. */
     devices = {
         list: async () => (await this.#ask('devices', 'devices', {})).items.map(old.addToDevice),
@@ -41,6 +47,7 @@ export class Iris {
     #tab;
     #commands;
     #waiting = new Map();
+    #closed = new AbortController();
     #leave;
     #factory;
     #locks;
@@ -61,9 +68,13 @@ export class Iris {
         const locks = locksOf(options);
         this.#factory = options.indexedDB ?? indexedDB;
         this.#locks = locks;
+        const remote = new Remote(options.url, options.fetch ?? ((url, request) => fetch(url, request)));
         this.#tab = new Tab({
             ...options,
+            isBackground: options.background === true,
+            fetchHistory: options.fetchHistory === true,
             database,
+            remote,
             encryption: encryption && { ...encryption, waitForOldClients: options.waitForOldClients === true, invitationKey: options.invitationKey },
             locks,
             channel: locks ? new BroadcastChannel(database.heritage.tabs) : undefined,
@@ -72,6 +83,7 @@ export class Iris {
             emit: (event) => this.#emit(event),
             leaderChanged: () => void this.#lookUp(),
         });
+        this.files = new Files(database.files, remote, (name, given) => this.#tab.call(name, given), this.#closed.signal);
         this.#leave = onReturn(() => void this.#tab.call('nudge', {}).catch(() => undefined));
     }
     /**
@@ -85,7 +97,7 @@ export class Iris {
         if (options.device === undefined)
             return Iris.connectUnnamed(options);
         await loadMachine(options.wasm);
-        const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options));
+        const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options), options.background !== true);
         if (options.encryption)
             await database.endPlain();
         return new Iris(options.user, options.device, options, database);
@@ -154,15 +166,78 @@ export class Iris {
     /** Sends a message, connected or not. When it resolves the message is in the local database. */
     async send(given) {
         const message = old.fromOldMessage(given);
-        const { text, ref } = message;
+        const { text, ref, reply_to } = message;
         const key = crypto.randomUUID();
         if (ref !== undefined && encoder.encode(JSON.stringify(ref)).length > REFERENCE_BYTES_MAX) {
             throw new IrisError('bad_command', `ref: at most ${REFERENCE_BYTES_MAX} bytes of JSON`);
         }
         this.#askForPersistence();
-        const whole = text === undefined ? message : { ...message, text: wellFormed(text) };
+        const whole = { ...message, ...(text !== undefined && { text: wellFormed(text) }), ...(reply_to && { reply_to: pointerOf(reply_to) }) };
         const number = await this.#tab.call('send', { key, message: whole });
         return { number, done: this.#done(number, key) };
+    }
+    /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
+    async edit(place, message, text) {
+        return this.#change(place, { command: 'edit', message: pointerOf(message), text: wellFormed(text) });
+    }
+    /** Sets all of this user's reactions to a message: at most 8, or none. */
+    async react(place, message, emoji) {
+        return this.#change(place, { command: 'react', message: pointerOf(message), emoji: [...emoji] });
+    }
+    /** Deletes a message for everybody. Its author and the admins of its group may do so. */
+    async delete(place, message) {
+        return this.#change(place, { command: 'delete', message: pointerOf(message) });
+    }
+    /** Lets later messages disappear after 1 hour to 90 days, or with `null` stay. In a group only admins may do so. */
+    async setTimer(place, seconds) {
+        return this.#change(place, { command: 'timer', seconds });
+    }
+    /** Opens a window on the timeline of a conversation. Close it when it is no longer shown. */
+    timeline(place, { limit = WINDOW_ITEMS } = {}) {
+        const watch = (changed) => {
+            const ends = [
+                this.onNotice('timeline_changed', (notice) => isSamePlace(notice, place) && changed()),
+                this.onNotice('timeline_stale', changed),
+                // Changes may have been missed between two leaders, and each leader begins with this event.
+                this.on('state', changed),
+            ];
+            return () => {
+                for (const end of ends)
+                    end();
+            };
+        };
+        return new Timeline({ read: (question) => this.items(place, question), watch }, limit);
+    }
+    /** Reads a part of a timeline from the device, connected or not. */
+    async items(place, question = {}) {
+        return this.#ask('timeline', 'timeline', { ...placeOf(place), ...question });
+    }
+    /** Returns the conversations as the device has last known them, connected or not. The one with the latest item is the first. */
+    async chats() {
+        return (await this.#ask('chats', 'chats', {})).items;
+    }
+    /**
+     * Searches the stored items of one conversation or of all, regardless of case and accents. Leaving the loop ends the search.
+     * `limit` bounds the hits of all batches together, and is at most 256.
+     */
+    async *search(text, { place, limit = PAGE_ITEMS_MAX } = {}) {
+        const id = crypto.randomUUID();
+        const fields = { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) };
+        const seen = new Set();
+        // A new leader begins the search again.
+        const isNew = ({ conversation, item }) => seen.size < seen.add(`${conversation} ${item.key}`).size;
+        try {
+            for (let more = true; more;) {
+                for (const batch of await this.#tab.call('search', { id, fields })) {
+                    more = batch.more;
+                    yield { ...batch, hits: batch.hits.filter(isNew) };
+                }
+            }
+        }
+        finally {
+            // It fails only if the client has stopped.
+            this.#tab.call('endSearch', { id }).catch(() => undefined);
+        }
     }
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     async outbox() {
@@ -239,7 +314,7 @@ export class Iris {
     async receipts(target, seq) {
         return this.#ask('receipts', 'receipts', { ...withTarget(target), seq });
     }
-    /** Changes the user's flags for a conversation. Those that are left out stay. */
+    /** Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set. */
     async flag(target, flags) {
         await this.#ask('done', 'flag', { ...withTarget(target), ...flags });
     }
@@ -267,6 +342,7 @@ export class Iris {
      */
     async close(deadlineMs = 1_000) {
         this.#leave();
+        this.#closed.abort();
         const unsettled = await this.#tab.close(deadlineMs);
         this.#emitter.end();
         this.#database.close();
@@ -277,6 +353,12 @@ export class Iris {
             return;
         for (const each of old.withOldEvents(event))
             await this.#emitter.emit(each);
+    }
+    async #change(place, given) {
+        const key = crypto.randomUUID();
+        const target = 'with' in place ? { to: place.with } : { group: place.group };
+        const number = await this.#tab.call('send', { key, message: { ...target, ...given } });
+        return { number, done: this.#done(number, key) };
     }
     /** Asks the browser not to delete the keys when space is short. Some ask the user, so it waits for the first message. */
     #askForPersistence() {
@@ -347,26 +429,11 @@ function entriesOf(event) {
         return [event.message];
     return 'member' in event ? [event.member] : [];
 }
+/** Returns only the field that names the conversation, so that a hit or a summary will do as a place. */
+function placeOf(place) {
+    return 'with' in place ? { with: place.with } : { group: place.group };
+}
 /** Names the conversation of a target in a question about it. */
 function withTarget(target) {
     return 'to' in target ? { with: target.to } : target;
-}
-/** Events of the browser after which a connection may be dead, or may be possible again. */
-const RETURNS = ['online', 'focus', 'pageshow'];
-/** Calls `back` when the network or the person is back, until the returned function is called. */
-function onReturn(back) {
-    if (typeof document === 'undefined')
-        return () => undefined;
-    const shown = () => {
-        if (document.visibilityState === 'visible')
-            back();
-    };
-    for (const name of RETURNS)
-        addEventListener(name, back);
-    document.addEventListener('visibilitychange', shown);
-    return () => {
-        for (const name of RETURNS)
-            removeEventListener(name, back);
-        document.removeEventListener('visibilitychange', shown);
-    };
 }

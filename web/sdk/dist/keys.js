@@ -4,9 +4,9 @@
  * That makes a copy of the database's rows useless elsewhere. It protects neither against a script of this origin, which
  * can use the key, nor against a copy of the whole profile, in which most browsers keep the key as it is.
  */
+import { bytesOf, hexadecimalOf } from './bytes.js';
 import { IrisError } from './error.js';
 const NONCE_BYTES = 12;
-const DIGITS = new TextEncoder().encode('0123456789abcdef');
 export function makeStorageKey() {
     return crypto.subtle.generateKey({ name: 'AES-GCM', length: 256 }, false, ['encrypt', 'decrypt']);
 }
@@ -25,16 +25,4 @@ export async function decryptKey(key, name, { nonce, ciphertext }) {
 /** Binds a value to its name, so that two rows cannot be swapped. */
 function parameters(name, iv) {
     return { name: 'AES-GCM', iv, additionalData: new TextEncoder().encode(name) };
-}
-// Values have up to some megabytes, so neither direction makes a string for each byte.
-function bytesOf(hexadecimal) {
-    const digit = (at) => {
-        const code = hexadecimal.charCodeAt(at);
-        return (code & 15) + 9 * (code >> 6);
-    };
-    return new Uint8Array(hexadecimal.length / 2).map((_, at) => 16 * digit(2 * at) + digit(2 * at + 1));
-}
-function hexadecimalOf(bytes) {
-    const digit = (at) => ((bytes[at >> 1] ?? 0) >> (at % 2 === 0 ? 4 : 0)) & 15;
-    return new TextDecoder().decode(new Uint8Array(2 * bytes.length).map((_, at) => DIGITS[digit(at)] ?? 0));
 }

@@ -6,7 +6,8 @@
  * | 1 | release 0.1 |
  * | 2 | no release; it is refused |
  * | 3 | no release; it is layout 4 without keys |
- * | 4 | releases from 0.2 on |
+ * | 4 | release 0.2; it is layout 5 without timeline and files |
+ * | 5 | later releases |
  */
 /** Properties of a database that depend on the layout with which it began. */
 export interface Heritage {
@@ -16,9 +17,9 @@ export interface Heritage {
     tabs: string;
 }
 /**
- * Opens a database in the present layout.
+ * Opens a database in the present layout. Unless `mayUpgrade` is set, it has to have that layout already.
  *
  * @throws `unsupported` for an unknown layout, `database_failed` otherwise. The database is unchanged then.
  */
-export declare function openEngine(factory: IDBFactory, name: string, user: string, locks: LockManager | undefined): Promise<IDBDatabase>;
+export declare function openEngine(factory: IDBFactory, name: string, user: string, locks: LockManager | undefined, mayUpgrade: boolean): Promise<IDBDatabase>;
 export declare function readHeritage(engine: IDBDatabase): Promise<Heritage>;

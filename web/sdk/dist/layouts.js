@@ -6,18 +6,22 @@
  * | 1 | release 0.1 |
  * | 2 | no release; it is refused |
  * | 3 | no release; it is layout 4 without keys |
- * | 4 | releases from 0.2 on |
+ * | 4 | release 0.2; it is layout 5 without timeline and files |
+ * | 5 | later releases |
  */
 import { asIrisError, IrisError } from './error.js';
+import { FILE_STORES } from './files/store.js';
 import { convertLayout1, stopOldTab } from './layout1.js';
-import { answer } from './requests.js';
-const LAYOUT = 4;
+import { abort, answer } from './requests.js';
+const LAYOUT = 5;
 /**
- * Opens a database in the present layout.
+ * Opens a database in the present layout. Unless `mayUpgrade` is set, it has to have that layout already.
  *
  * @throws `unsupported` for an unknown layout, `database_failed` otherwise. The database is unchanged then.
  */
-export async function openEngine(factory, name, user, locks) {
+export async function openEngine(factory, name, user, locks, mayUpgrade) {
+    if (!mayUpgrade)
+        return openUnchanged(factory, name);
     const opening = factory.open(name, LAYOUT);
     let found = LAYOUT;
     let failure;
@@ -40,6 +44,18 @@ export async function openEngine(factory, name, user, locks) {
         await stopOldTab(locks, name);
     return engine;
 }
+/** Asks for no layout, because that request alone would make the tabs of an earlier release close their database. */
+async function openUnchanged(factory, name) {
+    const opening = factory.open(name);
+    opening.onupgradeneeded = () => opening.transaction?.abort();
+    const engine = await answer(opening).catch(() => undefined);
+    if (engine?.version !== LAYOUT) {
+        engine?.close();
+        throw new IrisError('unsupported', 'the local database is missing or has another layout: open the application first');
+    }
+    engine.onversionchange = () => engine.close();
+    return engine;
+}
 export async function readHeritage(engine) {
     const stored = await answer(engine.transaction('counters').objectStore('counters').get('heritage'));
     return stored ?? { isPlain: false, tabs: engine.name };
@@ -55,10 +71,13 @@ async function upgrade(transaction, from, user) {
         // No name of a user or a device has a slash.
         transaction.objectStore('counters').put({ isPlain: true, tabs: `${engine.name}/converted` }, 'heritage');
     }
-    else if (from !== 3) {
+    else if (from !== 3 && from !== 4) {
         throw unknownLayout(`a version of Iris that was not released (layout ${from})`);
     }
-    engine.createObjectStore('keys');
+    if (from < 4)
+        engine.createObjectStore('keys');
+    for (const name of ['timeline', ...FILE_STORES])
+        engine.createObjectStore(name);
 }
 /** Creates the stores of layout 3. */
 function create(engine) {
@@ -72,14 +91,6 @@ function create(engine) {
     engine.createObjectStore('waiting', { keyPath: 'offset' });
     engine.createObjectStore('failed', { keyPath: 'unsent.number' });
     engine.createObjectStore('sends', { keyPath: 'number' }).createIndex('key', 'key');
-}
-function abort(transaction) {
-    try {
-        transaction.abort();
-    }
-    catch {
-        // The browser has aborted it already, for example because the disk is full.
-    }
 }
 function unknownLayout(writer) {
     return new IrisError('unsupported', `the local database was written by ${writer}, and is left as it is: use that version, or delete it with Iris.forget`);

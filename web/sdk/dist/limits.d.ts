@@ -37,3 +37,21 @@ export declare const CALLS_MAX = 1024;
 export declare const CONVERSION_ROWS_MAX = 512;
 /** Milliseconds for which a tab of an earlier release is expected to answer after the conversion. */
 export declare const OLD_TAB_MS_MAX = 10000;
+/** Items of a window on a timeline, unless the application chooses. */
+export declare const WINDOW_ITEMS = 120;
+/** Bytes of a thumbnail, as the content of messages allows. */
+export declare const THUMBNAIL_BYTES_MAX: number;
+/** Uploads that have not ended. */
+export declare const UPLOADS_MAX = 32;
+/** Requests for tickets and parts that a tab's uploads, and its downloads, have under way. The server allows a user 4. */
+export declare const FILE_REQUESTS_MAX = 2;
+/** Milliseconds for one part of 1 MiB, which is enough at 70 kbit/s. */
+export declare const FILE_REQUEST_MS_MAX = 120000;
+/** Milliseconds before the first repetition of such a request. They double, up to the second value. */
+export declare const FILE_RETRY_MS_MIN = 500;
+export declare const FILE_RETRY_MS_MAX = 15000;
+/** Bytes and number of the local copies of files, without unfinished uploads. Those used longest ago make room. */
+export declare const COPIES_BYTES_MAX: number;
+export declare const COPIES_MAX = 2048;
+/** Searches of all tabs that run at a time. The oldest makes room. */
+export declare const SEARCHES_MAX = 4;

@@ -37,3 +37,21 @@ export const CALLS_MAX = 1_024;
 export const CONVERSION_ROWS_MAX = 512;
 /** Milliseconds for which a tab of an earlier release is expected to answer after the conversion. */
 export const OLD_TAB_MS_MAX = 10_000;
+/** Items of a window on a timeline, unless the application chooses. */
+export const WINDOW_ITEMS = 120;
+/** Bytes of a thumbnail, as the content of messages allows. */
+export const THUMBNAIL_BYTES_MAX = 16 * 1024;
+/** Uploads that have not ended. */
+export const UPLOADS_MAX = 32;
+/** Requests for tickets and parts that a tab's uploads, and its downloads, have under way. The server allows a user 4. */
+export const FILE_REQUESTS_MAX = 2;
+/** Milliseconds for one part of 1 MiB, which is enough at 70 kbit/s. */
+export const FILE_REQUEST_MS_MAX = 120_000;
+/** Milliseconds before the first repetition of such a request. They double, up to the second value. */
+export const FILE_RETRY_MS_MIN = 500;
+export const FILE_RETRY_MS_MAX = 15_000;
+/** Bytes and number of the local copies of files, without unfinished uploads. Those used longest ago make room. */
+export const COPIES_BYTES_MAX = 512 * 1024 * 1024;
+export const COPIES_MAX = 2_048;
+/** Searches of all tabs that run at a time. The oldest makes room. */
+export const SEARCHES_MAX = 4;

@@ -6,8 +6,11 @@
  */
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
+import type { ChatSummary, SearchBatch, TimelinePage } from './items.js';
 import type { Losses } from './losses.js';
 import type { CannotRead } from './notices.js';
+import { type Scan, type TableChange } from './table.js';
+import type { Outgoing } from './types.js';
 /** Kept with a send. */
 export interface SendReference {
     /** Names the send for its tab, so that a send that is asked for twice is still sent once. */
@@ -19,11 +22,26 @@ export interface SendReference {
 export type OldServerWaits = Target & Pick<SendWaits, 'outbox_number' | 'reason'> & {
     name: 'old_server';
 };
+/** Answers that `JsonEvents` does not have, because released programs may rely on knowing all of its names. */
+export interface LaterAnswers {
+    timeline: TimelinePage;
+    found: SearchBatch;
+    chats: {
+        items: ChatSummary[];
+    };
+    file_ticket: {
+        ticket: string;
+    };
+}
 export type MachineEvent = JsonEvent<SendReference> | {
+    [Name in keyof LaterAnswers]: Pick<LaterAnswers, Name>;
+}[keyof LaterAnswers] | {
     send_waits: OldServerWaits;
 } | {
     cannot_read: CannotRead;
 };
+/** The fields of a command without its conversation, and its name unless that is `send`. */
+export type Given = Pick<Outgoing, 'command' | 'text' | 'reply_to' | 'file' | 'message' | 'emoji' | 'seconds'>;
 /** An unsettled send. */
 export type Unsent = Target & Content & {
     number: number;
@@ -33,6 +51,10 @@ export type Unsent = Target & Content & {
     durability?: Durability;
     /** The server has the message, which waits for another region. */
     queued?: true;
+    /** The command that has made a message whose `kind` and `bytes` only the machine understands. */
+    given?: Given;
+    /** Opaque. */
+    raw?: string;
     ref?: SendReference;
 };
 /** The outcome of a send, as an event. */
@@ -70,14 +92,32 @@ export interface MessageName {
     id: string;
     from: string;
 }
-/** The messages of a transaction that the database had before the server was restored. */
+/** A message that was deleted or has expired, and the id of its file. Another message, or none, may be at `seq`. */
+export interface Erased extends MessageName {
+    seq: number;
+    file: string | null;
+}
+/** The findings of a transaction: messages that the database had before the server was restored, and the results of reads. */
 export interface Recognised {
     /** Offsets of those that have come again, ascending. */
     repeated: number[];
     /** The results of `find_kept`. Their offsets have no meaning. */
     kept: Undelivered[];
+    /** The rows of each `scan`. */
+    scans: Uint8Array[][];
+    /** The events of each `read_messages`. */
+    messages: MachineEvent[][];
 }
-export type StoreOperation = KeyOperation | {
+export type StoreOperation = KeyOperation | TableChange | Scan
+/** Reads the first `limit` messages behind a conversation and `seq`. */
+ | {
+    type: 'read_messages';
+    after: [string, number] | null;
+    limit: number;
+} | {
+    type: 'erase';
+    messages: Erased[];
+} | {
     type: 'put_unsent';
     unsent: Unsent;
 } | {
@@ -174,6 +214,12 @@ export type Report = EventsOutput
     type: 'queued';
     number: number;
 }
+/** The answer to the command `file_ticket`. */
+ | {
+    type: 'ticket';
+    query: number;
+    ticket: string;
+}
 /** The login or the connection was refused. The machine tries again by itself. */
  | {
     type: 'refused';
@@ -211,7 +257,9 @@ export interface Now {
 export declare function loadMachine(source?: BufferSource | URL | string): Promise<unknown>;
 /** Returns the names of the commands that the loaded module accepts. */
 export declare function machineCommands(): ReadonlySet<string>;
-export declare function withEntropy<T>(use: (bytes: Uint8Array) => T): T;
+/** Throws the error with which the machine would refuse the fields of a send. */
+export declare function checkSend(send: Command): void;
+export declare function withEntropy<T>(use: (bytes: Uint8Array) => T, length?: number): T;
 /** One device of a user. */
 export declare class Machine {
     #private;
@@ -222,7 +270,10 @@ export declare class Machine {
     connected(token: string, now: Now): void;
     received(bytes: Uint8Array, now: Now): void;
     disconnected(now: Now): void;
-    stored(token: number, { repeated, kept }: Recognised): void;
+    /** Throws if a row of the timeline is damaged. */
+    stored(token: number, { repeated, kept, scans, messages }: Recognised): void;
+    /** Fetches the history of all conversations from now on, one page at a time. */
+    fetchHistory(): void;
     /** Checks a connection that may be dead. */
     probe(now: Now): void;
     command(command: Command, now: Now): CommandResult;

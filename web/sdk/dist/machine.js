@@ -4,7 +4,9 @@
  * The shapes are those of `crates/client-web/src/output.rs` and `rows.rs`, around the events of `events.ts`.
  * `tests/samples.ts`, which that crate writes, fails to compile when they differ.
  */
-import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
+import { IrisError } from './error.js';
+import { joinScans } from './table.js';
+import initialize, { check, commands, Machine as Bound } from './wasm/iris_client_web.js';
 const ENTROPY_BYTES = 32;
 let loading;
 /** Loads the module once. `source`: its bytes or its address. The default is the file beside this one. */
@@ -29,8 +31,14 @@ async function load(source) {
 export function machineCommands() {
     return new Set(commands());
 }
-export function withEntropy(use) {
-    const bytes = crypto.getRandomValues(new Uint8Array(ENTROPY_BYTES));
+/** Throws the error with which the machine would refuse the fields of a send. */
+export function checkSend(send) {
+    const refusal = check(JSON.stringify({ send }));
+    if (refusal !== undefined)
+        throw IrisError.refused(JSON.parse(refusal));
+}
+export function withEntropy(use, length = ENTROPY_BYTES) {
+    const bytes = crypto.getRandomValues(new Uint8Array(length));
     try {
         return use(bytes);
     }
@@ -60,8 +68,15 @@ export class Machine {
     disconnected(now) {
         this.#bound.disconnected(now.wall, now.monotonic);
     }
-    stored(token, { repeated, kept }) {
-        this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept));
+    /** Throws if a row of the timeline is damaged. */
+    stored(token, { repeated, kept, scans, messages }) {
+        // Each message is a text of its own, so that a damaged one spoils no other.
+        const texts = messages.map((events) => events.map((event) => JSON.stringify(event)));
+        this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept), joinScans(scans), JSON.stringify(texts));
+    }
+    /** Fetches the history of all conversations from now on, one page at a time. */
+    fetchHistory() {
+        this.#bound.fetchHistory();
     }
     /** Checks a connection that may be dead. */
     probe(now) {

@@ -2,8 +2,10 @@
  * News for which the events of earlier releases have no name. Later releases add names here, and none to `Events`, so that
  * a program can handle all events. Notices need no confirmation, and do not come again after a restart.
  */
-import type { With } from './events.js';
+import type { MessageReference, With } from './events.js';
+import type { Fetching, MessageChange, TimelineChanged } from './items.js';
 import type { BroughtBack, LossEnded, Lost, Repeated } from './losses.js';
+import type { Transfer } from './transfers.js';
 /** Users of a conversation whose clients do not encrypt. `reason` is a sentence for the user. */
 export type CannotRead = With & {
     conversation: string;
@@ -49,6 +51,29 @@ export interface NoticeTypes {
     repeated: Repeated;
     /** The overload level has changed. `Iris.load` has the current one. */
     load: Load;
+    /** Items of a timeline are new, changed or gone. `Iris.timeline` follows these notices. */
+    timeline_changed: TimelineChanged;
+    /** Any timeline may have changed. */
+    timeline_stale: Record<string, never>;
+    edited: MessageChange & {
+        message: MessageReference;
+        text: string;
+    };
+    /** `emoji` are now all reactions of `from` to the message. */
+    reaction: MessageChange & {
+        message: MessageReference;
+        emoji: string[];
+    };
+    deleted: MessageChange & {
+        message: MessageReference;
+    };
+    timer: MessageChange & {
+        seconds: number | null;
+    };
+    /** A page of history was fetched. */
+    fetching: Fetching;
+    /** An upload has begun, made progress, or ended. `Iris.files.uploads` has those that have not ended. */
+    transfer: Transfer;
 }
 /** The handlers of notices. */
 export declare class Notices {

@@ -12,6 +12,14 @@ export class Notices {
         loss_ended: new Set(),
         repeated: new Set(),
         load: new Set(),
+        timeline_changed: new Set(),
+        timeline_stale: new Set(),
+        edited: new Set(),
+        reaction: new Set(),
+        deleted: new Set(),
+        timer: new Set(),
+        fetching: new Set(),
+        transfer: new Set(),
     };
     /** Calls the handler for each notice of that name, until the returned function is called. */
     on(name, handler) {

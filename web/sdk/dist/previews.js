@@ -6,8 +6,9 @@ export async function withPreview(summary, database) {
     const { conversation, seq, last } = summary;
     if (!('kind' in last) || last.kind !== ENCRYPTED_KIND)
         return summary;
+    // `seq` may be that of a later reaction or edit, which this read skips.
     const [stored] = await database.messages(conversation, seq + 1, 1);
-    if (stored?.seq !== seq || 'change' in stored || stored.from !== last.from || !stored.encrypted || stored.text === undefined)
+    if (stored?.sent_at !== last.sent_at || 'change' in stored || stored.from !== last.from || !stored.encrypted || stored.text === undefined)
         return summary;
     // Encodes only whole characters.
     const { read } = new TextEncoder().encodeInto(stored.text, new Uint8Array(PREVIEW_BYTES_MAX));

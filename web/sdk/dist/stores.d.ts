@@ -1,9 +1,14 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
 import type { Entry, Failed, With } from './events.js';
 import type { KeyOperation, MachineEvent, MessageName, Outcome, StoreOperation, Undelivered, Unsent } from './machine.js';
-/** A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. */
+/**
+ * A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. `raw` is for the machine,
+ * and applications get no entry that is `hidden`, such as an edit.
+ */
 export type StoredEntry = Entry & {
     offset?: number;
+    raw?: string;
+    hidden?: true;
 };
 /** An entry that the application has not processed. Of a message only the key: the rest is in its own store. */
 export type Waiting = Undelivered | {
@@ -26,14 +31,23 @@ export declare const STORES: readonly ['counters', 'unsent', 'settled', 'message
 /** Messages from before the server was restored to an earlier state: all by `formerKey`, and the decrypted ones by `keptKey`. */
 'former', 
 /** The machine's keys by their names, encrypted. */
-'keys'];
-export declare function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | {
-    type: 'find_kept';
-}>): void;
+'keys', 
+/** See `table.ts`. */
+'timeline'];
+/** An operation that only reads. */
+export type Read = Extract<StoreOperation, {
+    type: 'find_kept' | 'scan' | 'read_messages';
+}>;
+export declare function isRead(operation: StoreOperation): operation is Read;
+/** Applies an operation. If it returns a promise, the next operation has to wait for that. */
+export declare function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | Read>): Promise<void> | undefined;
 /** Returns the key of a decrypted message in `former`. */
 export declare function keptKey({ conversation, id, from }: MessageName): string[];
 /** Removes a message from those that wait for the application if it was received before the server was restored. */
-export declare function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): void;
+export declare function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): Promise<void>;
 export declare function withFrom(key: string): With;
+/** Returns an entry as applications get it. */
 export declare function plain(stored: StoredEntry): Entry;
+/** Returns false for an entry that applications do not get. The time is checked here, because timers stop while a device sleeps. */
+export declare function isShown(stored: StoredEntry): boolean;
 export declare function eventOf(stored: StoredEntry): MachineEvent;

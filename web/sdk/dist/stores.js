@@ -1,6 +1,11 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
 import { withOf } from './entries.js';
+import { dropCopy } from './files/store.js';
 import { SETTLED_KEYS_MAX } from './limits.js';
+import { answer } from './requests.js';
+import { changeTable } from './table.js';
+/** The kind of a message that the server has removed. */
+const STUB_KIND = 0;
 export const STORES = [
     'counters',
     'unsent',
@@ -15,7 +20,13 @@ export const STORES = [
     'former',
     /** The machine's keys by their names, encrypted. */
     'keys',
+    /** See `table.ts`. */
+    'timeline',
 ];
+export function isRead(operation) {
+    return operation.type === 'find_kept' || operation.type === 'scan' || operation.type === 'read_messages';
+}
+/** Applies an operation. If it returns a promise, the next operation has to wait for that. */
 export function applyOne(transaction, operation) {
     const store = (name) => transaction.objectStore(name);
     switch (operation.type) {
@@ -45,8 +56,7 @@ export function applyOne(transaction, operation) {
             break;
         }
         case 'put_decrypted':
-            putDecrypted(transaction, operation.event);
-            break;
+            return putDecrypted(transaction, operation.event);
         case 'put_read_mark':
             store('readMarks').put(operation.up_to, keyOf(operation.target));
             break;
@@ -61,9 +71,13 @@ export function applyOne(transaction, operation) {
             store('counters').put(operation.fingerprint, 'fingerprint');
             break;
         case 'start_over':
-            startOver(transaction, operation.at);
-            break;
+            return startOver(transaction, operation.at);
+        case 'erase':
+            return erase(transaction, operation.messages);
+        default:
+            changeTable(store('timeline'), operation);
     }
+    return undefined;
 }
 /** Adds a message or a change of a group to its conversation. Returns undefined for other events. */
 function putEntry(transaction, event, offset) {
@@ -76,53 +90,68 @@ function putEntry(transaction, event, offset) {
     return entry;
 }
 /** Replaces a message that waited for its keys. It keeps its offset, by which other tabs find what they have missed. */
-function putDecrypted(transaction, event) {
+async function putDecrypted(transaction, event) {
     const entry = entryOf(event);
     if (!entry)
         return;
-    const request = transaction.objectStore('messages').get([entry.conversation, entry.seq]);
-    request.onsuccess = () => putEntry(transaction, event, request.result?.offset);
+    const former = await answer(transaction.objectStore('messages').get([entry.conversation, entry.seq]));
+    putEntry(transaction, event, former?.offset);
+}
+/** Removes the messages from everywhere but the timeline, and the copies of their files. */
+async function erase(transaction, erased) {
+    const messages = transaction.objectStore('messages');
+    const waiting = transaction.objectStore('waiting');
+    const former = transaction.objectStore('former');
+    const rows = await Promise.all(erased.map(({ conversation, seq }) => answer(messages.get([conversation, seq]))));
+    const names = new Set(erased.map(({ conversation, id, from }) => `${conversation} ${id} ${from}`));
+    const dropped = rows.filter((row) => row !== undefined).filter((row) => names.has(formerKey(row)));
+    for (const row of dropped) {
+        messages.delete([row.conversation, row.seq]);
+        former.put(true, formerKey(row));
+    }
+    for (const message of erased) {
+        former.delete(keptKey(message));
+        if (message.file !== null)
+            dropCopy(transaction, message.file);
+    }
+    const places = new Set(dropped.map(({ conversation, seq }) => `${conversation} ${seq}`));
+    for (const row of await answer(waiting.getAll())) {
+        const isErased = 'event' in row ? 'message' in row.event && names.has(formerKey(row.event.message)) : places.has(`${row.conversation} ${row.seq}`);
+        if (isErased)
+            waiting.delete(row.offset);
+    }
 }
 /**
  * Drops what the server may have lost. Entries that the application has not processed stay whole. Nothing is received
  * before this is committed, so no newer message is dropped.
  */
-function startOver(transaction, at) {
+async function startOver(transaction, at) {
     const [messages, waiting] = [transaction.objectStore('messages'), transaction.objectStore('waiting')];
     transaction.objectStore('counters').put(at, 'base');
     transaction.objectStore('readMarks').clear();
-    const request = waiting.getAll();
-    request.onsuccess = () => {
-        for (const entry of request.result) {
-            if ('event' in entry)
-                continue;
-            const found = messages.get([entry.conversation, entry.seq]);
-            found.onsuccess = () => {
-                if (found.result)
-                    waiting.put({ offset: entry.offset, event: eventOf(found.result) });
-            };
-        }
-        waiting.put({ offset: at, event: { restored: {} } });
-        dropMessages(transaction);
-    };
+    for (const entry of await answer(waiting.getAll())) {
+        if ('event' in entry)
+            continue;
+        const found = await answer(messages.get([entry.conversation, entry.seq]));
+        if (found)
+            waiting.put({ offset: entry.offset, event: eventOf(found) });
+    }
+    waiting.put({ offset: at, event: { restored: {} } });
+    await dropMessages(transaction);
 }
 /** Drops all messages, but keeps their names and those that can be decrypted ones. */
-function dropMessages(transaction) {
+async function dropMessages(transaction) {
     const [messages, former] = [transaction.objectStore('messages'), transaction.objectStore('former')];
     const request = messages.openCursor();
-    request.onsuccess = () => {
-        const cursor = request.result;
-        if (cursor) {
-            const entry = plain(cursor.value);
-            former.put(true, formerKey(entry));
-            if (!('change' in entry) && !entry.unreadable && (entry.encrypted || entry.text === undefined))
-                former.put(entry, keptKey(entry));
-            cursor.continue();
-        }
-        else {
-            messages.clear();
-        }
-    };
+    for (let cursor = await answer(request); cursor; cursor = await answer(request)) {
+        const { offset: _, ...entry } = cursor.value;
+        former.put(true, formerKey(entry));
+        const isKept = !('change' in entry) && !entry.unreadable && entry.kind !== STUB_KIND && (entry.encrypted || entry.text === undefined);
+        if (isKept)
+            former.put(entry, keptKey(entry));
+        cursor.continue();
+    }
+    messages.clear();
 }
 /** Returns the key of a decrypted message in `former`. */
 export function keptKey({ conversation, id, from }) {
@@ -133,21 +162,17 @@ function formerKey(entry) {
     return `${entry.conversation} ${entry.id} ${'change' in entry ? entry.by : entry.from}`;
 }
 /** Removes a message from those that wait for the application if it was received before the server was restored. */
-export function skipFormer(transaction, { offset, event }, repeated) {
+export async function skipFormer(transaction, { offset, event }, repeated) {
     const entry = entryOf(event);
     if (!entry)
         return;
     const former = transaction.objectStore('former');
-    const byId = former.getKey(entry.id);
-    const byName = former.getKey(formerKey(entry));
-    // The requests of a transaction finish in their order.
-    byName.onsuccess = () => {
-        if (byName.result === undefined && byId.result === undefined)
-            return;
-        repeated.push(offset);
-        transaction.objectStore('waiting').delete(offset);
-        transaction.objectStore('messages').put(entry);
-    };
+    const found = await Promise.all([entry.id, formerKey(entry)].map((key) => answer(former.getKey(key))));
+    if (found.every((key) => key === undefined))
+        return;
+    repeated.push(offset);
+    transaction.objectStore('waiting').delete(offset);
+    transaction.objectStore('messages').put(entry);
 }
 /** Moves a send from the outbox to the outcomes. One that has failed is also kept to be sent again. */
 function settle(transaction, settled) {
@@ -200,9 +225,14 @@ export function withFrom(key) {
     const name = key.slice(2);
     return key.startsWith('u:') ? { with: name } : { group: name };
 }
+/** Returns an entry as applications get it. */
 export function plain(stored) {
-    const { offset: _, ...entry } = stored;
+    const { offset: _, raw: __, ...entry } = stored;
     return entry;
+}
+/** Returns false for an entry that applications do not get. The time is checked here, because timers stop while a device sleeps. */
+export function isShown(stored) {
+    return !stored.hidden && ('change' in stored || stored.expires_at === undefined || stored.expires_at > Date.now());
 }
 function entryOf(event) {
     if ('message' in event)
@@ -210,6 +240,6 @@ function entryOf(event) {
     return 'member' in event ? event.member : undefined;
 }
 export function eventOf(stored) {
-    const entry = plain(stored);
+    const { offset: _, ...entry } = stored;
     return 'change' in entry ? { member: entry } : { message: entry };
 }

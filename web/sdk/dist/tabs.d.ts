@@ -3,6 +3,8 @@
  * The others send it their calls and receive its events over a BroadcastChannel. When the leader is closed, another tab
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
+ *
+ * A client in the background leads only if the lock is free, tells the others nothing, and gives way when one of them comes.
  */
 import { type Calls, type HostOptions } from './host.js';
 import type { Load } from './notices.js';

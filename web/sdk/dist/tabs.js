@@ -3,11 +3,14 @@
  * The others send it their calls and receive its events over a BroadcastChannel. When the leader is closed, another tab
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
+ *
+ * A client in the background leads only if the lock is free, tells the others nothing, and gives way when one of them comes.
  */
 import { asIrisError, IrisError } from './error.js';
 import { entryEvent } from './entries.js';
 import { Host, rememberOutcome } from './host.js';
 import { CALLS_MAX, ITERATOR_EVENTS_MAX } from './limits.js';
+import { plain } from './stores.js';
 import { isOutcome } from './types.js';
 const NO_LOAD = { level: 0, busy: false };
 export class Tab {
@@ -17,6 +20,8 @@ export class Tab {
     #calls = new Map();
     #leaving = new AbortController();
     #lastCall = 0;
+    /** Another tab has joined while this client in the background has the lock. */
+    #isWanted = false;
     #leader;
     #host;
     #state = { status: 'connecting', reason: null, leads: false, encryption: null };
@@ -36,7 +41,8 @@ export class Tab {
             return;
         }
         const name = database.heritage.tabs;
-        this.#led = locks.request(name, { signal: this.#leaving.signal }, () => this.#lead()).catch((error) => {
+        const how = options.isBackground ? { ifAvailable: true } : { signal: this.#leaving.signal };
+        this.#led = locks.request(name, how, (lock) => lock && this.#lead()).catch((error) => {
             // The tab was closed before it was its turn.
             if (!this.#leaving.signal.aborted)
                 void this.#stopped(asIrisError(error));
@@ -99,7 +105,8 @@ export class Tab {
         await this.#tell(loadNotice(NO_LOAD));
         try {
             const tell = (event, offset) => {
-                this.#say({ kind: 'event', leader: this.#id, event, offset });
+                if (!this.#options.isBackground)
+                    this.#say({ kind: 'event', leader: this.#id, event, offset });
                 return this.#tell(event);
             };
             this.#host = await Host.start({ ...this.#options, told: this.#told, tell });
@@ -119,7 +126,14 @@ export class Tab {
         this.#options.leaderChanged();
         await new Promise((resolve) => {
             this.#release = resolve;
+            if (this.#isWanted)
+                resolve();
         });
+        if (!this.#isWanted || this.#leaving.signal.aborted)
+            return;
+        this.#host = undefined;
+        this.#leader = undefined;
+        await host.stop();
     }
     async #stopped(error) {
         const stopped = { status: 'stopped', reason: error.plain(), leads: true, encryption: null };
@@ -133,7 +147,7 @@ export class Tab {
         return reason ? IrisError.from(reason) : new IrisError('closed', 'the client has stopped');
     }
     #announce() {
-        if (!this.#host)
+        if (!this.#host || this.#options.isBackground)
             return;
         this.#say({ kind: 'leader', leader: this.#id, state: this.#host.state, offset: this.#host.offset, load: this.#load });
     }
@@ -154,6 +168,7 @@ export class Tab {
         switch (said.kind) {
             case 'join':
                 this.#announce();
+                this.#giveWay();
                 break;
             case 'leader':
                 this.#follow(said);
@@ -170,6 +185,12 @@ export class Tab {
                     this.#take(said);
                 break;
         }
+    }
+    #giveWay() {
+        if (!this.#options.isBackground || this.#leader !== this.#id)
+            return;
+        this.#isWanted = true;
+        this.#release?.();
     }
     #follow({ leader, state, offset, load = NO_LOAD }) {
         if (this.#leader === leader || this.#host)
@@ -217,9 +238,9 @@ export class Tab {
             await this.#tell({ name: 'restored', value: {} });
         }
         const missed = await this.#options.database.receivedBetween(after, upTo).catch(() => []);
-        for (const { offset, ...entry } of missed) {
-            this.#told.offset = offset ?? after;
-            await this.#tell(entryEvent(entry));
+        for (const row of missed) {
+            this.#told.offset = row.offset ?? after;
+            await this.#tell(entryEvent(plain(row)));
         }
         this.#told.offset = Math.max(this.#told.offset ?? 0, upTo);
     }
@@ -239,7 +260,7 @@ export class Tab {
         await this.#options.emit(event);
     }
     #serve({ tab, id, name, given }) {
-        if (!this.#host)
+        if (!this.#host || this.#options.isBackground)
             return;
         this.#host.call(name, given).then((result) => this.#say({ kind: 'reply', tab, id, result }), (error) => {
             const failure = asIrisError(error);

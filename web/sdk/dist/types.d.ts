@@ -1,15 +1,20 @@
 /** What applications see beside the events of `docs/chat-json.md`. */
 import type { OldEvents, OldNewMessage, OldOutcome, OldOutgoing, OldPage } from './deprecated.js';
 import type { EncryptionEvents, EncryptionStatus } from './encryption.js';
-import type { Committed, Content, Durability, Entry, Failed, JsonEvents, Refusal, Taken, Target } from './events.js';
+import type { Committed, Content, Durability, Entry, Failed, FileInfo, JsonEvents, Refusal, Taken, Target } from './events.js';
 import type { PlainError } from './error.js';
-import type { Outcome as StoredOutcome, Unsent } from './machine.js';
+import type { MessagePointer } from './items.js';
+import type { Given, Outcome as StoredOutcome, Unsent } from './machine.js';
 export type { Alarm, Contact, ConversationEncryption, DeviceKeys, EncryptionOptions, EncryptionStatus, EncryptionSummary, SendWaits, Trust, } from './encryption.js';
-export type { Change, Content, Device, Durability, Entry, Failed, Flags, Group, Last, Marks, Member, Message, Policy, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Taken, Target, With, } from './events.js';
+export type { Change, Content, Device, Durability, Entry, Failed, FileInfo, Flags, Group, Last, Marks, Member, Message, MessageReference, Policy, PresenceState, Receipts, Refusal, Role, RosterItem, Sent, Settings, Summary, Taken, Target, With, } from './events.js';
 /** The fields of a send. `ref` comes back with the outcome, also after a restart, and has at most 900 bytes of JSON. */
 type Send = Target & Content & {
     durability?: Durability;
     ref?: unknown;
+    /** A message of the same conversation. */
+    reply_to?: MessagePointer;
+    /** Set by `Files.upload`. A file belongs to one message, so upload it again to forward it. */
+    file?: FileInfo;
 };
 /** A message to send. */
 export type NewMessage = Send & OldNewMessage;
@@ -19,6 +24,11 @@ export type Outgoing = Send & OldOutgoing & {
     /** The server has the message, which waits for another region. */
     queued: boolean;
     failed: Refusal | null;
+    /** Set unless it is a message. The next three fields, and `text`, are then those of this command. */
+    command?: 'edit' | 'react' | 'delete' | 'timer';
+    message?: MessagePointer;
+    emoji?: string[];
+    seconds?: number | null;
 };
 /** The outcome of a send: a `sent`, an `accepted` or an `error` event. */
 export type Outcome = ({
@@ -109,6 +119,6 @@ export type OutcomeEvent = Extract<NamedEvent, {
 /** Returns true if the event tells the outcome of a send. */
 export declare function isOutcome(event: NamedEvent): event is OutcomeEvent;
 /** Returns the message of an unsettled send, with the application's own reference. */
-export declare function messageOf({ number: _, id: __, id_given: ___, queued: ____, ref, ...message }: Unsent): NewMessage;
+export declare function messageOf({ number: _, id: __, id_given: ___, queued: ____, raw: _____, ref, given, ...message }: Unsent): NewMessage & Given;
 /** Returns the event for the outcome of a send, with the application's own reference. */
 export declare function outcomeEvent(number: number, outcome: StoredOutcome): OutcomeEvent;

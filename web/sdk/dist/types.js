@@ -4,8 +4,11 @@ export function isOutcome(event) {
     return event.name === 'sent' || event.name === 'accepted' || event.name === 'error';
 }
 /** Returns the message of an unsettled send, with the application's own reference. */
-export function messageOf({ number: _, id: __, id_given: ___, queued: ____, ref, ...message }) {
-    return { ...message, ref: ref?.ref };
+export function messageOf({ number: _, id: __, id_given: ___, queued: ____, raw: _____, ref, given, ...message }) {
+    if (!given)
+        return { ...message, ref: ref?.ref };
+    const { kind: _kind, bytes: _bytes, ...rest } = message;
+    return { ...rest, ...given, ref: ref?.ref };
 }
 /** Returns the event for the outcome of a send, with the application's own reference. */
 export function outcomeEvent(number, outcome) {

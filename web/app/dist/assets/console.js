@@ -1,11 +1,2568 @@
-var b,jn,It,ne,Rt,rt,Bn,tt,$n,Lt,Nt,Fs,Re=Symbol.for("pv"),st={},ot=[],js=/^m(i|n|o|s|text|space)$/,Dt=Array.isArray,Ut=ot.slice,pe=Object.assign;function me(e){e&&e.parentNode&&e.remove()}function Wn(e,t,n){var r,o,i,a={},c=arguments.length;for(i in t)i=="key"?r=t[i]:i=="ref"&&typeof e!="function"?o=t[i]:a[i]=t[i];return c>2&&(a.children=c>3?Ut.call(arguments,2):n),Me(e,a,r,o,null)}function Me(e,t,n,r,o){var i={type:e,props:t,key:n,ref:r,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Re,__v:o||++jn,__i:-1,__u:0};return!o&&b.vnode&&b.vnode(i),i}function y(e){return e.children}function ke(e,t){this.props=e,this.context=t,this.__g=0}function re(e,t){if(t==null)return e.__&&re(e.__,e.__i+1);for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)return n.__e;return typeof e.type!="function"||e.props.__P?null:re(e)}function Bs(e){var t,n=e.__v,r=n.__e,o=[],i=[],a=e.__P;a&&((t=pe({constructor:Re},n)).__v=n.__v+1,b.vnode&&b.vnode(t),Ft(a,t,n,e.__n,a.namespaceURI,32&n.__u?[r]:null,o,r||re(n),32&n.__u,i),t.__v=n.__v,t.__.__k[t.__i]=t,Xn(o,t,i),n.__=n.__e=null,t.__e!=r&&Hn(t))}function Hn(e){if((e=e.__)&&e.__c&&!e.props.__P)return e.__e=null,e.__k.some(function(t){return t&&(e.__e=t.__e)}),Hn(e)}function Un(e){(8&e.__g||(e.__g|=8,ne.push(e),rt++))&&Rt==b.debounceRendering||((Rt=b.debounceRendering)||queueMicrotask)(Kn)}function Kn(){try{for(var e,t=1;ne.length;)ne.length>t&&ne.sort(Bn),e=ne.shift(),t=ne.length,8&e.__g&&Bs(e)}finally{(rt=ne.length)&&(Rt||queueMicrotask)(Kn)}}function qn(e,t,n,r,o,i,a,c,u,f,l){var g,h,d,p,S,_,w=r.__k||ot,v=t.length;for(u=$s(n,t,w,u,v),g=0;g<v;g++)(d=n.__k[g])!=null&&(h=~d.__i&&w[d.__i]||st,d.__i=g,_=Ft(e,d,h,o,i,a,c,u,f,l),p=d.__e,(h.ref!=d.ref||8&h.__u)&&(h.ref&&jt(h.ref,null,d,h),d.ref&&l.push(d.ref,d.__c||p,d)),S=S||p,4&d.__u?(u=Gn(d,u,e,!h.__v),h.__e&&(h.__e=null)):typeof d.type=="function"&&_!==void 0?u=_:p&&(u=p.nextSibling),d.__u&=-21);return n.__e=S,u}function $s(e,t,n,r,o){var i,a,c,u,f,l,g,h,d,p=n.length,S=p,_=0,w=0,v=e.__k=Array(o);for(i=0;i<o;i++)(a=t[i])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a!="object"||a.constructor===String?a=v[i]=Me(null,a):Dt(a)?a=v[i]=Me(y,{children:a}):a.constructor===Re&&a.__b?a=v[i]=Me(a.type,a.props,a.key,a.ref,a.__v):v[i]=a,u=i+_,a.__=e,a.__b=e.__b+1,c=null,~(f=a.__i=Ws(a,n,u,S))&&(S--,(c=n[f])&&(c.__u|=2)),c&&c.__v?(a.__u|=16,f==u-1?_--:f==u+1?_++:f!=u&&(f>u?_--:_++,w=1)):(~f||(o>p?_--:o<p&&_++),typeof a.type!="function"&&(a.__u|=4))):v[i]=null;if(w){for(l=[],g=[],i=0;i<o;i++)if((a=v[i])&&16&a.__u){for(_=0,h=l.length;_<h;)l[d=_+h>>1]<a.__i?_=d+1:h=d;l[_]=a.__i,g[i]=_+1}for(_=l.length;i--;)g[i]&&(g[i]==_?_--:v[i].__u|=4)}if(S)for(i=0;i<p;i++)!(c=n[i])||2&c.__u||(c.__e==r&&(r=re(c)),Bt(c,c));return r}function Gn(e,t,n,r){var o,i,a,c;if(typeof e.type=="function"){if(e.props.__P)return t;if(o=e.__k)for(i=0;i<o.length;i++)o[i]&&(o[i].__=e,t=Gn(o[i],t,n,!1));return t}for(t&&!t.parentNode&&(t=re(e))&&!t.parentNode&&(t=null),a=e.__e,c=t;c&&c.nodeType==8;)c=c.nextSibling;for(a!=c&&(!r&&n.moveBefore&&a.parentNode?n.moveBefore(a,t):n.insertBefore(a,t||null)),t=a;(t=t&&t.nextSibling)&&t.nodeType==8&&!t.data.startsWith("$s"););return t}function Ws(e,t,n,r){var o,i=e.key,a=e.type,c=t[n],u=c&&!(2&c.__u);if(c===null&&i==null||u&&i==c.key&&a==c.type)return n;if(r>(u?1:0)){for(o=n-1;o>=0;o--)if((c=t[o])&&!(2&c.__u)&&i==c.key&&a==c.type)return o;for(o=n+1;o<t.length;o++)if((c=t[o])&&!(2&c.__u)&&i==c.key&&a==c.type)return o}return-1}function Fn(e,t,n){n==null&&(n=""),t[0]=="-"?e.setProperty(t,n):e[t]=n}function et(e,t,n,r,o){var i,a;if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof r=="string"&&(e.style.cssText=r=""),r)for(t in r)n&&t in n||Fn(e.style,t);if(n)for(t in n)r&&n[t]==r[t]||Fn(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="function"&&(n=null),typeof r!="function"&&(r=null),(e.__e||(e.__e={}))[t]=n,n&&r||(a=Nt[t]||(Nt[t]=Hs(t)),(e.__a||(e.__a={}))[t]=Lt,i=t!=(t=t.replace($n,"$1")),(t=t.slice(2))[0]<"a"&&(t=t.toLowerCase()),n?e.addEventListener(t,a,i):e.removeEventListener(t,a,i));else{if(o=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="href"&&t!="list"&&t!="form"&&t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{}if(typeof n=="function")return;n==null||n===!1&&t[4]!="-"?e.removeAttribute(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Hs(e){return function(t){var n=this.__e;if(n){if(n=n[e],t[tt]==null)t[tt]=Lt++;else if(t[tt]<this.__a[e])return;return n(b.event?b.event(t):t)}}}function Ft(e,t,n,r,o,i,a,c,u,f){var l,g,h,d,p,S,_,w,v,A,O,Mt,Ln,Qe,de,Dn,te,fe,J=t.type;if(t.constructor!==Re)return null;128&n.__u&&(u=32&n.__u,l=n.__c.__z)&&(t.__u|=u,g=i=[],l.nodeType==8?c=nt(l,i):i.push(l),c=i[0]||c),(l=b.__b)&&l(t);e:if(typeof J=="function"){h=a.length;try{if(w=t.props,v=(l=J.prototype)&&l.render,A=(l=J.contextType)&&r[l.__c],O=l?A?A.props.value:l.__:r,(d=n.__c)?(t.__c=d,2&d.__g&&(d.__g|=1)):(v?t.__c=d=new J(w,O):(t.__c=d=new ke(w,O),d.constructor=J,d.render=qs),A&&A.sub(d),d.state||(d.state={}),d.__n=r,d.__g|=8,d.__h=[],d.__k=[]),v&&(d.__s||(d.__s=d.state),J.getDerivedStateFromProps&&(d.__s==d.state&&(d.__s=pe({},d.__s)),pe(d.__s,J.getDerivedStateFromProps(w,d.__s)))),p=d.props,S=d.state,d.__v=t,n.__c){if(w!==p&&v&&!J.getDerivedStateFromProps&&d.componentWillReceiveProps&&d.componentWillReceiveProps(w,O),t.__v==n.__v&&!(8&d.__g)||!(4&d.__g)&&d.shouldComponentUpdate&&d.shouldComponentUpdate(w,d.__s,O)===!1){t.__v!=n.__v&&(d.props=w,d.state=d.__s,d.__g&=-9),t.__e=n.__e,t.__k=n.__k,t.__k.some(function(q){q&&(q.__=t)}),ot.push.apply(d.__h,d.__k),d.__k=[],d.__h.length&&a.push(d),c=re(n);break e}d.componentWillUpdate&&d.componentWillUpdate(w,d.__s,O),v&&d.componentDidUpdate&&d.__h.push(function(){d.componentDidUpdate(p,S,_)})}else v&&!J.getDerivedStateFromProps&&d.componentWillMount&&d.componentWillMount(),v&&d.componentDidMount&&d.__h.push(d.componentDidMount);d.context=O,d.props=w,d.__P=e,d.__g&=-5,Mt=b.__r,Ln=v?25:0;do d.__g&=-9,Mt&&Mt(t),l=d.render(d.props,d.state=d.__s,d.context);while(8&d.__g&&++Ln<25);v&&(ot.push.apply(d.__h,d.__k),d.__k=[]),d.state=d.__s,d.getChildContext&&(r=pe({},r,d.getChildContext())),v&&n.__c&&d.getSnapshotBeforeUpdate&&(_=d.getSnapshotBeforeUpdate(p,S)),Qe=l&&l.type===y&&l.key==null?l.props.children:l,w.__P&&(l=c,o=(e=w.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=e&&(n.__k.some(function(q){q&&Bt(q,q)}),n.__k=null),c=n.__k?re(n,0):null),c=qn(e,Dt(Qe)?Qe:[Qe],t,n,r,o,i,a,c,u,f),w.__P&&(t.__e=null,c=l),t.__u&=-161,g&&g.some(me),d.__h.length&&a.push(d),1&d.__g&&(d.__g&=-4)}catch(q){if(a.length=h,t.__v=null,u||i)if(q&&q.then){if(t.__u|=128|u,i){for(~(te=i.indexOf(c||void 0))||(te=i.length);(fe=i[te-1])&&fe.nodeType==8;)te--;for(;te<i.length;te++)if(fe=i[te])if(i[te]=null,de){if(fe==Dn)break}else{if(fe.nodeType!=8)break;fe.data.startsWith("$s")&&(Dn=nt(de=fe))}}if(!de){for(;c&&c.nodeType==8&&c.nextSibling;)c=c.nextSibling;de=c}(l=nt(de=t.__c.__z||(t.__c.__z=de)))?(t.__e=de,c=l):t.__e=c,c=c&&c.nextSibling}else i&&i.some(me);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),q&&q.then||Vn(t),b.__e(q,t,n)}}else c=t.__e=Ks(n.__e,t,n,r,o,i,a,u,f,e);return(l=b.diffed)&&l(t),c}function nt(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))n++;else if(e.data.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function Vn(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(Vn))}function Xn(e,t,n){for(var r=0;r<n.length;)jt(n[r++],n[r++],n[r++]);b.__c&&b.__c(t,e),e.some(function(o){try{e=o.__h,o.__h=[],e.some(function(i){i.call(o)})}catch(i){b.__e(i,o.__v)}})}function Ks(e,t,n,r,o,i,a,c,u,f){var l,g,h,d,p,S,_,w,v=n.props||st,A=t.props,O=t.type;if(O=="svg"?o="http://www.w3.org/2000/svg":O=="math"?o="http://www.w3.org/1998/Math/MathML":o||(o="http://www.w3.org/1999/xhtml"),i){for(l=0;l<i.length;l++)if((p=i[l])&&(O?p.localName==O:p.nodeType==3)){e=p,i[l]=null;break}}if(!e){if(w=f.ownerDocument||document,!O)return w.createTextNode(A);e=w.createElementNS(o,O,A.is?A:f),c&&(b.__m&&b.__m(t,i),c=!1),i=null}if(O){if(f=O=="template"&&e.content||e,i=O=="textarea"&&A.defaultValue!=null?null:i&&Ut.call(f.childNodes),!c&&i)for(v={},l=0;l<e.attributes.length;l++)v[(p=e.attributes[l]).name]=p.value;for(l in v)p=v[l],l=="dangerouslySetInnerHTML"?h=p:l=="children"||l in A||l=="value"&&"defaultValue"in A||l=="checked"&&"defaultChecked"in A||et(e,l,null,p,o);for(l in A)p=A[l],l=="children"?d=p:l=="dangerouslySetInnerHTML"?g=p:l=="value"?S=p:l=="checked"?_=p:c&&typeof p!="function"||v[l]===p||et(e,l,p,v[l],o);g?(c||h&&(g.__html==h.__html||g.__html==e.innerHTML)||(e.innerHTML=g.__html),t.__k=[]):(h&&(e.textContent=""),(O=="foreignObject"||o=="http://www.w3.org/1998/Math/MathML"&&js.test(O))&&(o="http://www.w3.org/1999/xhtml"),qn(f,Dt(d)?d:[d],t,n,r,o,i,a,i?i[0]:n.__k&&re(n,0),c,u),i&&i.some(me)),c&&O!="textarea"||(l="value",O=="progress"&&S==null?e.removeAttribute(l):S==null||S===e[l]&&(O!="progress"||S)||et(e,l,S,v[l],o),l="checked",_!=null&&_!=e[l]&&et(e,l,_,v[l],o))}else v===A||c&&e.data==A||(e.data=A);return e}function jt(e,t,n,r){try{typeof e=="function"?t?t.__x=e(t)||1:r&&(r=r.__c||r.__e)&&(t=r.__x)&&(r.__x=null,typeof t=="function"?t():e(null)):e.current=t}catch(o){b.__e(o,n)}}function Bt(e,t,n){var r,o,i,a;if(b.unmount&&b.unmount(e),!(r=e.ref)||r.current&&r.current!=e.__e||jt(r,null,t,e),r=e.__c){if(r.componentWillUnmount)try{r.componentWillUnmount()}catch(c){b.__e(c,t)}r.__P=r.__n=null}if(r=e.__k)for(a=0;a<r.length;a++)r[a]&&Bt(r[a],t,typeof e.type!="function"||n&&!e.props.__P);!n&&(r=e.__c)&&(r=r.__z)&&(o=nt(r,i=[]))&&(r==e.__e&&i.some(me),me(o),me(r)),n||me(e.__e),e.__e=e.__c=e.__=null}function qs(e,t,n){return this.constructor(e,n)}function zn(e,t){var n,r,o,i;b.__&&b.__(e,t),t.nodeType==9&&(t=t.documentElement),r=(n=e&&32&e.__u)?null:t.__k,t.__k=Me(y,{children:[e]}),o=[],i=[],Ft(t,t.__k,r||st,st,t.namespaceURI,r?null:t.firstChild?Ut.call(t.childNodes):null,o,r?r.__e:t.firstChild,n,i),Xn(o,t.__k,i),t.__k.props.children=null}b={__e:function(e,t,n,r){for(var o,i,a;t=t.__;)if((o=t.__c)&&!(1&o.__g)){o.__g|=4;try{if((a=(i=o.constructor)&&i.getDerivedStateFromError)&&o.setState(i.getDerivedStateFromError(e)),o.componentDidCatch&&(o.componentDidCatch(e,r||{}),a=1),a&&8&o.__g)return void(o.__g|=2)}catch(c){e=c}}throw rt=0,e}},jn=0,It=function(e){return e!=null&&e.constructor===Re},ke.prototype.setState=function(e,t){var n=this.__s;n&&n!=this.state||(n=this.__s=pe({},this.state)),typeof e=="function"&&(e=e(pe({},n),this.props)),e&&(pe(n,e),this.__v&&(t&&this.__k.push(t),Un(this)))},ke.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),Un(this))},ke.prototype.render=y,ne=[],rt=0,Bn=function(e,t){return e.__v.__b-t.__v.__b},tt=Symbol(),$n=/(PointerCapture)$|Capture$/i,Lt=0,Nt={},Fs=0;var Ie,N,$t,Jn,Wt=Object.is,it=0,or=[],Ht=[],C=b,Yn=C.__b,Zn=C.__r,Qn=C.diffed,er=C.__c,tr=C.unmount,nr=C.__;function qt(e,t){C.__h&&C.__h(N,e,it||t),it=0;var n=N.__H||(N.__H={__:[],__h:[]});return e>=n.__.length&&n.__.push({}),n.__[e]}function M(e){return it=1,Gs(ar,e)}function Gs(e,t,n){var r=qt(Ie++,2);if(r.t=e,!r.__c&&(r.__=[n?n(t):ar(void 0,t),function(i){var a=(r.__N||r.__)[0],c=r.t(a,i);Wt(a,c)||(r.__N=[c,r.__[1]],r.__c.setState({}))}],r.__c=N,!N.__f)){N.__f=!0;var o=N.shouldComponentUpdate;N.shouldComponentUpdate=function(i,a,c){var u=this.__H;if(!u)return!0;var f=!1,l=this.props!=i;if(u.__.some(function(h){h.__N&&(f=!0,Wt(h.__[0],h.__N[0])||(l=!0))}),o){var g=o.call(this,i,a,c);return f?g||l:g}return!f||l}}return r.__}function I(e,t){var n=qt(Ie++,3);!C.__s&&ir(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,N.__H.__h.push(n))}function Y(e){return it=5,at(function(){return{current:e}},[])}function at(e,t){var n=qt(Ie++,7);return ir(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Vs(){var e;do{for(;e=Ht.shift();)try{Ne(e)}catch(n){C.__e(n,{__:(e=e.__P)&&e.__v})}for(;e=or.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Ne),t.__h.some(Kt),t.__h=[]}catch(n){t.__h=[],C.__e(n,e.__v)}}}while(Ht.length)}C.__b=function(e){N=null,Yn&&Yn(e)},C.__=function(e,t){e&&t.__k&&t.__k.__m&&(e.__m=t.__k.__m),nr&&nr(e,t)},C.__r=function(e){Zn&&Zn(e),Ie=0;var t=(N=e.__c).__H;t&&($t==N?N.__h=[]:(t.__h.some(Ne),t.__h.some(Kt),Ie=0),t.__h=[],t.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})),$t=N},C.diffed=function(e){Qn&&Qn(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&sr(or.push(t)),t.__H.__.some(function(n){n.u&&(n.__H=n.u)})),$t=N=null},C.__c=function(e,t){t.some(function(n){try{n.__h.some(Ne),n.__h=n.__h.filter(function(r){return!r.__||Kt(r)})}catch(r){n.__h=[function(){throw r}]}}),er&&er(e,t)},C.unmount=function(e){tr&&tr(e);var t,n,r=e.__c;r&&r.__H&&(r.__H.__.some(function(o){try{if(o.__P&&o.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}o.__P=n,sr(Ht.push(o))}else Ne(o)}catch(i){t=i}}),r.__H=void 0,t&&C.__e(t,r.__v))};var rr=typeof requestAnimationFrame=="function";function Xs(e){var t,n=function(){clearTimeout(r),rr&&cancelAnimationFrame(t),setTimeout(e)},r=setTimeout(n,35);rr&&(t=requestAnimationFrame(n))}function sr(e){e!=1&&Jn==C.requestAnimationFrame||((Jn=C.requestAnimationFrame)||Xs)(Vs)}function Ne(e){var t=N,n=e.__c;typeof n=="function"&&(e.__c=void 0,n()),N=t}function Kt(e){var t=N;e.__c=e.__(),N=t}function ir(e,t){return!e||e.length!=t.length||t.some(function(n,r){return!Wt(n,e[r])})}function ar(e,t){return typeof t=="function"?t(e):t}var zs=Symbol.for("preact-signals");function dt(){if(Z>1)Z--;else{var e,t=!1;for((function(){var o=ut;for(ut=void 0;o!==void 0;){var i=o.S;if(i.v===o.v)for(var a=i.t;a!==void 0;a=a.x)a.i===o.i&&(a.i=i.i);o=o.o}})();De!==void 0;){var n=De;for(De=void 0,ct++;n!==void 0;){var r=n.u;if(n.u=void 0,n.f&=-3,!(8&n.f)&&ur(n))try{n.c()}catch(o){t||(e=o,t=!0)}n=r}}if(ct=0,Z--,t)throw e}}function Vt(e){if(Z>0)return e();Gt=++Js,Z++;try{return e()}finally{dt()}}var Le,x=void 0;function Ue(e){var t=x,n=Le;x=void 0,Le=void 0;try{return e()}finally{x=t,Le=n}}var De=void 0,Z=0,ct=0,Js=0,Gt=0,ut=void 0,lt=0;function cr(e){if(x!==void 0){var t=e.n;if(t===void 0||t.t!==x)return t={i:0,S:e,p:x.s,n:void 0,t:x,e:void 0,x:void 0,r:t},x.s!==void 0&&(x.s.n=t),x.s=t,e.n=t,32&x.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=x.s,t.n=void 0,x.s.n=t,x.s=t),t}}function L(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name}L.prototype.brand=zs;L.prototype.h=function(){return!0};L.prototype.S=function(e){var t=this,n=this.t;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n!==void 0?n.e=e:Ue(function(){var r;(r=t.W)==null||r.call(t)}))};L.prototype.U=function(e){var t=this;if(this.t!==void 0){var n=e.e,r=e.x;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&Ue(function(){var o;(o=t.Z)==null||o.call(t)}))}};L.prototype.subscribe=function(e){var t=this;return Q(function(){var n=t.value;Ue(function(){return e(n)})},{name:"sub"})};L.prototype.valueOf=function(){return this.value};L.prototype.toString=function(){return this.value+""};L.prototype.toJSON=function(){return this.value};L.prototype.peek=function(){var e=this;return Ue(function(){return e.value})};Object.defineProperty(L.prototype,"value",{get:function(){var e=cr(this);return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(ct>100)throw new Error("Cycle detected");(function(n){Z!==0&&ct===0&&n.l!==Gt&&(n.l=Gt,ut={S:n,v:n.v,i:n.i,o:ut})})(this),this.v=e,this.i++,lt++,Z++;try{for(var t=this.t;t!==void 0;t=t.x)t.t.N()}finally{dt()}}}});function R(e,t){return new L(e,t)}function ur(e){for(var t=e.s;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}function lr(e){for(var t=e.s;t!==void 0;t=t.n){var n=t.S.n;if(n!==void 0&&(t.r=n),t.S.n=t,t.i=-1,t.n===void 0){e.s=t;break}}}function dr(e){for(var t=e.s,n=void 0;t!==void 0;){var r=t.p;t.i===-1?(t.S.U(t),r!==void 0&&(r.n=t.n),t.n!==void 0&&(t.n.p=r)):n=t,t.S.n=t.r,t.r!==void 0&&(t.r=void 0),t=r}e.s=n}function he(e,t){L.call(this,void 0,t),this.x=e,this.s=void 0,this.g=lt-1,this.f=4}he.prototype=new L;he.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===lt))return!0;if(this.g=lt,this.f|=1,this.i>0&&!ur(this))return this.f&=-2,!0;var e=x;try{lr(this),x=this;var t=this.x();(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)}catch(n){this.v=n,this.f|=16,this.i++}return x=e,dr(this),this.f&=-2,!0};he.prototype.S=function(e){if(this.t===void 0){this.f|=36;for(var t=this.s;t!==void 0;t=t.n)t.S.S(t)}L.prototype.S.call(this,e)};he.prototype.U=function(e){if(this.t!==void 0&&(L.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;for(var t=this.s;t!==void 0;t=t.n)t.S.U(t)}};he.prototype.N=function(){if(!(2&this.f)){this.f|=6;for(var e=this.t;e!==void 0;e=e.x)e.t.N()}};Object.defineProperty(he.prototype,"value",{get:function(){if(1&this.f)throw new Error("Cycle detected");var e=cr(this);if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});function ft(e,t){return new he(e,t)}function fr(e){var t=e.j;if(e.j=void 0,typeof t=="function"){Z++;var n=x;x=void 0;try{t()}catch(r){throw e.f&=-2,e.f|=8,Xt(e),r}finally{x=n,dt()}}}function Xt(e){for(var t=e.s;t!==void 0;t=t.n)t.S.U(t);e.x=void 0,e.s=void 0,fr(e)}function Ys(e){if(x!==this)throw new Error("Out-of-order effect");dr(this),x=e,this.f&=-2;try{8&this.f&&Xt(this)}finally{dt()}}function Se(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,Le&&Le.push(this)}Se.prototype.c=function(){var e=this.S();try{if(8&this.f||this.x===void 0)return;var t=this.x();typeof t=="function"&&(this.j=t)}finally{e()}};Se.prototype.S=function(){if(1&this.f)throw new Error("Cycle detected");this.f|=1,this.f&=-9,fr(this),lr(this),Z++;var e=x;return x=this,Ys.bind(this,e)};Se.prototype.N=function(){2&this.f||(this.f|=2,this.u=De,De=this)};Se.prototype.d=function(){this.f|=8,1&this.f||Xt(this)};Se.prototype.dispose=function(){this.d()};function Q(e,t){var n=new Se(e,t);try{n.c()}catch(o){throw n.d(),o}var r=n.d.bind(n);return r[Symbol.dispose]=r,r}var mr,pt,mt,Zs=typeof window<"u"&&!!window.__PREACT_SIGNALS_DEVTOOLS__;var pr=[];Q(function(){mr=this.N})();function xe(e,t){b[e]=t.bind(null,b[e]||function(){})}function Fe(e){if(mt){var t=mt;mt=void 0,t()}mt=e&&e.S()}function hr(e){var t=this,n=e.data,r=eo(n);r.name="ReactiveDom",r.value=n;var o=at(function(){for(var c=t,u=t.__v;u=u.__;)if(u.__c){u.__c.__$f|=4;break}var f=ft(function(){var d=r.value.value;return d===0?0:d===!0?"":d||""}),l=ft(function(){return!Array.isArray(f.value)&&!It(f.value)}),g=Q(function(){if(this.N=gr,l.value){var d=f.value;c.__v&&c.__v.__e&&c.__v.__e.nodeType===3&&(c.__v.__e.data=d)}}),h=t.__$u.d;return t.__$u.d=function(){g(),h.call(this)},[l,f]},[]),i=o[0],a=o[1];return i.value?a.peek():a.value}hr.displayName="ReactiveTextNode";Object.defineProperties(L.prototype,{constructor:{configurable:!0,value:Wn(y,null).constructor},type:{configurable:!0,value:hr},props:{configurable:!0,get:function(){var e=this;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}});xe("__b",function(e,t){if(Fe(),pt=void 0,typeof t.type=="string"){var n,r=t.props;for(var o in r)if(o!=="children"){var i=r[o];i instanceof L&&(n||(t.__np=n={}),n[o]=i,r[o]=i.peek())}}e(t)});xe("__r",function(e,t){if(e(t),t.type!==y){Fe();var n,r=t.__c;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=(function(o,i){var a;return Q(function(){a=this},{name:i}),a.c=o,a})((function(o){return function(){var i;Zs&&((i=this.y)==null||i.call(this)),o.__$f|=1,o.setState({})}})(r),typeof t.type=="function"?t.type.displayName||t.type.name:""))),pt=r,Fe(n)}});xe("__e",function(e,t,n,r){Fe(),pt=void 0,e(t,n,r)});xe("diffed",function(e,t){Fe(),pt=void 0;var n;if(typeof t.type=="string"&&(n=t.__e)){var r=t.__np,o=t.props,i=n.U;if(i)for(var a in i){var c=i[a];c===void 0||r&&a in r||(c.d(),i[a]=void 0)}if(r){i||(i={},n.U=i);for(var u in r){var f=i[u],l=r[u];f===void 0?(f=Qs(n,u,l,o),i[u]=f):f.o(l,o)}}}e(t)});function Qs(e,t,n,r){var o=t in e&&e.ownerSVGElement===void 0,i=R(n);return{o:function(a,c){i.value=a,r=c},d:Q(function(){this.N=gr;var a=i.value.value;r[t]!==a&&(r[t]=a,o?e[t]=a:a!=null&&(a!==!1||t[4]==="-")?e.setAttribute(t,a):e.removeAttribute(t))})}}xe("unmount",function(e,t){if(typeof t.type=="string"){var n=t.__e;if(n){var r=n.U;if(r){n.U=void 0;for(var o in r){var i=r[o];i&&i.d()}}}var a=t.__np;if(a){var c=t.props;for(var u in a)c[u]=a[u]}t.__np=void 0}else{var f=t.__c;if(f){f.__$f|=8;var l=f.__$u;l&&(f.__$u=void 0,l.d())}}e(t)});xe("__h",function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)});ke.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u,r=n&&n.s!==void 0;for(var o in t)return!0;if(this.__f||typeof this.u=="boolean"&&this.u===!0){var i=2&this.__$f;if(!(r||i||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var a in e)if(a!=="__source"&&e[a]!==this.props[a])return!0;for(var c in this.props)if(!(c in e))return!0;return!1};function eo(e,t){return at(function(){return R(e,t)},[])}var to=function(e){queueMicrotask(function(){queueMicrotask(e)})};function no(){Vt(function(){for(var e;e=pr.shift();)mr.call(e)})}function gr(){pr.push(this)===1&&(b.requestAnimationFrame||to)(no)}var yr={bad_frame:"The server could not read that. Load the page again.",unknown_opcode:"This server cannot do that yet.",unsupported_version:"Iris was updated. Load the page again.",wrong_state:"That came at the wrong moment. Try again.",timed_out:"The server did not answer in time. Try again.",bad_token:"Your sign-in link is not valid any more.",token_expired:"Your sign-in link has run out.",token_revoked:"Your sign-in link is not valid any more.",wrong_device:"Your sign-in link was made for another device.",stale_timestamp:"The clock of this device is wrong. Trying again with the time of the server.",nonce_replayed:"Signing in did not work. Trying again.",replaced:"This device is connected from another place.",invalid_name:"This name is not possible. Names have 1 to 64 letters, digits or . _ @ + -",too_many_devices:"You have as many devices as allowed. Revoke one that you no longer use.",device_revoked:"This browser was signed out from another device.",unknown_device:"This device is gone already.",invalid_body:"This message is empty or too long.",id_conflict:"This message was sent before with another text.",id_too_old:"This message waited too long to be sent. Send it again.",id_in_future:"The clock of this device is wrong. Try again.",out_of_order:"An earlier message has to go first. Try again.",invalid_id:"This message could not be sent. Send it again.",expired:"This message waited too long to be sent. Send it again.",cursor_ahead:"The server was restored from a backup. Load the page again.",cursor_invalid:"The server was restored from a backup. Load the page again.",not_member:"You are not in this group.",group_full:"This group is full.",not_allowed:"Only those who lead this group may do that.",unknown_member:"This person is not in the group.",not_accepted:"They do not take your messages.",unknown_conversation:"There is no such chat.",invalid_group:"This name or description is too long for a group, or has characters that cannot be used.",unknown_user:"Nobody on this server has this name, or that account is closed.",busy:"Too much is waiting at the moment. Try again soon.",storage_full:"The server has no room for new messages. Tell whoever runs it. Your message is kept.",data_corrupt:"The server cannot read a part of its data. Tell whoever runs it.",draining:"The server is restarting. Try again soon.",unavailable:"The server cannot be reached. Try again soon.",rate_limited:"That was too often in a short time. Try again in a minute.",not_replicated:"The message is stored, but not on every machine yet. Trying again.",keys_changed:"The people or devices in this chat have just changed. Try again.",device_list_changed:"Your devices have just changed. Try again.",parts_missing:"The connection was interrupted. Try again.",encryption_required:"Only encrypted messages are accepted here.",too_many_keys:"The server has no room for more of your keys.",wrong_code:"That is not the code of your new device. Look at its screen again.",wrong_recovery_key:"This is not your recovery key. Look again at what you typed.",no_recovery_key:"You have no recovery key. Approve this browser on another device, or start over.",has_recovery_key:"You have a recovery key, and only that key can replace it.",not_approved:"This browser is not approved yet.",no_such_device:"This device does not wait for approval any more.",device_list_unusable:"Your list of devices is full, or the server shows another one. Start over with new keys.",no_keys:"They are not set up for encrypted messages yet.",safety_number_changed:"The safety number has just changed. Compare the new one.",already_encrypted:"This chat is encrypted, and stays so.",unconfirmed:"First check who is in this group: open the lock at the top of the chat.",keys_unavailable:"This browser cannot write in this chat yet. Try again when another member has been online.",bad_command:"Iris cannot take this. Look again at what you typed: it may be too long or too short, or have an invisible character that hides or reverses text.",closed:"Iris was closed in this tab. Load the page again.",database_failed:"This browser cannot keep your messages: its storage is full, switched off or was deleted.",unsupported:"This server cannot do that yet."},ro="Something went wrong. Load the page again.";function ht(e){return yr[e]??ro}function so(e){return e instanceof Error&&"code"in e&&typeof e.code=="string"?e.code:""}function vr(e){let t=so(e);return t in yr||console.error("iris:",e),ht(t)}function _r(e){return e.replace(/[\u202a-\u202e\u2066-\u2069]/g,"").replace(/[\u2028\u2029]/g," ")}var P=class extends Error{constructor(n,r,o={}){super(r);this.code=n;this.fields=o}code;fields};function Ee(e){return e instanceof P?e.message:vr(e)}var oo=["busy","data_corrupt","draining","rate_limited","storage_full","too_many_devices","unavailable"],io=["name","title","label","taken_by"];async function $(e,t){let n=await fetch(`/api/v1/${e}`,{method:"POST",headers:{"Content-Type":"application/json"},body:JSON.stringify(t),referrerPolicy:"same-origin"}).catch(()=>{}),r=await n?.text().then(ao).catch(()=>{});if(n?.ok&&r)return r;let o=r?.code??"unavailable";throw new P(o,oo.includes(o)?ht(o):r?.detail??ht(o),{...r})}function ao(e){return JSON.parse(e,(t,n)=>io.includes(t)&&typeof n=="string"?_r(n):n)}var br=6e4,wr=R(0);function zt(){return wr.value,Date.now()}function kr(){let e=()=>{wr.value+=1},t=()=>{e(),setTimeout(t,br-Date.now()%br)};t(),addEventListener("focus",e),document.addEventListener("visibilitychange",e)}var co=50,uo=1e4,gt=new Map,je=new Set,Sr=R(new Set),Jt=R(new Set),Zt,Yt=!1;function xr(e){Zt=e}function Er(e){let t=gt.get(e);if(t)return t;let n=R(e);return gt.set(e,n),lo(e),n}function lo(e){Zt===void 0||je.has(e)||(je.add(e),setTimeout(()=>{Pr()}))}function Qt(e){return Er(e).value}async function Pr(){if(!Yt){Yt=!0;try{for(;je.size>0;){let e=[...je].slice(0,co),t=await $("users/profiles",{user:Zt,users:e});fo(t),Sr.value=new Set([...Sr.value,...e.filter(n=>!t.users.some(r=>r.user===n))]);for(let n of e)je.delete(n)}}catch{setTimeout(()=>{Pr()},uo)}finally{Yt=!1}}}function fo({users:e}){for(let{user:r,name:o}of e)gt.has(r)||gt.set(r,R(o)),Er(r).value=o;let t=e.filter(r=>r.suspended!==Jt.peek().has(r.user));if(t.length===0)return;let n=[...Jt.peek()].filter(r=>!t.some(o=>o.user===r));Jt.value=new Set([...n,...t.filter(r=>r.suspended).map(({user:r})=>r)])}var yt=class{#e;constructor(t){this.#e=`iris.link:${t}:`}users(){return(ge(n=>Object.keys(n))??[]).filter(n=>n.startsWith(this.#e)).map(n=>n.slice(this.#e.length))}get(t){return ge(n=>n.getItem(this.#e+t))??void 0}set(t,n){ge(r=>r.setItem(this.#e+t,n))}delete(t){ge(n=>n.removeItem(this.#e+t))}clear(){for(let t of this.users())this.delete(t)}};function ge(e){try{return e(localStorage)}catch{return}}function Or(e){return`iris.converted:${e.toLowerCase()}`}function vt(e){ge(t=>t.setItem(Or(e),"true"))}function Tr(e){return ge(t=>t.getItem(Or(e)))==="true"}var mo;function Ar(e){mo?.(e)}var Cr="reauthentication_required",z=R(void 0),en;async function _t(e){let t=await $("account",{user:e});return t.password&&t.password_is_derived&&vt(e),t}async function Mr(e,t,n={}){let r=()=>$(t,{...n,user:e});try{return await r()}catch(o){if(!(o instanceof P)||o.code!==Cr)throw o;return await po(e),r()}}function po(e){return en??=go(e).finally(()=>en=void 0),en}async function ho(e,t,n){let r=n??await _t(e);z.value?.answer("closed");let o=await new Promise(i=>{let a=c=>{z.value?.answer===a&&(z.value=void 0),i(c)};z.value={...t,user:e,account:r,answer:a}});if(o==="closed")throw new P(Cr,"This needs your password or passkey.");return o==="skipped"?void 0:o}async function go(e){let t=await _t(e),n=t.fresh_for_s>0?void 0:await ho(e,{},t);n&&Ar(n)}var yo=Symbol.for("pv"),vo=0;function s(e,t,n,r,o,i){t||(t={});var a,c,u=t;if("ref"in u&&typeof e!="function")for(c in u={},t)c=="ref"?a=t[c]:u[c]=t[c];var f={type:e,props:u,key:n,ref:a,__k:null,__:null,__b:0,__e:null,__c:null,constructor:yo,__v:--vo,__i:-1,__u:0};return(o||i)&&(f.__source=o,f.__self=i),b.vnode&&b.vnode(f),f}var _o={search:s("path",{d:"M11 19a8 8 0 1 0 0-16 8 8 0 0 0 0 16Zm10 2-4.3-4.3"}),compose:s("path",{d:"M12 20h9M16.5 3.5a2.1 2.1 0 0 1 3 3L7 19l-4 1 1-4L16.5 3.5Z"}),send:s("path",{d:"M5 12h13M12 5l7 7-7 7"}),smile:s("path",{d:"M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18ZM8.5 14.5s1.2 2 3.5 2 3.5-2 3.5-2M9 9.5h.01M15 9.5h.01"}),back:s("path",{d:"M19 12H5m7-7-7 7 7 7"}),close:s("path",{d:"M18 6 6 18M6 6l12 12"}),down:s("path",{d:"m6 9 6 6 6-6"}),info:s("path",{d:"M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18Zm0-10v5m0-8h.01"}),settings:s("path",{d:"M4 7h9m4 0h3M4 17h3m4 0h9M15 9a2 2 0 1 0 0-4 2 2 0 0 0 0 4ZM9 19a2 2 0 1 0 0-4 2 2 0 0 0 0 4Z"}),devices:s("path",{d:"M4 5h13a1 1 0 0 1 1 1v3M2 17h11M5 14V6m13 14h-3a1 1 0 0 1-1-1v-6a1 1 0 0 1 1-1h5a1 1 0 0 1 1 1v6a1 1 0 0 1-1 1h-2Z"}),people:s("path",{d:"M9 11a3.5 3.5 0 1 0 0-7 3.5 3.5 0 0 0 0 7Zm-6.5 9c0-3.3 2.9-5.5 6.5-5.5s6.5 2.2 6.5 5.5M16 4.3a3.5 3.5 0 0 1 0 6.4M18.5 15c1.9.8 3 2.6 3 5"}),pin:s("path",{d:"m14 4 6 6-3.5 1-3 3-.5 4.5L5.500 11l4.500-.5 3-3L14 4ZM9 15l-5 5"}),mute:s("path",{d:"M17.700 17.700H4.500S6.500 15.500 6.500 11c0-.8.1-1.500.3-2.100M9 6.300A5.500 5.500 0 0 1 17.500 11c0 1.200.1 2.200.4 3M10.300 20.500a2 2 0 0 0 3.400 0M3 3l18 18"}),archive:s("path",{d:"M4 8v11a1 1 0 0 0 1 1h14a1 1 0 0 0 1-1V8M3 4h18v4H3V4Zm7 8h4"}),block:s("path",{d:"M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18ZM5.700 5.700l12.600 12.600"}),retry:s("path",{d:"M20 11A8 8 0 1 0 18 17m2-12v6h-6"}),trash:s("path",{d:"M4 7h16M9 7V4h6v3m3 0-1 13H7L6 7m4 4v5m4-5v5"}),plus:s("path",{d:"M12 5v14M5 12h14"}),check:s("path",{d:"m5 12.500 4.500 4.500L19 7.500"}),leave:s("path",{d:"M14 4h5a1 1 0 0 1 1 1v14a1 1 0 0 1-1 1h-5m-4-4-4-4 4-4m-4 4h10"}),sun:s("path",{d:"M12 16a4 4 0 1 0 0-8 4 4 0 0 0 0 8Zm0-13v1.500m0 15V21M4.900 4.900l1.100 1.100m12 12 1.100 1.100M3 12h1.500m15 0H21M4.900 19.100 6 18M18 6l1.100-1.100"}),moon:s("path",{d:"M20 14.500A8.500 8.500 0 0 1 9.500 4a8.500 8.500 0 1 0 10.500 10.500Z"}),alert:s("path",{d:"M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18Zm0-14v5.500m0 3.500h.01"}),shield:s("path",{d:"M12 3 4.500 6v5.500c0 4.500 3 8 7.500 9.500 4.500-1.500 7.500-5 7.500-9.500V6L12 3Z"}),pulse:s("path",{d:"M3 12h4l2.500-7 5 14 2.500-7h4"}),person:s("path",{d:"M12 11a3.500 3.500 0 1 0 0-7 3.500 3.500 0 0 0 0 7Zm-7 9c0-3.300 3.100-5.500 7-5.500s7 2.200 7 5.500"}),list:s("path",{d:"M9 6h11M9 12h11M9 18h11M4.500 6h.01M4.500 12h.01M4.500 18h.01"}),copy:s("path",{d:"M10 9h9a1 1 0 0 1 1 1v9a1 1 0 0 1-1 1h-9a1 1 0 0 1-1-1v-9a1 1 0 0 1 1-1Zm-5 6a1 1 0 0 1-1-1V5a1 1 0 0 1 1-1h9a1 1 0 0 1 1 1"}),download:s("path",{d:"M12 4v11m-4.500-4.500L12 15l4.500-4.500M5 20h14"}),disk:s("path",{d:"M3 13 6 5h12l3 8v5a1 1 0 0 1-1 1H4a1 1 0 0 1-1-1v-5Zm0 0h18M7 16h.01"}),server:s("path",{d:"M4 4h16v6H4V4Zm0 10h16v6H4v-6Zm4-7h.01M8 17h.01"}),lock:s("path",{d:"M6 11h12a1 1 0 0 1 1 1v7a1 1 0 0 1-1 1H6a1 1 0 0 1-1-1v-7a1 1 0 0 1 1-1Zm2 0V8a4 4 0 0 1 8 0v3"}),unlocked:s("path",{d:"M6 11h12a1 1 0 0 1 1 1v7a1 1 0 0 1-1 1H6a1 1 0 0 1-1-1v-7a1 1 0 0 1 1-1Zm2 0V7a4 4 0 0 1 7.700-1.500"}),key:s("path",{d:"M8 19a4 4 0 1 0 0-8 4 4 0 0 0 0 8Zm3-6.800L20 3m-3.500 3.500L19 9m-5-.5 1.500 1.500"})};function E({name:e,size:t=20}){return s("svg",{class:"icon",width:t,height:t,viewBox:"0 0 24 24","aria-hidden":"true",focusable:"false",children:_o[e]})}function tn({size:e=28}){return s("svg",{class:"logo",width:e,height:e,viewBox:"0 0 32 32","aria-hidden":"true",focusable:"false",children:[s("path",{class:"logo-back",d:"M16 3c4 3.500 5.500 7 5.500 10.500S19.500 19 16 19s-5.500-2-5.500-5.500S12 6.500 16 3Z"}),s("path",{class:"logo-left",d:"M4 12c5 0 8.500 1.500 10.300 4.300S15.500 22 13 24s-5.500 1-7.300-2S3.500 16.500 4 12Z"}),s("path",{class:"logo-right",d:"M28 12c-5 0-8.500 1.500-10.300 4.300S16.500 22 19 24s5.500 1 7.300-2 2.200-5.500 1.700-10Z"}),s("path",{class:"logo-heart",d:"M16 17.500c1.700 2.300 2.200 5.500 0 11.500-2.200-6-1.700-9.200 0-11.500Z"})]})}function nn(e){return Uint8Array.from(atob(e.replaceAll("-","+").replaceAll("_","/")),t=>t.charCodeAt(0))}function Pe(e){return btoa(String.fromCharCode(...new Uint8Array(e??new ArrayBuffer(0)))).replaceAll("+","-").replaceAll("/","_").replaceAll("=","")}var wo={prf:{eval:{first:new TextEncoder().encode("iris recovery wrap")}}};function Rr(){return"PublicKeyCredential"in globalThis&&!/^[\d.]+$|^\[/.test(location.hostname)}async function Nr(e=[]){let t={challenge:await xo(),allowCredentials:e.map(Eo),userVerification:"required",extensions:wo},{id:n,response:r,prf:o}=await ko(navigator.credentials.get({publicKey:t})),i={id:n,client_data:Pe(r.clientDataJSON),authenticator_data:Pe(r.authenticatorData),signature:Pe(r.signature)},a=new Uint8Array(o?.results?.first??new ArrayBuffer(0)),c={credential:n,wrappingKey:a.length===32?Pe(a):void 0};return{handle:Pe(r.userHandle),passkey:i,proof:c}}async function ko(e){let t=await e.catch(()=>null);if(!t)throw new P("no_passkey","The browser gave no passkey. Try again, or use a password.");return{id:t.id,response:t.response,prf:So(t)}}function So(e){try{return e.getClientExtensionResults().prf}catch{return}}async function xo(){return nn((await $("passkey-challenge",{})).challenge)}function Eo(e){return{type:"public-key",id:nn(e)}}async function Ir(e,t,n,r){let o=n&&!Tr(e)?(await $("password-salt",{user:e})).salt:void 0,{signInSecret:i,wrappingKey:a,oldHashProofs:c}=await Po({user:e,typed:t,oldSalt:o}),u=l=>(vt(e),l),{wrap:f}=await r({sign_in_secret:i,old_hash_proof:c?.client}).then(u,l=>{if(!(l instanceof P)||l.code!=="old_password")throw l;if(!c||l.fields.old_hash_proof!==c.server)throw new P("wrong_password","The user name or the password is wrong.");return r({password:t})});return{credential:"",wrappingKey:a,signInSecret:i,wrap:f}}async function Po(e){let t=new Worker(new URL("password.js",import.meta.url),{type:"module"}),n=await new Promise((r,o)=>{t.onmessage=({data:i})=>r(i),t.onerror=i=>{i.preventDefault(),o(new P("no_derivation","This browser could not check the password. Check your connection, close other tabs, and try again."))},t.postMessage(e)}).finally(()=>t.terminate());if("weakness"in n)throw new P("weak_password",n.weakness);return n}var fc=new Intl.DateTimeFormat(void 0,{hour:"numeric",minute:"2-digit"}),mc=new Intl.DateTimeFormat(void 0,{weekday:"long"}),pc=new Intl.DateTimeFormat(void 0,{day:"numeric",month:"short"}),hc=new Intl.DateTimeFormat(void 0,{day:"numeric",month:"short",year:"numeric"}),gc=new Intl.DateTimeFormat(void 0,{weekday:"long",day:"numeric",month:"long"}),yc=new Intl.DateTimeFormat(void 0,{dateStyle:"full",timeStyle:"short"}),vc=24*36e5;function Lr(e){let t=e.split(/[^\p{L}\p{N}]+/u).filter(o=>o!=="");return((t.length>1?[t[0],t.at(-1)]:t).map(o=>[...o??""][0]??"").join("")||[...e][0]||"?").toLocaleUpperCase()}function Dr(e){let t=2166136261;for(let n of e)t=Math.imul(t^(n.codePointAt(0)??0),16777619);return(t>>>0)%12}var Fr=R([]),bt=R(void 0),Ur=0;function H(e){Ur+=1,bt.value={number:Ur,text:e}}function jr(e,t){return e.length<=t?e:`${[...e.slice(0,t)].slice(0,-1).join("")}…`}var Oo=5e3;function wt(){let e=bt.value;return I(()=>{if(!e)return;let t=setTimeout(()=>bt.value=void 0,Oo);return()=>clearTimeout(t)},[e]),s(y,{children:[s("div",{class:"only-heard",role:"log","aria-live":"polite","aria-label":"News",children:Fr.value.map(({number:t,text:n})=>s("p",{children:n},t))}),s("div",{role:"status",children:e&&s("div",{class:"toast",children:e.text},e.number)})]})}function Oe(e){let{name:t,size:n="m",group:r=!1,online:o=!1}=e;return s("span",{class:`avatar avatar-${n} colour-${Dr(t)}${r?" avatar-group":""}`,"aria-hidden":"true",children:[Lr(t),o&&s("span",{class:"avatar-online"})]})}function Te({icon:e,label:t,onClick:n,class:r="",pressed:o,disabled:i=!1}){return s("button",{type:"button",class:`icon-button ${r}`,title:t,"aria-label":t,"aria-pressed":o,disabled:i,onClick:n,children:s(E,{name:e})})}function Br(e){let t=Y(null);return I(()=>t.current?.showModal(),[]),s("dialog",{ref:t,class:"dialog","aria-label":e.title,onClose:e.close,onClick:n=>n.target===t.current&&!e.isKept&&t.current?.close(),children:[s("div",{class:"dialog-body",children:[s("header",{class:"dialog-head",children:[s("h2",{children:e.title}),s(Te,{icon:"close",label:"Close",onClick:()=>t.current?.close()})]}),e.children]}),s(wt,{})]})}function D(){let[e,t]=M(!1),[n,r]=M("");return{isBusy:e,problem:n,attempt:i=>{e||(t(!0),r(""),i().catch(a=>r(Ee(a))).finally(()=>t(!1)))}}}function F({attempts:e,submit:t,class:n="form",children:r}){return s("form",{class:n,"aria-busy":e.isBusy,onSubmit:o=>{o.preventDefault();let i=new FormData(o.currentTarget);e.attempt(()=>t(a=>String(i.get(a)??"")))},children:[r,s(sn,{text:e.problem})]})}function sn({text:e}){return s("p",{class:"hint is-wrong",role:"alert",children:e})}function X(e){let[t]=M(document.activeElement);return I(()=>()=>queueMicrotask(()=>To(t)),[]),s(Br,{...e})}function $r({title:e,text:t,verb:n,isHarmless:r,word:o,work:i,close:a}){return s(X,{title:e,close:a,children:s(F,{attempts:D(),submit:()=>i().then(a),children:[s("p",{children:t}),o!==void 0&&s("label",{children:[s("span",{children:["Type ",s("strong",{children:o})," to confirm"]}),s("input",{class:"field",name:"word",required:!0,autofocus:!0,autocomplete:"off",autocapitalize:"off",pattern:o.replace(/[.+]/g,"\\$&")})]}),s("div",{class:"dialog-buttons",children:[s("button",{type:"button",class:"button button-quiet",onClick:a,children:"Cancel"}),s("button",{type:"submit",class:r?"button":"button button-danger",children:n})]})]})})}function To(e){let t=e?.isConnected&&e!==document.body?e:document.querySelector("h1");t instanceof HTMLElement&&t.focus()}var Ao="Somebody else may be at this browser. After this, you are not asked for 30 minutes.";function Wr(){return z.value?s(Co,{...z.value},z.value.credentials?.join()):null}function Co({user:e,account:t,credentials:n,reason:r=Ao,skip:o,answer:i}){let a=D(),c=p=>n?.includes(p)??!0,u=t.passkeys.filter(c),f=p=>$("reauthenticate",{user:e,...p}),l=async p=>i(await Ir(e,p,!t.password_is_derived,f)),g=async()=>{let{passkey:p,proof:S}=await Nr(u);i({...S,wrap:(await f({passkey:p})).wrap})},h=Rr()&&u.length>0,d=t.password&&c("");return s(X,{title:"Confirm that it is you",close:()=>i("closed"),children:s(F,{attempts:a,submit:p=>l(p("password")),children:[s("p",{class:"form-note",children:r}),h&&s("button",{type:"button",class:"button",autofocus:!0,onClick:()=>a.attempt(g),children:[s(E,{name:"key",size:18})," Confirm with a passkey"]}),d&&s(y,{children:[s("input",{hidden:!0,readOnly:!0,autocomplete:"username",value:e}),s("label",{children:["Password of ",e,s("input",{class:"field",name:"password",type:"password",required:!0,autofocus:!h,autocomplete:"current-password"})]}),s("button",{type:"submit",class:h?"button button-quiet":"button",children:"Confirm with the password"})]}),!d&&!h&&s("p",{children:["This needs a passkey that does not work here.",o===void 0&&" Use another browser, or ask for a recovery link."]}),o!==void 0&&s("button",{type:"button",class:"link",onClick:()=>i("skipped"),children:o})]})})}var Hr="iris.theme",Kr=matchMedia("(prefers-color-scheme: dark)");function on(){try{let e=localStorage.getItem(Hr);return e==="light"||e==="dark"?e:"system"}catch{return"system"}}function an(e){let t=e==="dark"||e==="system"&&Kr.matches;document.documentElement.dataset.theme=t?"dark":"light",document.querySelector('meta[name="theme-color"]')?.setAttribute("content",t?"#17171b":"#f7f7fa")}function qr(){an(on()),Kr.addEventListener("change",()=>an(on())),addEventListener("storage",({key:e})=>e===Hr&&an(on()))}function Mo(e){return e.map(t=>`${t.map(Ro).join(",")}\r
-`).join("")}function cn(e){return e.replace(/^[=+\-@\t\r]/,"'$&")}function Ro(e){return`"${cn(e).replaceAll('"','""')}"`}function kt(e,t){let n=`\uFEFF${Mo(t)}`,r=URL.createObjectURL(new Blob([n],{type:"text/csv"}));Object.assign(document.createElement("a"),{href:r,download:e}).click()}var No=20;function ye(e,t=""){let[n,r]=M({problem:""}),o=Y(0),i=async()=>{let a=o.current+=1,c=await e().then(u=>({value:u,problem:""}),u=>({problem:Ee(u)}));a===o.current&&r(c)};return I(()=>{i()},[t]),{value:n.value,problem:n.problem,reload:i,set:a=>r({value:a,problem:""})}}function ve(e,t=""){let n=async a=>{let c=await e(a);for(let u=1;u<No&&c.items.length===0&&c.next!==null;u+=1)c=await e(c.next);return c},r=ye(()=>n(void 0),t),o=Y(r.value);return o.current=r.value,{...r,more:async()=>{let{value:a}=r;if(!a||a.next===null)return;let{items:c,next:u}=await n(a.next);o.current===a&&r.set({items:[...a.items,...c],next:u})}}}function K({answer:e,children:t}){return e.problem!==""?s("div",{class:"card callout is-problem",role:"alert",children:[s(E,{name:"alert"}),s("p",{children:e.problem}),s("button",{type:"button",class:"button button-quiet",onClick:()=>{e.reload()},children:"Try again"})]}):e.value===void 0?s("span",{class:"skeleton skeleton-block",role:"status","aria-label":"Loading"}):s(y,{children:t(e.value)})}function W(e){let t=Y(null);return I(()=>t.current?.focus(),[]),I(()=>{document.title=`${e.title} · Iris`},[e.title]),s("header",{class:"heading",children:[s("div",{children:[s("h1",{ref:t,tabIndex:-1,children:e.title}),e.about&&s("p",{children:e.about})]}),e.children]})}function St({children:e,isQuiet:t}){let n=Y(null);return I(()=>{t||n.current?.focus()},[]),s("h2",{ref:n,tabIndex:-1,children:e})}function G({work:e,children:t}){let{isBusy:n,problem:r,attempt:o}=D();return s("div",{class:"work",children:[s("button",{type:"button",class:"button button-quiet","aria-busy":n,onClick:()=>o(e),children:[n&&s("span",{class:"spinner","aria-hidden":"true"}),t]}),s(sn,{text:r})]})}function xt({label:e,address:t}){return s("input",{class:"field field-link",readOnly:!0,"aria-label":e,value:t,onFocus:n=>n.currentTarget.select()})}function Be(e){navigator.clipboard.writeText(e).then(()=>H("Copied"),()=>H("This browser refuses to copy. Select the link, and copy it yourself."))}function un({text:e}){return s(y,{children:e.split("`").map((t,n)=>n%2===1?s("code",{children:t},n):t)})}var Gr="iris.user";function Vr(){return sessionStorage.getItem(Gr)}function Xr(e){sessionStorage.setItem(Gr,e)}var T={user:"",role:"standard"};async function zr(){let e=Vr(),t=e===null?(await $("sessions",{})).users:[e];for(let n of t){let r=await _t(n).catch(o=>{if(!(o instanceof P)||o.code!=="no_session")throw o});r&&T.role==="standard"&&Object.assign(T,{user:n,role:r.role})}return T.role!=="standard"&&Xr(T.user),T.user!==""}function k(e,t={}){return Mr(T.user,`admin/${e}`,t)}function $e(e){return`${location.origin}/#link=${e}`}var Io=[["day",86400],["hour",3600],["minute",60]],Lo=new Intl.DateTimeFormat(void 0,{dateStyle:"long"}),Do=new Intl.DateTimeFormat(void 0,{dateStyle:"medium",timeStyle:"short"}),se={standard:"Standard user",administrator:"Administrator",owner:"Owner"};function B(e,t,n=`${t}s`){return`${e.toLocaleString()} ${e===1?t:n}`}function _e(e){let[t,n]=Io.find(([,r])=>e>=r)??["second",1];return B(Math.floor(e/n),t)}function be(e,t=zt()){return t-e<6e4?"just now":`${_e((t-e)/1e3)} ago`}function Jr(e){return Lo.format(e)}function We(e){return Do.format(e)}function ln(e){let[t,n]=e>=1099511627776?["TiB",1099511627776]:e>=1073741824?["GiB",1073741824]:["MiB",1048576];return`${(e/n).toLocaleString(void 0,{maximumFractionDigits:e/n<10?1:0})} ${t}`}var Uo=400,Yr={invite:"Invitation",recover:"Recovery link",rename:"Change of name",role:"Change of role",suspend:"Suspension",resume:"Resumption",erase:"Erasure","revoke-device":"Lost or stolen device","retire-device":"Sign-out of a device","sign-out":"Sign-out everywhere","group-owner":"New owner of a group",settings:"Change of limits","back-up":"Backup","revoke-token":"Revocation of a token","rotate-key":"Rotation of a key",plan:"Change of the cluster",lift:"End of an isolation",home:"Move to another region",salvage:"Salvage from a lost region",upgrade:"End of an upgrade",overload:"Drill of overload"},Fo={done:"",refused:"Refused",unknown:"Result unknown"};function Zr({target:e}){let[t,n]=M({target:e||void 0}),r=ve(o=>Qr(t,o),JSON.stringify(t));return s(y,{children:[s(W,{title:"Audit log",about:"Every change by an administrator, in the console or on the server. Nobody can edit it.",children:s($o,{filter:t})}),s(jo,{target:e,apply:n}),s(K,{answer:r,children:({items:o,next:i})=>s(y,{children:[o.length===0&&s("p",{class:"card empty",role:"status",children:i===null?"No entry matches.":"No recent entry matches."}),o.length>0&&s(Bo,{entries:o}),i!==null&&s(G,{work:r.more,children:"Show older entries"})]})})]})}function jo({target:e,apply:t}){let n=async r=>t(Object.fromEntries(["actor","target","action"].map(o=>[o,r(o).trim()||void 0])));return s(F,{class:"filters",attempts:D(),submit:n,children:[s("label",{children:["By",s("input",{class:"field",name:"actor",placeholder:"User name",autocapitalize:"off",autocomplete:"off"})]}),s("label",{children:["About",s("input",{class:"field",name:"target",placeholder:"User name",autocapitalize:"off",autocomplete:"off",defaultValue:e})]}),s("label",{children:["Action",s("select",{class:"field",name:"action",children:[s("option",{value:"",children:"All"}),Object.entries(Yr).map(([r,o])=>s("option",{value:r,children:o},r))]})]}),s("button",{type:"submit",class:"button",children:"Filter"})]})}function Bo({entries:e}){return s("table",{class:"card table entries",children:[s("thead",{children:s("tr",{children:["Action","About","By","Time"].map(t=>s("th",{scope:"col",children:t},t))})}),s("tbody",{children:e.map(({id:t,at:n,actor:r,from:o,action:i,target:a,detail:c,outcome:u})=>s("tr",{children:[s("th",{scope:"row",children:[Yr[i]??i," ",u!=="done"&&s("span",{class:"tag tag-suspended",children:Fo[u]}),s("small",{children:c})]}),s("td",{children:a}),s("td",{children:[r??"A command"," ",s("small",{children:o})]}),s("td",{children:s("time",{dateTime:new Date(n).toISOString(),children:We(n)})})]},t))})]})}function $o({filter:e}){let[t,n]=M(),r=t?.filter===e?t.before:void 0;return s(G,{work:async()=>{let i=[["time","actor","from","action","target","detail","outcome"]],a=r;for(let c=0;a!==null&&c<Uo;c+=1){let u=await Qr(e,a);i.push(...u.items.map(f=>[new Date(f.at).toISOString(),f.actor??"",f.from,f.action,f.target??"",f.detail,f.outcome])),a=u.next}kt("iris-audit-log.csv",i),n(a?{filter:e,before:a}:void 0)},children:[s(E,{name:"download",size:18})," ",r===void 0?"Save as CSV":"There are older entries: save them, too"]})}async function Qr(e,t){let{entries:n,next:r}=await k("audit",{...e,before:t});return{items:n,next:r}}function es(){let[e,t]=M(),n=ve(async r=>{let{groups:o,next:i}=await k("groups/ownerless",{after:r});return{items:o,next:i}});return s(y,{children:[s(W,{title:"Groups without an owner",about:"When an owner is suspended, a member normally takes over. Here you choose one if that has not happened."}),s(K,{answer:n,children:({items:r,next:o})=>s(y,{children:[r.length===0&&s("p",{class:"card empty",children:o===null?"Every group has an owner.":"All groups so far have an owner."}),r.length>0&&s("ul",{class:"card rows",children:r.map(i=>s("li",{class:"row",children:[s(Oe,{name:i.title,size:"s",group:!0}),s("div",{class:"row-text",children:[s("strong",{children:i.title}),s("p",{children:[B(i.members,"member"),". ",i.owner===null?"It has no owner.":`Its owner, ${i.owner}, cannot sign in.`]})]}),s("button",{type:"button",class:"button button-quiet",onClick:()=>t(i),children:["Choose an owner",s("span",{class:"unseen",children:[" for ",i.title]})]})]},i.group))}),o!==null&&s(G,{work:n.more,children:"Look at more groups"})]})}),e&&s(Wo,{...e,changed:n.reload,close:()=>t(void 0)})]})}function Wo({group:e,title:t,owner:n,changed:r,close:o}){let i=D(),a=ve(async u=>{let{members:f,next:l}=await k("groups/members",{group:e,after:u});return{items:f.map(({user:g})=>g).filter(g=>g!==n),next:l}}),c=async u=>{await k("groups/set-owner",{group:e,target:u}),await r(),o(),H(`${Qt(u)} owns ${t}`)};return s(X,{title:`New owner of ${t}`,close:o,children:s(K,{answer:a,children:({items:u,next:f})=>s(F,{attempts:i,submit:l=>c(l("target")),children:[s("p",{children:"The owner can remove members and change the group. All members see your choice."}),s("label",{children:["Member",s("select",{class:"field",name:"target",required:!0,children:u.map(l=>s("option",{value:l,children:[Qt(l)," (",l,")"]},l))})]}),f!==null&&s(G,{work:a.more,children:"List more members"}),s("button",{type:"submit",class:"button",children:"Make owner"})]})})})}var Ve=class{__destroy_into_raw(){let t=this.__wbg_ptr;return this.__wbg_ptr=0,ts.unregister(this),t}free(){let t=this.__destroy_into_raw();m.__wbg_machine_free(t,0)}addEntropy(t){let n=Et(t,m.__wbindgen_malloc),r=U,o=m.machine_addEntropy(this.__wbg_ptr,n,r);if(o[1])throw Pt(o[0])}command(t,n,r){let o,i;try{let a=+n,c=+r,u=oe(t,m.__wbindgen_malloc,m.__wbindgen_realloc),f=U,l=m.machine_command(this.__wbg_ptr,u,f,a,c);return o=l[0],i=l[1],Ae(l[0],l[1])}finally{m.__wbindgen_free(o,i,1)}}connected(t,n,r){let o=+n,i=+r,a=oe(t,m.__wbindgen_malloc,m.__wbindgen_realloc),c=U;m.machine_connected(this.__wbg_ptr,a,c,o,i)}deadline(){let t=m.machine_deadline(this.__wbg_ptr);return t[0]===0?void 0:t[1]}disconnected(t,n){m.machine_disconnected(this.__wbg_ptr,t,n)}handled(t){let n=oe(t,m.__wbindgen_malloc,m.__wbindgen_realloc),r=U,o=m.machine_handled(this.__wbg_ptr,n,r);if(o[1])throw Pt(o[0])}isIdle(){return m.machine_isIdle(this.__wbg_ptr)!==0}isReady(){return m.machine_isReady(this.__wbg_ptr)!==0}isStopped(){return m.machine_isStopped(this.__wbg_ptr)!==0}losses(){let t,n;try{let r=m.machine_losses(this.__wbg_ptr);return t=r[0],n=r[1],Ae(r[0],r[1])}finally{m.__wbindgen_free(t,n,1)}}constructor(t,n,r,o,i,a){let c=BigInt.asIntN(64,o),u,f,l,g,h,d,p,S,_,w;try{u=oe(t,m.__wbindgen_malloc,m.__wbindgen_realloc),f=U,l=oe(n,m.__wbindgen_malloc,m.__wbindgen_realloc),g=U,h=oe(r,m.__wbindgen_malloc,m.__wbindgen_realloc),d=U,p=Vo(i)?0:oe(i,m.__wbindgen_malloc,m.__wbindgen_realloc),S=U,_=Et(a,m.__wbindgen_malloc),w=U}catch(A){throw _&&m.__wbindgen_free(_,w*1,1),p&&m.__wbindgen_free(p,S*1,1),h&&m.__wbindgen_free(h,d*1,1),l&&m.__wbindgen_free(l,g*1,1),u&&m.__wbindgen_free(u,f*1,1),A}let v=m.machine_new(u,f,l,g,h,d,c,p,S,_,w);if(v[2])throw Pt(v[1]);return this.__wbg_ptr=v[0],ts.register(this,this.__wbg_ptr,this),this}probe(t,n){m.machine_probe(this.__wbg_ptr,t,n)}received(t,n,r){let o=+n,i=+r,a=Et(t,m.__wbindgen_malloc),c=U;m.machine_received(this.__wbg_ptr,a,c,o,i)}stored(t,n,r){let o=+t,i,a,c,u;try{i=Xo(n,m.__wbindgen_malloc),a=U,c=oe(r,m.__wbindgen_malloc,m.__wbindgen_realloc),u=U}catch(f){throw c&&m.__wbindgen_free(c,u*1,1),i&&m.__wbindgen_free(i,a*8,8),f}m.machine_stored(this.__wbg_ptr,o,i,a,c,u)}transmit(){let t=m.machine_transmit(this.__wbg_ptr);var n=Ko(t[0],t[1]).slice();return m.__wbindgen_free(t[0],t[1]*1,1),n}turn(t,n){let r,o;try{let i=m.machine_turn(this.__wbg_ptr,t,n);return r=i[0],o=i[1],Ae(i[0],i[1])}finally{m.__wbindgen_free(r,o,1)}}unsettled(){return m.machine_unsettled(this.__wbg_ptr)>>>0}};Symbol.dispose&&(Ve.prototype[Symbol.dispose]=Ve.prototype.free);function ns(e){let t,n;try{let i=Et(e,m.__wbindgen_malloc),a=U,c=m.createInvitation(i,a);var r=c[0],o=c[1];if(c[3])throw r=0,o=0,Pt(c[2]);return t=r,n=o,Ae(r,o)}finally{m.__wbindgen_free(t,n,1)}}function Ho(){return{__proto__:null,"./iris_client_web_bg.js":{__proto__:null,__wbg___wbindgen_throw_4c88d8bf264fd984:function(t,n){throw new Error(Ae(t,n))},__wbindgen_generic_0000000000000001:function(t,n){return Ae(t,n)},__wbindgen_init_externref_table:function(){let t=m.__wbindgen_externrefs;t.set(0,void 0),t.set(1024,void 0),t.set(1025,null),t.set(1026,!0),t.set(1027,!1)}}}}var ts=typeof FinalizationRegistry>"u"?{register:()=>{},unregister:()=>{}}:new FinalizationRegistry(e=>m.__wbg_machine_free(e,1));function Ko(e,t){return e=e>>>0,Ce().subarray(e/1,e/1+t)}var qo=null;var Ke=null;function Go(){return(Ke===null||Ke.byteLength===0)&&(Ke=new Float64Array(m.memory.buffer)),Ke}function Ae(e,t){return e=e>>>0,Jo(Ce().subarray(e,e+t))}var qe=null;function Ce(){return(qe===null||qe.byteLength===0)&&(qe=new Uint8Array(m.memory.buffer)),qe}function Vo(e){return e==null}function Et(e,t){let n=t(e.length*1,1)>>>0;return Ce().set(e,n/1),U=e.length,n}function Xo(e,t){let n=t(e.length*8,8)>>>0;return Go().set(e,n/8),U=e.length,n}function oe(e,t,n){if(n===void 0){let c=Ge.encode(e),u=t(c.length,1)>>>0;return Ce().subarray(u,u+c.length).set(c),U=c.length,u}let r=e.length,o=t(r,1)>>>0,i=Ce(),a=0;for(;a<r;a++){let c=e.charCodeAt(a);if(c>127)break;i[o+a]=c}if(a!==r){a!==0&&(e=e.slice(a)),o=n(o,r,r=a+e.length*3,1)>>>0;let c=Ce().subarray(o+a,o+r),u=Ge.encodeInto(e,c);a+=u.written,o=n(o,r,a,1)>>>0}return U=a,o}function Pt(e){let t=m.__wbindgen_externrefs.get(e);return m.__externref_table_dealloc(e),t}var Ot=new TextDecoder("utf-8",{ignoreBOM:!0});Ot.decode();var zo=2146435072,dn=0;function Jo(e){return dn+=e.length,dn>=zo&&(Ot=new TextDecoder("utf-8",{ignoreBOM:!0}),Ot.decode(),dn=e.length),Ot.decode(e)}var Ge=new TextEncoder;"encodeInto"in Ge||(Ge.encodeInto=function(e,t){let n=Ge.encode(e);return t.set(n),{read:e.length,written:n.length}});var U=0,Yo,Zo,m;function Qo(e,t){return Zo=e,m=e.exports,Yo=t,qo=null,Ke=null,qe=null,m.__wbindgen_start(),m}async function ei(e,t){if(typeof Response=="function"&&e instanceof Response){if(!e.ok)throw new Error(`failed to fetch Wasm: ${e.status} ${e.statusText} fetching '${e.url}'`);if(typeof WebAssembly.instantiateStreaming=="function")try{return await WebAssembly.instantiateStreaming(e,t)}catch(o){if(n(e.type)&&e.headers.get("Content-Type")!=="application/wasm")console.warn("`WebAssembly.instantiateStreaming` failed because your server does not serve Wasm with `application/wasm` MIME type. Falling back to `WebAssembly.instantiate` which is slower. Original error:\n",o);else throw o}let r=await e.arrayBuffer();return await WebAssembly.instantiate(r,t)}else{let r=await WebAssembly.instantiate(e,t);return r instanceof WebAssembly.Instance?{instance:r,module:e}:r}function n(r){switch(r){case"basic":case"cors":case"default":return!0}return!1}}var He;async function rs(e){return m!==void 0?m:(He===void 0&&(He=ti(e),He.catch(()=>{He=void 0})),He)}async function ti(e){e!==void 0&&(Object.getPrototypeOf(e)===Object.prototype?{module_or_path:e}=e:console.warn("using deprecated parameters for the initialization function; pass a single object instead"));let t=Ho();(typeof e=="string"||typeof Request=="function"&&e instanceof Request||typeof URL=="function"&&e instanceof URL)&&(e=fetch(e));let{instance:n,module:r}=await ei(await e,t);return Qo(n,r)}var ni=32,fn;function Tt(e){return fn??=ri(e).catch(t=>{throw fn=void 0,t}),fn}async function ri(e){let t=e??new URL("./wasm/iris_client_web_bg.wasm",import.meta.url);if(t instanceof URL&&t.protocol==="file:"){let n="node:fs/promises",{readFile:r}=await import(n);t=await r(t)}return rs({module_or_path:t})}function ss(e){let t=crypto.getRandomValues(new Uint8Array(ni));try{return e(t)}finally{t.fill(0)}}async function mn(e){await Tt(e);let{key:t,invitation:n}=JSON.parse(ss(ns));return{key:t,invitation:btoa(String.fromCharCode(...n))}}var Zu=new TextEncoder().encode("0123456789abcdef");if(typeof document>"u"&&typeof self<"u"&&self.name==="iris-ticker"){let e;self.onmessage=({data:{id:t,ms:n}})=>{clearTimeout(e),e=setTimeout(()=>self.postMessage(t),n)}}var Pf=new TextEncoder;function hn(){return mn(new URL("iris_client_web_bg.wasm",import.meta.url))}function gn(e,t,{key:n}){let r=`${t}&key=${n}`;return Xe().set(e,r),r}function yn(e){return Xe().get(e)}function as(e){return yn(e)!==void 0}async function cs(e){let t=Xe().get(e)??"";try{let{expires_in_s:n}=await k("invite/extend",{link:t.split("&")[0]});return{link:t,expires_in_s:n}}catch(n){throw!(n instanceof P)||!["invalid_link","exists"].includes(n.code)?n:(Xe().delete(e),new P(n.code,"The link that this browser has kept was used or replaced meanwhile."))}}async function us(e){let t=await hn(),{link:n,expires_in_s:r}=await k("invite/replace",{target:e,invitation:t.invitation});return{link:gn(e,n,t),expires_in_s:r}}async function ls(){let e=Xe(),t=new Set(e.users()),n;for(;t.size>0&&n!==null;){let r=await k("users",{after:n});for(let{user:o,state:i}of r.users)i==="invited"&&t.delete(o);n=r.next}for(let r of t)e.delete(r)}function Xe(){return new yt(T.user)}var At=/ {0,8}"((?:[^"]|""){0,1000})" {0,8}/y;function vn(e,t){let n=i=>i>=e.length||e[i]===t||e[i]===`
-`,r=[],o=[];for(let i=0;i<=e.length;i+=1){let a=i;At.lastIndex=a;let c=At.exec(e)?.[1];if(c!==void 0&&n(At.lastIndex))i=At.lastIndex,o.push(c.replaceAll('""','"').trim());else{for(;!n(i);)i+=1;o.push(e.slice(a,i).trim())}e[i]!==t&&(r.push(o),o=[])}return r}function we(e,t){return vn(e,t).flat()}var mi=/=\?([\w-]{1,40})\?([bq])\?([!->@-~]{0,300})\?=(?:\s{1,8}(?==\?))?/gi;function ds(e){return e.replace(mi,(t,n,r,o)=>{try{let i=r.toLowerCase()==="b"?atob(o):pi(o);return new TextDecoder(n,{fatal:!0}).decode(Uint8Array.from(i,a=>a.charCodeAt(0)))}catch{return t}})}function pi(e){return e.replaceAll("_"," ").replace(/=([\da-f]{2})/gi,(t,n)=>String.fromCharCode(Number.parseInt(n,16)))}var ie=/(?<=<)[^\s<>@:,;"']{1,64}@[^\s<>@:,;"']{1,255}(?=>)|[\w\u00c0-\u052f][\w\u00c0-\u052f.%+'-]{0,63}@[\w\u00c0-\u052f-]{1,63}(?:\.[\w\u00c0-\u052f-]{1,63}){1,8}/g,ze=/^[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}\p{sc=Katakana}ー]+$/u,fs=/^[a-z0-9._@+-]{1,64}$/,ms=/^[\s,;\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069]+|[\s,;\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069]+$/g,hi=/^["'“”„‘’«]+([^"]*?)["'“”‘’»]+$/,gi=/^(?:jr|sr|ii|iii|iv|ph\.?d|m\.?d|mba|m\.?sc|b\.?sc|esq)\.?$/i,yi=/[^\P{L}\p{sc=Latin}]/u;function ae(e){return e.includes("@")?e.match(ie)?.[0]:void 0}function Je(e){return gi.test(e)}function V(e,t,n){let r=e.replace(/\s+/g," ");if(r.length>120)return[];let o=r.replace(ms,"").replace(/\\(["\\])/g,"$1").replace(hi,"$1").replace(ms,""),[,i,a=""]=/^(.*\S) ?\((.*)\)$/.exec(o)??[],c=i!==void 0&&fs.test(a),u=vi(c?i:o),f=t?.split("@")[0]??"",l=new RegExp("\\p{L}","u").test(u)&&ae(u)===void 0?u:_i(f);if(l==="")return[];let g=yi.test(l)&&fs.test(f.toLowerCase())?f:void 0,h=c?a:(n?.slice(0,120)||g)?.toLowerCase();return[{name:l,...h&&{user:h},...t&&{address:t}}]}function vi(e){let[,t,n,r=""]=/^([^,()]+), ?([^,()]*[^,() ])( \(.*\))?$/.exec(e)??[];return t===void 0||n===void 0||Je(n)?e:Ye(n,t.trim())+r}function Ye(e,t){return ze.test(e)&&ze.test(t)?t+e:`${e} ${t}`.trim()}function _i(e){return e.replace(/\+.*/,"").replace(/[._]+/g," ").trim().replace(/(?:^|[ -])[a-z]/g,n=>n.toUpperCase())}var bi=["	",";",",","|"],wi=8,hs=new Set("employee employees person people colleague colleagues member members staff contact participant participants attendee attendees student students recipient recipients mitarbeiter mitarbeiterin teilnehmer".split(" ")),ki={name:"name names fullname displayname namen anzeigename vollstandigername nom noms nomcomplet nombre nombres nombrecompleto nome nomecompleto naam navn namn nimi imieinazwisko jmeno adsoyad adısoyadı hoten hovaten nama имя фио імя піб ονομα ονοματεπωνυμο الاسم اسم الاسمالكامل نام שם שםמלא नाम ชื่อ 姓名 名字 氏名 名前 이름 성명",given:"first firstname givenname forename vorname prenom voornaam fornavn fornamn etunimi imie ad adı الاسمالاول שםפרטי 名",family:"last lastname surname familyname nachname familienname nomdefamille apellido apellidos cognome sobrenome apelido achternaam etternavn efternavn efternamn sukunimi nazwisko prijmeni soyad soyadı фамилия прізвище επωνυμο اسمالعائلة نامخانوادگی שםמשפחה นามสกุล 姓 성",address:"email emails mail emailaddress emailaddresses mailaddress emailadresse emailvalue primaryemail workemail courriel adresseemail correo correoelectronico epost почта электроннаяпочта البريدالالكتروني 邮箱 电子邮件 電子郵件 メール メールアドレス 이메일",user:"user users username usernames login benutzername логин 用户名"},Si=new Map(Object.entries(ki).flatMap(([e,t])=>t.split(" ").map(n=>[bn(n),e])));function gs(e){let t=[...e.split(`
-`).entries()].filter(([,r])=>new RegExp("\\p{L}","u").test(r)),n;for(let[r,o]of t.slice(0,wi)){if(ae(o)!==void 0)break;let i=bi.map(c=>({line:r,separator:c,columns:we(o,c).map(vs)})),[a]=i.sort((c,u)=>_n(u)-_n(c));if(!(!a||!xi(a,we(o,a.separator)))){if(a.columns.length>1&&(_n(a)>1||!n))return a;n??=a}}return n}function xi({columns:e},t){let[n,r]=e.flatMap((i,a)=>i===void 0||i==="user"&&e.length>1?[]:[a]);return n===void 0?!1:r!==void 0||!hs.has(bn(t[n]??""))?!0:(t.slice(0,n).join(" ").match(new RegExp("\\p{L}{3,}","gu"))??[]).length<2}function ys({columns:e},t){if(e.every((i,a)=>i===void 0||i===vs(t[a]??"")))return[];let n=i=>t.find((a,c)=>e[c]===i&&a!=="")??"",r=ae(n("address"))??ae(t.join(" ")),o=n("user");return o.includes(" ")?V(ps(e,n)||o,r):V(ps(e,n),r,o)}function ps(e,t){let n=e.includes("given"),r=e.includes("family");if(n===r)return t("name")||Ye(t("given"),t("family"));let o=t(n?"given":"family"),i=t("name");return i!==o&&` ${i} `.includes(` ${o} `)?i:n?Ye(o,i):Ye(i,o)}function _n({columns:e}){return e.filter(t=>t!==void 0).length}function vs(e){let t=bn(e.replace(/[([][^()[\]]{0,40}[)\]]/g,"")),n=hs.has(t.replace(/^nameof(?:the)?|(?:full)?names?$/,"")),r=n?"name":Si.get(t);return(n||r==="user")&&/\d/.test(e)?void 0:r}function bn(e){return e.normalize("NFKD").toLowerCase().replace(new RegExp("\\P{L}","gu"),"")}var Ei=/^(?:(?:to|cc|bcc|from|an|von|kopie|à|de|para|aan|кому|копия|收件人|抄送|宛先) ?[:：]|[-*•·–>] |\d{1,4}[.)] )/i,Pi=/^(?:subject|date|sent|importance|attachments|betreff|datum|gesendet|objet|envoyé|asunto|fecha|тема|дата|主题|日期|件名) ?[:：]/i,Oi=[new RegExp(`(^|[,;] ?)(${ie.source}) ?\\(([^()@]{1,120})\\)`,"g"),new RegExp(`^()(${ie.source})(?: {1,8}[-–—]|:)? {1,8}(\\p{L}[^@,;|\\t]{0,120})$`,"u")],Ti=/(?:[<[(](?:mailto:)?|mailto:| [-–—] |:) ?$/i,Ai=/^["']? ?[<[(][^\s<>@]{1,72}@/,Ci=/(@[^\s<>@]{1,255})<mailto:[^<>]{1,320}>/g,Mi=/[，、،]/g,Ri=/[；؛]/g;function kn(e){let n=Ii(e.filter(c=>c.trim()!=="")).map(c=>{let u=Ni(c.trim());return{line:c,text:u,cells:Li(u)}}),r=n.map(({cells:c})=>c.filter(Sn)).filter(c=>c.length>1),o=2*r.filter(([c=""])=>wn(c)).length>r.length,i=r.some(([,c=""])=>!wn(c)&&!Je(c)),a={hasWholeNames:o,hasNotes:i,isOnlyLine:n.length===1};return n.map(({line:c,text:u,cells:f})=>({line:c,people:Di(u,f)?Ui(u):Fi(u,f,a)}))}function Ni(e){if(Pi.test(e))return"";let t=e.replace(Ei,"").trim().replace(Ci,"$1").replace(Mi,", ").replace(Ri,";");return t.search(ie)!==0?t:Oi.reduce((n,r)=>n.replace(r,"$1$3 <$2>"),t)}function Ii(e){let t=[];for(let[n,r]of e.entries()){let o=e[n-1]?.trimEnd()??">",a=(/^\s/.test(r)&&r.includes("<")&&/>[,;] /.test(o)||r.trimStart().startsWith("<"))&&!/[>,;]$/.test(o);t.push(a?`${t.pop()} ${r}`:r)}return t}function Li(e){let t=["	",";","|",","].map(n=>we(e,n));return(t.find(n=>n.length>1)??t.flat().slice(0,1)).filter(n=>n!=="")}function Di(e,t){let[n,r]=e.match(ie)??[],o=e.includes("	")&&t.some(Sn);return n!==void 0&&(!t.includes(n)||r!==void 0&&!o)}function Ui(e){let t=[],n=0;for(let{0:i,index:a}of e.matchAll(ie)){let c=e.slice(n,a).replace(/^[>\])]/,"").replace(Ti,"");if(Ai.test(e.slice(a+i.length)))continue;n=a+i.length;let u=we(c.replace(/^[\s,;]+/,""),";"),f=u.pop()??"";t.push(...u.flatMap(l=>V(l)),...V(f,i))}let[,...r]=we(e.slice(n),";"),o=e.match(ie)?.at(-1);return t.length===0?V("",o):[...t,...r.flatMap(i=>V(i))]}function Fi(e,t,{hasWholeNames:n,hasNotes:r,isOnlyLine:o}){let i=ae(e);if(t.length===1)return V(t[0]??"",i);let a=t.filter(Sn),[c="",u=""]=a,f=e.includes("	"),l=!f&&a.length===2&&e.includes(`${c}, ${u}`);if(i===void 0&&!Je(u)&&a.length===t.length){let g=a.every(p=>wn(p)||o&&ze.test(p)&&!f);if(o&&!f&&a.length>2&&/[,;] /.test(e)||g&&(o||!(f||l&&(!n||r))))return a.flatMap(p=>V(p))}return l&&(!n||Je(u))?V(`${c}, ${u}`,i):V(n?c:`${c} ${u}`,i)}function Sn(e){return new RegExp("\\p{L}","u").test(e)&&!/^\S*\d/.test(e)&&ae(e)===void 0}function wn(e){return/[ ,]/.test(e)||ze.test(e)&&e.length>2}var xn=2e5,En=1e3;function _s(e){if(e.length>xn)return;let t={people:[],leftOut:[]},n=new Set;for(let{line:r,people:o}of Bi(ji(ds(e)))){o.length===0&&/[\p{L}\p{N}]/u.test(r)&&t.leftOut.push(r.trim());for(let i of o){let a=`${i.name} ${i.address?.toLowerCase()}`;(i.address===void 0||!n.has(a))&&t.people.push(i),n.add(a)}}return t.people.length>En?void 0:t}function ji(e){return e.normalize("NFC").replace(/[＜＞＠]/g,t=>t.normalize("NFKC")).replace(/\r\n?|[\v\f\u0085\u2028\u2029]/g,`
-`).replace(/[\u00ad\ufeff]|[^\P{Cc}\t\n]/gu,"").replace(new RegExp("\\p{Cs}","gu"),"�").replace(new RegExp("\\p{Zs}","gu")," ")}function Bi(e){let t=gs(e);if(!t)return kn(e.split(`
-`));let n=e.split(`
-`),r=n.slice(0,t.line+1).map(a=>({line:a,people:[]})),o=n.slice(t.line+1);if(t.columns.length===1)return[...r,...kn(o.filter(a=>a.trim()!==n[t.line]?.trim()))];let i=vn(o.join(`
-`),t.separator);return[...r,...i.map(a=>({line:a.join(" "),people:ys(t,a)}))]}var bs=20,ws=7,j=R(history.state?.invitations??{text:"",guests:[],leftOut:[],invited:[],lifeS:0}),ks=new Map;function Ss(e){return yn(e)??ks.get(e)}function ce(e){j.value={...j.value,...e}}function xs(){return Q(()=>{try{history.replaceState({invitations:j.value},"")}catch{}})}async function Es(){let e=_s(j.value.text);if(!e){let n=`${En.toLocaleString()} people and ${xn.toLocaleString()} characters`;throw new P("bad_request",`A list has at most ${n}. Paste it in parts.`)}if(e.people.length===0)throw new P("bad_request","No name or address was found. Write one person on each line.");let t=[];for(let n=0;n<e.people.length;n+=bs)t.push(...await As(e.people.slice(n,n+bs)));ce({guests:t,leftOut:e.leftOut})}async function Ps(e,t,n){let[r]=await As([{name:t,...n&&{user:n},...e.address&&{address:e.address}}]);if(!r||r.problem!==void 0)throw new P("bad_request",r?.problem??"");Ct(e,[r])}function Os(e){Ct(e,[])}function Pn(e){let t=new Set;return e.map(({user:n,problem:r})=>{if(r!==void 0)return r;if(t.has(n))return"Somebody above gets this user name. If this is another person, choose another one.";t.add(n)})}async function Ts(){let{guests:e,invited:t}=j.value,n=Pn(e),r=e.filter((a,c)=>n[c]===void 0);for(let a=0;a<r.length;a+=ws)await $i(r.slice(a,a+ws));let o=new Set(j.value.invited.map(({user:a})=>a)),i=a=>o.has(a.user??"")?{...a,problem:On({user:a.user??"",code:"exists"})}:a;return ce({text:"",leftOut:[],guests:j.value.guests.map(i)}),j.value.invited.length-t.length}async function $i(e){let t=await Promise.all(e.map(hn)),n=e.map(({name:o,user:i},a)=>({name:o,user:i,invitation:t[a]?.invitation})),r=await k("invite",{people:n});for(let[o,i]of e.entries()){let a=r.people[o],c=t[o];a?.link&&a.user&&c?(ks.set(a.user,gn(a.user,a.link,c)),Ct(i,[]),ce({invited:[...j.value.invited,{...i,user:a.user}],lifeS:r.expires_in_s})):a&&Ct(i,[{...i,problem:On(a)}])}}async function As(e){let t=await k("invite/preview",{people:e.map(({name:n,user:r})=>({name:n,user:r}))});return e.map((n,r)=>{let o=t.people[r];return{...n,...o?.user&&{user:o.user},...o?.code&&{problem:On(o)}}})}function On({user:e,code:t,detail:n="",taken_by:r}){return t!=="exists"?n:`The user name ${e} is taken${r===void 0?"":` by ${r}`}. If this is another person, choose another one.`}function Ct(e,t){ce({guests:j.value.guests.flatMap(n=>n===e?t:[n])})}var Hi=20,Ki=120;function Cs(){let{guests:e,leftOut:t,text:n}=j.value,r=D(),[o,i]=M(),a=Pn(e),c=a.filter(l=>l===void 0).length,u=e.length-c,f=async()=>H(`${B(await Ts(),"link is","links are")} made`);return s("section",{"aria-label":"Preview",class:"stack",children:[s("div",{class:"heading",children:s("div",{children:[s(St,{children:c===0?`${B(u,"person has","people have")} no link`:`${B(c,"account")} will be made`}),s("p",{children:["Look at the user names: they never change. ",u>0&&`Correct or leave out the ${u===1?"one":u} marked in red.`]})]})}),s(F,{attempts:r,submit:f,children:s("div",{class:"row-actions",children:[s("button",{type:"submit",class:"button",disabled:c===0,children:[r.isBusy&&s("span",{class:"spinner","aria-hidden":"true"})," Make the links"]}),s("button",{type:"button",class:"button button-quiet",disabled:r.isBusy,onClick:()=>ce({guests:[]}),children:n===""?"Leave them out":"Back to the list"})]})}),s("ul",{class:"card rows",children:e.map((l,g)=>s("li",{class:"row guest",children:[s("div",{class:"row-text",children:[s("strong",{dir:"auto",children:l.name}),s("p",{children:[l.user,l.address].filter(Boolean).join(" · ")}),a[g]!==void 0&&s("p",{class:"is-danger",children:a[g]})]}),s(Te,{icon:"compose",label:`Correct ${l.name}`,disabled:r.isBusy,onClick:()=>i(l)}),s(Te,{icon:"close",label:`Leave out ${l.name}`,disabled:r.isBusy,onClick:()=>Os(l)})]},l))}),t.length>0&&s(qi,{lines:t}),o&&s(Gi,{guest:o,close:()=>i(void 0)})]})}function qi({lines:e}){let t=e.slice(0,Hi).map(n=>jr(n,Ki));return s("div",{class:"card row",children:s("div",{class:"row-text",children:[s("strong",{children:[B(e.length,"line is","lines are")," not taken for a person"]}),s("p",{class:"left-out",children:[...t,...e.length>t.length?["…"]:[]].join(`
-`)})]})})}function Gi({guest:e,close:t}){let n=r=>Ps(e,r("name").trim(),r("user").trim().toLowerCase()).then(t);return s(X,{title:"Correct the names",close:t,children:s(F,{attempts:D(),submit:n,children:[s("label",{children:["Name",s("input",{class:"field",name:"name",required:!0,dir:"auto",autocomplete:"off",maxLength:120,defaultValue:e.name})]}),s("label",{children:["User name",s("input",{class:"field",name:"user",autocomplete:"off",autocapitalize:"off",spellcheck:!1,"aria-describedby":"user-hint",defaultValue:e.user??""})]}),s("p",{id:"user-hint",class:"hint",children:"Small letters a to z, digits and . _ @ + -. If this is empty, it follows from the name."}),s("button",{type:"submit",class:"button",children:"Use these names"})]})})}function Ms(){return I(xs,[]),s(y,{children:[s(W,{title:"Invite people",about:"Each person gets a link, chooses a passkey or a password with it, and stays signed in."}),j.value.guests.length>0?s(Cs,{}):s(Vi,{}),s(Xi,{})]})}function Vi(){let e=D(),{text:t,invited:n}=j.value;return s(F,{class:"card form",attempts:e,submit:Es,children:[s("label",{children:["Names, one on each line",s("textarea",{class:"field",name:"names",rows:n.length>0?3:8,required:!0,spellcheck:!1,placeholder:`Anna Schmidt
-Ben Weber`,"aria-describedby":"names-hint",value:t,onInput:r=>ce({text:r.currentTarget.value})})]}),s("p",{id:"names-hint",class:"hint",children:"You can also paste the recipients of a mail, or rows of a spreadsheet with or without their header. You see the accounts before they are made."}),s("button",{type:"submit",class:"button",children:[e.isBusy&&s("span",{class:"spinner","aria-hidden":"true"})," Check the list"]})]})}function Xi(){let{invited:e,lifeS:t,guests:n}=j.value,r=e.flatMap(c=>{let u=Ss(c.user);return u===void 0?[]:[{...c,link:$e(u)}]});if(r.length===0)return null;let i=["name","user","link",...r.some(({address:c})=>c!==void 0)?["email"]:[]],a=r.map(({name:c,user:u,link:f,address:l=""})=>[c,u,f,l].slice(0,i.length));return s("section",{"aria-label":"Links",class:"stack",children:[s("div",{class:"heading",children:[s("div",{children:[s(St,{isQuiet:n.length>0,children:B(a.length,"link")},n.length===0),s("p",{children:["Send each one in a way that only its person reads: it also opens the messages written before their first sign-in. It works once, within ",_e(t),". Until then, this browser can show it again under Users."]})]}),s("div",{class:"row-actions",children:[s("button",{type:"button",class:"button button-quiet",onClick:()=>Be(a.map(c=>c.map(cn).join("	")).join(`
-`)),children:[s(E,{name:"copy",size:18})," Copy all"]}),s("button",{type:"button",class:"button button-quiet",onClick:()=>kt("iris-invitations.csv",[i,...a]),children:[s(E,{name:"download",size:18})," Save as CSV"]})]})]}),s("table",{class:"card table links",children:[s("thead",{children:s("tr",{children:[s("th",{scope:"col",children:"Person"}),s("th",{scope:"col",children:"Link"})]})}),s("tbody",{children:r.map(({name:c,user:u,link:f,address:l})=>s("tr",{children:[s("th",{scope:"row",children:[s("bdi",{children:c})," ",s("small",{children:u})," ",l&&s("small",{children:l})]}),s("td",{children:s("div",{class:"with-button",children:[s(xt,{label:`Link for ${c}`,address:f}),s(Te,{icon:"copy",label:`Copy the link for ${c}`,onClick:()=>Be(f)})]})})]},u))})]})]})}function Rs(){let e=ye(()=>k("settings")),t=D(),n=async(r,o)=>{let i=r.limits.filter(l=>o(l.key)!==Tn(l)),a=Object.fromEntries(i.map(({key:l})=>[l,o(l)===""?null:Number(o(l))])),c=o("name").trim()||null,u=o("password_recovery")!=="",f=u===r.password_recovery?{}:{password_recovery:u};if(i.length===0&&c===r.name&&u===r.password_recovery)return H("Nothing has changed");e.set(await k("settings/change",{limits:a,...f,...c===r.name?{}:{name:c}})),H("Saved")};return s(y,{children:[s(W,{title:"Limits",about:"Changes apply to everybody within seconds. An empty field means the default."}),s(K,{answer:e,children:r=>s(F,{class:"stack",attempts:t,submit:o=>n(r,o),children:[s("div",{class:"card row",children:[s("div",{class:"row-text",children:[s("label",{for:"name",children:"Name of the organisation"}),s("p",{children:"People see it when they sign in."})]}),s("input",{id:"name",name:"name",class:"field field-name",maxLength:100,defaultValue:r.name??""},r.name)]}),s("div",{class:"card rows",children:r.limits.map(o=>s(zi,{limit:o},`${o.key} ${Tn(o)}`))}),s("div",{class:"card row",children:[s("div",{class:"row-text",children:[s("label",{for:"password_recovery",children:"Passwords bring messages back"}),s("p",{children:"People who lose all devices sign in, and have their messages. But so does whoever steals a password, or guesses one with a copy of the server’s data. Without this, everybody is asked to write down a recovery key, unless a passkey does the job."})]}),s("input",{id:"password_recovery",name:"password_recovery",type:"checkbox",class:"switch",defaultChecked:r.password_recovery},r.password_recovery)]}),s("button",{type:"submit",class:"button",children:"Save"})]})})]})}function zi({limit:e}){let{key:t,title:n,reason:r,min:o,max:i}=e;return s("div",{class:"row",children:[s("div",{class:"row-text",children:[s("label",{for:t,children:n}),s("p",{id:`${t}-reason`,children:[r," The default is ",e.default.toLocaleString(),"."]})]}),s("input",{id:t,name:t,class:"field field-number",type:"number",inputMode:"numeric",min:o,max:i,placeholder:String(e.default),"aria-describedby":`${t}-reason`,defaultValue:Tn(e)})]})}function Tn({is_set:e,value:t}){return e?String(t):""}var[Ji,Yi]=[5e3,500],Zi={starting:"Iris is starting",serving:"Iris is running",read_only:"Iris refuses new messages",waiting:"Iris waits for its database",draining:"Iris is stopping"};function Ns(){let e=ye(()=>k("overview")),{value:t,reload:n}=e;return I(()=>{if(!t)return;let r=setTimeout(()=>{n()},t.backups?.requested?Yi:Ji);return()=>clearTimeout(r)},[t]),s(y,{children:[s(W,{title:"Overview",children:s("a",{class:"button",href:"#invite",children:[s(E,{name:"plus",size:18})," Invite people"]})}),s(K,{answer:e,children:r=>s(y,{children:[s(Qi,{state:r}),s(ea,{state:r}),s(ta,{state:r,backUp:()=>k("back-up").then(n)})]})})]})}function Qi({state:{phase:e,problems:t,cluster:n}}){let r=t.length===0,o=n?`The node ${n.node} and its cores see no problem.`:"Nothing needs your attention.";return s("section",{class:"card","aria-label":"State",children:[s("div",{class:"summary",children:[s("span",{class:`summary-mark ${r?"is-well":"is-unwell"}`,children:s(E,{name:r?"check":"alert",size:24})}),s("div",{role:"status",children:[s("h2",{children:Zi[e]??e}),s("p",{children:r?o:`${B(t.length,"thing needs","things need")} your attention.`})]})]}),t.map(({text:i,remedy:a})=>s("div",{class:"problem",children:[s("strong",{children:s(un,{text:i})}),s("p",{children:s(un,{text:a})})]},i))]})}function ea({state:{users_online:e,devices_online:t,messages_last_minute:n,cluster:r}}){let o=r?` at ${r.node}`:"",i=(a,c,u)=>s("li",{class:"card",children:[s("strong",{children:a.toLocaleString()})," ",a===1?c:u,o]});return s("ul",{class:"figures",children:[e!==null&&i(e,"person is online","people are online"),i(t,"device is connected","devices are connected"),i(n,"message in the last minute","messages in the last minute")]})}function ta({state:e,backUp:t}){let{disk:n,certificate:r,backups:o,cluster:i,now:a}=e;return s("div",{class:"card rows",children:[i&&s(Ze,{icon:"server",title:"Cluster",children:["The figures are those of the node ",i.node,", which has ",B(i.links,"link")," to cores. The problems include those that the cores report."]}),s(Ze,{icon:"disk",title:"Disk",children:n?`${ln(n.free_bytes)} are free. Below ${ln(n.reserve_bytes)}, new messages are refused.`:`This node ${e.has_files?"cannot read how much room is left":"does not keep the data, so it does not know how much room is left"}.`}),r&&s(Ze,{icon:"lock",title:"Certificate",children:[r.ends_at>a?"It is valid until":"It ended on"," ",Jr(r.ends_at),"."," ",r.renews?"The server renews it by itself.":"You have to renew it yourself."]}),s(Ze,{icon:"archive",title:"Backups",action:o&&s(G,{work:t,children:o.requested?"Backing up…":"Back up now"}),children:na(e)}),s(Ze,{icon:"info",title:"Version",children:["This is Iris ",e.version,"."]})]})}function Ze(e){return s("section",{class:"row","aria-label":e.title,children:[s("span",{class:"avatar avatar-s avatar-icon",children:s(E,{name:e.icon,size:18})}),s("div",{class:"row-text",children:[s("h2",{children:e.title}),s("p",{children:e.children})]}),e.action]})}function na({backups:e,has_files:t,now:n}){if(!e)return t?"None are scheduled.":"This node does not keep the data, so it does not know about their backups.";let{every_s:r,newest_at:o,check:i}=e,a=o===null?"There is none yet.":`The last one was made ${be(o,n)}.`,c=i?`The last check ${i.good?"succeeded":"failed"} ${be(i.at,n)}.`:"None has been checked yet.";return`One is due every ${_e(r).replace(/^1 /,"")}. ${a} ${c}`}function Is({title:e,user:t,name:n,save:r,close:o}){return s(X,{title:e,close:o,children:s(F,{attempts:D(),submit:i=>r(i("name")).then(o),children:[s("label",{children:["Display name",s("input",{class:"field",name:"name",required:!0,autofocus:!0,dir:"auto",autocomplete:"off",defaultValue:n})]}),s("p",{class:"form-note",children:["Everybody sees it, also on earlier messages. The user name ",t," stays."]}),s("button",{type:"submit",class:"button",children:"Save"})]})})}var ra={password:"the password",passkey:"a passkey",written_key:"a recovery key"};function An({state:e,ways_back:t}){return e==="active"&&t?.length===0}function Cn(e){return An(e)?`If ${e.name} loses all devices, the messages are lost too. Iris tells ${e.name} how to change that.`:e.ways_back?.length?`After the loss of all devices, ${e.ways_back.map(t=>ra[t]).join(" or ")} brings the messages back.`:""}function Ls({name:e,ways_back:t}){let n=t?.includes("written_key")?", or the recovery key":"",r=t?.some(o=>o!=="written_key")?` If ${e} can still sign in, that brings them back, and no link is needed.`:"";return`Whoever has the link gets this account. Using it replaces the password and the passkeys, and signs out all devices. The link does not bring back earlier messages: that takes a device on which ${e} has read them${n}. Otherwise they are gone for good.${r}`}var sa=200,oa={invited:"Invited",active:"Active",suspended:"Suspended"};function Ds(){let[e,t]=M(""),[n,r]=M("");I(()=>{let i=setTimeout(()=>r(e.trim()),sa);return()=>clearTimeout(i)},[e]);let o=ve(async i=>{let{users:a,next:c}=await k("users",{text:n||void 0,after:i});return{items:a,next:c}},n);return s(y,{children:[s(W,{title:"Users",children:s("a",{class:"button",href:"#invite",children:[s(E,{name:"plus",size:18})," Invite people"]})}),s("label",{class:"search",children:[s(E,{name:"search",size:17}),s("input",{type:"search",placeholder:"Search","aria-label":"Search users",autocomplete:"off",onInput:i=>t(i.currentTarget.value)})]}),s(K,{answer:o,children:({items:i,next:a})=>s(y,{children:[i.length>0&&s("ul",{class:"card rows",children:i.map(c=>s(ia,{user:c},c.user))}),i.length===0&&s("p",{class:"card empty",role:"status",children:"Nobody here has such a name."}),a!==null&&s(G,{work:o.more,children:"Show more"})]})})]})}function ia({user:e}){return s("li",{children:s("a",{class:"row",href:`#users/${e.user}`,children:[s(Oe,{name:e.name,size:"s",online:e.online}),s("span",{class:"row-text",children:[s("strong",{children:e.name}),s("small",{children:[e.user," · ",Rn(e)]})]}),s(Mn,{user:e})]})})}function Mn({user:e}){let{role:t,state:n}=e;return s("span",{class:"tags",children:[t!=="standard"&&s("span",{class:"tag tag-role",children:se[t]}),An(e)&&s("span",{class:"tag is-unwell",children:"No recovery"}),s("span",{class:`tag tag-${n}`,children:oa[n]})]})}function Rn({online:e,last_seen_at:t}){return e?"online":t===null?"never seen":`last seen ${be(t)}`}var aa={standard:"A standard user chats, and cannot open the console.",administrator:"An administrator uses the console, and can take over every account but those of owners with a recovery link.",owner:"An owner can do everything in the console, also erase accounts and take your own role away. An open link of this account ends."};function Us({target:e}){let t=ye(()=>k("user",{target:e})),[n,r]=M(),[o,i]=M(),[a,c]=M(!1),u=(l,g,h)=>async()=>{await k(l,{target:e,...h}),await t.reload(),H(g)},f=async l=>{i(await l()),await t.reload()};return s(y,{children:[s("a",{class:"link",href:"#users",children:[s(E,{name:"back",size:16})," Users"]}),s(W,{title:t.value?.name??e,children:t.value&&(t.value.role!=="owner"||T.role==="owner")&&s(le,{label:"Change the name",onClick:()=>c(!0)})}),s(K,{answer:t,children:l=>{let g={account:l,confirm:r,change:u},h=l.role==="owner"&&T.role!=="owner";return s(y,{children:[s(ca,{account:l}),s(ua,{...g,isProtected:h}),s("h2",{class:"section-title",children:"Access"}),h&&s("p",{class:"card empty",children:"Only an owner can change the account of an owner."}),e===T.user&&s("p",{class:"card empty",children:"Nobody changes their own role or suspends themselves, so an owner always remains."}),!h&&e!==T.user&&s(da,{...g,makeLink:f})]})}}),n&&s($r,{...n,close:()=>r(void 0)}),a&&s(Is,{title:"Change the name",user:e,name:t.value?.name??"",save:l=>u("rename","The name is changed",{name:l})(),close:()=>c(!1)}),o&&!n&&s(ha,{...o,close:()=>i(void 0)})]})}function ca({account:e}){let{user:t,name:n,online:r,password:o,passkeys:i,link_expires_at:a}=e,c=[...o?["a password"]:[],...i>0?[B(i,"passkey")]:[]];return s("div",{class:"card row",children:[s(Oe,{name:n,size:"l",online:r}),s("div",{class:"row-text",children:[s("strong",{children:[t," · ",Rn(e)]}),s("p",{children:[c.length>0?`Signs in with ${c.join(" or ")}.`:"Has not chosen a password or passkey yet.",a!==null&&` A link is open until ${We(a)}.`]}),Cn(e)!==""&&s("p",{children:Cn(e)}),s("a",{class:"link",href:`#audit/${t}`,children:"Changes of this account"})]}),s(Mn,{user:e})]})}function ua({account:{name:e,devices:t},confirm:n,change:r,isProtected:o}){let i=({device:u,label:f})=>n({title:`Sign out ${f??u}?`,text:`This is for a device that ${e} no longer uses. It gets no new messages, and a browser deletes its copy when it next connects. The messages written on it stay as they are. If somebody else may have it, choose “Lost or stolen” instead: you cannot choose that later.`,verb:"Sign out this device",work:r("revoke-device","The device is signed out",{device:u,lost:!1})}),a=({device:u,label:f})=>n({title:`Is ${f??u} lost or stolen?`,text:`The device is locked out at once. When ${e} next opens Iris on another device, everybody also sees a warning on all messages written on this one, even those that ${e} wrote. This cannot be undone. If ${e} merely no longer uses it, choose “Sign out” instead.`,verb:"Revoke as lost or stolen",work:r("revoke-device","The device is locked out",{device:u,lost:!0})}),c=()=>n({title:`Sign ${e} out everywhere?`,text:`Every device has to sign in again, and keeps its messages. ${e} can then revoke a lost one as lost or stolen. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.`,verb:"Sign out everywhere",work:r("sign-out","All devices are signed out")});return s(y,{children:[s("h2",{class:"section-title",children:"Devices"}),t.length===0&&s("p",{class:"card empty",children:[e," has no device."]}),t.length>0&&s("ul",{class:"card rows",children:[t.map(u=>s(ue,{title:u.label??u.device,text:la(u),children:!o&&s(y,{children:[s("button",{type:"button",class:"button button-quiet","aria-label":`Sign out ${u.label??u.device}`,onClick:()=>i(u),children:"Sign out"}),s("button",{type:"button",class:"button button-quiet is-danger","aria-label":`Lost or stolen: ${u.label??u.device}`,onClick:()=>a(u),children:"Lost or stolen"})]})},u.device)),!o&&s(ue,{title:"All devices",text:"For when you do not know which one is lost.",children:s(le,{label:"Sign out everywhere",onClick:c})})]})]})}function la({online:e,last_login_at:t,session:n}){return`${e?"Connected.":t?`Last connected ${be(t)}.`:"Never connected."} ${n?`Signed in since ${We(n.created_at)}.`:"Signed out, or uses a token."}`}function da(e){let{account:t,confirm:n,change:r,makeLink:o}=e,{name:i,state:a}=t;if(a==="suspended")return s(pa,{...e});let c=()=>n({title:`Make a link for ${i}?`,text:Ls(t),verb:"Make the link",isHarmless:!0,work:()=>o(()=>k("recover",{target:t.user}))}),u=()=>n({title:`Suspend ${i}?`,text:`${i} is signed out everywhere at once, cannot sign in, leaves all groups and is no longer found. The messages stay. You can undo this, but groups have to add ${i} anew.`,verb:"Suspend",work:r("suspend",`${i} is suspended`)});return s("ul",{class:"card rows",children:[s(ma,{...e}),a==="invited"?s(fa,{...e}):s(ue,{title:"Recovery",text:"For somebody who cannot sign in any more.",children:s(le,{label:"Make a recovery link",onClick:c})}),s(ue,{title:"Suspension",text:"For somebody who leaves.",children:s(le,{label:"Suspend",isDanger:!0,onClick:u})})]})}function fa({account:{user:e,name:t},confirm:n,makeLink:r}){let o=as(e);return s(ue,{title:"Invitation",text:o?"Send the link again if it has expired or was mislaid. Replace it if somebody else may have it.":"Only the browser that has made the link can send it again. Here you can replace it.",children:[o&&s(G,{work:()=>r(()=>cs(e)),children:"Send again"}),s(le,{label:"Replace",onClick:()=>n({title:`Replace the link for ${t}?`,text:`The former link ends. ${t} can then read the messages written so far only once their author or another member is online. Whoever has the new link gets this account.`,verb:"Replace the link",isHarmless:!0,work:()=>r(()=>us(e))})})]})}function ma({account:{name:e,role:t},confirm:n,change:r}){let o=["standard","administrator","owner"].filter(a=>a!==t&&(a!=="owner"||T.role==="owner")),i=a=>n({title:`Make ${e} ${se[a].toLowerCase()}?`,text:`${aa[a]} The change applies at once.`,verb:"Change the role",isHarmless:!0,work:r("role","The role is changed",{role:a})});return s(ue,{title:"Role",text:`${se[t]}.`,children:o.map(a=>s(le,{label:`Make ${se[a].toLowerCase()}`,onClick:()=>i(a)},a))})}function pa({account:{user:e,name:t},confirm:n,change:r}){let o=()=>n({title:`Let ${t} in again?`,text:`The password and the passkeys work again, and the direct chats are there. Groups have to add ${t} anew.`,verb:"Resume",isHarmless:!0,work:r("resume",`${t} can sign in again`)}),i=()=>n({title:`Erase ${t}?`,text:"This cannot be undone. Name, password, passkeys, devices and inbox are deleted. Others keep the messages, from “Former colleague”. The user name is never given out again.",verb:"Erase for ever",word:e,work:async()=>{await k("users/erase",{target:e}),location.replace("#users"),H(`${t} is erased`)}});return s("ul",{class:"card rows",children:[s(ue,{title:"Suspension",text:`${t} cannot sign in.`,children:s(le,{label:"Resume",onClick:o})}),s(ue,{title:"Erasure",text:"An owner can erase an account 30 days after its suspension.",children:T.role==="owner"&&s(le,{label:"Erase",isDanger:!0,onClick:i})})]})}function ha({link:e,expires_in_s:t,close:n}){let r=e.includes("&key=");return s(X,{title:r?"The link is ready":"The link is made",close:n,children:s("div",{class:"form",children:[s("p",{children:["It works once, within ",_e(t),r?"":", and is not shown again",". Send it in a way that only its person reads."]}),s(xt,{label:"Link",address:$e(e)}),s("button",{type:"button",class:"button",autofocus:!0,onClick:()=>Be($e(e)),children:[s(E,{name:"copy",size:18})," Copy the link"]})]})})}function ue({title:e,text:t,children:n}){return s("li",{class:"row",children:[s("div",{class:"row-text",children:[s("strong",{children:e}),s("p",{children:t})]}),s("div",{class:"row-actions",children:n})]})}function le({label:e,isDanger:t,onClick:n}){return s("button",{type:"button",class:`button button-quiet${t?" is-danger":""}`,onClick:n,children:e})}var ga=[{name:"overview",title:"Overview",icon:"pulse"},{name:"users",title:"Users",icon:"person"},{name:"groups",title:"Groups",icon:"people"},{name:"limits",title:"Limits",icon:"settings"},{name:"audit",title:"Audit log",icon:"list"}],Nn=R(location.hash);function ya(){let[e="",t=""]=Nn.value.slice(1).split("/"),n=e==="invite"?"users":e||"overview";return s("div",{class:"console",children:[s("header",{class:"console-head",children:[s(tn,{}),s("strong",{children:"Console"}),s("a",{class:"link",href:"/",children:[s(E,{name:"back",size:16})," Chats"]})]}),s("nav",{"aria-label":"Console",children:[ga.map(r=>s("a",{href:`#${r.name}`,"aria-current":r.name===n?"page":void 0,children:[s(E,{name:r.icon})," ",r.title]},r.name)),s("small",{children:[T.user," · ",se[T.role]]})]}),s("main",{children:[s("div",{class:"stack",children:s(va,{name:e,user:t})},Nn.value),s(Wr,{}),s(wt,{})]})]})}function va({name:e,user:t}){switch(e){case"users":return t===""?s(Ds,{}):s(Us,{target:t});case"invite":return s(Ms,{});case"groups":return s(es,{});case"limits":return s(Rs,{});case"audit":return s(Zr,{target:t});default:return s(Ns,{})}}function In({title:e,text:t}){return s("main",{class:"screen",children:[s(tn,{size:64}),s("h1",{children:e}),s("p",{children:t}),s("a",{class:"button",href:"/",children:"Go to the chats"})]})}async function _a(){return await zr()?T.role==="standard"?s(In,{title:"This page is for administrators",text:`An owner can give ${T.user} that role.`}):(xr(T.user),ls().catch(()=>{}),s(ya,{})):s(In,{title:"Sign in first",text:"The console needs the account of an owner or administrator."})}qr();kr();addEventListener("hashchange",()=>{z.value?.answer("closed"),Nn.value=location.hash,document.querySelector("main")?.scrollTo(0,0)});_a().catch(e=>s(In,{title:"The console cannot start",text:Ee(e)})).then(e=>zn(e,document.getElementById("app")??document.body));
+var ae=class{constructor(e){this.value=e}valueOf(){return this.value}},O=class extends ae{constructor(e="???"){super(e)}toString(e){return`{${this.value}}`}},X=class extends ae{constructor(e,n={}){super(e),this.opts=n}toString(e){if(e)try{return e.memoizeIntlObject(Intl.NumberFormat,this.opts).format(this.value)}catch(n){e.reportError(n)}return this.value.toString(10)}},ce=class t extends ae{static supportsValue(e){if(typeof e=="number"||e instanceof Date)return!0;if(e instanceof ae)return t.supportsValue(e.valueOf());if("Temporal"in globalThis){let n=globalThis.Temporal;if(e instanceof n.Instant||e instanceof n.PlainDateTime||e instanceof n.PlainDate||e instanceof n.PlainMonthDay||e instanceof n.PlainTime||e instanceof n.PlainYearMonth)return!0}return!1}constructor(e,n={}){e instanceof t?(n={...e.opts,...n},e=e.value):e instanceof ae&&(e=e.valueOf()),typeof e=="object"&&"calendarId"in e&&n.calendar===void 0&&(n={...n,calendar:e.calendarId}),super(e),this.opts=n}[Symbol.toPrimitive](e){return e==="string"?this.toString():this.toNumber()}toNumber(){let e=this.value;if(typeof e=="number")return e;if(e instanceof Date)return e.getTime();if("epochMilliseconds"in e)return e.epochMilliseconds;if("toZonedDateTime"in e)return e.toZonedDateTime("UTC").epochMilliseconds;throw new TypeError("Unwrapping a non-number value as a number")}toString(e){if(e)try{return e.memoizeIntlObject(Intl.DateTimeFormat,this.opts).format(this.value)}catch(n){e.reportError(n)}return typeof this.value=="number"||this.value instanceof Date?new Date(this.value).toISOString():this.value.toString()}};var hr=100,Ns="⁨",Ls="⁩";function Ds(t,e,n){if(n===e||n instanceof X&&e instanceof X&&n.value===e.value)return!0;if(e instanceof X&&typeof n=="string"){let r=t.memoizeIntlObject(Intl.PluralRules,e.opts).select(e.value);if(n===r)return!0}return!1}function gr(t,e,n){return e[n]?Ne(t,e[n].value):(t.reportError(new RangeError("No default")),new O)}function rn(t,e){let n=[],r=Object.create(null);for(let s of e)s.type==="narg"?r[s.name]=Ve(t,s.value):n.push(Ve(t,s));return{positional:n,named:r}}function Ve(t,e){switch(e.type){case"str":return e.value;case"num":return new X(e.value,{minimumFractionDigits:e.precision});case"var":return Us(t,e);case"mesg":return Fs(t,e);case"term":return js(t,e);case"func":return Bs(t,e);case"select":return $s(t,e);default:return new O}}function Us(t,{name:e}){let n;if(t.params)if(Object.prototype.hasOwnProperty.call(t.params,e))n=t.params[e];else return new O(`$${e}`);else if(t.args&&Object.prototype.hasOwnProperty.call(t.args,e))n=t.args[e];else return t.reportError(new ReferenceError(`Unknown variable: $${e}`)),new O(`$${e}`);if(n instanceof ae)return n;switch(typeof n){case"string":return n;case"number":return new X(n);case"object":if(ce.supportsValue(n))return new ce(n);default:return t.reportError(new TypeError(`Variable type not supported: $${e}, ${typeof n}`)),new O(`$${e}`)}}function Fs(t,{name:e,attr:n}){let r=t.bundle._messages.get(e);if(!r)return t.reportError(new ReferenceError(`Unknown message: ${e}`)),new O(e);if(n){let s=r.attributes[n];return s?Ne(t,s):(t.reportError(new ReferenceError(`Unknown attribute: ${n}`)),new O(`${e}.${n}`))}return r.value?Ne(t,r.value):(t.reportError(new ReferenceError(`No value: ${e}`)),new O(e))}function js(t,{name:e,attr:n,args:r}){let s=`-${e}`,i=t.bundle._terms.get(s);if(!i)return t.reportError(new ReferenceError(`Unknown term: ${s}`)),new O(s);if(n){let l=i.attributes[n];if(l){t.params=rn(t,r).named;let u=Ne(t,l);return t.params=null,u}return t.reportError(new ReferenceError(`Unknown attribute: ${n}`)),new O(`${s}.${n}`)}t.params=rn(t,r).named;let c=Ne(t,i.value);return t.params=null,c}function Bs(t,{name:e,args:n}){let r=t.bundle._functions[e];if(!r)return t.reportError(new ReferenceError(`Unknown function: ${e}()`)),new O(`${e}()`);if(typeof r!="function")return t.reportError(new TypeError(`Function ${e}() is not callable`)),new O(`${e}()`);try{let s=rn(t,n);return r(s.positional,s.named)}catch(s){return t.reportError(s),new O(`${e}()`)}}function $s(t,{selector:e,variants:n,star:r}){let s=Ve(t,e);if(s instanceof O)return gr(t,n,r);for(let i of n){let c=Ve(t,i.key);if(Ds(t,s,c))return Ne(t,i.value)}return gr(t,n,r)}function on(t,e){if(t.dirty.has(e))return t.reportError(new RangeError("Cyclic reference")),new O;t.dirty.add(e);let n=[],r=t.bundle._useIsolating&&e.length>1;for(let s of e){if(typeof s=="string"){n.push(t.bundle._transform(s));continue}if(t.placeables++,t.placeables>hr)throw t.dirty.delete(e),new RangeError(`Too many placeables expanded: ${t.placeables}, max allowed is ${hr}`);r&&n.push(Ns),n.push(Ve(t,s).toString(t)),r&&n.push(Ls)}return t.dirty.delete(e),n.join("")}function Ne(t,e){return typeof e=="string"?t.bundle._transform(e):on(t,e)}var xt=class{constructor(e,n,r){this.dirty=new WeakSet,this.params=null,this.placeables=0,this.bundle=e,this.errors=n,this.args=r}reportError(e){if(!this.errors||!(e instanceof Error))throw e;this.errors.push(e)}memoizeIntlObject(e,n){let r=this.bundle._intls.get(e);r||(r={},this.bundle._intls.set(e,r));let s=JSON.stringify(n);return r[s]||(r[s]=new e(this.bundle.locales,n)),r[s]}};function sn(t,e){let n=Object.create(null);for(let[r,s]of Object.entries(t))e.includes(r)&&(n[r]=s.valueOf());return n}var yr=["unitDisplay","currencyDisplay","useGrouping","minimumIntegerDigits","minimumFractionDigits","maximumFractionDigits","minimumSignificantDigits","maximumSignificantDigits"];function _r(t,e){let n=t[0];if(n instanceof O)return new O(`NUMBER(${n.valueOf()})`);if(n instanceof X)return new X(n.valueOf(),{...n.opts,...sn(e,yr)});if(n instanceof ce)return new X(n.toNumber(),{...sn(e,yr)});throw new TypeError("Invalid argument to NUMBER")}var Ws=["dateStyle","timeStyle","fractionalSecondDigits","dayPeriod","hour12","weekday","era","year","month","day","hour","minute","second","timeZoneName"];function vr(t,e){let n=t[0];if(n instanceof O)return new O(`DATETIME(${n.valueOf()})`);if(n instanceof ce||n instanceof X)return new ce(n,sn(e,Ws));throw new TypeError("Invalid argument to DATETIME")}var br=new Map;function wr(t){let e=Array.isArray(t)?t.join(" "):t,n=br.get(e);return n===void 0&&(n=new Map,br.set(e,n)),n}var Ze=class{constructor(e,{functions:n,useIsolating:r=!0,transform:s=i=>i}={}){this._terms=new Map,this._messages=new Map,this.locales=Array.isArray(e)?e:[e],this._functions={NUMBER:_r,DATETIME:vr,...n},this._useIsolating=r,this._transform=s,this._intls=wr(e)}hasMessage(e){return this._messages.has(e)}getMessage(e){return this._messages.get(e)}addResource(e,{allowOverrides:n=!1}={}){let r=[];for(let s=0;s<e.body.length;s++){let i=e.body[s];if(i.id.startsWith("-")){if(n===!1&&this._terms.has(i.id)){r.push(new Error(`Attempt to override an existing term: "${i.id}"`));continue}this._terms.set(i.id,i)}else{if(n===!1&&this._messages.has(i.id)){r.push(new Error(`Attempt to override an existing message: "${i.id}"`));continue}this._messages.set(i.id,i)}}return r}formatPattern(e,n=null,r=null){if(typeof e=="string")return this._transform(e);let s=new xt(this,r,n);try{return on(s,e).toString(s)}catch(i){if(s.errors&&i instanceof Error)return s.errors.push(i),new O().toString(s);throw i}}};var an=/^(-?[a-zA-Z][\w-]*) *= */gm,kr=/\.([a-zA-Z][\w-]*) *= */y,Ks=/\*?\[/y,cn=/(-?[0-9]+(?:\.([0-9]+))?)/y,Hs=/([a-zA-Z][\w-]*)/y,Sr=/([$-])?([a-zA-Z][\w-]*)(?:\.([a-zA-Z][\w-]*))?/y,qs=/^[A-Z][A-Z0-9_-]*$/,Et=/([^{}\n\r]+)/y,Gs=/([^\\"\n\r]*)/y,xr=/\\([\\"])/y,Er=/\\u([a-fA-F0-9]{4})|\\U([a-fA-F0-9]{6})/y,zs=/^\n+/,Pr=/ +$/,Xs=/ *\r?\n/g,Vs=/( *)$/,Zs=/{\s*/y,Or=/\s*}/y,Js=/\[\s*/y,Ys=/\s*] */y,Qs=/\s*\(\s*/y,ei=/\s*->\s*/y,ti=/\s*:\s*/y,ni=/\s*,?\s*/y,ri=/\s+/y,Je=class{constructor(e){this.body=[],an.lastIndex=0;let n=0;for(;;){let h=an.exec(e);if(h===null)break;n=an.lastIndex;try{this.body.push(u(h[1]))}catch(v){if(v instanceof SyntaxError)continue;throw v}}function r(h){return h.lastIndex=n,h.test(e)}function s(h,v){if(e[n]===h)return n++,!0;if(v)throw new v(`Expected ${h}`);return!1}function i(h,v){if(r(h))return n=h.lastIndex,!0;if(v)throw new v(`Expected ${h.toString()}`);return!1}function c(h){h.lastIndex=n;let v=h.exec(e);if(v===null)throw new SyntaxError(`Expected ${h.toString()}`);return n=h.lastIndex,v}function l(h){return c(h)[1]}function u(h){let v=d(),x=m();if(v===null&&Object.keys(x).length===0)throw new SyntaxError("Expected message value or attributes");return{id:h,value:v,attributes:x}}function m(){let h=Object.create(null);for(;r(kr);){let v=l(kr),x=d();if(x===null)throw new SyntaxError("Expected attribute value");h[v]=x}return h}function d(){let h;if(r(Et)&&(h=l(Et)),e[n]==="{"||e[n]==="}")return y(h?[h]:[],1/0);let v=Xe();return v?h?y([h,v],v.length):(v.value=pe(v.value,zs),y([v],v.length)):h?pe(h,Pr):null}function y(h=[],v){for(;;){if(r(Et)){h.push(l(Et));continue}if(e[n]==="{"){h.push(g());continue}if(e[n]==="}")throw new SyntaxError("Unbalanced closing brace");let ie=Xe();if(ie){h.push(ie),v=Math.min(v,ie.length);continue}break}let x=h.length-1,H=h[x];typeof H=="string"&&(h[x]=pe(H,Pr));let W=[];for(let ie of h)ie instanceof Pt&&(ie=ie.value.slice(0,ie.value.length-v)),ie&&W.push(ie);return W}function g(){i(Zs,SyntaxError);let h=f();if(i(Or))return h;if(i(ei)){let v=k();return i(Or,SyntaxError),{type:"select",selector:h,...v}}throw new SyntaxError("Unclosed placeable")}function f(){if(e[n]==="{")return g();if(r(Sr)){let[,h,v,x=null]=c(Sr);if(h==="$")return{type:"var",name:v};if(i(Qs)){let H=_();if(h==="-")return{type:"term",name:v,attr:x,args:H};if(qs.test(v))return{type:"func",name:v,args:H};throw new SyntaxError("Function names must be all upper-case")}return h==="-"?{type:"term",name:v,attr:x,args:[]}:{type:"mesg",name:v,attr:x}}return b()}function _(){let h=[];for(;;){switch(e[n]){case")":return n++,h;case void 0:throw new SyntaxError("Unclosed argument list")}h.push(E()),i(ni)}}function E(){let h=f();return h.type!=="mesg"?h:i(ti)?{type:"narg",name:h.name,value:b()}:h}function k(){let h=[],v=0,x;for(;r(Ks);){s("*")&&(x=v);let H=P(),W=d();if(W===null)throw new SyntaxError("Expected variant value");h[v++]={key:H,value:W}}if(v===0)return null;if(x===void 0)throw new SyntaxError("Expected default variant");return{variants:h,star:x}}function P(){i(Js,SyntaxError);let h;return r(cn)?h=I():h={type:"str",value:l(Hs)},i(Ys,SyntaxError),h}function b(){if(r(cn))return I();if(e[n]==='"')return M();throw new SyntaxError("Invalid expression")}function I(){let[,h,v=""]=c(cn),x=v.length;return{type:"num",value:parseFloat(h),precision:x}}function M(){s('"',SyntaxError);let h="";for(;;){if(h+=l(Gs),e[n]==="\\"){h+=ze();continue}if(s('"'))return{type:"str",value:h};throw new SyntaxError("Unclosed string literal")}}function ze(){if(r(xr))return l(xr);if(r(Er)){let[,h,v]=c(Er),x=parseInt(h||v,16);return x<=55295||57344<=x?String.fromCodePoint(x):"�"}throw new SyntaxError("Unknown escape sequence")}function Xe(){let h=n;switch(i(ri),e[n]){case".":case"[":case"*":case"}":case void 0:return!1;case"{":return se(e.slice(h,n))}return e[n-1]===" "?se(e.slice(h,n)):!1}function pe(h,v){return h.replace(v,"")}function se(h){let v=h.replace(Xs,`
+`),x=Vs.exec(h)[1].length;return new Pt(v,x)}}},Pt=class{constructor(e,n){this.value=e,this.length=n}};var oi={en:"English",de:"Deutsch"},Le=ln("en",`list-chats = Chats
+list-all-chats = All chats
+list-archived = Archived
+list-settings = Settings
+list-new-chat = New chat
+list-search = Search
+list-search-label = Search chats
+list-server-too-old = The server is too old to encrypt. Your messages wait, unless you choose to send them without encryption.
+list-offline = Offline. Messages are sent when you are back.
+list-connecting = Connecting…
+list-mentioned = You were mentioned
+list-unread = { $count } unread
+list-draft = Draft:
+list-lost = Lost by the server
+list-invited = You are invited
+list-unreadable = A message that the server cannot read
+list-no-messages = No messages yet
+list-loading = Loading chats
+list-no-archived = No archived chats.
+list-no-chats = No chats yet.
+list-start = Start a chat
+search-in-chat = Search in this chat
+search-text = Text to find
+search-position = { $at } of { $count }
+search-none = None
+search-older = Older
+search-newer = Newer
+search-end = End search
+search-messages = Messages
+search-running = Searching…
+search-nothing = Nothing found for “{ $text }”.
+search-count =
+    { $count ->
+        [one] 1 message found
+       *[other] { $count } messages found
+    }
+search-newest-only = These are the newest { $count } matches. Type more to find older ones.
+search-since = Searched back to { $time }. Older messages are not on this device yet.
+chat-with = Chat with { $name }
+chat-about = About { $name }
+chat-info = Info
+chat-unnamed-group = Group
+chat-members =
+    { $count ->
+        [one] 1 member
+       *[other] { $count } members
+    }
+chat-online = online
+chat-suspended = account suspended
+chat-typing = typing…
+chat-typing-names =
+    { $count ->
+        [one] { $names } is typing…
+       *[other] { $names } are typing…
+    }
+chat-invited = You are invited to this group.
+chat-join = Join
+chat-decline = Decline
+chat-decline-title = Decline the invitation?
+chat-decline-text = To join “{ $name }” later, you need a new invitation.
+chat-decline-verb = Decline it
+chat-gone = You are not in this group any more.
+chat-blocked = You blocked { $name }.
+chat-unblock = Unblock
+chat-only-admins = Only admins write in this group.
+chat-none-open = No chat is open
+chat-pick = Pick a chat
+chat-pick-hint = Your conversations are on the left.
+chat-hello = Hello, { $name }
+chat-hello-hint = Write to anybody on this server by their name.
+chat-messages-with = Messages with { $name }
+chat-loading-messages = Loading messages
+chat-say-hello = Say hello to { $name }
+chat-beginning = The beginning of your chat with { $name }
+chat-beginning-of-group = The beginning of { $name }
+chat-unread-line = New messages
+chat-new-messages = { $count } new messages
+chat-to-newest = To the newest message
+chat-fetching = Fetching older messages…
+chat-fetching-left = { $count } left
+chat-older-offline = Older messages come when you are online again.
+chat-jump-offline = That message is not on this device. Try again when you are online.
+chat-jump-gone = That message is not available.
+chat-drop = Drop files to send them to { $name }
+chat-plain-text-ends = Older messages are not encrypted. From here on, they are.
+chat-review = Review
+chat-brought-back = { $name } was no longer in this group, but the server was restored from a backup that still lists them. They read along until they are removed again.
+chat-brought-back-encrypted = { $name } was no longer in this group, but the server was restored from a backup that still lists them. They cannot read what you write.
+chat-restored = The server was restored from a backup. Missing messages come back as their senders connect.
+chat-connected-again = Connected again
+chat-send-failed = A message to { $name } could not be sent
+chat-change-failed = Your change in the chat with { $name } was not made. { $reason }
+message-label = { $author }: { $text }, { $time }
+message-you = You
+message-edited = edited
+message-expires = Disappears on { $time }
+message-deleted = This message was deleted
+message-deleted-by-you = You deleted this message
+message-deleted-by = { $name } deleted this message as an admin
+message-removed = Removed on the server
+message-lost = Messages are missing here: the server cannot read them any more
+message-unverified = Sender not verified: { $text }
+message-doubt = This may not be from { $name }: the device that sent it was reported lost, or could not be verified. Do not rely on it.
+message-doubt-own = This may not be from you: the device that sent it was reported lost, or could not be verified. Do not rely on it.
+message-own-no-key = This device cannot open this message.
+message-other-kind = Message of kind { $kind }; this client cannot show it.
+unreadable-waiting = Waiting for this message. It appears when its sender is next online.
+unreadable-no_key = This device cannot open this message. If you need it, ask the sender to send it again.
+unreadable-unsupported = This version of Iris cannot show this message.
+unreadable-rejected = Not shown: this message may be forged.
+message-not-sent = Not sent. { $reason }
+message-send-again = Send again
+message-discard = Delete
+message-yours-of = Your message of { $time }
+message-lost-by-restore = Lost by the server, which was restored from a backup.
+message-copy-code = Copy the code
+message-not-copied = This browser does not let Iris copy. Select the text, and copy it yourself.
+ticks-waiting = Sending
+ticks-queued = Queued
+ticks-sent = Sent
+ticks-delivered = Delivered
+ticks-read = Read
+ticks-failed = Not sent
+quote-jump = Go to this message
+quote-missing = Message not available
+quote-deleted = Deleted message
+reaction-by = { $emoji }: { $names }
+reaction-others = { $count } more
+reaction-added = You reacted with { $emoji }
+reaction-removed = You took back { $emoji }
+reaction-too-many = You can give a message { $count } reactions. Take one back first.
+menu-open = Message menu
+menu-react = React
+menu-all-emoji = All emoji
+menu-reply = Reply
+menu-edit = Edit
+menu-copy = Copy text
+menu-save = Save file
+menu-forward = Forward
+menu-readers = Who has read it
+menu-reactions = Reactions
+menu-delete = Delete for everybody
+delete-title = Delete this message?
+delete-own = It is removed from the server and from everybody’s devices, and a note takes its place. Somebody may have read or copied it already.
+delete-as-admin = This message of { $name } is removed from the server and from everybody’s devices. All members see that you deleted it.
+forward-title = Forward to
+forward-search = Find a chat
+forward-no-chat = No chat has such a name.
+forward-done = Forwarded to { $names }
+info-title = About this message
+info-read-by = Read by
+info-delivered-to = Delivered to
+info-counts = Read by { $read } of { $members }. People who have turned off read receipts do not count as readers.
+info-loading = Asking the server…
+info-offline = You see who has read it when you are online again.
+composer-placeholder = Message
+composer-label = Message to { $name }
+composer-send = Send
+composer-emoji = Emoji
+composer-mention = People to mention
+composer-replying = Reply to { $name }
+composer-replying-to-self = Reply to yourself
+composer-editing = Edit message
+composer-cancel-reply = Cancel the reply
+composer-cancel-edit = Cancel the edit
+emoji-search = Search emoji
+emoji-tone = Skin tone
+emoji-loading = Loading emoji…
+emoji-failed = The emoji did not arrive. Check your connection, and open this again.
+emoji-found =
+    { $count ->
+        [one] 1 emoji found
+       *[other] { $count } emoji found
+    }
+timer-setting = Disappearing messages
+timer-hint = New messages are deleted for everybody, this long after they are sent.
+timer-admins-only = Only admins change this.
+timer-off = Off
+timer-mark = Disappearing messages: { $duration }
+timer-set-by = { $name } set disappearing messages to { $duration }
+timer-set-by-you = You set disappearing messages to { $duration }
+timer-off-by = { $name } turned off disappearing messages
+timer-off-by-you = You turned off disappearing messages
+error-not_supported = This needs an encrypted chat, and a server that is up to date.
+error-unknown_message = That message is not in the chat any more.
+error-too_many_edits = A message can be edited 30 times. Write a new one.
+error-invalid_reaction = A message takes up to 8 reactions of yours.
+error-invalid_timer = A timer lasts from 1 hour to 90 days.
+console-invitation = Invitation
+console-recovery-link = Recovery link
+console-change-of-name = Change of name
+console-change-of-role = Change of role
+console-suspension = Suspension
+console-resumption = Resumption
+console-erasure = Erasure
+console-lost-or-stolen-device = Lost or stolen device
+console-sign-out-of-device = Sign-out of a device
+console-sign-out-everywhere = Sign-out everywhere
+console-new-owner-of-group = New owner of a group
+console-change-of-limits = Change of limits
+console-backup = Backup
+console-revocation-of-token = Revocation of a token
+console-rotation-of-key = Rotation of a key
+console-change-of-cluster = Change of the cluster
+console-end-of-isolation = End of an isolation
+console-move-to-another-region = Move to another region
+console-salvage-from-lost-region = Salvage from a lost region
+console-end-of-upgrade = End of an upgrade
+console-drill-of-overload = Drill of overload
+console-refused = Refused
+console-result-unknown = Result unknown
+console-audit-log = Audit log
+console-every-change-by-administrator = Every change by an administrator, in the console or on the server. Nobody can edit it.
+console-no-entry-matches = No entry matches.
+console-no-recent-entry-matches = No recent entry matches.
+console-show-older-entries = Show older entries
+console-by = By
+console-about = About
+console-action = Action
+console-all = All
+console-filter = Filter
+console-time = Time
+console-save-as-csv = Save as CSV
+console-there-older-entries-save = There are older entries: save them, too
+console-groups-without-owner = Groups without an owner
+console-when-owner-suspended-member = When an owner is suspended, a member normally takes over. Here you choose one if that has not happened.
+console-every-group-has-owner = Every group has an owner.
+console-all-groups-so-far = All groups so far have an owner.
+console-it-has-no-owner = It has no owner.
+console-its-owner-cannot-sign = Its owner, { $owner }, cannot sign in.
+console-for = for { $title }
+console-choose-owner = Choose an owner{ $group }
+console-look-at-more-groups = Look at more groups
+console-owns = { $name } owns { $title }
+console-new-owner-of = New owner of { $title }
+console-owner-can-remove-members = The owner can remove members and change the group. All members see your choice.
+console-list-more-members = List more members
+console-make-owner = Make owner
+console-people-and-characters = { $people } people and { $characters } characters
+console-list-at-most-paste = A list has at most { $limits }. Paste it in parts.
+console-no-name-or-address = No name or address was found. Write one person on each line.
+console-somebody-above-gets-user = Somebody above gets this user name. If this is another person, choose another one.
+console-by-name = {" "}by { $name }
+console-user-name-taken-if = The user name { $user } is taken{ $by }. If this is another person, choose another one.
+console-link-browser-kept-used = The link that this browser has kept was used or replaced meanwhile.
+console-each-person-gets-link = Each person gets a link, chooses a passkey or a password with it, and stays signed in.
+console-names-one-on-each = Names, one on each line
+console-can-also-paste-recipients = You can also paste the recipients of a mail, or rows of a spreadsheet with or without their header. You see the accounts before they are made.
+console-check-list = Check the list
+console-links = Links
+console-send-each-one-in = Send each one in a way that only its person reads: it also opens the messages written before their first sign-in. It works once, within { $duration }. Until then, this browser can show it again under Users.
+console-copy-all = Copy all
+console-person = Person
+console-link = Link
+console-link-for = Link for { $name }
+console-copy-link-for = Copy the link for { $name }
+console-nothing-has-changed = Nothing has changed
+console-saved = Saved
+console-limits = Limits
+console-changes-apply-everybody-within = Changes apply to everybody within seconds. An empty field means the default.
+console-name-of-organisation = Name of the organisation
+console-people-see-when-they = People see it when they sign in.
+console-passwords-bring-messages-back = Passwords bring messages back
+console-people-who-lose-all = People who lose all devices sign in, and have their messages. But so does whoever steals a password, or guesses one with a copy of the server’s data. Without this, everybody is asked to write down a recovery key, unless a passkey does the job.
+console-retention = Days to keep messages
+console-retention-reason = The server removes older messages and their files, in all chats. After an hour, that cannot be undone. Messages that are sent from now on also disappear from devices. From 30 to 3,650 days.
+console-retention-none = For ever
+console-default-is = { $reason } The default is { $value }.
+console-loading = Loading
+console-overview = Overview
+console-users = Users
+console-groups = Groups
+console-chats = Chats
+console-go-to-chats = Go to the chats
+console-sign-in-first = Sign in first
+console-console-needs-account-owner = The console needs the account of an owner or administrator.
+console-this-page-is-for = This page is for administrators
+console-owner-can-give-that = An owner can give { $user } that role.
+console-console-cannot-start = The console cannot start
+console-iris-is-starting = Iris is starting
+console-iris-is-running = Iris is running
+console-iris-refuses-new-messages = Iris refuses new messages
+console-iris-waits-for-its = Iris waits for its database
+console-iris-is-stopping = Iris is stopping
+console-node-cores-see-no = The node { $node } and its cores see no problem.
+console-nothing-needs-your-attention = Nothing needs your attention.
+console-state = State
+console-thing-needs-things-need = { $count } { $count ->
+        [one] thing needs
+       *[other] things need
+    } your attention.
+console-at = {" "}at { $node }
+console-cluster = Cluster
+console-figures-those-node-which = The figures are those of the node { $node }, which has { $count } { $count ->
+        [one] link
+       *[other] links
+    } to cores. The problems include those that the cores report.
+console-disk = Disk
+console-free-below-new-messages = { $free } are free. Below { $reserve }, new messages are refused.
+console-certificate = Certificate
+console-it-is-valid-until = It is valid until
+console-it-ended-on = It ended on
+console-server-renews-it-by = The server renews it by itself.
+console-renew-yourself = You have to renew it yourself.
+console-backups = Backups
+console-backing-up = Backing up…
+console-back-up-now = Back up now
+console-version = Version
+console-this-is-iris = This is Iris { $version }.
+console-none-are-scheduled = None are scheduled.
+console-node-does-not-keep = This node does not keep the data, so it does not know about their backups.
+console-there-is-none-yet = There is none yet.
+console-last-one-was-made = The last one was made { $ago }.
+console-last-check-succeeded-failed = The last check { $result ->
+        [good] succeeded
+       *[other] failed
+    } { $ago }.
+console-none-has-been-checked = None has been checked yet.
+console-one-is-due-every = One is due at intervals of { $every }. { $made } { $checked }
+console-browser-refuses-copy-select = This browser refuses to copy. Select the link, and copy it yourself.
+console-link-is-links-are = { $count } { $count ->
+        [one] link is
+       *[other] links are
+    } made
+console-preview = Preview
+console-person-people-no-link = { $count } { $count ->
+        [one] person has
+       *[other] people have
+    } no link
+console-account-accounts-will-be = { $count } { $count ->
+        [one] account
+       *[other] accounts
+    } will be made
+console-look-at-user-names = Look at the user names: they never change. { $more }
+console-make-links = Make the links
+console-leave-them-out = Leave them out
+console-back-to-list = Back to the list
+console-correct = Correct { $name }
+console-line-lines-not-taken = { $count } { $count ->
+        [one] line is
+       *[other] lines are
+    } not taken for a person
+console-correct-names = Correct the names
+console-name = Name
+console-small-letters-z-digits = Small letters a to z, digits and . _ @ + -. If this is empty, it follows from the name.
+console-use-these-names = Use these names
+console-password = the password
+console-recovery-key = a recovery key
+console-if-loses-all-devices = If { $name } loses all devices, the messages are lost too. Iris tells { $name } how to change that.
+console-after-loss-all-devices = After the loss of all devices, { $ways } brings the messages back.
+console-or-recovery-key = , or the recovery key
+console-if-can-still-sign = {" "}If { $name } can still sign in, that brings them back, and no link is needed.
+console-whoever-link-gets-account = Whoever has the link gets this account. Using it replaces the password and the passkeys, and signs out all devices.{" "}
+console-link-does-not-bring = The link does not bring back earlier messages: that takes a device on which { $name } has read them{ $key }. Otherwise they are gone for good.{ $instead }
+console-standard-user-chats-cannot = A standard user chats, and cannot open the console.
+console-administrator-uses-console-can = An administrator uses the console, and can take over every account but those of owners with a recovery link.
+console-owner-can-do-everything = An owner can do everything in the console, also erase accounts and take your own role away. An open link of this account ends.
+console-change-name = Change the name
+console-access = Access
+console-only-owner-can-change = Only an owner can change the account of an owner.
+console-nobody-changes-their-own = Nobody changes their own role or suspends themselves, so an owner always remains.
+console-name-is-changed = The name is changed
+console-signs-in-with = Signs in with { $methods }.
+console-not-chosen-password-or = Has not chosen a password or passkey yet.
+console-link-is-open-until = {" "}A link is open until { $time }.
+console-changes-of-this-account = Changes of this account
+console-sign-out = Sign out { $device }?
+console-for-device-no-longer = This is for a device that { $name } no longer uses. It gets no new messages, and a browser deletes its copy when it next connects. The messages written on it stay as they are.{" "}
+console-if-somebody-else-may = If somebody else may have it, choose “Lost or stolen” instead: you cannot choose that later.
+console-sign-out-this-device = Sign out this device
+console-device-is-signed-out = The device is signed out
+console-is-lost-or-stolen = Is { $device } lost or stolen?
+console-device-locked-out-at = The device is locked out at once. When { $name } next opens Iris on another device, everybody also sees a warning on all messages written on this one, even those that { $name } wrote.{" "}
+console-cannot-be-undone-if = This cannot be undone. If { $name } merely no longer uses it, choose “Sign out” instead.
+console-device-is-locked-out = The device is locked out
+console-sign-out-everywhere-question = Sign { $name } out everywhere?
+console-every-device-sign-in = Every device has to sign in again, and keeps its messages. { $name } can then revoke a lost one as lost or stolen. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.
+console-sign-out-everywhere-text = Sign out everywhere
+console-all-devices-are-signed = All devices are signed out
+console-has-no-device = { $name } has no device.
+console-sign-out-device = Sign out { $device }
+console-lost-or-stolen = Lost or stolen: { $device }
+console-lost-or-stolen-text = Lost or stolen
+console-all-devices = All devices
+console-for-when-do-not = For when you do not know which one is lost.
+console-connected = Connected.
+console-last-connected = Last connected { $ago }.
+console-never-connected = Never connected.
+console-signed-in-since = Signed in since { $time }.
+console-signed-out-or-uses = Signed out, or uses a token.
+console-make-link-for = Make a link for { $name }?
+console-make-link = Make the link
+console-suspend = Suspend { $name }?
+console-signed-out-everywhere-at = { $name } is signed out everywhere at once, cannot sign in, leaves all groups and is no longer found. The messages stay. You can undo this, but groups have to add { $name } anew.
+console-suspend-text = Suspend
+console-is-suspended = { $name } is suspended
+console-for-somebody-who-cannot = For somebody who cannot sign in any more.
+console-make-recovery-link = Make a recovery link
+console-for-somebody-who-leaves = For somebody who leaves.
+console-replace-link-for = Replace the link for { $name }?
+console-former-link-ends-can = The former link ends. { $name } can then read the messages written so far only once their author or another member is online. Whoever has the new link gets this account.
+console-replace-link = Replace the link
+console-send-link-again-if = Send the link again if it has expired or was mislaid. Replace it if somebody else may have it.
+console-only-browser-made-link = Only the browser that has made the link can send it again. Here you can replace it.
+console-send-again = Send again
+console-replace = Replace
+console-make-owner-administrator-standard = Make { $name } { $role ->
+        [owner] owner
+        [administrator] administrator
+       *[other] standard user
+    }?
+console-change-applies-at-once = { $rights } The change applies at once.
+console-change-role = Change the role
+console-role-is-changed = The role is changed
+console-role = Role
+console-make-owner-administrator-standard-user = Make { $role ->
+        [owner] owner
+        [administrator] administrator
+       *[other] standard user
+    }
+console-let-in-again = Let { $name } in again?
+console-password-passkeys-work-again = The password and the passkeys work again, and the direct chats are there. Groups have to add { $name } anew.
+console-resume = Resume
+console-can-sign-in-again = { $name } can sign in again
+console-erase = Erase { $name }?
+console-cannot-be-undone-name = This cannot be undone. Name, password, passkeys, devices and inbox are deleted. Others keep the messages, from “Former colleague”. The user name is never given out again.
+console-erase-for-ever = Erase for ever
+console-is-erased = { $name } is erased
+console-cannot-sign-in = { $name } cannot sign in.
+console-owner-can-erase-account = An owner can erase an account 30 days after its suspension.
+console-erase-text = Erase
+console-link-is-ready = The link is ready
+console-link-is-made = The link is made
+console-and-is-not-shown = , and is not shown again
+console-works-once-within-send = It works once, within { $duration }{ $once }. Send it in a way that only its person reads.
+console-copy-link = Copy the link
+console-active = Active
+console-suspended = Suspended
+console-search = Search
+console-search-users = Search users
+console-no-recovery = No recovery
+console-never-seen = never seen
+console-last-seen = last seen { $ago }
+console-standard-user = Standard user
+console-administrator = Administrator
+console-just-now = just now
+console-ago = { $duration } ago
+console-disk-unreadable = This node cannot read how much room is left.
+console-disk-elsewhere = This node does not keep the data, so it does not know how much room is left.
+console-correct-marked = Correct or leave out the { $count ->
+        [one] one
+       *[other] { $count }
+    } marked in red.
+console-a-command = A command
+console-a-passkey = a passkey
+console-with-password = a password
+console-with-passkeys = { $count } { $count ->
+        [one] passkey
+       *[other] passkeys
+    }
+console-link-count = { $count } { $count ->
+        [one] link
+       *[other] links
+    }
+console-member-count = { $count } { $count ->
+        [one] member
+       *[other] members
+    }
+console-people-online = { $count ->
+        [one] person is
+       *[other] people are
+    } online
+console-devices-connected = { $count ->
+        [one] device is
+       *[other] devices are
+    } connected
+console-messages-last-minute = { $count ->
+        [one] message
+       *[other] messages
+    } in the last minute
+console-duration-day = { $count } { $count ->
+        [one] day
+       *[other] days
+    }
+console-duration-hour = { $count } { $count ->
+        [one] hour
+       *[other] hours
+    }
+console-duration-minute = { $count } { $count ->
+        [one] minute
+       *[other] minutes
+    }
+console-duration-second = { $count } { $count ->
+        [one] second
+       *[other] seconds
+    }
+limit-messages_per_minute = Messages a minute
+limit-messages_per_minute-reason = Messages and changes of groups of one user, from all devices. It keeps a faulty program from flooding others.
+limit-messages_burst = Messages at once
+limit-messages_burst-reason = Messages that a user may send at once after a pause, such as those written while offline.
+limit-group_members = Members of a group
+limit-group_members-reason = Each message is stored for every member. A group that is larger already keeps its members, but gets no new ones.
+limit-logins_per_minute = Connections of a device a minute
+limit-logins_per_minute-reason = It slows down a device that reconnects again and again. Each reload of the page counts as one.
+limit-failed_logins_per_hour = Wrong passwords an hour
+limit-failed_logins_per_hour-reason = Attempts for one account from one address. It slows down guessing. Passkeys and signed-in devices are not affected.
+limit-file_mib_per_user_day = Uploads a day, in MiB
+limit-file_mib_per_user_day-reason = Files and pictures that one user may send in a day. With 0, nobody can send any.
+limit-file_mib_per_conversation = Files of a conversation, in MiB
+limit-file_mib_per_conversation-reason = All files and pictures in one chat. Deleted ones stop counting after a while, usually within an hour.
+recovery-opens-messages-in-browser = This opens your messages in this browser.
+recovery-not-opened-messages-try = That has not opened your messages. Try one of the other ways.
+recovery-after-signing-in-on = After this, signing in on a new device brings your messages back.
+recovery-signs-in-but-cannot = It signs you in, but cannot bring your messages back in this browser.
+recovery-i-do-not-any = I do not have it any more
+recovery-give-password-passkey-once = Give this { $kind ->
+        [password] password
+       *[other] passkey
+    } once, so that it still brings your messages back afterwards.
+warnings-keys-changed-happens-when = Your keys have changed. That happens when you get a new password by a link, or start over. If that was you, you do not have to do anything.
+warnings-keys-changed-happens-after = { $name }’s keys have changed. That happens after a forgotten password, a new invitation or a fresh start. You do not have to do anything.
+warnings-has-added-device = { $name } has added a device.
+warnings-server-gives-conflicting-information = The server gives conflicting information about { $person ->
+        [me] your
+       *[other] { $name }’s
+    } devices. Iris ignores it. Write nothing confidential until whoever runs the server has explained this.
+warnings-server-gives-outdated-information = The server gives outdated information about { $person ->
+        [me] your
+       *[other] { $name }’s
+    } devices. Iris ignores it. Ask whoever runs the server whether it was restored from a backup.
+warnings-iris-blocked-attempt-in = Iris has blocked an attempt in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name to change who can read this chat. Tell whoever runs the server.
+warnings-message-in-name-forged = A message in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name is forged, so Iris does not show it. Tell whoever runs the server.
+warnings-message-in-name-came = A message in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name came without encryption. Anybody could have written it, so Iris does not show it. Tell whoever runs the server.
+warnings-devices-were-not-shown = Your devices were not shown the same messages in this chat. Compare them to see what is missing.
+warnings-were-not-shown-same = You and { $name } were not shown the same messages in this chat. Ask them in person or on a call what is missing.
+warnings-server-listed-as-member = The server has listed { $person ->
+        [me] you
+       *[other] { $name }
+    } as a member, although no member had let them in. They cannot read this chat until a member admits them.
+warnings-cannot-read-encrypted-messages = { $names } cannot read encrypted messages until they update Iris or turn encryption on.
+warnings-not-signed-in-yet = { $names } { $count ->
+        [one] has
+       *[other] have
+    } not signed in yet, and will find your messages here. Until their first sign-in, whoever has invited them or runs the server may be able to read this.
+warnings-not-set-up-for = { $names } { $count ->
+        [one] is
+       *[other] are
+    } not set up for encrypted messages. They get yours once they have signed in or updated Iris, and you are online.
+warnings-others = { $count } others
+approval-new-device-can-read = The new device can read your messages now
+approval-approval-of-this-browser = Approval of this browser
+approval-no-connection-server-trying = No connection to the server. Trying again.
+approval-your-messages-are-locked = Your messages are locked
+approval-only-own-devices-can = Only your own devices can read them, and you have none left that could let this browser in.
+approval-to-get-your-messages = To get your messages
+approval-approve-this-browser = Approve this browser
+approval-only-devices-approved-can = Only devices that you have approved can read your messages. Type this code into Iris on a device that has them:
+approval-iris-is-open-on = Iris is open on: { $devices }
+approval-if-device-signed-out = If that device was signed out, sign in there first.
+approval-to-type-code = To type the code
+approval-without-another-device = Without another device
+approval-lost-your-other-devices = Lost your other devices?
+approval-recovery-key-if-written = Your recovery key, if you have written it down
+approval-use-recovery-key = Use the recovery key
+approval-otherwise-can-go-on = { $key ->
+        [yes] Otherwise you
+       *[other] You
+    } can go on without your earlier messages. Your chats and groups stay.
+approval-browser-not-approved-any = This browser is not approved any more
+approval-somebody-chosen-start-over = Somebody has chosen “Start over” on another device that is signed in as you. If that was not you, tell whoever runs this server, change your password, and start over here.
+approval-removed-from-devices-so = It was removed from your devices, so it cannot read new messages. Another of your devices can approve it again.
+approval-me-ask-for-approval = That was me: ask for approval
+approval-ask-for-approval = Ask for approval
+approval-device-signed-out-if = The device is signed out. If it was not yours, change your password.
+approval-has-signed-in-as = “{ $device }” has signed in as you
+approval-if-type-code-shows = If that was you, type the code that it shows, and it gets your messages. If not, refuse it.
+approval-type-its-code = Type its code
+approval-refuse = Refuse
+approval-later = Later
+approval-approve-device = Approve a device
+approval-new-device-shows-code = Your new device shows a code. Type it here, and that device can read all your messages, also the old ones. Never type a code that somebody has sent or told you.
+approval-code-on-new-device = Code on the new device
+limits-what-encryption-does-not = What encryption does not protect
+limits-what-server-still-sees = What the server still sees
+limits-who-talks-whom-when = Who talks to whom, and when
+limits-roughly-how-long-each = Roughly how long each message and file is
+limits-names-descriptions-groups-their = Names and descriptions of groups, their members and roles
+limits-name-names-devices = Your name, and the names of your devices
+limits-what-received-read = What you have received and read
+limits-when-online-or-typing = When you are online or typing
+limits-your-network-addresses = Your network addresses
+limits-does-not-see-what = It does not see what you write. That is why Iris searches on your device. It learns whom a message mentions, and when it is deleted or disappears.
+limits-your-devices-and-your = Your devices and your password
+limits-anybody-who-one-devices = Anybody who has one of your devices or your recovery key can read all your messages. So can anybody who has your password or passkey, unless recovery with it is turned off. If you lose a device, remove it as lost under Devices.
+limits-dishonest-server = A dishonest server
+limits-could-pretend-be-somebody = It could pretend to be somebody you have not written to before. Comparing safety numbers shows that.
+limits-could-hold-back-messages = It could hold back messages, or leave some out of the history.
+limits-could-hide-member-or = It could hide that a member or a device was removed. They could then still read what you write.
+limits-could-deliver-changed-version = It could deliver a changed version of this page that gives your messages away. If you fear that, use the terminal client from a source that you trust.
+limits-also-good-to-know = Also good to know
+limits-reader-can-prove-others = A reader can prove to others that you wrote a message.
+limits-protection-from-future-quantum = Protection from future quantum computers is not complete.
+limits-no-independent-experts-reviewed = No independent experts have reviewed this encryption yet.
+lock-not-encrypted = Not encrypted
+lock-encryption-off-in-browser = Encryption is off in this browser. Whoever runs the server can read what you write.
+lock-iris-cannot-look-up = Iris cannot look up the encryption of this chat at the moment.
+lock-encrypted-end-to-end = Encrypted end to end
+lock-messages-locked-on-sender = Messages are locked on the sender’s device, and opened only on the devices of the people in this chat.
+lock-chose-write-without-encryption = You chose to write without encryption here. Whoever runs the server can read these messages.
+lock-next-one-turns-encryption = Your next one turns encryption on, for good.
+lock-whoever-runs-server-can = Whoever runs the server can read the messages so far. { $next }
+lock-waiting-to-encrypt = Waiting to encrypt
+lock-encrypted-from-first-message = Encrypted from the first message
+lock-what-write-locked-on = What you write is locked on your device, and opened only on the devices of the people in this chat.
+lock-server-too-old-encrypt = The server is too old to encrypt. Your messages wait until it is updated.
+lock-your-messages-wait-until = { $reason } Your messages wait until then.
+lock-members-first-seen-from = Members first seen from { $name }
+lock-browser-learned-from-them = This browser learned from them who is in this group, and has checked every change since. Everybody who can read along is in the member list.
+lock-safety-numbers = Safety numbers
+lock-do-not-do-be = You do not have to do this. To be sure that nobody poses as somebody here, compare this number with them in person or on a call: you should both see the same.
+lock-your-devices-and-recovery = Your devices and recovery key
+lock-write-without-encryption = Write without encryption
+lock-whoever-runs-server-can-read = Whoever runs the server can read such messages.
+lock-is-this-still = Is this still { $name }?
+lock-one-message-messages-not = { $count ->
+        [one] One message is
+       *[other] { $count } messages are
+    } not shown yet. That changes by itself when the sender is next online.
+lock-who-will-read-your = Who will read your messages
+lock-messages-here-wait-until = Your messages here wait until you admit these people. If somebody does not belong here, do not write, and ask whoever leads the group.
+lock-admitted = Admitted
+lock-admit = Admit { $name }
+lock-admit-all = Admit all { $count }
+lock-not-admitted = Not admitted
+lock-server-lists-these-people = The server lists these people as members, but no member has let them in, so they cannot read this chat. Admit only those who belong here.
+lock-admit-text = Admit
+lock-loading-safety-number = Loading the safety number
+lock-ask-them-in-person = Ask them in person or on a call whether they have started over. Your messages wait until you accept the change.
+lock-number-new-because-keys = This number is new, because { $name }’s keys have changed. { $advice }
+lock-accept = Accept
+lock-mark-as-compared = Mark as compared
+lock-if-number-ever-changes = If the number ever changes, Iris asks you before it sends more.
+lock-devices-of = Devices of { $name }: { $devices }
+plain-offer-of-encryption = Offer of encryption
+plain-iris-can-now-encrypt = Iris can now encrypt your messages, so that only the people in a chat can read them. Until you turn that on, whoever runs the server can, too.
+plain-chat-encrypted-read-write = This chat is encrypted. To read and write here, turn encryption on in this browser.
+plain-turn-on-encryption = Turn on encryption?
+plain-only-people-in-chat = Only the people in a chat can then read what you write, and the server cannot. Your earlier messages stay as they are.
+plain-colleagues-who-not-turned = Colleagues who have not turned it on cannot read encrypted messages. A message to them waits, and you can send it without encryption.
+plain-then-do-same-on = Then do the same on your other devices. Encryption cannot be turned off again.
+plain-turn-on = Turn on
+recovery-key-show-recovery-key = Show the recovery key
+recovery-key-recovery-key = Recovery key
+recovery-key-recovery-key-long-code = A recovery key is a long code that brings your messages back when you have lost all your devices. Have paper or a password manager ready.
+recovery-key-takes-place-password-for = It takes the place of your password for this. A new device then needs this key, a passkey, or another of your devices.
+recovery-key-key-now-stops-working = The key that you have now stops working.
+recovery-key-messages-stay-contacts-see = Your messages stay. Your contacts see a line that says that your keys have changed.
+recovery-key-your-present-recovery-key = Your present recovery key
+recovery-key-i-have-lost-it = I have lost it
+recovery-key-show-new-key = Show the new key
+recovery-key-show-key = Show the key
+recovery-key-browser-refuses-copy-select = This browser refuses to copy. Select the key, and copy it yourself.
+recovery-key-write-down-keep-apart = Write it down, and keep it apart from this device. Give it to nobody, also not to whoever runs this server.
+recovery-key-copy = Copy
+recovery-key-i-have-written-it = I have written it down
+recovery-your-passkey = your passkey
+recovery-your-password-or-passkey = your password or passkey
+recovery-your-password = your password
+recovery-organisation-wants-recovery-key = Your organisation wants a recovery key, and not your password, to bring your messages back if you lose your devices.
+recovery-if-lose-devices-messages = If you lose your devices, your messages are lost too.
+recovery-done-signing-in-now = Done. Signing in now brings your messages back.
+recovery-give-once-signing-in = { $danger } Give { $credential } once, and signing in brings them back.
+recovery-protect-my-messages = Protect my messages
+recovery-passkey-cannot-bring-them = { $danger } Your passkey cannot bring them back. A password can, or a recovery key from Settings.
+recovery-recovery-key-brings-them = { $danger } A recovery key brings them back.
+recovery-protection-of-your-messages = Protection of your messages
+recovery-use = Use { $credential }
+recovery-sign-in-on-new = Sign in on a new device with { $credential }, and your messages are back. A recovery key on paper does the same if you lose that too.
+recovery-recovery-key-brings-messages = Your recovery key brings your messages back.
+recovery-messages-would-be-lost = Your messages would be lost too.
+recovery-if-lose-all-devices = If you lose all your devices
+recovery-my-password-brings-my = My password brings my messages back
+recovery-whoever-learns-or-guesses = Whoever learns or guesses it can read them too.
+recovery-let-passkey-bring-my = Let passkey { $number } bring my messages back
+recovery-done = Done
+recovery-let-bring-your-messages = Let { $credential } bring your messages back?
+recovery-signing-in-with-then = Signing in with { $credential } then opens all your messages on a new device, without any other device.
+recovery-your-recovery-key = Your recovery key
+recovery-turn-this-on = Turn this on
+recovery-start-over-with-new = Start over with new keys?
+recovery-messages-stay-other-devices = Your messages stay. Your other devices have to be let in again, and a recovery key that you have written down stops working.
+recovery-will-not-be-able = You will not be able to read your earlier messages here, and that cannot be undone.
+recovery-if-still-device-with = { $warning } If you still have a device with them, sign in there instead.
+recovery-chats-groups-stay-contacts = Your chats and groups stay. Your contacts see a line that says that your keys have changed.
+recovery-start-over = Start over
+wait-review = Review
+wait-send-without-encryption = Send without encryption
+wait-encrypt-without-them = Encrypt without them
+wait-not-sent-yet-server = Not sent yet: the server is too old to encrypt. Ask whoever runs it to update it.
+wait-not-sent-yet = Not sent yet. { $reason }
+wait-not-sent-yet-not = Not sent yet: { $name } is not set up for encrypted messages. Once they are, Iris sends this by itself while it is open here.
+wait-not-sent-yet-keys = Not sent yet: { $name }’s keys have changed. Make sure that it is still them.
+wait-not-sent-yet-iris = Not sent yet. Iris sends this by itself once this browser is approved.
+wait-not-sent-yet-member = Not sent yet: a member of this group has to admit you. Ask one to open the lock at the top of this chat.
+wait-not-sent-yet-first = Not sent yet: first check who will read it.
+lock-no-devices = none
+error-bad_frame = The server could not read that. Load the page again.
+error-unknown_opcode = This server cannot do that yet.
+error-unsupported_version = Iris was updated. Load the page again.
+error-wrong_state = That came at the wrong moment. Try again.
+error-timed_out = The server did not answer in time. Try again.
+error-bad_token = Your sign-in link is not valid any more.
+error-token_expired = Your sign-in link has run out.
+error-token_revoked = Your sign-in link is not valid any more.
+error-wrong_device = Your sign-in link was made for another device.
+error-stale_timestamp = The clock of this device is wrong. Trying again with the time of the server.
+error-nonce_replayed = Signing in did not work. Trying again.
+error-replaced = This device is connected from another place.
+error-invalid_name = This name is not possible. Names have 1 to 64 letters, digits or . _ @ + -
+error-too_many_devices = You have as many devices as allowed. Revoke one that you no longer use.
+error-device_revoked = This browser was signed out from another device.
+error-unknown_device = This device is gone already.
+error-invalid_body = This message is empty or too long.
+error-id_conflict = This message was sent before with another text.
+error-id_too_old = This message waited too long to be sent. Send it again.
+error-id_in_future = The clock of this device is wrong. Try again.
+error-out_of_order = An earlier message has to go first. Try again.
+error-invalid_id = This message could not be sent. Send it again.
+error-expired = This message waited too long to be sent. Send it again.
+error-cursor_ahead = The server was restored from a backup. Load the page again.
+error-cursor_invalid = The server was restored from a backup. Load the page again.
+error-not_member = You are not in this group.
+error-group_full = This group is full.
+error-not_allowed = Only those who lead this group may do that.
+error-unknown_member = This person is not in the group.
+error-not_accepted = They do not take your messages.
+error-unknown_conversation = There is no such chat.
+error-invalid_group = This name or description is too long for a group, or has characters that cannot be used.
+error-unknown_user = Nobody on this server has this name, or that account is closed.
+error-busy = Too much is waiting at the moment. Try again soon.
+error-storage_full = The server has no room for new messages. Tell whoever runs it. Your message is kept.
+error-data_corrupt = The server cannot read a part of its data. Tell whoever runs it.
+error-draining = The server is restarting. Try again soon.
+error-unavailable = The server cannot be reached. Try again soon.
+error-rate_limited = That was too often in a short time. Try again in a minute.
+error-not_replicated = The message is stored, but not on every machine yet. Trying again.
+error-keys_changed = The people or devices in this chat have just changed. Try again.
+error-device_list_changed = Your devices have just changed. Try again.
+error-parts_missing = The connection was interrupted. Try again.
+error-encryption_required = Only encrypted messages are accepted here.
+error-too_many_keys = The server has no room for more of your keys.
+error-wrong_code = That is not the code of your new device. Look at its screen again.
+error-wrong_recovery_key = This is not your recovery key. Look again at what you typed.
+error-no_recovery_key = You have no recovery key. Approve this browser on another device, or start over.
+error-has_recovery_key = You have a recovery key, and only that key can replace it.
+error-not_approved = This browser is not approved yet.
+error-no_such_device = This device does not wait for approval any more.
+error-device_list_unusable = Your list of devices is full, or the server shows another one. Start over with new keys.
+error-no_keys = They are not set up for encrypted messages yet.
+error-safety_number_changed = The safety number has just changed. Compare the new one.
+error-already_encrypted = This chat is encrypted, and stays so.
+error-unconfirmed = First check who is in this group: open the lock at the top of the chat.
+error-keys_unavailable = This browser cannot write in this chat yet. Try again when another member has been online.
+error-bad_command = Iris cannot take this. Look again at what you typed: it may be too long or too short, or have an invisible character that hides or reverses text.
+error-closed = Iris was closed in this tab. Load the page again.
+error-database_failed = This browser cannot keep your messages: its storage is full, switched off or was deleted.
+error-unsupported = This server cannot do that yet.
+error-unknown = Something went wrong. Load the page again.
+api-wrong_password = The user name or the password is wrong.
+api-upgrading = This server is being upgraded. Try again when that is finished.
+api-recovery_changed = Another of your devices has changed this at the same moment. Try again.
+api-password_recovery_off = Your organisation does not let passwords bring messages back.
+api-wrong_passkey = This passkey is not accepted. Try again, or ask for a recovery link.
+api-invalid_link = This link is wrong, used or expired. Ask for a new one.
+api-invalid_code = This code is wrong, used or expired. Make a new one.
+api-no_session = The session has ended. Sign in again.
+api-suspended = This account is suspended.
+api-reauthentication_required = Give your password or a passkey again.
+api-not_allowed = Only administrators and owners may do this.
+api-owners_only = Only an owner may do this.
+api-own_account = You cannot do this to your own account. Ask another owner or administrator.
+api-no_account = There is no such account.
+api-exists = This user name is taken. Give another one.
+api-target_suspended = This user is suspended. Resume the account first.
+api-conflict = This owner's account has changed at the same moment. Look at it again.
+api-groups_not_left = The user is suspended, but has not left all groups. Suspend the user again.
+api-device_exists = You have a device of this name already. Sign in as a new device.
+api-too_many_passkeys = An account has at most 10 passkeys. Remove one first.
+api-last_credential = This is your only way to sign in. Add a password or another passkey first.
+api-backup_too_soon = A backup was made on request less than 15 minutes ago.
+api-no_group = There is no such group.
+api-has_owner = This group has an owner, who decides about it.
+api-not_member = The new owner has to be a member of the group who is not suspended.
+api-erased = This user was erased. The name cannot be used again.
+api-not_suspended = Only a suspended account can be erased. Suspend it first.
+api-too_early = An account can be erased 30 days after its suspension.
+files-attach = Attach a picture or file
+files-send-to = Send to { $name }
+files-send = Send
+files-caption = Caption
+files-leave-out = Leave out { $name }
+files-as-file = Send as file
+files-as-file-hint = Keeps the original, with what the camera has stored in it, such as the location.
+files-no-canvas = This browser’s protection against fingerprinting would spoil a picture, so Iris sends the original. It may contain the location.
+files-too-many = Iris sends at most { $count } files at once. Add the others afterwards.
+files-picture-undecodable = { $name } cannot be read as a picture. Choose “Send as file”.
+files-uploads = Files that are being sent
+files-progress = { $done } of { $size }
+files-upload-waits = Waiting for the server. This goes on by itself.
+files-cancel-upload = Do not send { $name }
+files-kind-picture = Picture
+files-kind-voice = Voice message
+files-open-picture = Open the picture { $name }
+files-load-picture = Load the picture { $name }
+files-cancel-download = Stop loading { $name }
+files-save = Save { $name }
+files-cannot-show = This is no picture that Iris can show. You can save it.
+files-cannot-play = This browser cannot play this. You can save it.
+files-record = Record a voice message
+files-recording = Recording
+files-recording-stopped = Stopped
+files-discard-recording = Discard the recording
+files-send-recording = Send the voice message
+files-no-microphone = Iris cannot use a microphone. Connect one, and allow it in the browser’s settings for this page.
+files-play = Play the voice message
+files-pause = Pause
+files-position = Position in the voice message
+error-file_too_large = This file is too large. Iris sends files of up to 100 MiB.
+error-file_unreadable = This file cannot be read. If it is a folder, pack it into a ZIP file first.
+error-file_damaged = This file is damaged, so Iris does not open it. Ask for it again.
+error-file_gone = This file is no longer on the server.
+error-files_off = This server stores no files. Ask whoever runs it.
+error-user_quota = You have sent as many files as one day allows. Try again tomorrow.
+error-conversation_quota = This chat has no room for more files. Delete some, or ask whoever runs the server.
+error-disk_full = The server has no room for files. Tell whoever runs it. You can still send texts.
+error-too_many_uploads = Too many uploads are unfinished. Try again later.
+user-name = User name
+member = Member
+invite-people = Invite people
+save = Save
+try-again = Try again
+console = Console
+copied = Copied
+leave-out = Leave out { $name }
+or = {" "}or{" "}
+revoke-as-lost-or = Revoke as lost or stolen
+devices = Devices
+sign-out = Sign out
+recovery = Recovery
+invited = Invited
+nobody-here-has-such = Nobody here has such a name.
+show-more = Show more
+owner = Owner
+main-starting = Starting
+format-yesterday = Yesterday
+format-today = Today
+format-last-seen-just-now = last seen just now
+format-last-seen-min-ago = last seen { $minutes } min ago
+format-at = at { $time }
+format-last-seen = last seen { $when }
+not-now = Not now
+new-password-at-least = New password, at least 12 characters
+use-this-password = Use this password
+add-device = Add a device
+sign-out-of-this = Sign out of this browser
+start-over-with-new = Start over with new keys
+approve = Approve
+busy-server-busy-messages-will = The server is busy. Your messages will be sent.
+cancel = Cancel
+choose-password = Choose a password
+renamed = Renamed
+rename = Rename
+name-of-person = Name of a person
+name-of-group = Name of the group
+leave-out-user = Leave out { $user }
+new-members-see-older = New members see older messages
+forms-type-to-confirm = Type { $word } to confirm
+members = Members
+invited-not-here-yet = Invited, not here yet
+cannot-read-yet = Cannot read yet
+encryption = Encryption
+turn-on-encryption = Turn on encryption
+parts-close = Close
+make-recovery-key = Make a recovery key
+replace-recovery-key = Replace the recovery key
+voice-news = News
+names-names-1-64-letters = Names have 1 to 64 letters, digits or . _ @ + -
+names-there-more-than-one = There is more than one: { $users }. Choose one.
+names-found = Found: { $name }
+names-searching = Searching…
+names-do-not-know-anybody = You do not know anybody called { $user } yet. Check each letter, also capitals: Iris cannot tell whether there is such a person.
+colleagues-everybody = Everybody
+dialogs-new-chat = New chat
+dialogs-new-group = New group
+dialogs-chat-with = Chat with { $name }
+dialogs-new-group-text = New group
+dialogs-clear = Clear
+dialogs-members-with-you = { $count } members, with you
+dialogs-add-people = Add people
+dialogs-add-people-without-asking = Add people without asking them
+dialogs-off-they-are-invited = Off: they are invited.
+dialogs-create-group = Create group
+group-settings-turning-off-takes-nothing = Turning this off takes nothing from those who are here.
+group-settings-only-admins-write = Only admins write
+group-settings-all-members-change-name = All members change name and description
+group-settings-all-members-invite-people = All members invite people
+group-settings-admins-add-people-without = Admins add people without asking them
+group-settings-all-members-add-people = All members add people without asking them
+group-settings-add-description = Add a description
+group-settings-change-description = Change the description
+group-settings-too-long-description-up = This is too long: a description has up to { $max } bytes, and this one has { $excess } more.
+group-settings-description-is-saved = The description is saved
+group-settings-description-of-group = Description of the group
+group-settings-description = Description
+group-settings-members-invited-people-see = Members and invited people see it. Like the name of the group, it is not encrypted.
+group-settings-permissions = Permissions
+group-settings-only-admins-change-these = Only admins change these.
+group-added = Added
+group-add = Add
+group-invite = Invite
+group-everybody-in-group-already = Everybody is in this group already
+group-leave-this-group = Leave this group?
+group-get-no-further-messages = You get no further messages from “{ $name }”, and only a member can bring you back.{ $successor }
+group-leave = Leave
+group-you-left-group = You left the group
+group-can-read-along-but = Can read along, but the server does not list them
+group-leave-group = Leave group
+group-1-person-not-in = 1 person is not in this group yet.
+group-people-not-in-group = { $count } people are not in this group yet.
+group-includes-anybody-who-left = { $question } That includes anybody who has left it or was removed. They can only be removed one by one.
+group-of-done = { $done } of { $count } done.
+group-member-members = { $count } { $count ->
+        [one] member
+       *[other] members
+    }
+group-last-one-so-nobody = {" "}You are the last one, so nobody can.
+group-another-member-becomes-owner = {" "}Another member becomes the owner. To choose who, make that person the owner first.
+group-name-person-bring-in = Name of a person to bring in
+group-not-admitted-so-cannot = Not admitted, so cannot read
+group-changed = Changed
+group-remove = Remove { $name }?
+group-gets-no-further-messages = { $name } gets no further messages from this group.
+group-remove-text = Remove
+group-make-owner = Make { $name } the owner?
+group-become-admin-only-can = You become an admin, and only { $name } can undo that.
+group-hand-over = Hand over
+group-you = (you)
+group-invited = invited
+group-removed = Removed { $name }
+group-withdraw = Withdraw
+group-role-of = Role of { $user }
+group-admin = Admin
+group-remove-from-group = Remove from group
+names-type-first-letters-of = Type the first letters of a name.
+group-add-everybody-question = Add everybody?
+group-invite-everybody-question = Invite everybody?
+group-add-everybody = Add everybody
+group-invite-everybody = Invite everybody
+group-role = { $role ->
+        [owner] owner
+        [admin] admin
+       *[other] member
+    }
+change-created = { $by ->
+        [me] You
+       *[other] { $who }
+    } created the group “{ $title }”
+change-invited = { $by ->
+        [me] You
+       *[other] { $who }
+    } invited { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-added = { $by ->
+        [me] You
+       *[other] { $who }
+    } added { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-joined = { $by ->
+        [me] You
+       *[other] { $who }
+    } joined
+change-removed = { $by ->
+        [me] You
+       *[other] { $who }
+    } removed { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-left = { $by ->
+        [me] You
+       *[other] { $who }
+    } left
+change-left-with-successor = { $by ->
+        [me] You
+       *[other] { $who }
+    } left; { $to ->
+        [me] you are
+       *[other] { $whom } is
+    } the owner now
+change-renamed = { $by ->
+        [me] You
+       *[other] { $who }
+    } renamed the group to “{ $title }”
+change-description-removed = { $by ->
+        [me] You
+       *[other] { $who }
+    } removed the description
+change-described = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the description
+change-role = { $by ->
+        [me] You
+       *[other] { $who }
+    } made { $to ->
+        [me] you
+       *[other] { $whom }
+    } { $role }
+change-policy = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed what members may do
+change-other = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the group
+notify-count =
+    { $count ->
+        [one] New message
+       *[other] { $count } new messages
+    }
+notify-count-from =
+    { $count ->
+        [one] New message from { $name }
+       *[other] { $count } new messages, the last from { $name }
+    }
+notify-test = This is a test. Notifications work on this device.
+notify-offer-label = Offer of notifications
+notify-offer = Do you want to hear of messages when this page is closed?
+notify-offer-home-screen = Do you want to hear of messages when Iris is closed? { notify-home-screen }
+notify-offer-yes = Notify me
+notify-offer-no = No, thanks
+notify-offer-close = Close
+notify-home-screen = Tap Share, then “Add to Home Screen”. Open Iris from there, sign in, and switch notifications on.
+notify-switch = Notifications
+notify-unsupported = Not supported by this browser.
+notify-denied = Your browser blocks them for this page.
+notify-not-in-front = When this page is not in front.
+notify-reach-on = Also when this page is closed.
+notify-reach-no-account = Only while this page is open, because you have no account.
+notify-reach-not-in-browser = Only while this page is open: this browser has no push service, or cannot reach it.
+notify-reach-not-on-server = Only while this page is open: this server sends none.
+notify-reach-no-answer = The server does not have this setting yet. It gets it when this page connects again.
+notify-shows = Notifications show
+notify-shows-hint = On this device. Disappearing messages never show their text.
+notify-detail-text = Sender and text
+notify-detail-sender = Sender
+notify-detail-nothing = Nothing
+notify-mentions = Notify me of mentions
+notify-mentions-hint = Although this chat is muted.
+notify-send-test = Send a test to my devices
+notify-sending = Sending…
+notify-this-browser = This browser
+notify-test-failed = The test has failed
+notify-result-sent = Sent. If nothing appears, look at the notification settings of that device.
+notify-result-not_subscribed = Not sent. Notifications are not set up there.
+notify-result-gone = Its push service has ended the subscription. That device renews it when Iris is open there.
+notify-result-refused = Its push service has refused the notification.
+notify-result-unreachable = The server cannot reach its push service. Tell whoever runs this server.
+notify-result-not_allowed = The server may not contact its push service. Tell whoever runs this server.
+notify-result-dropped = The server is too busy. Try again later.
+device-browser = Browser
+device-on = { $browser } on { $system }
+devices-waits-for-your-approval = Waits for your approval.{" "}
+devices-cannot-read-your-messages = Cannot read your messages.{" "}
+devices-use-iris-on-these = You use Iris on these devices. Remove any that you have lost, no longer use or do not know.
+devices-loading-devices = Loading devices
+devices-first-seen = First seen { $time }
+devices-this-browser = This browser.
+devices-signed-out = Signed out.
+devices-will-leave-list-by = It will leave this list by itself.
+devices-connected = Connected
+devices-last-here = Last here { $time }
+devices-revoke = Revoke { $device }
+devices-device-is-removed = The device is removed
+devices-deletes-copy-messages-in = This deletes the copy of your messages in this browser.
+devices-revoke-for-ever = Revoke for ever
+devices-device-is-signed-out = The device is signed out.
+devices-if-no-longer-use = If you no longer use it: the device is signed out and gets no new messages. Nobody else notices.
+devices-if-somebody-else-may = If somebody else may have it: the same, and everybody sees a warning on all messages written on it, also your own. You cannot choose this later.
+devices-device-that-was-signed = A device that was signed out
+devices-name-of-device = Name of the device
+panels-settings = Settings
+panels-appearance = Appearance
+panels-theme = Theme
+panels-as-system = As system
+panels-light = Light
+panels-dark = Dark
+panels-messages = Messages
+panels-enter-sends = Enter sends
+panels-shift-enter-make-new = Shift and Enter make a new line.
+panels-ctrl-and-enter-send = Ctrl and Enter send.
+panels-privacy = Privacy
+panels-read-receipts = Read receipts
+panels-off-neither-give-nor = Off: you neither give nor see them.
+panels-typing = Typing
+panels-off-neither-show-nor = Off: you neither show nor see it.
+panels-last-seen = Last seen
+panels-who-sees-when-were = Who sees when you were here; you see theirs alike.
+panels-everybody = Everybody
+panels-contacts = Contacts
+panels-nobody = Nobody
+panels-your-name-is-changed = Your name is changed
+panels-change-your-name = Change your name
+panels-strict-checks = Strict checks
+panels-for-those-who-do = For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in.
+panels-group = Group
+panels-contact = Contact
+panels-this-chat = This chat
+panels-mute = Mute
+panels-pin-to-top = Pin to the top
+panels-archive = Archive
+panels-unblock = Unblock
+panels-block = Block
+rename-display-name = Display name
+rename-everybody-sees-also-on = Everybody sees it, also on earlier messages. The user name { $user } stays.
+panels-language = Language
+panels-language-of-browser = As browser
+panels-translation-note = The German translation is machine-made.
+account-session-has-ended = The session has ended.
+account-cookie-belongs-to-another = The cookie belongs to another device.
+passkeys-browser-gave-no-passkey = The browser gave no passkey. Try again, or use a password.
+password-rules-password-12-256-characters = A password has 12 to 256 characters. A few words are easy to remember.
+password-rules-password-too-easy-guess = This password is too easy to guess. Choose a few words that do not belong together.
+password-rules-password-little-more-than = This password is little more than your user name. Choose another.
+password-user-name-or-password = The user name or the password is wrong.
+password-browser-could-not-check = This browser could not check the password. Check your connection, close other tabs, and try again.
+reauthentication-needs-password-or-passkey = This needs your password or passkey.
+account-sign-in-with-passkey = Sign in with a passkey
+account-password = Password
+account-sign-in-with-password = Sign in with the password
+account-welcome = Welcome
+account-end-link-missing = The end of this link is missing
+account-copy-whole-link-from = Copy the whole link from your invitation, and open it again. Without its end, messages that were written to you so far show only once their authors are online.
+account-go-on-without-it = Go on without it
+account-link-does-not-work = This link does not work any more
+account-link-cannot-be-checked = This link cannot be checked now
+account-link-works-once-not = A link works once, and not for long. If you have used it, sign in. Otherwise ask for a new one.
+account-go-on = Go on
+account-link-does-not-bring = This link does not bring back your earlier messages.
+account-recovery-key-brings-them = Your recovery key brings them back too.{" "}
+account-if-still-device-on = { $warning } If you still have a device on which you have read them, open the link there, or sign in there next. { $key }Otherwise they are gone for good.
+account-i-still-my-passkey = I still have my passkey: keep my messages
+account-welcome-name = Welcome, { $name }
+account-welcome-back = Welcome back, { $name }
+account-choose-how-sign-in = Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.
+account-to = {" "}to { $organisation }
+account-choose-how-sign-in-then = Choose how you sign in{ $where }. You then stay signed in on this device.
+account-use-passkey = Use a passkey
+account-fingerprint-face-or-screen = Your fingerprint, face or screen lock, with nothing to remember. Your device may ask twice. Or choose a password:
+account-your-user-name = Your user name
+adding-device-shows-code-already = The device shows a code already
+adding-code-has-run-out = The code has run out.
+adding-show-new-code = Show a new code
+adding-scan-with-camera-phone = Scan this with the camera of your phone.
+adding-qr-code-signs-phone = QR code that signs your phone in
+adding-or-open-on-new = Or open { $address } on the new device, choose “Use a code from another device”, and type your user name, { $user }, and:
+adding-works-once-within-minutes = It works once, within { $minutes } minutes, also for { $command } in a terminal. Show it to nobody: it signs in as you.
+adding-open-new-address-sign = Open the new address and sign in. Then come back to this tab, and type the code that you see there.
+adding-passkey-works-only-at = Your passkey works only at this old address. Choose a password in Settings before you go.
+adding-open = Open { $address }
+adding-another-device = Another device
+code-sign-in-with-code = Sign in with a code
+code-sign-in-as = Sign in as { $user }?
+code-go-on-only-if = Go on only if you are { $user }, and this code comes from a device of your own.
+code-sign-in-on-this = Sign in on this device
+code-use-passkey-or-password = Use a passkey or password instead
+code-use-code-from-another = Use a code from another device
+code-on-device-on-which = On a device on which you use Iris, choose Devices, then “Add a device”.
+code-code-from-other-device = Code from the other device
+code-sign-in-with-code-text = Sign in with the code
+credentials-signing-in = Signing in
+credentials-passkey = Passkey { $number }
+credentials-remove-passkey = Remove passkey { $number }
+credentials-passkey-is-added = The passkey is added
+credentials-add-passkey = Add a passkey
+credentials-change-password = Change the password
+credentials-password-is-set = The password is set
+credentials-new-password = New password
+credentials-other-devices-signed-out = Your other devices are signed out. Your passkeys keep working.
+credentials-somebody-else-may-know = Somebody else may know the old one
+credentials-passkey-is-removed = The passkey is removed
+credentials-remove-this-passkey = Remove this passkey?
+credentials-cannot-sign-in-any = It cannot sign in any more. To sign out a device that is lost, revoke it under Devices.
+credentials-somebody-else-may-used = Somebody else may have used it
+credentials-remove-passkey-text = Remove the passkey
+credentials-recovery-key-written-down = {" "}The recovery key that you have written down stops working.
+credentials-they-could-then-read = They could then read your messages. Iris keeps them out from now on, and shows you your devices.{ $written }
+credentials-if-do-not-know = { $done }. If you do not know one of these devices, revoke it as lost.
+moved-new-address = New address
+moved-take-your-messages-along = Take your messages along now.
+moved-open-new-sign-in = Open a new sign-in link, and keep this page open to approve it.
+moved-iris-moved-address-will = Iris has moved to { $address }, and this address will stop working. { $advice }
+moved-move-to-new-address = Move to the new address
+moved-if-passkey-does-not = If your passkey does not work here
+moved-iris-has-moved-to = Iris has moved to { $address }.
+moved-iris-new-address-open = Iris has a new address. { $condition }, open { $addresses } in the browser that you have used so far, and follow the steps there.
+reauthentication-somebody-else-may-be = Somebody else may be at this browser. After this, you are not asked for 30 minutes.
+reauthentication-confirm-that-it-is = Confirm that it is you
+reauthentication-confirm-with-passkey = Confirm with a passkey
+reauthentication-password-of = Password of { $user }
+reauthentication-confirm-with-password = Confirm with the password
+reauthentication-use-another-browser-or = {" "}Use another browser, or ask for a recovery link.
+reauthentication-needs-passkey-does-not = This needs a passkey that does not work here.{ $advice }
+screens-welcome-to-iris = Welcome to Iris
+screens-sign-in-to = Sign in to { $organisation }.
+screens-go-on-as = Go on as
+screens-new-here-or-lost = New here, or lost your password or passkey? Whoever runs this server makes you a link.
+screens-your-account-is-suspended = Your account is suspended
+screens-you-were-signed-out = You were signed out
+screens-signing-in-works-again = Signing in works again only when an administrator has lifted that. Ask whoever runs this server.
+screens-sign-in-again-go = Sign in again to go on. Your messages are kept.
+screens-delete-messages-from-browser = Delete the messages of { $user } from this browser
+screens-this-browser-was-signed = This browser was signed out
+screens-or-administrator-removed-from = You or an administrator removed it from your devices, so its copy of your messages was deleted.
+screens-sign-in-again = Sign in again
+screens-iris-had-to-stop = Iris had to stop
+screens-you-are-still-signed = You are still signed in.
+screens-load-again = Load again
+screens-whoever-runs-server-makes = Whoever runs this server makes a new one for { $user }.
+screens-sign-in-link-run = Your sign-in link has run out
+screens-links-last-at-most = Links last at most a day. { $ask } Your messages are kept.
+screens-sign-in-link-not = Your sign-in link is not valid any more
+screens-your-messages-are-kept = { $ask } Your messages are kept.
+screens-link-for-another-device = This link is for another device
+screens-each-sign-in-link = Each sign-in link is made for one device. Ask whoever runs this server for one for this browser. Your messages are kept.
+screens-removed-from-devices-so = It was removed from the devices of { $user }, so its copy of the messages was deleted. To use it again, ask whoever runs this server for a new sign-in link.
+screens-too-many-devices = Too many devices
+screens-as-many-devices-as = { $user } has as many devices as allowed. Open Iris on one of them, go to Devices, and revoke one that is not used any more.
+screens-open-elsewhere = Open elsewhere
+screens-device-connected-from-another = This device is connected from another place.
+screens-use-it-here = Use it here
+screens-this-link-does-not = This link does not work
+screens-name-in-not-possible = The name in it is not possible. { $ask }
+screens-browser-could-not-keep = This browser could not keep your messages
+screens-storage-full-switched-off = Its storage is full, switched off or was deleted. Make room, then load the page again. Nothing that was sent is lost.
+screens-iris-could-not-start = Iris could not start
+screens-browser-keeps-nothing-for = This browser keeps nothing for Iris
+screens-part-page-did-not = A part of the page did not arrive, or this browser is too old. Check your connection, then load the page again.
+screens-storage-switched-off-for = Storage is switched off for this page. Allow it to keep data (in the settings for cookies and site data), or use another window or browser.
+screens-browser-used-another-version = This browser has used another version of Iris
+screens-version-cannot-read-what = This version cannot read what that one has stored. Nothing was deleted. Your messages are back when whoever runs the server updates it. Until then, use another browser or a private window.
+screens-iris-was-updated = Iris was updated
+screens-close-other-tabs-windows = Close its other tabs and windows to go on. Your messages are kept.
+signout-sign-out = Sign out?
+signout-without-recovery-key-will = Without a recovery key you will never be able to read your messages again.
+signout-they-come-back-when = They come back when you sign in again with your password or passkey.
+signout-get-them-back-will = To get them back, you will need the recovery key that you have written down.
+signout-only-device-messages-signing = This is the only device that has your messages, and signing out deletes them here. { $outlook }
+signout-one-message-messages-not = { $count ->
+        [one] One message has
+       *[other] { $count } messages have
+    } not been sent yet. Signing out deletes everything that this browser keeps for { $user }, also what was not sent.
+signout-stay-signed-in = Stay signed in
+signout-delete-and-sign-out = Delete and sign out
+`);function ln(t,e){let n=new Ze(t,{useIsolating:!1});return n.addResource(new Je(e)),n}function a(t,e={}){let n=Le.getMessage(t)?.value;return n?Le.formatPattern(n,e,[]):t}function he(t){return Le.hasMessage(t)}function Ye(){return Le.locales[0]}function Ot(t){return t.map(n=>n.toLowerCase().split("-")[0]??"").find(n=>Object.hasOwn(oi,n))??"en"}function J(){let t=globalThis.navigator?.language??"en";return Ot([t])===Ye()?t:Ye()}async function Tr(t,e=fetch){if(t!==Ye()){if(t==="en"){Le=ln("en",`list-chats = Chats
+list-all-chats = All chats
+list-archived = Archived
+list-settings = Settings
+list-new-chat = New chat
+list-search = Search
+list-search-label = Search chats
+list-server-too-old = The server is too old to encrypt. Your messages wait, unless you choose to send them without encryption.
+list-offline = Offline. Messages are sent when you are back.
+list-connecting = Connecting…
+list-mentioned = You were mentioned
+list-unread = { $count } unread
+list-draft = Draft:
+list-lost = Lost by the server
+list-invited = You are invited
+list-unreadable = A message that the server cannot read
+list-no-messages = No messages yet
+list-loading = Loading chats
+list-no-archived = No archived chats.
+list-no-chats = No chats yet.
+list-start = Start a chat
+search-in-chat = Search in this chat
+search-text = Text to find
+search-position = { $at } of { $count }
+search-none = None
+search-older = Older
+search-newer = Newer
+search-end = End search
+search-messages = Messages
+search-running = Searching…
+search-nothing = Nothing found for “{ $text }”.
+search-count =
+    { $count ->
+        [one] 1 message found
+       *[other] { $count } messages found
+    }
+search-newest-only = These are the newest { $count } matches. Type more to find older ones.
+search-since = Searched back to { $time }. Older messages are not on this device yet.
+chat-with = Chat with { $name }
+chat-about = About { $name }
+chat-info = Info
+chat-unnamed-group = Group
+chat-members =
+    { $count ->
+        [one] 1 member
+       *[other] { $count } members
+    }
+chat-online = online
+chat-suspended = account suspended
+chat-typing = typing…
+chat-typing-names =
+    { $count ->
+        [one] { $names } is typing…
+       *[other] { $names } are typing…
+    }
+chat-invited = You are invited to this group.
+chat-join = Join
+chat-decline = Decline
+chat-decline-title = Decline the invitation?
+chat-decline-text = To join “{ $name }” later, you need a new invitation.
+chat-decline-verb = Decline it
+chat-gone = You are not in this group any more.
+chat-blocked = You blocked { $name }.
+chat-unblock = Unblock
+chat-only-admins = Only admins write in this group.
+chat-none-open = No chat is open
+chat-pick = Pick a chat
+chat-pick-hint = Your conversations are on the left.
+chat-hello = Hello, { $name }
+chat-hello-hint = Write to anybody on this server by their name.
+chat-messages-with = Messages with { $name }
+chat-loading-messages = Loading messages
+chat-say-hello = Say hello to { $name }
+chat-beginning = The beginning of your chat with { $name }
+chat-beginning-of-group = The beginning of { $name }
+chat-unread-line = New messages
+chat-new-messages = { $count } new messages
+chat-to-newest = To the newest message
+chat-fetching = Fetching older messages…
+chat-fetching-left = { $count } left
+chat-older-offline = Older messages come when you are online again.
+chat-jump-offline = That message is not on this device. Try again when you are online.
+chat-jump-gone = That message is not available.
+chat-drop = Drop files to send them to { $name }
+chat-plain-text-ends = Older messages are not encrypted. From here on, they are.
+chat-review = Review
+chat-brought-back = { $name } was no longer in this group, but the server was restored from a backup that still lists them. They read along until they are removed again.
+chat-brought-back-encrypted = { $name } was no longer in this group, but the server was restored from a backup that still lists them. They cannot read what you write.
+chat-restored = The server was restored from a backup. Missing messages come back as their senders connect.
+chat-connected-again = Connected again
+chat-send-failed = A message to { $name } could not be sent
+chat-change-failed = Your change in the chat with { $name } was not made. { $reason }
+message-label = { $author }: { $text }, { $time }
+message-you = You
+message-edited = edited
+message-expires = Disappears on { $time }
+message-deleted = This message was deleted
+message-deleted-by-you = You deleted this message
+message-deleted-by = { $name } deleted this message as an admin
+message-removed = Removed on the server
+message-lost = Messages are missing here: the server cannot read them any more
+message-unverified = Sender not verified: { $text }
+message-doubt = This may not be from { $name }: the device that sent it was reported lost, or could not be verified. Do not rely on it.
+message-doubt-own = This may not be from you: the device that sent it was reported lost, or could not be verified. Do not rely on it.
+message-own-no-key = This device cannot open this message.
+message-other-kind = Message of kind { $kind }; this client cannot show it.
+unreadable-waiting = Waiting for this message. It appears when its sender is next online.
+unreadable-no_key = This device cannot open this message. If you need it, ask the sender to send it again.
+unreadable-unsupported = This version of Iris cannot show this message.
+unreadable-rejected = Not shown: this message may be forged.
+message-not-sent = Not sent. { $reason }
+message-send-again = Send again
+message-discard = Delete
+message-yours-of = Your message of { $time }
+message-lost-by-restore = Lost by the server, which was restored from a backup.
+message-copy-code = Copy the code
+message-not-copied = This browser does not let Iris copy. Select the text, and copy it yourself.
+ticks-waiting = Sending
+ticks-queued = Queued
+ticks-sent = Sent
+ticks-delivered = Delivered
+ticks-read = Read
+ticks-failed = Not sent
+quote-jump = Go to this message
+quote-missing = Message not available
+quote-deleted = Deleted message
+reaction-by = { $emoji }: { $names }
+reaction-others = { $count } more
+reaction-added = You reacted with { $emoji }
+reaction-removed = You took back { $emoji }
+reaction-too-many = You can give a message { $count } reactions. Take one back first.
+menu-open = Message menu
+menu-react = React
+menu-all-emoji = All emoji
+menu-reply = Reply
+menu-edit = Edit
+menu-copy = Copy text
+menu-save = Save file
+menu-forward = Forward
+menu-readers = Who has read it
+menu-reactions = Reactions
+menu-delete = Delete for everybody
+delete-title = Delete this message?
+delete-own = It is removed from the server and from everybody’s devices, and a note takes its place. Somebody may have read or copied it already.
+delete-as-admin = This message of { $name } is removed from the server and from everybody’s devices. All members see that you deleted it.
+forward-title = Forward to
+forward-search = Find a chat
+forward-no-chat = No chat has such a name.
+forward-done = Forwarded to { $names }
+info-title = About this message
+info-read-by = Read by
+info-delivered-to = Delivered to
+info-counts = Read by { $read } of { $members }. People who have turned off read receipts do not count as readers.
+info-loading = Asking the server…
+info-offline = You see who has read it when you are online again.
+composer-placeholder = Message
+composer-label = Message to { $name }
+composer-send = Send
+composer-emoji = Emoji
+composer-mention = People to mention
+composer-replying = Reply to { $name }
+composer-replying-to-self = Reply to yourself
+composer-editing = Edit message
+composer-cancel-reply = Cancel the reply
+composer-cancel-edit = Cancel the edit
+emoji-search = Search emoji
+emoji-tone = Skin tone
+emoji-loading = Loading emoji…
+emoji-failed = The emoji did not arrive. Check your connection, and open this again.
+emoji-found =
+    { $count ->
+        [one] 1 emoji found
+       *[other] { $count } emoji found
+    }
+timer-setting = Disappearing messages
+timer-hint = New messages are deleted for everybody, this long after they are sent.
+timer-admins-only = Only admins change this.
+timer-off = Off
+timer-mark = Disappearing messages: { $duration }
+timer-set-by = { $name } set disappearing messages to { $duration }
+timer-set-by-you = You set disappearing messages to { $duration }
+timer-off-by = { $name } turned off disappearing messages
+timer-off-by-you = You turned off disappearing messages
+error-not_supported = This needs an encrypted chat, and a server that is up to date.
+error-unknown_message = That message is not in the chat any more.
+error-too_many_edits = A message can be edited 30 times. Write a new one.
+error-invalid_reaction = A message takes up to 8 reactions of yours.
+error-invalid_timer = A timer lasts from 1 hour to 90 days.
+console-invitation = Invitation
+console-recovery-link = Recovery link
+console-change-of-name = Change of name
+console-change-of-role = Change of role
+console-suspension = Suspension
+console-resumption = Resumption
+console-erasure = Erasure
+console-lost-or-stolen-device = Lost or stolen device
+console-sign-out-of-device = Sign-out of a device
+console-sign-out-everywhere = Sign-out everywhere
+console-new-owner-of-group = New owner of a group
+console-change-of-limits = Change of limits
+console-backup = Backup
+console-revocation-of-token = Revocation of a token
+console-rotation-of-key = Rotation of a key
+console-change-of-cluster = Change of the cluster
+console-end-of-isolation = End of an isolation
+console-move-to-another-region = Move to another region
+console-salvage-from-lost-region = Salvage from a lost region
+console-end-of-upgrade = End of an upgrade
+console-drill-of-overload = Drill of overload
+console-refused = Refused
+console-result-unknown = Result unknown
+console-audit-log = Audit log
+console-every-change-by-administrator = Every change by an administrator, in the console or on the server. Nobody can edit it.
+console-no-entry-matches = No entry matches.
+console-no-recent-entry-matches = No recent entry matches.
+console-show-older-entries = Show older entries
+console-by = By
+console-about = About
+console-action = Action
+console-all = All
+console-filter = Filter
+console-time = Time
+console-save-as-csv = Save as CSV
+console-there-older-entries-save = There are older entries: save them, too
+console-groups-without-owner = Groups without an owner
+console-when-owner-suspended-member = When an owner is suspended, a member normally takes over. Here you choose one if that has not happened.
+console-every-group-has-owner = Every group has an owner.
+console-all-groups-so-far = All groups so far have an owner.
+console-it-has-no-owner = It has no owner.
+console-its-owner-cannot-sign = Its owner, { $owner }, cannot sign in.
+console-for = for { $title }
+console-choose-owner = Choose an owner{ $group }
+console-look-at-more-groups = Look at more groups
+console-owns = { $name } owns { $title }
+console-new-owner-of = New owner of { $title }
+console-owner-can-remove-members = The owner can remove members and change the group. All members see your choice.
+console-list-more-members = List more members
+console-make-owner = Make owner
+console-people-and-characters = { $people } people and { $characters } characters
+console-list-at-most-paste = A list has at most { $limits }. Paste it in parts.
+console-no-name-or-address = No name or address was found. Write one person on each line.
+console-somebody-above-gets-user = Somebody above gets this user name. If this is another person, choose another one.
+console-by-name = {" "}by { $name }
+console-user-name-taken-if = The user name { $user } is taken{ $by }. If this is another person, choose another one.
+console-link-browser-kept-used = The link that this browser has kept was used or replaced meanwhile.
+console-each-person-gets-link = Each person gets a link, chooses a passkey or a password with it, and stays signed in.
+console-names-one-on-each = Names, one on each line
+console-can-also-paste-recipients = You can also paste the recipients of a mail, or rows of a spreadsheet with or without their header. You see the accounts before they are made.
+console-check-list = Check the list
+console-links = Links
+console-send-each-one-in = Send each one in a way that only its person reads: it also opens the messages written before their first sign-in. It works once, within { $duration }. Until then, this browser can show it again under Users.
+console-copy-all = Copy all
+console-person = Person
+console-link = Link
+console-link-for = Link for { $name }
+console-copy-link-for = Copy the link for { $name }
+console-nothing-has-changed = Nothing has changed
+console-saved = Saved
+console-limits = Limits
+console-changes-apply-everybody-within = Changes apply to everybody within seconds. An empty field means the default.
+console-name-of-organisation = Name of the organisation
+console-people-see-when-they = People see it when they sign in.
+console-passwords-bring-messages-back = Passwords bring messages back
+console-people-who-lose-all = People who lose all devices sign in, and have their messages. But so does whoever steals a password, or guesses one with a copy of the server’s data. Without this, everybody is asked to write down a recovery key, unless a passkey does the job.
+console-retention = Days to keep messages
+console-retention-reason = The server removes older messages and their files, in all chats. After an hour, that cannot be undone. Messages that are sent from now on also disappear from devices. From 30 to 3,650 days.
+console-retention-none = For ever
+console-default-is = { $reason } The default is { $value }.
+console-loading = Loading
+console-overview = Overview
+console-users = Users
+console-groups = Groups
+console-chats = Chats
+console-go-to-chats = Go to the chats
+console-sign-in-first = Sign in first
+console-console-needs-account-owner = The console needs the account of an owner or administrator.
+console-this-page-is-for = This page is for administrators
+console-owner-can-give-that = An owner can give { $user } that role.
+console-console-cannot-start = The console cannot start
+console-iris-is-starting = Iris is starting
+console-iris-is-running = Iris is running
+console-iris-refuses-new-messages = Iris refuses new messages
+console-iris-waits-for-its = Iris waits for its database
+console-iris-is-stopping = Iris is stopping
+console-node-cores-see-no = The node { $node } and its cores see no problem.
+console-nothing-needs-your-attention = Nothing needs your attention.
+console-state = State
+console-thing-needs-things-need = { $count } { $count ->
+        [one] thing needs
+       *[other] things need
+    } your attention.
+console-at = {" "}at { $node }
+console-cluster = Cluster
+console-figures-those-node-which = The figures are those of the node { $node }, which has { $count } { $count ->
+        [one] link
+       *[other] links
+    } to cores. The problems include those that the cores report.
+console-disk = Disk
+console-free-below-new-messages = { $free } are free. Below { $reserve }, new messages are refused.
+console-certificate = Certificate
+console-it-is-valid-until = It is valid until
+console-it-ended-on = It ended on
+console-server-renews-it-by = The server renews it by itself.
+console-renew-yourself = You have to renew it yourself.
+console-backups = Backups
+console-backing-up = Backing up…
+console-back-up-now = Back up now
+console-version = Version
+console-this-is-iris = This is Iris { $version }.
+console-none-are-scheduled = None are scheduled.
+console-node-does-not-keep = This node does not keep the data, so it does not know about their backups.
+console-there-is-none-yet = There is none yet.
+console-last-one-was-made = The last one was made { $ago }.
+console-last-check-succeeded-failed = The last check { $result ->
+        [good] succeeded
+       *[other] failed
+    } { $ago }.
+console-none-has-been-checked = None has been checked yet.
+console-one-is-due-every = One is due at intervals of { $every }. { $made } { $checked }
+console-browser-refuses-copy-select = This browser refuses to copy. Select the link, and copy it yourself.
+console-link-is-links-are = { $count } { $count ->
+        [one] link is
+       *[other] links are
+    } made
+console-preview = Preview
+console-person-people-no-link = { $count } { $count ->
+        [one] person has
+       *[other] people have
+    } no link
+console-account-accounts-will-be = { $count } { $count ->
+        [one] account
+       *[other] accounts
+    } will be made
+console-look-at-user-names = Look at the user names: they never change. { $more }
+console-make-links = Make the links
+console-leave-them-out = Leave them out
+console-back-to-list = Back to the list
+console-correct = Correct { $name }
+console-line-lines-not-taken = { $count } { $count ->
+        [one] line is
+       *[other] lines are
+    } not taken for a person
+console-correct-names = Correct the names
+console-name = Name
+console-small-letters-z-digits = Small letters a to z, digits and . _ @ + -. If this is empty, it follows from the name.
+console-use-these-names = Use these names
+console-password = the password
+console-recovery-key = a recovery key
+console-if-loses-all-devices = If { $name } loses all devices, the messages are lost too. Iris tells { $name } how to change that.
+console-after-loss-all-devices = After the loss of all devices, { $ways } brings the messages back.
+console-or-recovery-key = , or the recovery key
+console-if-can-still-sign = {" "}If { $name } can still sign in, that brings them back, and no link is needed.
+console-whoever-link-gets-account = Whoever has the link gets this account. Using it replaces the password and the passkeys, and signs out all devices.{" "}
+console-link-does-not-bring = The link does not bring back earlier messages: that takes a device on which { $name } has read them{ $key }. Otherwise they are gone for good.{ $instead }
+console-standard-user-chats-cannot = A standard user chats, and cannot open the console.
+console-administrator-uses-console-can = An administrator uses the console, and can take over every account but those of owners with a recovery link.
+console-owner-can-do-everything = An owner can do everything in the console, also erase accounts and take your own role away. An open link of this account ends.
+console-change-name = Change the name
+console-access = Access
+console-only-owner-can-change = Only an owner can change the account of an owner.
+console-nobody-changes-their-own = Nobody changes their own role or suspends themselves, so an owner always remains.
+console-name-is-changed = The name is changed
+console-signs-in-with = Signs in with { $methods }.
+console-not-chosen-password-or = Has not chosen a password or passkey yet.
+console-link-is-open-until = {" "}A link is open until { $time }.
+console-changes-of-this-account = Changes of this account
+console-sign-out = Sign out { $device }?
+console-for-device-no-longer = This is for a device that { $name } no longer uses. It gets no new messages, and a browser deletes its copy when it next connects. The messages written on it stay as they are.{" "}
+console-if-somebody-else-may = If somebody else may have it, choose “Lost or stolen” instead: you cannot choose that later.
+console-sign-out-this-device = Sign out this device
+console-device-is-signed-out = The device is signed out
+console-is-lost-or-stolen = Is { $device } lost or stolen?
+console-device-locked-out-at = The device is locked out at once. When { $name } next opens Iris on another device, everybody also sees a warning on all messages written on this one, even those that { $name } wrote.{" "}
+console-cannot-be-undone-if = This cannot be undone. If { $name } merely no longer uses it, choose “Sign out” instead.
+console-device-is-locked-out = The device is locked out
+console-sign-out-everywhere-question = Sign { $name } out everywhere?
+console-every-device-sign-in = Every device has to sign in again, and keeps its messages. { $name } can then revoke a lost one as lost or stolen. The password and the passkeys still work: if a stranger may know them, make a recovery link instead.
+console-sign-out-everywhere-text = Sign out everywhere
+console-all-devices-are-signed = All devices are signed out
+console-has-no-device = { $name } has no device.
+console-sign-out-device = Sign out { $device }
+console-lost-or-stolen = Lost or stolen: { $device }
+console-lost-or-stolen-text = Lost or stolen
+console-all-devices = All devices
+console-for-when-do-not = For when you do not know which one is lost.
+console-connected = Connected.
+console-last-connected = Last connected { $ago }.
+console-never-connected = Never connected.
+console-signed-in-since = Signed in since { $time }.
+console-signed-out-or-uses = Signed out, or uses a token.
+console-make-link-for = Make a link for { $name }?
+console-make-link = Make the link
+console-suspend = Suspend { $name }?
+console-signed-out-everywhere-at = { $name } is signed out everywhere at once, cannot sign in, leaves all groups and is no longer found. The messages stay. You can undo this, but groups have to add { $name } anew.
+console-suspend-text = Suspend
+console-is-suspended = { $name } is suspended
+console-for-somebody-who-cannot = For somebody who cannot sign in any more.
+console-make-recovery-link = Make a recovery link
+console-for-somebody-who-leaves = For somebody who leaves.
+console-replace-link-for = Replace the link for { $name }?
+console-former-link-ends-can = The former link ends. { $name } can then read the messages written so far only once their author or another member is online. Whoever has the new link gets this account.
+console-replace-link = Replace the link
+console-send-link-again-if = Send the link again if it has expired or was mislaid. Replace it if somebody else may have it.
+console-only-browser-made-link = Only the browser that has made the link can send it again. Here you can replace it.
+console-send-again = Send again
+console-replace = Replace
+console-make-owner-administrator-standard = Make { $name } { $role ->
+        [owner] owner
+        [administrator] administrator
+       *[other] standard user
+    }?
+console-change-applies-at-once = { $rights } The change applies at once.
+console-change-role = Change the role
+console-role-is-changed = The role is changed
+console-role = Role
+console-make-owner-administrator-standard-user = Make { $role ->
+        [owner] owner
+        [administrator] administrator
+       *[other] standard user
+    }
+console-let-in-again = Let { $name } in again?
+console-password-passkeys-work-again = The password and the passkeys work again, and the direct chats are there. Groups have to add { $name } anew.
+console-resume = Resume
+console-can-sign-in-again = { $name } can sign in again
+console-erase = Erase { $name }?
+console-cannot-be-undone-name = This cannot be undone. Name, password, passkeys, devices and inbox are deleted. Others keep the messages, from “Former colleague”. The user name is never given out again.
+console-erase-for-ever = Erase for ever
+console-is-erased = { $name } is erased
+console-cannot-sign-in = { $name } cannot sign in.
+console-owner-can-erase-account = An owner can erase an account 30 days after its suspension.
+console-erase-text = Erase
+console-link-is-ready = The link is ready
+console-link-is-made = The link is made
+console-and-is-not-shown = , and is not shown again
+console-works-once-within-send = It works once, within { $duration }{ $once }. Send it in a way that only its person reads.
+console-copy-link = Copy the link
+console-active = Active
+console-suspended = Suspended
+console-search = Search
+console-search-users = Search users
+console-no-recovery = No recovery
+console-never-seen = never seen
+console-last-seen = last seen { $ago }
+console-standard-user = Standard user
+console-administrator = Administrator
+console-just-now = just now
+console-ago = { $duration } ago
+console-disk-unreadable = This node cannot read how much room is left.
+console-disk-elsewhere = This node does not keep the data, so it does not know how much room is left.
+console-correct-marked = Correct or leave out the { $count ->
+        [one] one
+       *[other] { $count }
+    } marked in red.
+console-a-command = A command
+console-a-passkey = a passkey
+console-with-password = a password
+console-with-passkeys = { $count } { $count ->
+        [one] passkey
+       *[other] passkeys
+    }
+console-link-count = { $count } { $count ->
+        [one] link
+       *[other] links
+    }
+console-member-count = { $count } { $count ->
+        [one] member
+       *[other] members
+    }
+console-people-online = { $count ->
+        [one] person is
+       *[other] people are
+    } online
+console-devices-connected = { $count ->
+        [one] device is
+       *[other] devices are
+    } connected
+console-messages-last-minute = { $count ->
+        [one] message
+       *[other] messages
+    } in the last minute
+console-duration-day = { $count } { $count ->
+        [one] day
+       *[other] days
+    }
+console-duration-hour = { $count } { $count ->
+        [one] hour
+       *[other] hours
+    }
+console-duration-minute = { $count } { $count ->
+        [one] minute
+       *[other] minutes
+    }
+console-duration-second = { $count } { $count ->
+        [one] second
+       *[other] seconds
+    }
+limit-messages_per_minute = Messages a minute
+limit-messages_per_minute-reason = Messages and changes of groups of one user, from all devices. It keeps a faulty program from flooding others.
+limit-messages_burst = Messages at once
+limit-messages_burst-reason = Messages that a user may send at once after a pause, such as those written while offline.
+limit-group_members = Members of a group
+limit-group_members-reason = Each message is stored for every member. A group that is larger already keeps its members, but gets no new ones.
+limit-logins_per_minute = Connections of a device a minute
+limit-logins_per_minute-reason = It slows down a device that reconnects again and again. Each reload of the page counts as one.
+limit-failed_logins_per_hour = Wrong passwords an hour
+limit-failed_logins_per_hour-reason = Attempts for one account from one address. It slows down guessing. Passkeys and signed-in devices are not affected.
+limit-file_mib_per_user_day = Uploads a day, in MiB
+limit-file_mib_per_user_day-reason = Files and pictures that one user may send in a day. With 0, nobody can send any.
+limit-file_mib_per_conversation = Files of a conversation, in MiB
+limit-file_mib_per_conversation-reason = All files and pictures in one chat. Deleted ones stop counting after a while, usually within an hour.
+recovery-opens-messages-in-browser = This opens your messages in this browser.
+recovery-not-opened-messages-try = That has not opened your messages. Try one of the other ways.
+recovery-after-signing-in-on = After this, signing in on a new device brings your messages back.
+recovery-signs-in-but-cannot = It signs you in, but cannot bring your messages back in this browser.
+recovery-i-do-not-any = I do not have it any more
+recovery-give-password-passkey-once = Give this { $kind ->
+        [password] password
+       *[other] passkey
+    } once, so that it still brings your messages back afterwards.
+warnings-keys-changed-happens-when = Your keys have changed. That happens when you get a new password by a link, or start over. If that was you, you do not have to do anything.
+warnings-keys-changed-happens-after = { $name }’s keys have changed. That happens after a forgotten password, a new invitation or a fresh start. You do not have to do anything.
+warnings-has-added-device = { $name } has added a device.
+warnings-server-gives-conflicting-information = The server gives conflicting information about { $person ->
+        [me] your
+       *[other] { $name }’s
+    } devices. Iris ignores it. Write nothing confidential until whoever runs the server has explained this.
+warnings-server-gives-outdated-information = The server gives outdated information about { $person ->
+        [me] your
+       *[other] { $name }’s
+    } devices. Iris ignores it. Ask whoever runs the server whether it was restored from a backup.
+warnings-iris-blocked-attempt-in = Iris has blocked an attempt in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name to change who can read this chat. Tell whoever runs the server.
+warnings-message-in-name-forged = A message in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name is forged, so Iris does not show it. Tell whoever runs the server.
+warnings-message-in-name-came = A message in { $person ->
+        [me] your
+       *[other] { $name }’s
+    } name came without encryption. Anybody could have written it, so Iris does not show it. Tell whoever runs the server.
+warnings-devices-were-not-shown = Your devices were not shown the same messages in this chat. Compare them to see what is missing.
+warnings-were-not-shown-same = You and { $name } were not shown the same messages in this chat. Ask them in person or on a call what is missing.
+warnings-server-listed-as-member = The server has listed { $person ->
+        [me] you
+       *[other] { $name }
+    } as a member, although no member had let them in. They cannot read this chat until a member admits them.
+warnings-cannot-read-encrypted-messages = { $names } cannot read encrypted messages until they update Iris or turn encryption on.
+warnings-not-signed-in-yet = { $names } { $count ->
+        [one] has
+       *[other] have
+    } not signed in yet, and will find your messages here. Until their first sign-in, whoever has invited them or runs the server may be able to read this.
+warnings-not-set-up-for = { $names } { $count ->
+        [one] is
+       *[other] are
+    } not set up for encrypted messages. They get yours once they have signed in or updated Iris, and you are online.
+warnings-others = { $count } others
+approval-new-device-can-read = The new device can read your messages now
+approval-approval-of-this-browser = Approval of this browser
+approval-no-connection-server-trying = No connection to the server. Trying again.
+approval-your-messages-are-locked = Your messages are locked
+approval-only-own-devices-can = Only your own devices can read them, and you have none left that could let this browser in.
+approval-to-get-your-messages = To get your messages
+approval-approve-this-browser = Approve this browser
+approval-only-devices-approved-can = Only devices that you have approved can read your messages. Type this code into Iris on a device that has them:
+approval-iris-is-open-on = Iris is open on: { $devices }
+approval-if-device-signed-out = If that device was signed out, sign in there first.
+approval-to-type-code = To type the code
+approval-without-another-device = Without another device
+approval-lost-your-other-devices = Lost your other devices?
+approval-recovery-key-if-written = Your recovery key, if you have written it down
+approval-use-recovery-key = Use the recovery key
+approval-otherwise-can-go-on = { $key ->
+        [yes] Otherwise you
+       *[other] You
+    } can go on without your earlier messages. Your chats and groups stay.
+approval-browser-not-approved-any = This browser is not approved any more
+approval-somebody-chosen-start-over = Somebody has chosen “Start over” on another device that is signed in as you. If that was not you, tell whoever runs this server, change your password, and start over here.
+approval-removed-from-devices-so = It was removed from your devices, so it cannot read new messages. Another of your devices can approve it again.
+approval-me-ask-for-approval = That was me: ask for approval
+approval-ask-for-approval = Ask for approval
+approval-device-signed-out-if = The device is signed out. If it was not yours, change your password.
+approval-has-signed-in-as = “{ $device }” has signed in as you
+approval-if-type-code-shows = If that was you, type the code that it shows, and it gets your messages. If not, refuse it.
+approval-type-its-code = Type its code
+approval-refuse = Refuse
+approval-later = Later
+approval-approve-device = Approve a device
+approval-new-device-shows-code = Your new device shows a code. Type it here, and that device can read all your messages, also the old ones. Never type a code that somebody has sent or told you.
+approval-code-on-new-device = Code on the new device
+limits-what-encryption-does-not = What encryption does not protect
+limits-what-server-still-sees = What the server still sees
+limits-who-talks-whom-when = Who talks to whom, and when
+limits-roughly-how-long-each = Roughly how long each message and file is
+limits-names-descriptions-groups-their = Names and descriptions of groups, their members and roles
+limits-name-names-devices = Your name, and the names of your devices
+limits-what-received-read = What you have received and read
+limits-when-online-or-typing = When you are online or typing
+limits-your-network-addresses = Your network addresses
+limits-does-not-see-what = It does not see what you write. That is why Iris searches on your device. It learns whom a message mentions, and when it is deleted or disappears.
+limits-your-devices-and-your = Your devices and your password
+limits-anybody-who-one-devices = Anybody who has one of your devices or your recovery key can read all your messages. So can anybody who has your password or passkey, unless recovery with it is turned off. If you lose a device, remove it as lost under Devices.
+limits-dishonest-server = A dishonest server
+limits-could-pretend-be-somebody = It could pretend to be somebody you have not written to before. Comparing safety numbers shows that.
+limits-could-hold-back-messages = It could hold back messages, or leave some out of the history.
+limits-could-hide-member-or = It could hide that a member or a device was removed. They could then still read what you write.
+limits-could-deliver-changed-version = It could deliver a changed version of this page that gives your messages away. If you fear that, use the terminal client from a source that you trust.
+limits-also-good-to-know = Also good to know
+limits-reader-can-prove-others = A reader can prove to others that you wrote a message.
+limits-protection-from-future-quantum = Protection from future quantum computers is not complete.
+limits-no-independent-experts-reviewed = No independent experts have reviewed this encryption yet.
+lock-not-encrypted = Not encrypted
+lock-encryption-off-in-browser = Encryption is off in this browser. Whoever runs the server can read what you write.
+lock-iris-cannot-look-up = Iris cannot look up the encryption of this chat at the moment.
+lock-encrypted-end-to-end = Encrypted end to end
+lock-messages-locked-on-sender = Messages are locked on the sender’s device, and opened only on the devices of the people in this chat.
+lock-chose-write-without-encryption = You chose to write without encryption here. Whoever runs the server can read these messages.
+lock-next-one-turns-encryption = Your next one turns encryption on, for good.
+lock-whoever-runs-server-can = Whoever runs the server can read the messages so far. { $next }
+lock-waiting-to-encrypt = Waiting to encrypt
+lock-encrypted-from-first-message = Encrypted from the first message
+lock-what-write-locked-on = What you write is locked on your device, and opened only on the devices of the people in this chat.
+lock-server-too-old-encrypt = The server is too old to encrypt. Your messages wait until it is updated.
+lock-your-messages-wait-until = { $reason } Your messages wait until then.
+lock-members-first-seen-from = Members first seen from { $name }
+lock-browser-learned-from-them = This browser learned from them who is in this group, and has checked every change since. Everybody who can read along is in the member list.
+lock-safety-numbers = Safety numbers
+lock-do-not-do-be = You do not have to do this. To be sure that nobody poses as somebody here, compare this number with them in person or on a call: you should both see the same.
+lock-your-devices-and-recovery = Your devices and recovery key
+lock-write-without-encryption = Write without encryption
+lock-whoever-runs-server-can-read = Whoever runs the server can read such messages.
+lock-is-this-still = Is this still { $name }?
+lock-one-message-messages-not = { $count ->
+        [one] One message is
+       *[other] { $count } messages are
+    } not shown yet. That changes by itself when the sender is next online.
+lock-who-will-read-your = Who will read your messages
+lock-messages-here-wait-until = Your messages here wait until you admit these people. If somebody does not belong here, do not write, and ask whoever leads the group.
+lock-admitted = Admitted
+lock-admit = Admit { $name }
+lock-admit-all = Admit all { $count }
+lock-not-admitted = Not admitted
+lock-server-lists-these-people = The server lists these people as members, but no member has let them in, so they cannot read this chat. Admit only those who belong here.
+lock-admit-text = Admit
+lock-loading-safety-number = Loading the safety number
+lock-ask-them-in-person = Ask them in person or on a call whether they have started over. Your messages wait until you accept the change.
+lock-number-new-because-keys = This number is new, because { $name }’s keys have changed. { $advice }
+lock-accept = Accept
+lock-mark-as-compared = Mark as compared
+lock-if-number-ever-changes = If the number ever changes, Iris asks you before it sends more.
+lock-devices-of = Devices of { $name }: { $devices }
+plain-offer-of-encryption = Offer of encryption
+plain-iris-can-now-encrypt = Iris can now encrypt your messages, so that only the people in a chat can read them. Until you turn that on, whoever runs the server can, too.
+plain-chat-encrypted-read-write = This chat is encrypted. To read and write here, turn encryption on in this browser.
+plain-turn-on-encryption = Turn on encryption?
+plain-only-people-in-chat = Only the people in a chat can then read what you write, and the server cannot. Your earlier messages stay as they are.
+plain-colleagues-who-not-turned = Colleagues who have not turned it on cannot read encrypted messages. A message to them waits, and you can send it without encryption.
+plain-then-do-same-on = Then do the same on your other devices. Encryption cannot be turned off again.
+plain-turn-on = Turn on
+recovery-key-show-recovery-key = Show the recovery key
+recovery-key-recovery-key = Recovery key
+recovery-key-recovery-key-long-code = A recovery key is a long code that brings your messages back when you have lost all your devices. Have paper or a password manager ready.
+recovery-key-takes-place-password-for = It takes the place of your password for this. A new device then needs this key, a passkey, or another of your devices.
+recovery-key-key-now-stops-working = The key that you have now stops working.
+recovery-key-messages-stay-contacts-see = Your messages stay. Your contacts see a line that says that your keys have changed.
+recovery-key-your-present-recovery-key = Your present recovery key
+recovery-key-i-have-lost-it = I have lost it
+recovery-key-show-new-key = Show the new key
+recovery-key-show-key = Show the key
+recovery-key-browser-refuses-copy-select = This browser refuses to copy. Select the key, and copy it yourself.
+recovery-key-write-down-keep-apart = Write it down, and keep it apart from this device. Give it to nobody, also not to whoever runs this server.
+recovery-key-copy = Copy
+recovery-key-i-have-written-it = I have written it down
+recovery-your-passkey = your passkey
+recovery-your-password-or-passkey = your password or passkey
+recovery-your-password = your password
+recovery-organisation-wants-recovery-key = Your organisation wants a recovery key, and not your password, to bring your messages back if you lose your devices.
+recovery-if-lose-devices-messages = If you lose your devices, your messages are lost too.
+recovery-done-signing-in-now = Done. Signing in now brings your messages back.
+recovery-give-once-signing-in = { $danger } Give { $credential } once, and signing in brings them back.
+recovery-protect-my-messages = Protect my messages
+recovery-passkey-cannot-bring-them = { $danger } Your passkey cannot bring them back. A password can, or a recovery key from Settings.
+recovery-recovery-key-brings-them = { $danger } A recovery key brings them back.
+recovery-protection-of-your-messages = Protection of your messages
+recovery-use = Use { $credential }
+recovery-sign-in-on-new = Sign in on a new device with { $credential }, and your messages are back. A recovery key on paper does the same if you lose that too.
+recovery-recovery-key-brings-messages = Your recovery key brings your messages back.
+recovery-messages-would-be-lost = Your messages would be lost too.
+recovery-if-lose-all-devices = If you lose all your devices
+recovery-my-password-brings-my = My password brings my messages back
+recovery-whoever-learns-or-guesses = Whoever learns or guesses it can read them too.
+recovery-let-passkey-bring-my = Let passkey { $number } bring my messages back
+recovery-done = Done
+recovery-let-bring-your-messages = Let { $credential } bring your messages back?
+recovery-signing-in-with-then = Signing in with { $credential } then opens all your messages on a new device, without any other device.
+recovery-your-recovery-key = Your recovery key
+recovery-turn-this-on = Turn this on
+recovery-start-over-with-new = Start over with new keys?
+recovery-messages-stay-other-devices = Your messages stay. Your other devices have to be let in again, and a recovery key that you have written down stops working.
+recovery-will-not-be-able = You will not be able to read your earlier messages here, and that cannot be undone.
+recovery-if-still-device-with = { $warning } If you still have a device with them, sign in there instead.
+recovery-chats-groups-stay-contacts = Your chats and groups stay. Your contacts see a line that says that your keys have changed.
+recovery-start-over = Start over
+wait-review = Review
+wait-send-without-encryption = Send without encryption
+wait-encrypt-without-them = Encrypt without them
+wait-not-sent-yet-server = Not sent yet: the server is too old to encrypt. Ask whoever runs it to update it.
+wait-not-sent-yet = Not sent yet. { $reason }
+wait-not-sent-yet-not = Not sent yet: { $name } is not set up for encrypted messages. Once they are, Iris sends this by itself while it is open here.
+wait-not-sent-yet-keys = Not sent yet: { $name }’s keys have changed. Make sure that it is still them.
+wait-not-sent-yet-iris = Not sent yet. Iris sends this by itself once this browser is approved.
+wait-not-sent-yet-member = Not sent yet: a member of this group has to admit you. Ask one to open the lock at the top of this chat.
+wait-not-sent-yet-first = Not sent yet: first check who will read it.
+lock-no-devices = none
+error-bad_frame = The server could not read that. Load the page again.
+error-unknown_opcode = This server cannot do that yet.
+error-unsupported_version = Iris was updated. Load the page again.
+error-wrong_state = That came at the wrong moment. Try again.
+error-timed_out = The server did not answer in time. Try again.
+error-bad_token = Your sign-in link is not valid any more.
+error-token_expired = Your sign-in link has run out.
+error-token_revoked = Your sign-in link is not valid any more.
+error-wrong_device = Your sign-in link was made for another device.
+error-stale_timestamp = The clock of this device is wrong. Trying again with the time of the server.
+error-nonce_replayed = Signing in did not work. Trying again.
+error-replaced = This device is connected from another place.
+error-invalid_name = This name is not possible. Names have 1 to 64 letters, digits or . _ @ + -
+error-too_many_devices = You have as many devices as allowed. Revoke one that you no longer use.
+error-device_revoked = This browser was signed out from another device.
+error-unknown_device = This device is gone already.
+error-invalid_body = This message is empty or too long.
+error-id_conflict = This message was sent before with another text.
+error-id_too_old = This message waited too long to be sent. Send it again.
+error-id_in_future = The clock of this device is wrong. Try again.
+error-out_of_order = An earlier message has to go first. Try again.
+error-invalid_id = This message could not be sent. Send it again.
+error-expired = This message waited too long to be sent. Send it again.
+error-cursor_ahead = The server was restored from a backup. Load the page again.
+error-cursor_invalid = The server was restored from a backup. Load the page again.
+error-not_member = You are not in this group.
+error-group_full = This group is full.
+error-not_allowed = Only those who lead this group may do that.
+error-unknown_member = This person is not in the group.
+error-not_accepted = They do not take your messages.
+error-unknown_conversation = There is no such chat.
+error-invalid_group = This name or description is too long for a group, or has characters that cannot be used.
+error-unknown_user = Nobody on this server has this name, or that account is closed.
+error-busy = Too much is waiting at the moment. Try again soon.
+error-storage_full = The server has no room for new messages. Tell whoever runs it. Your message is kept.
+error-data_corrupt = The server cannot read a part of its data. Tell whoever runs it.
+error-draining = The server is restarting. Try again soon.
+error-unavailable = The server cannot be reached. Try again soon.
+error-rate_limited = That was too often in a short time. Try again in a minute.
+error-not_replicated = The message is stored, but not on every machine yet. Trying again.
+error-keys_changed = The people or devices in this chat have just changed. Try again.
+error-device_list_changed = Your devices have just changed. Try again.
+error-parts_missing = The connection was interrupted. Try again.
+error-encryption_required = Only encrypted messages are accepted here.
+error-too_many_keys = The server has no room for more of your keys.
+error-wrong_code = That is not the code of your new device. Look at its screen again.
+error-wrong_recovery_key = This is not your recovery key. Look again at what you typed.
+error-no_recovery_key = You have no recovery key. Approve this browser on another device, or start over.
+error-has_recovery_key = You have a recovery key, and only that key can replace it.
+error-not_approved = This browser is not approved yet.
+error-no_such_device = This device does not wait for approval any more.
+error-device_list_unusable = Your list of devices is full, or the server shows another one. Start over with new keys.
+error-no_keys = They are not set up for encrypted messages yet.
+error-safety_number_changed = The safety number has just changed. Compare the new one.
+error-already_encrypted = This chat is encrypted, and stays so.
+error-unconfirmed = First check who is in this group: open the lock at the top of the chat.
+error-keys_unavailable = This browser cannot write in this chat yet. Try again when another member has been online.
+error-bad_command = Iris cannot take this. Look again at what you typed: it may be too long or too short, or have an invisible character that hides or reverses text.
+error-closed = Iris was closed in this tab. Load the page again.
+error-database_failed = This browser cannot keep your messages: its storage is full, switched off or was deleted.
+error-unsupported = This server cannot do that yet.
+error-unknown = Something went wrong. Load the page again.
+api-wrong_password = The user name or the password is wrong.
+api-upgrading = This server is being upgraded. Try again when that is finished.
+api-recovery_changed = Another of your devices has changed this at the same moment. Try again.
+api-password_recovery_off = Your organisation does not let passwords bring messages back.
+api-wrong_passkey = This passkey is not accepted. Try again, or ask for a recovery link.
+api-invalid_link = This link is wrong, used or expired. Ask for a new one.
+api-invalid_code = This code is wrong, used or expired. Make a new one.
+api-no_session = The session has ended. Sign in again.
+api-suspended = This account is suspended.
+api-reauthentication_required = Give your password or a passkey again.
+api-not_allowed = Only administrators and owners may do this.
+api-owners_only = Only an owner may do this.
+api-own_account = You cannot do this to your own account. Ask another owner or administrator.
+api-no_account = There is no such account.
+api-exists = This user name is taken. Give another one.
+api-target_suspended = This user is suspended. Resume the account first.
+api-conflict = This owner's account has changed at the same moment. Look at it again.
+api-groups_not_left = The user is suspended, but has not left all groups. Suspend the user again.
+api-device_exists = You have a device of this name already. Sign in as a new device.
+api-too_many_passkeys = An account has at most 10 passkeys. Remove one first.
+api-last_credential = This is your only way to sign in. Add a password or another passkey first.
+api-backup_too_soon = A backup was made on request less than 15 minutes ago.
+api-no_group = There is no such group.
+api-has_owner = This group has an owner, who decides about it.
+api-not_member = The new owner has to be a member of the group who is not suspended.
+api-erased = This user was erased. The name cannot be used again.
+api-not_suspended = Only a suspended account can be erased. Suspend it first.
+api-too_early = An account can be erased 30 days after its suspension.
+files-attach = Attach a picture or file
+files-send-to = Send to { $name }
+files-send = Send
+files-caption = Caption
+files-leave-out = Leave out { $name }
+files-as-file = Send as file
+files-as-file-hint = Keeps the original, with what the camera has stored in it, such as the location.
+files-no-canvas = This browser’s protection against fingerprinting would spoil a picture, so Iris sends the original. It may contain the location.
+files-too-many = Iris sends at most { $count } files at once. Add the others afterwards.
+files-picture-undecodable = { $name } cannot be read as a picture. Choose “Send as file”.
+files-uploads = Files that are being sent
+files-progress = { $done } of { $size }
+files-upload-waits = Waiting for the server. This goes on by itself.
+files-cancel-upload = Do not send { $name }
+files-kind-picture = Picture
+files-kind-voice = Voice message
+files-open-picture = Open the picture { $name }
+files-load-picture = Load the picture { $name }
+files-cancel-download = Stop loading { $name }
+files-save = Save { $name }
+files-cannot-show = This is no picture that Iris can show. You can save it.
+files-cannot-play = This browser cannot play this. You can save it.
+files-record = Record a voice message
+files-recording = Recording
+files-recording-stopped = Stopped
+files-discard-recording = Discard the recording
+files-send-recording = Send the voice message
+files-no-microphone = Iris cannot use a microphone. Connect one, and allow it in the browser’s settings for this page.
+files-play = Play the voice message
+files-pause = Pause
+files-position = Position in the voice message
+error-file_too_large = This file is too large. Iris sends files of up to 100 MiB.
+error-file_unreadable = This file cannot be read. If it is a folder, pack it into a ZIP file first.
+error-file_damaged = This file is damaged, so Iris does not open it. Ask for it again.
+error-file_gone = This file is no longer on the server.
+error-files_off = This server stores no files. Ask whoever runs it.
+error-user_quota = You have sent as many files as one day allows. Try again tomorrow.
+error-conversation_quota = This chat has no room for more files. Delete some, or ask whoever runs the server.
+error-disk_full = The server has no room for files. Tell whoever runs it. You can still send texts.
+error-too_many_uploads = Too many uploads are unfinished. Try again later.
+user-name = User name
+member = Member
+invite-people = Invite people
+save = Save
+try-again = Try again
+console = Console
+copied = Copied
+leave-out = Leave out { $name }
+or = {" "}or{" "}
+revoke-as-lost-or = Revoke as lost or stolen
+devices = Devices
+sign-out = Sign out
+recovery = Recovery
+invited = Invited
+nobody-here-has-such = Nobody here has such a name.
+show-more = Show more
+owner = Owner
+main-starting = Starting
+format-yesterday = Yesterday
+format-today = Today
+format-last-seen-just-now = last seen just now
+format-last-seen-min-ago = last seen { $minutes } min ago
+format-at = at { $time }
+format-last-seen = last seen { $when }
+not-now = Not now
+new-password-at-least = New password, at least 12 characters
+use-this-password = Use this password
+add-device = Add a device
+sign-out-of-this = Sign out of this browser
+start-over-with-new = Start over with new keys
+approve = Approve
+busy-server-busy-messages-will = The server is busy. Your messages will be sent.
+cancel = Cancel
+choose-password = Choose a password
+renamed = Renamed
+rename = Rename
+name-of-person = Name of a person
+name-of-group = Name of the group
+leave-out-user = Leave out { $user }
+new-members-see-older = New members see older messages
+forms-type-to-confirm = Type { $word } to confirm
+members = Members
+invited-not-here-yet = Invited, not here yet
+cannot-read-yet = Cannot read yet
+encryption = Encryption
+turn-on-encryption = Turn on encryption
+parts-close = Close
+make-recovery-key = Make a recovery key
+replace-recovery-key = Replace the recovery key
+voice-news = News
+names-names-1-64-letters = Names have 1 to 64 letters, digits or . _ @ + -
+names-there-more-than-one = There is more than one: { $users }. Choose one.
+names-found = Found: { $name }
+names-searching = Searching…
+names-do-not-know-anybody = You do not know anybody called { $user } yet. Check each letter, also capitals: Iris cannot tell whether there is such a person.
+colleagues-everybody = Everybody
+dialogs-new-chat = New chat
+dialogs-new-group = New group
+dialogs-chat-with = Chat with { $name }
+dialogs-new-group-text = New group
+dialogs-clear = Clear
+dialogs-members-with-you = { $count } members, with you
+dialogs-add-people = Add people
+dialogs-add-people-without-asking = Add people without asking them
+dialogs-off-they-are-invited = Off: they are invited.
+dialogs-create-group = Create group
+group-settings-turning-off-takes-nothing = Turning this off takes nothing from those who are here.
+group-settings-only-admins-write = Only admins write
+group-settings-all-members-change-name = All members change name and description
+group-settings-all-members-invite-people = All members invite people
+group-settings-admins-add-people-without = Admins add people without asking them
+group-settings-all-members-add-people = All members add people without asking them
+group-settings-add-description = Add a description
+group-settings-change-description = Change the description
+group-settings-too-long-description-up = This is too long: a description has up to { $max } bytes, and this one has { $excess } more.
+group-settings-description-is-saved = The description is saved
+group-settings-description-of-group = Description of the group
+group-settings-description = Description
+group-settings-members-invited-people-see = Members and invited people see it. Like the name of the group, it is not encrypted.
+group-settings-permissions = Permissions
+group-settings-only-admins-change-these = Only admins change these.
+group-added = Added
+group-add = Add
+group-invite = Invite
+group-everybody-in-group-already = Everybody is in this group already
+group-leave-this-group = Leave this group?
+group-get-no-further-messages = You get no further messages from “{ $name }”, and only a member can bring you back.{ $successor }
+group-leave = Leave
+group-you-left-group = You left the group
+group-can-read-along-but = Can read along, but the server does not list them
+group-leave-group = Leave group
+group-1-person-not-in = 1 person is not in this group yet.
+group-people-not-in-group = { $count } people are not in this group yet.
+group-includes-anybody-who-left = { $question } That includes anybody who has left it or was removed. They can only be removed one by one.
+group-of-done = { $done } of { $count } done.
+group-member-members = { $count } { $count ->
+        [one] member
+       *[other] members
+    }
+group-last-one-so-nobody = {" "}You are the last one, so nobody can.
+group-another-member-becomes-owner = {" "}Another member becomes the owner. To choose who, make that person the owner first.
+group-name-person-bring-in = Name of a person to bring in
+group-not-admitted-so-cannot = Not admitted, so cannot read
+group-changed = Changed
+group-remove = Remove { $name }?
+group-gets-no-further-messages = { $name } gets no further messages from this group.
+group-remove-text = Remove
+group-make-owner = Make { $name } the owner?
+group-become-admin-only-can = You become an admin, and only { $name } can undo that.
+group-hand-over = Hand over
+group-you = (you)
+group-invited = invited
+group-removed = Removed { $name }
+group-withdraw = Withdraw
+group-role-of = Role of { $user }
+group-admin = Admin
+group-remove-from-group = Remove from group
+names-type-first-letters-of = Type the first letters of a name.
+group-add-everybody-question = Add everybody?
+group-invite-everybody-question = Invite everybody?
+group-add-everybody = Add everybody
+group-invite-everybody = Invite everybody
+group-role = { $role ->
+        [owner] owner
+        [admin] admin
+       *[other] member
+    }
+change-created = { $by ->
+        [me] You
+       *[other] { $who }
+    } created the group “{ $title }”
+change-invited = { $by ->
+        [me] You
+       *[other] { $who }
+    } invited { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-added = { $by ->
+        [me] You
+       *[other] { $who }
+    } added { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-joined = { $by ->
+        [me] You
+       *[other] { $who }
+    } joined
+change-removed = { $by ->
+        [me] You
+       *[other] { $who }
+    } removed { $to ->
+        [me] you
+       *[other] { $whom }
+    }
+change-left = { $by ->
+        [me] You
+       *[other] { $who }
+    } left
+change-left-with-successor = { $by ->
+        [me] You
+       *[other] { $who }
+    } left; { $to ->
+        [me] you are
+       *[other] { $whom } is
+    } the owner now
+change-renamed = { $by ->
+        [me] You
+       *[other] { $who }
+    } renamed the group to “{ $title }”
+change-description-removed = { $by ->
+        [me] You
+       *[other] { $who }
+    } removed the description
+change-described = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the description
+change-role = { $by ->
+        [me] You
+       *[other] { $who }
+    } made { $to ->
+        [me] you
+       *[other] { $whom }
+    } { $role }
+change-policy = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed what members may do
+change-other = { $by ->
+        [me] You
+       *[other] { $who }
+    } changed the group
+notify-count =
+    { $count ->
+        [one] New message
+       *[other] { $count } new messages
+    }
+notify-count-from =
+    { $count ->
+        [one] New message from { $name }
+       *[other] { $count } new messages, the last from { $name }
+    }
+notify-test = This is a test. Notifications work on this device.
+notify-offer-label = Offer of notifications
+notify-offer = Do you want to hear of messages when this page is closed?
+notify-offer-home-screen = Do you want to hear of messages when Iris is closed? { notify-home-screen }
+notify-offer-yes = Notify me
+notify-offer-no = No, thanks
+notify-offer-close = Close
+notify-home-screen = Tap Share, then “Add to Home Screen”. Open Iris from there, sign in, and switch notifications on.
+notify-switch = Notifications
+notify-unsupported = Not supported by this browser.
+notify-denied = Your browser blocks them for this page.
+notify-not-in-front = When this page is not in front.
+notify-reach-on = Also when this page is closed.
+notify-reach-no-account = Only while this page is open, because you have no account.
+notify-reach-not-in-browser = Only while this page is open: this browser has no push service, or cannot reach it.
+notify-reach-not-on-server = Only while this page is open: this server sends none.
+notify-reach-no-answer = The server does not have this setting yet. It gets it when this page connects again.
+notify-shows = Notifications show
+notify-shows-hint = On this device. Disappearing messages never show their text.
+notify-detail-text = Sender and text
+notify-detail-sender = Sender
+notify-detail-nothing = Nothing
+notify-mentions = Notify me of mentions
+notify-mentions-hint = Although this chat is muted.
+notify-send-test = Send a test to my devices
+notify-sending = Sending…
+notify-this-browser = This browser
+notify-test-failed = The test has failed
+notify-result-sent = Sent. If nothing appears, look at the notification settings of that device.
+notify-result-not_subscribed = Not sent. Notifications are not set up there.
+notify-result-gone = Its push service has ended the subscription. That device renews it when Iris is open there.
+notify-result-refused = Its push service has refused the notification.
+notify-result-unreachable = The server cannot reach its push service. Tell whoever runs this server.
+notify-result-not_allowed = The server may not contact its push service. Tell whoever runs this server.
+notify-result-dropped = The server is too busy. Try again later.
+device-browser = Browser
+device-on = { $browser } on { $system }
+devices-waits-for-your-approval = Waits for your approval.{" "}
+devices-cannot-read-your-messages = Cannot read your messages.{" "}
+devices-use-iris-on-these = You use Iris on these devices. Remove any that you have lost, no longer use or do not know.
+devices-loading-devices = Loading devices
+devices-first-seen = First seen { $time }
+devices-this-browser = This browser.
+devices-signed-out = Signed out.
+devices-will-leave-list-by = It will leave this list by itself.
+devices-connected = Connected
+devices-last-here = Last here { $time }
+devices-revoke = Revoke { $device }
+devices-device-is-removed = The device is removed
+devices-deletes-copy-messages-in = This deletes the copy of your messages in this browser.
+devices-revoke-for-ever = Revoke for ever
+devices-device-is-signed-out = The device is signed out.
+devices-if-no-longer-use = If you no longer use it: the device is signed out and gets no new messages. Nobody else notices.
+devices-if-somebody-else-may = If somebody else may have it: the same, and everybody sees a warning on all messages written on it, also your own. You cannot choose this later.
+devices-device-that-was-signed = A device that was signed out
+devices-name-of-device = Name of the device
+panels-settings = Settings
+panels-appearance = Appearance
+panels-theme = Theme
+panels-as-system = As system
+panels-light = Light
+panels-dark = Dark
+panels-messages = Messages
+panels-enter-sends = Enter sends
+panels-shift-enter-make-new = Shift and Enter make a new line.
+panels-ctrl-and-enter-send = Ctrl and Enter send.
+panels-privacy = Privacy
+panels-read-receipts = Read receipts
+panels-off-neither-give-nor = Off: you neither give nor see them.
+panels-typing = Typing
+panels-off-neither-show-nor = Off: you neither show nor see it.
+panels-last-seen = Last seen
+panels-who-sees-when-were = Who sees when you were here; you see theirs alike.
+panels-everybody = Everybody
+panels-contacts = Contacts
+panels-nobody = Nobody
+panels-your-name-is-changed = Your name is changed
+panels-change-your-name = Change your name
+panels-strict-checks = Strict checks
+panels-for-those-who-do = For those who do not trust the server. This browser then asks before your first message in each group and when somebody’s keys change, and writes to invited people only once they have signed in.
+panels-group = Group
+panels-contact = Contact
+panels-this-chat = This chat
+panels-mute = Mute
+panels-pin-to-top = Pin to the top
+panels-archive = Archive
+panels-unblock = Unblock
+panels-block = Block
+rename-display-name = Display name
+rename-everybody-sees-also-on = Everybody sees it, also on earlier messages. The user name { $user } stays.
+panels-language = Language
+panels-language-of-browser = As browser
+panels-translation-note = The German translation is machine-made.
+account-session-has-ended = The session has ended.
+account-cookie-belongs-to-another = The cookie belongs to another device.
+passkeys-browser-gave-no-passkey = The browser gave no passkey. Try again, or use a password.
+password-rules-password-12-256-characters = A password has 12 to 256 characters. A few words are easy to remember.
+password-rules-password-too-easy-guess = This password is too easy to guess. Choose a few words that do not belong together.
+password-rules-password-little-more-than = This password is little more than your user name. Choose another.
+password-user-name-or-password = The user name or the password is wrong.
+password-browser-could-not-check = This browser could not check the password. Check your connection, close other tabs, and try again.
+reauthentication-needs-password-or-passkey = This needs your password or passkey.
+account-sign-in-with-passkey = Sign in with a passkey
+account-password = Password
+account-sign-in-with-password = Sign in with the password
+account-welcome = Welcome
+account-end-link-missing = The end of this link is missing
+account-copy-whole-link-from = Copy the whole link from your invitation, and open it again. Without its end, messages that were written to you so far show only once their authors are online.
+account-go-on-without-it = Go on without it
+account-link-does-not-work = This link does not work any more
+account-link-cannot-be-checked = This link cannot be checked now
+account-link-works-once-not = A link works once, and not for long. If you have used it, sign in. Otherwise ask for a new one.
+account-go-on = Go on
+account-link-does-not-bring = This link does not bring back your earlier messages.
+account-recovery-key-brings-them = Your recovery key brings them back too.{" "}
+account-if-still-device-on = { $warning } If you still have a device on which you have read them, open the link there, or sign in there next. { $key }Otherwise they are gone for good.
+account-i-still-my-passkey = I still have my passkey: keep my messages
+account-welcome-name = Welcome, { $name }
+account-welcome-back = Welcome back, { $name }
+account-choose-how-sign-in = Choose how you sign in from now on. Your former password or passkey ends, and your other devices are signed out.
+account-to = {" "}to { $organisation }
+account-choose-how-sign-in-then = Choose how you sign in{ $where }. You then stay signed in on this device.
+account-use-passkey = Use a passkey
+account-fingerprint-face-or-screen = Your fingerprint, face or screen lock, with nothing to remember. Your device may ask twice. Or choose a password:
+account-your-user-name = Your user name
+adding-device-shows-code-already = The device shows a code already
+adding-code-has-run-out = The code has run out.
+adding-show-new-code = Show a new code
+adding-scan-with-camera-phone = Scan this with the camera of your phone.
+adding-qr-code-signs-phone = QR code that signs your phone in
+adding-or-open-on-new = Or open { $address } on the new device, choose “Use a code from another device”, and type your user name, { $user }, and:
+adding-works-once-within-minutes = It works once, within { $minutes } minutes, also for { $command } in a terminal. Show it to nobody: it signs in as you.
+adding-open-new-address-sign = Open the new address and sign in. Then come back to this tab, and type the code that you see there.
+adding-passkey-works-only-at = Your passkey works only at this old address. Choose a password in Settings before you go.
+adding-open = Open { $address }
+adding-another-device = Another device
+code-sign-in-with-code = Sign in with a code
+code-sign-in-as = Sign in as { $user }?
+code-go-on-only-if = Go on only if you are { $user }, and this code comes from a device of your own.
+code-sign-in-on-this = Sign in on this device
+code-use-passkey-or-password = Use a passkey or password instead
+code-use-code-from-another = Use a code from another device
+code-on-device-on-which = On a device on which you use Iris, choose Devices, then “Add a device”.
+code-code-from-other-device = Code from the other device
+code-sign-in-with-code-text = Sign in with the code
+credentials-signing-in = Signing in
+credentials-passkey = Passkey { $number }
+credentials-remove-passkey = Remove passkey { $number }
+credentials-passkey-is-added = The passkey is added
+credentials-add-passkey = Add a passkey
+credentials-change-password = Change the password
+credentials-password-is-set = The password is set
+credentials-new-password = New password
+credentials-other-devices-signed-out = Your other devices are signed out. Your passkeys keep working.
+credentials-somebody-else-may-know = Somebody else may know the old one
+credentials-passkey-is-removed = The passkey is removed
+credentials-remove-this-passkey = Remove this passkey?
+credentials-cannot-sign-in-any = It cannot sign in any more. To sign out a device that is lost, revoke it under Devices.
+credentials-somebody-else-may-used = Somebody else may have used it
+credentials-remove-passkey-text = Remove the passkey
+credentials-recovery-key-written-down = {" "}The recovery key that you have written down stops working.
+credentials-they-could-then-read = They could then read your messages. Iris keeps them out from now on, and shows you your devices.{ $written }
+credentials-if-do-not-know = { $done }. If you do not know one of these devices, revoke it as lost.
+moved-new-address = New address
+moved-take-your-messages-along = Take your messages along now.
+moved-open-new-sign-in = Open a new sign-in link, and keep this page open to approve it.
+moved-iris-moved-address-will = Iris has moved to { $address }, and this address will stop working. { $advice }
+moved-move-to-new-address = Move to the new address
+moved-if-passkey-does-not = If your passkey does not work here
+moved-iris-has-moved-to = Iris has moved to { $address }.
+moved-iris-new-address-open = Iris has a new address. { $condition }, open { $addresses } in the browser that you have used so far, and follow the steps there.
+reauthentication-somebody-else-may-be = Somebody else may be at this browser. After this, you are not asked for 30 minutes.
+reauthentication-confirm-that-it-is = Confirm that it is you
+reauthentication-confirm-with-passkey = Confirm with a passkey
+reauthentication-password-of = Password of { $user }
+reauthentication-confirm-with-password = Confirm with the password
+reauthentication-use-another-browser-or = {" "}Use another browser, or ask for a recovery link.
+reauthentication-needs-passkey-does-not = This needs a passkey that does not work here.{ $advice }
+screens-welcome-to-iris = Welcome to Iris
+screens-sign-in-to = Sign in to { $organisation }.
+screens-go-on-as = Go on as
+screens-new-here-or-lost = New here, or lost your password or passkey? Whoever runs this server makes you a link.
+screens-your-account-is-suspended = Your account is suspended
+screens-you-were-signed-out = You were signed out
+screens-signing-in-works-again = Signing in works again only when an administrator has lifted that. Ask whoever runs this server.
+screens-sign-in-again-go = Sign in again to go on. Your messages are kept.
+screens-delete-messages-from-browser = Delete the messages of { $user } from this browser
+screens-this-browser-was-signed = This browser was signed out
+screens-or-administrator-removed-from = You or an administrator removed it from your devices, so its copy of your messages was deleted.
+screens-sign-in-again = Sign in again
+screens-iris-had-to-stop = Iris had to stop
+screens-you-are-still-signed = You are still signed in.
+screens-load-again = Load again
+screens-whoever-runs-server-makes = Whoever runs this server makes a new one for { $user }.
+screens-sign-in-link-run = Your sign-in link has run out
+screens-links-last-at-most = Links last at most a day. { $ask } Your messages are kept.
+screens-sign-in-link-not = Your sign-in link is not valid any more
+screens-your-messages-are-kept = { $ask } Your messages are kept.
+screens-link-for-another-device = This link is for another device
+screens-each-sign-in-link = Each sign-in link is made for one device. Ask whoever runs this server for one for this browser. Your messages are kept.
+screens-removed-from-devices-so = It was removed from the devices of { $user }, so its copy of the messages was deleted. To use it again, ask whoever runs this server for a new sign-in link.
+screens-too-many-devices = Too many devices
+screens-as-many-devices-as = { $user } has as many devices as allowed. Open Iris on one of them, go to Devices, and revoke one that is not used any more.
+screens-open-elsewhere = Open elsewhere
+screens-device-connected-from-another = This device is connected from another place.
+screens-use-it-here = Use it here
+screens-this-link-does-not = This link does not work
+screens-name-in-not-possible = The name in it is not possible. { $ask }
+screens-browser-could-not-keep = This browser could not keep your messages
+screens-storage-full-switched-off = Its storage is full, switched off or was deleted. Make room, then load the page again. Nothing that was sent is lost.
+screens-iris-could-not-start = Iris could not start
+screens-browser-keeps-nothing-for = This browser keeps nothing for Iris
+screens-part-page-did-not = A part of the page did not arrive, or this browser is too old. Check your connection, then load the page again.
+screens-storage-switched-off-for = Storage is switched off for this page. Allow it to keep data (in the settings for cookies and site data), or use another window or browser.
+screens-browser-used-another-version = This browser has used another version of Iris
+screens-version-cannot-read-what = This version cannot read what that one has stored. Nothing was deleted. Your messages are back when whoever runs the server updates it. Until then, use another browser or a private window.
+screens-iris-was-updated = Iris was updated
+screens-close-other-tabs-windows = Close its other tabs and windows to go on. Your messages are kept.
+signout-sign-out = Sign out?
+signout-without-recovery-key-will = Without a recovery key you will never be able to read your messages again.
+signout-they-come-back-when = They come back when you sign in again with your password or passkey.
+signout-get-them-back-will = To get them back, you will need the recovery key that you have written down.
+signout-only-device-messages-signing = This is the only device that has your messages, and signing out deletes them here. { $outlook }
+signout-one-message-messages-not = { $count ->
+        [one] One message has
+       *[other] { $count } messages have
+    } not been sent yet. Signing out deletes everything that this browser keeps for { $user }, also what was not sent.
+signout-stay-signed-in = Stay signed in
+signout-delete-and-sign-out = Delete and sign out
+`);return}try{let n=await e(`/assets/words-${t}.txt`);n.ok&&(Le=ln(t,await n.text()))}catch(n){console.error("iris: the catalogue cannot be loaded",n)}}}var si="iris.language";function ii(){try{let t=localStorage.getItem(si);return t===null||t==="system"?"system":Ot([t])}catch{return"system"}}function Ar(){let t=ii();return t==="system"?Ot(navigator.languages):t}await Tr(Ar());document.documentElement.lang=Ye();var S,Cr,fn,ge,un,Rt,Ir,At,Nr,mn,dn,ai,et=Symbol.for("pv"),Ct={},It=[],ci=/^m(i|n|o|s|text|space)$/,pn=Array.isArray,hn=It.slice,Ee=Object.assign;function xe(t){t&&t.parentNode&&t.remove()}function Lr(t,e,n){var r,s,i,c={},l=arguments.length;for(i in e)i=="key"?r=e[i]:i=="ref"&&typeof t!="function"?s=e[i]:c[i]=e[i];return l>2&&(c.children=l>3?hn.call(arguments,2):n),Qe(t,c,r,s,null)}function Qe(t,e,n,r,s){var i={type:t,props:e,key:n,ref:r,__k:null,__:null,__b:0,__e:null,__c:null,constructor:et,__v:s||++Cr,__i:-1,__u:0};return!s&&S.vnode&&S.vnode(i),i}function w(t){return t.children}function De(t,e){this.props=t,this.context=e,this.__g=0}function ye(t,e){if(e==null)return t.__&&ye(t.__,t.__i+1);for(var n;e<t.__k.length;e++)if((n=t.__k[e])&&n.__e)return n.__e;return typeof t.type!="function"||t.props.__P?null:ye(t)}function li(t){var e,n=t.__v,r=n.__e,s=[],i=[],c=t.__P;c&&((e=Ee({constructor:et},n)).__v=n.__v+1,S.vnode&&S.vnode(e),gn(c,e,n,t.__n,c.namespaceURI,32&n.__u?[r]:null,s,r||ye(n),32&n.__u,i),e.__v=n.__v,e.__.__k[e.__i]=e,$r(s,e,i),n.__=n.__e=null,e.__e!=r&&Dr(e))}function Dr(t){if((t=t.__)&&t.__c&&!t.props.__P)return t.__e=null,t.__k.some(function(e){return e&&(t.__e=e.__e)}),Dr(t)}function Mr(t){(8&t.__g||(t.__g|=8,ge.push(t),Rt++))&&un==S.debounceRendering||((un=S.debounceRendering)||queueMicrotask)(Ur)}function Ur(){try{for(var t,e=1;ge.length;)ge.length>e&&ge.sort(Ir),t=ge.shift(),e=ge.length,8&t.__g&&li(t)}finally{(Rt=ge.length)&&(un||queueMicrotask)(Ur)}}function Fr(t,e,n,r,s,i,c,l,u,m,d){var y,g,f,_,E,k,P=r.__k||It,b=e.length;for(u=ui(n,e,P,u,b),y=0;y<b;y++)(f=n.__k[y])!=null&&(g=~f.__i&&P[f.__i]||Ct,f.__i=y,k=gn(t,f,g,s,i,c,l,u,m,d),_=f.__e,(g.ref!=f.ref||8&g.__u)&&(g.ref&&yn(g.ref,null,f,g),f.ref&&d.push(f.ref,f.__c||_,f)),E=E||_,4&f.__u?(u=jr(f,u,t,!g.__v),g.__e&&(g.__e=null)):typeof f.type=="function"&&k!==void 0?u=k:_&&(u=_.nextSibling),f.__u&=-21);return n.__e=E,u}function ui(t,e,n,r,s){var i,c,l,u,m,d,y,g,f,_=n.length,E=_,k=0,P=0,b=t.__k=Array(s);for(i=0;i<s;i++)(c=e[i])!=null&&typeof c!="boolean"&&typeof c!="function"?(typeof c!="object"||c.constructor===String?c=b[i]=Qe(null,c):pn(c)?c=b[i]=Qe(w,{children:c}):c.constructor===et&&c.__b?c=b[i]=Qe(c.type,c.props,c.key,c.ref,c.__v):b[i]=c,u=i+k,c.__=t,c.__b=t.__b+1,l=null,~(m=c.__i=di(c,n,u,E))&&(E--,(l=n[m])&&(l.__u|=2)),l&&l.__v?(c.__u|=16,m==u-1?k--:m==u+1?k++:m!=u&&(m>u?k--:k++,P=1)):(~m||(s>_?k--:s<_&&k++),typeof c.type!="function"&&(c.__u|=4))):b[i]=null;if(P){for(d=[],y=[],i=0;i<s;i++)if((c=b[i])&&16&c.__u){for(k=0,g=d.length;k<g;)d[f=k+g>>1]<c.__i?k=f+1:g=f;d[k]=c.__i,y[i]=k+1}for(k=d.length;i--;)y[i]&&(y[i]==k?k--:b[i].__u|=4)}if(E)for(i=0;i<_;i++)!(l=n[i])||2&l.__u||(l.__e==r&&(r=ye(l)),_n(l,l));return r}function jr(t,e,n,r){var s,i,c,l;if(typeof t.type=="function"){if(t.props.__P)return e;if(s=t.__k)for(i=0;i<s.length;i++)s[i]&&(s[i].__=t,e=jr(s[i],e,n,!1));return e}for(e&&!e.parentNode&&(e=ye(t))&&!e.parentNode&&(e=null),c=t.__e,l=e;l&&l.nodeType==8;)l=l.nextSibling;for(c!=l&&(!r&&n.moveBefore&&c.parentNode?n.moveBefore(c,e):n.insertBefore(c,e||null)),e=c;(e=e&&e.nextSibling)&&e.nodeType==8&&!e.data.startsWith("$s"););return e}function di(t,e,n,r){var s,i=t.key,c=t.type,l=e[n],u=l&&!(2&l.__u);if(l===null&&i==null||u&&i==l.key&&c==l.type)return n;if(r>(u?1:0)){for(s=n-1;s>=0;s--)if((l=e[s])&&!(2&l.__u)&&i==l.key&&c==l.type)return s;for(s=n+1;s<e.length;s++)if((l=e[s])&&!(2&l.__u)&&i==l.key&&c==l.type)return s}return-1}function Rr(t,e,n){n==null&&(n=""),e[0]=="-"?t.setProperty(e,n):t[e]=n}function Tt(t,e,n,r,s){var i,c;if(e=="style")if(typeof n=="string")t.style.cssText=n;else{if(typeof r=="string"&&(t.style.cssText=r=""),r)for(e in r)n&&e in n||Rr(t.style,e);if(n)for(e in n)r&&n[e]==r[e]||Rr(t.style,e,n[e])}else if(e[0]=="o"&&e[1]=="n")typeof n!="function"&&(n=null),typeof r!="function"&&(r=null),(t.__e||(t.__e={}))[e]=n,n&&r||(c=dn[e]||(dn[e]=fi(e)),(t.__a||(t.__a={}))[e]=mn,i=e!=(e=e.replace(Nr,"$1")),(e=e.slice(2))[0]<"a"&&(e=e.toLowerCase()),n?t.addEventListener(e,c,i):t.removeEventListener(e,c,i));else{if(s=="http://www.w3.org/2000/svg")e=e.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(e!="width"&&e!="height"&&e!="href"&&e!="list"&&e!="form"&&e!="tabIndex"&&e!="download"&&e!="rowSpan"&&e!="colSpan"&&e!="role"&&e!="popover"&&e in t)try{return void(t[e]=n??"")}catch{}if(typeof n=="function")return;n==null||n===!1&&e[4]!="-"?t.removeAttribute(e):t.setAttribute(e,e=="popover"&&n==1?"":n)}}function fi(t){return function(e){var n=this.__e;if(n){if(n=n[t],e[At]==null)e[At]=mn++;else if(e[At]<this.__a[t])return;return n(S.event?S.event(e):e)}}}function gn(t,e,n,r,s,i,c,l,u,m){var d,y,g,f,_,E,k,P,b,I,M,ze,Xe,pe,se,h,v,x,H=e.type;if(e.constructor!==et)return null;128&n.__u&&(u=32&n.__u,d=n.__c.__z)&&(e.__u|=u,y=i=[],d.nodeType==8?l=Mt(d,i):i.push(d),l=i[0]||l),(d=S.__b)&&d(e);e:if(typeof H=="function"){g=c.length;try{if(P=e.props,b=(d=H.prototype)&&d.render,I=(d=H.contextType)&&r[d.__c],M=d?I?I.props.value:d.__:r,(f=n.__c)?(e.__c=f,2&f.__g&&(f.__g|=1)):(b?e.__c=f=new H(P,M):(e.__c=f=new De(P,M),f.constructor=H,f.render=pi),I&&I.sub(f),f.state||(f.state={}),f.__n=r,f.__g|=8,f.__h=[],f.__k=[]),b&&(f.__s||(f.__s=f.state),H.getDerivedStateFromProps&&(f.__s==f.state&&(f.__s=Ee({},f.__s)),Ee(f.__s,H.getDerivedStateFromProps(P,f.__s)))),_=f.props,E=f.state,f.__v=e,n.__c){if(P!==_&&b&&!H.getDerivedStateFromProps&&f.componentWillReceiveProps&&f.componentWillReceiveProps(P,M),e.__v==n.__v&&!(8&f.__g)||!(4&f.__g)&&f.shouldComponentUpdate&&f.shouldComponentUpdate(P,f.__s,M)===!1){e.__v!=n.__v&&(f.props=P,f.state=f.__s,f.__g&=-9),e.__e=n.__e,e.__k=n.__k,e.__k.some(function(W){W&&(W.__=e)}),It.push.apply(f.__h,f.__k),f.__k=[],f.__h.length&&c.push(f),l=ye(n);break e}f.componentWillUpdate&&f.componentWillUpdate(P,f.__s,M),b&&f.componentDidUpdate&&f.__h.push(function(){f.componentDidUpdate(_,E,k)})}else b&&!H.getDerivedStateFromProps&&f.componentWillMount&&f.componentWillMount(),b&&f.componentDidMount&&f.__h.push(f.componentDidMount);f.context=M,f.props=P,f.__P=t,f.__g&=-5,ze=S.__r,Xe=b?25:0;do f.__g&=-9,ze&&ze(e),d=f.render(f.props,f.state=f.__s,f.context);while(8&f.__g&&++Xe<25);b&&(It.push.apply(f.__h,f.__k),f.__k=[]),f.state=f.__s,f.getChildContext&&(r=Ee({},r,f.getChildContext())),b&&n.__c&&f.getSnapshotBeforeUpdate&&(k=f.getSnapshotBeforeUpdate(_,E)),pe=d&&d.type===w&&d.key==null?d.props.children:d,P.__P&&(d=l,s=(t=P.__P).namespaceURI,u=i=null,n.props&&n.props.__P!=t&&(n.__k.some(function(W){W&&_n(W,W)}),n.__k=null),l=n.__k?ye(n,0):null),l=Fr(t,pn(pe)?pe:[pe],e,n,r,s,i,c,l,u,m),P.__P&&(e.__e=null,l=d),e.__u&=-161,y&&y.some(xe),f.__h.length&&c.push(f),1&f.__g&&(f.__g&=-4)}catch(W){if(c.length=g,e.__v=null,u||i)if(W&&W.then){if(e.__u|=128|u,i){for(~(v=i.indexOf(l||void 0))||(v=i.length);(x=i[v-1])&&x.nodeType==8;)v--;for(;v<i.length;v++)if(x=i[v])if(i[v]=null,se){if(x==h)break}else{if(x.nodeType!=8)break;x.data.startsWith("$s")&&(h=Mt(se=x))}}if(!se){for(;l&&l.nodeType==8&&l.nextSibling;)l=l.nextSibling;se=l}(d=Mt(se=e.__c.__z||(e.__c.__z=se)))?(e.__e=se,l=d):e.__e=l,l=l&&l.nextSibling}else i&&i.some(xe);else e.__e=n.__e;e.__k||(e.__k=n.__k||[]),W&&W.then||Br(e),S.__e(W,e,n)}}else l=e.__e=mi(n.__e,e,n,r,s,i,c,u,m,t);return(d=S.diffed)&&d(e),l}function Mt(t,e){if(t&&t.nodeType==8&&t.data.startsWith("$s"))for(var n=1;t=t.nextSibling;){if(t.nodeType==8){if(t.data.startsWith("$s"))n++;else if(t.data.startsWith("/$s")&&!--n)return t}e&&e.push(t)}}function Br(t){t&&(t.__c&&(t.__c.__g|=4),t.__k&&t.__k.some(Br))}function $r(t,e,n){for(var r=0;r<n.length;)yn(n[r++],n[r++],n[r++]);S.__c&&S.__c(e,t),t.some(function(s){try{t=s.__h,s.__h=[],t.some(function(i){i.call(s)})}catch(i){S.__e(i,s.__v)}})}function mi(t,e,n,r,s,i,c,l,u,m){var d,y,g,f,_,E,k,P,b=n.props||Ct,I=e.props,M=e.type;if(M=="svg"?s="http://www.w3.org/2000/svg":M=="math"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://www.w3.org/1999/xhtml"),i){for(d=0;d<i.length;d++)if((_=i[d])&&(M?_.localName==M:_.nodeType==3)){t=_,i[d]=null;break}}if(!t){if(P=m.ownerDocument||document,!M)return P.createTextNode(I);t=P.createElementNS(s,M,I.is?I:m),l&&(S.__m&&S.__m(e,i),l=!1),i=null}if(M){if(m=M=="template"&&t.content||t,i=M=="textarea"&&I.defaultValue!=null?null:i&&hn.call(m.childNodes),!l&&i)for(b={},d=0;d<t.attributes.length;d++)b[(_=t.attributes[d]).name]=_.value;for(d in b)_=b[d],d=="dangerouslySetInnerHTML"?g=_:d=="children"||d in I||d=="value"&&"defaultValue"in I||d=="checked"&&"defaultChecked"in I||Tt(t,d,null,_,s);for(d in I)_=I[d],d=="children"?f=_:d=="dangerouslySetInnerHTML"?y=_:d=="value"?E=_:d=="checked"?k=_:l&&typeof _!="function"||b[d]===_||Tt(t,d,_,b[d],s);y?(l||g&&(y.__html==g.__html||y.__html==t.innerHTML)||(t.innerHTML=y.__html),e.__k=[]):(g&&(t.textContent=""),(M=="foreignObject"||s=="http://www.w3.org/1998/Math/MathML"&&ci.test(M))&&(s="http://www.w3.org/1999/xhtml"),Fr(m,pn(f)?f:[f],e,n,r,s,i,c,i?i[0]:n.__k&&ye(n,0),l,u),i&&i.some(xe)),l&&M!="textarea"||(d="value",M=="progress"&&E==null?t.removeAttribute(d):E==null||E===t[d]&&(M!="progress"||E)||Tt(t,d,E,b[d],s),d="checked",k!=null&&k!=t[d]&&Tt(t,d,k,b[d],s))}else b===I||l&&t.data==I||(t.data=I);return t}function yn(t,e,n,r){try{typeof t=="function"?e?e.__x=t(e)||1:r&&(r=r.__c||r.__e)&&(e=r.__x)&&(r.__x=null,typeof e=="function"?e():t(null)):t.current=e}catch(s){S.__e(s,n)}}function _n(t,e,n){var r,s,i,c;if(S.unmount&&S.unmount(t),!(r=t.ref)||r.current&&r.current!=t.__e||yn(r,null,e,t),r=t.__c){if(r.componentWillUnmount)try{r.componentWillUnmount()}catch(l){S.__e(l,e)}r.__P=r.__n=null}if(r=t.__k)for(c=0;c<r.length;c++)r[c]&&_n(r[c],e,typeof t.type!="function"||n&&!t.props.__P);!n&&(r=t.__c)&&(r=r.__z)&&(s=Mt(r,i=[]))&&(r==t.__e&&i.some(xe),xe(s),xe(r)),n||xe(t.__e),t.__e=t.__c=t.__=null}function pi(t,e,n){return this.constructor(t,n)}function Wr(t,e){var n,r,s,i;S.__&&S.__(t,e),e.nodeType==9&&(e=e.documentElement),r=(n=t&&32&t.__u)?null:e.__k,e.__k=Qe(w,{children:[t]}),s=[],i=[],gn(e,e.__k,r||Ct,Ct,e.namespaceURI,r?null:e.firstChild?hn.call(e.childNodes):null,s,r?r.__e:e.firstChild,n,i),$r(s,e.__k,i),e.__k.props.children=null}S={__e:function(t,e,n,r){for(var s,i,c;e=e.__;)if((s=e.__c)&&!(1&s.__g)){s.__g|=4;try{if((c=(i=s.constructor)&&i.getDerivedStateFromError)&&s.setState(i.getDerivedStateFromError(t)),s.componentDidCatch&&(s.componentDidCatch(t,r||{}),c=1),c&&8&s.__g)return void(s.__g|=2)}catch(l){t=l}}throw Rt=0,t}},Cr=0,fn=function(t){return t!=null&&t.constructor===et},De.prototype.setState=function(t,e){var n=this.__s;n&&n!=this.state||(n=this.__s=Ee({},this.state)),typeof t=="function"&&(t=t(Ee({},n),this.props)),t&&(Ee(n,t),this.__v&&(e&&this.__k.push(e),Mr(this)))},De.prototype.forceUpdate=function(t){this.__v&&(this.__g|=4,t&&this.__h.push(t),Mr(this))},De.prototype.render=w,ge=[],Rt=0,Ir=function(t,e){return t.__v.__b-e.__v.__b},At=Symbol(),Nr=/(PointerCapture)$|Capture$/i,mn=0,dn={},ai=0;var nt,j,vn,Kr,bn=Object.is,Nt=0,Yr=[],wn=[],U=S,Hr=U.__b,qr=U.__r,Gr=U.diffed,zr=U.__c,Xr=U.unmount,Vr=U.__;function Sn(t,e){U.__h&&U.__h(j,t,Nt||e),Nt=0;var n=j.__H||(j.__H={__:[],__h:[]});return t>=n.__.length&&n.__.push({}),n.__[t]}function F(t){return Nt=1,hi(eo,t)}function hi(t,e,n){var r=Sn(nt++,2);if(r.t=t,!r.__c&&(r.__=[n?n(e):eo(void 0,e),function(i){var c=(r.__N||r.__)[0],l=r.t(c,i);bn(c,l)||(r.__N=[l,r.__[1]],r.__c.setState({}))}],r.__c=j,!j.__f)){j.__f=!0;var s=j.shouldComponentUpdate;j.shouldComponentUpdate=function(i,c,l){var u=this.__H;if(!u)return!0;var m=!1,d=this.props!=i;if(u.__.some(function(g){g.__N&&(m=!0,bn(g.__[0],g.__N[0])||(d=!0))}),s){var y=s.call(this,i,c,l);return m?y||d:y}return!m||d}}return r.__}function B(t,e){var n=Sn(nt++,3);!U.__s&&Qr(n.__H,e)&&(n.__P=!0,n.__=t,n.u=e,j.__H.__h.push(n))}function de(t){return Nt=5,Lt(function(){return{current:t}},[])}function Lt(t,e){var n=Sn(nt++,7);return Qr(n.__H,e)&&(n.__=t(),n.__H=e),n.__}function gi(){var t;do{for(;t=wn.shift();)try{tt(t)}catch(n){U.__e(n,{__:(t=t.__P)&&t.__v})}for(;t=Yr.shift();){var e=t.__H;if(t.__P&&e)try{e.__h.some(tt),e.__h.some(kn),e.__h=[]}catch(n){e.__h=[],U.__e(n,t.__v)}}}while(wn.length)}U.__b=function(t){j=null,Hr&&Hr(t)},U.__=function(t,e){t&&e.__k&&e.__k.__m&&(t.__m=e.__k.__m),Vr&&Vr(t,e)},U.__r=function(t){qr&&qr(t),nt=0;var e=(j=t.__c).__H;e&&(vn==j?j.__h=[]:(e.__h.some(tt),e.__h.some(kn),nt=0),e.__h=[],e.__.some(function(n){n.__N&&(n.__=n.__N),n.u=n.__N=void 0})),vn=j},U.diffed=function(t){Gr&&Gr(t);var e=t.__c;e&&e.__H&&(e.__H.__h.length&&Jr(Yr.push(e)),e.__H.__.some(function(n){n.u&&(n.__H=n.u)})),vn=j=null},U.__c=function(t,e){e.some(function(n){try{n.__h.some(tt),n.__h=n.__h.filter(function(r){return!r.__||kn(r)})}catch(r){n.__h=[function(){throw r}]}}),zr&&zr(t,e)},U.unmount=function(t){Xr&&Xr(t);var e,n,r=t.__c;r&&r.__H&&(r.__H.__.some(function(s){try{if(s.__P&&s.__c){if(n===void 0){for(n=t.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}s.__P=n,Jr(wn.push(s))}else tt(s)}catch(i){e=i}}),r.__H=void 0,e&&U.__e(e,r.__v))};var Zr=typeof requestAnimationFrame=="function";function yi(t){var e,n=function(){clearTimeout(r),Zr&&cancelAnimationFrame(e),setTimeout(t)},r=setTimeout(n,35);Zr&&(e=requestAnimationFrame(n))}function Jr(t){t!=1&&Kr==U.requestAnimationFrame||((Kr=U.requestAnimationFrame)||yi)(gi)}function tt(t){var e=j,n=t.__c;typeof n=="function"&&(t.__c=void 0,n()),j=e}function kn(t){var e=j;t.__c=t.__(),j=e}function Qr(t,e){return!t||t.length!=e.length||e.some(function(n,r){return!bn(n,t[r])})}function eo(t,e){return typeof e=="function"?e(t):e}var _i=Symbol.for("preact-signals");function jt(){if(fe>1)fe--;else{var t,e=!1;for((function(){var s=Ut;for(Ut=void 0;s!==void 0;){var i=s.S;if(i.v===s.v)for(var c=i.t;c!==void 0;c=c.x)c.i===s.i&&(c.i=i.i);s=s.o}})();ot!==void 0;){var n=ot;for(ot=void 0,Dt++;n!==void 0;){var r=n.u;if(n.u=void 0,n.f&=-3,!(8&n.f)&&no(n))try{n.c()}catch(s){e||(t=s,e=!0)}n=r}}if(Dt=0,fe--,e)throw t}}function En(t){if(fe>0)return t();xn=++vi,fe++;try{return t()}finally{jt()}}var rt,R=void 0;function st(t){var e=R,n=rt;R=void 0,rt=void 0;try{return t()}finally{R=e,rt=n}}var ot=void 0,fe=0,Dt=0,vi=0,xn=0,Ut=void 0,Ft=0;function to(t){if(R!==void 0){var e=t.n;if(e===void 0||e.t!==R)return e={i:0,S:t,p:R.s,n:void 0,t:R,e:void 0,x:void 0,r:e},R.s!==void 0&&(R.s.n=e),R.s=e,t.n=e,32&R.f&&t.S(e),e;if(e.i===-1)return e.i=0,e.n!==void 0&&(e.n.p=e.p,e.p!==void 0&&(e.p.n=e.n),e.p=R.s,e.n=void 0,R.s.n=e,R.s=e),e}}function $(t,e){this.v=t,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=e?.watched,this.Z=e?.unwatched,this.name=e?.name}$.prototype.brand=_i;$.prototype.h=function(){return!0};$.prototype.S=function(t){var e=this,n=this.t;n!==t&&t.e===void 0&&(t.x=n,this.t=t,n!==void 0?n.e=t:st(function(){var r;(r=e.W)==null||r.call(e)}))};$.prototype.U=function(t){var e=this;if(this.t!==void 0){var n=t.e,r=t.x;n!==void 0&&(n.x=r,t.e=void 0),r!==void 0&&(r.e=n,t.x=void 0),t===this.t&&(this.t=r,r===void 0&&st(function(){var s;(s=e.Z)==null||s.call(e)}))}};$.prototype.subscribe=function(t){var e=this;return me(function(){var n=e.value;st(function(){return t(n)})},{name:"sub"})};$.prototype.valueOf=function(){return this.value};$.prototype.toString=function(){return this.value+""};$.prototype.toJSON=function(){return this.value};$.prototype.peek=function(){var t=this;return st(function(){return t.value})};Object.defineProperty($.prototype,"value",{get:function(){var t=to(this);return t!==void 0&&(t.i=this.i),this.v},set:function(t){if(t!==this.v){if(Dt>100)throw new Error("Cycle detected");(function(n){fe!==0&&Dt===0&&n.l!==xn&&(n.l=xn,Ut={S:n,v:n.v,i:n.i,o:Ut})})(this),this.v=t,this.i++,Ft++,fe++;try{for(var e=this.t;e!==void 0;e=e.x)e.t.N()}finally{jt()}}}});function L(t,e){return new $(t,e)}function no(t){for(var e=t.s;e!==void 0;e=e.n)if(e.S.i!==e.i||!e.S.h()||e.S.i!==e.i)return!0;return!1}function ro(t){for(var e=t.s;e!==void 0;e=e.n){var n=e.S.n;if(n!==void 0&&(e.r=n),e.S.n=e,e.i=-1,e.n===void 0){t.s=e;break}}}function oo(t){for(var e=t.s,n=void 0;e!==void 0;){var r=e.p;e.i===-1?(e.S.U(e),r!==void 0&&(r.n=e.n),e.n!==void 0&&(e.n.p=r)):n=e,e.S.n=e.r,e.r!==void 0&&(e.r=void 0),e=r}t.s=n}function Pe(t,e){$.call(this,void 0,e),this.x=t,this.s=void 0,this.g=Ft-1,this.f=4}Pe.prototype=new $;Pe.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===Ft))return!0;if(this.g=Ft,this.f|=1,this.i>0&&!no(this))return this.f&=-2,!0;var t=R;try{ro(this),R=this;var e=this.x();(16&this.f||this.v!==e||this.i===0)&&(this.v=e,this.f&=-17,this.i++)}catch(n){this.v=n,this.f|=16,this.i++}return R=t,oo(this),this.f&=-2,!0};Pe.prototype.S=function(t){if(this.t===void 0){this.f|=36;for(var e=this.s;e!==void 0;e=e.n)e.S.S(e)}$.prototype.S.call(this,t)};Pe.prototype.U=function(t){if(this.t!==void 0&&($.prototype.U.call(this,t),this.t===void 0)){this.f&=-33;for(var e=this.s;e!==void 0;e=e.n)e.S.U(e)}};Pe.prototype.N=function(){if(!(2&this.f)){this.f|=6;for(var t=this.t;t!==void 0;t=t.x)t.t.N()}};Object.defineProperty(Pe.prototype,"value",{get:function(){if(1&this.f)throw new Error("Cycle detected");var t=to(this);if(this.h(),t!==void 0&&(t.i=this.i),16&this.f)throw this.v;return this.v}});function Bt(t,e){return new Pe(t,e)}function so(t){var e=t.j;if(t.j=void 0,typeof e=="function"){fe++;var n=R;R=void 0;try{e()}catch(r){throw t.f&=-2,t.f|=8,Pn(t),r}finally{R=n,jt()}}}function Pn(t){for(var e=t.s;e!==void 0;e=e.n)e.S.U(e);t.x=void 0,t.s=void 0,so(t)}function bi(t){if(R!==this)throw new Error("Out-of-order effect");oo(this),R=t,this.f&=-2;try{8&this.f&&Pn(this)}finally{jt()}}function Ue(t,e){this.x=t,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=e?.name,rt&&rt.push(this)}Ue.prototype.c=function(){var t=this.S();try{if(8&this.f||this.x===void 0)return;var e=this.x();typeof e=="function"&&(this.j=e)}finally{t()}};Ue.prototype.S=function(){if(1&this.f)throw new Error("Cycle detected");this.f|=1,this.f&=-9,so(this),ro(this),fe++;var t=R;return R=this,bi.bind(this,t)};Ue.prototype.N=function(){2&this.f||(this.f|=2,this.u=ot,ot=this)};Ue.prototype.d=function(){this.f|=8,1&this.f||Pn(this)};Ue.prototype.dispose=function(){this.d()};function me(t,e){var n=new Ue(t,e);try{n.c()}catch(s){throw n.d(),s}var r=n.d.bind(n);return r[Symbol.dispose]=r,r}var io,Wt,$t,wi=typeof window<"u"&&!!window.__PREACT_SIGNALS_DEVTOOLS__;var ao=[];me(function(){io=this.N})();function Fe(t,e){S[t]=e.bind(null,S[t]||function(){})}function it(t){if($t){var e=$t;$t=void 0,e()}$t=t&&t.S()}function co(t){var e=this,n=t.data,r=Si(n);r.name="ReactiveDom",r.value=n;var s=Lt(function(){for(var l=e,u=e.__v;u=u.__;)if(u.__c){u.__c.__$f|=4;break}var m=Bt(function(){var f=r.value.value;return f===0?0:f===!0?"":f||""}),d=Bt(function(){return!Array.isArray(m.value)&&!fn(m.value)}),y=me(function(){if(this.N=lo,d.value){var f=m.value;l.__v&&l.__v.__e&&l.__v.__e.nodeType===3&&(l.__v.__e.data=f)}}),g=e.__$u.d;return e.__$u.d=function(){y(),g.call(this)},[d,m]},[]),i=s[0],c=s[1];return i.value?c.peek():c.value}co.displayName="ReactiveTextNode";Object.defineProperties($.prototype,{constructor:{configurable:!0,value:Lr(w,null).constructor},type:{configurable:!0,value:co},props:{configurable:!0,get:function(){var t=this;return{data:{get value(){return t.value}}}}},__b:{configurable:!0,value:1}});Fe("__b",function(t,e){if(it(),Wt=void 0,typeof e.type=="string"){var n,r=e.props;for(var s in r)if(s!=="children"){var i=r[s];i instanceof $&&(n||(e.__np=n={}),n[s]=i,r[s]=i.peek())}}t(e)});Fe("__r",function(t,e){if(t(e),e.type!==w){it();var n,r=e.__c;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=(function(s,i){var c;return me(function(){c=this},{name:i}),c.c=s,c})((function(s){return function(){var i;wi&&((i=this.y)==null||i.call(this)),s.__$f|=1,s.setState({})}})(r),typeof e.type=="function"?e.type.displayName||e.type.name:""))),Wt=r,it(n)}});Fe("__e",function(t,e,n,r){it(),Wt=void 0,t(e,n,r)});Fe("diffed",function(t,e){it(),Wt=void 0;var n;if(typeof e.type=="string"&&(n=e.__e)){var r=e.__np,s=e.props,i=n.U;if(i)for(var c in i){var l=i[c];l===void 0||r&&c in r||(l.d(),i[c]=void 0)}if(r){i||(i={},n.U=i);for(var u in r){var m=i[u],d=r[u];m===void 0?(m=ki(n,u,d,s),i[u]=m):m.o(d,s)}}}t(e)});function ki(t,e,n,r){var s=e in t&&t.ownerSVGElement===void 0,i=L(n);return{o:function(c,l){i.value=c,r=l},d:me(function(){this.N=lo;var c=i.value.value;r[e]!==c&&(r[e]=c,s?t[e]=c:c!=null&&(c!==!1||e[4]==="-")?t.setAttribute(e,c):t.removeAttribute(e))})}}Fe("unmount",function(t,e){if(typeof e.type=="string"){var n=e.__e;if(n){var r=n.U;if(r){n.U=void 0;for(var s in r){var i=r[s];i&&i.d()}}}var c=e.__np;if(c){var l=e.props;for(var u in c)l[u]=c[u]}e.__np=void 0}else{var m=e.__c;if(m){m.__$f|=8;var d=m.__$u;d&&(m.__$u=void 0,d.d())}}t(e)});Fe("__h",function(t,e,n,r){r<3&&(e.__$f|=2),t(e,n,r)});De.prototype.shouldComponentUpdate=function(t,e){if(this.__R)return!0;var n=this.__$u,r=n&&n.s!==void 0;for(var s in e)return!0;if(this.__f||typeof this.u=="boolean"&&this.u===!0){var i=2&this.__$f;if(!(r||i||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var c in t)if(c!=="__source"&&t[c]!==this.props[c])return!0;for(var l in this.props)if(!(l in t))return!0;return!1};function Si(t,e){return Lt(function(){return L(t,e)},[])}var xi=function(t){queueMicrotask(function(){queueMicrotask(t)})};function Ei(){En(function(){for(var t;t=ao.shift();)io.call(t)})}function lo(){ao.push(this)===1&&(S.requestAnimationFrame||xi)(Ei)}function On(t){return he(`error-${t}`)?a(`error-${t}`):a("error-unknown")}function Pi(t){return t instanceof Error&&"code"in t&&typeof t.code=="string"?t.code:""}function uo(t){let e=Pi(t);return he(`error-${e}`)||console.error("iris:",t),On(e)}function fo(t){return t.replace(/[\u202a-\u202e\u2066-\u2069]/g,"").replace(/[\u2028\u2029]/g," ")}var N=class extends Error{constructor(n,r,s={}){super(r);this.code=n;this.fields=s}code;fields};function je(t){return t instanceof N?t.message:uo(t)}var Oi=["busy","data_corrupt","draining","rate_limited","storage_full","too_many_devices","unavailable"],Ti=["name","title","label","taken_by"];async function V(t,e){let n=await fetch(`/api/v1/${t}`,{method:"POST",headers:{"Content-Type":"application/json"},body:JSON.stringify(e),referrerPolicy:"same-origin"}).catch(()=>{}),r=await n?.text().then(Mi).catch(()=>{});if(n?.ok&&r)return r;let s=r?.code??"unavailable";throw new N(s,Ai(s,r?.detail),{...r})}function Ai(t,e){return he(`api-${t}`)?a(`api-${t}`):Oi.includes(t)||e===void 0?On(t):e}function Mi(t){return JSON.parse(t,(e,n)=>Ti.includes(e)&&typeof n=="string"?fo(n):n)}var mo=6e4,po=L(0);function Tn(){return po.value,Date.now()}function ho(){let t=()=>{po.value+=1},e=()=>{t(),setTimeout(e,mo-Date.now()%mo)};e(),addEventListener("focus",t),document.addEventListener("visibilitychange",t)}var Ri=50,Ci=1e4,Kt=new Map,at=L(new Map),ct=new Set,go=L(new Set),An=L(new Set),Rn,Mn=!1;function yo(t,e=new Map){Rn=t,at.value=e}function _o(t){let e=Kt.get(t);if(e)return e;let n=L(at.peek().get(t)??t);return Kt.set(t,n),Ii(t),n}function Ii(t){Rn===void 0||ct.has(t)||(ct.add(t),setTimeout(()=>{vo()}))}function Cn(t){return _o(t).value}async function vo(){if(!Mn){Mn=!0;try{for(;ct.size>0;){let t=[...ct].slice(0,Ri),e=await V("users/profiles",{user:Rn,users:t});Ni(e),go.value=new Set([...go.value,...t.filter(n=>!e.users.some(r=>r.user===n))]);for(let n of t)ct.delete(n)}}catch{setTimeout(()=>{vo()},Ci)}finally{Mn=!1}}}function Ni({users:t}){for(let{user:s,name:i}of t)Kt.has(s)||Kt.set(s,L(i)),_o(s).value=i;let e=t.filter(({user:s,name:i})=>at.peek().get(s)!==i);e.length>0&&(at.value=new Map([...at.peek(),...e.map(({user:s,name:i})=>[s,i])]));let n=t.filter(s=>s.suspended!==An.peek().has(s.user));if(n.length===0)return;let r=[...An.peek()].filter(s=>!n.some(i=>i.user===s));An.value=new Set([...r,...n.filter(s=>s.suspended).map(({user:s})=>s)])}var Ht=class{#e;constructor(e){this.#e=`iris.link:${e}:`}users(){return(Oe(n=>Object.keys(n))??[]).filter(n=>n.startsWith(this.#e)).map(n=>n.slice(this.#e.length))}get(e){return Oe(n=>n.getItem(this.#e+e))??void 0}set(e,n){Oe(r=>r.setItem(this.#e+e,n))}delete(e){Oe(n=>n.removeItem(this.#e+e))}clear(){for(let e of this.users())this.delete(e)}};function Oe(t){try{return t(localStorage)}catch{return}}function bo(t){return`iris.converted:${t.toLowerCase()}`}function qt(t){Oe(e=>e.setItem(bo(t),"true"))}function wo(t){return Oe(e=>e.getItem(bo(t)))==="true"}var Li;function ko(t){Li?.(t)}var So="reauthentication_required",le=L(void 0),In;async function Gt(t){let e=await V("account",{user:t});return e.password&&e.password_is_derived&&qt(t),e}async function xo(t,e,n={}){let r=()=>V(e,{...n,user:t});try{return await r()}catch(s){if(!(s instanceof N)||s.code!==So)throw s;return await Di(t),r()}}function Di(t){return In??=Fi(t).finally(()=>In=void 0),In}async function Ui(t,e,n){let r=n??await Gt(t);le.value?.answer("closed");let s=await new Promise(i=>{let c=l=>{le.value?.answer===c&&(le.value=void 0),i(l)};le.value={...e,user:t,account:r,answer:c}});if(s==="closed")throw new N(So,a("reauthentication-needs-password-or-passkey"));return s==="skipped"?void 0:s}async function Fi(t){let e=await Gt(t),n=e.fresh_for_s>0?void 0:await Ui(t,{},e);n&&ko(n)}var ji=Symbol.for("pv"),Bi=0;function o(t,e,n,r,s,i){e||(e={});var c,l,u=e;if("ref"in u&&typeof t!="function")for(l in u={},e)l=="ref"?c=e[l]:u[l]=e[l];var m={type:t,props:u,key:n,ref:c,__k:null,__:null,__b:0,__e:null,__c:null,constructor:ji,__v:--Bi,__i:-1,__u:0};return(s||i)&&(m.__source=s,m.__self=i),S.vnode&&S.vnode(m),m}var $i={attach:o("path",{d:"m20 11.500-8 8a5 5 0 0 1-7-7l8.500-8.500a3.300 3.300 0 0 1 4.700 4.700L9.800 17a1.600 1.600 0 0 1-2.300-2.300L15 7.200"}),file:o("path",{d:"M14 3H7a1 1 0 0 0-1 1v16a1 1 0 0 0 1 1h11a1 1 0 0 0 1-1V8l-5-5Zm0 0v5h5"}),microphone:o("path",{d:"M12 15a3 3 0 0 0 3-3V6a3 3 0 0 0-6 0v6a3 3 0 0 0 3 3Zm-6.500-3.500a6.500 6.500 0 0 0 13 0M12 18v3"}),play:o("path",{d:"M8 5.500v13l11-6.500-11-6.500Z"}),pause:o("path",{d:"M9 6v12m6-12v12"}),search:o("path",{d:"M11 19a8 8 0 1 0 0-16 8 8 0 0 0 0 16Zm10 2-4.3-4.3"}),compose:o("path",{d:"M12 20h9M16.5 3.5a2.1 2.1 0 0 1 3 3L7 19l-4 1 1-4L16.5 3.5Z"}),send:o("path",{d:"M5 12h13M12 5l7 7-7 7"}),smile:o("path",{d:"M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18ZM8.5 14.5s1.2 2 3.5 2 3.5-2 3.5-2M9 9.5h.01M15 9.5h.01"}),back:o("path",{d:"M19 12H5m7-7-7 7 7 7"}),close:o("path",{d:"M18 6 6 18M6 6l12 12"}),down:o("path",{d:"m6 9 6 6 6-6"}),info:o("path",{d:"M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18Zm0-10v5m0-8h.01"}),settings:o("path",{d:"M4 7h9m4 0h3M4 17h3m4 0h9M15 9a2 2 0 1 0 0-4 2 2 0 0 0 0 4ZM9 19a2 2 0 1 0 0-4 2 2 0 0 0 0 4Z"}),devices:o("path",{d:"M4 5h13a1 1 0 0 1 1 1v3M2 17h11M5 14V6m13 14h-3a1 1 0 0 1-1-1v-6a1 1 0 0 1 1-1h5a1 1 0 0 1 1 1v6a1 1 0 0 1-1 1h-2Z"}),people:o("path",{d:"M9 11a3.5 3.5 0 1 0 0-7 3.5 3.5 0 0 0 0 7Zm-6.5 9c0-3.3 2.9-5.5 6.5-5.5s6.5 2.2 6.5 5.5M16 4.3a3.5 3.5 0 0 1 0 6.4M18.5 15c1.9.8 3 2.6 3 5"}),pin:o("path",{d:"m14 4 6 6-3.5 1-3 3-.5 4.5L5.500 11l4.500-.5 3-3L14 4ZM9 15l-5 5"}),mute:o("path",{d:"M17.700 17.700H4.500S6.500 15.500 6.500 11c0-.8.1-1.500.3-2.100M9 6.300A5.500 5.500 0 0 1 17.500 11c0 1.200.1 2.200.4 3M10.300 20.500a2 2 0 0 0 3.400 0M3 3l18 18"}),archive:o("path",{d:"M4 8v11a1 1 0 0 0 1 1h14a1 1 0 0 0 1-1V8M3 4h18v4H3V4Zm7 8h4"}),block:o("path",{d:"M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18ZM5.700 5.700l12.600 12.600"}),retry:o("path",{d:"M20 11A8 8 0 1 0 18 17m2-12v6h-6"}),trash:o("path",{d:"M4 7h16M9 7V4h6v3m3 0-1 13H7L6 7m4 4v5m4-5v5"}),plus:o("path",{d:"M12 5v14M5 12h14"}),check:o("path",{d:"m5 12.500 4.500 4.500L19 7.500"}),leave:o("path",{d:"M14 4h5a1 1 0 0 1 1 1v14a1 1 0 0 1-1 1h-5m-4-4-4-4 4-4m-4 4h10"}),sun:o("path",{d:"M12 16a4 4 0 1 0 0-8 4 4 0 0 0 0 8Zm0-13v1.500m0 15V21M4.900 4.900l1.100 1.100m12 12 1.100 1.100M3 12h1.500m15 0H21M4.900 19.100 6 18M18 6l1.100-1.100"}),moon:o("path",{d:"M20 14.500A8.500 8.500 0 0 1 9.500 4a8.500 8.500 0 1 0 10.500 10.500Z"}),alert:o("path",{d:"M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18Zm0-14v5.500m0 3.500h.01"}),shield:o("path",{d:"M12 3 4.500 6v5.500c0 4.500 3 8 7.500 9.500 4.500-1.500 7.500-5 7.500-9.500V6L12 3Z"}),pulse:o("path",{d:"M3 12h4l2.500-7 5 14 2.500-7h4"}),person:o("path",{d:"M12 11a3.500 3.500 0 1 0 0-7 3.500 3.500 0 0 0 0 7Zm-7 9c0-3.300 3.100-5.500 7-5.500s7 2.200 7 5.500"}),list:o("path",{d:"M9 6h11M9 12h11M9 18h11M4.500 6h.01M4.500 12h.01M4.500 18h.01"}),copy:o("path",{d:"M10 9h9a1 1 0 0 1 1 1v9a1 1 0 0 1-1 1h-9a1 1 0 0 1-1-1v-9a1 1 0 0 1 1-1Zm-5 6a1 1 0 0 1-1-1V5a1 1 0 0 1 1-1h9a1 1 0 0 1 1 1"}),download:o("path",{d:"M12 4v11m-4.500-4.500L12 15l4.500-4.500M5 20h14"}),disk:o("path",{d:"M3 13 6 5h12l3 8v5a1 1 0 0 1-1 1H4a1 1 0 0 1-1-1v-5Zm0 0h18M7 16h.01"}),server:o("path",{d:"M4 4h16v6H4V4Zm0 10h16v6H4v-6Zm4-7h.01M8 17h.01"}),lock:o("path",{d:"M6 11h12a1 1 0 0 1 1 1v7a1 1 0 0 1-1 1H6a1 1 0 0 1-1-1v-7a1 1 0 0 1 1-1Zm2 0V8a4 4 0 0 1 8 0v3"}),unlocked:o("path",{d:"M6 11h12a1 1 0 0 1 1 1v7a1 1 0 0 1-1 1H6a1 1 0 0 1-1-1v-7a1 1 0 0 1 1-1Zm2 0V7a4 4 0 0 1 7.700-1.500"}),reply:o("path",{d:"M9 5 3 11l6 6M3 11h11a7 7 0 0 1 7 7v1"}),forward:o("path",{d:"m15 5 6 6-6 6m6-6H10a7 7 0 0 0-7 7v1"}),more:o("path",{d:"M5 13a1 1 0 1 0 0-2 1 1 0 0 0 0 2Zm7 0a1 1 0 1 0 0-2 1 1 0 0 0 0 2Zm7 0a1 1 0 1 0 0-2 1 1 0 0 0 0 2Z"}),timer:o("path",{d:"M12 21a8 8 0 1 0 0-16 8 8 0 0 0 0 16Zm0-12v4l2.500 2M9.500 2h5"}),key:o("path",{d:"M8 19a4 4 0 1 0 0-8 4 4 0 0 0 0 8Zm3-6.800L20 3m-3.500 3.500L19 9m-5-.5 1.500 1.500"})};function C({name:t,size:e=20}){return o("svg",{class:"icon",width:e,height:e,viewBox:"0 0 24 24","aria-hidden":"true",focusable:"false",children:$i[t]})}function Nn({size:t=28}){return o("svg",{class:"logo",width:t,height:t,viewBox:"0 0 32 32","aria-hidden":"true",focusable:"false",children:[o("path",{class:"logo-back",d:"M16 3c4 3.500 5.500 7 5.500 10.500S19.500 19 16 19s-5.500-2-5.500-5.500S12 6.500 16 3Z"}),o("path",{class:"logo-left",d:"M4 12c5 0 8.500 1.500 10.300 4.300S15.500 22 13 24s-5.500 1-7.300-2S3.500 16.500 4 12Z"}),o("path",{class:"logo-right",d:"M28 12c-5 0-8.500 1.500-10.300 4.300S16.500 22 19 24s5.500 1 7.300-2 2.200-5.500 1.700-10Z"}),o("path",{class:"logo-heart",d:"M16 17.500c1.700 2.300 2.200 5.500 0 11.500-2.200-6-1.700-9.200 0-11.500Z"})]})}function Ln(t){return Uint8Array.from(atob(t.replaceAll("-","+").replaceAll("_","/")),e=>e.charCodeAt(0))}function Be(t){return btoa(String.fromCharCode(...new Uint8Array(t??new ArrayBuffer(0)))).replaceAll("+","-").replaceAll("/","_").replaceAll("=","")}var su=a("names-names-1-64-letters");var Ki={prf:{eval:{first:new TextEncoder().encode("iris recovery wrap")}}};function Eo(){return"PublicKeyCredential"in globalThis&&!/^[\d.]+$|^\[/.test(location.hostname)}async function Po(t=[]){let e={challenge:await Gi(),allowCredentials:t.map(zi),userVerification:"required",extensions:Ki},{id:n,response:r,prf:s}=await Hi(navigator.credentials.get({publicKey:e})),i={id:n,client_data:Be(r.clientDataJSON),authenticator_data:Be(r.authenticatorData),signature:Be(r.signature)},c=new Uint8Array(s?.results?.first??new ArrayBuffer(0)),l={credential:n,wrappingKey:c.length===32?Be(c):void 0};return{handle:Be(r.userHandle),passkey:i,proof:l}}async function Hi(t){let e=await t.catch(()=>null);if(!e)throw new N("no_passkey",a("passkeys-browser-gave-no-passkey"));return{id:e.id,response:e.response,prf:qi(e)}}function qi(t){try{return t.getClientExtensionResults().prf}catch{return}}async function Gi(){return Ln((await V("passkey-challenge",{})).challenge)}function zi(t){return{type:"public-key",id:Ln(t)}}async function Oo(t,e,n,r){let s=n&&!wo(t)?(await V("password-salt",{user:t})).salt:void 0,{signInSecret:i,wrappingKey:c,oldHashProofs:l}=await Xi({user:t,typed:e,oldSalt:s}),u=d=>(qt(t),d),{wrap:m}=await r({sign_in_secret:i,old_hash_proof:l?.client}).then(u,d=>{if(!(d instanceof N)||d.code!=="old_password")throw d;if(!l||d.fields.old_hash_proof!==l.server)throw new N("wrong_password",a("password-user-name-or-password"));return r({password:e})});return{credential:"",wrappingKey:c,signInSecret:i,wrap:m}}async function Xi(t){let e=new Worker(new URL("password.js",import.meta.url),{type:"module"}),n=await new Promise((r,s)=>{e.onmessage=({data:i})=>r(i),e.onerror=i=>{i.preventDefault(),s(new N("no_derivation",a("password-browser-could-not-check")))},e.postMessage(t)}).finally(()=>e.terminate());if("weakness"in n)throw new N("weak_password",n.weakness);return n}var vu=new Intl.DateTimeFormat(J(),{hour:"numeric",minute:"2-digit"}),bu=new Intl.DateTimeFormat(J(),{weekday:"long"}),wu=new Intl.DateTimeFormat(J(),{day:"numeric",month:"short"}),ku=new Intl.DateTimeFormat(J(),{day:"numeric",month:"short",year:"numeric"}),Su=new Intl.DateTimeFormat(J(),{weekday:"long",day:"numeric",month:"long"}),xu=new Intl.DateTimeFormat(J(),{dateStyle:"full",timeStyle:"short"}),Eu=24*36e5;function To(t){let e=t.split(/[^\p{L}\p{N}]+/u).filter(s=>s!=="");return((e.length>1?[e[0],e.at(-1)]:e).map(s=>[...s??""][0]??"").join("")||[...t][0]||"?").toLocaleUpperCase()}function Ao(t){let e=2166136261;for(let n of t)e=Math.imul(e^(n.codePointAt(0)??0),16777619);return(e>>>0)%12}var Ro=L([]),zt=L(void 0),Mo=0;function Y(t){Mo+=1,zt.value={number:Mo,text:t}}function Co(t,e){return t.length<=e?t:`${[...t.slice(0,e)].slice(0,-1).join("")}…`}var Vi=5e3;function Xt(){let t=zt.value;return B(()=>{if(!t)return;let e=setTimeout(()=>zt.value=void 0,Vi);return()=>clearTimeout(e)},[t]),o(w,{children:[o("div",{class:"only-heard",role:"log","aria-live":"polite","aria-label":a("voice-news"),children:Ro.value.map(({number:e,text:n})=>o("p",{children:n},e))}),o("div",{role:"status",children:t&&o("div",{class:"toast",children:t.text},t.number)})]})}function $e(t){let{name:e,size:n="m",group:r=!1,online:s=!1}=t;return o("span",{class:`avatar avatar-${n} colour-${Ao(e)}${r?" avatar-group":""}`,"aria-hidden":"true",children:[To(e),s&&o("span",{class:"avatar-online"})]})}function We({icon:t,label:e,onClick:n,class:r="",pressed:s,disabled:i=!1}){return o("button",{type:"button",class:`icon-button ${r}`,title:e,"aria-label":e,"aria-pressed":s,disabled:i,onClick:n,children:o(C,{name:t})})}function Io(t){let e=de(null);return B(()=>e.current?.showModal(),[]),o("dialog",{ref:e,class:"dialog","aria-label":t.title,onClose:t.close,onClick:n=>n.target===e.current&&!t.isKept&&e.current?.close(),children:[o("div",{class:"dialog-body",children:[o("header",{class:"dialog-head",children:[o("h2",{children:t.title}),o(We,{icon:"close",label:a("parts-close"),onClick:()=>e.current?.close()})]}),t.children]}),o(Xt,{})]})}var Un="";function Ke(t,e){let n=Object.entries(e).map(([s,i])=>[s,typeof i=="number"?i:Un+s+Un]);return a(t,Object.fromEntries(n)).split(Un).map((s,i)=>i%2===0?s:e[s])}function K(){let[t,e]=F(!1),[n,r]=F("");return{isBusy:t,problem:n,attempt:i=>{t||(e(!0),r(""),i().catch(c=>r(je(c))).finally(()=>e(!1)))}}}function G({attempts:t,submit:e,class:n="form",children:r}){return o("form",{class:n,"aria-busy":t.isBusy,onSubmit:s=>{s.preventDefault();let i=new FormData(s.currentTarget);t.attempt(()=>e(c=>String(i.get(c)??"")))},children:[r,o(Fn,{text:t.problem})]})}function Fn({text:t}){return o("p",{class:"hint is-wrong",role:"alert",children:t})}function oe(t){let[e]=F(document.activeElement);return B(()=>()=>queueMicrotask(()=>Zi(e)),[]),o(Io,{...t})}function No({title:t,text:e,verb:n,isHarmless:r,word:s,work:i,close:c}){return o(oe,{title:t,close:c,children:o(G,{attempts:K(),submit:()=>i().then(c),children:[o("p",{children:e}),s!==void 0&&o("label",{children:[o("span",{children:Ke("forms-type-to-confirm",{word:o("strong",{children:s})})}),o("input",{class:"field",name:"word",required:!0,autofocus:!0,autocomplete:"off",autocapitalize:"off",pattern:s.replace(/[.+]/g,"\\$&")})]}),o("div",{class:"dialog-buttons",children:[o("button",{type:"button",class:"button button-quiet",onClick:c,children:a("cancel")}),o("button",{type:"submit",class:r?"button":"button button-danger",children:n})]})]})})}function Zi(t){let e=t?.isConnected&&t!==document.body?t:document.querySelector("h1");e instanceof HTMLElement&&e.focus()}var Ji=a("reauthentication-somebody-else-may-be");function Lo(){return le.value?o(Yi,{...le.value},le.value.credentials?.join()):null}function Yi({user:t,account:e,credentials:n,reason:r=Ji,skip:s,answer:i}){let c=K(),l=_=>n?.includes(_)??!0,u=e.passkeys.filter(l),m=_=>V("reauthenticate",{user:t,..._}),d=async _=>i(await Oo(t,_,!e.password_is_derived,m)),y=async()=>{let{passkey:_,proof:E}=await Po(u);i({...E,wrap:(await m({passkey:_})).wrap})},g=Eo()&&u.length>0,f=e.password&&l("");return o(oe,{title:a("reauthentication-confirm-that-it-is"),close:()=>i("closed"),children:o(G,{attempts:c,submit:_=>d(_("password")),children:[o("p",{class:"form-note",children:r}),g&&o("button",{type:"button",class:"button",autofocus:!0,onClick:()=>c.attempt(y),children:[o(C,{name:"key",size:18})," ",a("reauthentication-confirm-with-passkey")]}),f&&o(w,{children:[o("input",{hidden:!0,readOnly:!0,autocomplete:"username",value:t}),o("label",{children:[a("reauthentication-password-of",{user:t}),o("input",{class:"field",name:"password",type:"password",required:!0,autofocus:!g,autocomplete:"current-password"})]}),o("button",{type:"submit",class:g?"button button-quiet":"button",children:a("reauthentication-confirm-with-password")})]}),!f&&!g&&o("p",{children:Ke("reauthentication-needs-passkey-does-not",{advice:s===void 0&&a("reauthentication-use-another-browser-or")})}),s!==void 0&&o("button",{type:"button",class:"link",onClick:()=>i("skipped"),children:s})]})})}var Do="iris.theme",Uo=matchMedia("(prefers-color-scheme: dark)");function jn(){try{let t=localStorage.getItem(Do);return t==="light"||t==="dark"?t:"system"}catch{return"system"}}function Bn(t){let e=t==="dark"||t==="system"&&Uo.matches;document.documentElement.dataset.theme=e?"dark":"light",document.querySelector('meta[name="theme-color"]')?.setAttribute("content",e?"#17171b":"#f7f7fa")}function Fo(){Bn(jn()),Uo.addEventListener("change",()=>Bn(jn())),addEventListener("storage",({key:t})=>t===Do&&Bn(jn()))}function Qi(t){return t.map(e=>`${e.map(ea).join(",")}\r
+`).join("")}function $n(t){return t.replace(/^[=+\-@\t\r]/,"'$&")}function ea(t){return`"${$n(t).replaceAll('"','""')}"`}function Vt(t,e){let n=`\uFEFF${Qi(e)}`,r=URL.createObjectURL(new Blob([n],{type:"text/csv"}));Object.assign(document.createElement("a"),{href:r,download:t}).click()}var ta=20;function Te(t,e=""){let[n,r]=F({problem:""}),s=de(0),i=async()=>{let c=s.current+=1,l=await t().then(u=>({value:u,problem:""}),u=>({problem:je(u)}));c===s.current&&r(l)};return B(()=>{i()},[e]),{value:n.value,problem:n.problem,reload:i,set:c=>r({value:c,problem:""})}}function Ae(t,e=""){let n=async c=>{let l=await t(c);for(let u=1;u<ta&&l.items.length===0&&l.next!==null;u+=1)l=await t(l.next);return l},r=Te(()=>n(void 0),e),s=de(r.value);return s.current=r.value,{...r,more:async()=>{let{value:c}=r;if(!c||c.next===null)return;let{items:l,next:u}=await n(c.next);s.current===c&&r.set({items:[...c.items,...l],next:u})}}}function Q({answer:t,children:e}){return t.problem!==""?o("div",{class:"card callout is-problem",role:"alert",children:[o(C,{name:"alert"}),o("p",{children:t.problem}),o("button",{type:"button",class:"button button-quiet",onClick:()=>{t.reload()},children:a("try-again")})]}):t.value===void 0?o("span",{class:"skeleton skeleton-block",role:"status","aria-label":a("console-loading")}):o(w,{children:e(t.value)})}function Z(t){let e=de(null);return B(()=>e.current?.focus(),[]),B(()=>{document.title=`${t.title} · Iris`},[t.title]),o("header",{class:"heading",children:[o("div",{children:[o("h1",{ref:e,tabIndex:-1,children:t.title}),t.about&&o("p",{children:t.about})]}),t.children]})}function Zt({children:t,isQuiet:e}){let n=de(null);return B(()=>{e||n.current?.focus()},[]),o("h2",{ref:n,tabIndex:-1,children:t})}function te({work:t,children:e}){let{isBusy:n,problem:r,attempt:s}=K();return o("div",{class:"work",children:[o("button",{type:"button",class:"button button-quiet","aria-busy":n,onClick:()=>s(t),children:[n&&o("span",{class:"spinner","aria-hidden":"true"}),e]}),o(Fn,{text:r})]})}function Jt({label:t,address:e}){return o("input",{class:"field field-link",readOnly:!0,"aria-label":t,value:e,onFocus:n=>n.currentTarget.select()})}function lt(t){navigator.clipboard.writeText(t).then(()=>Y(a("copied")),()=>Y(a("console-browser-refuses-copy-select")))}function Wn({text:t}){return o(w,{children:t.split("`").map((e,n)=>n%2===1?o("code",{children:e},n):e)})}var jo="iris.user";function Bo(){return sessionStorage.getItem(jo)}function $o(t){sessionStorage.setItem(jo,t)}var D={user:"",role:"standard"};async function Wo(){let t=Bo(),e=t===null?(await V("sessions",{})).users:[t];for(let n of e){let r=await Gt(n).catch(s=>{if(!(s instanceof N)||s.code!=="no_session")throw s});r&&D.role==="standard"&&Object.assign(D,{user:n,role:r.role})}return D.role!=="standard"&&$o(D.user),D.user!==""}function T(t,e={}){return xo(D.user,`admin/${t}`,e)}function ut(t){return`${location.origin}/#link=${t}`}var na=[["day",86400],["hour",3600],["minute",60]],ra=new Intl.DateTimeFormat(J(),{dateStyle:"long"}),oa=new Intl.DateTimeFormat(J(),{dateStyle:"medium",timeStyle:"short"}),He={standard:a("console-standard-user"),administrator:a("console-administrator"),owner:a("owner")};function Me(t){let[e,n]=na.find(([,r])=>t>=r)??["second",1];return a(`console-duration-${e}`,{count:Math.floor(t/n)})}function Re(t,e=Tn()){return e-t<6e4?a("console-just-now"):a("console-ago",{duration:Me((e-t)/1e3)})}function Ko(t){return ra.format(t)}function dt(t){return oa.format(t)}function Kn(t){let[e,n]=t>=1099511627776?["TiB",1099511627776]:t>=1073741824?["GiB",1073741824]:["MiB",1048576];return`${(t/n).toLocaleString(J(),{maximumFractionDigits:t/n<10?1:0})} ${e}`}var sa=400,Ho={invite:a("console-invitation"),recover:a("console-recovery-link"),rename:a("console-change-of-name"),role:a("console-change-of-role"),suspend:a("console-suspension"),resume:a("console-resumption"),erase:a("console-erasure"),"revoke-device":a("console-lost-or-stolen-device"),"retire-device":a("console-sign-out-of-device"),"sign-out":a("console-sign-out-everywhere"),"group-owner":a("console-new-owner-of-group"),settings:a("console-change-of-limits"),"back-up":a("console-backup"),"revoke-token":a("console-revocation-of-token"),"rotate-key":a("console-rotation-of-key"),plan:a("console-change-of-cluster"),lift:a("console-end-of-isolation"),home:a("console-move-to-another-region"),salvage:a("console-salvage-from-lost-region"),upgrade:a("console-end-of-upgrade"),overload:a("console-drill-of-overload")},ia={done:"",refused:a("console-refused"),unknown:a("console-result-unknown")};function qo({target:t}){let[e,n]=F({target:t||void 0}),r=Ae(s=>Go(e,s),JSON.stringify(e));return o(w,{children:[o(Z,{title:a("console-audit-log"),about:a("console-every-change-by-administrator"),children:o(la,{filter:e})}),o(aa,{target:t,apply:n}),o(Q,{answer:r,children:({items:s,next:i})=>o(w,{children:[s.length===0&&o("p",{class:"card empty",role:"status",children:i===null?a("console-no-entry-matches"):a("console-no-recent-entry-matches")}),s.length>0&&o(ca,{entries:s}),i!==null&&o(te,{work:r.more,children:a("console-show-older-entries")})]})})]})}function aa({target:t,apply:e}){let n=async r=>e(Object.fromEntries(["actor","target","action"].map(s=>[s,r(s).trim()||void 0])));return o(G,{class:"filters",attempts:K(),submit:n,children:[o("label",{children:[a("console-by"),o("input",{class:"field",name:"actor",placeholder:a("user-name"),autocapitalize:"off",autocomplete:"off"})]}),o("label",{children:[a("console-about"),o("input",{class:"field",name:"target",placeholder:a("user-name"),autocapitalize:"off",autocomplete:"off",defaultValue:t})]}),o("label",{children:[a("console-action"),o("select",{class:"field",name:"action",children:[o("option",{value:"",children:a("console-all")}),Object.entries(Ho).map(([r,s])=>o("option",{value:r,children:s},r))]})]}),o("button",{type:"submit",class:"button",children:a("console-filter")})]})}function ca({entries:t}){return o("table",{class:"card table entries",children:[o("thead",{children:o("tr",{children:[a("console-action"),a("console-about"),a("console-by"),a("console-time")].map(e=>o("th",{scope:"col",children:e},e))})}),o("tbody",{children:t.map(({id:e,at:n,actor:r,from:s,action:i,target:c,detail:l,outcome:u})=>o("tr",{children:[o("th",{scope:"row",children:[Ho[i]??i," ",u!=="done"&&o("span",{class:"tag tag-suspended",children:ia[u]}),o("small",{children:l})]}),o("td",{children:c}),o("td",{children:[r??a("console-a-command")," ",o("small",{children:s})]}),o("td",{children:o("time",{dateTime:new Date(n).toISOString(),children:dt(n)})})]},e))})]})}function la({filter:t}){let[e,n]=F(),r=e?.filter===t?e.before:void 0;return o(te,{work:async()=>{let i=[["time","actor","from","action","target","detail","outcome"]],c=r;for(let l=0;c!==null&&l<sa;l+=1){let u=await Go(t,c);i.push(...u.items.map(m=>[new Date(m.at).toISOString(),m.actor??"",m.from,m.action,m.target??"",m.detail,m.outcome])),c=u.next}Vt("iris-audit-log.csv",i),n(c?{filter:t,before:c}:void 0)},children:[o(C,{name:"download",size:18})," ",r===void 0?a("console-save-as-csv"):a("console-there-older-entries-save")]})}async function Go(t,e){let{entries:n,next:r}=await T("audit",{...t,before:e});return{items:n,next:r}}function zo(){let[t,e]=F(),n=Ae(async r=>{let{groups:s,next:i}=await T("groups/ownerless",{after:r});return{items:s,next:i}});return o(w,{children:[o(Z,{title:a("console-groups-without-owner"),about:a("console-when-owner-suspended-member")}),o(Q,{answer:n,children:({items:r,next:s})=>o(w,{children:[r.length===0&&o("p",{class:"card empty",children:s===null?a("console-every-group-has-owner"):a("console-all-groups-so-far")}),r.length>0&&o("ul",{class:"card rows",children:r.map(i=>o("li",{class:"row",children:[o($e,{name:i.title,size:"s",group:!0}),o("div",{class:"row-text",children:[o("strong",{children:i.title}),o("p",{children:[a("console-member-count",{count:i.members}),". ",i.owner===null?a("console-it-has-no-owner"):a("console-its-owner-cannot-sign",{owner:i.owner})]})]}),o("button",{type:"button",class:"button button-quiet",onClick:()=>e(i),children:Ke("console-choose-owner",{group:o("span",{class:"unseen",children:[" ",a("console-for",{title:i.title})]})})})]},i.group))}),s!==null&&o(te,{work:n.more,children:a("console-look-at-more-groups")})]})}),t&&o(ua,{...t,changed:n.reload,close:()=>e(void 0)})]})}function ua({group:t,title:e,owner:n,changed:r,close:s}){let i=K(),c=Ae(async u=>{let{members:m,next:d}=await T("groups/members",{group:t,after:u});return{items:m.map(({user:y})=>y).filter(y=>y!==n),next:d}}),l=async u=>{await T("groups/set-owner",{group:t,target:u}),await r(),s(),Y(a("console-owns",{name:Cn(u),title:e}))};return o(oe,{title:a("console-new-owner-of",{title:e}),close:s,children:o(Q,{answer:c,children:({items:u,next:m})=>o(G,{attempts:i,submit:d=>l(d("target")),children:[o("p",{children:a("console-owner-can-remove-members")}),o("label",{children:[a("member"),o("select",{class:"field",name:"target",required:!0,children:u.map(d=>o("option",{value:d,children:[Cn(d)," (",d,")"]},d))})]}),m!==null&&o(te,{work:c.more,children:a("console-list-more-members")}),o("button",{type:"submit",class:"button",children:a("console-make-owner")})]})})})}var rf=new TextEncoder().encode("0123456789abcdef");var gt=class{__destroy_into_raw(){let e=this.__wbg_ptr;return this.__wbg_ptr=0,Vo.unregister(this),e}free(){let e=this.__destroy_into_raw();p.__wbg_machine_free(e,0)}addEntropy(e){let n=_e(e,p.__wbindgen_malloc),r=A,s=p.machine_addEntropy(this.__wbg_ptr,n,r);if(s[1])throw ne(s[0])}command(e,n,r){let s,i;try{let c=+n,l=+r,u=ee(e,p.__wbindgen_malloc,p.__wbindgen_realloc),m=A,d=p.machine_command(this.__wbg_ptr,u,m,c,l);return s=d[0],i=d[1],ue(d[0],d[1])}finally{p.__wbindgen_free(s,i,1)}}connected(e,n,r){let s=+n,i=+r,c=ee(e,p.__wbindgen_malloc,p.__wbindgen_realloc),l=A;p.machine_connected(this.__wbg_ptr,c,l,s,i)}deadline(){let e=p.machine_deadline(this.__wbg_ptr);return e[0]===0?void 0:e[1]}disconnected(e,n){p.machine_disconnected(this.__wbg_ptr,e,n)}fetchHistory(){p.machine_fetchHistory(this.__wbg_ptr)}handled(e){let n=ee(e,p.__wbindgen_malloc,p.__wbindgen_realloc),r=A,s=p.machine_handled(this.__wbg_ptr,n,r);if(s[1])throw ne(s[0])}isIdle(){return p.machine_isIdle(this.__wbg_ptr)!==0}isReady(){return p.machine_isReady(this.__wbg_ptr)!==0}isStopped(){return p.machine_isStopped(this.__wbg_ptr)!==0}losses(){let e,n;try{let r=p.machine_losses(this.__wbg_ptr);return e=r[0],n=r[1],ue(r[0],r[1])}finally{p.__wbindgen_free(e,n,1)}}constructor(e,n,r,s,i,c){let l=BigInt.asIntN(64,s),u,m,d,y,g,f,_,E,k,P;try{u=ee(e,p.__wbindgen_malloc,p.__wbindgen_realloc),m=A,d=ee(n,p.__wbindgen_malloc,p.__wbindgen_realloc),y=A,g=ee(r,p.__wbindgen_malloc,p.__wbindgen_realloc),f=A,_=ma(i)?0:ee(i,p.__wbindgen_malloc,p.__wbindgen_realloc),E=A,k=_e(c,p.__wbindgen_malloc),P=A}catch(I){throw k&&p.__wbindgen_free(k,P*1,1),_&&p.__wbindgen_free(_,E*1,1),g&&p.__wbindgen_free(g,f*1,1),d&&p.__wbindgen_free(d,y*1,1),u&&p.__wbindgen_free(u,m*1,1),I}let b=p.machine_new(u,m,d,y,g,f,l,_,E,k,P);if(b[2])throw ne(b[1]);return this.__wbg_ptr=b[0],Vo.register(this,this.__wbg_ptr,this),this}probe(e,n){p.machine_probe(this.__wbg_ptr,e,n)}received(e,n,r){let s=+n,i=+r,c=_e(e,p.__wbindgen_malloc),l=A;p.machine_received(this.__wbg_ptr,c,l,s,i)}stored(e,n,r,s,i){let c=+e,l,u,m,d,y,g,f,_;try{l=pa(n,p.__wbindgen_malloc),u=A,m=ee(r,p.__wbindgen_malloc,p.__wbindgen_realloc),d=A,y=_e(s,p.__wbindgen_malloc),g=A,f=ee(i,p.__wbindgen_malloc,p.__wbindgen_realloc),_=A}catch(k){throw f&&p.__wbindgen_free(f,_*1,1),y&&p.__wbindgen_free(y,g*1,1),m&&p.__wbindgen_free(m,d*1,1),l&&p.__wbindgen_free(l,u*8,8),k}let E=p.machine_stored(this.__wbg_ptr,c,l,u,m,d,y,g,f,_);if(E[1])throw ne(E[0])}transmit(){let e=p.machine_transmit(this.__wbg_ptr);var n=qn(e[0],e[1]).slice();return p.__wbindgen_free(e[0],e[1]*1,1),n}turn(e,n){let r,s;try{let i=p.machine_turn(this.__wbg_ptr,e,n);return r=i[0],s=i[1],ue(i[0],i[1])}finally{p.__wbindgen_free(r,s,1)}}unsettled(){return p.machine_unsettled(this.__wbg_ptr)>>>0}};Symbol.dispose&&(gt.prototype[Symbol.dispose]=gt.prototype.free);var yt=class{__destroy_into_raw(){let e=this.__wbg_ptr;return this.__wbg_ptr=0,Zo.unregister(this),e}free(){let e=this.__destroy_into_raw();p.__wbg_opener_free(e,0)}finish(){let e=p.opener_finish(this.__wbg_ptr);if(e[1])throw ne(e[0])}constructor(e){let n=ee(e,p.__wbindgen_malloc,p.__wbindgen_realloc),r=A,s=p.opener_new(n,r);if(s[2])throw ne(s[1]);return this.__wbg_ptr=s[0],Zo.register(this,this.__wbg_ptr,this),this}open(e){let n=_e(e,p.__wbindgen_malloc),r=A,s=p.opener_open(this.__wbg_ptr,n,r);if(s[3])throw ne(s[2]);var i=qn(s[0],s[1]).slice();return p.__wbindgen_free(s[0],s[1]*1,1),i}parts(){return p.opener_parts(this.__wbg_ptr)>>>0}};Symbol.dispose&&(yt.prototype[Symbol.dispose]=yt.prototype.free);var _t=class{__destroy_into_raw(){let e=this.__wbg_ptr;return this.__wbg_ptr=0,Jo.unregister(this),e}free(){let e=this.__destroy_into_raw();p.__wbg_sealer_free(e,0)}finish(e,n){let r,s;try{let l,u,m,d;try{l=ee(e,p.__wbindgen_malloc,p.__wbindgen_realloc),u=A,m=ee(n,p.__wbindgen_malloc,p.__wbindgen_realloc),d=A}catch(g){throw m&&p.__wbindgen_free(m,d*1,1),l&&p.__wbindgen_free(l,u*1,1),g}let y=p.sealer_finish(this.__wbg_ptr,l,u,m,d);var i=y[0],c=y[1];if(y[3])throw i=0,c=0,ne(y[2]);return r=i,s=c,ue(i,c)}finally{p.__wbindgen_free(r,s,1)}}id(){let e,n;try{let i=p.sealer_id(this.__wbg_ptr);var r=i[0],s=i[1];if(i[3])throw r=0,s=0,ne(i[2]);return e=r,n=s,ue(r,s)}finally{p.__wbindgen_free(e,n,1)}}constructor(e,n){let r=+n,s=_e(e,p.__wbindgen_malloc),i=A,c=p.sealer_new(s,i,r);if(c[2])throw ne(c[1]);return this.__wbg_ptr=c[0],Jo.register(this,this.__wbg_ptr,this),this}nextBytes(){let e=p.sealer_nextBytes(this.__wbg_ptr);return e===Number.MAX_SAFE_INTEGER?void 0:e}seal(e){let n=_e(e,p.__wbindgen_malloc),r=A,s=p.sealer_seal(this.__wbg_ptr,n,r);if(s[3])throw ne(s[2]);var i=qn(s[0],s[1]).slice();return p.__wbindgen_free(s[0],s[1]*1,1),i}};Symbol.dispose&&(_t.prototype[Symbol.dispose]=_t.prototype.free);function Qo(t){let e,n;try{let i=_e(t,p.__wbindgen_malloc),c=A,l=p.createInvitation(i,c);var r=l[0],s=l[1];if(l[3])throw r=0,s=0,ne(l[2]);return e=r,n=s,ue(r,s)}finally{p.__wbindgen_free(e,n,1)}}function da(){return{__proto__:null,"./iris_client_web_bg.js":{__proto__:null,__wbg___wbindgen_throw_4c88d8bf264fd984:function(e,n){throw new Error(ue(e,n))},__wbg_call_76b25c3d58a8e772:function(e,n,r,s,i){let c=String.prototype.normalize.call(ue(n,r),ue(s,i)),l=ee(c,p.__wbindgen_malloc,p.__wbindgen_realloc),u=A;Yo().setInt32((e>>>0)+4,u,!0),Yo().setInt32((e>>>0)+0,l,!0)},__wbindgen_generic_0000000000000001:function(e,n){return ue(e,n)},__wbindgen_init_externref_table:function(){let e=p.__wbindgen_externrefs;e.set(0,void 0),e.set(1024,void 0),e.set(1025,null),e.set(1026,!0),e.set(1027,!1)}}}}var Vo=typeof FinalizationRegistry>"u"?{register:()=>{},unregister:()=>{}}:new FinalizationRegistry(t=>p.__wbg_machine_free(t,1)),Zo=typeof FinalizationRegistry>"u"?{register:()=>{},unregister:()=>{}}:new FinalizationRegistry(t=>p.__wbg_opener_free(t,1)),Jo=typeof FinalizationRegistry>"u"?{register:()=>{},unregister:()=>{}}:new FinalizationRegistry(t=>p.__wbg_sealer_free(t,1));function qn(t,e){return t=t>>>0,Ge().subarray(t/1,t/1+e)}var Ce=null;function Yo(){return(Ce===null||Ce.buffer.detached===!0||Ce.buffer.detached===void 0&&Ce.buffer!==p.memory.buffer)&&(Ce=new DataView(p.memory.buffer)),Ce}var mt=null;function fa(){return(mt===null||mt.byteLength===0)&&(mt=new Float64Array(p.memory.buffer)),mt}function ue(t,e){return t=t>>>0,ga(Ge().subarray(t,t+e))}var pt=null;function Ge(){return(pt===null||pt.byteLength===0)&&(pt=new Uint8Array(p.memory.buffer)),pt}function ma(t){return t==null}function _e(t,e){let n=e(t.length*1,1)>>>0;return Ge().set(t,n/1),A=t.length,n}function pa(t,e){let n=e(t.length*8,8)>>>0;return fa().set(t,n/8),A=t.length,n}function ee(t,e,n){if(n===void 0){let l=ht.encode(t),u=e(l.length,1)>>>0;return Ge().subarray(u,u+l.length).set(l),A=l.length,u}let r=t.length,s=e(r,1)>>>0,i=Ge(),c=0;for(;c<r;c++){let l=t.charCodeAt(c);if(l>127)break;i[s+c]=l}if(c!==r){c!==0&&(t=t.slice(c)),s=n(s,r,r=c+t.length*3,1)>>>0;let l=Ge().subarray(s+c,s+r),u=ht.encodeInto(t,l);c+=u.written,s=n(s,r,c,1)>>>0}return A=c,s}function ne(t){let e=p.__wbindgen_externrefs.get(t);return p.__externref_table_dealloc(t),e}var Yt=new TextDecoder("utf-8",{ignoreBOM:!0});Yt.decode();var ha=2146435072,Hn=0;function ga(t){return Hn+=t.length,Hn>=ha&&(Yt=new TextDecoder("utf-8",{ignoreBOM:!0}),Yt.decode(),Hn=t.length),Yt.decode(t)}var ht=new TextEncoder;"encodeInto"in ht||(ht.encodeInto=function(t,e){let n=ht.encode(t);return e.set(n),{read:t.length,written:n.length}});var A=0,ya,_a,p;function va(t,e){return _a=t,p=t.exports,ya=e,Ce=null,mt=null,pt=null,p.__wbindgen_start(),p}async function ba(t,e){if(typeof Response=="function"&&t instanceof Response){if(!t.ok)throw new Error(`failed to fetch Wasm: ${t.status} ${t.statusText} fetching '${t.url}'`);if(typeof WebAssembly.instantiateStreaming=="function")try{return await WebAssembly.instantiateStreaming(t,e)}catch(s){if(n(t.type)&&t.headers.get("Content-Type")!=="application/wasm")console.warn("`WebAssembly.instantiateStreaming` failed because your server does not serve Wasm with `application/wasm` MIME type. Falling back to `WebAssembly.instantiate` which is slower. Original error:\n",s);else throw s}let r=await t.arrayBuffer();return await WebAssembly.instantiate(r,e)}else{let r=await WebAssembly.instantiate(t,e);return r instanceof WebAssembly.Instance?{instance:r,module:t}:r}function n(r){switch(r){case"basic":case"cors":case"default":return!0}return!1}}var ft;async function es(t){return p!==void 0?p:(ft===void 0&&(ft=wa(t),ft.catch(()=>{ft=void 0})),ft)}async function wa(t){t!==void 0&&(Object.getPrototypeOf(t)===Object.prototype?{module_or_path:t}=t:console.warn("using deprecated parameters for the initialization function; pass a single object instead"));let e=da();(typeof t=="string"||typeof Request=="function"&&t instanceof Request||typeof URL=="function"&&t instanceof URL)&&(t=fetch(t));let{instance:n,module:r}=await ba(await t,e);return va(n,r)}var ka=32,Gn;function Qt(t){return Gn??=Sa(t).catch(e=>{throw Gn=void 0,e}),Gn}async function Sa(t){let e=t??new URL("./wasm/iris_client_web_bg.wasm",import.meta.url);if(e instanceof URL&&e.protocol==="file:"){let n="node:fs/promises",{readFile:r}=await import(n);e=await r(e)}return es({module_or_path:e})}function zn(t,e=ka){let n=crypto.getRandomValues(new Uint8Array(e));try{return t(n)}finally{n.fill(0)}}async function Xn(t){await Qt(t);let{key:e,invitation:n}=JSON.parse(zn(Qo));return{key:e,invitation:btoa(String.fromCharCode(...n))}}if(typeof document>"u"&&typeof self<"u"&&self.name==="iris-ticker"){let t;self.onmessage=({data:{id:e,ms:n}})=>{clearTimeout(t),t=setTimeout(()=>self.postMessage(e),n)}}var wg=new TextEncoder;function Vn(){return Xn(new URL("iris_client_web_bg.wasm",import.meta.url))}function Zn(t,e,{key:n}){let r=`${e}&key=${n}`;return vt().set(t,r),r}function Jn(t){return vt().get(t)}function rs(t){return Jn(t)!==void 0}async function os(t){let e=vt().get(t)??"";try{let{expires_in_s:n}=await T("invite/extend",{link:e.split("&")[0]});return{link:e,expires_in_s:n}}catch(n){throw!(n instanceof N)||!["invalid_link","exists"].includes(n.code)?n:(vt().delete(t),new N(n.code,a("console-link-browser-kept-used")))}}async function ss(t){let e=await Vn(),{link:n,expires_in_s:r}=await T("invite/replace",{target:t,invitation:e.invitation});return{link:Zn(t,n,e),expires_in_s:r}}async function is(){let t=vt(),e=new Set(t.users()),n;for(;e.size>0&&n!==null;){let r=await T("users",{after:n});for(let{user:s,state:i}of r.users)i==="invited"&&e.delete(s);n=r.next}for(let r of e)t.delete(r)}function vt(){return new Ht(D.user)}var tn=/ {0,8}"((?:[^"]|""){0,1000})" {0,8}/y;function Yn(t,e){let n=i=>i>=t.length||t[i]===e||t[i]===`
+`,r=[],s=[];for(let i=0;i<=t.length;i+=1){let c=i;tn.lastIndex=c;let l=tn.exec(t)?.[1];if(l!==void 0&&n(tn.lastIndex))i=tn.lastIndex,s.push(l.replaceAll('""','"').trim());else{for(;!n(i);)i+=1;s.push(t.slice(c,i).trim())}t[i]!==e&&(r.push(s),s=[])}return r}function Ie(t,e){return Yn(t,e).flat()}var Ba=/=\?([\w-]{1,40})\?([bq])\?([!->@-~]{0,300})\?=(?:\s{1,8}(?==\?))?/gi;function as(t){return t.replace(Ba,(e,n,r,s)=>{try{let i=r.toLowerCase()==="b"?atob(s):$a(s);return new TextDecoder(n,{fatal:!0}).decode(Uint8Array.from(i,c=>c.charCodeAt(0)))}catch{return e}})}function $a(t){return t.replaceAll("_"," ").replace(/=([\da-f]{2})/gi,(e,n)=>String.fromCharCode(Number.parseInt(n,16)))}var ve=/(?<=<)[^\s<>@:,;"']{1,64}@[^\s<>@:,;"']{1,255}(?=>)|[\w\u00c0-\u052f][\w\u00c0-\u052f.%+'-]{0,63}@[\w\u00c0-\u052f-]{1,63}(?:\.[\w\u00c0-\u052f-]{1,63}){1,8}/g,bt=/^[\p{sc=Han}\p{sc=Hangul}\p{sc=Hiragana}\p{sc=Katakana}ー]+$/u,cs=/^[a-z0-9._@+-]{1,64}$/,ls=/^[\s,;\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069]+|[\s,;\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069]+$/g,Wa=/^["'“”„‘’«]+([^"]*?)["'“”‘’»]+$/,Ka=/^(?:jr|sr|ii|iii|iv|ph\.?d|m\.?d|mba|m\.?sc|b\.?sc|esq)\.?$/i,Ha=/[^\P{L}\p{sc=Latin}]/u;function be(t){return t.includes("@")?t.match(ve)?.[0]:void 0}function wt(t){return Ka.test(t)}function re(t,e,n){let r=t.replace(/\s+/g," ");if(r.length>120)return[];let s=r.replace(ls,"").replace(/\\(["\\])/g,"$1").replace(Wa,"$1").replace(ls,""),[,i,c=""]=/^(.*\S) ?\((.*)\)$/.exec(s)??[],l=i!==void 0&&cs.test(c),u=qa(l?i:s),m=e?.split("@")[0]??"",d=new RegExp("\\p{L}","u").test(u)&&be(u)===void 0?u:Ga(m);if(d==="")return[];let y=Ha.test(d)&&cs.test(m.toLowerCase())?m:void 0,g=l?c:(n?.slice(0,120)||y)?.toLowerCase();return[{name:d,...g&&{user:g},...e&&{address:e}}]}function qa(t){let[,e,n,r=""]=/^([^,()]+), ?([^,()]*[^,() ])( \(.*\))?$/.exec(t)??[];return e===void 0||n===void 0||wt(n)?t:kt(n,e.trim())+r}function kt(t,e){return bt.test(t)&&bt.test(e)?e+t:`${t} ${e}`.trim()}function Ga(t){return t.replace(/\+.*/,"").replace(/[._]+/g," ").trim().replace(/(?:^|[ -])[a-z]/g,n=>n.toUpperCase())}var za=["	",";",",","|"],Xa=8,ds=new Set("employee employees person people colleague colleagues member members staff contact participant participants attendee attendees student students recipient recipients mitarbeiter mitarbeiterin teilnehmer".split(" ")),Va={name:"name names fullname displayname namen anzeigename vollstandigername nom noms nomcomplet nombre nombres nombrecompleto nome nomecompleto naam navn namn nimi imieinazwisko jmeno adsoyad adısoyadı hoten hovaten nama имя фио імя піб ονομα ονοματεπωνυμο الاسم اسم الاسمالكامل نام שם שםמלא नाम ชื่อ 姓名 名字 氏名 名前 이름 성명",given:"first firstname givenname forename vorname prenom voornaam fornavn fornamn etunimi imie ad adı الاسمالاول שםפרטי 名",family:"last lastname surname familyname nachname familienname nomdefamille apellido apellidos cognome sobrenome apelido achternaam etternavn efternavn efternamn sukunimi nazwisko prijmeni soyad soyadı фамилия прізвище επωνυμο اسمالعائلة نامخانوادگی שםמשפחה นามสกุล 姓 성",address:"email emails mail emailaddress emailaddresses mailaddress emailadresse emailvalue primaryemail workemail courriel adresseemail correo correoelectronico epost почта электроннаяпочта البريدالالكتروني 邮箱 电子邮件 電子郵件 メール メールアドレス 이메일",user:"user users username usernames login benutzername логин 用户名"},Za=new Map(Object.entries(Va).flatMap(([t,e])=>e.split(" ").map(n=>[er(n),t])));function fs(t){let e=[...t.split(`
+`).entries()].filter(([,r])=>new RegExp("\\p{L}","u").test(r)),n;for(let[r,s]of e.slice(0,Xa)){if(be(s)!==void 0)break;let i=za.map(l=>({line:r,separator:l,columns:Ie(s,l).map(ps)})),[c]=i.sort((l,u)=>Qn(u)-Qn(l));if(!(!c||!Ja(c,Ie(s,c.separator)))){if(c.columns.length>1&&(Qn(c)>1||!n))return c;n??=c}}return n}function Ja({columns:t},e){let[n,r]=t.flatMap((i,c)=>i===void 0||i==="user"&&t.length>1?[]:[c]);return n===void 0?!1:r!==void 0||!ds.has(er(e[n]??""))?!0:(e.slice(0,n).join(" ").match(new RegExp("\\p{L}{3,}","gu"))??[]).length<2}function ms({columns:t},e){if(t.every((i,c)=>i===void 0||i===ps(e[c]??"")))return[];let n=i=>e.find((c,l)=>t[l]===i&&c!=="")??"",r=be(n("address"))??be(e.join(" ")),s=n("user");return s.includes(" ")?re(us(t,n)||s,r):re(us(t,n),r,s)}function us(t,e){let n=t.includes("given"),r=t.includes("family");if(n===r)return e("name")||kt(e("given"),e("family"));let s=e(n?"given":"family"),i=e("name");return i!==s&&` ${i} `.includes(` ${s} `)?i:n?kt(s,i):kt(i,s)}function Qn({columns:t}){return t.filter(e=>e!==void 0).length}function ps(t){let e=er(t.replace(/[([][^()[\]]{0,40}[)\]]/g,"")),n=ds.has(e.replace(/^nameof(?:the)?|(?:full)?names?$/,"")),r=n?"name":Za.get(e);return(n||r==="user")&&/\d/.test(t)?void 0:r}function er(t){return t.normalize("NFKD").toLowerCase().replace(new RegExp("\\P{L}","gu"),"")}var Ya=/^(?:(?:to|cc|bcc|from|an|von|kopie|à|de|para|aan|кому|копия|收件人|抄送|宛先) ?[:：]|[-*•·–>] |\d{1,4}[.)] )/i,Qa=/^(?:subject|date|sent|importance|attachments|betreff|datum|gesendet|objet|envoyé|asunto|fecha|тема|дата|主题|日期|件名) ?[:：]/i,ec=[new RegExp(`(^|[,;] ?)(${ve.source}) ?\\(([^()@]{1,120})\\)`,"g"),new RegExp(`^()(${ve.source})(?: {1,8}[-–—]|:)? {1,8}(\\p{L}[^@,;|\\t]{0,120})$`,"u")],tc=/(?:[<[(](?:mailto:)?|mailto:| [-–—] |:) ?$/i,nc=/^["']? ?[<[(][^\s<>@]{1,72}@/,rc=/(@[^\s<>@]{1,255})<mailto:[^<>]{1,320}>/g,oc=/[，、،]/g,sc=/[；؛]/g;function nr(t){let n=ac(t.filter(l=>l.trim()!=="")).map(l=>{let u=ic(l.trim());return{line:l,text:u,cells:cc(u)}}),r=n.map(({cells:l})=>l.filter(rr)).filter(l=>l.length>1),s=2*r.filter(([l=""])=>tr(l)).length>r.length,i=r.some(([,l=""])=>!tr(l)&&!wt(l)),c={hasWholeNames:s,hasNotes:i,isOnlyLine:n.length===1};return n.map(({line:l,text:u,cells:m})=>({line:l,people:lc(u,m)?uc(u):dc(u,m,c)}))}function ic(t){if(Qa.test(t))return"";let e=t.replace(Ya,"").trim().replace(rc,"$1").replace(oc,", ").replace(sc,";");return e.search(ve)!==0?e:ec.reduce((n,r)=>n.replace(r,"$1$3 <$2>"),e)}function ac(t){let e=[];for(let[n,r]of t.entries()){let s=t[n-1]?.trimEnd()??">",c=(/^\s/.test(r)&&r.includes("<")&&/>[,;] /.test(s)||r.trimStart().startsWith("<"))&&!/[>,;]$/.test(s);e.push(c?`${e.pop()} ${r}`:r)}return e}function cc(t){let e=["	",";","|",","].map(n=>Ie(t,n));return(e.find(n=>n.length>1)??e.flat().slice(0,1)).filter(n=>n!=="")}function lc(t,e){let[n,r]=t.match(ve)??[],s=t.includes("	")&&e.some(rr);return n!==void 0&&(!e.includes(n)||r!==void 0&&!s)}function uc(t){let e=[],n=0;for(let{0:i,index:c}of t.matchAll(ve)){let l=t.slice(n,c).replace(/^[>\])]/,"").replace(tc,"");if(nc.test(t.slice(c+i.length)))continue;n=c+i.length;let u=Ie(l.replace(/^[\s,;]+/,""),";"),m=u.pop()??"";e.push(...u.flatMap(d=>re(d)),...re(m,i))}let[,...r]=Ie(t.slice(n),";"),s=t.match(ve)?.at(-1);return e.length===0?re("",s):[...e,...r.flatMap(i=>re(i))]}function dc(t,e,{hasWholeNames:n,hasNotes:r,isOnlyLine:s}){let i=be(t);if(e.length===1)return re(e[0]??"",i);let c=e.filter(rr),[l="",u=""]=c,m=t.includes("	"),d=!m&&c.length===2&&t.includes(`${l}, ${u}`);if(i===void 0&&!wt(u)&&c.length===e.length){let y=c.every(_=>tr(_)||s&&bt.test(_)&&!m);if(s&&!m&&c.length>2&&/[,;] /.test(t)||y&&(s||!(m||d&&(!n||r))))return c.flatMap(_=>re(_))}return d&&(!n||wt(u))?re(`${l}, ${u}`,i):re(n?l:`${l} ${u}`,i)}function rr(t){return new RegExp("\\p{L}","u").test(t)&&!/^\S*\d/.test(t)&&be(t)===void 0}function tr(t){return/[ ,]/.test(t)||bt.test(t)&&t.length>2}var or=2e5,sr=1e3;function hs(t){if(t.length>or)return;let e={people:[],leftOut:[]},n=new Set;for(let{line:r,people:s}of mc(fc(as(t)))){s.length===0&&/[\p{L}\p{N}]/u.test(r)&&e.leftOut.push(r.trim());for(let i of s){let c=`${i.name} ${i.address?.toLowerCase()}`;(i.address===void 0||!n.has(c))&&e.people.push(i),n.add(c)}}return e.people.length>sr?void 0:e}function fc(t){return t.normalize("NFC").replace(/[＜＞＠]/g,e=>e.normalize("NFKC")).replace(/\r\n?|[\v\f\u0085\u2028\u2029]/g,`
+`).replace(/[\u00ad\ufeff]|[^\P{Cc}\t\n]/gu,"").replace(new RegExp("\\p{Cs}","gu"),"�").replace(new RegExp("\\p{Zs}","gu")," ")}function mc(t){let e=fs(t);if(!e)return nr(t.split(`
+`));let n=t.split(`
+`),r=n.slice(0,e.line+1).map(c=>({line:c,people:[]})),s=n.slice(e.line+1);if(e.columns.length===1)return[...r,...nr(s.filter(c=>c.trim()!==n[e.line]?.trim()))];let i=Yn(s.join(`
+`),e.separator);return[...r,...i.map(c=>({line:c.join(" "),people:ms(e,c)}))]}var gs=20,ys=7,z=L(history.state?.invitations??{text:"",guests:[],leftOut:[],invited:[],lifeS:0}),_s=new Map;function vs(t){return Jn(t)??_s.get(t)}function we(t){z.value={...z.value,...t}}function bs(){return me(()=>{try{history.replaceState({invitations:z.value},"")}catch{}})}async function ws(){let t=hs(z.value.text);if(!t){let n=a("console-people-and-characters",{people:sr,characters:or});throw new N("bad_request",a("console-list-at-most-paste",{limits:n}))}if(t.people.length===0)throw new N("bad_request",a("console-no-name-or-address"));let e=[];for(let n=0;n<t.people.length;n+=gs)e.push(...await Es(t.people.slice(n,n+gs)));we({guests:e,leftOut:t.leftOut})}async function ks(t,e,n){let[r]=await Es([{name:e,...n&&{user:n},...t.address&&{address:t.address}}]);if(!r||r.problem!==void 0)throw new N("bad_request",r?.problem??"");nn(t,[r])}function Ss(t){nn(t,[])}function ir(t){let e=new Set;return t.map(({user:n,problem:r})=>{if(r!==void 0)return r;if(e.has(n))return a("console-somebody-above-gets-user");e.add(n)})}async function xs(){let{guests:t,invited:e}=z.value,n=ir(t),r=t.filter((c,l)=>n[l]===void 0);for(let c=0;c<r.length;c+=ys)await pc(r.slice(c,c+ys));let s=new Set(z.value.invited.map(({user:c})=>c)),i=c=>s.has(c.user??"")?{...c,problem:ar({user:c.user??"",code:"exists"})}:c;return we({text:"",leftOut:[],guests:z.value.guests.map(i)}),z.value.invited.length-e.length}async function pc(t){let e=await Promise.all(t.map(Vn)),n=t.map(({name:s,user:i},c)=>({name:s,user:i,invitation:e[c]?.invitation})),r=await T("invite",{people:n});for(let[s,i]of t.entries()){let c=r.people[s],l=e[s];c?.link&&c.user&&l?(_s.set(c.user,Zn(c.user,c.link,l)),nn(i,[]),we({invited:[...z.value.invited,{...i,user:c.user}],lifeS:r.expires_in_s})):c&&nn(i,[{...i,problem:ar(c)}])}}async function Es(t){let e=await T("invite/preview",{people:t.map(({name:n,user:r})=>({name:n,user:r}))});return t.map((n,r)=>{let s=e.people[r];return{...n,...s?.user&&{user:s.user},...s?.code&&{problem:ar(s)}}})}function ar({user:t,code:e,detail:n="",taken_by:r}){return e!=="exists"?n:a("console-user-name-taken-if",{user:t??"",by:r===void 0?"":a("console-by-name",{name:r})})}function nn(t,e){we({guests:z.value.guests.flatMap(n=>n===t?e:[n])})}var gc=20,yc=120;function Ps(){let{guests:t,leftOut:e,text:n}=z.value,r=K(),[s,i]=F(),c=ir(t),l=c.filter(d=>d===void 0).length,u=t.length-l,m=async()=>Y(a("console-link-is-links-are",{count:await xs()}));return o("section",{"aria-label":a("console-preview"),class:"stack",children:[o("div",{class:"heading",children:o("div",{children:[o(Zt,{children:l===0?a("console-person-people-no-link",{count:u}):a("console-account-accounts-will-be",{count:l})}),o("p",{children:a("console-look-at-user-names",{more:u>0?a("console-correct-marked",{count:u}):""})})]})}),o(G,{attempts:r,submit:m,children:o("div",{class:"row-actions",children:[o("button",{type:"submit",class:"button",disabled:l===0,children:[r.isBusy&&o("span",{class:"spinner","aria-hidden":"true"})," ",a("console-make-links")]}),o("button",{type:"button",class:"button button-quiet",disabled:r.isBusy,onClick:()=>we({guests:[]}),children:n===""?a("console-leave-them-out"):a("console-back-to-list")})]})}),o("ul",{class:"card rows",children:t.map((d,y)=>o("li",{class:"row guest",children:[o("div",{class:"row-text",children:[o("strong",{dir:"auto",children:d.name}),o("p",{children:[d.user,d.address].filter(Boolean).join(" · ")}),c[y]!==void 0&&o("p",{class:"is-danger",children:c[y]})]}),o(We,{icon:"compose",label:a("console-correct",{name:d.name}),disabled:r.isBusy,onClick:()=>i(d)}),o(We,{icon:"close",label:a("leave-out",{name:d.name}),disabled:r.isBusy,onClick:()=>Ss(d)})]},d))}),e.length>0&&o(_c,{lines:e}),s&&o(vc,{guest:s,close:()=>i(void 0)})]})}function _c({lines:t}){let e=t.slice(0,gc).map(n=>Co(n,yc));return o("div",{class:"card row",children:o("div",{class:"row-text",children:[o("strong",{children:a("console-line-lines-not-taken",{count:t.length})}),o("p",{class:"left-out",children:[...e,...t.length>e.length?["…"]:[]].join(`
+`)})]})})}function vc({guest:t,close:e}){let n=r=>ks(t,r("name").trim(),r("user").trim().toLowerCase()).then(e);return o(oe,{title:a("console-correct-names"),close:e,children:o(G,{attempts:K(),submit:n,children:[o("label",{children:[a("console-name"),o("input",{class:"field",name:"name",required:!0,dir:"auto",autocomplete:"off",maxLength:120,defaultValue:t.name})]}),o("label",{children:[a("user-name"),o("input",{class:"field",name:"user",autocomplete:"off",autocapitalize:"off",spellcheck:!1,"aria-describedby":"user-hint",defaultValue:t.user??""})]}),o("p",{id:"user-hint",class:"hint",children:a("console-small-letters-z-digits")}),o("button",{type:"submit",class:"button",children:a("console-use-these-names")})]})})}function Os(){return B(bs,[]),o(w,{children:[o(Z,{title:a("invite-people"),about:a("console-each-person-gets-link")}),z.value.guests.length>0?o(Ps,{}):o(bc,{}),o(wc,{})]})}function bc(){let t=K(),{text:e,invited:n}=z.value;return o(G,{class:"card form",attempts:t,submit:ws,children:[o("label",{children:[a("console-names-one-on-each"),o("textarea",{class:"field",name:"names",rows:n.length>0?3:8,required:!0,spellcheck:!1,placeholder:`Anna Schmidt
+Ben Weber`,"aria-describedby":"names-hint",value:e,onInput:r=>we({text:r.currentTarget.value})})]}),o("p",{id:"names-hint",class:"hint",children:a("console-can-also-paste-recipients")}),o("button",{type:"submit",class:"button",children:[t.isBusy&&o("span",{class:"spinner","aria-hidden":"true"})," ",a("console-check-list")]})]})}function wc(){let{invited:t,lifeS:e,guests:n}=z.value,r=t.flatMap(l=>{let u=vs(l.user);return u===void 0?[]:[{...l,link:ut(u)}]});if(r.length===0)return null;let i=["name","user","link",...r.some(({address:l})=>l!==void 0)?["email"]:[]],c=r.map(({name:l,user:u,link:m,address:d=""})=>[l,u,m,d].slice(0,i.length));return o("section",{"aria-label":a("console-links"),class:"stack",children:[o("div",{class:"heading",children:[o("div",{children:[o(Zt,{isQuiet:n.length>0,children:a("console-link-count",{count:c.length})},n.length===0),o("p",{children:a("console-send-each-one-in",{duration:Me(e)})})]}),o("div",{class:"row-actions",children:[o("button",{type:"button",class:"button button-quiet",onClick:()=>lt(c.map(l=>l.map($n).join("	")).join(`
+`)),children:[o(C,{name:"copy",size:18})," ",a("console-copy-all")]}),o("button",{type:"button",class:"button button-quiet",onClick:()=>Vt("iris-invitations.csv",[i,...c]),children:[o(C,{name:"download",size:18})," ",a("console-save-as-csv")]})]})]}),o("table",{class:"card table links",children:[o("thead",{children:o("tr",{children:[o("th",{scope:"col",children:a("console-person")}),o("th",{scope:"col",children:a("console-link")})]})}),o("tbody",{children:r.map(({name:l,user:u,link:m,address:d})=>o("tr",{children:[o("th",{scope:"row",children:[o("bdi",{children:l})," ",o("small",{children:u})," ",d&&o("small",{children:d})]}),o("td",{children:o("div",{class:"with-button",children:[o(Jt,{label:a("console-link-for",{name:l}),address:m}),o(We,{icon:"copy",label:a("console-copy-link-for",{name:l}),onClick:()=>lt(m)})]})})]},u))})]})]})}function Ts(){let t=Te(()=>T("settings")),e=K(),n=async(r,s)=>{let i=r.limits.filter(g=>s(g.key)!==cr(g)),c=Object.fromEntries(i.map(({key:g})=>[g,s(g)===""?null:Number(s(g))])),l=s("name").trim()||null,u=s("password_recovery")!=="",m=u===r.password_recovery?{}:{password_recovery:u},d=s("retention_days")===""?null:Number(s("retention_days")),y=d===r.retention_days?{}:{retention_days:d};if(i.length===0&&l===r.name&&u===r.password_recovery&&d===r.retention_days)return Y(a("console-nothing-has-changed"));t.set(await T("settings/change",{limits:c,...m,...y,...l===r.name?{}:{name:l}})),Y(a("console-saved"))};return o(w,{children:[o(Z,{title:a("console-limits"),about:a("console-changes-apply-everybody-within")}),o(Q,{answer:t,children:r=>o(G,{class:"stack",attempts:e,submit:s=>n(r,s),children:[o("div",{class:"card row",children:[o("div",{class:"row-text",children:[o("label",{for:"name",children:a("console-name-of-organisation")}),o("p",{children:a("console-people-see-when-they")})]}),o("input",{id:"name",name:"name",class:"field field-name",maxLength:100,defaultValue:r.name??""},r.name)]}),o("div",{class:"card rows",children:r.limits.map(s=>o(kc,{limit:s},`${s.key} ${cr(s)}`))}),o("div",{class:"card row",children:[o("div",{class:"row-text",children:[o("label",{for:"password_recovery",children:a("console-passwords-bring-messages-back")}),o("p",{children:a("console-people-who-lose-all")})]}),o("input",{id:"password_recovery",name:"password_recovery",type:"checkbox",class:"switch",defaultChecked:r.password_recovery},r.password_recovery)]}),o(Sc,{days:r.retention_days},r.retention_days),o("button",{type:"submit",class:"button",children:a("save")})]})})]})}function kc({limit:t}){let{key:e,min:n,max:r}=t,s=he(`limit-${e}`)?a(`limit-${e}`):t.title,i=he(`limit-${e}-reason`)?a(`limit-${e}-reason`):t.reason;return o("div",{class:"row",children:[o("div",{class:"row-text",children:[o("label",{for:e,children:s}),o("p",{id:`${e}-reason`,children:a("console-default-is",{reason:i,value:t.default})})]}),o("input",{id:e,name:e,class:"field field-number",type:"number",inputMode:"numeric",min:n,max:r,placeholder:String(t.default),"aria-describedby":`${e}-reason`,defaultValue:cr(t)})]})}function Sc({days:t}){return o("div",{class:"card row",children:[o("div",{class:"row-text",children:[o("label",{for:"retention_days",children:a("console-retention")}),o("p",{id:"retention_days-reason",children:a("console-retention-reason")})]}),o("input",{id:"retention_days",name:"retention_days",class:"field field-number",type:"number",inputMode:"numeric",min:30,max:3650,placeholder:a("console-retention-none"),"aria-describedby":"retention_days-reason",defaultValue:t===null?"":String(t)})]})}function cr({is_set:t,value:e}){return t?String(e):""}var[xc,Ec]=[5e3,500],Pc={starting:a("console-iris-is-starting"),serving:a("console-iris-is-running"),read_only:a("console-iris-refuses-new-messages"),waiting:a("console-iris-waits-for-its"),draining:a("console-iris-is-stopping")};function As(){let t=Te(()=>T("overview")),{value:e,reload:n}=t;return B(()=>{if(!e)return;let r=setTimeout(()=>{n()},e.backups?.requested?Ec:xc);return()=>clearTimeout(r)},[e]),o(w,{children:[o(Z,{title:a("console-overview"),children:o("a",{class:"button",href:"#invite",children:[o(C,{name:"plus",size:18})," ",a("invite-people")]})}),o(Q,{answer:t,children:r=>o(w,{children:[o(Oc,{state:r}),o(Tc,{state:r}),o(Ac,{state:r,backUp:()=>T("back-up").then(n)})]})})]})}function Oc({state:{phase:t,problems:e,cluster:n}}){let r=e.length===0,s=n?a("console-node-cores-see-no",{node:n.node}):a("console-nothing-needs-your-attention");return o("section",{class:"card","aria-label":a("console-state"),children:[o("div",{class:"summary",children:[o("span",{class:`summary-mark ${r?"is-well":"is-unwell"}`,children:o(C,{name:r?"check":"alert",size:24})}),o("div",{role:"status",children:[o("h2",{children:Pc[t]??t}),o("p",{children:r?s:a("console-thing-needs-things-need",{count:e.length})})]})]}),e.map(({text:i,remedy:c})=>o("div",{class:"problem",children:[o("strong",{children:o(Wn,{text:i})}),o("p",{children:o(Wn,{text:c})})]},i))]})}function Tc({state:{users_online:t,devices_online:e,messages_last_minute:n,cluster:r}}){let s=r?a("console-at",{node:r.node}):"",i=(c,l)=>o("li",{class:"card",children:[o("strong",{children:c.toLocaleString(J())})," ",a(l,{count:c}),s]});return o("ul",{class:"figures",children:[t!==null&&i(t,"console-people-online"),i(e,"console-devices-connected"),i(n,"console-messages-last-minute")]})}function Ac({state:t,backUp:e}){let{disk:n,certificate:r,backups:s,cluster:i,now:c}=t;return o("div",{class:"card rows",children:[i&&o(St,{icon:"server",title:a("console-cluster"),children:a("console-figures-those-node-which",{node:i.node,count:i.links})}),o(St,{icon:"disk",title:a("console-disk"),children:n?a("console-free-below-new-messages",{free:Kn(n.free_bytes),reserve:Kn(n.reserve_bytes)}):a(t.has_files?"console-disk-unreadable":"console-disk-elsewhere")}),r&&o(St,{icon:"lock",title:a("console-certificate"),children:[r.ends_at>c?a("console-it-is-valid-until"):a("console-it-ended-on")," ",Ko(r.ends_at),"."," ",r.renews?a("console-server-renews-it-by"):a("console-renew-yourself")]}),o(St,{icon:"archive",title:a("console-backups"),action:s&&o(te,{work:e,children:s.requested?a("console-backing-up"):a("console-back-up-now")}),children:Mc(t)}),o(St,{icon:"info",title:a("console-version"),children:a("console-this-is-iris",{version:t.version})})]})}function St(t){return o("section",{class:"row","aria-label":t.title,children:[o("span",{class:"avatar avatar-s avatar-icon",children:o(C,{name:t.icon,size:18})}),o("div",{class:"row-text",children:[o("h2",{children:t.title}),o("p",{children:t.children})]}),t.action]})}function Mc({backups:t,has_files:e,now:n}){if(!t)return e?a("console-none-are-scheduled"):a("console-node-does-not-keep");let{every_s:r,newest_at:s,check:i}=t,c=s===null?a("console-there-is-none-yet"):a("console-last-one-was-made",{ago:Re(s,n)}),l=i?a("console-last-check-succeeded-failed",{result:i.good?"good":"bad",ago:Re(i.at,n)}):a("console-none-has-been-checked");return a("console-one-is-due-every",{every:Me(r),made:c,checked:l})}function Ms({title:t,user:e,name:n,save:r,close:s}){return o(oe,{title:t,close:s,children:o(G,{attempts:K(),submit:i=>r(i("name")).then(s),children:[o("label",{children:[a("rename-display-name"),o("input",{class:"field",name:"name",required:!0,autofocus:!0,dir:"auto",autocomplete:"off",defaultValue:n})]}),o("p",{class:"form-note",children:a("rename-everybody-sees-also-on",{user:e})}),o("button",{type:"submit",class:"button",children:a("save")})]})})}var Rc={password:a("console-password"),passkey:a("console-a-passkey"),written_key:a("console-recovery-key")};function lr({state:t,ways_back:e}){return t==="active"&&e?.length===0}function ur(t){return lr(t)?a("console-if-loses-all-devices",{name:t.name}):t.ways_back?.length?a("console-after-loss-all-devices",{ways:t.ways_back.map(e=>Rc[e]).join(a("or"))}):""}function Rs({name:t,ways_back:e}){let n=e?.includes("written_key")?a("console-or-recovery-key"):"",r=e?.some(s=>s!=="written_key")?a("console-if-can-still-sign",{name:t}):"";return a("console-whoever-link-gets-account")+a("console-link-does-not-bring",{name:t,key:n,instead:r})}var Cc=200,Ic={invited:a("invited"),active:a("console-active"),suspended:a("console-suspended")};function Cs(){let[t,e]=F(""),[n,r]=F("");B(()=>{let i=setTimeout(()=>r(t.trim()),Cc);return()=>clearTimeout(i)},[t]);let s=Ae(async i=>{let{users:c,next:l}=await T("users",{text:n||void 0,after:i});return{items:c,next:l}},n);return o(w,{children:[o(Z,{title:a("console-users"),children:o("a",{class:"button",href:"#invite",children:[o(C,{name:"plus",size:18})," ",a("invite-people")]})}),o("label",{class:"search",children:[o(C,{name:"search",size:17}),o("input",{type:"search",placeholder:a("console-search"),"aria-label":a("console-search-users"),autocomplete:"off",onInput:i=>e(i.currentTarget.value)})]}),o(Q,{answer:s,children:({items:i,next:c})=>o(w,{children:[i.length>0&&o("ul",{class:"card rows",children:i.map(l=>o(Nc,{user:l},l.user))}),i.length===0&&o("p",{class:"card empty",role:"status",children:a("nobody-here-has-such")}),c!==null&&o(te,{work:s.more,children:a("show-more")})]})})]})}function Nc({user:t}){return o("li",{children:o("a",{class:"row",href:`#users/${t.user}`,children:[o($e,{name:t.name,size:"s",online:t.online}),o("span",{class:"row-text",children:[o("strong",{children:t.name}),o("small",{children:[t.user," · ",fr(t)]})]}),o(dr,{user:t})]})})}function dr({user:t}){let{role:e,state:n}=t;return o("span",{class:"tags",children:[e!=="standard"&&o("span",{class:"tag tag-role",children:He[e]}),lr(t)&&o("span",{class:"tag is-unwell",children:a("console-no-recovery")}),o("span",{class:`tag tag-${n}`,children:Ic[n]})]})}function fr({online:t,last_seen_at:e}){return t?"online":e===null?a("console-never-seen"):a("console-last-seen",{ago:Re(e)})}var Lc={standard:a("console-standard-user-chats-cannot"),administrator:a("console-administrator-uses-console-can"),owner:a("console-owner-can-do-everything")};function Is({target:t}){let e=Te(()=>T("user",{target:t})),[n,r]=F(),[s,i]=F(),[c,l]=F(!1),u=(d,y,g)=>async()=>{await T(d,{target:t,...g}),await e.reload(),Y(y)},m=async d=>{i(await d()),await e.reload()};return o(w,{children:[o("a",{class:"link",href:"#users",children:[o(C,{name:"back",size:16})," ",a("console-users")]}),o(Z,{title:e.value?.name??t,children:e.value&&(e.value.role!=="owner"||D.role==="owner")&&o(Se,{label:a("console-change-name"),onClick:()=>l(!0)})}),o(Q,{answer:e,children:d=>{let y={account:d,confirm:r,change:u},g=d.role==="owner"&&D.role!=="owner";return o(w,{children:[o(Dc,{account:d}),o(Uc,{...y,isProtected:g}),o("h2",{class:"section-title",children:a("console-access")}),g&&o("p",{class:"card empty",children:a("console-only-owner-can-change")}),t===D.user&&o("p",{class:"card empty",children:a("console-nobody-changes-their-own")}),!g&&t!==D.user&&o(jc,{...y,makeLink:m})]})}}),n&&o(No,{...n,close:()=>r(void 0)}),c&&o(Ms,{title:a("console-change-name"),user:t,name:e.value?.name??"",save:d=>u("rename",a("console-name-is-changed"),{name:d})(),close:()=>l(!1)}),s&&!n&&o(Kc,{...s,close:()=>i(void 0)})]})}function Dc({account:t}){let{user:e,name:n,online:r,password:s,passkeys:i,link_expires_at:c}=t,l=[...s?[a("console-with-password")]:[],...i>0?[a("console-with-passkeys",{count:i})]:[]];return o("div",{class:"card row",children:[o($e,{name:n,size:"l",online:r}),o("div",{class:"row-text",children:[o("strong",{children:[e," · ",fr(t)]}),o("p",{children:[l.length>0?a("console-signs-in-with",{methods:l.join(a("or"))}):a("console-not-chosen-password-or"),c!==null&&a("console-link-is-open-until",{time:dt(c)})]}),ur(t)!==""&&o("p",{children:ur(t)}),o("a",{class:"link",href:`#audit/${e}`,children:a("console-changes-of-this-account")})]}),o(dr,{user:t})]})}function Uc({account:{name:t,devices:e},confirm:n,change:r,isProtected:s}){let i=({device:u,label:m})=>n({title:a("console-sign-out",{device:m??u}),text:a("console-for-device-no-longer",{name:t})+a("console-if-somebody-else-may"),verb:a("console-sign-out-this-device"),work:r("revoke-device",a("console-device-is-signed-out"),{device:u,lost:!1})}),c=({device:u,label:m})=>n({title:a("console-is-lost-or-stolen",{device:m??u}),text:a("console-device-locked-out-at",{name:t})+a("console-cannot-be-undone-if",{name:t}),verb:a("revoke-as-lost-or"),work:r("revoke-device",a("console-device-is-locked-out"),{device:u,lost:!0})}),l=()=>n({title:a("console-sign-out-everywhere-question",{name:t}),text:a("console-every-device-sign-in",{name:t}),verb:a("console-sign-out-everywhere-text"),work:r("sign-out",a("console-all-devices-are-signed"))});return o(w,{children:[o("h2",{class:"section-title",children:a("devices")}),e.length===0&&o("p",{class:"card empty",children:a("console-has-no-device",{name:t})}),e.length>0&&o("ul",{class:"card rows",children:[e.map(u=>o(ke,{title:u.label??u.device,text:Fc(u),children:!s&&o(w,{children:[o("button",{type:"button",class:"button button-quiet","aria-label":a("console-sign-out-device",{device:u.label??u.device}),onClick:()=>i(u),children:a("sign-out")}),o("button",{type:"button",class:"button button-quiet is-danger","aria-label":a("console-lost-or-stolen",{device:u.label??u.device}),onClick:()=>c(u),children:a("console-lost-or-stolen-text")})]})},u.device)),!s&&o(ke,{title:a("console-all-devices"),text:a("console-for-when-do-not"),children:o(Se,{label:a("console-sign-out-everywhere-text"),onClick:l})})]})]})}function Fc({online:t,last_login_at:e,session:n}){return`${t?a("console-connected"):e?a("console-last-connected",{ago:Re(e)}):a("console-never-connected")} ${n?a("console-signed-in-since",{time:dt(n.created_at)}):a("console-signed-out-or-uses")}`}function jc(t){let{account:e,confirm:n,change:r,makeLink:s}=t,{name:i,state:c}=e;if(c==="suspended")return o(Wc,{...t});let l=()=>n({title:a("console-make-link-for",{name:i}),text:Rs(e),verb:a("console-make-link"),isHarmless:!0,work:()=>s(()=>T("recover",{target:e.user}))}),u=()=>n({title:a("console-suspend",{name:i}),text:a("console-signed-out-everywhere-at",{name:i}),verb:a("console-suspend-text"),work:r("suspend",a("console-is-suspended",{name:i}))});return o("ul",{class:"card rows",children:[o($c,{...t}),c==="invited"?o(Bc,{...t}):o(ke,{title:a("recovery"),text:a("console-for-somebody-who-cannot"),children:o(Se,{label:a("console-make-recovery-link"),onClick:l})}),o(ke,{title:a("console-suspension"),text:a("console-for-somebody-who-leaves"),children:o(Se,{label:a("console-suspend-text"),isDanger:!0,onClick:u})})]})}function Bc({account:{user:t,name:e},confirm:n,makeLink:r}){let s=rs(t),i=()=>n({title:a("console-replace-link-for",{name:e}),text:a("console-former-link-ends-can",{name:e}),verb:a("console-replace-link"),isHarmless:!0,work:()=>r(()=>ss(t))}),c=s?a("console-send-link-again-if"):a("console-only-browser-made-link");return o(ke,{title:a("console-invitation"),text:c,children:[s&&o(te,{work:()=>r(()=>os(t)),children:a("console-send-again")}),o(Se,{label:a("console-replace"),onClick:i})]})}function $c({account:{name:t,role:e},confirm:n,change:r}){let s=["standard","administrator","owner"].filter(c=>c!==e&&(c!=="owner"||D.role==="owner")),i=c=>n({title:a("console-make-owner-administrator-standard",{name:t,role:c}),text:a("console-change-applies-at-once",{rights:Lc[c]}),verb:a("console-change-role"),isHarmless:!0,work:r("role",a("console-role-is-changed"),{role:c})});return o(ke,{title:a("console-role"),text:`${He[e]}.`,children:s.map(c=>o(Se,{label:a("console-make-owner-administrator-standard-user",{role:c}),onClick:()=>i(c)},c))})}function Wc({account:{user:t,name:e},confirm:n,change:r}){let s=()=>n({title:a("console-let-in-again",{name:e}),text:a("console-password-passkeys-work-again",{name:e}),verb:a("console-resume"),isHarmless:!0,work:r("resume",a("console-can-sign-in-again",{name:e}))}),i=()=>n({title:a("console-erase",{name:e}),text:a("console-cannot-be-undone-name"),verb:a("console-erase-for-ever"),word:t,work:async()=>{await T("users/erase",{target:t}),location.replace("#users"),Y(a("console-is-erased",{name:e}))}});return o("ul",{class:"card rows",children:[o(ke,{title:a("console-suspension"),text:a("console-cannot-sign-in",{name:e}),children:o(Se,{label:a("console-resume"),onClick:s})}),o(ke,{title:a("console-erasure"),text:a("console-owner-can-erase-account"),children:D.role==="owner"&&o(Se,{label:a("console-erase-text"),isDanger:!0,onClick:i})})]})}function Kc({link:t,expires_in_s:e,close:n}){let r=t.includes("&key=");return o(oe,{title:r?a("console-link-is-ready"):a("console-link-is-made"),close:n,children:o("div",{class:"form",children:[o("p",{children:a("console-works-once-within-send",{duration:Me(e),once:r?"":a("console-and-is-not-shown")})}),o(Jt,{label:a("console-link"),address:ut(t)}),o("button",{type:"button",class:"button",autofocus:!0,onClick:()=>lt(ut(t)),children:[o(C,{name:"copy",size:18})," ",a("console-copy-link")]})]})})}function ke({title:t,text:e,children:n}){return o("li",{class:"row",children:[o("div",{class:"row-text",children:[o("strong",{children:t}),o("p",{children:e})]}),o("div",{class:"row-actions",children:n})]})}function Se({label:t,isDanger:e,onClick:n}){return o("button",{type:"button",class:`button button-quiet${e?" is-danger":""}`,onClick:n,children:t})}var Hc=[{name:"overview",title:a("console-overview"),icon:"pulse"},{name:"users",title:a("console-users"),icon:"person"},{name:"groups",title:a("console-groups"),icon:"people"},{name:"limits",title:a("console-limits"),icon:"settings"},{name:"audit",title:a("console-audit-log"),icon:"list"}],mr=L(location.hash);function qc(){let[t="",e=""]=mr.value.slice(1).split("/"),n=t==="invite"?"users":t||"overview";return o("div",{class:"console",children:[o("header",{class:"console-head",children:[o(Nn,{}),o("strong",{children:a("console")}),o("a",{class:"link",href:"/",children:[o(C,{name:"back",size:16})," ",a("console-chats")]})]}),o("nav",{"aria-label":a("console"),children:[Hc.map(r=>o("a",{href:`#${r.name}`,"aria-current":r.name===n?"page":void 0,children:[o(C,{name:r.icon})," ",r.title]},r.name)),o("small",{children:[D.user," · ",He[D.role]]})]}),o("main",{children:[o("div",{class:"stack",children:o(Gc,{name:t,user:e})},mr.value),o(Lo,{}),o(Xt,{})]})]})}function Gc({name:t,user:e}){switch(t){case"users":return e===""?o(Cs,{}):o(Is,{target:e});case"invite":return o(Os,{});case"groups":return o(zo,{});case"limits":return o(Ts,{});case"audit":return o(qo,{target:e});default:return o(As,{})}}function pr({title:t,text:e}){return o("main",{class:"screen",children:[o(Nn,{size:64}),o("h1",{children:t}),o("p",{children:e}),o("a",{class:"button",href:"/",children:a("console-go-to-chats")})]})}async function zc(){return await Wo()?D.role==="standard"?o(pr,{title:a("console-this-page-is-for"),text:a("console-owner-can-give-that",{user:D.user})}):(yo(D.user),is().catch(()=>{}),o(qc,{})):o(pr,{title:a("console-sign-in-first"),text:a("console-console-needs-account-owner")})}Fo();ho();addEventListener("hashchange",()=>{le.value?.answer("closed"),mr.value=location.hash,document.querySelector("main")?.scrollTo(0,0)});zc().catch(t=>o(pr,{title:a("console-console-cannot-start"),text:je(t)})).then(t=>Wr(t,document.getElementById("app")??document.body));

@@ -15,6 +15,7 @@ export class Machine {
     connected(token: string, wall: number, monotonic: number): void;
     deadline(): number | undefined;
     disconnected(wall: number, monotonic: number): void;
+    fetchHistory(): void;
     handled(mark: string): void;
     isIdle(): boolean;
     isReady(): boolean;
@@ -28,11 +29,56 @@ export class Machine {
     constructor(user: string, device: string, restored: string, seed: bigint, encryption: string | null | undefined, entropy: Uint8Array | number[]);
     probe(wall: number, monotonic: number): void;
     received(bytes: Uint8Array | number[], wall: number, monotonic: number): void;
-    stored(token: number, repeated: Float64Array | number[], kept: string): void;
+    stored(token: number, repeated: Float64Array | number[], kept: string, scans: Uint8Array | number[], messages: string): void;
     transmit(): Uint8Array;
     turn(wall: number, monotonic: number): string;
     unsettled(): number;
 }
+
+/**
+ * Decrypts a file part by part.
+ */
+export class Opener {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Throws unless the parts were those that the author has signed.
+     */
+    finish(): void;
+    /**
+     * Begins the file with this `key`, which is a field of `file` in a message.
+     */
+    constructor(key: string);
+    open(sealed: Uint8Array | number[]): Uint8Array;
+    parts(): number;
+}
+
+/**
+ * Encrypts a file part by part.
+ */
+export class Sealer {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Returns the field `file` of a message, as JSON.
+     */
+    finish(name: string, media_type: string): string;
+    id(): string;
+    /**
+     * Begins a file of `size` bytes. `random` is 48 new random bytes.
+     */
+    constructor(random: Uint8Array | number[], size: number);
+    /**
+     * Returns the number of the file's bytes in the next part, and nothing after the last part.
+     */
+    nextBytes(): number | undefined;
+    seal(bytes: Uint8Array | number[]): Uint8Array;
+}
+
+/**
+ * Returns the fields of the `error` with which a command would be refused for its form, and nothing if it is valid.
+ */
+export function check(command: string): string | undefined;
 
 /**
  * Returns the names of all commands that [`Machine::command`] accepts.
@@ -45,11 +91,19 @@ export function commands(): string[];
  */
 export function createInvitation(entropy: Uint8Array | number[]): string;
 
+/**
+ * Returns the media type with which a file that begins with `bytes` may be shown or saved.
+ */
+export function safeMediaType(bytes: Uint8Array | number[], claimed: string): string;
+
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
 
 export interface InitOutput {
     readonly memory: WebAssembly.Memory;
     readonly __wbg_machine_free: (a: number, b: number) => void;
+    readonly __wbg_opener_free: (a: number, b: number) => void;
+    readonly __wbg_sealer_free: (a: number, b: number) => void;
+    readonly check: (a: number, b: number) => [number, number];
     readonly commands: () => [number, number];
     readonly createInvitation: (a: number, b: number) => [number, number, number, number];
     readonly machine_addEntropy: (a: number, b: number, c: number) => [number, number];
@@ -57,6 +111,7 @@ export interface InitOutput {
     readonly machine_connected: (a: number, b: number, c: number, d: number, e: number) => void;
     readonly machine_deadline: (a: number) => [number, number];
     readonly machine_disconnected: (a: number, b: number, c: number) => void;
+    readonly machine_fetchHistory: (a: number) => void;
     readonly machine_handled: (a: number, b: number, c: number) => [number, number];
     readonly machine_isIdle: (a: number) => number;
     readonly machine_isReady: (a: number) => number;
@@ -65,16 +120,26 @@ export interface InitOutput {
     readonly machine_new: (a: number, b: number, c: number, d: number, e: number, f: number, g: bigint, h: number, i: number, j: number, k: number) => [number, number, number];
     readonly machine_probe: (a: number, b: number, c: number) => void;
     readonly machine_received: (a: number, b: number, c: number, d: number, e: number) => void;
-    readonly machine_stored: (a: number, b: number, c: number, d: number, e: number, f: number) => void;
+    readonly machine_stored: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number, j: number) => [number, number];
     readonly machine_transmit: (a: number) => [number, number];
     readonly machine_turn: (a: number, b: number, c: number) => [number, number];
     readonly machine_unsettled: (a: number) => number;
+    readonly opener_finish: (a: number) => [number, number];
+    readonly opener_new: (a: number, b: number) => [number, number, number];
+    readonly opener_open: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly opener_parts: (a: number) => number;
+    readonly safeMediaType: (a: number, b: number, c: number, d: number) => [number, number];
+    readonly sealer_finish: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
+    readonly sealer_id: (a: number) => [number, number, number, number];
+    readonly sealer_new: (a: number, b: number, c: number) => [number, number, number];
+    readonly sealer_nextBytes: (a: number) => number;
+    readonly sealer_seal: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly __wbindgen_malloc: (a: number, b: number) => number;
+    readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
+    readonly __wbindgen_free: (a: number, b: number, c: number) => void;
     readonly __wbindgen_externrefs: WebAssembly.Table;
     readonly __externref_drop_slice: (a: number, b: number) => void;
-    readonly __wbindgen_free: (a: number, b: number, c: number) => void;
-    readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __externref_table_dealloc: (a: number) => void;
-    readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_start: () => void;
 }
 

@@ -1,0 +1,45 @@
+/**
+ * Files in the local database: unfinished uploads, and copies of what was sent or downloaded.
+ *
+ * Parts are stored encrypted, as the server has them, and their key is only in the message. Any tab may write them.
+ */
+import { type PlainError } from '../error.js';
+import type { Target } from '../events.js';
+import type { MessagePointer } from '../items.js';
+import type { Sealed } from './cipher.js';
+/** `parts` has bytes by id and number, `copies` a {@link Copy} for each id in `parts`, and `uploads` an {@link Upload} by id. */
+export declare const FILE_STORES: readonly ['parts', 'copies', 'uploads'];
+/** A file whose message is not in the outbox yet. */
+export interface Upload extends Sealed {
+    target: Target;
+    message: {
+        text?: string;
+        reply_to?: MessagePointer;
+        ref?: unknown;
+    };
+    /** Later uploads have greater numbers. */
+    order: number;
+    /** The reason why it has failed. It is not continued then. */
+    error?: PlainError;
+}
+export declare class FileStore {
+    #private;
+    /** `begin` starts a transaction over {@link FILE_STORES}. */
+    constructor(begin: (mode: IDBTransactionMode, durability?: IDBTransactionDurability) => IDBTransaction);
+    part(id: string, part: number): Promise<Uint8Array | undefined>;
+    /** Stores a part. Parts come in ascending order. Only those of an upload have to survive a power cut. */
+    putPart(id: string, part: number, bytes: Uint8Array, durability: IDBTransactionDurability): Promise<void>;
+    /** Marks a copy as used, and deletes those that were used longest ago until the others are within the bounds. */
+    use(id: string): Promise<void>;
+    /** Deletes the parts of a file, and its upload if it has one. */
+    drop(id: string): Promise<void>;
+    /** Returns the unfinished uploads, the oldest first. */
+    uploads(): Promise<Upload[]>;
+    /** Returns the number for the next upload, or throws `busy` if there are too many. */
+    nextOrder(): Promise<number>;
+    putUpload(upload: Upload): Promise<void>;
+    /** Ends an upload. Its parts stay as a copy, so that the sender need not download them. */
+    finishUpload(id: string): Promise<void>;
+}
+/** Deletes the parts of a file in a transaction that includes {@link FILE_STORES}. */
+export declare function dropCopy(transaction: IDBTransaction, id: string): void;

@@ -1,0 +1,2 @@
+/** The items of a timeline, and the answers and notices that carry them. `docs/chat-json.md` has the same names and fields. */
+export {};

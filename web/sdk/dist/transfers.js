@@ -1,0 +1,2 @@
+/** Uploads and downloads, as applications see them. */
+export {};
