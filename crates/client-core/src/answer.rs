@@ -1,18 +1,15 @@
 //! Processes events of the connection: answers, refusals, inbox entries, and the end of the connection.
 
+use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
-use iris_protocol::queued::{QueuedRefused, QueuedSent};
-use iris_protocol::read_inbox::OwnSent;
 use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
-use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
-use iris_types::{
-    Body, BodyKind, Cursor, Durability, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
-};
+use iris_types::{BodyKind, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp};
 
 use crate::backoff::RetryDelay;
 use crate::core::new_message_id;
-use crate::encryption::{Arrival, placeholder};
+use crate::encryption::Arrival;
+use crate::forged::{is_forged, reject_if_forged};
 use crate::inbox::MissingEntries;
 use crate::link::{AfterRefusal, after_refusal};
 use crate::load::ServerLoad;
@@ -78,7 +75,8 @@ impl ClientCore {
 
     fn handle_event(&mut self, event: ConnectionEvent, now: Now) -> Result<(), MissingEntries> {
         match event {
-            ConnectionEvent::Ready { attached, limits, .. } => {
+            ConnectionEvent::Ready { attached, capabilities, limits, .. } => {
+                self.has_attributes = capabilities.contains(Capabilities::ATTRIBUTES);
                 self.logged_in(attached, limits.requests_in_flight_max, now)
             }
             ConnectionEvent::LoginRefused { refusal, server_time } => {
@@ -107,6 +105,7 @@ impl ClientCore {
             ConnectionEvent::SyncNeeded => self.inbox.need_sync(),
             ConnectionEvent::Answered { request, mut answer } => {
                 if let Answer::Conversations(page) = &mut answer {
+                    self.list_arrived(&page.items);
                     for item in &mut page.items {
                         self.conversations.learn(item.conversation, item.with.target(item.conversation));
                         if is_forged(item.last.kind) {
@@ -214,13 +213,17 @@ impl ClientCore {
         now: Now,
     ) -> Result<(), MissingEntries> {
         self.record_entries(&entries);
+        self.entries_arrived(gap.is_some(), &entries);
         let own = self.inbox.take(gap, entries, &mut self.conversations, &mut self.outputs)?;
         if gap.is_some() {
             // The results of queued messages may have been among the expired entries. So `expired` behind the gap may be the
             // result of a second copy of a committed message, and must not settle it.
             self.outbox.repeat_queued(&mut self.outputs);
         }
-        own.iter().for_each(|own| self.own_entry(own, now));
+        for entry in &own {
+            self.own_entry(entry, now);
+            self.own_entry_arrived(entry);
+        }
         Ok(())
     }
 
@@ -259,6 +262,20 @@ impl ClientCore {
     }
 
     pub(crate) fn query_answered(&mut self, query: QueryNumber, answer: Answer, now: Now) {
+        let answer = match answer {
+            Answer::HistoryPage(page) if self.is_fetch(query) => return self.fetched(query, Ok(page)),
+            Answer::HistoryPage(page) if self.queries.history_read(query).is_some() => {
+                let time = self.clock.read(now);
+                return self.queries.history_answered(
+                    query,
+                    page,
+                    self.has_attributes,
+                    time,
+                    &mut self.outputs,
+                );
+            }
+            answer => answer,
+        };
         let found = self.queries.answered(query, answer, &self.config.user, &mut self.outputs);
         found.into_iter().for_each(|found| self.looked_up(found, now));
     }
@@ -266,7 +283,7 @@ impl ClientCore {
     fn sent(&mut self, request: RequestId, sent: Sent, now: Now) -> Result<(), MissingEntries> {
         let Sent { id, offset, .. } = sent;
         match self.requests.answered(request) {
-            Some(RequestPurpose::Send(number)) => self.settle_sent(number, &sent),
+            Some(RequestPurpose::Send(number)) => self.settle_sent(number, &sent, now),
             // Otherwise a server could pass off another conversation, with its members, as the new group.
             Some(RequestPurpose::Query(query))
                 if self.encryption.is_some()
@@ -293,58 +310,6 @@ impl ClientCore {
             Some(offset) if self.encryption.is_some() => self.hold_arrival(Arrival::Sent(offset, sent), now),
             Some(offset) => self.inbox.take_own_entry(offset, id, &mut self.outputs),
             None => Ok(()),
-        }
-    }
-
-    /// Processes an inbox entry that tells the result of a message of this device. It settles the message even if the
-    /// server's answer to the send was lost.
-    fn own_entry(&mut self, entry: &Entry, now: Now) {
-        let user = &self.config.user;
-        match *entry {
-            Entry::OwnSent(OwnSent { id, conversation, seq, sent_at, .. }) => {
-                if let Some(number) = self.outbox.find(id, conversation, user) {
-                    let durability = Durability::Quorum;
-                    self.settle_sent(
-                        number,
-                        &Sent { id, conversation, seq, sent_at, offset: None, durability },
-                    );
-                }
-            }
-            Entry::QueuedSent(QueuedSent { id, conversation, seq, sent_at, .. }) => {
-                let queued = self.outbox.find_queued(id, |to| to.conversation(user) == conversation);
-                let unanswered = || Some((self.outbox.find(id, conversation, user)?, Durability::Quorum));
-                if let Some((number, asked)) = queued.or_else(unanswered) {
-                    let durability = asked.max(Durability::Quorum);
-                    self.settle_sent(
-                        number,
-                        &Sent { id, conversation, seq, sent_at, offset: None, durability },
-                    );
-                } else {
-                    self.outbox.unawaited_result(id);
-                }
-            }
-            Entry::QueuedRefused(QueuedRefused { id, code, .. }) => {
-                match self.outbox.find_queued(id, |_| true) {
-                    Some((number, _)) if self.encryption.is_some() && is_about_encryption(code) => {
-                        self.outbox.unqueue(number, &mut self.outputs);
-                        self.note_queued_refusal(number);
-                        self.refused_send(number, code.into(), Timestamp(0), now);
-                    }
-                    Some((number, _)) if code.is_retryable() => {
-                        let retry = self.retry(code.into(), now);
-                        self.outbox.queued_refused(number, retry, &mut self.outputs);
-                    }
-                    Some((number, _)) if self.outbox.leaves_in_doubt(number, code) => {
-                        match self.outbox.queued_refused_age(number, &mut self.outputs) {
-                            Some(send) => self.queries.look_up(send),
-                            None => self.fail(number, code.into()),
-                        }
-                    }
-                    Some((number, _)) => self.fail(number, code.into()),
-                    None => self.outbox.unawaited_result(id),
-                }
-            }
-            Entry::Whole(_) | Entry::Unknown(_) => {}
         }
     }
 
@@ -377,7 +342,13 @@ impl ClientCore {
         }
     }
 
-    fn refused_send(&mut self, number: MessageNumber, refusal: Refusal, server_time: Timestamp, now: Now) {
+    pub(crate) fn refused_send(
+        &mut self,
+        number: MessageNumber,
+        refusal: Refusal,
+        server_time: Timestamp,
+        now: Now,
+    ) {
         if self.refused_encryption(number, refusal, now) {
             return;
         }
@@ -421,7 +392,11 @@ impl ClientCore {
         let SendLookupResult { number, id, fate } = found;
         match fate {
             Fate::Settled(Outcome::Sent { conversation, seq, sent_at, durability }) => {
-                self.settle_sent(number, &Sent { conversation, seq, id, sent_at, offset: None, durability });
+                self.settle_sent(
+                    number,
+                    &Sent { conversation, seq, id, sent_at, offset: None, durability },
+                    now,
+                );
             }
             Fate::Settled(Outcome::Failed(refusal)) => self.fail(number, refusal),
             Fate::Missing => {
@@ -438,6 +413,9 @@ impl ClientCore {
         if refusal.code.is_retryable() {
             let retry = self.retry(refusal, now);
             return self.queries.refused_for_now(query, refusal.code, retry);
+        }
+        if self.is_fetch(query) {
+            return self.fetched(query, Err(refusal));
         }
         self.group_query_ended(query, false, None);
         let found = self.queries.refused(query, refusal, &mut self.outputs);
@@ -462,7 +440,9 @@ impl ClientCore {
         let has_entries = self.inbox.start_over(&mut self.outputs);
         if has_entries {
             self.outbox.repeat_queued(&mut self.outputs);
+            self.timeline_server_restored();
             self.encryption_server_restored(now);
+            self.queries.forget_edits();
             self.read_marks.clear(refusal, &mut self.outputs);
         }
         has_entries
@@ -473,20 +453,4 @@ impl ClientCore {
         let cap_ms = if refusal.code.is_retryable() { REQUEST_RETRY_CAP_MS } else { RETRY_CAP_MS };
         RetryDelay::after_refusal(now.monotonic, refusal.retry_after_ms, cap_ms, &mut self.random)
     }
-}
-
-/// Returns `true` for a kind that only a client gives a body. A server could pass off its own text as a decrypted one.
-fn is_forged(kind: BodyKind) -> bool {
-    kind.is_local() && kind != BodyKind::UNREADABLE && !is_planted(Bug::LocalKindTrusted)
-}
-
-fn reject_if_forged(body: &mut Body) {
-    if is_forged(body.kind()) {
-        *body = placeholder(BodyKind::REJECTED);
-    }
-}
-
-/// Returns `true` for the refusals of a message that the client's encryption handles. None needs the server's time.
-const fn is_about_encryption(code: ErrorCode) -> bool {
-    matches!(code, ErrorCode::KeysChanged | ErrorCode::EncryptionRequired | ErrorCode::IdConflict)
 }

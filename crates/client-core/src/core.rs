@@ -8,6 +8,7 @@ use iris_types::request::{Request, RevokeDevice, Sent};
 use iris_types::{ConversationId, MessageId, Monotonic, Target};
 
 use crate::clock::ServerClock;
+use crate::content::Draft;
 use crate::conversations::Conversations;
 use crate::encryption::{Encryption, StoredKeys};
 use crate::inbox::Inbox;
@@ -18,6 +19,7 @@ use crate::outbox::Outbox;
 use crate::pending_query::PendingQueries;
 use crate::read_mark::ReadMarks;
 use crate::request::Requests;
+use crate::timeline::Timeline;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::typing::TypingUsers;
 use crate::watch::Watch;
@@ -52,9 +54,13 @@ pub struct ClientCore {
     pub(crate) outputs: TurnOutputs,
     /// `None` in a client that does not encrypt.
     pub(crate) encryption: Option<Box<Encryption>>,
+    /// `None` in a client that keeps no timeline.
+    pub(crate) timeline: Option<Box<Timeline>>,
     /// Send window of this connection: the maximum number of sent messages without an answer. It is the smaller of the
     /// client's setting and the server's limit.
     pub(crate) window: usize,
+    /// `true` if the server of the last login knows attributes.
+    pub(crate) has_attributes: bool,
 }
 
 impl ClientCore {
@@ -70,6 +76,7 @@ impl ClientCore {
         inbox.redeliver(restored.undelivered, &mut outputs);
         Self {
             window: config.window.max(1),
+            has_attributes: false,
             config,
             random: fastrand::Rng::with_seed(seed),
             clock: ServerClock::default(),
@@ -86,6 +93,7 @@ impl ClientCore {
             typing_users: TypingUsers::default(),
             outputs,
             encryption: None,
+            timeline: None,
         }
     }
 
@@ -135,12 +143,14 @@ impl ClientCore {
     /// Records that the [`Output::Store`] with this token, and all earlier ones, are durable.
     ///
     /// `recognised` lists the messages in them that the device had before the server was restored from a backup, with the
-    /// offsets in ascending order. The application does not get them again.
+    /// offsets in ascending order. The application does not get them again. It also has the results of reads.
     pub fn stored(&mut self, token: StoreToken, recognised: &[Recognised]) {
         let mut repeated = Vec::new();
         for message in recognised {
             match message {
                 Recognised::Repeated(offset) => repeated.push(*offset),
+                Recognised::Rows(rows) => self.rows_found(rows),
+                Recognised::Messages(messages) => self.messages_found(messages),
                 Recognised::Kept(name, body) => {
                     self.lost_body_found(name, body);
                     if let Some(encryption) = &mut self.encryption {
@@ -167,7 +177,8 @@ impl ClientCore {
     ///
     /// # Errors
     /// [`SendError`] if the message was not accepted.
-    pub fn send(&mut self, message: NewMessage, now: Now) -> Result<MessageNumber, SendError> {
+    pub fn send(&mut self, mut message: NewMessage, now: Now) -> Result<MessageNumber, SendError> {
+        message.body = self.with_lifetime(&message.to, message.body);
         let new_id = self.link.is_ready().then(|| new_message_id(&self.clock, &mut self.random, now));
         self.typing_users.sent(&message.to);
         self.outbox.accept(message, new_id, &mut self.outputs)
@@ -187,6 +198,7 @@ impl ClientCore {
         let number = match query {
             Query::Request(Request::MarkRead(mark)) => {
                 let number = self.queries.number();
+                let mark = self.past_hidden(mark);
                 self.read_marks.mark(mark, number, &mut self.outputs)?;
                 number
             }
@@ -268,6 +280,8 @@ impl ClientCore {
         self.pump(now);
         // A step can add changes that have to be stored, and so lead to further steps.
         loop {
+            self.show_outputs(now);
+            self.finish_timeline(now);
             let after = self.outputs.finish();
             if after.is_empty() {
                 break;
@@ -300,7 +314,11 @@ impl ClientCore {
         let acknowledgement = self.inbox.acknowledge_at().filter(|_| self.link.is_ready());
         let typing = self.typing_users.deadline();
         let keys = self.encryption.as_ref().and_then(|encryption| encryption.deadline(asks));
-        [self.link.deadline(), answer, retry, acknowledgement, typing, keys].into_iter().flatten().min()
+        let timeline = self.timeline_deadline();
+        [self.link.deadline(), answer, retry, acknowledgement, typing, keys, timeline]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// Returns the number of messages in the outbox: the server has neither committed them nor refused them for good.
@@ -313,7 +331,7 @@ impl ClientCore {
     #[must_use]
     pub fn is_idle(&self) -> bool {
         self.outbox.len() == 0
-            && self.queries.is_empty()
+            && self.has_no_queries()
             && self.read_marks.is_empty()
             && self.watch.is_idle()
             && (self.journal.is_idle() || !self.may_sync())
@@ -334,7 +352,7 @@ impl ClientCore {
     }
 
     /// Settles a message of this device that the server has committed, and adds it to its conversation in the database.
-    pub(crate) fn settle_sent(&mut self, number: MessageNumber, sent: &Sent) {
+    pub(crate) fn settle_sent(&mut self, number: MessageNumber, sent: &Sent, now: Now) {
         let Sent { conversation, seq, id, sent_at, durability, .. } = *sent;
         let outcome = Outcome::Sent { conversation, seq, sent_at, durability };
         let is_repeat = self.outbox.is_repeat(number);
@@ -343,12 +361,15 @@ impl ClientCore {
         };
         self.record_sent(&unsent, sent);
         let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
-        let (to, body) = (unsent.to, decrypted.unwrap_or(unsent.body));
+        let content = Draft::of(&unsent.body).and_then(|draft| draft.to_sent_body());
+        let (to, body) = (unsent.to, content.or(decrypted).unwrap_or(unsent.body));
         self.conversations.learn(conversation, to.clone());
         let message = OwnMessage { conversation, seq, id, from: self.config.user.clone(), to, sent_at, body };
+        self.content_seen(conversation, &message.from, id, &message.body, now);
         if is_repeat {
             self.repeat_sent(&message);
         }
+        self.own_message_arrived(number, &message);
         self.outputs.store(StoreOperation::PutSent(message));
     }
 
@@ -358,6 +379,7 @@ impl ClientCore {
         self.set_load(ServerLoad::default());
         self.requests.clear();
         self.outbox.connection_lost();
+        self.timeline_connection_lost();
         self.queries.connection_lost();
         self.read_marks.connection_lost();
         self.watch.connection_lost();

@@ -7,8 +7,10 @@
 //! - [`ClientCore`]: the state machine of a client. Call its methods when things happen, then [`ClientCore::turn`].
 //! - [`Output`]: work for the driver. [`ClientEvent`]: events for the application.
 //! - [`StoreOperation`]: changes of the local database. [`Restored`]: its content at the next start.
+//! - [`Draft`], [`Content`], [`Details`]: replies, files, edits, reactions, deletions and timers.
 //! - [`MemoryDatabase`]: a local database in memory.
 //! - [`ClientCore::with_encryption`], [`EncryptionQuery`], [`EncryptionEvent`]: end-to-end encryption.
+//! - [`ClientCore::with_timeline`], [`TimelineQuery`], [`Item`]: conversations as people see them, stored on the device.
 //!
 //! # Guarantees
 //!
@@ -36,12 +38,15 @@ mod answer;
 mod backoff;
 mod clock;
 mod config;
+mod content;
 mod conversations;
 mod core;
 mod defect;
 mod encryption;
 mod event;
+mod forged;
 mod history;
+mod history_read;
 mod inbox;
 mod journal;
 mod link;
@@ -50,6 +55,7 @@ mod memory;
 mod notice;
 mod outbox;
 mod overload;
+mod own_entry;
 mod pending_query;
 mod pump;
 mod query;
@@ -57,12 +63,17 @@ mod reach;
 mod read_mark;
 mod request;
 mod storage;
+mod timeline;
 mod turn_outputs;
 mod typing;
 mod unicode;
 mod watch;
 
 pub use config::{Config, Now};
+pub use content::{
+    Content, ContentError, Details, Draft, FileInfo, FileOpener, FileSealer, Piece, Reference,
+    clean_file_name, is_hidden, mentions, picture_type, pieces, safe_media_type, show,
+};
 pub use core::ClientCore;
 pub use encryption::api::{
     Alarm, Contact, ConversationEncryption, DecryptedNumber, DeviceState, EncryptionConfig, EncryptionEvent,
@@ -70,14 +81,19 @@ pub use encryption::api::{
 };
 pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
-pub use iris_e2ee::{InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
+pub use iris_e2ee::{FileError, FileKey, InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 pub use journal::{LossCause, LostMessage};
 pub use memory::MemoryDatabase;
 pub use notice::{KeyChange, Notice};
 pub use query::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryError, RosterQuery};
 pub use reach::FirstKey;
 pub use storage::{
-    MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, SettledMessage,
-    StoreOperation, StoreToken, UndeliveredEntry, UnsentMessage, is_kept,
+    ErasedMessage, MessageName, MessageNumber, NewMessage, Outcome, OwnMessage, Recognised, Restored, Scan,
+    SettledMessage, StoreOperation, StoreToken, TableOperation, TableRow, UndeliveredEntry, UnsentMessage,
+    is_kept,
+};
+pub use timeline::{
+    Anchor, ChatSummary, Hit, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, SearchBatch, Sending,
+    TimelineNotice, TimelinePage, TimelineQuery,
 };
 pub use unicode::replace_lone_surrogates;

@@ -5,6 +5,7 @@
 //! lane, so that the server cannot commit it first. If the server refuses a message temporarily, its lane is closed
 //! until the retry. The other lanes are not affected.
 
+mod drafts;
 mod encrypted;
 mod lane;
 mod refusals;
@@ -23,6 +24,7 @@ use iris_types::{Body, ConversationId, Durability, MessageId, Monotonic, Target,
 pub(crate) use self::encrypted::Turn;
 use self::lane::{Lane, LaneState};
 use crate::backoff::RetryDelay;
+use crate::content::Draft;
 use crate::defect::defect;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
 use crate::{
@@ -49,6 +51,8 @@ pub(crate) struct Outbox {
     due_repeats: BTreeSet<MessageNumber>,
     /// Messages in the state [`State::Queued`], by their ids.
     queued: BTreeSet<(MessageId, MessageNumber)>,
+    /// Changes of timers among the messages, with their lifetimes.
+    unsent_timers: BTreeMap<MessageNumber, Option<u32>>,
     /// Number of messages that count against the send window: those in flight, and those whose id is being stored.
     in_window: usize,
     body_bytes: usize,
@@ -143,6 +147,11 @@ impl Outbox {
     /// Returns the number of unsettled messages.
     pub(crate) fn len(&self) -> usize {
         self.sends.len()
+    }
+
+    /// Returns the unsettled messages, the oldest first.
+    pub(crate) fn messages(&self) -> impl Iterator<Item = &UnsentMessage> {
+        self.sends.values().map(|pending| &pending.unsent)
     }
 
     /// Returns the number of messages that count against the send window: in flight, or having their id stored.
@@ -285,7 +294,9 @@ impl Outbox {
         let Pending { unsent, is_repeat, .. } = self.sends.get(number)?;
         // An application may use an id for two messages. The inbox entry does not tell which of them it is.
         let is_this = (!unsent.id_given || *is_repeat) && unsent.to.conversation(user) == conversation;
-        (is_this && unsent.durability != Durability::Guaranteed).then_some(*number)
+        // A copy of this device has completed the draft, so this one does not know what was sent.
+        let is_known = Draft::of(&unsent.body).is_none_or(|draft| draft.attributes.is_some());
+        (is_this && is_known && unsent.durability != Durability::Guaranteed).then_some(*number)
     }
 
     /// Returns the time of the next retry: a lane opens, or a guaranteed message is repeated. `None` if none is planned.
@@ -305,6 +316,7 @@ impl Outbox {
 
     fn insert(&mut self, unsent: UnsentMessage, state: State) {
         let number = unsent.number;
+        self.note_timer(&unsent);
         self.last_number = self.last_number.max(number);
         self.body_bytes += unsent.body.bytes().len();
         if let Some(id) = unsent.id {
@@ -327,6 +339,7 @@ impl Outbox {
         self.body_bytes -= unsent.body.bytes().len();
         self.queue.remove(&number);
         self.due_repeats.remove(&number);
+        self.unsent_timers.remove(&number);
         self.forget_id(unsent.id, number);
         if let (State::Queued, Some(id)) = (state, unsent.id) {
             self.queued.remove(&(id, number));

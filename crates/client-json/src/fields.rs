@@ -2,7 +2,7 @@
 
 use std::num::NonZeroU64;
 
-use iris_client_core::{ConversationsQuery, HistoryQuery, NewGroup, Query, RosterQuery};
+use iris_client_core::{ConversationsQuery, HistoryQuery, MessageNumber, NewGroup, Query, RosterQuery};
 use iris_types::request::{BlockUser, HistoryFrom, RenameDevice, Request, RevokeDevice};
 use iris_types::{Audience, DeviceLabel, Flags, GroupChange, MessageId, Role, Seq, SettingsChange, UserId};
 use serde::Deserialize;
@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use crate::command::{About, BadCommand, Command};
 use crate::event::Content;
+use crate::timeline::{Pointer, with_content};
 use crate::values::{
     Names, bad, body, description, device, durability, id, place, policy, target, title, user,
 };
@@ -25,6 +26,8 @@ struct Send {
     bytes: Option<String>,
     id: Option<String>,
     durability: Option<String>,
+    reply_to: Option<Pointer>,
+    file: Option<Value>,
 }
 
 #[derive(Deserialize)]
@@ -61,6 +64,7 @@ struct Flag {
     with: Option<String>,
     group: Option<String>,
     mute: Option<bool>,
+    mute_mentions: Option<bool>,
     pin: Option<bool>,
     archive: Option<bool>,
 }
@@ -173,6 +177,12 @@ pub(crate) struct OneDevice {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
+struct OneLost {
+    outbox_number: u64,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 struct Handled {
     number: u64,
 }
@@ -201,7 +211,11 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             let User { user: name_of } = read(fields)?;
             Ok(ask(Request::BlockUser(BlockUser { user: user("user", &name_of)?, on: name == "block" })))
         }
-        "losses" | "send_again" | "discard_lost" => crate::losses::command(name, fields),
+        "losses" => read(fields).map(|Nothing {}| Command::Losses),
+        "send_again" | "discard_lost" => {
+            let number = MessageNumber(read::<OneLost>(fields)?.outbox_number);
+            Ok(if name == "send_again" { Command::SendAgain(number) } else { Command::DiscardLost(number) })
+        }
         "presence" => read::<Presence>(fields)?.command(),
         "settings" => read::<Settings>(fields)?.command(),
         "devices" => read(fields).map(|Nothing {}| ask(Request::ListDevices)),
@@ -221,7 +235,7 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
 }
 
 /// Parses the JSON fields of the group command `name`, such as `group_invite` or `roster`. Other names are tried as
-/// commands about encryption.
+/// commands about the timeline.
 fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
     let change = |group: &str, change| Ok(ask(Query::ChangeGroup { group: id("group", group)?, change }));
     let about_user = |fields, of: fn(UserId) -> GroupChange| {
@@ -262,17 +276,37 @@ fn of_group(name: &str, fields: Value) -> Result<Command, BadCommand> {
             let after = after.as_deref().map(|name| user("after", name)).transpose()?;
             Ok(ask(Query::Roster(RosterQuery { group: id("group", &group)?, after, limit })))
         }
-        name => crate::encryption::command(name, fields),
+        name => crate::timeline::command(name, fields),
     }
 }
 
 impl Send {
     fn command(self) -> Result<Command, BadCommand> {
         let id = self.id.as_deref().map(MessageId::parse).transpose().map_err(|error| bad("id", error))?;
+        if self.reply_to.is_some() || self.file.is_some() {
+            return self.with_content(id);
+        }
         let body =
             body(Content { text: self.text, kind: self.kind, bytes: self.bytes, ..Content::default() })?;
         let durability = durability(self.durability.as_deref())?;
         Ok(Command::Send { to: target("to", self.to, self.group)?, body, id, durability })
+    }
+
+    fn with_content(self, id: Option<MessageId>) -> Result<Command, BadCommand> {
+        if self.kind.is_some() || self.bytes.is_some() {
+            return Err(BadCommand::Fields(
+                "reply_to and file go with text, not with kind and bytes".to_owned(),
+            ));
+        }
+        let to = target("to", self.to, self.group)?;
+        let durability = durability(self.durability.as_deref())?;
+        let send = |to, body| Command::Send { to, body, id, durability };
+        match with_content(to, self.text.unwrap_or_default(), self.reply_to, self.file, send)? {
+            Command::SendFile { .. } if id.is_some() || self.durability.is_some() => Err(BadCommand::Fields(
+                "a file that is to be uploaded takes neither id nor durability".to_owned(),
+            )),
+            command => Ok(command),
+        }
     }
 }
 
@@ -298,7 +332,12 @@ impl Conversations {
 
 impl Flag {
     fn command(self) -> Result<Command, BadCommand> {
-        let given = [(self.mute, Flags::MUTED), (self.pin, Flags::PINNED), (self.archive, Flags::ARCHIVED)];
+        let given = [
+            (self.mute, Flags::MUTED),
+            (self.pin, Flags::PINNED),
+            (self.archive, Flags::ARCHIVED),
+            (self.mute_mentions, Flags::MENTIONS_MUTED),
+        ];
         let (mut mask, mut values) = (Flags::default(), Flags::default());
         for (value, flag) in given {
             if let Some(on) = value {
@@ -307,7 +346,9 @@ impl Flag {
             }
         }
         if mask == Flags::default() {
-            return Err(BadCommand::Fields("at least one of mute, pin and archive".to_owned()));
+            return Err(BadCommand::Fields(
+                "at least one of mute, mute_mentions, pin and archive".to_owned(),
+            ));
         }
         let place = place(self.conversation, self.with, self.group)?;
         Ok(Command::About(place, About::Flag { mask, values }))

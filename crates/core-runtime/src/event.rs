@@ -24,6 +24,9 @@ pub(crate) enum Event {
     Isolations(Vec<iris_worker::Isolation>),
     /// New rate of messages, and new greatest size of groups.
     Limits(iris_worker::Rate, usize),
+    FileQuota(iris_worker::FileQuota),
+    /// Days for which messages are kept.
+    Retention(Option<u32>),
     Format(iris_types::Format),
     SilentCells(std::collections::BTreeSet<iris_types::CellId>),
     Rekey(iris_worker::Rekey),

@@ -163,6 +163,7 @@ impl Core {
             answers: Mutex::default(),
             next_admin: AtomicU64::new(1),
         });
+        shared.edges.raise_format(config.format);
         let isolations = Isolations::read(&config.engine, &shared).map_err(std::io::Error::other)?;
         let mut threads = call_queues::start(&shared, &config.engine, &config.report)?;
         threads.push(spawn("isolations".to_owned(), &config.report, move || isolations.run())?);
@@ -265,9 +266,20 @@ impl Core {
         self.send_to_all_workers(|| Event::Limits(messages, group_members_max));
     }
 
+    /// Replaces the quotas for files.
+    pub fn set_file_quota(&self, quota: iris_worker::FileQuota) {
+        self.send_to_all_workers(|| Event::FileQuota(quota));
+    }
+
+    /// Replaces the number of days for which messages are kept. `None` keeps them for ever.
+    pub fn set_retention(&self, days: Option<u32>) {
+        self.send_to_all_workers(|| Event::Retention(days));
+    }
+
     /// Lets the workers write `format`, which the register `cell` has to name already.
     pub fn raise_format(&self, format: Format) {
         self.send_to_all_workers(|| Event::Format(format));
+        self.shared.edges.raise_format(format);
     }
 
     /// Tells the workers all cells to which no link is open, so that they refuse the reads that need one of them.
@@ -340,6 +352,10 @@ impl CoreLink for Core {
 
     fn room(&self) -> usize {
         self.shared.load_report().room as usize
+    }
+
+    fn format(&self) -> Format {
+        self.shared.edges.format()
     }
 
     fn highest_load(&self) -> Load {

@@ -13,6 +13,7 @@
 #![forbid(unsafe_code)]
 
 pub mod acknowledge;
+mod attributes;
 pub mod authenticate;
 pub mod batch;
 pub mod block_user;
@@ -21,6 +22,7 @@ pub mod client;
 pub mod create_group;
 pub mod drain;
 pub mod entry;
+pub mod files;
 pub mod frame;
 mod framing;
 pub mod hello;

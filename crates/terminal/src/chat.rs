@@ -30,13 +30,15 @@ fn converse(options: Options, settings: &Settings) -> Result<Ended> {
             .start_encrypting(settings.encrypt)
             .wait_for_old_clients(has_person)
             .invitation(invitation)
+            .report_changes(settings.changes || settings.mode != Mode::Json)
+            .fetch_history(settings.mode.is_full_screen() || (settings.mode == Mode::Lines && has_person))
             .connect()
             .await?;
         let plain = client.encryption_mode() != EncryptionMode::EndToEnd;
         let settings = &Settings { plain, ..settings.clone() };
         match settings.mode {
             #[cfg(feature = "tui")]
-            Mode::FullScreen => crate::tui::run(settings, client, events).await,
+            Mode::FullScreen => crate::tui::run(settings, &state_dir, client, events).await,
             Mode::Lines => lines::run(settings, client, events).await,
             Mode::Json => json::run(settings, client, events).await,
             Mode::SignOut => sign_out::run(&settings.device, &state_dir, client, events).await,

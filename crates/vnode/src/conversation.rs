@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use iris_types::keys::KeyEventKind;
 use iris_types::{
-    BodyKind, ConversationId, ErrorCode, KeyEventNumber, MessageId, ReceiptMarkers, Seq, UserId,
+    BodyKind, ConversationId, ErrorCode, KeyEventNumber, MessageId, ReceiptMarkers, Seq, Timer, UserId,
 };
 
 use crate::codec::{Malformed, Reader, put_varint};
@@ -112,6 +112,8 @@ pub struct Conversation {
     pub last_change: ChunkNumber,
     /// `None` if the conversation has no key event.
     pub key_log: Option<Box<KeyLog>>,
+    /// `None` if the conversation has had no files since it was loaded.
+    pub uploads: Option<Box<crate::uploads::Uploads>>,
 }
 
 /// State of a conversation's key log. The key events themselves are only in the tables.
@@ -172,6 +174,7 @@ pub struct Direct {
     /// member has sent none. It saves a lookup when the next message names it as its predecessor.
     pub last_ids: [Option<MessageId>; 2],
     pub members: DirectMembers,
+    pub timer: Timer,
 }
 
 /// Receipt markers and flags of each member of a direct conversation, the one whose name sorts first at index 0.
@@ -193,7 +196,13 @@ impl Conversation {
     /// none.
     #[must_use]
     pub fn new(id: ConversationId, lower: UserId, higher: UserId, last: Seq) -> Self {
-        let direct = Direct { lower, higher, last_ids: [None, None], members: DirectMembers::default() };
+        let direct = Direct {
+            lower,
+            higher,
+            last_ids: [None, None],
+            members: DirectMembers::default(),
+            timer: Timer::OFF,
+        };
         Self::of(id, Members::Direct(direct), last)
     }
 
@@ -207,6 +216,7 @@ impl Conversation {
             uncommitted: VecDeque::new(),
             last_change: ChunkNumber::default(),
             key_log: None,
+            uploads: None,
         }
     }
 

@@ -1,5 +1,6 @@
 /** The page: signs in, starts the client, shows the chats. */
 
+import './load-words.js';
 import { computed, effect, signal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -8,11 +9,13 @@ import { App } from './model/app.js';
 import { followClock } from './model/clock.js';
 import { hasCodeLink, takeCodeLink } from './model/code.js';
 import { labelDevice } from './model/device.js';
+import { followUploads } from './model/files.js';
 import { followProfiles } from './model/freshness.js';
 import { takeAccountLink } from './model/link.js';
 import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
 import { chooseUser, hasLink, reloadSignedOut, signIn, takeSignedOut, type LinkKey } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
+import { t } from './model/words.js';
 import { Welcome } from './ui/account.js';
 import { ApprovalNotice, NotApproved } from './ui/approval.js';
 import { ScannedCode } from './ui/code.js';
@@ -35,7 +38,7 @@ function Root() {
 
 function Loading() {
   return (
-    <main class="screen" aria-label="Starting" aria-busy="true">
+    <main class="screen" aria-label={t('main-starting')} aria-busy="true">
       <Logo size={64} />
     </main>
   );
@@ -83,6 +86,7 @@ async function start(session: Session, profile: Profile, recovery?: LinkKey): Pr
   root.value = <Page app={app} />;
   followNotifications(app);
   followProfiles();
+  followUploads(app);
   // The client has stored the key by then. After a failure the next start deletes it.
   effect(() => void (app.keys.isReady.value && profile.dropInvitationKey(session.user).catch(() => undefined)));
   effect(() => {

@@ -8,12 +8,16 @@
 
 import { IrisError } from './error.js';
 import type { Entry, With } from './events.js';
+import { FILE_STORES, FileStore } from './files/store.js';
 import { decryptKey, encryptKey, makeStorageKey, type StoredKey } from './keys.js';
 import { openEngine, readHeritage, type Heritage } from './layouts.js';
+import { PASSING_EVENTS_MAX } from './limits.js';
 import type { Recognised, Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
-import { answer } from './requests.js';
-import { applyOne, eventOf, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
-import type { FailedSend, KnownSend, StoredEntry, Waiting } from './stores.js';
+import { abort, answer, completion } from './requests.js';
+import { applyOne, eventOf, isRead, isShown, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
+import type { FailedSend, KnownSend, Read, StoredEntry, Waiting } from './stores.js';
+import { scan } from './table.js';
+import type { NamedEvent } from './types.js';
 
 /** The right to write. Each tab that begins to lead takes the next number. */
 interface Leadership {
@@ -21,7 +25,11 @@ interface Leadership {
   storageKey: CryptoKey;
 }
 
+/** Values of keys by their names. Null stands for a deletion. */
+type EncryptedKeys = (readonly [string, StoredKey | null])[];
+
 export class Database {
+  readonly files = new FileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
   readonly #engine: IDBDatabase;
   /** `former` may have ids. */
   #hasFormer = true;
@@ -35,8 +43,8 @@ export class Database {
   }
 
   /** Opens the database of a device. Creates it, or converts one of an earlier release. */
-  static async open(factory: IDBFactory, user: string, device: string, locks?: LockManager): Promise<Database> {
-    const engine = await openEngine(factory, databaseName(user, device), user, locks);
+  static async open(factory: IDBFactory, user: string, device: string, locks?: LockManager, mayUpgrade = true): Promise<Database> {
+    const engine = await openEngine(factory, databaseName(user, device), user, locks, mayUpgrade);
     return new Database(engine, await readHeritage(engine));
   }
 
@@ -109,34 +117,34 @@ export class Database {
 
   /** Applies all operations in order and durably, or none. */
   async apply(operations: readonly StoreOperation[]): Promise<Recognised> {
-    const repeated: number[] = [];
+    const found: Recognised = { repeated: [], kept: [], scans: [], messages: [] };
+    if (operations.every(isRead)) {
+      const transaction = this.#transaction(['former', 'messages', 'timeline'], 'readonly');
+      await Promise.all(operations.map((operation) => read(transaction, operation, found)));
+      return found;
+    }
     const keys = await this.#encrypted(operations);
-    await this.#write((transaction) => {
-      for (const [name, key] of keys) {
-        if (key) transaction.objectStore('keys').put(key, name);
-        else transaction.objectStore('keys').delete(name);
-      }
-      for (const operation of operations) {
-        if (operation.type === 'put_keys' || operation.type === 'find_kept') continue;
-        applyOne(transaction, operation);
-        if (operation.type === 'start_over') this.#hasFormer = true;
-        if (operation.type === 'put_received' && this.#hasFormer) skipFormer(transaction, operation, repeated);
-      }
-    });
-    return { repeated: repeated.sort((one, other) => one - other), kept: await this.#findKept(operations) };
+    // Other transactions do not lock the stores of files, so that texts do not wait for their parts.
+    const erasesFile = operations.some((operation) => operation.type === 'erase' && operation.messages.some(({ file }) => file !== null));
+    await this.#write((transaction) => this.#applyAll(transaction, keys, operations, found), erasesFile ? FILE_STORES : []);
+    return { ...found, repeated: found.repeated.sort((one, other) => one - other) };
   }
 
-  /** Carries out the searches, in a transaction of their own, because a `start_over` moves the messages until its end. */
-  async #findKept(operations: readonly StoreOperation[]): Promise<Undelivered[]> {
-    const keys = operations.filter((operation) => operation.type === 'find_kept').map(keptKey);
-    if (keys.length === 0) return [];
-    const former = this.#store('former');
-    const found = await Promise.all(keys.map((key) => answer<Entry | undefined>(former.get(key))));
-    return found.flatMap((entry) => (entry ? { offset: 0, event: eventOf(entry) } : []));
+  async #applyAll(transaction: IDBTransaction, keys: EncryptedKeys, operations: readonly StoreOperation[], found: Recognised): Promise<void> {
+    for (const [name, key] of keys) {
+      if (key) transaction.objectStore('keys').put(key, name);
+      else transaction.objectStore('keys').delete(name);
+    }
+    for (const operation of operations) {
+      if (operation.type === 'put_keys') continue;
+      await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, operation));
+      if (operation.type === 'start_over') this.#hasFormer = true;
+      if (operation.type === 'put_received' && this.#hasFormer) await skipFormer(transaction, operation, found.repeated);
+    }
   }
 
-  /** Returns the last value that the operations give to each key, encrypted. Null stands for a deletion. */
-  async #encrypted(operations: readonly StoreOperation[]): Promise<(readonly [string, StoredKey | null])[]> {
+  /** Returns the last value that the operations give to each key, encrypted. */
+  async #encrypted(operations: readonly StoreOperation[]): Promise<EncryptedKeys> {
     const storageKey = this.#leadership?.storageKey;
     if (!storageKey) throw replaced();
     const last = new Map(operations.flatMap((operation) => (operation.type === 'put_keys' ? [[operation.name, operation.bytes] as const] : [])));
@@ -154,7 +162,7 @@ export class Database {
     const store = this.#store('messages');
     const found: Entry[] = [];
     await eachBackwards(store.openCursor(range, 'prev'), (message) => {
-      found.push(plain(message));
+      if (isShown(message)) found.push(plain(message));
       return found.length < limit;
     });
     return found.reverse();
@@ -164,7 +172,7 @@ export class Database {
   async receivedBetween(after: number, upTo: number): Promise<StoredEntry[]> {
     if (upTo <= after) return [];
     const index = this.#store('messages').index('offset');
-    return answer<StoredEntry[]>(index.getAll(IDBKeyRange.bound(after, upTo, true, false)));
+    return (await answer<StoredEntry[]>(index.getAll(IDBKeyRange.bound(after, upTo, true, false)))).filter(isShown);
   }
 
   /** Returns the sends that wait for the server, in the order of acceptance. */
@@ -202,6 +210,22 @@ export class Database {
     return answer<KnownSend | undefined>(store.index('key').get(key));
   }
 
+  /** Stores an event of the moment that no application has seen. The oldest make room. */
+  async keepUnseen(event: NamedEvent): Promise<void> {
+    await this.#write((transaction) => {
+      const counters = transaction.objectStore('counters');
+      const request = counters.get('unseen') as IDBRequest<NamedEvent[] | undefined>;
+      request.onsuccess = () => counters.put([...(request.result ?? []), event].slice(-PASSING_EVENTS_MAX), 'unseen');
+    });
+  }
+
+  /** Removes the events of {@link keepUnseen}, and returns them. */
+  async takeUnseen(): Promise<NamedEvent[]> {
+    const unseen = await answer<NamedEvent[] | undefined>(this.#store('counters').get('unseen'));
+    if (unseen) await this.#write((transaction) => transaction.objectStore('counters').delete('unseen'));
+    return unseen ?? [];
+  }
+
   close(): void {
     this.#engine.close();
   }
@@ -211,9 +235,9 @@ export class Database {
   }
 
   /** Throws if the database was deleted, or the browser has closed it. */
-  #transaction(names: readonly string[], mode: IDBTransactionMode): IDBTransaction {
+  #transaction(names: readonly string[], mode: IDBTransactionMode, durability: IDBTransactionDurability = 'strict'): IDBTransaction {
     try {
-      return this.#engine.transaction(names, mode, { durability: 'strict' });
+      return this.#engine.transaction(names, mode, { durability });
     } catch (error) {
       throw new IrisError('database_failed', error instanceof Error ? error.message : String(error));
     }
@@ -223,8 +247,8 @@ export class Database {
    * Fails, and changes nothing, if another tab has begun to lead. A tab that was frozen and wakes late would otherwise use a
    * sender key a second time, because the machine sends nothing before it is stored.
    */
-  async #write(work: (transaction: IDBTransaction) => void): Promise<void> {
-    const transaction = this.#transaction(STORES, 'readwrite');
+  async #write(work: (transaction: IDBTransaction) => unknown, further: readonly string[] = []): Promise<void> {
+    const transaction = this.#transaction([...STORES, ...further], 'readwrite');
     const leader = transaction.objectStore('counters').get('leader') as IDBRequest<number | undefined>;
     let isReplaced = false;
     leader.onsuccess = () => {
@@ -232,24 +256,31 @@ export class Database {
       if (isReplaced) transaction.abort();
     };
     try {
-      work(transaction);
+      await Promise.all([completion(transaction), (async () => work(transaction))()]);
     } catch (error) {
-      transaction.abort();
-      throw error;
+      abort(transaction);
+      throw isReplaced ? replaced() : error;
     }
-    await completion(transaction).catch((error: unknown) => Promise.reject(isReplaced ? replaced() : error));
+  }
+}
+
+/** Carries out a read. Its result takes its place in `found` at once, so that reads may overlap. */
+async function read(transaction: IDBTransaction, operation: Read, found: Recognised): Promise<void> {
+  if (operation.type === 'find_kept') {
+    const entry = await answer<Entry | undefined>(transaction.objectStore('former').get(keptKey(operation)));
+    if (entry) found.kept.push({ offset: 0, event: eventOf(entry) });
+  } else if (operation.type === 'scan') {
+    const at = found.scans.push([]) - 1;
+    found.scans[at] = await scan(transaction.objectStore('timeline'), operation);
+  } else {
+    const at = found.messages.push([]) - 1;
+    const range = operation.after && IDBKeyRange.lowerBound(operation.after, true);
+    found.messages[at] = (await answer<StoredEntry[]>(transaction.objectStore('messages').getAll(range, operation.limit))).map(eventOf);
   }
 }
 
 function replaced(): IrisError {
   return new IrisError('replaced', 'another tab has taken over this device');
-}
-
-function completion(transaction: IDBTransaction): Promise<void> {
-  return new Promise((resolve, reject) => {
-    transaction.oncomplete = () => resolve();
-    transaction.onabort = () => reject(new IrisError('database_failed', transaction.error?.message ?? 'aborted'));
-  });
 }
 
 /** Returns the name of a device's database. */

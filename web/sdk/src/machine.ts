@@ -6,10 +6,14 @@
  */
 
 import type { EncryptionOptions, SendWaits } from './encryption.js';
+import { IrisError } from './error.js';
 import type { Content, Durability, Failed, JsonEvent, Refusal, Sent, Taken, Target, With } from './events.js';
+import type { ChatSummary, SearchBatch, TimelinePage } from './items.js';
 import type { Losses } from './losses.js';
 import type { CannotRead } from './notices.js';
-import initialize, { commands, Machine as Bound } from './wasm/iris_client_web.js';
+import { joinScans, type Scan, type TableChange } from './table.js';
+import type { Outgoing } from './types.js';
+import initialize, { check, commands, Machine as Bound } from './wasm/iris_client_web.js';
 
 /** Kept with a send. */
 export interface SendReference {
@@ -22,7 +26,22 @@ export interface SendReference {
 /** A send that waits because the server cannot encrypt. */
 export type OldServerWaits = Target & Pick<SendWaits, 'outbox_number' | 'reason'> & { name: 'old_server' };
 
-export type MachineEvent = JsonEvent<SendReference> | { send_waits: OldServerWaits } | { cannot_read: CannotRead };
+/** Answers that `JsonEvents` does not have, because released programs may rely on knowing all of its names. */
+export interface LaterAnswers {
+  timeline: TimelinePage;
+  found: SearchBatch;
+  chats: { items: ChatSummary[] };
+  file_ticket: { ticket: string };
+}
+
+export type MachineEvent =
+  | JsonEvent<SendReference>
+  | { [Name in keyof LaterAnswers]: Pick<LaterAnswers, Name> }[keyof LaterAnswers]
+  | { send_waits: OldServerWaits }
+  | { cannot_read: CannotRead };
+
+/** The fields of a command without its conversation, and its name unless that is `send`. */
+export type Given = Pick<Outgoing, 'command' | 'text' | 'reply_to' | 'file' | 'message' | 'emoji' | 'seconds'>;
 
 /** An unsettled send. */
 export type Unsent = Target &
@@ -34,6 +53,10 @@ export type Unsent = Target &
     durability?: Durability;
     /** The server has the message, which waits for another region. */
     queued?: true;
+    /** The command that has made a message whose `kind` and `bytes` only the machine understands. */
+    given?: Given;
+    /** Opaque. */
+    raw?: string;
     ref?: SendReference;
   };
 
@@ -68,16 +91,31 @@ export interface MessageName {
   from: string;
 }
 
-/** The messages of a transaction that the database had before the server was restored. */
+/** A message that was deleted or has expired, and the id of its file. Another message, or none, may be at `seq`. */
+export interface Erased extends MessageName {
+  seq: number;
+  file: string | null;
+}
+
+/** The findings of a transaction: messages that the database had before the server was restored, and the results of reads. */
 export interface Recognised {
   /** Offsets of those that have come again, ascending. */
   repeated: number[];
   /** The results of `find_kept`. Their offsets have no meaning. */
   kept: Undelivered[];
+  /** The rows of each `scan`. */
+  scans: Uint8Array[][];
+  /** The events of each `read_messages`. */
+  messages: MachineEvent[][];
 }
 
 export type StoreOperation =
   | KeyOperation
+  | TableChange
+  | Scan
+  /** Reads the first `limit` messages behind a conversation and `seq`. */
+  | { type: 'read_messages'; after: [string, number] | null; limit: number }
+  | { type: 'erase'; messages: Erased[] }
   | { type: 'put_unsent'; unsent: Unsent }
   | { type: 'settle'; settled: Settled }
   | { type: 'drop_settled'; number: number }
@@ -134,6 +172,8 @@ export type Report =
   | { type: 'stored'; number: number }
   /** The server has the message, which waits for another region. */
   | { type: 'queued'; number: number }
+  /** The answer to the command `file_ticket`. */
+  | { type: 'ticket'; query: number; ticket: string }
   /** The login or the connection was refused. The machine tries again by itself. */
   | { type: 'refused'; error: Refusal }
   /** The server refused the device for good. */
@@ -186,8 +226,14 @@ export function machineCommands(): ReadonlySet<string> {
   return new Set(commands());
 }
 
-export function withEntropy<T>(use: (bytes: Uint8Array) => T): T {
-  const bytes = crypto.getRandomValues(new Uint8Array(ENTROPY_BYTES));
+/** Throws the error with which the machine would refuse the fields of a send. */
+export function checkSend(send: Command): void {
+  const refusal = check(JSON.stringify({ send }));
+  if (refusal !== undefined) throw IrisError.refused(JSON.parse(refusal) as Refusal);
+}
+
+export function withEntropy<T>(use: (bytes: Uint8Array) => T, length = ENTROPY_BYTES): T {
+  const bytes = crypto.getRandomValues(new Uint8Array(length));
   try {
     return use(bytes);
   } finally {
@@ -223,8 +269,16 @@ export class Machine {
     this.#bound.disconnected(now.wall, now.monotonic);
   }
 
-  stored(token: number, { repeated, kept }: Recognised): void {
-    this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept));
+  /** Throws if a row of the timeline is damaged. */
+  stored(token: number, { repeated, kept, scans, messages }: Recognised): void {
+    // Each message is a text of its own, so that a damaged one spoils no other.
+    const texts = messages.map((events) => events.map((event) => JSON.stringify(event)));
+    this.#bound.stored(token, Float64Array.from(repeated), JSON.stringify(kept), joinScans(scans), JSON.stringify(texts));
+  }
+
+  /** Fetches the history of all conversations from now on, one page at a time. */
+  fetchHistory(): void {
+    this.#bound.fetchHistory();
   }
 
   /** Checks a connection that may be dead. */

@@ -3,8 +3,10 @@
  * a program can handle all events. Notices need no confirmation, and do not come again after a restart.
  */
 
-import type { With } from './events.js';
+import type { MessageReference, With } from './events.js';
+import type { Fetching, MessageChange, TimelineChanged } from './items.js';
 import type { BroughtBack, LossEnded, Lost, Repeated } from './losses.js';
+import type { Transfer } from './transfers.js';
 
 /** Users of a conversation whose clients do not encrypt. `reason` is a sentence for the user. */
 export type CannotRead = With & {
@@ -52,6 +54,19 @@ export interface NoticeTypes {
   repeated: Repeated;
   /** The overload level has changed. `Iris.load` has the current one. */
   load: Load;
+  /** Items of a timeline are new, changed or gone. `Iris.timeline` follows these notices. */
+  timeline_changed: TimelineChanged;
+  /** Any timeline may have changed. */
+  timeline_stale: Record<string, never>;
+  edited: MessageChange & { message: MessageReference; text: string };
+  /** `emoji` are now all reactions of `from` to the message. */
+  reaction: MessageChange & { message: MessageReference; emoji: string[] };
+  deleted: MessageChange & { message: MessageReference };
+  timer: MessageChange & { seconds: number | null };
+  /** A page of history was fetched. */
+  fetching: Fetching;
+  /** An upload has begun, made progress, or ended. `Iris.files.uploads` has those that have not ended. */
+  transfer: Transfer;
 }
 
 type NoticeHandlers = { [Name in keyof NoticeTypes]: Set<(notice: NoticeTypes[Name]) => void> };
@@ -66,6 +81,14 @@ export class Notices {
     loss_ended: new Set(),
     repeated: new Set(),
     load: new Set(),
+    timeline_changed: new Set(),
+    timeline_stale: new Set(),
+    edited: new Set(),
+    reaction: new Set(),
+    deleted: new Set(),
+    timer: new Set(),
+    fetching: new Set(),
+    transfer: new Set(),
   };
 
   /** Calls the handler for each notice of that name, until the returned function is called. */

@@ -10,7 +10,7 @@ use crate::encryption::{client_of, done, group, hear, history, say, start, synce
 use crate::support::api::Api;
 use crate::support::{Chat, DevServer, iris, run, write_private};
 
-fn start_old(server: &DevServer, user: &str, device: &str) -> Chat {
+pub(super) fn start_old(server: &DevServer, user: &str, device: &str) -> Chat {
     Chat::spawn(client_of(Command::new(previous()), server, user, device).arg("--json"))
 }
 
@@ -47,7 +47,7 @@ fn talk(devices: &mut [(&str, &mut Chat, &Value)], round: &str) -> Vec<String> {
 }
 
 /// Checks that no device has seen an alarm, an error, a changed identity or a marked message.
-fn assert_calm(chats: &[&Chat]) {
+pub(super) fn assert_calm(chats: &[&Chat]) {
     let is_wrong = |event: &&Value| {
         ["alarm", "error", "identity_changed", "keys_changed"].iter().any(|name| event.get(name).is_some())
             || ["message", "decrypted"].iter().any(|name| event[name]["doubtful"] == true)
@@ -116,6 +116,29 @@ mod long {
             assert_eq!(history(chat, &tea), in_group);
         }
         assert_calm(&[&alice_old, &bob_old, &bob_new, &carol]);
+    }
+
+    #[test]
+    fn old_device_gets_a_gap_for_a_deleted_message_and_raises_no_alarm() {
+        let folder = tempfile::tempdir().unwrap();
+        let server = DevServer::start(&folder.path().join("dev"));
+        let mut alice = synced(start(&server, "alice", "new"));
+        let mut bob = synced(start_old(&server, "bob", "old"));
+        let tea = group(&mut alice, &["bob"]);
+        let mut texts = talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "1");
+        assert_calm(&[&bob]);
+        assert_eq!(bob.quit().1, Some(0));
+
+        let sent = alice.ask("send", json!({"group": tea["group"], "text": "a password"}), "sent");
+        let message = json!({"from": "alice", "id": sent["id"]});
+        alice.ask("delete", json!({"group": tea["group"], "message": message}), "sent");
+        let mut bob = synced(start_old(&server, "bob", "old"));
+        texts.extend(talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "2"));
+        assert!(bob.seen.iter().any(|event| event.get("gap").is_some()), "{:?}", bob.seen);
+        assert_eq!(history(&mut alice, &tea), texts);
+        bob.ask("history", json!({"group": tea["group"], "limit": 100}), "history_end");
+        assert!(bob.seen.iter().all(|event| !event.to_string().contains("a password")));
+        assert_calm(&[&alice, &bob]);
     }
 
     #[test]

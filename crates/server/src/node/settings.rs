@@ -33,11 +33,14 @@ pub(super) async fn follow(
         let Some(settings) = read.filter(|read| *read != applied) else { continue };
         let limits = settings.limits(configured);
         cores.iter().for_each(|core| core.set_limits(limits.messages(), limits.group_members as usize));
+        cores.iter().for_each(|core| core.set_file_quota(limits.file_quota()));
+        cores.iter().for_each(|core| core.set_retention(settings.retention_days()));
         if let Some(EdgeNode { edge, api }) = edge {
             edge.set_login_limits(limits.admission());
             api.apply(&settings);
         }
-        tracing::info!("the organisation's settings are applied: {limits}");
+        let retention = settings.retention_days().map(|days| format!("; days to keep messages: {days}"));
+        tracing::info!("the organisation's settings are applied: {limits}{}", retention.unwrap_or_default());
         applied = settings;
     }
 }

@@ -61,13 +61,14 @@ pub const ENTROPY_INTERVAL_MS: u64 = 60_000;
 /// oldest are dropped, presence and typing first. The number is twice that of the users whose presence a connection can
 /// watch.
 pub const DROPPABLE_EVENTS_MAX: usize = 512;
-/// Maximum number of messages of one conversation that the full-screen terminal client keeps in memory. It requests
-/// older ones again when needed.
-pub const SCREEN_MESSAGES_MAX: usize = 2_000;
+/// Number of items of the open conversation that the full screen holds. Half of them fill the tallest terminal.
+pub const SCREEN_MESSAGES_MAX: usize = 256;
 /// Maximum number of warnings that the full-screen terminal client keeps until the user dismisses them.
 pub const SCREEN_WARNINGS_MAX: usize = 64;
-/// Messages in each page of history that the full-screen terminal client requests.
-pub const SCREEN_PAGE_MAX: u64 = 64;
+/// Maximum number of hits of a search on the full screen.
+pub const SCREEN_HITS_MAX: usize = 200;
+/// Maximum number of previews that the full screen reads before one drawing, so that a long list does not delay keys.
+pub const SCREEN_PREVIEW_READS_MAX: usize = 16;
 /// Maximum number of lines in the input history of the full-screen terminal client.
 pub const SCREEN_LINES_MAX: usize = 100;
 /// Milliseconds between two updates of the screen in the full-screen terminal client.
@@ -78,3 +79,12 @@ pub const CLIENT_CACHE_BYTES: usize = 8 * 1_024 * 1_024;
 pub const CLIENT_READ_BYTES: usize = 64 * 1_024;
 /// Milliseconds that a client has to write its remaining output before it closes the connection.
 pub const DISCONNECT_MS_MAX: u64 = 1_000;
+/// Maximum number of uploads and downloads that wait or run in a client.
+pub const TRANSFERS_MAX: usize = 256;
+/// Maximum time in milliseconds for one request of a transfer. A part of 1 MiB takes that long at 28 kbit/s.
+pub const FILE_REQUEST_MS_MAX: u64 = 300_000;
+/// Maximum number of times that an upload asks which parts the server lacks. The second answer is normally empty. A third
+/// is needed if the server has collected the upload during a long interruption.
+pub const UPLOAD_ROUNDS_MAX: u32 = 3;
+/// Maximum number of names that a download tries in a folder: `a.txt`, `a (2).txt` and so on.
+pub const SAVED_NAMES_MAX: u32 = 1_000;

@@ -57,10 +57,19 @@
 //! 37. home of a user: user, [`crate::home::HomeRow`]
 //! 38. rows of a user: user, rows as in [`crate::move_step`]
 //!
+//! The removal of messages has one:
+//!
+//! 39. row of the purge: 1 if it is dropped, otherwise 0; [`crate::rows::PurgeRow`]
+//!
+//! Files have this one:
+//!
+//! 48. file: key of its row 40, [`rows::FileRow`] behind its length, [`crate::uploads::Uploads`]
+//!
 //! Replay turns events into rows without deciding anything, so it fails only if an event is malformed.
 
 mod authorship;
 mod cells;
+mod files;
 mod key_log;
 mod kind;
 mod message_rows;
@@ -81,11 +90,12 @@ use crate::entry_body::{StoredItem, StoredMessage};
 use crate::forward::Recipient;
 use crate::group::LastSent;
 use crate::message_ids::IdKey;
-use crate::rows::{self, DUE, ListRowKind, PendingWork, UnsentReceipts};
+use crate::rows::{self, DUE, ListRowKind, PendingWork, PurgeRow, UnsentReceipts};
 use crate::stream_ends::StreamProgress;
 
 pub use authorship::Authorship;
 pub use cells::CellEvent;
+pub use files::FileEvent;
 pub use key_log::{KeyEventPiece, KeyLogEvent};
 pub use parked::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
 pub use reader::ChunkReader;
@@ -166,6 +176,7 @@ pub enum Event {
     },
     GroupEntries(GroupEntriesEvent),
     KeyLog(Box<KeyLogEvent>),
+    File(Box<FileEvent>),
     Cell(Box<CellEvent>),
     /// New read marker and flags of a user in a conversation. `row` is an encoded `UserConversation`.
     UserConversation {
@@ -196,6 +207,11 @@ pub enum Event {
     Parked(ParkedEvent),
     Unparked(UnparkedEvent),
     Skipped(SkippedEvent),
+    /// New row of the purge, or its end if it `is_done`.
+    Purge {
+        row: PurgeRow,
+        is_done: bool,
+    },
 }
 
 /// Event that appends a new message to a conversation.
@@ -293,6 +309,7 @@ impl Event {
             Self::Forward { forward, .. } => OVERHEAD_BYTES + forward.len(),
             Self::KeyRow { value, .. } => OVERHEAD_BYTES + value.len(),
             Self::Cell(event) => OVERHEAD_BYTES + event.body_bytes(),
+            Self::File(event) => 2 * OVERHEAD_BYTES + event.uploads.len(),
             Self::KeyLog(event) => 2 * OVERHEAD_BYTES + event.stored_bytes(),
             _ => OVERHEAD_BYTES,
         }
@@ -356,6 +373,7 @@ impl Event {
             Self::GroupEntries(event) => event.rows(rows),
             Self::Cell(event) => event.rows(rows),
             Self::KeyLog(event) => event.rows(rows),
+            Self::File(event) => event.rows(rows),
             Self::UserConversation { user, conversation, row } => {
                 rows.put(
                     Table::ConversationLists,
@@ -378,6 +396,10 @@ impl Event {
             Self::Parked(event) => event.rows(rows),
             Self::Unparked(event) => event.rows(rows),
             Self::Skipped(event) => event.rows(rows),
+            Self::Purge { row, is_done } => {
+                let value: &[u8] = if *is_done { &[] } else { DUE };
+                rows.put(Table::Pending, none, &PendingWork::Purge(*row).key(), value);
+            }
         }
     }
 

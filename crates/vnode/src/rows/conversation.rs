@@ -4,12 +4,13 @@ use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
 use iris_types::{
-    Body, ConversationId, ErrorCode, HistoryEntry, MessageId, ReceiptMarkers, Seq, Timestamp, UserId,
+    Body, ConversationId, ErrorCode, HistoryEntry, MessageId, ReceiptMarkers, Seq, Timer, Timestamp, UserId,
 };
 
 use super::build;
 use crate::codec::{
-    Malformed, Reader, TaggedFields, put_body_without_bytes, put_name, put_sent_at, put_tagged, put_varint,
+    Malformed, Reader, TaggedFields, put_body_without_bytes, put_name, put_sent_at, put_tagged, put_timer,
+    put_varint, read_timer,
 };
 use crate::conversation::{Author, Direct, DirectMember, DirectMembers, Members, Side};
 use crate::group::{Group, GroupInfo, LastSent, Member};
@@ -33,6 +34,7 @@ pub(super) enum Part {
     KeyLog = 6,
     Home = 7,
     MemberHome = 8,
+    Uploads = 12,
 }
 
 #[must_use]
@@ -43,6 +45,13 @@ pub fn message_key(conversation: ConversationId, seq: Seq) -> Bytes {
 pub fn put_message_key(bytes: &mut Vec<u8>, conversation: ConversationId, seq: Seq) {
     bytes.put_slice(&conversation.0);
     bytes.put_u64(seq.0);
+}
+
+/// Returns the conversation and the seq in a key of the table Messages. `None` if the key is malformed.
+#[must_use]
+pub fn split_message_key(key: &[u8]) -> Option<(ConversationId, Seq)> {
+    let (conversation, seq) = key.split_first_chunk::<16>()?;
+    Some((ConversationId(*conversation), Seq(u64::from_be_bytes(seq.try_into().ok()?))))
 }
 
 pub fn put_message_value(
@@ -240,10 +249,11 @@ pub fn direct_members_value(direct: &Direct) -> Bytes {
             put_varint(bytes, side.marks.read.0);
             bytes.put_u8(u8::from(side.blocks) | u8::from(side.was_suspended) << 1);
         }
+        put_timer(bytes, direct.timer);
     })
 }
 
-pub fn read_direct_members(value: Bytes) -> Result<DirectMembers, Malformed> {
+pub fn read_direct_members(value: Bytes) -> Result<(DirectMembers, Timer), Malformed> {
     let mut reader = Reader::new(value, "direct members row");
     let mut side = || {
         let marks = ReceiptMarkers { delivered: reader.seq()?, read: reader.seq()? };
@@ -255,8 +265,7 @@ pub fn read_direct_members(value: Bytes) -> Result<DirectMembers, Malformed> {
         }
     };
     let members = [side()?, side()?];
-    reader.end()?;
-    Ok(members)
+    Ok((members, read_timer(reader.tagged())?))
 }
 
 /// Returns the range of keys of a conversation's rows in the table Conversations. Its messages are in the table
@@ -272,12 +281,13 @@ pub fn conversation_range(conversation: ConversationId) -> Range<Bytes> {
 
 /// Decodes the members and the last seq of a conversation from its rows in the table Conversations, ascending by key.
 /// `names` are the two members of a direct conversation in sorted order, and `None` for a group. They are compared with
-/// the stored names, to detect a collision of conversation ids. The row of the key log is skipped.
+/// the stored names, to detect a collision of conversation ids. The rows of the key log and the uploads are skipped.
 ///
 /// # Errors
 /// [`Malformed`].
 pub fn read_members(rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<(Members, Seq), Malformed> {
-    let mut rows = rows.into_iter().filter(|(key, _)| !is_key_log_key(key)).peekable();
+    let mut rows =
+        rows.into_iter().filter(|(key, _)| !is_key_log_key(key) && !super::is_uploads_key(key)).peekable();
     let mut take = |part: Part| rows.next_if(|(key, _)| key.get(16) == Some(&(part as u8)));
     let head = take(Part::Head).map(|(_, value)| read_conversation(value)).transpose()?;
     let members = take(Part::DirectMembers).map(|(_, value)| read_direct_members(value)).transpose()?;
@@ -291,8 +301,8 @@ pub fn read_members(rows: Vec<Row>, names: Option<[UserId; 2]>) -> Result<(Membe
                 Some(_) => return Err(Malformed("users in a conversation's head")),
             };
             let [lower, higher] = names;
-            let members = members.unwrap_or_default();
-            Ok((Members::Direct(Direct { lower, higher, last_ids: [None, None], members }), last))
+            let (members, timer) = members.unwrap_or_default();
+            Ok((Members::Direct(Direct { lower, higher, last_ids: [None, None], members, timer }), last))
         }
         (None, Some((last, None))) => {
             let group = read_roster(rows.collect())?;
@@ -386,6 +396,7 @@ fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
             | Part::Head
             | Part::DirectMembers
             | Part::KeyLog
+            | Part::Uploads
             | Part::Home
             | Part::MemberHome => {
                 return Err(Malformed("rows of a group"));

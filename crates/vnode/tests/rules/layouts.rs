@@ -1,11 +1,12 @@
 //! Layouts of events, rows and forwards.
 
 use bytes::Bytes;
+use iris_types::files::CreateFile;
 use iris_types::keys::RevocationCause;
 use iris_types::{
-    Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, Fingerprint, Flags,
-    Format, GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy,
-    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timestamp, VnodeId,
+    Audience, Change, ConversationId, ConversationState, ConversationTitle, DeviceLabel, FileId, Fingerprint,
+    Flags, Format, GroupDescription, GroupReceipt, GroupTitle, InboxItem, MembershipStatus, Offset, Policy,
+    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timer, Timestamp, VnodeId,
 };
 use iris_vnode::codec::put_tagged;
 use iris_vnode::conversation::{Direct, DirectMember};
@@ -16,10 +17,10 @@ use iris_vnode::events::{
 };
 use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPeriod};
 use iris_vnode::message_ids::IdKey;
-use iris_vnode::rows::{PendingWork, UnsentReceipts};
+use iris_vnode::rows::{PendingWork, PurgeRow, UnsentReceipts};
 use iris_vnode::{
-    BodyReference, Devices, EntryBody, Event, Forward, Recipient, RevokedDevice, RevokedDevices, Side,
-    StoredItem, StoredMessage, UserConversation, item, rows, settings,
+    BodyReference, ChunkNumber, Conversation, Devices, EntryBody, Event, Forward, Recipient, RevokedDevice,
+    RevokedDevices, Side, StoredItem, StoredMessage, UserConversation, files, item, rows, settings,
 };
 
 use crate::accounts::sample_account;
@@ -92,6 +93,7 @@ pub(crate) fn info() -> GroupInfo {
         policy: Policy::ADMINS_ADD.with(Policy::OPEN_HISTORY),
         created_at: Timestamp(NOW),
         request: [9; 16],
+        timer: Timer::OFF,
     }
 }
 
@@ -127,7 +129,7 @@ fn direct() -> Direct {
         was_suspended: false,
     };
     let members = [side(5, 4, false), side(7, 6, true)];
-    Direct { lower: user("a"), higher: user("b"), last_ids: [None, None], members }
+    Direct { lower: user("a"), higher: user("b"), last_ids: [None, None], members, timer: Timer::OFF }
 }
 
 pub(crate) const SETTINGS: Settings =
@@ -339,6 +341,9 @@ fn stored_layouts_are_unchanged() {
         (Format::AUTHOR_IDS, "author_ids_", crate::message_ids::sample_events()),
         (Format::INVITATION_KEYS, "invitation_", invitation_events()),
         (Format::REVOCATION_CAUSES, "revocation_causes_", revocation_cause_events()),
+        (Format::ATTRIBUTES, "attributes_", crate::attributes::sample_events()),
+        (Format::ATTRIBUTES, "purge_", purge_events()),
+        (Format::FILES, "files_", file_events()),
     ];
     for (format, prefix, events) in cases {
         let mut rows = Vec::new();
@@ -356,6 +361,37 @@ fn stored_layouts_are_unchanged() {
             assert_eq!(found, expected.trim_end(), "{file}: see docs/development/formats.md");
         }
     }
+}
+
+fn purge_rows() -> [PurgeRow; 3] {
+    let id = iris_types::MessageId::from_parts(Timestamp(5), [1; 10]);
+    [
+        PurgeRow::Removal { message: (GROUP, Seq(300)), id, at: Timestamp(9) },
+        PurgeRow::Expiry { day: iris_tables::Window(20_501), period: iris_tables::Window(20_490) },
+        PurgeRow::Retention { before: iris_tables::Window(20_400) },
+    ]
+}
+
+fn purge_events() -> Vec<Event> {
+    [true, false]
+        .into_iter()
+        .flat_map(|is_done| purge_rows().map(|row| Event::Purge { row, is_done }))
+        .collect()
+}
+
+/// Returns the events of two uploads, of which the first gets a message and the second is released.
+fn file_events() -> Vec<Event> {
+    let mut conversation = Conversation::new(ConversationId([3; 16]), user("a"), user("b"), Seq(7));
+    let now = Timestamp(NOW);
+    let chunk = ChunkNumber::default();
+    let [first, second] = [5, 6].map(|number| {
+        let request =
+            CreateFile { target: user("b").into(), file: FileId::from_bytes([number; 16]), size: 300 };
+        files::create(&mut conversation, &user("a"), &request, now, chunk)
+    });
+    let bound = files::bind(&mut conversation, &user("a"), first.stored.file, now, chunk).unwrap();
+    let released = files::release(&mut conversation, second.stored, 300, chunk);
+    [first, second, bound, released].map(Event::from).into()
 }
 
 fn revocation_cause_events() -> Vec<Event> {
@@ -397,7 +433,7 @@ fn encoded_rows_decode_to_the_same_values() {
         PendingWork::Dropped(user("a")),
         PendingWork::Move(user("a")),
     ];
-    for pending in work {
+    for pending in work.into_iter().chain(purge_rows().map(PendingWork::Purge)) {
         assert_eq!(PendingWork::read(&pending.key()), Ok(pending));
     }
     for key in [&b""[..], b"\x01", b"\x03a\x00", b"\x04", b"\x07a"] {
@@ -409,7 +445,10 @@ fn encoded_rows_decode_to_the_same_values() {
     assert_eq!(GroupInfo::decode(info().encode()), Ok(info()));
     assert_eq!(UserConversation::decode(user_conversation().encode()), Ok(user_conversation()));
     assert_eq!(settings::decode(settings::encode(SETTINGS)), Ok(SETTINGS));
-    assert_eq!(rows::read_direct_members(rows::direct_members_value(&direct())), Ok(direct().members));
+    assert_eq!(
+        rows::read_direct_members(rows::direct_members_value(&direct())),
+        Ok((direct().members, Timer::OFF))
+    );
     assert_eq!(rows::split_inbox_key(&key), Some((&b"a"[..], Offset(9))));
     for part in [rows::ListRowKind::LastMessage, rows::ListRowKind::UserConversation] {
         let key = rows::list_key(&user("a"), GROUP, part);
@@ -422,7 +461,7 @@ fn encoded_rows_decode_to_the_same_values() {
 fn rows_with_a_field_of_a_newer_version_are_refused() {
     let newer = |row: Bytes| {
         let mut bytes = row.to_vec();
-        put_tagged(&mut bytes, 1, &[1]);
+        put_tagged(&mut bytes, 99, &[1]);
         Bytes::from(bytes)
     };
     let item = |item: &StoredItem| item::decode(newer(item::encode(item)), &user("a")).is_err();

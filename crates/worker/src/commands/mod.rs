@@ -6,6 +6,7 @@ pub(crate) mod queue;
 pub(crate) mod recipients;
 pub(crate) mod run;
 
+use iris_types::files::{CreateFile, OpenFile};
 use iris_types::keys::{PutKeyEvent, PutKeyEventPart, ReadKeyEvent, ReadKeyLog};
 use iris_types::request::{
     BlockUser, ConnectionId, Login, ReadHistory, ReadReceipts, ReadRoster, Registration, Request, RequestId,
@@ -17,10 +18,12 @@ use iris_types::{
 };
 use iris_vnode::Author;
 use iris_vnode::message_ids::IdUse;
+use iris_vnode::removal::RemovalTarget;
 
 use crate::admin::{AdminCommand, AdminId};
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, ReplyTo, WatchPresence};
+use crate::files::state::Collection;
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
 use crate::regions::cells::state::TwinStream;
 
@@ -146,6 +149,8 @@ pub(crate) struct QueuedCommand {
     /// Look-up of the message that the command names as its predecessor: the one that the client sent before. The
     /// result is `true` if the same author has a committed message with that id.
     pub(crate) previous_id: LookupState<bool>,
+    /// Look-up of the messages that the command removes.
+    pub(crate) targets: LookupState<Vec<RemovalTarget>>,
     /// Users who are protected from eviction until the command is decided. `None` until the command is first in the
     /// queue and has to wait.
     pub(crate) pinned: Option<Vec<UserRef>>,
@@ -202,6 +207,10 @@ pub(crate) enum ConversationCommand {
     PutKeyEventPart(Box<PutKeyEventPart>),
     ReadKeyLog(ReadKeyLog),
     ReadKeyEvent(ReadKeyEvent),
+    CreateFile(CreateFile),
+    OpenFile(OpenFile),
+    /// Releases a file if it is no longer needed. Only the collector's command becomes this one.
+    CollectFile(Collection),
 }
 
 impl ConversationCommand {
@@ -224,6 +233,9 @@ impl ConversationCommand {
             Self::PutKeyEventPart(_) => "put_key_event_part",
             Self::ReadKeyLog(_) => "read_key_log",
             Self::ReadKeyEvent(_) => "read_key_event",
+            Self::CreateFile(_) => "create_file",
+            Self::OpenFile(_) => "open_file",
+            Self::CollectFile(_) => "collect_file",
         }
     }
 
@@ -240,6 +252,9 @@ impl ConversationCommand {
             | Self::ReadOverview(_)
             | Self::PutKeyEvent(_)
             | Self::PutKeyEventPart(_)
+            | Self::CreateFile(_)
+            | Self::OpenFile(_)
+            | Self::CollectFile(_)
             | Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_) => false,
         }
@@ -248,7 +263,10 @@ impl ConversationCommand {
     /// Returns `true` if the command may store something in its conversation.
     pub(crate) const fn is_change(&self) -> bool {
         self.needs_author()
-            || matches!(self, Self::MarkSuspended | Self::PutKeyEvent(_) | Self::PutKeyEventPart(_))
+            || matches!(
+                self,
+                Self::MarkSuspended | Self::PutKeyEvent(_) | Self::PutKeyEventPart(_) | Self::CreateFile(_)
+            )
     }
 
     /// Returns the message id by which a retry of the command is recognised. `None` for commands that only read, for
@@ -268,6 +286,9 @@ impl ConversationCommand {
             | Self::ReadOverview(_)
             | Self::PutKeyEvent(_)
             | Self::PutKeyEventPart(_)
+            | Self::CreateFile(_)
+            | Self::OpenFile(_)
+            | Self::CollectFile(_)
             | Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_) => None,
         }

@@ -24,6 +24,9 @@ use crate::defects::Decision;
 use crate::delivery::streams::has_stream_capacity;
 use crate::delivery::unreadable::rows_failed;
 use crate::ephemeral::ReplyTo;
+use crate::files::collect_file::run_collect_file;
+use crate::files::create_file::decide_create_file;
+use crate::files::open_file::run_open_file;
 use crate::key_log::put::{decide_key_event, decide_part};
 use crate::key_log::read::{run_read_key_event, run_read_key_log};
 use crate::memory::conversations::Participants;
@@ -33,6 +36,8 @@ use crate::regions::cells::locations::{Located, locate};
 use crate::regions::cells::queued::refuse_to_sender;
 use crate::regions::cells::requests::{is_queued, pass_to_home};
 use crate::regions::cells::state::TwinStream;
+use crate::removal::cutoff::cutoff;
+use crate::removal::targets::find_targets;
 use crate::requests::block_user::decide_block;
 use crate::requests::change_group::{decide_change, decide_creation, decide_hand_over};
 use crate::requests::read_group::{run_overview, run_read_group};
@@ -176,6 +181,13 @@ fn run_conversation_command(
         ConversationCommand::PutKeyEventPart(put) => decide_part(vnodes, cx, slot, &caller, *put),
         ConversationCommand::ReadKeyLog(read) => run_read_key_log(vnodes, cx, slot, caller, &read),
         ConversationCommand::ReadKeyEvent(read) => run_read_key_event(vnodes, cx, slot, caller, read),
+        ConversationCommand::CreateFile(create) => {
+            decide_create_file(vnodes, cx, slot, &caller, &author, &create)
+        }
+        ConversationCommand::OpenFile(open) => run_open_file(vnodes, cx, slot, caller, &open),
+        ConversationCommand::CollectFile(collection) => {
+            run_collect_file(vnodes, cx, slot, caller, collection)
+        }
     }
 }
 
@@ -248,6 +260,12 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
             Readiness::Waiting
         }
         (LookupResult::Known(accepted), LookupResult::Known(previous_exists)) => {
+            let targets = match accepted.is_none().then(|| find_targets(vnodes, cx, slot)) {
+                None => Vec::new(),
+                Some(LookupResult::Known(targets)) => targets,
+                Some(LookupResult::Waiting) => return Readiness::Waiting,
+                Some(LookupResult::Failed(code)) => return Readiness::Refused(Refusal::new(code)),
+            };
             let unknown = match accepted {
                 Some(_) => LookupResult::Known(false),
                 None => find_unknown_user(vnodes, cx, slot),
@@ -267,6 +285,8 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
                 dedup_horizon,
                 is_device_revoked,
                 has_unknown_user,
+                targets,
+                retention_days: cutoff(cx).retention_days,
                 requires_encryption: cx.config.limits.requires_encryption,
             })
         }

@@ -6,15 +6,17 @@ use bytes::Bytes;
 use iris_tables::{Direction, Table};
 use iris_types::keys::ReadKeyEvent;
 use iris_types::placement::VnodeCount;
-use iris_types::{ConversationId, Offset, UserId, VnodeId};
-use iris_vnode::account::{AuditId, GroupCursor};
+use iris_types::{ConversationId, Offset, RemovedMessage, UserId, VnodeId};
+use iris_vnode::account::{AuditId, FileCursor, GroupCursor};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
+use iris_vnode::removal::RemovalTarget;
 use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
 
 use crate::admin::AdminId;
 use crate::calls::call::Read;
 use crate::commands::Caller;
+use crate::files::state::FileRead;
 use crate::memory::key_queues::KeyRead;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::references::state::Asker;
@@ -73,6 +75,7 @@ pub(crate) enum LoadPurpose {
         is_previous: bool,
         runs_version: u64,
     },
+    Targets(Box<TargetsRead>),
     /// The read gets a message to which a page of an inbox or a conversation list refers. `asker` names this page.
     Message {
         asker: Asker,
@@ -100,7 +103,18 @@ pub(crate) enum LoadPurpose {
     },
 }
 
-/// A page of users, audit entries, settings or groups that an account call asks for.
+/// A read of the messages that a deletion names. The deletion is the command `pending` in the conversation's queue.
+#[derive(Debug)]
+pub(crate) struct TargetsRead {
+    pub(crate) conversation: ConversationKey,
+    pub(crate) pending: u64,
+    /// Messages that were found in memory.
+    pub(crate) found: Vec<RemovalTarget>,
+    /// Messages that are read, in the order of the result.
+    pub(crate) names: Vec<RemovedMessage>,
+}
+
+/// A page of users, audit entries, settings, groups or files that an account call asks for.
 #[derive(Debug)]
 pub(crate) enum Listing {
     Users {
@@ -113,6 +127,11 @@ pub(crate) enum Listing {
     /// Rows of conversations, in which groups are looked for. `count` is the number of all vnodes.
     Groups {
         from: GroupCursor,
+        count: VnodeCount,
+    },
+    /// Rows of files. `count` is the number of all vnodes.
+    Files {
+        from: FileCursor,
         count: VnodeCount,
     },
 }
@@ -151,6 +170,7 @@ pub(crate) enum PageKind {
         may_read: ChunkNumber,
     },
     Conversations(ConversationPageBuilder),
+    File(Box<FileRead>),
     /// `may_read` is as for a history.
     KeyLog {
         read: Box<KeyLogRead>,

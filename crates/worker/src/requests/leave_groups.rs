@@ -14,6 +14,7 @@ use crate::commands::enqueue::{conversation_change, conversation_command};
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::ephemeral::ReplyTo;
+use crate::files::state::Collection;
 use crate::loading::state::Listing;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::change_group::change_group;
@@ -50,6 +51,17 @@ pub(crate) fn run_group_command(
                 let count = cx.config.vnodes;
                 read_listing(vnodes, cx, from.home(count), id, Listing::Groups { from, count });
             }
+        }
+        GroupCommand::ScanFiles { from } => {
+            if let Some(id) = cx.relays.run_for(reply_to) {
+                let count = cx.config.vnodes;
+                read_listing(vnodes, cx, from.home(count), id, Listing::Files { from, count });
+            }
+        }
+        GroupCommand::CollectFile { stored, other } => {
+            let target = other.map_or(Target::Group(stored.conversation), Target::User);
+            let command = ConversationCommand::CollectFile(Collection::of(stored));
+            conversation_command(vnodes, cx, caller, &target, command);
         }
         GroupCommand::Read { group, after } => {
             conversation_command(

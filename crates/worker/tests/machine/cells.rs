@@ -1,8 +1,10 @@
 //! Conversations with members in several cells: queued messages, cut links, and requests that are relayed.
 
+mod files;
 mod homes;
 mod recipients;
 mod regions;
+mod removals;
 
 use iris_types::limits::{ID_AHEAD_MS_MAX, WATCH_LEASE_MS};
 use iris_types::request::{

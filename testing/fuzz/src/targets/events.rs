@@ -7,7 +7,7 @@ use iris_types::keys::{KeyAnswer, KeyEvent, KeyNotice};
 use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, DeviceId, DeviceLabel, Epoch, Fingerprint,
     GroupDescription, GroupTitle, InboxItem, InboxMessage, MembershipStatus, MessageId, Offset, Policy,
-    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timestamp, UserId, VnodeId,
+    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timer, Timestamp, UserId, VnodeId,
 };
 use iris_vnode::devices::{Cursors, Device};
 use iris_vnode::events::{
@@ -69,6 +69,10 @@ fn check(event: &Event) {
         Event::Account { account, .. } => iris_vnode::account::Account::decode(account).map(drop),
         Event::Listed { name, .. } => iris_vnode::account::DisplayName::decode(name).map(drop),
         Event::Setting(_) | Event::KeyRow { .. } => Ok(()),
+        Event::File(event) => {
+            let uploads = iris_vnode::uploads::Uploads::decode(event.uploads.clone());
+            rows::FileRow::decode(event.row.clone()).and(uploads).map(drop)
+        }
         Event::UserKeys { keys, .. } => iris_vnode::user_keys::UserKeys::decode(keys.clone()).map(drop),
         Event::Audited { entry, .. } => iris_vnode::account::AuditEntry::decode(entry).map(drop),
         Event::Group { info: facts, .. } => GroupInfo::decode(facts.clone()).map(drop),
@@ -89,6 +93,7 @@ fn check(event: &Event) {
         | Event::Stream { .. }
         | Event::LastSent { .. }
         | Event::Skipped(_)
+        | Event::Purge { .. }
         | Event::ForwardApplied { .. } => Ok(()),
     };
 }
@@ -165,6 +170,7 @@ fn direct_events() -> Option<Vec<Event>> {
         Event::Stream { destination, last: Position(3), confirmed: Position(3) },
         Event::ForwardApplied { source, position: Position(3) },
         Event::Skipped(SkippedEvent { user: alice.clone(), up_to: Offset(12) }),
+        Event::Purge { row: rows::PurgeRow::Retention { before: <_>::default() }, is_done: false },
         Event::Devices { user: alice.clone(), devices: Devices::default().encode() },
         Event::Devices { user: alice.clone(), devices: some_devices()?.encode() },
         Event::Cursors { user: alice.clone(), cursors: some_devices()?.encode_cursors() },
@@ -206,6 +212,7 @@ fn group_events() -> Option<Vec<Event>> {
         policy: Policy::ADMINS_ADD,
         created_at: message.sent_at,
         request: [6; 16],
+        timer: Timer::OFF,
     };
     let memberships = vec![
         MembershipPeriod { first: Seq(1), last: Some(Seq(2)) },

@@ -1,8 +1,10 @@
 /** Names of people as they are typed: with other capitals, blanks around them, or in wide letters. */
 
+import { t } from './words.js';
+
 /** What the protocol calls a name. */
 const NAME = /^[A-Za-z0-9._@+-]{1,64}$/;
-export const NAME_RULE = 'Names have 1 to 64 letters, digits or . _ @ + -';
+export const NAME_RULE = t('names-names-1-64-letters');
 
 export function isName(text: unknown): text is string {
   return typeof text === 'string' && NAME.test(text);
@@ -14,6 +16,11 @@ const INVISIBLE = /[\p{Cf}\p{Cc}\p{Z}]/gu;
 /** The text in the one form in which texts are compared. */
 export function fold(text: string): string {
   return text.normalize('NFKC').toLowerCase();
+}
+
+/** Returns a text as the search compares it: without accents and capitals. */
+export function searchable(text: string): string {
+  return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 }
 
 export type Typed =
@@ -52,13 +59,13 @@ export function findPerson(typed: string, known: readonly string[]): Typed {
 export function aboutName(typed: Typed): string {
   switch (typed.is) {
     case 'ambiguous':
-      return `There is more than one: ${typed.users.join(', ')}. Choose one.`;
+      return t('names-there-more-than-one', { users: typed.users.join(', ') });
     case 'searching':
-      return 'Searching…';
+      return t('names-searching');
     case 'nobody':
-      return 'Nobody here has such a name.';
+      return t('nobody-here-has-such');
     case 'unknown':
-      return `You do not know anybody called ${typed.user} yet. Check each letter, also capitals: Iris cannot tell whether there is such a person.`;
+      return t('names-do-not-know-anybody', { user: typed.user });
     default:
       return NAME_RULE;
   }
