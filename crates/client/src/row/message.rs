@@ -42,7 +42,10 @@ pub(crate) fn decode_entry(seq: Seq, row: &[u8], user: &UserId) -> Option<(Histo
         return Some((HistoryEntry { seq, id, from, sent_at, body }, true));
     }
     let mut row = Reader(row.strip_prefix(&[OWN])?);
-    let (id, _to, sent_at, kind) = (row.id()?, row.target()?, row.time()?, BodyKind(row.byte()?));
+    let id = row.id()?;
+    let _to = row.target()?;
+    let sent_at = row.time()?;
+    let kind = BodyKind(row.byte()?);
     Some((HistoryEntry { seq, id, from: user.clone(), sent_at, body: row.body(kind)? }, false))
 }
 

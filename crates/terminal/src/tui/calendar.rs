@@ -50,7 +50,8 @@ impl Calendar {
     /// Returns a short text for the list of conversations: the time of day for today, the weekday for the last six
     /// days, or else the date.
     pub(super) fn short(&self, at: Timestamp) -> String {
-        let (day, today) = (self.day(at), self.day(self.now));
+        let day = self.day(at);
+        let today = self.day(self.now);
         let days = today.since(day).map_or(0, |span| span.get_days());
         match days {
             0 => self.clock(at),
