@@ -1,5 +1,6 @@
 //! Commits the rows by which a vnode hides removed messages, and later purges them.
 
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Attributes, ConversationId, Timestamp, VnodeId};
 use iris_vnode::{Event, StoredMessage};
 
@@ -30,6 +31,9 @@ pub(crate) fn record_delivered(
     vnode: VnodeId,
     message: &StoredMessage,
 ) {
+    if is_planted(Bug::DeliveredRemovalIgnored) {
+        return;
+    }
     record_removals(vnodes, cx, vnode, (message.conversation, message.sent_at), message.body.attributes());
 }
 
