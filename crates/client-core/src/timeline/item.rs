@@ -98,8 +98,12 @@ pub struct Quote {
     pub state: QuoteState,
     /// Beginning of its text, without markers. Empty unless the state is [`QuoteState::Shown`].
     pub text: String,
+    /// The same beginning with its styles and mentions.
+    pub pieces: Vec<Piece>,
     pub file: Option<FileInfo>,
     pub is_edited: bool,
+    /// `true` if somebody else than its author may have written the text.
+    pub is_doubtful: bool,
 }
 
 /// Availability of a quoted message.
@@ -155,8 +159,10 @@ impl Quote {
             key: None,
             state: QuoteState::Missing,
             text: String::new(),
+            pieces: Vec::new(),
             file: None,
             is_edited: false,
+            is_doubtful: false,
         }
     }
 }

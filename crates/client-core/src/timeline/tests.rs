@@ -268,6 +268,22 @@ fn quote_follows_its_original() {
 }
 
 #[test]
+fn quote_keeps_the_mentions_and_the_doubt_of_its_original() {
+    let reply =
+        Content::Message { text: "yes".to_owned(), reply_to: Some(target(1)), file: None, lifetime: None };
+    let long = format!("@bob {} @carol", "ä".repeat(200));
+    let mut doubtful = edit(3, "alice", 1, &long);
+    doubtful.body = Body::new(BodyKind::DOUBTFUL_CONTENT, doubtful.body.bytes().clone()).unwrap();
+    let mut device = Device::with(&[text(1, "lunch?"), content(2, "bob", &reply), doubtful]);
+    let quote = device.items().pop().unwrap().message().unwrap().reply_to.clone().unwrap();
+    let mentions: Vec<_> =
+        quote.pieces.iter().map(|piece| piece.mention.as_ref().map(UserId::as_str)).collect();
+    assert_eq!(mentions, [Some("bob"), None]);
+    assert_eq!(quote.text, format!("@bob {}", "ä".repeat(125)));
+    assert!(quote.is_doubtful);
+}
+
+#[test]
 fn invented_stubs_are_shown_once_and_erase_nothing() {
     let kept = text(1, "kept");
     let quiet = changed(text(6, "six"), |attributes| attributes.quiet = true);

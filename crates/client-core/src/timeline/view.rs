@@ -10,7 +10,7 @@ use super::relations::{Deletion, Relations, Revision};
 use super::rows::{Legibility, Message, is_decrypted, own_key};
 use super::table::Transaction;
 use super::unsent::Unsent;
-use crate::{Content, MessageName, MessageNumber, Reference, mentions, pieces};
+use crate::{Content, MessageName, MessageNumber, Piece, Reference, mentions, pieces};
 
 /// Place of an item: its `seq`, or for an unsent one its outbox number plus [`UNSENT`].
 pub(super) type Position = u128;
@@ -144,12 +144,13 @@ impl<'a> View<'a> {
         let quote = Quote { key: Some(item.key), ..Quote::missing(item.from, item.id) };
         match item.kind {
             ItemKind::Message(message) => {
-                let mut text: String = pieces(&message.text).into_iter().map(|piece| piece.text).collect();
-                text.truncate(text.floor_char_boundary(QUOTE_BYTES_MAX));
+                let pieces = quoted_pieces(&message.text);
                 Quote {
                     state: QuoteState::Shown,
-                    text,
+                    text: pieces.iter().map(|piece| piece.text.as_str()).collect(),
+                    pieces,
                     is_edited: message.is_edited,
+                    is_doubtful: item.is_doubtful,
                     file: message.file,
                     ..quote
                 }
@@ -207,4 +208,20 @@ fn names(
         Reference::Sent { from, id: named } => from == author && Some(*named) == id,
         Reference::Unsent(named) => Some(*named) == number,
     }
+}
+
+/// Returns the first pieces of a text, with at most [`QUOTE_BYTES_MAX`] bytes in all.
+fn quoted_pieces(text: &str) -> Vec<Piece> {
+    let mut quoted = Vec::new();
+    let mut room = QUOTE_BYTES_MAX;
+    for mut piece in pieces(text) {
+        let length = piece.text.len();
+        piece.text.truncate(piece.text.floor_char_boundary(room));
+        quoted.push(piece);
+        if length >= room {
+            break;
+        }
+        room -= length;
+    }
+    quoted
 }

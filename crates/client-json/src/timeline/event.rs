@@ -212,8 +212,10 @@ fn quote_value(quote: &Quote) -> Value {
         .maybe("key", quote.key.as_deref())
         .with("state", state)
         .maybe("text", (quote.state == QuoteState::Shown).then_some(quote.text.as_str()))
+        .with("pieces", quote.pieces.iter().map(piece_value).collect::<Value>())
         .maybe("file", quote.file.as_ref().map(file_value))
         .flag("edited", quote.is_edited)
+        .flag("doubtful", quote.is_doubtful)
         .into()
 }
 

@@ -70,7 +70,8 @@ fn quote_text(quote: &Quote, me: &UserId) -> String {
         _ => t!("quote-missing"),
     };
     let edited = if quote.is_edited { format!(" {}", t!("edited")) } else { String::new() };
-    format!("┌ {}{edited}: {text}", name(&quote.from, me))
+    let doubt = if quote.is_doubtful { format!(" ({})", t!("doubtful")) } else { String::new() };
+    format!("┌ {}{edited}{doubt}: {text}", name(&quote.from, me))
 }
 
 /// Returns the file, the text and the mark of an edit as styled pieces.
