@@ -113,7 +113,10 @@ pub enum Output {
 pub struct Arrival {
     pub user: UserId,
     pub conversation: ConversationId,
+    /// Seq of the message or, for a deletion, of the deleted one.
     pub seq: Seq,
+    /// `true` if the message deletes an unread one, whose text a notification may still show.
+    pub is_deletion: bool,
     /// Offset of the message in the user's inbox.
     pub offset: Offset,
     /// Seq of this message if it mentions the user, otherwise 0.
@@ -122,6 +125,14 @@ pub struct Arrival {
     pub with: ConversationTitle,
     /// `true` if a device of the user was connected when the message arrived.
     pub is_user_connected: bool,
+}
+
+impl Arrival {
+    /// Returns `true` if one notification can stand for both. A deletion is shown without a sound, so it stands for no message.
+    #[must_use]
+    pub fn shares_notification(&self, other: &Self) -> bool {
+        self.conversation == other.conversation && self.is_deletion == other.is_deletion
+    }
 }
 
 /// Reason for which a worker stopped.

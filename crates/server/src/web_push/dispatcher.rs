@@ -148,7 +148,11 @@ impl Dispatcher {
     }
 
     fn send(&mut self, attempt: Attempt, mut notification: Notification) {
-        notification.topic = self.topics.choose(attempt.recipient, attempt.arrival.conversation, self.now());
+        // With a topic, a deletion would replace the notification of a message that waits at the push service.
+        if !attempt.arrival.is_deletion {
+            notification.topic =
+                self.topics.choose(attempt.recipient, attempt.arrival.conversation, self.now());
+        }
         let notifier = Arc::clone(&self.notifier);
         self.sending.spawn(async move { (attempt, notifier.send(notification, WEB_PUSH_WAIT_MS_MAX).await) });
     }

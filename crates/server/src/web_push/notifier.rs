@@ -32,12 +32,18 @@ impl Notifier {
         let Arrival { user, conversation, seq, offset, mention, from, with, .. } = arrival.clone();
         let select =
             AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset, mention });
-        let Some(AccountAnswer::Audience(audience)) = self.call(&user, select, API_CALL_MS_MAX).await else {
+        let Some(AccountAnswer::Audience(mut audience)) = self.call(&user, select, API_CALL_MS_MAX).await
+        else {
             self.outcomes.count(Outcome::Dropped);
             self.outcomes.explain("this core", "a user's subscriptions could not be read");
             return Vec::new();
         };
-        let nameless = json!({"user": user.as_str(), "conversation": conversation.to_string(), "unread": audience.unread});
+        let mut nameless = json!({"user": user.as_str(), "conversation": conversation.to_string(), "unread": audience.unread});
+        if arrival.is_deletion {
+            nameless["deleted"] = true.into();
+            // A device that hides names shows no text either.
+            audience.subscribed.retain(|one| !one.subscription.hides_names);
+        }
         let mut named = nameless.clone();
         if audience.subscribed.iter().any(|one| !one.subscription.hides_names) {
             named["from"] = from.as_str().into();

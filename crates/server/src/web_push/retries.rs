@@ -57,8 +57,7 @@ impl Retries {
     pub(super) fn hold(&mut self, attempt: Attempt) -> bool {
         // There was no room for the pause.
         let Some(Pause { attempts, .. }) = self.pauses.get_mut(&attempt.recipient) else { return false };
-        if let Some(same) =
-            attempts.iter_mut().find(|one| one.arrival.conversation == attempt.arrival.conversation)
+        if let Some(same) = attempts.iter_mut().find(|one| one.arrival.shares_notification(&attempt.arrival))
         {
             if attempt.arrival.seq > same.arrival.seq {
                 *same = attempt;
@@ -124,6 +123,7 @@ mod tests {
         let arrival = Arrival {
             conversation: ConversationId([chat; 16]),
             seq: Seq(seq),
+            is_deletion: false,
             offset: Offset(seq),
             mention: Seq::ZERO,
             from: user.clone(),

@@ -40,9 +40,9 @@ impl Schedule {
         let waiting = self.users.entry(user.clone()).or_default();
         let own = &mut waiting.arrivals;
         // The notification of this message may take the place of those before it, so it keeps their mention.
-        let earlier = own.iter().filter(|(_, one)| one.conversation == arrival.conversation);
+        let earlier = own.iter().filter(|(_, one)| one.shares_notification(&arrival));
         arrival.mention = earlier.fold(arrival.mention, |mention, (_, one)| mention.max(one.mention));
-        let replaced = (0..own.len()).filter(|at| own[*at].1.conversation == arrival.conversation).nth(1);
+        let replaced = (0..own.len()).filter(|at| own[*at].1.shares_notification(&arrival)).nth(1);
         let is_full = replaced.is_none() && own.len() >= ARRIVALS_OF_USER_MAX;
         match replaced.or(is_full.then_some(0)) {
             Some(at) => drop(own.remove(at)),
@@ -74,11 +74,9 @@ impl Schedule {
                 self.users.remove(&user);
                 continue;
             };
-            let newest = due.rfind(|one| one.conversation == first.conversation).unwrap_or(first).clone();
+            let newest = due.rfind(|one| one.shares_notification(first)).unwrap_or(first).clone();
             let before = waiting.arrivals.len();
-            waiting
-                .arrivals
-                .retain(|(_, one)| one.conversation != newest.conversation || one.seq > newest.seq);
+            waiting.arrivals.retain(|(_, one)| !one.shares_notification(&newest) || one.seq > newest.seq);
             (self.arrivals, waiting.timer) = (self.arrivals - (before - waiting.arrivals.len()), None);
             return Some(newest);
         }
@@ -120,6 +118,7 @@ mod tests {
             user,
             conversation,
             seq: Seq(seq),
+            is_deletion: false,
             offset: Offset(seq),
             mention: Seq::ZERO,
             from,
@@ -134,6 +133,20 @@ mod tests {
         schedule.add(Box::new(Arrival { mention: Seq(1), ..*arrival("anna", 0, 1, false) }), Monotonic(0));
         schedule.add(arrival("anna", 0, 2, false), Monotonic(0));
         assert_eq!(schedule.take_due(Monotonic(0)).map(|due| (due.seq, due.mention)), Some((Seq(2), Seq(1))));
+    }
+
+    #[test]
+    fn deletion_and_message_do_not_take_the_place_of_each_other() {
+        let (mut schedule, now) = (Schedule::default(), Monotonic(0));
+        let expected = [(Seq(2), false), (Seq(1), true)];
+        for (seq, is_deletion) in expected {
+            schedule.add(Box::new(Arrival { is_deletion, ..*arrival("anna", 0, seq.0, false) }), now);
+        }
+        for one in expected {
+            let due = schedule.take_due(now).unwrap();
+            assert_eq!((due.seq, due.is_deletion), one);
+            schedule.finish(&due.user, false, now);
+        }
     }
 
     /// Gives anna messages, each as second, chat and seq. Returns the notifications in the same form. Chat 0 is muted.

@@ -24,10 +24,12 @@ pub(crate) fn note_arrival(
 ) {
     let account = user.state.as_ref().and_then(|state| state.account.as_ref());
     if account.is_some_and(|account| account.has_subscriptions()) && is_news(user, message, is_joining) {
+        let deleted = deleted_by(message);
         let arrival = Arrival {
             user: user.user.clone(),
             conversation: message.conversation,
-            seq: message.seq,
+            seq: deleted.unwrap_or(message.seq),
+            is_deletion: deleted.is_some(),
             offset,
             mention: if is_mentioned(user, message) { message.seq } else { Seq::ZERO },
             from: message.from.clone(),
@@ -46,8 +48,17 @@ fn is_news(user: &CachedUser, message: &StoredMessage, is_joining: bool) -> bool
     // This only saves work: the flags are checked again, and loaded if necessary, when the notification is due.
     let known = user.conversations.get(&message.conversation);
     let is_silent = known.is_some_and(|known| is_silenced(&known.state, is_mentioned(user, message)));
-    let is_quiet = message.body.attributes().quiet;
-    message.from != user.user && (is_joining || kind != BodyKind::CHANGE && !is_quiet && !is_silent)
+    let is_told = match deleted_by(message) {
+        Some(deleted) => known.is_none_or(|known| known.state.read < deleted),
+        None => kind != BodyKind::CHANGE && !message.body.attributes().quiet,
+    };
+    message.from != user.user && (is_joining || is_told && !is_silent)
+}
+
+/// Returns the seq of the message that a deletion removes. The others that it names are the edits of that one.
+fn deleted_by(message: &StoredMessage) -> Option<Seq> {
+    let attributes = message.body.attributes();
+    attributes.removes.first().filter(|_| attributes.quiet).map(|removed| removed.seq)
 }
 
 fn is_mentioned(user: &CachedUser, message: &StoredMessage) -> bool {

@@ -2,7 +2,7 @@
 
 use iris_types::limits::SESSION_IDLE_MS_MAX;
 use iris_types::request::{Answer, BlockUser, MarkRead, Request, SetFlags};
-use iris_types::{Flags, Policy, Seq, Target};
+use iris_types::{Flags, Policy, RemovedMessage, Seq, Target};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, Credential, NewSession, NotificationCall, PasswordHash,
     SecretHash, Subscription,
@@ -130,6 +130,30 @@ fn quiet_message_causes_no_notification_and_changes_no_count() {
     world.pass(2_000);
     assert_eq!(world.arrivals, []);
     assert_eq!(selected(&mut world, &arrival), ("de".to_owned(), 1));
+}
+
+#[test]
+fn deletion_is_reported_only_if_its_message_is_unread() {
+    let mut world = subscribed(1);
+    let messages = ["read", "unread"].map(|text| {
+        let send = message(world.id(), "anna", text);
+        world.send_as("ben", send).unwrap()
+    });
+    world.begin_any("anna", Request::MarkRead(MarkRead { target: Target::User(user("ben")), up_to: Seq(1) }));
+    world.run();
+    world.pass(2_000);
+    world.arrivals.clear();
+    for sent in messages {
+        let deletion = with(message(world.id(), "anna", "deletion"), |attributes| {
+            attributes.quiet = true;
+            attributes.removes = vec![RemovedMessage::new(sent.seq, sent.id)];
+        });
+        world.send_as("ben", deletion).unwrap();
+    }
+    world.pass(2_000);
+    let [arrival]: [Arrival; 1] = std::mem::take(&mut world.arrivals).try_into().unwrap();
+    assert_eq!((arrival.seq, arrival.is_deletion), (Seq(2), true));
+    assert_eq!(selected(&mut world, &arrival).0, "de");
 }
 
 #[test]
