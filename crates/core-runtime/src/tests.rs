@@ -9,7 +9,7 @@ use iris_link::{AccountBytes, ToEdge};
 use iris_types::load::Level;
 use iris_types::request::ConnectionId;
 use iris_types::{ConversationId, Offset, Seq};
-use iris_worker::account::{AccountAnswer, AccountRefusal, NotificationCall, SecretHash};
+use iris_worker::account::{AccountAnswer, AccountRefusal, Mention, NotificationCall, SecretHash};
 
 use super::*;
 
@@ -57,8 +57,12 @@ fn edge_cannot_make_the_account_calls_of_operators() {
     let session = ConnectionId { edge: 0, event_loop: 0, slot: 0, generation: 0 };
     let not_allowed = AccountRefusal::Other(iris_types::ErrorCode::NotAllowed.into());
     let conversation = ConversationId([1; 16]);
-    let select =
-        NotificationCall::Select { conversation, seq: Seq(1), offset: Offset(1), mention: Seq::ZERO };
+    let select = NotificationCall::Select {
+        conversation,
+        seq: Seq(1),
+        offset: Offset(1),
+        mention: Mention(Seq::ZERO),
+    };
     for (call, refusal) in [
         (AccountCall::Invite { name: None, link }, not_allowed),
         (AccountCall::Recover { link, maker: None }, not_allowed),

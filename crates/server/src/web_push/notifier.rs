@@ -8,8 +8,8 @@ use iris_types::limits::{API_CALL_MS_MAX, SENDER_NAME_MS_MAX, WEB_PUSH_TEST_WAIT
 use iris_types::{ConversationTitle, UserId};
 use iris_worker::Arrival;
 use iris_worker::account::{
-    AccountAnswer, AccountCall, Audience, NotificationCall, NotificationOutcome as Outcome, Subscriber,
-    Subscription, TestResult,
+    AccountAnswer, AccountCall, Audience, Mention, NotificationCall, NotificationOutcome as Outcome,
+    Subscriber, Subscription, TestResult,
 };
 use serde_json::{Value, json};
 use tokio::sync::oneshot;
@@ -30,6 +30,7 @@ impl Notifier {
     /// Returns a notification for each device that has to be told of a message.
     pub(super) async fn prepare(&self, arrival: &Arrival) -> Vec<Notification> {
         let Arrival { user, conversation, seq, offset, mention, from, with, .. } = arrival.clone();
+        let mention = Mention(mention);
         let select =
             AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset, mention });
         let Some(AccountAnswer::Audience(mut audience)) = self.call(&user, select, API_CALL_MS_MAX).await

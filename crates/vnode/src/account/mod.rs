@@ -37,7 +37,7 @@ pub(crate) use erase::erase;
 pub use files::{FileCursor, ListedFile};
 pub use groups::{GroupCursor, GroupOverview};
 pub use notifications::{
-    Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
+    Audience, Mention, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,
 };
 pub use organisation::{HandleKey, Setting};
 pub use permission::permit;

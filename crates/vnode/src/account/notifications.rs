@@ -21,11 +21,14 @@ pub enum NotificationCall {
     /// edge gets only the results.
     Test { secret: SecretHash },
     /// Reads the subscriptions of the devices that have to be told of the message `seq`, which the inbox has at `offset`.
-    /// `mention` is the seq of the last message up to that one which mentions the user, or 0.
-    Select { conversation: ConversationId, seq: Seq, offset: Offset, mention: Seq },
+    Select { conversation: ConversationId, seq: Seq, offset: Offset, mention: Mention },
     /// Removes a subscription that its push service does not know any more.
     Forget { subscription: Subscription },
 }
+
+/// Seq of the last message that mentions the user, up to the one that is told, or 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Mention(pub Seq);
 
 /// Devices of a user that get a notification or a test.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -150,7 +153,7 @@ impl Audience {
         (state, user): (&UserState, &UserId),
         conversation: &UserConversation,
         (seq, offset): (Seq, Offset),
-        mention: Seq,
+        Mention(mention): Mention,
         now: Timestamp,
     ) -> Self {
         let is_wanted = conversation.read < seq && !is_silenced(conversation, conversation.read < mention);

@@ -1,7 +1,7 @@
 //! Selects the devices that have to be told of a message.
 
 use iris_types::{ConversationId, Offset, Seq};
-use iris_vnode::account::{AccountAnswer, AccountCall, Audience, NotificationCall};
+use iris_vnode::account::{AccountAnswer, AccountCall, Audience, Mention, NotificationCall};
 
 use crate::admin::{AdminAnswer, AdminCommand, AdminId};
 use crate::answers::after_commit;
@@ -18,7 +18,7 @@ pub(crate) fn select_audience(
     cx: &mut Context,
     (slot, id): (UserRef, AdminId),
     (conversation, seq, offset): (ConversationId, Seq, Offset),
-    mention: Seq,
+    mention: Mention,
 ) {
     ensure_user_conversation(vnodes, cx, slot, conversation);
     let Some((user, state)) = vnodes.users.get(slot).and_then(|user| Some((user, user.state.as_ref()?)))

@@ -4,8 +4,8 @@ use iris_types::limits::SESSION_IDLE_MS_MAX;
 use iris_types::request::{Answer, BlockUser, MarkRead, Request, SetFlags};
 use iris_types::{Flags, Policy, RemovedMessage, Seq, Target};
 use iris_vnode::account::{
-    AccountAnswer, AccountCall, AccountRefusal, Credential, NewSession, NotificationCall, PasswordHash,
-    SecretHash, Subscription,
+    AccountAnswer, AccountCall, AccountRefusal, Credential, Mention, NewSession, NotificationCall,
+    PasswordHash, SecretHash, Subscription,
 };
 use iris_worker::{AdminCommand, Arrival, Input};
 
@@ -65,6 +65,7 @@ fn from_ben(world: &mut World) -> Arrival {
 /// Returns the names of the selected devices, joined, and the number of unread messages.
 fn selected(world: &mut World, arrival: &Arrival) -> (String, u32) {
     let Arrival { conversation, seq, offset, mention, .. } = *arrival;
+    let mention = Mention(mention);
     match call(
         world,
         AccountCall::Notifications(NotificationCall::Select { conversation, seq, offset, mention }),

@@ -9,7 +9,7 @@ use iris_types::{Offset, Seq};
 
 use super::Field;
 use crate::account::notifications::{
-    Audience, NotificationCall, NotificationOutcome, Subscriber, TestResult,
+    Audience, Mention, NotificationCall, NotificationOutcome, Subscriber, TestResult,
 };
 use crate::account::state::Subscription;
 use crate::codec::{Malformed, Reader, put_sized, put_varint};
@@ -26,6 +26,14 @@ record!(Audience: user, unread, subscribed, others);
 record!(Subscriber: device, subscription);
 record!(TestResult: device, outcome);
 
+// A mention ends its call, and is left out if there is none, because cores of Iris 0.2 do not know the field.
+value!(
+    Mention,
+    |value, into| if value.0 != Seq::ZERO {
+        value.0.put(into);
+    },
+    |reader| if reader.is_empty() { Ok(Self(Seq::ZERO)) } else { reader.seq().map(Self) }
+);
 variants!(NotificationCall:
     1 Subscribe { secret, subscription },
     2 Unsubscribe { secret },
@@ -35,3 +43,26 @@ variants!(NotificationCall:
     6 Find { secret, endpoint }
 );
 variants!(NotificationOutcome: 1 Sent, 2 Gone, 3 Refused, 4 Unreachable, 5 NotAllowed, 6 Dropped);
+
+#[cfg(test)]
+mod tests {
+    use iris_types::ConversationId;
+
+    use super::*;
+    use crate::account::AccountCall;
+
+    #[test]
+    fn selection_without_a_mention_has_the_released_layout() {
+        for (mention, end) in [(Seq::ZERO, &[1, 2, 3][..]), (Seq(1), &[1, 2, 3, 1][..])] {
+            let call = AccountCall::Notifications(NotificationCall::Select {
+                conversation: ConversationId([1; 16]),
+                seq: Seq(2),
+                offset: Offset(3),
+                mention: Mention(mention),
+            });
+            let bytes = call.encode();
+            assert!(bytes.ends_with(end));
+            assert_eq!(AccountCall::decode(&bytes), Ok(call));
+        }
+    }
+}
