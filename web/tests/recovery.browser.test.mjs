@@ -237,8 +237,6 @@ test('a password of 0.2 is sent once, and an organisation can forbid its wrap', 
   for (const text of [password, 'password-salt', 'old_hash_proof']) assertUnseen(sent, text);
 
   await old.admin('settings', '--set', 'password_recovery=off');
-  const allows = () => fetch('/api/v1/account', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: '{"user":"alice"}' }).then((answer) => answer.json());
-  while ((await page.evaluate(allows)).recovery.allows_password) await page.waitForTimeout(200);
   const invited = await visit(t, await old.admin('invite', '--user', 'zoe'));
   await enter(invited, '[name=password]', PASSWORD);
   await waitForKeys(invited);

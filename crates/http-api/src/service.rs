@@ -11,6 +11,7 @@ use crate::calls::Calls;
 use crate::directory::Directory;
 use crate::host::{Overview, TokenSecrets};
 use crate::passwords::Hasher;
+use crate::settings_reader::SettingsReader;
 use crate::user_handle::HandleKeys;
 
 pub(crate) struct Service {
@@ -22,6 +23,7 @@ pub(crate) struct Service {
     pub(crate) limits: ApiLimits,
     /// Limits of the configuration file, which apply unless the organisation has set others.
     pub(crate) configured: Limits,
+    pub(crate) settings: SettingsReader,
     /// Name of the organisation, as it was a moment ago.
     pub(crate) organisation: std::sync::Mutex<Option<String>>,
     /// Addresses of the server. There are none if it has no name.

@@ -19,6 +19,7 @@ use crate::passwords::Hasher;
 use crate::problem::Problem;
 use crate::routes::{self, respond};
 use crate::service::Service;
+use crate::settings_reader::SettingsReader;
 
 /// Interval at which the number of refused sign-ins is logged.
 const SUMMARY: Duration = Duration::from_secs(60);
@@ -33,6 +34,7 @@ pub struct ApiConfig {
     pub credentials: Arc<dyn TokenSecrets>,
     /// Limits of the configuration file, which apply unless the organisation has set others.
     pub configured: Limits,
+    pub settings: SettingsReader,
     /// `false` if the operator has switched notifications off.
     pub has_notifications: bool,
     pub overview: Box<dyn Overview>,
@@ -42,7 +44,7 @@ pub struct ApiConfig {
 /// Starts the threads of the API, and returns the function that passes requests to them. They end when that function is
 /// dropped.
 pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
-    let ApiConfig { core, answers, credentials, configured, has_notifications, overview, on_failure } =
+    let ApiConfig { core, answers, credentials, configured, settings, has_notifications, overview, on_failure } =
         config;
     let service = Arc::new(Service {
         calls: Calls { core, answers },
@@ -50,6 +52,7 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
         credentials,
         limits: ApiLimits::new(configured.admission()),
         configured,
+        settings,
         organisation: Default::default(),
         addresses: Default::default(),
         allows_password_recovery: true.into(),

@@ -69,6 +69,7 @@ pub(crate) struct AdminSocket {
     pub(crate) recorder: Recorder,
     /// Limits of the configuration file, which apply unless the organisation has set others.
     pub(crate) configured: iris_admin::limits::Limits,
+    pub(crate) settings: iris_http_api::SettingsReader,
     /// Names of the regions, in the order of their cells.
     pub(crate) regions: Vec<String>,
     pub(crate) deployment: Deployment,
@@ -221,7 +222,7 @@ impl AdminSocket {
                 &filter.search(&CoreOperator(&self.core), filter.position()?).await?,
             )?),
             AdminRequest::Organisation(request) => {
-                organisation::act(&self.core, self.configured, request).await
+                organisation::act(&self.core, self.configured, &self.settings, request).await
             }
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::Salvage(request) => {

@@ -29,6 +29,7 @@ use anyhow::{Result, bail};
 use futures_util::future::join3;
 use iris_core_runtime::CoreEvent;
 use iris_edge::{CoreLink, Edge, FailureHandler};
+use iris_http_api::{SettingsReader, SettingsRequests};
 use iris_server_files::wall;
 use iris_worker::StopReason;
 use tokio::sync::mpsc;
@@ -130,7 +131,8 @@ async fn serve(
         None => Links::default(),
     };
     let health = health_of(config, &status, &credentials, &links, core.as_ref());
-    let admin_address = operators::serve(config, &health, core.as_ref()).await?;
+    let (settings, requests) = SettingsReader::channel();
+    let admin_address = operators::serve(config, &health, core.as_ref(), &settings).await?;
     drop(lock);
     if !is_ready(core.is_some(), &links, &mut reported, &mut signals, &credentials).await? {
         return Ok(());
@@ -141,7 +143,7 @@ async fn serve(
             let storage = core.as_ref().map(|core| &core.storage);
             let parts =
                 EdgeParts { plain, storage, connections_max, inboxes, core: to_cores, on_failure, tracer };
-            Some(EdgeNode::start(config, &health, parts)?)
+            Some(EdgeNode::start(config, &health, settings, parts)?)
         }
         None => None,
     };
@@ -152,7 +154,7 @@ async fn serve(
     renewal.map(Renewal::start).transpose()?;
     serving(&addresses).await?;
     announce_start(config, &addresses);
-    let tasks = follow_settings(config, &health, core.as_ref(), edge.as_ref());
+    let tasks = follow_settings(config, &health, core.as_ref(), edge.as_ref(), requests);
     run_until_stopped(&mut reported, &mut signals, &credentials, edge.as_ref(), reporter, tasks).await?;
 
     status.enter(Phase::Draining);
@@ -173,6 +175,7 @@ async fn follow_settings(
     health: &Health,
     core: Option<&CoreNode>,
     edge: Option<&EdgeNode<'_>>,
+    requests: SettingsRequests,
 ) -> Infallible {
     let address = async {
         if let (Some(core), Some(edge)) = (core, edge) {
@@ -185,7 +188,7 @@ async fn follow_settings(
         }
     };
     let ((), (), never) =
-        join3(address, collection, settings::follow(config.limits, &health.cores, edge)).await;
+        join3(address, collection, settings::follow(config.limits, &health.cores, edge, requests)).await;
     never
 }
 

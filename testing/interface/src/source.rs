@@ -8,7 +8,7 @@ use anyhow::Result;
 
 use crate::listing::{Facts, read_text};
 
-/// Lists the paths of the HTTP API, of the pages for operators and of the WebSocket.
+/// Lists the paths of the HTTP API, of the pages for operators, of the WebSocket and of files.
 pub(crate) fn routes(source: &Path) -> Result<Facts> {
     let mut facts = Facts::new();
     for (file, prefix) in
@@ -38,6 +38,21 @@ pub(crate) fn routes(source: &Path) -> Result<Facts> {
         facts.extend(
             code(&text).filter_map(|line| string_after(line, before)).map(|path| format!("GET {path}")),
         );
+    }
+    facts.extend(file_routes(source)?);
+    Ok(facts)
+}
+
+/// Lists the requests for files, from the arms that turn a method and the presence of a part into an action.
+fn file_routes(source: &Path) -> Result<Facts> {
+    let library = read_if_present(&source.join("crates/http/src/lib.rs"))?;
+    let prefix = code(&library).find_map(|line| string_after(line, "pub const FILES_PATH: &str = \""));
+    let Some(prefix) = prefix else { return Ok(Facts::new()) }; // Releases up to 0.2 have no files.
+    let requests = read_text(&source.join("crates/http/src/files.rs"))?;
+    let mut facts = Facts::new();
+    for arm in code(&requests).filter(|line| line.contains("=> (FileAction::")) {
+        let part = if arm.contains(", None)") { "" } else { "/PART" };
+        facts.extend(string_after(arm, "(\"").map(|method| format!("{method} {prefix}FILE{part}")));
     }
     Ok(facts)
 }

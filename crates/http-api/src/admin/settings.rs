@@ -17,5 +17,6 @@ pub(super) async fn change(admin: Admin, Body(change): Body<Change>) -> Result<J
     let work =
         async { admin.ask_directory(call).await.map_err(|refusal| Problem::from(refusal).or_upgrading()) };
     admin.audited(change.action(), work).await?;
+    admin.service.settings.refresh().await;
     read(admin).await
 }

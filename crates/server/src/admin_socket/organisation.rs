@@ -8,6 +8,7 @@ use iris_admin::operator::Operator as _;
 use iris_admin::organisation::{InvalidChange, Settings};
 use iris_admin::ownerless::{self, GroupRefusal};
 use iris_core_runtime::Core;
+use iris_http_api::SettingsReader;
 use iris_types::{ConversationId, ErrorCode, UserId};
 use iris_worker::account::AccountRefusal;
 
@@ -15,7 +16,7 @@ use super::audit::{Unchanged, refused};
 use crate::core_operator::CoreOperator;
 
 /// Carries out a request. `configured` are the limits of this server's configuration file.
-pub(super) async fn act(core: &Core, configured: Limits, request: OrganisationRequest) -> Result<String> {
+pub(super) async fn act(core: &Core, configured: Limits, settings: &SettingsReader, request: OrganisationRequest) -> Result<String> {
     Ok(match request {
         OrganisationRequest::ReadSettings => {
             serde_json::to_string(&Settings::read(&CoreOperator(core)).await?.report(configured))?
@@ -32,6 +33,7 @@ pub(super) async fn act(core: &Core, configured: Limits, request: OrganisationRe
                 }
                 answer => drop(answer?),
             }
+            settings.refresh().await;
             "the settings are changed".to_owned()
         }
         OrganisationRequest::Ownerless { after } => {

@@ -8,7 +8,7 @@ use iris_edge::{
     CoreLink, DrainPace, Edge, EdgeConfig, EdgeInbox, EdgeLink, FailureHandler, RefusalReason, SystemClock,
     WebAddress, WebListener,
 };
-use iris_http_api::{Answers, Api, ApiConfig};
+use iris_http_api::{Answers, Api, ApiConfig, SettingsReader};
 use iris_protocol::Versions;
 use iris_types::traces::Tracer;
 
@@ -76,7 +76,7 @@ pub(super) struct EdgeNode<'a> {
 
 impl<'a> EdgeNode<'a> {
     /// Starts the event loops and the HTTP API. `health` keeps the edge, because its pages show the edge's figures.
-    pub(super) fn start(config: &Config, health: &'a Arc<Health>, parts: EdgeParts<'_>) -> Result<Self> {
+    pub(super) fn start(config: &Config, health: &'a Arc<Health>, settings: SettingsReader, parts: EdgeParts<'_>) -> Result<Self> {
         let EdgeParts { plain, storage, connections_max, inboxes, core, on_failure, tracer } = parts;
         let versions =
             config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));
@@ -91,6 +91,7 @@ impl<'a> EdgeNode<'a> {
             answers: inboxes.api,
             credentials: Arc::clone(&credentials) as _,
             configured: config.limits,
+            settings,
             has_notifications: config.notifications.enabled,
             overview: Box::new(ServerOverview::new(health, node)),
             on_failure: Arc::clone(&on_failure),

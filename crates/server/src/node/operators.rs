@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use anyhow::{Context, Result};
+use iris_http_api::SettingsReader;
 
 use super::core_node::CoreNode;
 use crate::admin_socket::AdminSocket;
@@ -18,7 +19,7 @@ use crate::upgrade::Deployment;
 
 /// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
 /// the pages.
-pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNode>) -> Result<SocketAddr> {
+pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNode>, settings: &SettingsReader) -> Result<SocketAddr> {
     // This precedes the first page, because Prometheus would take a later rise for a new loss.
     if let Some(core) = core {
         health.status.lost_by_repair.store(losses::given_up(&core.storage.engine())?, Ordering::Relaxed);
@@ -33,6 +34,7 @@ pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNo
             engine: storage.engine(),
             recorder: recorder.clone(),
             configured: config.limits,
+            settings: settings.clone(),
             regions: config.regions.iter().map(|region| region.name.clone()).collect(),
             deployment: Deployment::new(config, Arc::clone(&parts.gate)),
             keys: Arc::clone(keys),

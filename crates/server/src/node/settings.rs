@@ -7,23 +7,30 @@ use std::time::Duration;
 use iris_admin::limits::Limits;
 use iris_admin::organisation::Settings;
 use iris_core_runtime::Core;
+use iris_http_api::SettingsRequests;
 use iris_types::limits::SETTINGS_READ_MS;
 use tokio::time::MissedTickBehavior;
 
 use super::edge_node::EdgeNode;
 use crate::core_operator::CoreOperator;
 
-/// Reads the settings again and again, and applies each change. While they cannot be read, the last ones stay in effect.
+/// Reads the settings again and again, and at each request, and applies each change. While they cannot be read, the last
+/// ones stay in effect.
 pub(super) async fn follow(
     configured: Limits,
     cores: &[Arc<Core>],
     edge: Option<&EdgeNode<'_>>,
+    mut requests: SettingsRequests,
 ) -> Infallible {
     let (mut applied, mut ticks) =
         (Settings::default(), tokio::time::interval(Duration::from_millis(SETTINGS_READ_MS)));
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
-        ticks.tick().await;
+        // The end of this round drops the request, which answers it.
+        let _request = tokio::select! {
+            _ = ticks.tick() => None,
+            Some(request) = requests.recv() => Some(request),
+        };
         let read = match (cores.first(), edge) {
             (Some(core), _) => Settings::read(&CoreOperator(core)).await.ok(),
             (None, Some(edge)) => Settings::read(&edge.api).await.ok(),
