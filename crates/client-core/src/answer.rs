@@ -381,6 +381,7 @@ impl ClientCore {
     }
 
     pub(crate) fn fail(&mut self, number: MessageNumber, refusal: Refusal) {
+        let refusal = self.reason_of(number, refusal);
         if self.outbox.is_repeat(number) {
             self.repeat_refused(number, refusal.code);
         } else if let Some(unsent) = self.outbox.settle(number, Outcome::Failed(refusal), &mut self.outputs) {

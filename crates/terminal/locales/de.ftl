@@ -431,6 +431,7 @@ sdk-error-invalid_timer = die Zeit liegt zwischen 1 Stunde und 90 Tagen
 sdk-error-not_supported = das braucht Ende-zu-Ende-Verschlüsselung und einen fertig aktualisierten Server: Sende stattdessen Text
 sdk-error-unknown_message = die Nachricht gibt es nicht, oder sie wurde gelöscht oder ist verschwunden
 sdk-error-too_many_edits = die Nachricht wurde zu oft geändert: Lösche sie und sende eine neue
+sdk-error-upload_gone = der Server hat die hochgeladene Datei verworfen, nach zwei Tagen oder bei einer Wiederherstellung: Sende sie noch einmal
 sdk-error-file_unreadable = die Datei lässt sich nicht lesen ({$detail})
 sdk-error-file_unwritable = die Datei lässt sich nicht schreiben ({$detail})
 sdk-error-file_exists = die Datei gibt es schon, und sie wird nicht überschrieben: Wähle einen anderen Namen oder einen Ordner

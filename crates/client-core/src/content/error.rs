@@ -27,16 +27,19 @@ pub enum ContentError {
     UnknownMessage,
     #[error("a message can be edited {EDITS_MAX} times: delete it, and send a new one")]
     TooManyEdits,
+    #[error("the server has dropped the upload, after two days or in a restore: send the file again")]
+    UploadGone,
 }
 
 impl ContentError {
     /// The errors that end a message of the outbox, with their codes. [`ErrorCode`] cannot grow, so they borrow codes with
     /// which no server that knows content refuses a message.
-    const LATE: [(Self, ErrorCode); 4] = [
+    const LATE: [(Self, ErrorCode); 5] = [
         (Self::OldServer, ErrorCode::UnknownOpcode),
         (Self::NotEncrypted, ErrorCode::UnsupportedVersion),
         (Self::UnknownMessage, ErrorCode::CursorInvalid),
         (Self::TooManyEdits, ErrorCode::TooManyKeys),
+        (Self::UploadGone, ErrorCode::CursorAhead),
     ];
 
     /// Returns the error for which the refusal of a message or of a file's ticket stands. `None` if the refusal means what
@@ -63,6 +66,7 @@ impl ContentError {
             Self::OldServer | Self::NotEncrypted => "not_supported",
             Self::UnknownMessage => "unknown_message",
             Self::TooManyEdits => "too_many_edits",
+            Self::UploadGone => "upload_gone",
         }
     }
 }

@@ -92,6 +92,16 @@ impl ClientCore {
         false
     }
 
+    /// Returns the reason to report for the final refusal of a message. A complete message with a file is invalid only if
+    /// the server no longer has its upload.
+    pub(crate) fn reason_of(&self, number: MessageNumber, refusal: Refusal) -> Refusal {
+        let has_file = || {
+            let unsent = self.outbox.messages().find(|unsent| unsent.number == number);
+            unsent.is_some_and(|unsent| attributes_of(&unsent.body).file.is_some())
+        };
+        if refusal.code == ErrorCode::InvalidBody && has_file() { ContentError::UploadGone.refusal() } else { refusal }
+    }
+
     /// Returns the complete draft for the message `number`.
     fn completed(
         &mut self,

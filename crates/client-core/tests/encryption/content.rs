@@ -206,6 +206,20 @@ fn impossible_change_fails_with_its_reason_and_holds_up_no_text() {
 }
 
 #[test]
+fn file_whose_upload_the_server_has_dropped_fails_with_that_reason_and_holds_up_no_text() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    write(&mut world, ALICE, &to("bob"), "before");
+    let invalid = Refusal::from(ErrorCode::InvalidBody);
+    let file = Draft::message("", None, Some(seal(b"menu").0)).unwrap();
+    for (body, expected) in [(file, ContentError::UploadGone.refusal()), (text("no file"), invalid)] {
+        world.server.refuse_sends.push_back(Some(invalid));
+        assert_eq!(refusal(send(&mut world, ALICE, &to("bob"), body)), expected);
+    }
+    write(&mut world, ALICE, &to("bob"), "after");
+    assert_eq!(history(&mut world, BOB, &to("alice")), ["before", "after"]);
+}
+
+#[test]
 fn history_has_the_latest_texts_and_counts_only_messages_wherever_it_begins() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let [one, two, _] = ["one", "two", "three"].map(|words| write(&mut world, ALICE, &to("bob"), words));

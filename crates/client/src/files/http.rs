@@ -93,6 +93,10 @@ impl FileServer {
         }
     }
 
+    pub(super) fn forget_ticket(&mut self) {
+        self.ticket = None;
+    }
+
     pub(super) async fn report(&mut self, report: Report) {
         // Without the driver this task is about to be aborted.
         let _ = self.reports.send((self.number, report)).await;

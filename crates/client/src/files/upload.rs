@@ -21,6 +21,8 @@ pub(super) async fn upload(
     copy: PathBuf,
 ) -> Result<(), TransferError> {
     for _ in 0..UPLOAD_ROUNDS_MAX {
+        // A ticket outlives an upload that the server drops. A new one begins the upload again in that case.
+        server.forget_ticket();
         let missing = missing_parts(&mut server, &file).await?;
         if missing.is_empty() {
             return Ok(());

@@ -1,7 +1,7 @@
 //! Prints devices, the hits of a search, and the results of messages.
 
 use iris_client::{
-    ContentError, DeviceLabel, DeviceSummary, ErrorCode, Hit, Outcome, SearchBatch, SettledMessage,
+    ContentError, DeviceLabel, DeviceSummary, Hit, Outcome, SearchBatch, SettledMessage,
 };
 use iris_stdio::print_line;
 
@@ -21,9 +21,6 @@ pub(super) fn show_result(settled: &SettledMessage) {
         Outcome::Accepted => print_line!("  ? {}: accepted, and may be lost", settled.to),
         Outcome::Failed(refusal) => match ContentError::of_refusal(refusal) {
             Some(error) => print_line!("! not sent to {}: {error}", settled.to),
-            None if refusal.code == ErrorCode::InvalidBody => {
-                print_line!("! not sent to {}: invalid_body; if it was a file, send that again", settled.to);
-            }
             None => print_line!("! not sent to {}: {}", settled.to, reason(refusal)),
         },
     }
