@@ -44,8 +44,16 @@ pub struct ApiConfig {
 /// Starts the threads of the API, and returns the function that passes requests to them. They end when that function is
 /// dropped.
 pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
-    let ApiConfig { core, answers, credentials, configured, settings, has_notifications, overview, on_failure } =
-        config;
+    let ApiConfig {
+        core,
+        answers,
+        credentials,
+        configured,
+        settings,
+        has_notifications,
+        overview,
+        on_failure,
+    } = config;
     let service = Arc::new(Service {
         calls: Calls { core, answers },
         hasher: Hasher::start()?,

@@ -291,7 +291,6 @@ fn retention_tells_devices_the_end_of_new_messages() {
     server.start();
     let set = ["admin", "settings", "--set", "retention_days=30", "--config"];
     assert_eq!(run(iris().args(set).arg(server.file("iris.toml"))).0, Some(0));
-    server.wait_for_log("days to keep messages: 30", 1);
     let mut anna = server.chat("anna", "phone");
     server.chat("ben", "phone").ask("send", json!({"to": "anna", "text": "for a month"}), "sent");
     let message = anna.wait_for("message");

@@ -1,6 +1,7 @@
 //! Tests of the full-screen mode on a real terminal, with two users.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{Read, Write};
 use std::os::fd::OwnedFd;
@@ -27,7 +28,10 @@ struct Screen {
     /// Settings of the terminal before the program was started.
     before: LocalModes,
     pieces: Receiver<Vec<u8>>,
-    shown: String,
+    /// All that the program has printed.
+    output: Vec<u8>,
+    /// Length of the output up to the end of the text that was last waited for.
+    passed: usize,
 }
 
 impl Screen {
@@ -65,21 +69,33 @@ impl Screen {
                 }
             }
         });
-        Self { child, keys, line, before, pieces, shown: String::new() }
+        Self { child, keys, line, before, pieces, output: Vec::new(), passed: 0 }
     }
 
     /// Waits until the program has printed this text.
     fn wait_for(&mut self, wanted: &str) {
+        let passed = self.passed;
+        let is_it = |window: &[u8]| window == wanted.as_bytes();
+        let find = |output: &[u8]| output.split_at(passed).1.windows(wanted.len()).position(is_it);
+        self.read_until(wanted, |output| find(output).is_some());
+        self.passed += find(&self.output).unwrap() + wanted.len();
+    }
+
+    /// Waits until the screen has this word. The program prints only the cells that change, so the word may never be
+    /// printed in one piece.
+    fn wait_until_visible(&mut self, word: &str) {
+        self.read_until(word, |output| visible(output).contains(word));
+    }
+
+    fn read_until(&mut self, wanted: &str, test: impl Fn(&[u8]) -> bool) {
         let deadline = Instant::now() + PATIENCE;
-        while !self.shown.contains(wanted) {
+        while !test(&self.output) {
             let left = deadline.saturating_duration_since(Instant::now());
             let Ok(piece) = self.pieces.recv_timeout(left) else {
-                panic!("{wanted:?} is not on the screen: {:?}", self.shown);
+                panic!("{wanted:?} is not on the screen: {:?}", String::from_utf8_lossy(&self.output));
             };
-            self.shown.push_str(&String::from_utf8_lossy(&piece));
+            self.output.extend(piece);
         }
-        let at = self.shown.find(wanted).unwrap_or_default();
-        self.shown.drain(..at + wanted.len());
     }
 
     fn type_in(&mut self, text: &str) {
@@ -111,6 +127,25 @@ impl Drop for Screen {
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
+}
+
+/// Returns the characters that are on the screen after this output, row by row. Cells that were never written are left out.
+fn visible(output: &[u8]) -> String {
+    let mut cells = BTreeMap::new();
+    let mut cursor = (1_u32, 1_u32);
+    for sequence in String::from_utf8_lossy(output).split('\u{1b}') {
+        let Some(rest) = sequence.strip_prefix('[') else { continue };
+        let Some(end) = rest.find(|character: char| character.is_ascii_alphabetic()) else { continue };
+        let (command, text) = rest.split_at(end + 1);
+        if let Some((row, column)) = command.strip_suffix('H').and_then(|place| place.split_once(';')) {
+            cursor = (row.parse().unwrap(), column.parse().unwrap());
+        }
+        for character in text.chars() {
+            cells.insert(cursor, character);
+            cursor.1 += 1;
+        }
+    }
+    cells.into_values().collect()
 }
 
 #[test]
@@ -157,20 +192,20 @@ fn files_edits_and_reactions_arrive_and_the_history_opens_in_german_without_a_se
     let mut alice = Screen::start(&server, "alice", "bob");
     alice.wait_for("connected");
     alice.type_in("Zwischenstand\r");
-    bob.wait_for("Zwischenstand");
-    alice.wait_for("✓✓");
+    bob.wait_until_visible("Zwischenstand");
+    alice.wait_until_visible("✓✓");
     alice.type_in("\u{1b}[A!\r");
-    bob.wait_for("(edited)");
+    bob.wait_until_visible("(edited)");
     bob.type_in("/react 🎉\r");
-    alice.wait_for("🎉");
+    alice.wait_until_visible("🎉");
 
     let sent = folder.path().join("plan.bin");
     let saved = folder.path().join("saved.bin");
     std::fs::write(&sent, [7; 70_000]).unwrap();
     alice.type_in(&format!("/file {}\r", sent.display()));
-    bob.wait_for("KiB)");
+    bob.wait_until_visible("KiB)");
     bob.type_in(&format!("/save {}\r", saved.display()));
-    bob.wait_for("Saved");
+    bob.wait_until_visible("Saved");
     assert_eq!(std::fs::read(&saved).unwrap(), [7; 70_000]);
     bob.type_in("/forward carol\r");
     carol.wait_until("message", |message| message["file"]["size"] == 70_000);
@@ -179,9 +214,9 @@ fn files_edits_and_reactions_arrive_and_the_history_opens_in_german_without_a_se
 
     server.kill();
     let mut bob = Screen::start_in(&server, "bob", "alice", "de_DE.UTF-8");
-    bob.wait_for("Zwischenstand!");
+    bob.wait_until_visible("Zwischenstand!");
     bob.type_in("/search zwischen\r");
-    bob.wait_for("Treffer");
+    bob.wait_until_visible("Treffer");
 }
 
 #[test]

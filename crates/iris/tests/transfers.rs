@@ -48,10 +48,11 @@ impl World {
         json!({"to": "bob", "file": {"path": self.path(name)}})
     }
 
-    /// Sends a file from alice to bob. Returns his event `message`.
+    /// Sends a file from alice to bob. Returns his event that has the file, which is `decrypted` if the keys come late.
     fn send(&mut self, fields: Value) -> Value {
         let message = post(&mut self.alice, "alice", "send", fields);
-        event(&mut self.bob, "message", |it| it["id"] == message["id"])
+        let has_file = |it: &Value| it["id"] == message["id"] && it["file"].is_object();
+        self.bob.wait_until_any(&["message", "decrypted"], has_file)
     }
 
     /// Lets bob download the file of a message to `name`. Returns the event `downloaded` or `error`.

@@ -99,7 +99,11 @@ impl ClientCore {
             let unsent = self.outbox.messages().find(|unsent| unsent.number == number);
             unsent.is_some_and(|unsent| attributes_of(&unsent.body).file.is_some())
         };
-        if refusal.code == ErrorCode::InvalidBody && has_file() { ContentError::UploadGone.refusal() } else { refusal }
+        if refusal.code == ErrorCode::InvalidBody && has_file() {
+            ContentError::UploadGone.refusal()
+        } else {
+            refusal
+        }
     }
 
     /// Returns the complete draft for the message `number`.

@@ -143,6 +143,7 @@ fn each_limit_that_is_set_at_one_edge_takes_effect_at_the_other_and_at_the_core(
         [&shown["value"], &shown["default"], &shown["is_set"]],
         [&json!(2), &json!(500), &json!(true)]
     );
+    assert_eq!(one.post(&json!({}), "organisation", json!({})), Ok(json!({"name": "Example Org"})));
     [&cluster.core, &cluster.edges[1]].iter().for_each(|node| node.wait_for_log(APPLIED, 1));
 
     assert_eq!(other.post(&json!({}), "organisation", json!({})), Ok(json!({"name": "Example Org"})));
@@ -161,7 +162,6 @@ fn each_limit_that_is_set_at_one_edge_takes_effect_at_the_other_and_at_the_core(
         shown.contains("group_members = 500 (default") && shown.contains("messages_per_minute = 30 (set"),
         "{shown}"
     );
-    cluster.core.wait_for_log(APPLIED, 2);
     assert!(create_group(&mut anna, "Three", &["ben", "carla"])["group"].is_string());
     assert_eq!(
         one.audit("--action settings")[1],

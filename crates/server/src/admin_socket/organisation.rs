@@ -16,7 +16,12 @@ use super::audit::{Unchanged, refused};
 use crate::core_operator::CoreOperator;
 
 /// Carries out a request. `configured` are the limits of this server's configuration file.
-pub(super) async fn act(core: &Core, configured: Limits, settings: &SettingsReader, request: OrganisationRequest) -> Result<String> {
+pub(super) async fn act(
+    core: &Core,
+    configured: Limits,
+    settings: &SettingsReader,
+    request: OrganisationRequest,
+) -> Result<String> {
     Ok(match request {
         OrganisationRequest::ReadSettings => {
             serde_json::to_string(&Settings::read(&CoreOperator(core)).await?.report(configured))?

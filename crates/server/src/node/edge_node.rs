@@ -76,7 +76,12 @@ pub(super) struct EdgeNode<'a> {
 
 impl<'a> EdgeNode<'a> {
     /// Starts the event loops and the HTTP API. `health` keeps the edge, because its pages show the edge's figures.
-    pub(super) fn start(config: &Config, health: &'a Arc<Health>, settings: SettingsReader, parts: EdgeParts<'_>) -> Result<Self> {
+    pub(super) fn start(
+        config: &Config,
+        health: &'a Arc<Health>,
+        settings: SettingsReader,
+        parts: EdgeParts<'_>,
+    ) -> Result<Self> {
         let EdgeParts { plain, storage, connections_max, inboxes, core, on_failure, tracer } = parts;
         let versions =
             config.server.protocol_versions.iter().fold(0, |bits, version| bits | 1 << (version - 1));

@@ -19,7 +19,12 @@ use crate::upgrade::Deployment;
 
 /// Starts the HTTP pages for operators, and the socket of `iris admin` if the process has a core. Returns the address of
 /// the pages.
-pub(super) async fn serve(config: &Config, health: &Health, core: Option<&CoreNode>, settings: &SettingsReader) -> Result<SocketAddr> {
+pub(super) async fn serve(
+    config: &Config,
+    health: &Health,
+    core: Option<&CoreNode>,
+    settings: &SettingsReader,
+) -> Result<SocketAddr> {
     // This precedes the first page, because Prometheus would take a later rise for a new loss.
     if let Some(core) = core {
         health.status.lost_by_repair.store(losses::given_up(&core.storage.engine())?, Ordering::Relaxed);

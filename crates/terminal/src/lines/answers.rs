@@ -1,8 +1,6 @@
 //! Prints devices, the hits of a search, and the results of messages.
 
-use iris_client::{
-    ContentError, DeviceLabel, DeviceSummary, Hit, Outcome, SearchBatch, SettledMessage,
-};
+use iris_client::{ContentError, DeviceLabel, DeviceSummary, Hit, Outcome, SearchBatch, SettledMessage};
 use iris_stdio::print_line;
 
 use super::text::indented;
