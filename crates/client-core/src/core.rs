@@ -178,10 +178,15 @@ impl ClientCore {
     /// # Errors
     /// [`SendError`] if the message was not accepted.
     pub fn send(&mut self, mut message: NewMessage, now: Now) -> Result<MessageNumber, SendError> {
-        message.body = self.with_lifetime(&message.to, message.body);
+        let fits = self.with_lifetime(&message.to, &message.body).map(|body| message.body = body);
         let new_id = self.link.is_ready().then(|| new_message_id(&self.clock, &mut self.random, now));
         self.typing_users.sent(&message.to);
-        self.outbox.accept(message, new_id, &mut self.outputs)
+        let number = self.outbox.accept(message, new_id, &mut self.outputs)?;
+        // It fails in the store that accepts it, so that no later start sends it, and the application keeps its text.
+        if let Err(error) = fits {
+            self.outbox.settle(number, Outcome::Failed(error.refusal()), &mut self.outputs);
+        }
+        Ok(number)
     }
 
     /// Starts a query. This also works without a connection. The client retries the query until the server answers. The

@@ -35,19 +35,22 @@ impl ClientCore {
         self.encryption.as_ref()?.timers.lifetime(conversation)
     }
 
-    /// Returns the body of a new message with the lifetime of its conversation's timer. A text that leaves no room for the
-    /// lifetime stays as it is, and gets its end from the server.
-    pub(crate) fn with_lifetime(&self, to: &Target, body: Body) -> Body {
+    /// Returns the body of a new message with the lifetime of its conversation's timer.
+    ///
+    /// # Errors
+    /// [`ContentError::TooLong`] if the message leaves no room for the lifetime. Without it, only the server would end it.
+    pub(crate) fn with_lifetime(&self, to: &Target, body: &Body) -> Result<Body, ContentError> {
         if self.encryption.is_none() {
-            return body;
+            return Ok(body.clone());
         }
         let lifetime =
             self.outbox.unsent_timer(to).unwrap_or_else(|| self.timer(to.conversation(&self.config.user)));
-        if lifetime.is_none() {
-            return body;
+        match lifetime.and_then(|_| Content::of(body)) {
+            Some(Content::Message { text, reply_to, file, .. }) => {
+                Draft::new(Content::Message { text, reply_to, file, lifetime }).to_body()
+            }
+            _ => Ok(body.clone()),
         }
-        let Some(Content::Message { text, reply_to, file, .. }) = Content::of(&body) else { return body };
-        Draft::new(Content::Message { text, reply_to, file, lifetime }).to_body().unwrap_or(body)
     }
 
     /// Queues the drafts that wait for the timeline, so that they ask it again.

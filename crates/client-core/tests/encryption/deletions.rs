@@ -1,6 +1,7 @@
 //! Deleted and disappearing messages: stubs in the transcript, timers, and restores of the server.
 
-use iris_client_core::{Alarm, Content, Draft, EncryptionQuery, NewMessage, Reference};
+use iris_client_core::{Alarm, Content, ContentError, Draft, EncryptionQuery, NewMessage, Outcome, Reference};
+use iris_types::limits::BODY_BYTES_MAX;
 use iris_types::{Attributes, GroupChange, Policy, RemovedMessage, Seq, Timer};
 
 use super::chat::*;
@@ -113,6 +114,24 @@ fn signed_lifetime_holds_although_the_server_strips_all_attributes() {
     for at in [ALICE, BOB] {
         assert!(!has_stored(&world, at, "seen in time") && !has_stored(&world, at, "missed"));
     }
+    assert_quiet(&world);
+}
+
+#[test]
+fn text_without_room_for_its_lifetime_fails_and_holds_up_nothing() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let longest = "a".repeat(BODY_BYTES_MAX);
+    assert!(matches!(send(&mut world, ALICE, &to("bob"), text(&longest)), Outcome::Sent { .. }));
+    send(&mut world, ALICE, &to("bob"), Draft::timer(Some(3_600)).unwrap());
+    world.send(ALICE, NewMessage::new(to("bob"), text("before")));
+    let outcome = send(&mut world, ALICE, &to("bob"), text(&longest));
+    assert_eq!(outcome, Outcome::Failed(ContentError::TooLong.refusal()));
+    write(&mut world, ALICE, &to("bob"), "after");
+    world.restart(ALICE);
+    world.calm();
+    let received = details(&world, BOB);
+    let received = Vec::from_iter(received.iter().map(|it| (it.text.as_str(), it.expires_at.is_some())));
+    assert_eq!(received, [(longest.as_str(), false), ("before", true), ("after", true)]);
     assert_quiet(&world);
 }
 
