@@ -12,7 +12,7 @@ use iris_types::{
     Timestamp, UserId,
 };
 
-const KIND: Stored = Stored::new(192, "stored state of a conversation");
+pub(super) const KIND: Stored = Stored::new(192, "stored state of a conversation");
 
 /// A value with a stored layout. Fields follow each other, and collections follow their count.
 pub(super) trait Field: Sized {

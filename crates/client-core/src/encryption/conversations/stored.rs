@@ -19,7 +19,7 @@ use iris_e2ee::{KeyEventHash, Malformed, MlsGroup, Reader, SecretBytes, Writer};
 use iris_types::{Attributes, ConversationId, InboxMessage, KeyEventNumber, Target, Timestamp, UserId};
 
 use super::ciphertext::Ciphertext;
-use super::fields::{Field, decode, encode, put};
+use super::fields::{Field, KIND, decode, encode, put};
 use super::known_roots::KnownRoots;
 use super::state::epoch::Epoch;
 use super::state::known_users::{KnownUser, KnownUsers};
@@ -144,11 +144,17 @@ pub(super) fn encode_waiting(message: &InboxMessage) -> SecretBytes {
     encode(|writer| _ = put(put(writer, message), &attributes))
 }
 
+/// Returns `None` for a damaged value, also if only its attributes are damaged: without them, a timer or an admin's deletion
+/// would count as forged for good. The message stays unreadable in its chat, which fetches it again when it shows it.
 fn decode_waiting(bytes: &[u8]) -> Option<InboxMessage> {
+    let mut reader = Reader::stored(bytes, KIND).ok()?;
+    let mut message: InboxMessage = Field::get(&mut reader).ok()?;
     // Version 0.2 has stored no attributes.
-    let Some((message, attributes)) = decode::<(InboxMessage, Bytes)>(bytes) else { return decode(bytes) };
-    let body = message.body.clone().with_attributes(Attributes::decode(&attributes).unwrap_or_default());
-    Some(InboxMessage { body, ..message })
+    if !reader.rest().is_empty() {
+        let attributes: Bytes = Field::get(&mut reader).ok()?;
+        message.body = message.body.with_attributes(Attributes::decode(&attributes).ok()?);
+    }
+    Some(message)
 }
 
 macro_rules! structs {
@@ -227,5 +233,40 @@ impl Field for Removal {
     fn get(reader: &mut Reader<'_>) -> Result<Self, Malformed> {
         let removal = Self { shown: Field::get(reader)?, logged: Field::get(reader)? };
         bool::get(reader).map(|_| removal)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use iris_types::{Body, BodyKind, ConversationTitle, MessageId, Seq};
+
+    use super::*;
+
+    #[test]
+    fn waiting_message_is_read_with_all_its_attributes_or_not_at_all() {
+        let from = UserId::new("alice").unwrap();
+        let mut message = InboxMessage {
+            conversation: ConversationId([1; 16]),
+            seq: Seq(1),
+            id: MessageId::from_parts(Timestamp(1), [1; 10]),
+            from: from.clone(),
+            with: ConversationTitle::User(from),
+            sent_at: Timestamp(1),
+            body: Body::new(BodyKind::ENCRYPTED, Bytes::from_static(&[0; 64])).unwrap(),
+            origin: None,
+        };
+        let released = encode(|writer| message.put(writer));
+        assert_eq!(decode_waiting(&released).as_ref(), Some(&message));
+
+        let mut attributes = Attributes::new();
+        attributes.expires_at = Some(Timestamp(9));
+        message.body = message.body.with_attributes(attributes.clone());
+        let whole = encode_waiting(&message);
+        assert_eq!(decode_waiting(&whole).unwrap().body.attributes(), &attributes);
+        for length in released.len() + 1..whole.len() {
+            assert_eq!(decode_waiting(&whole[..length]), None, "{length}");
+        }
+        let unknown = encode(|writer| _ = put(put(writer, &message), &Bytes::from_static(&[255, 0, 0])));
+        assert_eq!(decode_waiting(&unknown), None);
     }
 }
