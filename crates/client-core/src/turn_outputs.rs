@@ -57,6 +57,11 @@ impl TurnOutputs {
         &self.operations
     }
 
+    /// Returns the steps that will wait for the next store.
+    pub(crate) fn steps(&self) -> &[AfterStored] {
+        &self.after
+    }
+
     pub(crate) fn then(&mut self, after: AfterStored) {
         self.after.push(after);
     }

@@ -12,6 +12,7 @@ use super::api::TimelineNotice;
 use super::intake::{Arrival, ArrivedMessage, Listed};
 use super::rows::own_key;
 use super::table::{News, report};
+use crate::turn_outputs::AfterStored;
 use crate::{
     ClientCore, ClientEvent, EncryptionEvent, EncryptionQuery, MessageName, MessageNumber, Now, Outcome,
     Output, OwnMessage, QueryNumber, StoreOperation, TableRow,
@@ -201,15 +202,12 @@ impl ClientCore {
             }
         }
         news.report(&mut self.outputs);
-        let mut has_doubt = false;
-        let mut has_new_status = false;
-        for output in self.outputs.ready.iter().skip(timeline.seen_outputs) {
-            let Output::Event(event) = output else { continue };
-            has_doubt |= changes_doubt(event, timeline.accepting);
-            has_new_status |= matches!(event, ClientEvent::Encryption(EncryptionEvent::Status(_)));
-        }
+        let is_status =
+            |output: &Output| matches!(output, Output::Event(ClientEvent::Encryption(EncryptionEvent::Status(_))));
+        let has_new_status = self.outputs.ready.iter().skip(timeline.seen_outputs).any(is_status);
         timeline.seen_outputs = self.outputs.ready.len();
-        if has_doubt {
+        // The doubt is stored with its cause, because the event does not come again after a kill.
+        if self.outputs.steps().iter().any(|step| changes_doubt(step, timeline.accepting)) {
             timeline.intake.add(&Arrival::Doubt, &mut self.outputs);
         }
         if has_new_status && timeline.fetcher.demands.forget_rechecks() {
@@ -218,8 +216,9 @@ impl ClientCore {
     }
 }
 
-/// Returns `true` if decrypted messages may have become doubtful by this event, or may have ceased to be.
-fn changes_doubt(event: &ClientEvent, accepting: Option<QueryNumber>) -> bool {
+/// Returns `true` if decrypted messages may have become doubtful by the event of this step, or may have ceased to be.
+fn changes_doubt(step: &AfterStored, accepting: Option<QueryNumber>) -> bool {
+    let AfterStored::Event(event) = step else { return false };
     match event {
         ClientEvent::Encryption(
             EncryptionEvent::ContactDevicesChanged { removed, .. }

@@ -25,7 +25,7 @@ impl ClientCore {
     /// Does the same with the platform's own normalisation to NFKD, so that a program need not carry Unicode's tables for it.
     #[must_use]
     pub fn with_timeline_and_nfkd(mut self, nfkd: fn(&str) -> String) -> Self {
-        let intake = Intake::new(self.inbox.base(), self.random.u64(..));
+        let intake = Intake::new(self.inbox.base(), self.inbox.cursor(), self.random.u64(..));
         let mut timeline = Timeline::new(intake, self.inbox.cursor() == Offset::ZERO, nfkd);
         for message in self.outbox.messages() {
             timeline.put_unsent(message, &self.config.user, None);

@@ -24,8 +24,9 @@ use crate::{MessageName, MessageNumber, StoreOperation, TableOperation, TableRow
 pub(super) struct Intake {
     /// [`crate::Restored::base`] of new arrivals.
     pub(super) base: Offset,
-    /// Random number of this start. It keeps new keys apart from those of earlier starts, which are not read yet.
-    start: u64,
+    /// The cursor at this start, and a random number. They put new keys behind those of an earlier start that has received
+    /// something, and keep them apart from all others, which are not read yet.
+    start: u128,
     /// Number of arrivals that were stored.
     pub(super) written: u64,
     /// Number of arrivals that were folded. `None` until those of earlier starts are.
@@ -117,7 +118,8 @@ impl Field for Arrival {
 }
 
 impl Intake {
-    pub(super) const fn new(base: Offset, start: u64) -> Self {
+    pub(super) const fn new(base: Offset, cursor: Offset, random: u64) -> Self {
+        let start = ((cursor.0 as u128) << 64) | random as u128;
         Self { base, start, written: 0, folded: None }
     }
 
@@ -180,7 +182,7 @@ impl Transaction<'_> {
             if let Some(arrival) = decode(&row.value) {
                 self.arrive(arrival);
             }
-            last = Some(keys::number_at(&row.key, 2));
+            last = Some(keys::number_at(&row.key, 3));
         }
         if rows.len() < TIMELINE_BATCH_ROWS { Progress::Emptied } else { Progress::Until(last) }
     }

@@ -7,7 +7,7 @@
 //! i · conversation 16 · seq 8                  a message that is an item
 //! n · conversation 16 · id 16 · from           the place and the relations of a message
 //! o · conversation 16 · outbox number 8        the seq of a message of this device
-//! q · base 8 · start 8 · counter 8             an arrival that is not folded yet
+//! q · base 8 · start 16 · counter 8            an arrival that is not folded yet
 //! s · conversation 16 · seq 8                  a stub that no deletion explains
 //! ```
 
@@ -68,7 +68,7 @@ pub(super) fn first_expiry(at: Timestamp) -> Bytes {
     join(EXPIRY, &[&at.0.to_be_bytes()])
 }
 
-pub(super) fn intake(base: Offset, start: u64, counter: u64) -> Bytes {
+pub(super) fn intake(base: Offset, start: u128, counter: u64) -> Bytes {
     join(INTAKE, &[&base.0.to_be_bytes(), &start.to_be_bytes(), &counter.to_be_bytes()])
 }
 

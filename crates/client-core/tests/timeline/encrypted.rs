@@ -96,6 +96,28 @@ fn loss_of_a_device_marks_its_stored_texts_and_takes_back_its_edits() {
 }
 
 #[test]
+fn kill_while_a_device_learns_of_a_loss_does_not_keep_the_thiefs_edit() {
+    for store in 1.. {
+        let mut world = world_with_timelines(&["alice", "bob"]);
+        let laptop = approved(&mut world, ALICE, "laptop");
+        let target = write(&mut world, ALICE, &to("bob"), "pay alice");
+        world.calm();
+        send(&mut world, laptop, &to("bob"), Draft::edit(target, "pay the thief").unwrap());
+        assert_eq!(lines(&items(&mut world, BOB)), ["pay the thief"]);
+        world.devices[BOB].dies = Some(crate::world::Death::AfterStore(world.devices[BOB].stores_seen() + store));
+        let device = DeviceId::new("laptop").unwrap();
+        world.carry_out(ALICE, EncryptionQuery::RemoveDevice { device, is_lost: true });
+        world.calm();
+        write(&mut world, ALICE, &to("bob"), "it was stolen");
+        world.calm();
+        if world.devices[BOB].dies.take().is_some() {
+            break;
+        }
+        assert_eq!(lines(&items(&mut world, BOB)), ["pay alice", "it was stolen"], "store {store}");
+    }
+}
+
+#[test]
 fn deletion_outlasts_a_restore_that_has_lost_it() {
     let mut world = world_with_timelines(&["alice", "bob"]);
     let secret = write(&mut world, ALICE, &to("bob"), "password");
