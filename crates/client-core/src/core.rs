@@ -367,7 +367,8 @@ impl ClientCore {
         self.record_sent(&unsent, sent);
         let decrypted = self.encryption.is_some().then(|| self.encrypted_settled(&unsent, outcome)).flatten();
         let content = Draft::of(&unsent.body).and_then(|draft| draft.to_sent_body());
-        let (to, body) = (unsent.to, content.or(decrypted).unwrap_or(unsent.body));
+        let to = unsent.to;
+        let body = content.or(decrypted).unwrap_or(unsent.body);
         self.conversations.learn(conversation, to.clone());
         let message = OwnMessage { conversation, seq, id, from: self.config.user.clone(), to, sent_at, body };
         self.content_seen(conversation, &message.from, id, &message.body, now);
