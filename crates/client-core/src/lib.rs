@@ -94,6 +94,6 @@ pub use storage::{
 };
 pub use timeline::{
     Anchor, ChatSummary, Hit, Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, SearchBatch, Sending,
-    TimelineNotice, TimelinePage, TimelineQuery,
+    TimelineNotice, TimelinePage, TimelineQuery, current_body, item_key,
 };
 pub use unicode::replace_lone_surrogates;

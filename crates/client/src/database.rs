@@ -4,11 +4,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use iris_client_core::{
-    MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry, is_hidden, is_kept,
+    MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry, current_body, is_hidden, is_kept, item_key,
 };
 use iris_types::limits::{CLIENT_CACHE_BYTES, PAGE_ITEMS_MAX};
 use iris_types::{
-    Body, ConversationId, ConversationSummary, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, UserId,
+    Body, ConversationId, ConversationSummary, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, Timestamp, UserId,
 };
 use redb::{Database as Engine, ReadableDatabase, ReadableTable};
 
@@ -18,7 +18,7 @@ use crate::row::{
     decode_waiting,
 };
 use crate::tables::{
-    COUNTERS, KEYS, MESSAGES, OWNER, READ_MARKS, SETTLED, TARGETS, Tables, UNSENT, UPLOADS, WAITING,
+    COUNTERS, KEYS, MESSAGES, OWNER, READ_MARKS, SETTLED, TARGETS, TIMELINE, Tables, UNSENT, UPLOADS, WAITING,
 };
 use crate::{DatabaseError, EncryptionMode, first_layout};
 
@@ -136,12 +136,14 @@ impl Database {
         }
     }
 
-    /// Returns the body of a conversation's last message, if this device has decrypted or written it. Blocks.
+    /// Returns the present text of a conversation's last message, if this device has decrypted or written it. Blocks.
     ///
     /// The summary has its author and time, but not its `seq`, because edits and reactions may have followed it.
-    pub(crate) fn last_message(&self, summary: &ConversationSummary) -> Result<Option<Body>, DatabaseError> {
+    pub(crate) fn last_message(&self, summary: &ConversationSummary, now: Timestamp) -> Result<Option<Body>, DatabaseError> {
         let ConversationSummary { conversation, last_seq, last, .. } = summary;
-        let messages = self.engine.begin_read()?.open_table(MESSAGES)?;
+        let transaction = self.engine.begin_read()?;
+        let messages = transaction.open_table(MESSAGES)?;
+        let timeline = transaction.open_table(TIMELINE)?;
         for row in
             messages.range((&conversation.0, 0)..=(&conversation.0, last_seq.0))?.rev().take(PAGE_ITEMS_MAX)
         {
@@ -151,7 +153,11 @@ impl Database {
                 && !is_hidden(&entry.body)
             {
                 let is_last = entry.sent_at == last.sent_at && entry.from == last.from;
-                return Ok((is_last && is_kept(entry.body.kind())).then_some(entry.body));
+                if !is_last || !is_kept(entry.body.kind()) {
+                    return Ok(None);
+                }
+                let item = timeline.get(&*item_key(*conversation, entry.seq))?.map(|row| row.value().to_vec());
+                return Ok(current_body(entry, item.as_deref(), now));
             }
         }
         Ok(None)

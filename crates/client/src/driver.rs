@@ -312,7 +312,7 @@ impl Driver {
 
     /// Passes the lists of conversations to the application that have waited for their previews.
     async fn pass_lists(&mut self) -> Result<(), DatabaseError> {
-        for list in self.previews.take_due(&self.database, self.clock.now().monotonic).await? {
+        for list in self.previews.take_due(&self.database, self.clock.now()).await? {
             self.queue.push(Event::Machine(list));
         }
         Ok(())

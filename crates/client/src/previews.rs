@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
-use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionStatus, show};
+use iris_client_core::{ClientEvent, EncryptionEvent, EncryptionStatus, Now};
 use iris_types::limits::{KEY_WAIT_MS_MAX, QUERIES_MAX};
-use iris_types::{BodyKind, ConversationSummary, Monotonic};
+use iris_types::{BodyKind, ConversationSummary, Monotonic, Timestamp};
 
 use crate::DatabaseError;
 use crate::database::Database;
@@ -62,15 +62,15 @@ impl Previews {
     pub(crate) async fn take_due(
         &mut self,
         database: &Arc<Database>,
-        now: Monotonic,
+        now: Now,
     ) -> Result<Vec<ClientEvent>, DatabaseError> {
-        let is_syncing = !self.is_blocked && self.wait_until.is_some_and(|until| now < until);
+        let is_syncing = !self.is_blocked && self.wait_until.is_some_and(|until| now.monotonic < until);
         if self.is_empty() || (is_syncing && self.lists.len() < QUERIES_MAX) {
             return Ok(Vec::new());
         }
         let lists = std::mem::take(&mut self.lists);
         let database = Arc::clone(database);
-        let filled = tokio::task::spawn_blocking(move || fill(lists, &database));
+        let filled = tokio::task::spawn_blocking(move || fill(lists, &database, now.wall));
         filled.await.unwrap_or(Err(DatabaseError::Panicked))
     }
 }
@@ -80,12 +80,11 @@ fn lacks_preview(item: &ConversationSummary) -> bool {
 }
 
 /// Gives the lists the previews of the messages that this device has decrypted or written. Blocks.
-fn fill(mut lists: Vec<ClientEvent>, database: &Database) -> Result<Vec<ClientEvent>, DatabaseError> {
+fn fill(mut lists: Vec<ClientEvent>, database: &Database, now: Timestamp) -> Result<Vec<ClientEvent>, DatabaseError> {
     for list in &mut lists {
         if let ClientEvent::Conversations { items, .. } = list {
             for item in items.iter_mut().filter(|item| lacks_preview(item)) {
-                if let Some(mut body) = database.last_message(item)? {
-                    show(&mut body);
+                if let Some(body) = database.last_message(item, now)? {
                     item.last.kind = body.kind();
                     item.last.text = body.preview();
                 }

@@ -37,7 +37,7 @@ pub(crate) const READ_MARKS: TableDefinition<'_, &[u8], u64> = TableDefinition::
 /// Inbox entries that the application has not processed, by offset.
 pub(crate) const WAITING: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("waiting");
 /// The timeline. Only the client core knows its keys and values.
-const TIMELINE: TableDefinition<'_, &[u8], &[u8]> = TableDefinition::new("timeline");
+pub(crate) const TIMELINE: TableDefinition<'_, &[u8], &[u8]> = TableDefinition::new("timeline");
 /// Files that wait for their upload, by the numbers of their transfers.
 pub(crate) const UPLOADS: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("uploads");
 /// State of the encryption, by name. Only the client core knows the content.

@@ -4,13 +4,14 @@
 //! - `client.rs`, `arrivals.rs`: the connection to the rest of the client. `jobs.rs`: the order of the work.
 //! - `table.rs`, `keys.rs`, `fields.rs`, `rows.rs`, `chat.rs`: the table in the local database.
 //! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`: its changes.
-//! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `facts.rs`: its readers.
+//! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `facts.rs`, `current.rs`: its readers.
 //! - `demand.rs`, `fetcher.rs`, `fetch.rs`: history from the server.
 
 mod api;
 mod arrivals;
 mod chat;
 mod client;
+mod current;
 mod demand;
 mod expiry;
 mod facts;
@@ -34,5 +35,6 @@ mod unsent;
 mod view;
 
 pub use api::{Anchor, ChatSummary, Hit, SearchBatch, TimelineNotice, TimelinePage, TimelineQuery};
+pub use current::{current_body, item_key};
 pub use item::{Item, ItemKind, MessageItem, Quote, QuoteState, Reaction, Sending};
 pub(crate) use jobs::Timeline;

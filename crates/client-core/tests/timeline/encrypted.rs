@@ -1,13 +1,13 @@
 //! Timelines of devices that encrypt: relations, read markers, doubts and restores.
 
-use iris_client_core::{Anchor, ClientEvent, Draft, EncryptionQuery, Item, ItemKind, StoreOperation};
+use iris_client_core::{Anchor, ClientEvent, Draft, EncryptionQuery, Item, ItemKind, StoreOperation, current_body, item_key};
 use iris_types::request::{MarkRead, Request};
 use iris_types::{Body, BodyKind, DeviceId, InboxMessage, Seq};
 
 use super::{lines, whole_page};
 use crate::encryption::chat::{approved, assert_quiet, direct, to, world_of};
 use crate::encryption::content::{ALICE, BOB, send, world_with_timelines, write};
-use crate::world::{World, user};
+use crate::world::{Death, World, user};
 
 /// Returns the items of a device's chat, without the fields that only the sending device has.
 fn items(world: &mut World, at: usize) -> Vec<Item> {
@@ -104,7 +104,7 @@ fn kill_while_a_device_learns_of_a_loss_does_not_keep_the_thiefs_edit() {
         world.calm();
         send(&mut world, laptop, &to("bob"), Draft::edit(target, "pay the thief").unwrap());
         assert_eq!(lines(&items(&mut world, BOB)), ["pay the thief"]);
-        world.devices[BOB].dies = Some(crate::world::Death::AfterStore(world.devices[BOB].stores_seen() + store));
+        world.devices[BOB].dies = Some(Death::AfterStore(world.devices[BOB].stores_seen() + store));
         let device = DeviceId::new("laptop").unwrap();
         world.carry_out(ALICE, EncryptionQuery::RemoveDevice { device, is_lost: true });
         world.calm();
@@ -155,4 +155,25 @@ fn message_that_an_earlier_version_could_not_show_is_fetched_again() {
     world.calm();
     assert_eq!(lines(&items(&mut world, BOB)), ["lunch?", "yes"]);
     assert_quiet(&world);
+}
+
+#[test]
+fn drivers_copy_of_a_message_gets_its_latest_text_and_none_once_it_is_deleted_or_expired() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    send(&mut world, ALICE, &to("bob"), Draft::timer(Some(3_600)).unwrap());
+    let target = write(&mut world, ALICE, &to("bob"), "helo");
+    let entry = world.server.history_of(&user("alice"), &user("bob")).last().unwrap().clone();
+    let current = |world: &World, after_ms: u64| {
+        let key = item_key(direct(), entry.seq);
+        let row = world.devices[BOB].database.timeline().get(&key).cloned().unwrap();
+        let body = current_body(entry.clone(), Some(&row), entry.sent_at.plus_millis(after_ms));
+        body.map(|body| body.as_text().unwrap().to_owned())
+    };
+    send(&mut world, ALICE, &to("bob"), Draft::edit(target.clone(), "hello").unwrap());
+    world.calm();
+    assert_eq!(current(&world, 0).as_deref(), Some("hello"));
+    assert_eq!(current(&world, 3_600_000), None);
+    send(&mut world, ALICE, &to("bob"), Draft::deletion(target).unwrap());
+    world.calm();
+    assert_eq!(current(&world, 0), None);
 }
