@@ -4,11 +4,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use iris_client_core::{
-    MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry, current_body, is_hidden, is_kept, item_key,
+    MessageNumber, Recognised, Restored, StoreOperation, UndeliveredEntry, current_body, is_hidden, is_kept,
+    item_key,
 };
 use iris_types::limits::{CLIENT_CACHE_BYTES, PAGE_ITEMS_MAX};
 use iris_types::{
-    Body, ConversationId, ConversationSummary, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq, Timestamp, UserId,
+    Body, ConversationId, ConversationSummary, Cursor, DeviceId, Fingerprint, InboxItem, Offset, Seq,
+    Timestamp, UserId,
 };
 use redb::{Database as Engine, ReadableDatabase, ReadableTable};
 
@@ -139,7 +141,11 @@ impl Database {
     /// Returns the present text of a conversation's last message, if this device has decrypted or written it. Blocks.
     ///
     /// The summary has its author and time, but not its `seq`, because edits and reactions may have followed it.
-    pub(crate) fn last_message(&self, summary: &ConversationSummary, now: Timestamp) -> Result<Option<Body>, DatabaseError> {
+    pub(crate) fn last_message(
+        &self,
+        summary: &ConversationSummary,
+        now: Timestamp,
+    ) -> Result<Option<Body>, DatabaseError> {
         let ConversationSummary { conversation, last_seq, last, .. } = summary;
         let transaction = self.engine.begin_read()?;
         let messages = transaction.open_table(MESSAGES)?;
@@ -156,7 +162,8 @@ impl Database {
                 if !is_last || !is_kept(entry.body.kind()) {
                     return Ok(None);
                 }
-                let item = timeline.get(&*item_key(*conversation, entry.seq))?.map(|row| row.value().to_vec());
+                let item =
+                    timeline.get(&*item_key(*conversation, entry.seq))?.map(|row| row.value().to_vec());
                 return Ok(current_body(entry, item.as_deref(), now));
             }
         }

@@ -80,7 +80,11 @@ fn lacks_preview(item: &ConversationSummary) -> bool {
 }
 
 /// Gives the lists the previews of the messages that this device has decrypted or written. Blocks.
-fn fill(mut lists: Vec<ClientEvent>, database: &Database, now: Timestamp) -> Result<Vec<ClientEvent>, DatabaseError> {
+fn fill(
+    mut lists: Vec<ClientEvent>,
+    database: &Database,
+    now: Timestamp,
+) -> Result<Vec<ClientEvent>, DatabaseError> {
     for list in &mut lists {
         if let ClientEvent::Conversations { items, .. } = list {
             for item in items.iter_mut().filter(|item| lacks_preview(item)) {

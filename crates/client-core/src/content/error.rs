@@ -9,7 +9,9 @@ use iris_types::{ErrorCode, Refusal};
 pub enum ContentError {
     #[error("a message is empty")]
     Empty,
-    #[error("a message has at most {BODY_BYTES_MAX} bytes, with its thumbnail and lifetime: shorten the text")]
+    #[error(
+        "a message has at most {BODY_BYTES_MAX} bytes, with its thumbnail and lifetime: shorten the text"
+    )]
     TooLong,
     #[error(
         "a user has at most {REACTIONS_MAX} different reactions on a message, of 1 to {REACTION_BYTES_MAX} bytes each"

@@ -202,8 +202,9 @@ impl ClientCore {
             }
         }
         news.report(&mut self.outputs);
-        let is_status =
-            |output: &Output| matches!(output, Output::Event(ClientEvent::Encryption(EncryptionEvent::Status(_))));
+        let is_status = |output: &Output| {
+            matches!(output, Output::Event(ClientEvent::Encryption(EncryptionEvent::Status(_))))
+        };
         let has_new_status = self.outputs.ready.iter().skip(timeline.seen_outputs).any(is_status);
         timeline.seen_outputs = self.outputs.ready.len();
         // The doubt is stored with its cause, because the event does not come again after a kill.

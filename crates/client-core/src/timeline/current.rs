@@ -19,9 +19,11 @@ pub fn item_key(conversation: ConversationId, seq: Seq) -> Bytes {
 /// `row` is missing while the message is not folded.
 #[must_use]
 pub fn current_body(entry: HistoryEntry, row: Option<&[u8]>, now: Timestamp) -> Option<Body> {
-    let folded = row.and_then(decode::<Message>).filter(|it| it.entry.id == entry.id && it.entry.from == entry.from);
+    let folded =
+        row.and_then(decode::<Message>).filter(|it| it.entry.id == entry.id && it.entry.from == entry.from);
     // The row lags behind a message that was decrypted late.
-    let folded = folded.filter(|it| it.is_deleted() || Legibility::of(&it.entry.body) == Legibility::Readable);
+    let folded =
+        folded.filter(|it| it.is_deleted() || Legibility::of(&it.entry.body) == Legibility::Readable);
     let message = folded.unwrap_or_else(|| Message::new(entry, None, 0));
     if message.is_deleted() || message.has_expired(now) {
         return None;

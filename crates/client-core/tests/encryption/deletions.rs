@@ -1,6 +1,8 @@
 //! Deleted and disappearing messages: stubs in the transcript, timers, and restores of the server.
 
-use iris_client_core::{Alarm, Content, ContentError, Draft, EncryptionQuery, NewMessage, Outcome, Reference};
+use iris_client_core::{
+    Alarm, Content, ContentError, Draft, EncryptionQuery, NewMessage, Outcome, Reference,
+};
 use iris_types::limits::BODY_BYTES_MAX;
 use iris_types::{Attributes, GroupChange, Policy, RemovedMessage, Seq, Timer};
 

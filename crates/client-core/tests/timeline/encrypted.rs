@@ -1,6 +1,8 @@
 //! Timelines of devices that encrypt: relations, read markers, doubts and restores.
 
-use iris_client_core::{Anchor, ClientEvent, Draft, EncryptionQuery, Item, ItemKind, StoreOperation, current_body, item_key};
+use iris_client_core::{
+    Anchor, ClientEvent, Draft, EncryptionQuery, Item, ItemKind, StoreOperation, current_body, item_key,
+};
 use iris_types::request::{MarkRead, Request};
 use iris_types::{Body, BodyKind, DeviceId, InboxMessage, Seq};
 

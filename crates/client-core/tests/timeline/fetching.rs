@@ -1,6 +1,7 @@
 //! History from the server: on demand and in the background, with kills, overload, damage and restores.
 
 use iris_client_core::{Anchor, ClientEvent, Reference, TimelineNotice, TimelineQuery};
+use iris_types::request::{MarkRead, Request};
 use iris_types::{ErrorCode, Refusal, Seq};
 
 use super::{
@@ -127,6 +128,80 @@ fn parts_that_the_server_has_lost_are_shown_and_nothing_else_is_left_out() {
         world.restart(BOB);
         assert_eq!(newest(&mut world, 50), numbers(1, 20), "a repaired part comes back");
     }
+}
+
+#[test]
+fn scrolling_in_both_directions_passes_several_lost_parts() {
+    for is_upwards in [true, false] {
+        let mut world = world_with_history(40, 10);
+        world.devices[BOB].core.conversations().unwrap();
+        world.calm();
+        world.server.damaged = Some(31..=33);
+        let upper = whole_page(&mut world, BOB, &alice(), &Anchor::AroundSeq(Seq(30)), 2);
+        assert_eq!(lines(&upper.items), numbers(29, 30));
+        world.server.damaged = Some(4..=6);
+        let start = if is_upwards { Anchor::Latest } else { Anchor::AroundSeq(Seq(1)) };
+        let mut items = whole_page(&mut world, BOB, &alice(), &start, 4).items;
+        loop {
+            let next = if is_upwards {
+                Anchor::Before(items[0].key.clone())
+            } else {
+                Anchor::After(items.last().unwrap().key.clone())
+            };
+            let further = whole_page(&mut world, BOB, &alice(), &next, 4).items;
+            if further.is_empty() {
+                break;
+            }
+            items = if is_upwards { [further, items].concat() } else { [items, further].concat() };
+            assert!(items.len() <= 40, "{:?}", lines(&items));
+        }
+        let lost = || vec!["Lost".to_owned()];
+        assert_eq!(lines(&items), [numbers(1, 3), lost(), numbers(7, 30), lost(), numbers(34, 40)].concat());
+    }
+}
+
+#[test]
+fn messages_that_arrive_behind_a_lost_one_are_shown_also_if_the_history_has_lost_them() {
+    let mut world = world_with_history(10, 10);
+    let alices = world.add("alice", "phone");
+    assert_eq!(newest(&mut world, 50), numbers(1, 10));
+    world.server.fill("alice", "bob", ["11".to_owned()].into_iter());
+    world.server.damaged = Some(11..=12);
+    for words in ["12", "13"] {
+        world.send(alices, message("bob", words));
+    }
+    world.calm();
+    assert_eq!(newest(&mut world, 50), [numbers(1, 10), vec!["Lost".to_owned()], numbers(12, 13)].concat());
+}
+
+#[test]
+fn chat_whose_newest_message_is_lost_is_shown_when_the_list_comes_after_it_was_opened() {
+    let mut world = world_with_history(20, 10);
+    world.server.damaged = Some(20..=20);
+    page(&mut world, BOB, &alice(), Anchor::Latest, 50);
+    world.calm();
+    world.devices[BOB].core.conversations().unwrap();
+    world.calm();
+    assert_eq!(newest(&mut world, 50), [numbers(1, 19), vec!["Lost".to_owned()]].concat());
+
+    let alices = world.add("alice", "phone");
+    world.send(alices, message("bob", "21"));
+    world.calm();
+    assert_eq!(newest(&mut world, 2), ["19", "Lost", "21"]);
+}
+
+#[test]
+fn lost_messages_at_the_end_count_as_read() {
+    let mut world = world_with_history(20, 10);
+    world.server.damaged = Some(19..=20);
+    world.devices[BOB].core.conversations().unwrap();
+    world.calm();
+    assert_eq!(newest(&mut world, 1), ["18", "Lost"]);
+    world.is_down = true;
+    world.disconnect(BOB);
+    world.devices[BOB].core.ask(Request::MarkRead(MarkRead { target: alice(), up_to: Seq(18) })).unwrap();
+    world.drain();
+    assert_eq!(world.devices[BOB].database.restored().read_marks, [(alice(), Seq(20))]);
 }
 
 #[test]
