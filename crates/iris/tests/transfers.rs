@@ -277,6 +277,31 @@ mod long {
         }
     }
 
+    #[test]
+    fn upload_that_a_restore_has_dropped_begins_again() {
+        let mut world = World::start();
+        post(&mut world.alice, "alice", "send", json!({"to": "bob", "text": "A file follows"}));
+        let backups = world.path("backups");
+        let backups = backups.to_str().unwrap();
+        backup::done(&world.server, &["backup", "--to", backups]);
+        let bytes = world.write("plan", 11 * MIB / 4);
+        world.restart_alice_behind_a_relay();
+        world.alice.command(&json!({"send": world.file("plan"), "ref": "plan"}));
+        let has_two_parts = |transfer: &Value| transfer["done"] == 2 * MIB && transfer["state"] == "running";
+        world.alice.wait_until("transfer", has_two_parts);
+        world.server.kill();
+        std::fs::remove_dir_all(world.server.data()).unwrap();
+        backup::done(&world.server, &["restore", backups]);
+        world.server.restart();
+        // The last part and the first one pass, and then the relay stalls again.
+        world.alice.wait_until("transfer", has_two_parts);
+        world.server.kill();
+        world.server.restart();
+        world.alice.wait_until("sent", |sent| sent["ref"] == "plan");
+        let message = world.bob.wait_for_text("plan");
+        assert!(world.read(&message) == bytes);
+    }
+
     /// Returns a figure of a process's memory, in bytes.
     fn memory(pid: u32, name: &str) -> u64 {
         let status = std::fs::read_to_string(format!("/proc/{pid}/status")).unwrap();

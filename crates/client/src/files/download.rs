@@ -1,6 +1,6 @@
 //! Downloads a file into the state directory, checks its hash, and only then saves it under a name that is free.
 
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
@@ -65,9 +65,18 @@ impl Unchecked {
         let Self { opener, plain } = self;
         opener.finish().map_err(|_| TransferError::Damaged)?;
         let mut source = File::open(&plain.path).map_err(TransferError::unreadable(&plain.path))?;
-        let mut saved = create_free(destination, name)?;
-        let copied = io::copy(&mut source, &mut saved.file).and_then(|_| saved.file.sync_all());
-        copied.map_err(TransferError::unwritable(&saved.path))?;
+        let saved = create_free(destination, name)?;
+        // The name stays an empty file until the copy is whole, so that a crash leaves no cut file under it.
+        let beside = saved.path.with_file_name(plain.path.file_name().unwrap_or_default());
+        let mut copy = || -> io::Result<()> {
+            let mut partial = Scratch::create(beside.with_extension("part"))?;
+            io::copy(&mut source, &mut partial.file)?;
+            partial.file.sync_all()?;
+            fs::rename(&partial.path, &saved.path)?;
+            partial.keep();
+            Ok(())
+        };
+        copy().map_err(TransferError::unwritable(&saved.path))?;
         Ok(saved)
     }
 }
@@ -106,11 +115,11 @@ mod tests {
     fn no_file_is_overwritten() {
         let folder = tempfile::tempdir().unwrap();
         let taken = folder.path().join("plan.txt");
-        std::fs::write(&taken, "mine").unwrap();
+        fs::write(&taken, "mine").unwrap();
         assert!(matches!(create_free(&taken, "other.txt"), Err(TransferError::Exists(_))));
         for expected in ["plan (2).txt", "plan (3).txt"] {
             assert_eq!(create_free(folder.path(), "plan.txt").unwrap().keep(), folder.path().join(expected));
         }
-        assert_eq!(std::fs::read(&taken).unwrap(), b"mine");
+        assert_eq!(fs::read(&taken).unwrap(), b"mine");
     }
 }

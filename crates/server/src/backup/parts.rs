@@ -113,7 +113,9 @@ impl BackupDirectory {
 
 /// Returns the size of all parts in the data directory `data`.
 pub(super) fn bytes_of_parts(data: &Path) -> Result<u64> {
-    parts_in(&data.join(FILES_FOLDER))?.iter().map(|part| Ok(fs::metadata(path_in(data, part))?.len())).sum()
+    let parts = parts_in(&data.join(FILES_FOLDER))?;
+    // The collector may delete a part meanwhile.
+    Ok(parts.iter().filter_map(|part| fs::metadata(path_in(data, part)).ok()).map(|found| found.len()).sum())
 }
 
 /// Returns the names that the parts in a file store's `directory` have in a backup.
