@@ -50,6 +50,7 @@ pub(crate) fn planted_bugs(root: &Path) -> Result<Outcome> {
             &["--encryption", "--planted"],
             &["--regions", "--planted"],
             &["--overload", "--planted"],
+            &["--removals", "--planted"],
         ],
     )
 }
@@ -86,6 +87,17 @@ pub(crate) fn regions(root: &Path, tier: Tier) -> Result<Outcome> {
 /// Runs worlds whose server is overloaded.
 pub(crate) fn overload(root: &Path, tier: Tier) -> Result<Outcome> {
     simulate(root, &["--overload", "--seeds", tier.choose("20", "100")])
+}
+
+/// Runs worlds with deletions, quiet messages and timers, with one cell and with several.
+pub(crate) fn removals(root: &Path, tier: Tier) -> Result<Outcome> {
+    simulate_each(
+        root,
+        &[
+            &["--removals", "--seeds", tier.choose("20", "100")],
+            &["--removals", "--regions", "--seeds", tier.choose("4", "40")],
+        ],
+    )
 }
 
 /// Runs the simulator once with each list of arguments.

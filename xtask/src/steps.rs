@@ -86,6 +86,7 @@ const PHASES: &[Phase] = &[
             Step { name: "seeds with encryption", from: Standard, work: Scaled(seeds::encryption) },
             Step { name: "seeds with regions", from: Standard, work: Scaled(seeds::regions) },
             Step { name: "seeds with overload", from: Standard, work: Scaled(seeds::overload) },
+            Step { name: "seeds with removals", from: Standard, work: Scaled(seeds::removals) },
             Step { name: "planted bugs", from: Full, work: Fixed(seeds::planted_bugs) },
             Step { name: "tests of many worlds", from: Full, work: Fixed(rust_tests::many_worlds) },
             Step { name: "fuzz", from: Full, work: Fixed(fuzz::briefly) },

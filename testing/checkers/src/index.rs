@@ -1,6 +1,6 @@
 //! Tables that several checkers need. They are computed once per recording.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use crate::attempts::{Attempt, attempts};
@@ -23,6 +23,8 @@ pub(crate) struct Index<'h> {
     pub(crate) pairs: BTreeMap<Conversation, (User, User)>,
     /// For each conversation, the author of each message by `seq`.
     pub(crate) authors: BTreeMap<Conversation, BTreeMap<u64, User>>,
+    /// Places of the quiet messages.
+    quiet: BTreeSet<Place>,
     /// All requests that change a user's own state.
     pub(crate) attempts: Vec<Attempt>,
     /// All reads of conversation histories, in the order in which they ended.
@@ -80,6 +82,7 @@ impl<'h> Index<'h> {
             groups: BTreeMap::new(),
             pairs: BTreeMap::new(),
             authors: BTreeMap::new(),
+            quiet: BTreeSet::new(),
             attempts: attempts(recording),
             readings: Vec::new(),
         };
@@ -92,6 +95,7 @@ impl<'h> Index<'h> {
         index.take_readings();
         index.take_groups();
         index.take_authors();
+        index.take_quiet();
         index
     }
 
@@ -148,6 +152,10 @@ impl<'h> Index<'h> {
     /// Returns `true` if the message is a change of a group, and not written by a user.
     pub(crate) fn is_change(&self, message: Message) -> bool {
         self.send(message).invoked.is_some_and(|invoked| self.recording.group_change(invoked.body).is_some())
+    }
+
+    pub(crate) fn is_quiet(&self, conversation: Conversation, seq: u64) -> bool {
+        self.quiet.contains(&Place { conversation, seq })
     }
 
     /// Returns the id of a message in hexadecimal digits, for descriptions of violations.
@@ -243,6 +251,16 @@ impl<'h> Index<'h> {
                 self.pairs.insert(place.conversation, (send.from.min(to), send.from.max(to)));
             }
             self.authors.entry(place.conversation).or_default().insert(place.seq, send.from);
+        }
+    }
+
+    fn take_quiet(&mut self) {
+        for record in &self.recording.records {
+            if let Fact::Observed(Observation::QuietMessage { message }) = record.fact
+                && let Some(place) = self.place(message)
+            {
+                self.quiet.insert(place);
+            }
         }
     }
 

@@ -407,6 +407,8 @@ pub enum Observation {
     /// The client's counters at the end of the recording: messages that were sent, acknowledged, refused, and without
     /// an outcome.
     Counted { attempted: u64, acked: u64, refused: u64, indeterminate: u64 },
+    /// A message was sent as a quiet one: it does not count as unread, and a group sends no receipt for it.
+    QuietMessage { message: Message },
 }
 
 /// Number of stored objects of one kind, and what has become of them.

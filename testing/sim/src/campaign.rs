@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use iris_types::planted::Bug;
 
 use crate::server::ServerCounters;
-use crate::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, Report, run};
+use crate::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, REMOVAL_SEEDS_FROM, Report, run};
 
 /// Planted bugs that the checkers have to detect.
 pub const BUGS: &[Bug] = &[
@@ -82,6 +82,9 @@ pub const OVERLOAD_BUGS: &[Bug] = &[
     Bug::PresenceNotCaughtUp,
 ];
 
+/// Planted bugs that only worlds with deletions can detect.
+pub const REMOVAL_BUGS: &[Bug] = &[Bug::DeliveredRemovalIgnored];
+
 /// Planted faults that the server has to survive without any client noticing.
 pub const SURVIVED: &[Bug] = &[Bug::ImpossibleState, Bug::DecisionPanics];
 
@@ -104,6 +107,7 @@ pub fn bug_named(name: &str) -> Option<Bug> {
     BUGS.iter()
         .chain(CELL_BUGS)
         .chain(OVERLOAD_BUGS)
+        .chain(REMOVAL_BUGS)
         .chain(SURVIVED)
         .chain(of_encryption)
         .copied()
@@ -141,6 +145,8 @@ pub fn catch(bug: Bug, seeds_max: u64, threads: usize) -> Option<(u64, String)> 
         CELL_SEEDS_FROM
     } else if OVERLOAD_BUGS.contains(&bug) {
         OVERLOAD_SEEDS_FROM
+    } else if REMOVAL_BUGS.contains(&bug) {
+        REMOVAL_SEEDS_FROM
     } else {
         0
     };

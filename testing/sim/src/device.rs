@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 
 use bytes::Bytes;
-use iris_checkers::{Device, Fact, HistoryFact, LoginFact, Message, SendFact};
+use iris_checkers::{Device, Fact, HistoryFact, LoginFact, Message, Observation, SendFact};
 use iris_client_core::{
     ClientCore, Config, HistoryQuery, MemoryDatabase, MessageNumber, NewMessage, Now, Output, QueryNumber,
     StoreOperation,
@@ -317,6 +317,9 @@ impl World {
         let to = self.recorder.recording.target(&to);
         let fact = SendFact::Invoke { message, to, body: hash_of(&body) };
         self.recorder.fact(device, incarnation, Fact::Send(fact));
+        if body.attributes().quiet {
+            self.recorder.observe(Observation::QuietMessage { message });
+        }
     }
 
     pub(crate) fn read(&mut self, index: usize, with: &Target, from: HistoryFrom, limit: u64) {
@@ -446,6 +449,7 @@ impl World {
         let Ok(body) = Body::new(BodyKind::TEXT, Bytes::from(text)) else {
             return self.defect(|| "a short text is refused".to_owned());
         };
+        let body = if self.options.removals { self.with_some_attributes(index, &to, body) } else { body };
         let id = (self.random.u8(..16) == 0).then(|| self.own_id(index));
         let shares_id = self.options.shares_ids && number.is_multiple_of(3);
         let id = if shares_id { id.or_else(|| self.id_of_another(index, &to)) } else { id };

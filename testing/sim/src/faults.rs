@@ -8,7 +8,7 @@ use crate::network::LinkId;
 use crate::world::{Event, World};
 
 /// Maximum error of a clock in milliseconds.
-const SKEW_MS_MAX: i64 = 30_000;
+pub(crate) const SKEW_MS_MAX: i64 = 30_000;
 pub(crate) const DAY_MS: u64 = 24 * 3_600_000;
 
 /// Kind of a simulated fault.
@@ -120,12 +120,18 @@ impl World {
             Fault::HomeMove => self.move_some_home(),
             Fault::CellOutage => self.kill_some_cell(),
             Fault::Days => {
-                // No connection survives several days without data.
-                self.cut_all_links();
-                let days = [1, 8, 20, 31, 40][self.random.usize(..5)];
-                self.days_ms += days * DAY_MS + self.random.u64(..DAY_MS);
+                self.jump_clocks(|random| [1, 8, 20, 31, 40][random.usize(..5)] * DAY_MS + random.u64(..DAY_MS));
             }
         }
+    }
+
+    /// Lets all wall clocks jump forward by the milliseconds that `draw` returns.
+    pub(crate) fn jump_clocks(&mut self, draw: impl FnOnce(&mut fastrand::Rng) -> u64) {
+        // No connection survives several days without data.
+        self.cut_all_links();
+        let ms = draw(&mut self.random);
+        self.days_ms += ms;
+        self.recorder.removals.note_jump(self.recorder.recording.records.len(), ms);
     }
 
     pub(crate) fn end_fault(&mut self, fault: Fault) {

@@ -17,7 +17,7 @@
 //! - [`encryption`] runs worlds whose devices encrypt, also against a hostile server.
 //! - [`steady_overload`] runs the queues and levels of one worker for ten minutes.
 //! - `world.rs` contains the event loop, `server.rs`, `device.rs` and `network.rs` its parts, `faults.rs` the faults,
-//!   and `inventory.rs` the last phase.
+//!   and `inventory.rs` the last phase. `removals/` adds deletions, quiet messages and timers.
 
 pub mod campaign;
 mod device;
@@ -30,6 +30,7 @@ mod observed_logs;
 mod options;
 mod quiet_phase;
 mod recorder;
+mod removals;
 mod run;
 mod server;
 pub mod steady_overload;
@@ -37,5 +38,5 @@ mod storage;
 mod trace;
 pub mod world;
 
-pub use options::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, Options};
+pub use options::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, Options, REMOVAL_SEEDS_FROM};
 pub use run::{Report, run};

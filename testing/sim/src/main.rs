@@ -26,6 +26,9 @@ struct Arguments {
     /// Run worlds whose server is overloaded. They have seeds of their own
     #[arg(long, conflicts_with_all = ["regions", "encryption"])]
     overload: bool,
+    /// Run worlds with deletions, quiet messages and timers. They have seeds of their own
+    #[arg(long, conflicts_with_all = ["overload", "encryption"])]
+    removals: bool,
     /// Run worlds whose devices encrypt
     #[arg(long)]
     encryption: bool,
@@ -81,6 +84,9 @@ fn main() -> anyhow::Result<ExitCode> {
     }
     if arguments.overload {
         arguments.from += iris_sim::OVERLOAD_SEEDS_FROM;
+    }
+    if arguments.removals {
+        arguments.from += iris_sim::REMOVAL_SEEDS_FROM;
     }
     let bug = match &arguments.bug {
         Some(name) => Some(
@@ -185,7 +191,9 @@ fn encrypted(arguments: &Arguments, bug: Option<iris_types::planted::Bug>) -> bo
 
 fn planted(arguments: &Arguments) -> bool {
     let mut missed = Vec::new();
-    let bugs = if arguments.regions {
+    let bugs = if arguments.removals {
+        campaign::REMOVAL_BUGS
+    } else if arguments.regions {
         campaign::CELL_BUGS
     } else if arguments.overload {
         campaign::OVERLOAD_BUGS
@@ -205,6 +213,7 @@ fn planted(arguments: &Arguments) -> bool {
     missed.is_empty()
         && (arguments.regions
             || arguments.overload
+            || arguments.removals
             || campaign::SURVIVED.iter().all(|bug| survived(*bug, arguments)))
 }
 

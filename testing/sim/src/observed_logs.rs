@@ -96,6 +96,7 @@ impl ObservedChunk {
             let Event::Message(event) = event else { continue };
             let conversation = recorder.conversation(event.conversation);
             let message = recorder.message(event.authorship.user(), event.id);
+            recorder.removals.note_durable(conversation, message, &event, recorder.recording.records.len());
             let (vnode, epoch, seq) = (u32::from(cell.0) << 16 | u32::from(vnode.0), epoch.0, event.seq.0);
             recorder.observe(Observation::Durable {
                 log,

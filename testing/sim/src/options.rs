@@ -11,6 +11,8 @@ use iris_types::shedding::Class;
 pub const CELL_SEEDS_FROM: u64 = 1_000_000_000_000_000;
 /// First seed of the worlds with overload.
 pub const OVERLOAD_SEEDS_FROM: u64 = 5 * CELL_SEEDS_FROM;
+/// First seed of the worlds with deletions, quiet messages and timers. Those with several cells begin [`CELL_SEEDS_FROM`] later.
+pub const REMOVAL_SEEDS_FROM: u64 = 7 * CELL_SEEDS_FROM;
 
 /// Maximum time in milliseconds until everything is delivered after the last fault. A client may wait for up to 60 s
 /// before a retry.
@@ -131,6 +133,10 @@ pub struct Options {
     pub large_groups: bool,
     /// Class of the requests with which a crowd overloads the server during the traffic. `None` if there is no overload.
     pub flood: Option<Class>,
+    /// `true` if some messages are quiet, delete others, set the timer or expire.
+    pub removals: bool,
+    /// `true` if the server purges the removed messages before the last phase.
+    pub purges: bool,
 }
 
 impl Options {
@@ -202,11 +208,23 @@ impl Options {
             critical_directs: apart.u8(..5) == 0,
             holds_first_keys: false,
             flood: None,
+            removals: false,
+            purges: false,
             refuses_unknown: apart.u8(..3) == 0,
             large_groups: apart.u8(..3) == 0,
             shares_ids: apart.u8(..6) == 0,
         };
+        if (REMOVAL_SEEDS_FROM..REMOVAL_SEEDS_FROM + 2 * CELL_SEEDS_FROM).contains(&seed) {
+            return options.spread(seed - REMOVAL_SEEDS_FROM, &mut random).with_removals(&mut random);
+        }
         options.spread(seed, &mut random)
+    }
+
+    /// Adds deletions, quiet messages and timers, which version 1 of the protocol does not have.
+    fn with_removals(self, random: &mut fastrand::Rng) -> Self {
+        // Like all jumps by days, that before the purge is left out in worlds that revoke tokens.
+        let purges = self.revoke_every_ms == 0 && random.u8(..4) > 0;
+        Self { removals: true, purges, server_version_1: false, devices_version_1: false, ..self }
     }
 
     /// Chooses between one server, a cluster and several cells.

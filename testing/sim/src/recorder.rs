@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use iris_checkers::{Conversation, Device, Fact, Message, Observation, Recording, Seen, User};
 use iris_types::{Body, ConversationId, LogId, MessageId, UserId};
 
+use crate::removals::Removals;
 use crate::trace::Trace;
 
 #[derive(Default)]
@@ -19,6 +20,7 @@ pub(crate) struct Recorder {
     pub(crate) logs: BTreeMap<LogId, u32>,
     /// Changes of groups that devices have requested.
     pub(crate) changes: BTreeSet<Message>,
+    pub(crate) removals: Removals,
 }
 
 impl Recorder {
@@ -45,6 +47,7 @@ impl Recorder {
         self.lines.into()
     }
 
+    /// Describes a message for the next record. A stub gets the hash of the body that it replaces.
     pub(crate) fn seen(
         &mut self,
         offset: u64,
@@ -53,13 +56,14 @@ impl Recorder {
         from: &UserId,
         body: Option<&Body>,
     ) -> Seen {
+        let original = body.and_then(|body| self.removals.note_stub(body, self.recording.records.len()));
         Seen {
             offset,
             conversation: self.conversation(conversation),
             seq,
             message: self.message(from, id),
             from: self.user(from),
-            body: body.map_or(0, |body| self.recording.body(body)),
+            body: original.unwrap_or_else(|| body.map_or(0, |body| self.recording.body(body))),
         }
     }
 

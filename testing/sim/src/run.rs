@@ -73,7 +73,8 @@ pub fn run(seed: u64, bug: Option<Bug>, lines_max: usize) -> Report {
     world.heal();
     // At the end of the quiet phase the devices may still renew their watches, so the second `run_until_idle` waits for
     // that.
-    if world.run_until_idle() && world.quiet_phase() && world.run_until_idle() {
+    let is_idle = world.run_until_idle() && world.quiet_phase() && world.run_until_idle();
+    if is_idle && (!options.purges || world.purge_phase()) {
         world.record_end();
         world.take_inventory();
     }
@@ -254,6 +255,9 @@ impl World {
                     self.recorder.observe(Observation::PlainText { place: 0 });
                 }
             }
+        }
+        if self.options.removals {
+            self.audit_removals();
         }
         self.audit_gaps();
         self.audit_inboxes();

@@ -24,6 +24,7 @@ use iris_edge::{CoreBatch, EdgeMachine, Now};
 use iris_link::{Routes, ToCore, ToEdge};
 use iris_protocol::server::ServerConfig;
 use iris_protocol::{Capabilities, ServerLimits, Versions};
+use iris_store::Engine;
 use iris_types::placement::VnodeCount;
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{CellId, UserId, VnodeId};
@@ -184,6 +185,11 @@ impl Server {
         let waiting =
             |process: &Process| process.running().map(|(_, worker)| worker.statistics().waiting).sum();
         self.process.as_ref().map_or(0, waiting)
+    }
+
+    /// Returns the storage of each cell, or none if the server is down.
+    pub(crate) fn engines(&self) -> impl Iterator<Item = &Engine> {
+        self.process.iter().flat_map(|process| &process.opened).map(|opened| &opened.engine)
     }
 
     pub(crate) fn final_counters(&mut self) -> ServerCounters {

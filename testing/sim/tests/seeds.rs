@@ -2,7 +2,7 @@
 //! The command `iris-sim` runs many more seeds.
 
 use iris_sim::steady_overload::Overload;
-use iris_sim::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, campaign, run};
+use iris_sim::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, REMOVAL_SEEDS_FROM, campaign, run};
 use iris_types::planted::{Bug, plant};
 use iris_types::shedding::Class;
 
@@ -25,6 +25,13 @@ fn seeds_with_overload_pass() {
     let summary = campaign::seeds(OVERLOAD_SEEDS_FROM + 1, 2, None, 2, false);
     assert_eq!(summary.failures, Vec::new());
     assert!(summary.acked > 0 && summary.counters.shed > 0, "{summary:?}");
+}
+
+#[test]
+fn seeds_with_removals_pass() {
+    let summary = campaign::seeds(REMOVAL_SEEDS_FROM + 1, 2, None, 2, false);
+    assert_eq!(summary.failures, Vec::new());
+    assert!(summary.acked > 0 && summary.counters.purges > 0, "{summary:?}");
 }
 
 #[test]

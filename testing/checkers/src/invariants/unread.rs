@@ -1,6 +1,7 @@
 //! I34: at the end the list of conversations is right. The read marker is the greatest one that was set, or the end of
-//! the user's own messages that directly follow it. All later messages of other users count as unread. The flags are as
-//! they were set last, and the last inbox entry about the conversation contains the same values.
+//! the user's own messages that directly follow it. All later messages of other users count as unread, except quiet
+//! ones. The flags are as they were set last, and the last inbox entry about the conversation contains the same
+//! values.
 
 use std::collections::BTreeMap;
 
@@ -50,7 +51,8 @@ fn problem_with(
         Some(group) => group.delivered.get(&user)?.last()?.first - 1,
         None => 0,
     };
-    let is_own = |seq: u64| authors.get(&seq) == Some(&user);
+    // Quiet messages count like the user's own.
+    let is_own = |seq: u64| authors.get(&seq) == Some(&user) || index.is_quiet(conversation, seq);
     let onward = |mut mark: u64| {
         while mark < last && is_own(mark + 1) {
             mark += 1;

@@ -73,6 +73,7 @@ impl World {
         let conversation = self.recorder.conversation(item.conversation);
         let with = self.recorder.recording.target(&item.with.target(item.conversation));
         let last = item.last_seq.0;
+        self.recorder.removals.note_listed(device, conversation, item);
         self.recorder.fact(device, incarnation, Fact::Listed { conversation, with, last });
         let standing = ConversationState {
             conversation,

@@ -19,6 +19,7 @@ pub struct ServerCounters {
     pub flushes: u64,
     pub runs: u64,
     pub merges: u64,
+    pub purges: u64,
     pub loads: u64,
     pub evictions: u64,
     pub forwards: u64,
@@ -44,6 +45,7 @@ impl ServerCounters {
         self.flushes += statistics.flushes;
         self.runs += statistics.runs;
         self.merges += statistics.merges;
+        self.purges += statistics.purges;
         self.loads += statistics.loads;
         self.evictions += statistics.evictions;
         self.forwards += statistics.forwards;
@@ -56,7 +58,7 @@ impl ServerCounters {
         }
     }
 
-    fn fields(&mut self) -> [&mut u64; 20] {
+    fn fields(&mut self) -> [&mut u64; 21] {
         [
             &mut self.starts,
             &mut self.crashes,
@@ -70,6 +72,7 @@ impl ServerCounters {
             &mut self.flushes,
             &mut self.runs,
             &mut self.merges,
+            &mut self.purges,
             &mut self.loads,
             &mut self.evictions,
             &mut self.forwards,
