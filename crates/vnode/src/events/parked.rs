@@ -30,8 +30,8 @@ pub struct UnparkedEvent {
     pub dropped: Option<Dropped>,
 }
 
-/// The data that is kept when a parked forward is dropped because too many are parked. For a message, this is the row
-/// in the user's conversation list. For any other forward, nothing is kept.
+/// The data that is kept when a parked forward is dropped because too many are parked. For a message that is not quiet,
+/// this is the row in the user's conversation list. For any other forward, nothing is kept.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dropped {
     /// The dropped forward was a message. The user gets no inbox entry for it, but finds it in the conversation list
@@ -150,6 +150,9 @@ impl Dropped {
             }
             _ => return Self::Other,
         };
+        if message.body.attributes().quiet {
+            return Self::Other;
+        }
         Self::Message {
             conversation: message.conversation,
             list_row: ConversationListRow::of(message, standing).encode(),

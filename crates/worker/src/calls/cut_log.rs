@@ -9,8 +9,8 @@ use iris_store::{Engine, StoreError};
 use iris_tables::{Blocks, BuiltRun, MemTable, Table, TableError, Window, visit_readable_rows};
 use iris_types::{ConversationId, Seq, UserId, VnodeId};
 use iris_vnode::codec::Malformed;
-use iris_vnode::rows;
 use iris_vnode::rows::{ConversationListRow, ListRowKind};
+use iris_vnode::{UserConversation, rows};
 
 use crate::calls::call::{Recovered, Repair, RepairVnode};
 use crate::calls::execute::{Damage, put_runs};
@@ -110,15 +110,33 @@ fn listed_heads(
     blocks: &dyn Blocks,
 ) -> Result<Vec<(ConversationId, Head)>, StoreError> {
     let mut heads = Vec::new();
+    let mut quiet = Vec::new();
     let mut visit = |key: &[u8], value: &[u8]| {
         if !Table::ConversationLists.is_removed(value) {
             heads.extend(head_of(key, Bytes::copy_from_slice(value)).transpose());
+            quiet.extend(last_quiet_of(key, value));
         }
     };
     for run in member.runs.manifest().runs().iter().filter(|run| run.table == Table::ConversationLists) {
         visit_readable_rows(*run, &|error| damage.explains(error), &mut visit, blocks).map_err(unreadable)?;
     }
-    heads.into_iter().collect::<Result<_, _>>().map_err(malformed)
+    let mut quiet: Vec<_> = quiet.into_iter().collect::<Result<_, _>>().map_err(malformed)?;
+    // The map keeps the last pair of each conversation, which then has the greatest seq.
+    quiet.sort_unstable();
+    let quiet: BTreeMap<ConversationId, Seq> = quiet.into_iter().collect();
+    let mut heads: Vec<(ConversationId, Head)> = heads.into_iter().collect::<Result<_, _>>().map_err(malformed)?;
+    for (conversation, head) in &mut heads {
+        head.last = head.last.max(quiet.get(conversation).copied().unwrap_or_default());
+    }
+    Ok(heads)
+}
+
+/// Decodes a user conversation into the conversation and the seq of its last quiet message, which no other row of the list
+/// has. Returns `None` for a row of another kind.
+fn last_quiet_of(key: &[u8], value: &[u8]) -> Option<Result<(ConversationId, Seq), Malformed>> {
+    let (_, conversation, ListRowKind::UserConversation) = rows::split_list_key(key)? else { return None };
+    let state = UserConversation::decode(Bytes::copy_from_slice(value));
+    Some(state.map(|state| (conversation, state.newest(Seq::ZERO))))
 }
 
 /// Decodes a row of a conversation list into the conversation and its last seq. Returns `None` if the row is of another

@@ -18,6 +18,7 @@ use crate::memory::refs::{ConversationKey, NeededRows};
 use crate::memory::vnodes::Vnodes;
 use crate::regions::addresses::other_home;
 use crate::regions::homes::row::send_step;
+use crate::removal::record::record_delivered;
 use crate::tasks::Task;
 
 /// Parks a forward for those of its recipients whose rows cannot be read. Returns the forward for the remaining
@@ -62,14 +63,20 @@ pub(crate) fn park_unreadable(
 /// Drops the oldest forwards that are parked for the rows `needed`, while a limit on parked forwards is exceeded.
 /// Dropped messages are still in their conversations, and the user's devices are told of a gap.
 pub(crate) fn drop_surplus(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, needed: &NeededRows) {
-    while let Some(ParkedForward { user, source, position, forward }) =
-        cx.delivery.parked.drop_surplus(needed)
-    {
-        let is_entry = matches!(needed, NeededRows::User(_));
-        let dropped = is_entry.then(|| Dropped::of(&forward));
-        let event = UnparkedEvent { user, source, position, dropped };
-        commit(vnodes, cx, vnode, Event::Unparked(event), None);
-        cx.statistics.forwards_dropped += 1;
+    while let Some(parked) = cx.delivery.parked.drop_surplus(needed) {
+        commit_drop(vnodes, cx, vnode, parked, matches!(needed, NeededRows::User(_)));
+    }
+}
+
+/// Ends the parking of a forward without delivering it. A deletion still removes the copies and previews in `vnode`.
+fn commit_drop(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, parked: ParkedForward, is_for_inbox: bool) {
+    let ParkedForward { user, source, position, forward } = parked;
+    let dropped = is_for_inbox.then(|| Dropped::of(&forward));
+    let event = UnparkedEvent { user, source, position, dropped };
+    commit(vnodes, cx, vnode, Event::Unparked(event), None);
+    cx.statistics.forwards_dropped += 1;
+    if let Some(message) = forward.message() {
+        record_delivered(vnodes, cx, vnode, message);
     }
 }
 
@@ -86,10 +93,8 @@ pub(crate) fn drop_forward(
     let parts = forward.per_user();
     commit(vnodes, cx, destination, Event::Parked(ParkedEvent { source, position, forward }), None);
     for (user, forward) in parts {
-        let dropped = is_for_inboxes.then(|| Dropped::of(&forward));
-        let event = UnparkedEvent { user: user.clone(), source, position, dropped };
-        commit(vnodes, cx, destination, Event::Unparked(event), None);
-        cx.statistics.forwards_dropped += 1;
+        let parked = ParkedForward { user: user.clone(), source, position, forward };
+        commit_drop(vnodes, cx, destination, parked, is_for_inboxes);
         if is_for_inboxes {
             if let Some(user) = vnodes.user_slot_mut(&user) {
                 user.has_parked_forwards = true;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_store::StoreError;
 use iris_tables::{MemTable, Table, Window};
-use iris_types::{ConversationId, ConversationTitle, MembershipStatus, Offset, Seq, UserId, VnodeId};
+use iris_types::{ConversationId, ConversationTitle, MembershipStatus, Offset, Seq, Timestamp, UserId, VnodeId};
 use iris_vnode::page::Row;
 use iris_vnode::rows::{self, ConversationListRow, LastMessage, ListRowKind, MessageRow};
 use iris_vnode::{Malformed, Members, UserConversation};
@@ -37,24 +37,23 @@ pub(super) fn correct(draft: &mut Draft<'_>, missed: &BTreeSet<VnodeId>) -> Resu
                 let state_key = rows::list_key(&user, id, ListRowKind::UserConversation);
                 let state =
                     draft.get(home, Table::ConversationLists, &state_key)?.map(UserConversation::decode);
-                let state = state.transpose().map_err(malformed)?.filter(|_| listed > Seq::ZERO);
+                let mut state = state.transpose().map_err(malformed)?.unwrap_or_default();
                 // Quiet messages after the row's message are not missed.
-                let listed = state.map_or(listed, |state| state.newest(listed));
-                if (listed.0..last.0).all(|before| coming.contains(&(user.clone(), id, Seq(before + 1)))) {
+                let newest = if listed > Seq::ZERO { state.newest(listed) } else { listed };
+                if (newest.0..last.0).all(|before| coming.contains(&(user.clone(), id, Seq(before + 1)))) {
                     continue; // The list is up to date, or will be when the forwards have arrived.
                 }
-                let message =
-                    draft.get(*vnode, Table::Messages, &rows::message_key(id, last))?.map(MessageRow::decode);
-                let sent_at =
-                    message.transpose().map_err(malformed)?.map_or(draft.now, |message| message.sent_at);
-                let (standing, message) = (MembershipStatus::Member, LastMessage::Reference { sent_at });
-                let row = ConversationListRow { with, standing, last, message }.encode();
-                corrected.entry(home).or_default().put(
-                    Table::ConversationLists,
-                    Window::default(),
-                    &key,
-                    &row,
-                );
+                let (shown, sent_at) = last_shown(draft, *vnode, id, last)?;
+                let new_rows = corrected.entry(home).or_default();
+                if shown > listed {
+                    let (standing, message) = (MembershipStatus::Member, LastMessage::Reference { sent_at });
+                    let row = ConversationListRow { with, standing, last: shown, message }.encode();
+                    new_rows.put(Table::ConversationLists, Window::default(), &key, &row);
+                }
+                if shown < last {
+                    (shown.0..last.0).for_each(|before| state.add_quiet_message(Seq(before + 1), false));
+                    new_rows.put(Table::ConversationLists, Window::default(), &state_key, &state.encode());
+                }
                 gaps.extend(missed.contains(&home).then_some(user));
             }
         }
@@ -66,6 +65,19 @@ pub(super) fn correct(draft: &mut Draft<'_>, missed: &BTreeSet<VnodeId>) -> Resu
         draft.loss.gaps.insert(user);
     }
     corrected.iter().try_for_each(|(vnode, rows)| draft.add(*vnode, rows))
+}
+
+/// Returns the seq and the time of the newest message up to `last` that is not quiet. A lost message counts as one. The seq is 0
+/// if all are quiet.
+fn last_shown(draft: &Draft<'_>, vnode: VnodeId, id: ConversationId, last: Seq) -> Result<(Seq, Timestamp), StoreError> {
+    for seq in (1..=last.0).rev().map(Seq) {
+        let message = draft.get(vnode, Table::Messages, &rows::message_key(id, seq))?.map(MessageRow::decode);
+        match message.transpose().map_err(malformed)? {
+            Some(message) if message.body.attributes().quiet => {}
+            message => return Ok((seq, message.map_or(draft.now, |message| message.sent_at))),
+        }
+    }
+    Ok((Seq::ZERO, draft.now))
 }
 
 /// A conversation as the conversation lists of its members should show it: its last seq, and its title for each member.

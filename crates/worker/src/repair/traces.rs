@@ -11,7 +11,7 @@ use iris_types::{
     VnodeId,
 };
 use iris_vnode::rows::{self, ConversationListRow, ListRowKind, MessageRow};
-use iris_vnode::{Author, Malformed};
+use iris_vnode::{Author, Malformed, UserConversation};
 
 use super::draft::{Draft, malformed};
 use crate::memory::direct_ids::ordered;
@@ -62,7 +62,13 @@ pub(super) fn find_traces(
             let home =
                 row.with.user().map_or(draft.count.of_group(id), |other| draft.count.of_direct(&user, other));
             if let Some(conversations) = found.get_mut(&home) {
-                conversations.entry(id).or_default().note_list(user, row);
+                // The seq of the last quiet message is only in the user conversation.
+                let key = rows::list_key(&user, id, ListRowKind::UserConversation);
+                let state = draft.get(vnode, Table::ConversationLists, &key)?.map(UserConversation::decode);
+                let state = state.transpose().map_err(malformed)?.unwrap_or_default();
+                let traces = conversations.entry(id).or_default();
+                traces.last = state.newest(traces.last);
+                traces.note_list(user, row);
             }
         }
     }

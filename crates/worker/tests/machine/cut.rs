@@ -8,6 +8,7 @@ use iris_types::request::{Answer, Request};
 use iris_types::{ChunkId, ConversationId, ErrorCode, Policy, Position, Target, VnodeId};
 use iris_worker::WorkerLimits;
 
+use crate::attributes::quiet;
 use crate::groups::received;
 use crate::world::*;
 
@@ -136,6 +137,21 @@ fn group_that_lost_messages_continues_after_the_last_seq_of_its_members() {
     )
     .unwrap();
     assert_eq!(summary.last_seq.0, 6);
+}
+
+#[test]
+fn seq_of_a_lost_quiet_message_is_not_given_again() {
+    let (mut world, owner, member) = three_vnodes();
+    let group = world.group(&owner, Policy::ADMINS_ADD, &[&member]);
+    world.say(&owner, group, "2").unwrap();
+    world.settle();
+    let reached = Position(world.statistics(|statistics| statistics.chunks));
+    let reaction = quiet(to_group(world.id(), group, "lost 3"));
+    world.send_as(&owner, reaction).unwrap();
+    flush_vnode_of(&mut world, &member);
+    cut_at(&mut world, reached);
+    assert_eq!(seqs(&mut world, &member, group), [1, 2, 3]);
+    assert_eq!(world.say(&owner, group, "4").unwrap().seq.0, 4);
 }
 
 #[test]

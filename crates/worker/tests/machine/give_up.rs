@@ -11,7 +11,8 @@ use iris_types::request::{Answer, CursorCheck, InboxPage, ListConversations, Req
 use iris_types::{BlockRef, Offset, RunName, Timestamp};
 use iris_worker::{GiveUp, WorkerLimits, runs};
 
-use crate::world::{World, text_of, user};
+use crate::attributes::quiet;
+use crate::world::{World, message, text_of, user};
 
 fn inbox(world: &mut World, name: &str) -> InboxPage {
     match world.ask(name, Request::ReadInbox { after: Offset::ZERO, check: CursorCheck::PreviousPage }) {
@@ -57,6 +58,28 @@ fn stream_goes_on_after_a_lost_forward_and_its_recipient_sees_a_gap() {
             assert_eq!(texts, ["first", "second"][usize::from(number == lost)..]);
         }
     }
+}
+
+#[test]
+fn lost_quiet_message_is_neither_listed_nor_unread_after_the_repair() {
+    let mut world = World::new(2, WorkerLimits::default());
+    let (count, names) = (world.count(), || (0..1_000).map(|number| format!("user{number}")));
+    let from = names().find(|name| count.of_user(&user(name)).0 % 2 == 0).unwrap();
+    let to = names().find(|name| *name > from && count.of_user(&user(name)).0 == 1).unwrap();
+    world.workers[1].defect("it takes no forwards");
+    world.send(&from, &to, "text");
+    let reaction = quiet(message(world.id(), &to, "reaction"));
+    world.send_as(&from, reaction).unwrap();
+    world.settle();
+    world.stops.clear();
+    let engine = world.engine.engine();
+    let pending = runs(&engine).unwrap().into_iter().filter(|run| run.table == Table::Pending);
+    engine.runs.drop_runs(&pending.map(|run| run.name).collect::<Vec<_>>()).unwrap();
+    let repair = GiveUp::prepare(&engine, count, &BTreeSet::new(), ([99; 32], Timestamp(world.now))).unwrap();
+    repair.commit(&engine).unwrap();
+    world.restart_without_cache();
+    let [one] = <[_; 1]>::try_from(world.list(&to, 9)).unwrap();
+    assert_eq!((one.last_seq.0, one.unread, &one.last.text[..]), (2, 1, &b"text"[..]));
 }
 
 /// Runs whose first read reports damage.

@@ -6,9 +6,11 @@ use bytes::Bytes;
 use iris_store::{NewRun, RunInfo, Runs, StoreError};
 use iris_types::limits::{PARKED_FOR_SAME_ROWS_MAX, UNREADABLE_AFTER_MS, UNREADABLE_RETRY_MS};
 use iris_types::request::{Answer, MarkRead, Request};
-use iris_types::{BlockRef, ConversationId, ErrorCode, InboxItem, Policy, RunName, Seq, VnodeId};
+use iris_types::{BlockRef, ConversationId, ErrorCode, InboxItem, Policy, RemovedMessage, RunName, Seq, VnodeId};
 use iris_worker::{Input, WorkerLimits};
 
+use crate::attributes::quiet;
+use crate::removals::removing;
 use crate::world::*;
 
 /// Damage of all blocks that have one of the texts in them.
@@ -201,6 +203,28 @@ fn too_many_parked_messages_are_reported_as_a_gap() {
     let one = list.iter().find(|one| one.with == user(&writer).into()).unwrap();
     assert_eq!((one.last_seq.0, one.unread), (count, count));
     assert_eq!(cast.world.history(&damaged, &writer, 100).len() as u64, count);
+}
+
+#[test]
+fn dropped_quiet_message_is_not_listed_and_dropped_deletion_still_removes() {
+    let Cast { world, writer, damaged, group, .. } = &mut cast(false);
+    world.send(writer, damaged, "text");
+    let regretted = world.say(writer, *group, "regretted").unwrap();
+    let name = RemovedMessage::new(regretted.seq, regretted.id);
+    let deletion = removing(to_group(world.id(), *group, "deletion"), &[name]);
+    world.send_as(writer, deletion).unwrap();
+    for _ in 0..=PARKED_FOR_SAME_ROWS_MAX {
+        let reaction = quiet(message(world.id(), damaged, "reaction"));
+        world.send_as(writer, reaction).unwrap();
+    }
+    assert_eq!(world.statistics(|one| one.forwards_dropped), 4);
+    world.damage.texts.clear();
+    world.restart_without_cache();
+    let list = world.list(damaged, 9);
+    assert_eq!(list.len(), 2);
+    for one in list {
+        assert_eq!(one.last.text, if one.conversation == *group { "" } else { "text" });
+    }
 }
 
 #[test]
