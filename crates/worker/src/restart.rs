@@ -8,7 +8,7 @@ use crate::context::Context;
 use crate::output::StopReason;
 use crate::relays::state::Relays;
 use crate::statistics::Statistics;
-use crate::storage::manifests::drop_runs;
+use crate::storage::garbage::drop_runs;
 use crate::worker::Worker;
 
 /// Result of [`Worker::restart`].

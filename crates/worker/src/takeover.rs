@@ -24,7 +24,8 @@ use crate::memory::vnode::{Checkpoint, Vnode};
 use crate::memory::vnodes::Vnodes;
 use crate::output::{Output, StopReason};
 use crate::pending_calls::CallPurpose;
-use crate::storage::manifests::{drop_runs, log_tail_bytes};
+use crate::storage::garbage::drop_runs;
+use crate::storage::manifests::log_tail_bytes;
 use crate::worker::Worker;
 
 /// Greatest number of bytes of rows in memory while the tails of logs are replayed.

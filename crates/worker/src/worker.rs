@@ -413,7 +413,9 @@ impl Worker {
                 storage.publish_resolved(vnodes, cx, result)
             }
             (CallPurpose::Load(_), Outcome::OwnerSealed) => cx.stop(StopReason::Sealed),
-            (CallPurpose::DropRuns(names), Outcome::Done(result)) => storage.runs_dropped(cx, names, result),
+            (CallPurpose::DropRuns(names), Outcome::Done(result)) => {
+                storage.garbage.dropped(cx, names, result)
+            }
             (CallPurpose::Trim, Outcome::Done(Err(StoreError::Poisoned(what)))) => {
                 cx.stop(StopReason::Poisoned(what));
             }

@@ -120,7 +120,9 @@ impl World {
             Fault::HomeMove => self.move_some_home(),
             Fault::CellOutage => self.kill_some_cell(),
             Fault::Days => {
-                self.jump_clocks(|random| [1, 8, 20, 31, 40][random.usize(..5)] * DAY_MS + random.u64(..DAY_MS));
+                self.jump_clocks(|random| {
+                    [1, 8, 20, 31, 40][random.usize(..5)] * DAY_MS + random.u64(..DAY_MS)
+                });
             }
         }
     }

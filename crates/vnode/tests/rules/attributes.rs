@@ -5,7 +5,7 @@ use iris_vnode::events::EntryEvent;
 use iris_vnode::group::GroupInfo;
 use iris_vnode::{EntryBody, Event, Forward, StoredMessage, UserConversation, item};
 
-use crate::layouts::{GROUP, group_message, inbox_message, info, recipients, referring};
+use crate::examples::{GROUP, group_message, inbox_message, info, recipients, referring};
 use crate::{NOW, body, id, user};
 
 fn with_attributes(message: StoredMessage) -> StoredMessage {

@@ -14,7 +14,8 @@ use iris_vnode::move_step::{Move, MoveStep, MovedRow};
 use iris_vnode::rows::MessageRow;
 use iris_vnode::{Author, ChunkReader, ChunkWriter, Event, Forward, Recipient, StoredMessage};
 
-use crate::layouts::{direct_events, group_message, hex};
+use crate::examples::{direct_events, group_message};
+use crate::layouts::hex;
 
 #[test]
 fn events_and_forwards_between_cells_have_their_layouts_and_are_read_back() {

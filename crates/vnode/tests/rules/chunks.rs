@@ -5,7 +5,7 @@ use iris_types::{Epoch, InboxItem, Offset, Position, VnodeId};
 use iris_vnode::events::{Authorship, EntryEvent};
 use iris_vnode::{ChunkReader, ChunkWriter, EntryBody, Event, Forward, Side, StoredMessage};
 
-use crate::layouts::{direct_events, group_events, group_message, inbox_message, message_event, recipients};
+use crate::examples::{direct_events, group_events, group_message, inbox_message, message_event, recipients};
 use crate::{body, user};
 
 pub(crate) fn chunk(events: &[Event]) -> Bytes {

@@ -21,7 +21,7 @@ use iris_vnode::{ChunkNumber, ChunkReader, Conversation, Event, Members, change_
 use sha2::{Digest, Sha256};
 
 use crate::chunks::chunk;
-use crate::layouts::GROUP;
+use crate::examples::GROUP;
 use crate::{NOW, body, id, user};
 
 const TIMES: (Timestamp, ChunkNumber) = (Timestamp(NOW), ChunkNumber(1));

@@ -13,7 +13,7 @@ use iris_vnode::page::{FoundMessages, Row};
 use iris_vnode::rows::{ConversationListRow, LastMessage, ListRowKind, MessageRow, list_key};
 use iris_vnode::{Author, EntryBody, Side, StoredMessage};
 
-use crate::layouts::{group_message, inbox_message, referring};
+use crate::examples::{group_message, inbox_message, referring};
 use crate::{NOW, body, id, user};
 
 fn conversation(number: u8) -> ConversationId {

@@ -7,6 +7,7 @@ mod cells;
 mod chunks;
 mod creations;
 mod devices;
+mod examples;
 mod group;
 mod histories;
 mod key_log;

@@ -11,7 +11,7 @@ use iris_vnode::{
     rows,
 };
 
-use crate::layouts::{inbox_message, referring};
+use crate::examples::{inbox_message, referring};
 use crate::{NOW, body, device, id, user};
 
 /// Returns the text of the message at an offset.

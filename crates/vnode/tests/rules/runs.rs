@@ -13,7 +13,7 @@ use iris_types::{BlockRef, ConversationId, Offset, RunName, Seq, UserId};
 use iris_vnode::{list_conversations, rows};
 
 use crate::cells::user_events;
-use crate::layouts::{GROUP, group_events};
+use crate::examples::{GROUP, group_events};
 use crate::user;
 
 const ALL: Limit = Limit { rows: usize::MAX, bytes: usize::MAX };

@@ -8,7 +8,7 @@ use iris_types::{ConversationId, Offset, Seq};
 use iris_vnode::page::Row;
 use iris_vnode::{Event, Members, UserState, rows, settings};
 
-use crate::layouts::{GROUP, SETTINGS, devices, group_events, info, revoked};
+use crate::examples::{GROUP, SETTINGS, devices, group_events, info, revoked};
 use crate::user;
 
 /// Returns the rows that the events write to a table, ascending by key.

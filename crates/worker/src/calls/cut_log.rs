@@ -124,7 +124,8 @@ fn listed_heads(
     // The map keeps the last pair of each conversation, which then has the greatest seq.
     quiet.sort_unstable();
     let quiet: BTreeMap<ConversationId, Seq> = quiet.into_iter().collect();
-    let mut heads: Vec<(ConversationId, Head)> = heads.into_iter().collect::<Result<_, _>>().map_err(malformed)?;
+    let mut heads: Vec<(ConversationId, Head)> =
+        heads.into_iter().collect::<Result<_, _>>().map_err(malformed)?;
     for (conversation, head) in &mut heads {
         head.last = head.last.max(quiet.get(conversation).copied().unwrap_or_default());
     }

@@ -69,7 +69,13 @@ pub(crate) fn drop_surplus(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId
 }
 
 /// Ends the parking of a forward without delivering it. A deletion still removes the copies and previews in `vnode`.
-fn commit_drop(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, parked: ParkedForward, is_for_inbox: bool) {
+fn commit_drop(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    vnode: VnodeId,
+    parked: ParkedForward,
+    is_for_inbox: bool,
+) {
     let ParkedForward { user, source, position, forward } = parked;
     let dropped = is_for_inbox.then(|| Dropped::of(&forward));
     let event = UnparkedEvent { user, source, position, dropped };

@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_store::StoreError;
 use iris_tables::{MemTable, Table, Window};
-use iris_types::{ConversationId, ConversationTitle, MembershipStatus, Offset, Seq, Timestamp, UserId, VnodeId};
+use iris_types::{
+    ConversationId, ConversationTitle, MembershipStatus, Offset, Seq, Timestamp, UserId, VnodeId,
+};
 use iris_vnode::page::Row;
 use iris_vnode::rows::{self, ConversationListRow, LastMessage, ListRowKind, MessageRow};
 use iris_vnode::{Malformed, Members, UserConversation};
@@ -69,7 +71,12 @@ pub(super) fn correct(draft: &mut Draft<'_>, missed: &BTreeSet<VnodeId>) -> Resu
 
 /// Returns the seq and the time of the newest message up to `last` that is not quiet. A lost message counts as one. The seq is 0
 /// if all are quiet.
-fn last_shown(draft: &Draft<'_>, vnode: VnodeId, id: ConversationId, last: Seq) -> Result<(Seq, Timestamp), StoreError> {
+fn last_shown(
+    draft: &Draft<'_>,
+    vnode: VnodeId,
+    id: ConversationId,
+    last: Seq,
+) -> Result<(Seq, Timestamp), StoreError> {
     for seq in (1..=last.0).rev().map(Seq) {
         let message = draft.get(vnode, Table::Messages, &rows::message_key(id, seq))?.map(MessageRow::decode);
         match message.transpose().map_err(malformed)? {

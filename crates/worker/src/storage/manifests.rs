@@ -1,7 +1,7 @@
 //! Writes changes of manifests and checkpoints to the vnode directory. One compare-and-set runs at a time, for many
 //! vnodes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use iris_store::{Compared, StoreError, Value, Version};
@@ -9,7 +9,7 @@ use iris_tables::{Manifest, MergePlan, WrittenRun};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, Offset, Position, RunName, Timestamp, UserId, VnodeId};
 
-use crate::calls::call::{CallId, Work};
+use crate::calls::call::Work;
 use crate::calls::directory::{self, Entry, Owner};
 use crate::context::Context;
 use crate::delivery::streams::forget_streams;
@@ -22,9 +22,6 @@ use crate::storage::Storage;
 
 /// Milliseconds until the directory is read to find out if a compare-and-set with an unknown result was carried out.
 const RETRY_MS: u64 = iris_types::limits::DIRECTORY_RETRY_MS;
-
-/// Milliseconds until a failed deletion of runs is repeated.
-const DROP_RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
 
 /// Bytes of the largest directory entry that an engine accepts.
 const ENTRY_BYTES_MAX: usize = iris_types::limits::DIRECTORY_ENTRY_BYTES_MAX;
@@ -85,11 +82,6 @@ pub(crate) struct ManifestPublisher {
     /// out.
     is_in_doubt: bool,
     retry_at: Option<Monotonic>,
-    /// Lists of dropped runs to delete, each with the id of the first call that was issued after they left the
-    /// manifest. A list is deleted once all reading calls with smaller ids are done.
-    garbage: Vec<(CallId, Vec<RunName>)>,
-    /// Time at which a failed deletion of runs is repeated. `None` if no retry is waiting.
-    drop_at: Option<Monotonic>,
     trimmed_to: Position,
 }
 
@@ -105,11 +97,6 @@ impl ManifestPublisher {
         let mut waiting = self.waiting.iter().map(|edit| edit.vnode);
         let mut proposed = self.proposals.iter().map(|proposal| proposal.vnode);
         waiting.any(|one| one == vnode) || proposed.any(|one| one == vnode)
-    }
-
-    /// Returns `true` if one of the runs has left its manifest, but still waits for its deletion.
-    pub(super) fn keeps_any(&self, runs: &BTreeSet<RunName>) -> bool {
-        self.garbage.iter().flat_map(|(_, names)| names).any(|name| runs.contains(name))
     }
 
     pub(crate) fn push(&mut self, edit: ManifestEdit) {
@@ -303,9 +290,7 @@ impl Storage {
                     state.trimmed = state.trimmed.max(offset);
                 }
             }
-            if !garbage.is_empty() {
-                self.publishing.garbage.push((next_call, garbage));
-            }
+            self.garbage.add(next_call, garbage);
             if entry.owner.is_released {
                 self.remove(vnodes, cx, vnode);
             }
@@ -359,46 +344,6 @@ impl Storage {
             cx.call(Work::Trim { log: cx.log.id, before }, CallPurpose::Trim);
         }
     }
-
-    /// Deletes runs that no manifest names and that no running call can read.
-    pub(crate) fn drop_garbage(&mut self, cx: &mut Context) {
-        let is_early = self.publishing.drop_at.is_some_and(|at| at > cx.clocks.mono);
-        if self.publishing.garbage.is_empty() || is_early {
-            return;
-        }
-        self.publishing.drop_at = None;
-        let oldest = cx.calls.oldest_reader();
-        let is_held = |first_free: CallId| oldest.is_some_and(|oldest| oldest < first_free);
-        let (held, free): (Vec<_>, Vec<_>) =
-            std::mem::take(&mut self.publishing.garbage).into_iter().partition(|(call, _)| is_held(*call));
-        self.publishing.garbage = held;
-        let names: Vec<RunName> = free.into_iter().flat_map(|(_, names)| names).collect();
-        if !names.is_empty() {
-            drop_runs(cx, names);
-        }
-    }
-
-    /// Handles the result of a deletion of runs. A failed one is repeated after a while, without waiting for the next
-    /// start.
-    pub(crate) fn runs_dropped(
-        &mut self,
-        cx: &mut Context,
-        names: Vec<RunName>,
-        result: Result<(), StoreError>,
-    ) {
-        match result {
-            Ok(()) => {}
-            Err(StoreError::Poisoned(what)) => cx.stop(StopReason::Poisoned(what)),
-            Err(_) => {
-                self.publishing.garbage.push((cx.calls.next_id(), names));
-                self.publishing.drop_at = Some(cx.clocks.mono.plus_millis(DROP_RETRY_MS));
-            }
-        }
-    }
-}
-
-pub(crate) fn drop_runs(cx: &mut Context, names: Vec<RunName>) {
-    cx.call(Work::DropRuns(names.clone()), CallPurpose::DropRuns(names));
 }
 
 #[cfg(test)]

@@ -123,7 +123,7 @@ impl Storage {
     }
 
     pub(crate) fn maintain_runs(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
-        self.drop_garbage(cx);
+        self.garbage.drop_unread(cx);
         self.expiring.look(cx.clocks.now, cx.clocks.mono);
         cx.statistics.log_tail_bytes = log_tail_bytes(vnodes, cx);
         cx.statistics.vnodes_walked = vnodes.walked();

@@ -3,6 +3,7 @@
 
 pub(crate) mod expiry;
 pub(crate) mod flush;
+pub(crate) mod garbage;
 pub(crate) mod manifests;
 pub(crate) mod merge;
 pub(crate) mod purge;
@@ -13,6 +14,7 @@ use iris_types::{Monotonic, Position, Timestamp};
 use crate::config::WorkerConfig;
 use crate::storage::expiry::Expiry;
 use crate::storage::flush::Flusher;
+use crate::storage::garbage::Garbage;
 use crate::storage::manifests::ManifestPublisher;
 use crate::storage::merge::MergeScheduler;
 use crate::storage::purge::Purges;
@@ -25,6 +27,7 @@ pub(crate) struct Storage {
     pub(crate) merging: MergeScheduler,
     pub(crate) expiring: Expiry,
     pub(crate) publishing: ManifestPublisher,
+    pub(crate) garbage: Garbage,
     pub(crate) rekeying: Rekeying,
     pub(crate) purges: Purges,
 }
@@ -36,6 +39,7 @@ impl Storage {
             merging: MergeScheduler::new(mono),
             expiring: Expiry::new(now, mono),
             publishing: ManifestPublisher::default(),
+            garbage: Garbage::default(),
             rekeying: Rekeying::default(),
             purges: Purges::new(mono),
         }

@@ -148,7 +148,7 @@ impl Storage {
         let outdated = purge.outdated.get_or_insert_with(concerned);
         if runs.iter().any(|run| outdated.contains(&run.name)) {
             self.merging.look_at(vnode);
-        } else if self.publishing.keeps_any(outdated) || cx.log.is_full(&cx.config.limits) {
+        } else if self.garbage.has_any(outdated) || cx.log.is_full(&cx.config.limits) {
             // A read of the old runs may be under way, which still needs the removal rows.
             self.purges.changed.insert(vnode);
         } else {

@@ -85,7 +85,9 @@ fn check_group(
 ) {
     let change = |body| index.recording.group_change(body);
     let mut own = group.messages.iter().rev();
-    let newest = own.find(|(seq, known)| known.author == author && change(known.body).is_none() && !index.is_quiet(conversation, **seq));
+    let newest = own.find(|(seq, known)| {
+        known.author == author && change(known.body).is_none() && !index.is_quiet(conversation, **seq)
+    });
     // The author has not written any message in the group.
     let Some(seq) = newest.map(|(seq, _)| *seq) else { return };
     // When a member joins or leaves, the server sends no new receipt. So such groups are not checked.

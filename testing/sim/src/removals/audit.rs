@@ -113,11 +113,14 @@ impl<'a> Audit<'a> {
             let is_deleted = fate.deletion.is_some_and(|deletion| deletion.record < number);
             let has_ended = fate.end.is_some_and(|end| end <= self.wall_at(number).plus_millis(self.skew_ms));
             if !is_deleted && !has_ended {
-                return Err(format!("record {number} has a stub of a message that stays: {seen:?}, {fate:?}"));
+                return Err(format!(
+                    "record {number} has a stub of a message that stays: {seen:?}, {fate:?}"
+                ));
             }
         } else if seen.body != 0 {
             let is_deleted = fate.deletion.is_some_and(|deletion| self.must_know(read, deletion.message));
-            let has_ended = fate.end.is_some_and(|end| end.plus_millis(self.skew_ms) <= self.wall_at(read.began));
+            let has_ended =
+                fate.end.is_some_and(|end| end.plus_millis(self.skew_ms) <= self.wall_at(read.began));
             if is_deleted || has_ended && self.must_know(read, seen.message) {
                 return Err(format!("record {number} has the body of a removed message: {seen:?}, {fate:?}"));
             }
@@ -128,10 +131,13 @@ impl<'a> Audit<'a> {
     fn check_lists(&self) -> Result<(), String> {
         let world = self.world;
         let recording = &world.recorder.recording;
-        let is_quiet = |message: Message| world.sent.get(&message).is_some_and(|(_, body)| body.attributes().quiet);
-        for &Listed { device, conversation, last_seq, sent_at, previewed } in &world.recorder.removals.listed {
+        let is_quiet =
+            |message: Message| world.sent.get(&message).is_some_and(|(_, body)| body.attributes().quiet);
+        for &Listed { device, conversation, last_seq, sent_at, previewed } in &world.recorder.removals.listed
+        {
             let item = || format!("the list of {device:?} has {conversation:?} up to seq {last_seq}");
-            let messages = world.recorder.removals.durable.range((conversation, 0)..=(conversation, last_seq));
+            let messages =
+                world.recorder.removals.durable.range((conversation, 0)..=(conversation, last_seq));
             let last = messages.rev().map(|(_, durable)| durable).find(|durable| !is_quiet(durable.message));
             let is_right = last.is_some_and(|last| {
                 last.sent_at == sent_at && previewed.is_none_or(|message| message == last.message)

@@ -84,7 +84,12 @@ impl Removals {
         self.jumps.push((record, ms));
     }
 
-    pub(crate) fn note_listed(&mut self, device: Device, conversation: Conversation, item: &ConversationSummary) {
+    pub(crate) fn note_listed(
+        &mut self,
+        device: Device,
+        conversation: Conversation,
+        item: &ConversationSummary,
+    ) {
         let previewed = messages_in(&item.last.text).next();
         let last_seq = item.last_seq.0;
         self.listed.push(Listed { device, conversation, last_seq, sent_at: item.last.sent_at, previewed });

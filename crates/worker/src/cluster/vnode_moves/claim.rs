@@ -25,7 +25,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::pending_calls::CallPurpose;
 use crate::storage::Storage;
-use crate::storage::manifests::drop_runs;
+use crate::storage::garbage::drop_runs;
 
 /// State of this worker's attempt to become the owner of some vnodes.
 #[derive(Debug)]
