@@ -1,5 +1,9 @@
 //! Line charts as SVG, for the results of benchmarks.
 
+use std::path::Path;
+
+use anyhow::{Context, Result};
+
 /// Width of a chart. All lengths are in pixels.
 const WIDTH: f64 = 720.0;
 /// Room for the title above the panels, and for the title of the horizontal axis below them.
@@ -68,6 +72,10 @@ impl Chart {
         lines.push(text((LEFT + RIGHT) / 2.0, height - 14.0, r#"text-anchor="middle""#, &self.x_title));
         lines.push("</svg>\n".to_owned());
         lines.join("\n")
+    }
+
+    pub(crate) fn write(&self, path: &Path) -> Result<()> {
+        std::fs::write(path, self.to_svg()).with_context(|| format!("cannot write {}", path.display()))
     }
 }
 

@@ -1,16 +1,21 @@
 //! The simulated users of a benchmark. Logs them in and sends their messages.
 
-use anyhow::{Result, bail};
-use iris_client_core::{ClientCore, Restored};
+use std::collections::BTreeMap;
+
+use anyhow::{Context, Result, bail};
+use iris_client_core::{ClientCore, Query, Restored};
 use iris_stdio::print_error;
 use iris_types::{DeviceId, UserId};
 
 use crate::clock::Stopwatch;
 use crate::generator::{Access, Generator};
+use crate::key_logs;
 use crate::progress::Progress;
+use crate::report::Report;
 use crate::run_seed::{run_name, seed};
 use crate::schedule::Schedule;
 use crate::tally::{Latency, Tally};
+use crate::topology::Topology;
 use crate::traffic::{Logins, Traffic};
 
 /// Maximum number of logins that are under way at once, if the options give no login rate.
@@ -25,20 +30,45 @@ pub(crate) struct ClientPool {
     pub(crate) traffic: Traffic,
     pub(crate) progress: Progress,
     /// Random number generator that chooses the sender of each message when messages are sent at a fixed rate.
-    random: fastrand::Rng,
+    pub(crate) random: fastrand::Rng,
     size: usize,
 }
 
+/// Counters of what went wrong, by their keys in a report.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Faults(pub(crate) BTreeMap<String, u64>);
+
+impl Faults {
+    pub(crate) fn of(traffic: &Traffic, generator: &Generator) -> Self {
+        let tally = &traffic.tally;
+        let unanswered: usize = generator.cores().map(ClientCore::unsettled).sum();
+        let counters = [
+            ("errors", tally.errors + tally.disconnects),
+            ("lost", traffic.lost()),
+            ("duplicated", tally.duplicated),
+            ("reordered", tally.reordered),
+            ("redelivered", tally.redelivered),
+            ("unanswered", unanswered as u64),
+        ];
+        Self(counters.into_iter().map(|(key, count)| (key.to_owned(), count)).collect())
+    }
+
+    pub(crate) fn add_to(&self, report: &mut Report) {
+        self.0.iter().for_each(|(key, count)| report.add(key, *count));
+    }
+}
+
 impl ClientPool {
-    /// Creates `size` simulated users without logging them in. Their names have never been used before on the server.
+    /// Creates the users of `topology` without logging them in. Their names have never been used before on the server.
     /// `body_bytes` is the length of each message that they will send.
-    pub(crate) fn new(access: Access, size: usize, body_bytes: usize) -> Result<Self> {
+    pub(crate) fn new(access: Access, topology: Topology, body_bytes: usize) -> Result<Self> {
+        let size = topology.users();
         let clock = Stopwatch::start();
         let seed = seed()?;
         let mut generator = Generator::new(access, clock, seed)?;
         let names = add_users(&mut generator, size)?;
-        let traffic = Traffic::new(&names, body_bytes, clock)?;
-        let random = fastrand::Rng::with_seed(seed);
+        let mut random = fastrand::Rng::with_seed(seed);
+        let traffic = Traffic::new(topology, &names, body_bytes, clock, random.u64(..))?;
         Ok(Self { clock, generator, traffic, progress: Progress::new(clock), random, size })
     }
 
@@ -75,20 +105,33 @@ impl ClientPool {
     pub(crate) fn reconnect_all(&mut self) -> Result<()> {
         let intended_us = vec![Some(self.clock.micros()); self.size];
         self.traffic.logins = Some(Logins { intended_us, latency: Latency::new()? });
+        (0..self.size).for_each(|index| self.cut(index));
+        self.wait_for("reconnected users", self.size, |traffic| traffic.synced)
+    }
+
+    /// Cuts the connection of a user, who then connects again. This does not count as a fault.
+    pub(crate) fn cut(&mut self, index: usize) {
         let disconnects = self.traffic.tally.disconnects;
-        for index in 0..self.size {
-            self.generator.cut(index, &mut self.traffic);
-        }
+        self.generator.cut(index, &mut self.traffic);
         self.traffic.tally.disconnects = disconnects;
+    }
+
+    /// Runs the users until the number that `count` returns has reached `wanted`. `what` says what is counted.
+    pub(crate) fn wait_for(&mut self, what: &str, wanted: usize, count: fn(&Traffic) -> usize) -> Result<()> {
         let mut stall = StallDetector::new(self.clock);
-        while self.traffic.synced < self.size {
+        while count(&self.traffic) < wanted {
             self.turn(100_000)?;
-            let synced = self.traffic.synced;
-            let size = self.size;
-            self.progress.show_line(|| format!("reconnected {synced} of {size}"));
-            stall.test(synced as u64, "logins", &self.traffic.tally)?;
+            let reached = count(&self.traffic);
+            self.progress.show_line(|| format!("{what}: {reached} of {}", self.size));
+            stall.test(reached as u64, what, &self.traffic.tally)?;
         }
         Ok(())
+    }
+
+    /// Begins the key logs of all conversations. The server refuses the users' messages until then.
+    pub(crate) fn begin_key_logs(&mut self) -> Result<()> {
+        let conversations = self.traffic.conversations();
+        key_logs::begin(&mut self.generator, &mut self.traffic, conversations)
     }
 
     /// Lets the users send and receive messages until the benchmark's clock reaches `until_us` microseconds. If there
@@ -99,30 +142,46 @@ impl ClientPool {
         until_us: u64,
         mut schedule: Option<&mut Schedule>,
     ) -> Result<()> {
-        let mut stall = StallDetector::new(self.clock);
-        while self.clock.micros() < until_us {
-            let now_us = self.clock.micros();
-            let mut wait_us = until_us - now_us;
-            if let Some(schedule) = &mut schedule {
-                while let Some(intended_us) = schedule.due(now_us) {
-                    self.send_from_anybody(intended_us);
-                }
-                wait_us = wait_us.min(schedule.wait_us(now_us));
+        self.run_with(phase, until_us, |pool, now_us| {
+            let schedule = schedule.as_mut()?;
+            while let Some(intended_us) = schedule.due(now_us) {
+                let index = pool.traffic.topology.random_writer(&mut pool.random);
+                pool.send_from(index, intended_us);
             }
-            self.turn(wait_us.min(100_000))?;
+            Some(schedule.wait_us(now_us))
+        })
+    }
+
+    /// Does the same as [`Self::run`], but calls `act` with the time before each turn. It returns the microseconds until
+    /// it has more to do, or `None` if it sends nothing.
+    pub(crate) fn run_with(
+        &mut self,
+        phase: &str,
+        until_us: u64,
+        mut act: impl FnMut(&mut Self, u64) -> Option<u64>,
+    ) -> Result<()> {
+        let mut stall = StallDetector::new(self.clock);
+        loop {
+            let now_us = self.clock.micros();
+            if now_us >= until_us {
+                return Ok(());
+            }
+            let next_us = act(self, now_us);
+            self.turn((until_us - now_us).min(next_us.unwrap_or(u64::MAX)).min(100_000))?;
             self.progress.show(phase, &self.traffic.tally);
-            if schedule.is_some() || self.traffic.window.is_some() {
+            if next_us.is_some() || self.traffic.window.is_some() {
                 stall.test(self.traffic.tally.acked, "messages", &self.traffic.tally)?;
             }
         }
-        Ok(())
     }
 
-    /// Sends one message from each user.
-    pub(crate) fn one_message_each(&mut self) {
+    /// Begins the conversations, sends one message from each user, and waits until all are delivered.
+    pub(crate) fn one_message_each(&mut self) -> Result<()> {
+        self.begin_key_logs()?;
         for index in 0..self.size {
             self.send_from(index, self.clock.micros());
         }
+        self.drain()
     }
 
     /// Stops sending, and waits until all messages are acknowledged and delivered. Gives up after `STALL_S_MAX` seconds
@@ -149,9 +208,30 @@ impl ClientPool {
         (0..self.size).for_each(|index| self.generator.touch(index));
     }
 
-    fn send_from_anybody(&mut self, intended_us: u64) {
-        let index = self.random.usize(..self.size);
-        self.send_from(index, intended_us);
+    pub(crate) fn faults(&self) -> Faults {
+        Faults::of(&self.traffic, &self.generator)
+    }
+
+    pub(crate) fn ask(&mut self, index: usize, query: Query) -> Result<()> {
+        self.generator.core(index).context("the user is not logged in")?.ask(query)?;
+        self.generator.touch(index);
+        Ok(())
+    }
+
+    pub(crate) fn begin_typing(&mut self, index: usize, lane: usize) {
+        let now = self.generator.now();
+        if let Some((core, target)) = self.generator.core(index).zip(self.traffic.target(index, lane)) {
+            core.typing(&target, true, now);
+            self.generator.touch(index);
+        }
+    }
+
+    pub(crate) fn send_in(&mut self, index: usize, lane: usize, intended_us: u64) {
+        let now = self.generator.now();
+        if let Some(core) = self.generator.core(index) {
+            self.traffic.send_in(index, lane, core, intended_us, now);
+            self.generator.touch(index);
+        }
     }
 
     fn send_from(&mut self, index: usize, intended_us: u64) {
@@ -162,7 +242,7 @@ impl ClientPool {
         }
     }
 
-    fn turn(&mut self, wait_us: u64) -> Result<()> {
+    pub(crate) fn turn(&mut self, wait_us: u64) -> Result<()> {
         self.generator.turn(self.clock.micros() + wait_us, &mut self.traffic)
     }
 }

@@ -138,6 +138,12 @@ struct Run {
     random: fastrand::Rng,
 }
 
+/// Figures of one of the [`PARTS`] of a fill.
+struct Part {
+    acked_per_second: f64,
+    server_cpu_us_per_message: f64,
+}
+
 impl Run {
     /// Logs in all senders, whose devices continue at `cursors`. `run` is a part of the names of all users.
     fn new(options: &Fill, target: Target, run: String, cursors: &[Cursor]) -> Result<Self> {
@@ -165,7 +171,10 @@ impl Run {
         let from_us = self.clock.micros();
         self.filler.quota = messages;
         (0..self.names.len()).for_each(|index| self.generator.touch(index));
-        let rates = self.fill_in_parts(messages)?;
+        let parts = self.fill_in_parts(messages)?;
+        let rates: Vec<f64> = parts.iter().map(|part| part.acked_per_second).collect();
+        let costs: Vec<_> =
+            parts.iter().map(|part| format!("{:.1}", part.server_cpu_us_per_message)).collect();
         self.wait_for_answers()?;
         #[allow(clippy::cast_precision_loss)] // far below 2^52
         let (seconds, acked) = ((self.clock.micros() - from_us) as f64 / 1e6, self.filler.tally.acked as f64);
@@ -186,6 +195,7 @@ impl Run {
             )
             .put("last_tenth_to_first", rates.last().zip(rates.first()).map(|(last, first)| last / first))
             .put("server_cpu_us_per_message", cpu_us / acked.max(1.0))
+            .put("server_cpu_us_per_message_by_tenth", costs.join(" "))
             .put("run_bytes_written_per_message", run_bytes.map(|bytes| bytes / acked.max(1.0)))
             .put("stored_bytes_per_message", stored.map(|bytes| bytes as f64 / acked.max(1.0)))
             .put("lost", messages - self.filler.tally.acked)
@@ -195,20 +205,25 @@ impl Run {
         Ok(())
     }
 
-    /// Waits until `messages` are acknowledged. Returns the messages per second in each of [`PARTS`] parts.
-    fn fill_in_parts(&mut self, messages: u64) -> Result<Vec<f64>> {
-        let mut rates = Vec::new();
+    /// Waits until `messages` are acknowledged. Returns the figures of each of [`PARTS`] parts.
+    fn fill_in_parts(&mut self, messages: u64) -> Result<Vec<Part>> {
+        let mut parts = Vec::new();
         for part in 1..=PARTS {
             let (clock, before) = (Stopwatch::start(), self.filler.tally.acked);
+            let cpu_before_us = process::cpu_us(self.target.pid())?;
             self.wait_until(
                 "filling",
                 |filler| filler.tally.acked + filler.tally.errors >= messages * part / PARTS,
                 |filler| format!("{} of {messages} acknowledged", filler.tally.acked),
             )?;
-            #[allow(clippy::cast_precision_loss)] // far below 2^52
-            rates.push((self.filler.tally.acked - before) as f64 / clock.seconds());
+            let acked = (self.filler.tally.acked - before) as f64;
+            let cpu_us = (process::cpu_us(self.target.pid())? - cpu_before_us) as f64;
+            parts.push(Part {
+                acked_per_second: acked / clock.seconds(),
+                server_cpu_us_per_message: cpu_us / acked.max(1.0),
+            });
         }
-        Ok(rates)
+        Ok(parts)
     }
 
     /// Sends `messages` at full load, and returns the messages per second. Fails if one is not acknowledged.

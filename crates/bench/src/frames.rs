@@ -21,6 +21,13 @@ impl Frames {
         let rest = cut(&self.partial, each).len();
         self.partial.drain(..self.partial.len() - rest);
     }
+
+    /// Appends a frame that [`Self::feed`] has found to `out`.
+    pub(crate) fn put(opcode: u8, payload: &[u8], out: &mut Vec<u8>) {
+        out.push(opcode);
+        out.extend_from_slice(&(payload.len() as u16).to_be_bytes());
+        out.extend_from_slice(payload);
+    }
 }
 
 fn cut(mut bytes: &[u8], mut each: impl FnMut(u8, &[u8])) -> &[u8] {

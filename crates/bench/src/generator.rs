@@ -3,21 +3,26 @@
 //! Each device is a [`ClientCore`], as in the SDKs, but without a local database: its requests to store data are
 //! confirmed immediately. An [`Application`] decides what the devices send, and observes what they receive.
 
+mod application;
+mod device;
+mod requests;
+
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::os::fd::OwnedFd;
 
 use anyhow::{Context, Result};
-use bytes::Bytes;
-use iris_client_core::{ClientCore, ClientEvent, Config, Now, Output, Restored, StoreOperation};
+use iris_client_core::{ClientCore, Config, Now, Output, Restored};
 use iris_edge::TokenSecret;
 use iris_protocol::{ClientFrame, ServerFrame, Versions};
-use iris_types::limits::{HANDSHAKE_MS_MAX, TOKEN_LIFETIME_S_MAX};
-use iris_types::{DeviceId, Monotonic, UserId};
+use iris_types::limits::HANDSHAKE_MS_MAX;
+use iris_types::{DeviceId, ErrorCode, Monotonic, UserId};
 use rustix::event::epoll::{self, CreateFlags, Event, EventData, EventFlags};
 use rustix::event::{Timespec, poll};
 use rustix::io::Errno;
 
+pub use self::application::Application;
+use self::device::Device;
 use crate::clock::Stopwatch;
 use crate::frames::Frames;
 use crate::transport::{Endpoint, Peer, READ_BYTES, Transport};
@@ -29,31 +34,6 @@ const EVENTS_PER_TURN: usize = 1_024;
 const EVENTS_MANY: usize = 16;
 /// Duration of the load generator's pause after a busy turn: 1 ms. It is part of every measured latency.
 const REST: Timespec = Timespec { tv_sec: 0, tv_nsec: 1_000_000 };
-
-/// Callbacks through which a benchmark scenario decides what the simulated devices send, and observes what they
-/// receive. `index` is the number of a device, as [`Generator::add`] returns it.
-pub trait Application {
-    /// `true` if the generator has to decode the frames that devices send, and to pass them to [`Self::sent`].
-    const SEES_SENT_FRAMES: bool;
-
-    /// Handles a frame that a device has received, before the client core processes it.
-    fn arrived(&mut self, index: usize, frame: &ServerFrame);
-    /// Handles a frame that a device sends to the server.
-    fn sent(&mut self, _who: usize, _frame: &ClientFrame) {}
-    /// Handles an event that the client core of device `index` reports, such as a new message. `at_us` is the time of
-    /// the event on the generator's clock, in microseconds. After the call, the generator confirms the event to the
-    /// client core as processed.
-    fn event(&mut self, index: usize, event: &ClientEvent, at_us: u64);
-    /// Receives the changes that a device's client core wants to write to its local database. After the call, the
-    /// generator tells the client core that they are durable. The default implementation discards them.
-    fn store(&mut self, _who: usize, _operations: Vec<StoreOperation>) {}
-    /// Lets the scenario give the client core of a device new messages or queries to send. The generator calls this
-    /// method before each turn of the client core.
-    fn refill(&mut self, _who: usize, _core: &mut ClientCore, _now: Now) {}
-    /// Handles the end of a device's connection, whether it was lost, closed by the device, or ended by
-    /// `Generator::kill`.
-    fn closed(&mut self, _who: usize) {}
-}
 
 /// Settings with which the simulated devices connect and log in: the server's address and TLS settings, the secret for
 /// signing their tokens, the protocol versions to offer, and the send window.
@@ -83,27 +63,13 @@ pub struct Generator {
     random: fastrand::Rng,
     buffer: Vec<u8>,
     plain: Vec<u8>,
+    /// The frames of `plain` that are meant for the client core.
+    for_core: Vec<u8>,
     outputs: Vec<Output>,
-}
-
-struct Device {
-    user: UserId,
-    name: DeviceId,
-    core: Option<ClientCore>,
-    transport: Option<Transport>,
-    /// `true` if the TLS handshake is done and the client core has been told about the connection.
-    secured: bool,
-    listens_for_room: bool,
-    connect_at: Option<Monotonic>,
-    /// Number of connection attempts since the device's client core was started. It selects the next address in
-    /// `Generator::servers`.
-    attempts: usize,
-    /// Deadline for the TLS handshake, at which the connection is closed. `None` if no handshake is under way.
-    give_up_at: Option<Monotonic>,
-    timer: Option<Monotonic>,
-    touched: bool,
-    incoming: Frames,
-    outgoing: Frames,
+    /// Answers for [`Self::take_answers`].
+    answers: Vec<(usize, Result<(), ErrorCode>)>,
+    /// Number of the first device's connection among those of all processes of the generator.
+    first_connection: usize,
 }
 
 impl Generator {
@@ -120,27 +86,16 @@ impl Generator {
             random: fastrand::Rng::with_seed(seed),
             buffer: vec![0; READ_BYTES],
             plain: Vec::with_capacity(READ_BYTES),
+            for_core: Vec::new(),
             outputs: Vec::new(),
+            answers: Vec::new(),
+            first_connection: 0,
         })
     }
 
     /// Adds a device. It does nothing until [`Self::start`] is called. Returns its index: 0, 1, 2, and so on.
     pub fn add(&mut self, user: UserId, name: DeviceId) -> usize {
-        self.devices.push(Device {
-            user,
-            name,
-            core: None,
-            transport: None,
-            secured: false,
-            listens_for_room: false,
-            connect_at: None,
-            attempts: 0,
-            give_up_at: None,
-            timer: None,
-            touched: false,
-            incoming: Frames::default(),
-            outgoing: Frames::default(),
-        });
+        self.devices.push(Device::new(user, name));
         self.devices.len() - 1
     }
 
@@ -194,6 +149,11 @@ impl Generator {
         self.servers = servers;
     }
 
+    /// Lets the numbers of the connections, which select their source addresses, begin with `first`.
+    pub(crate) fn number_connections_from(&mut self, first: usize) {
+        self.first_connection = first;
+    }
+
     pub fn core(&mut self, index: usize) -> Option<&mut ClientCore> {
         self.devices.get_mut(index)?.core.as_mut()
     }
@@ -204,6 +164,11 @@ impl Generator {
 
     pub fn now(&self) -> Now {
         self.clock.now()
+    }
+
+    /// Returns the time on the generator's clock in microseconds.
+    pub(crate) fn micros(&self) -> u64 {
+        self.clock.micros()
     }
 
     /// Makes the generator run this device's client core in its next turn, even without a socket event or a due timer.
@@ -289,22 +254,25 @@ impl Generator {
     }
 
     /// Processes the decrypted bytes in `self.plain`, which device `index` has received. Passes each complete frame to
-    /// `Application::arrived`, and then the bytes to the device's client core.
+    /// `Application::arrived`, and then to the device's client core.
     fn received(&mut self, index: usize, app: &mut impl Application) {
         let now = self.clock.now();
-        let plain = std::mem::take(&mut self.plain);
         let device = &mut self.devices[index];
         device.become_secured(&self.access.secret, now);
-        device.incoming.feed(&plain, |opcode, payload| {
+        self.for_core.clear();
+        device.incoming.feed(&self.plain, |opcode, payload| {
             if let Ok(frame) = ServerFrame::decode(opcode, payload) {
+                if let Some(answer) = requests::answer_in(&frame) {
+                    device.awaits_answer = false;
+                    return self.answers.push((index, answer));
+                }
                 app.arrived(index, &frame);
             }
+            Frames::put(opcode, payload, &mut self.for_core);
         });
         if let Some(core) = &mut device.core {
-            core.received(&plain, now);
+            core.received(&self.for_core, now);
         }
-        self.plain = plain;
-        self.plain.clear();
     }
 
     fn connection_lost(&mut self, index: usize, app: &mut impl Application) {
@@ -331,6 +299,7 @@ impl Generator {
             self.connection_lost(index, app);
         }
         self.run_core(index, app, now);
+        self.end_unanswered(index);
         self.connect(index, app)?;
         self.transmit(index, app);
         self.listen(index)?;
@@ -385,7 +354,7 @@ impl Generator {
             self.access.endpoint.address = self.servers[place];
         }
         device.attempts += 1;
-        match Transport::open(&self.access.endpoint, index) {
+        match Transport::open(&self.access.endpoint, self.first_connection + index) {
             Ok(transport) => {
                 let flags = EventFlags::IN | EventFlags::OUT;
                 epoll::add(&self.epoll, transport.descriptor(), EventData::new_u64(index as u64), flags)
@@ -458,25 +427,6 @@ impl Generator {
                 self.timers.remove(&(planned, index));
             }
             self.timers.insert((at, index));
-        }
-    }
-}
-
-impl Device {
-    /// Logs the device in if the TLS handshake has just finished.
-    fn become_secured(&mut self, secret: &TokenSecret, now: Now) {
-        // A killed device has no client core, and a waiting one has no connection.
-        let (Some(core), Some(transport)) = (&mut self.core, &self.transport) else { return };
-        if self.secured || !transport.is_secured() {
-            return;
-        }
-        self.secured = true;
-        self.give_up_at = None;
-        // Several tokens may have the same id. This does no harm, because no scenario revokes a single token.
-        let id = format!("bench-{}-{}", self.name, now.wall.0);
-        let (user, name) = (&self.user, Some(&self.name));
-        if let Ok(token) = iris_edge::token::mint(secret, user, name, now.wall, TOKEN_LIFETIME_S_MAX, &id) {
-            core.connected(Bytes::from(token), now);
         }
     }
 }

@@ -7,6 +7,7 @@ use iris_client_core::{ClientEvent, NewGroup, NewMessage, Outcome, Query, Settle
 use iris_types::{ConversationId, GroupDescription, GroupTitle, MessageId, Policy, Seq, Target as To};
 use serde_json::json;
 
+use crate::key_logs;
 use crate::load;
 use crate::message_tag::MessageTag;
 use crate::options::Load;
@@ -65,6 +66,7 @@ pub(crate) fn group(load: &Load) -> Result<Report> {
     let mut probe = Probe::new(target.access(load, WINDOW)?, size)?;
     probe.log_in()?;
     let group = create(&mut probe)?;
+    key_logs::begin(&mut probe.generator, &mut probe.unread, vec![vec![To::Group(group)]])?;
     let mut count = Count::new(group, size)?;
     let cpu =
         || Ok::<_, anyhow::Error>((process::cpu_us(target.pid())?, process::cpu_us(std::process::id())?));
@@ -101,12 +103,12 @@ pub(crate) fn group(load: &Load) -> Result<Report> {
 fn send_messages(probe: &mut Probe, count: &mut Count, load: &Load, rate: f64) -> Result<()> {
     let start_us = probe.clock.micros();
     let (mut schedule, until_us) = (Schedule::new(rate, start_us), start_us + load.seconds * 1_000_000);
-    let (filling, size) = (vec![b'.'; load.body], probe.names.len());
+    let size = probe.names.len();
     while probe.clock.micros() < until_us {
         while let Some(intended_us) = schedule.due(probe.clock.micros()) {
             let index = probe.random.usize(..size);
             let tag = MessageTag { intended_us, sender: u32::try_from(index)?, number: count.sent };
-            let number = send(probe, index, count.group, tag, &filling)?;
+            let number = send(probe, index, count.group, tag, load.body)?;
             count.intended.insert((index, number), intended_us);
             count.sent += 1;
             count.members[index].sent += 1;
@@ -147,9 +149,9 @@ fn send(
     index: usize,
     group: ConversationId,
     tag: MessageTag,
-    filling: &[u8],
+    body_bytes: usize,
 ) -> Result<u64> {
-    let body = tag.body(filling).context("a body that is too short")?;
+    let body = tag.encrypted_body(body_bytes, &mut probe.random).context("a body that is too short")?;
     let now = probe.generator.now();
     let Some(core) = probe.generator.core(index) else { bail!("member {index} is not there") };
     let number = core.send(NewMessage::new(To::Group(group), body), now)?;

@@ -1,8 +1,10 @@
 //! `iris bench`: benchmarks, for operators who have to choose a machine.
 //!
 //! The load generator runs many client cores in one thread over epoll, with real TLS and real tokens ([`generator`]).
-//! The scenarios are in [`load`] (throughput, latency), `connections`, `reconnect`, `group`, `presence`, `overload`, [`crash`] and
-//! [`fill`]. The server is always another process ([`target`]). [`document`] turns results into a page of Markdown.
+//! The scenarios are in `comparison` (single, batched, light, mixed), `curve`, [`load`] (throughput, latency),
+//! `connections`, `reconnect`, `group`, `presence`, `overload`, [`crash`] and
+//! [`fill`]. The server is always another process ([`target`]). Its floor is the `relay`.
+//! [`document`] turns results into a page of Markdown.
 //! [`plan`] turns them into a number of machines.
 //!
 //! The long-running tests in `testing/scenarios/` use this crate's public modules, too.
@@ -12,8 +14,10 @@
 pub mod chart;
 mod client_pool;
 pub mod clock;
+mod comparison;
 mod connections;
 pub mod crash;
+mod curve;
 pub mod document;
 mod echo;
 pub mod fill;
@@ -22,10 +26,13 @@ mod floors;
 mod frames;
 pub mod generator;
 mod group;
+mod holder;
 mod kernel_memory;
+mod key_logs;
 pub mod load;
 pub mod machine;
 pub mod message_tag;
+mod mixed;
 pub mod options;
 mod order;
 mod overload;
@@ -38,20 +45,25 @@ mod profile;
 pub mod progress;
 mod reconnect;
 pub mod recorder;
+mod relay;
 pub mod report;
 pub mod run_seed;
 pub mod schedule;
+mod subject;
 pub mod tally;
 pub mod target;
 pub mod tls;
+mod topology;
 mod traffic;
 pub mod transport;
+mod workload;
 
 use anyhow::Result;
 
 use self::fill::Fill;
 use self::options::{Arguments, Load, Scenario};
 use self::report::Report;
+use self::workload::Workload;
 
 /// Runs a scenario and prints its report. Writes the report to a file, too, if the options name one.
 ///
@@ -62,6 +74,11 @@ pub fn run(scenario: &Scenario) -> Result<()> {
         measure(load)?.publish(load.json.as_deref())
     };
     match scenario {
+        Scenario::Single(options) => comparison::run("single", options, Workload::single(&options.load)),
+        Scenario::Batched(options) => comparison::run("batched", options, Workload::batched(&options.load)),
+        Scenario::Light(options) => comparison::run("light", options, Workload::light(&options.load)),
+        Scenario::Mixed(options) => comparison::run("mixed", options, Workload::mixed(&options.load)),
+        Scenario::Curve(options) => curve::run(options),
         Scenario::Throughput(arguments) => publish(arguments, load::throughput),
         Scenario::Latency(arguments) => publish(arguments, load::latency),
         Scenario::Connections(arguments) => publish(arguments, connections::connections),
@@ -76,5 +93,6 @@ pub fn run(scenario: &Scenario) -> Result<()> {
             fill::fill(&options)?.publish(options.load.json.as_deref())
         }
         Scenario::Document(arguments) => document::write(arguments),
+        Scenario::Hold(options) => holder::hold(options),
     }
 }

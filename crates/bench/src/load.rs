@@ -3,7 +3,6 @@
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use iris_client_core::ClientCore;
 use iris_stdio::print_error;
 use serde_json::{Value, json};
 
@@ -12,28 +11,16 @@ use crate::floors;
 use crate::machine;
 use crate::message_tag::MessageTag;
 use crate::options::Load;
-use crate::process;
 use crate::profile::Profile;
 use crate::report::Report;
-use crate::schedule::Schedule;
-use crate::tally::Window;
 use crate::target::Target;
+use crate::topology::Topology;
+use crate::traffic::PEERS;
+use crate::workload::{Pace, Phase, ProcessorTime, Workload};
 
 const CONNECTIONS: usize = 1_000;
 /// Number of messages per second that `latency` sends if the options give no rate.
 const RATE: f64 = 10_000.0;
-/// Maximum number of unacknowledged messages of a user when messages are sent at a fixed rate. This is the default of
-/// the client core.
-const OPEN_WINDOW: usize = 256;
-
-/// Rule that decides when a user sends the next message.
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Pace {
-    /// Each user sends a new message whenever fewer than `window` of its messages are unacknowledged.
-    Closed { window: usize },
-    /// Messages are sent at a fixed rate, even if earlier ones are late.
-    Open { per_second: f64 },
-}
 
 /// Measures how many messages per second the server can make durable.
 pub(crate) fn throughput(load: &Load) -> Result<Report> {
@@ -62,50 +49,40 @@ fn run(
     mut sample: impl FnMut() -> Result<()>,
 ) -> Result<Report> {
     let connections = load.connections.unwrap_or(CONNECTIONS).max(1);
-    let window = if let Pace::Closed { window } = pace { window } else { OPEN_WINDOW };
-    let mut pool = ClientPool::new(target.access(load, window)?, connections, load.body)?;
-    pool.log_in(None)?;
-
-    let start_us = pool.clock.micros();
-    let mut schedule = None;
-    match pace {
-        Pace::Closed { window } => pool.keep_sending(window),
-        Pace::Open { per_second } => schedule = Some(Schedule::new(per_second, start_us)),
-    }
-    let from_us = start_us + warm_up_seconds(load.seconds) * 1_000_000;
-    let until_us = from_us + load.seconds * 1_000_000;
-    pool.traffic.tally.window = Window::new(from_us, until_us)?;
-    pool.run("warm-up", from_us, schedule.as_mut())?;
-    let cpu_before_us = (process::cpu_us(target.pid())?, process::cpu_us(std::process::id())?);
-    let profile = load.profile.then(|| Profile::start(target.pid(), load.seconds)).transpose()?;
-    sample()?;
-    pool.run("measuring", until_us, schedule.as_mut())?;
-    sample()?;
-    let server_cpu_us = process::cpu_us(target.pid())? - cpu_before_us.0;
-    let generator_cpu_us = process::cpu_us(std::process::id())? - cpu_before_us.1;
-    pool.drain()?;
+    let workload = Workload { topology: Topology::ring(connections, PEERS), pace };
+    let mut pool = workload.prepare(target.access(load, workload.window())?, load.body)?;
+    let mut profile = None;
+    let phase = workload.measure(&mut pool, load.seconds, || {
+        if load.profile && profile.is_none() {
+            profile = Some(Profile::start(target.pid(), load.seconds)?);
+        }
+        sample()?;
+        ProcessorTime::of_process(target.pid())
+    })?;
 
     let mut report = Report::new(scenario);
     let statistics = target.statistics()?;
     put_load(&mut report, load, &pool, &statistics);
-    let acked = pool.traffic.tally.window.acked;
-    #[allow(clippy::cast_precision_loss)] // far below 2^52
-    let per_message = |cpu_us: u64| cpu_us as f64 / acked.max(1) as f64;
     report
-        .put("server_cpu_us_per_message", per_message(server_cpu_us))
-        .put("generator_cpu_us_per_message", per_message(generator_cpu_us));
-    match pace {
-        Pace::Closed { window } => report.put("window", window),
-        Pace::Open { per_second } => report.put("rate", per_second),
-    };
+        .put("server_cpu_us_per_message", phase.server_us_per_message())
+        .put("generator_cpu_us_per_message", phase.generator_us_per_message());
+    pace.put(&mut report);
+    put_by_minute(&mut report, &phase);
     if let Some(profile) = profile {
         report.put("profile", profile.finish()?);
     }
     report.put("server", statistics);
-    let rate = pool.traffic.tally.window.per_second(acked);
     drop(pool);
-    put_surroundings(&mut report, target, load, rate, connections)?;
+    put_surroundings(&mut report, target, load, phase.acked_per_second(), connections)?;
     Ok(report)
+}
+
+/// Adds the rate of each minute to the report, if the phase has lasted at least two.
+pub(crate) fn put_by_minute(report: &mut Report, phase: &Phase) {
+    if let Some(ratio) = phase.last_minute_to_first() {
+        let rates: Vec<_> = phase.by_minute.iter().map(|rate| format!("{rate:.0}")).collect();
+        report.put("acked_per_second_by_minute", rates.join(" ")).put("last_minute_to_first", ratio);
+    }
 }
 
 /// Adds the counters of the load generator and the latency of the server's storage to the report.
@@ -128,15 +105,8 @@ pub(crate) fn put_load(report: &mut Report, load: &Load, pool: &ClientPool, stat
 }
 
 pub(crate) fn put_faults(report: &mut Report, pool: &ClientPool) {
-    let tally = &pool.traffic.tally;
-    report
-        .put("errors", tally.errors + tally.disconnects)
-        .put("lost", pool.traffic.lost())
-        .put("duplicated", tally.duplicated)
-        .put("reordered", tally.reordered)
-        .put("redelivered", tally.redelivered)
-        .put("refusals", json!(tally.refusals))
-        .put("unanswered", pool.generator.cores().map(ClientCore::unsettled).sum::<usize>());
+    pool.faults().add_to(report);
+    report.put("refusals", json!(pool.traffic.tally.refusals));
 }
 
 /// Copies the storage latency from the server's `statistics` to the report. This is the time from the arrival of a
@@ -173,8 +143,4 @@ pub fn check_body(load: &Load) -> Result<()> {
         bail!("--body: {} to {most} bytes; the first {0} tell messages apart", MessageTag::BYTES);
     }
     Ok(())
-}
-
-fn warm_up_seconds(seconds: u64) -> u64 {
-    (seconds / 10).clamp(2, 10)
 }

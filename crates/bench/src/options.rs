@@ -7,6 +7,21 @@ use clap::{Arg, Args, Subcommand};
 /// Scenarios of `iris bench`.
 #[derive(Debug, Subcommand)]
 pub enum Scenario {
+    /// Measure people's traffic at its limit: pairs with one message in flight each
+    #[command(mut_arg("seconds", seconds_of_a_phase))]
+    Single(Comparison),
+    /// Measure programs' traffic at its limit: pairs with many messages in flight each
+    #[command(mut_arg("seconds", seconds_of_a_phase), mut_arg("window", window_of_batched))]
+    Batched(Comparison),
+    /// Measure pairs who send 5,000 messages a second, or --rate
+    #[command(mut_arg("seconds", seconds_of_a_phase))]
+    Light(Comparison),
+    /// Measure a population with direct and group messages, receipts, typing, presence and reconnects
+    #[command(mut_arg("seconds", seconds_of_a_phase))]
+    Mixed(Comparison),
+    /// Measure latency and processor time at five rates, up to the capacity for single messages or --rate
+    #[command(mut_arg("seconds", seconds_of_a_phase))]
+    Curve(Curve),
     /// Measure the maximum throughput of durable messages
     Throughput(Arguments),
     /// Measure how long messages take at a given rate, from the time at which each was to be sent
@@ -31,6 +46,9 @@ pub enum Scenario {
     /// Write a document from the JSON results of benchmarks
     #[command(hide = true)]
     Document(Document),
+    /// Hold idle connections for `connections`, until the input ends
+    #[command(hide = true)]
+    Hold(Hold),
 }
 
 /// Makes a hidden option appear in the help.
@@ -70,7 +88,7 @@ pub struct Load {
     /// Messages (or connects) per second over all connections
     #[arg(long)]
     pub rate: Option<f64>,
-    /// Bytes of a message
+    /// Bytes of a message, without the 8 that name its key event
     #[arg(long, default_value_t = 200)]
     pub body: usize,
     /// Unacknowledged messages per connection (only for `throughput`)
@@ -97,6 +115,59 @@ pub struct Load {
     /// Sample the server's processor time with `perf` (only for `throughput` and `latency`)
     #[arg(long)]
     pub profile: bool,
+}
+
+/// Options that choose the servers with which this one is compared.
+#[derive(Clone, Debug, Args)]
+pub struct Subjects {
+    /// Also measure the server of this other `iris` binary, in alternating phases
+    #[arg(long, value_name = "BINARY")]
+    pub compare: Option<PathBuf>,
+    /// Leave out the relay, a server that keeps nothing and shows what the machine can do at best
+    #[arg(long)]
+    pub no_relay: bool,
+}
+
+/// Options of `single`, `batched`, `light` and `mixed`.
+#[derive(Debug, Args)]
+pub struct Comparison {
+    #[command(flatten)]
+    pub load: Load,
+    #[command(flatten)]
+    pub subjects: Subjects,
+    /// Number of times that each server is measured
+    #[arg(long, default_value_t = 5, value_parser = clap::value_parser!(u8).range(1..))]
+    pub pairs: u8,
+}
+
+/// Options of `curve`.
+#[derive(Debug, Args)]
+pub struct Curve {
+    #[command(flatten)]
+    pub load: Load,
+    #[command(flatten)]
+    pub subjects: Subjects,
+    /// Draw the result into this file, as SVG
+    #[arg(long)]
+    pub svg: Option<PathBuf>,
+}
+
+/// Options of `hold`.
+#[derive(Debug, Args)]
+pub struct Hold {
+    #[command(flatten)]
+    pub load: Load,
+    /// Number of this process among those that hold connections
+    #[arg(long)]
+    pub number: u8,
+}
+
+fn seconds_of_a_phase(option: Arg) -> Arg {
+    option.default_value("10").help("Seconds of measurement in each phase")
+}
+
+fn window_of_batched(option: Arg) -> Arg {
+    option.default_value("16").help("Unacknowledged messages of each sender")
 }
 
 /// Options of `overload`.

@@ -25,6 +25,8 @@ use crate::report::Report;
 use crate::schedule::Schedule;
 use crate::tally::Window;
 use crate::target::Target;
+use crate::topology::Topology;
+use crate::traffic::PEERS;
 
 /// Number of programs if the options give none.
 const PROGRAMS: usize = 200;
@@ -65,8 +67,9 @@ pub(crate) fn run(options: &Overload) -> Result<()> {
     let programs = load.connections.unwrap_or(PROGRAMS).max(1);
     // With the greatest window, as much as possible of the offered load reaches the server.
     let access = target.access(load, REQUESTS_IN_FLIGHT_MAX)?;
-    let mut pool = ClientPool::new(access.clone(), programs, load.body)?;
+    let mut pool = ClientPool::new(access.clone(), Topology::ring(programs, PEERS), load.body)?;
     pool.log_in(None)?;
+    pool.begin_key_logs()?;
 
     // Only a server that the benchmark has started gets signals from it.
     let run_percent = if load.spawn { options.run_percent } else { 100 };
@@ -110,8 +113,7 @@ pub(crate) fn run(options: &Overload) -> Result<()> {
         );
     }
     if let Some(path) = &options.svg {
-        let svg = summary.chart().to_svg();
-        std::fs::write(path, svg).with_context(|| format!("cannot write {}", path.display()))?;
+        summary.chart().write(path)?;
     }
     published
 }

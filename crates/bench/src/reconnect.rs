@@ -3,7 +3,7 @@
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::client_pool::ClientPool;
+use crate::holder::idle_users;
 use crate::load;
 use crate::options::Load;
 use crate::process;
@@ -11,8 +11,6 @@ use crate::report::Report;
 use crate::target::Target;
 
 const CONNECTIONS: usize = 10_000;
-/// Maximum number of unacknowledged messages of a user. Each user sends only one message.
-const WINDOW: usize = 1;
 
 /// Logs users in, cuts all their connections, and waits until all are back. Then each sends a message.
 #[allow(clippy::cast_precision_loss)] // far below 2^52
@@ -20,7 +18,7 @@ pub(crate) fn reconnect(load: &Load) -> Result<Report> {
     load::check_body(load)?;
     let connections = load.connections.unwrap_or(CONNECTIONS).max(1);
     let target = Target::open(load, "")?;
-    let mut pool = ClientPool::new(target.access(load, WINDOW)?, connections, load.body)?;
+    let mut pool = idle_users(load, &target, connections)?;
     pool.log_in(load.rate)?;
 
     let before = target.statistics()?;
@@ -29,8 +27,7 @@ pub(crate) fn reconnect(load: &Load) -> Result<Report> {
     pool.reconnect_all()?;
     let seconds = (pool.clock.micros() - began_us) as f64 / 1e6;
     let cpu_us = process::cpu_us(target.pid())? - cpu_before_us;
-    pool.one_message_each();
-    pool.drain()?;
+    pool.one_message_each()?;
     let after = target.statistics()?;
 
     let per_client =

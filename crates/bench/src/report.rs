@@ -56,6 +56,12 @@ impl Report {
         self
     }
 
+    /// Adds to a counter, which is 0 if the report does not have it yet.
+    pub(crate) fn add(&mut self, key: &str, count: u64) {
+        let sum = self.count(key) + count;
+        self.put(key, sum);
+    }
+
     pub fn count(&self, key: &str) -> u64 {
         self.get(key).and_then(Value::as_u64).unwrap_or(0)
     }

@@ -3,7 +3,7 @@
 
 /// Minimum time in microseconds between two checks of the schedule. Messages that become due in between are sent
 /// together, a little late. This delay is part of the measured latencies, which begin when a message was due.
-const TICK_US: u64 = 1_000;
+pub(crate) const TICK_US: u64 = 1_000;
 
 /// Computes the times at which messages are to be sent at a fixed rate.
 #[derive(Clone, Copy, Debug)]

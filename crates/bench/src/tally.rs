@@ -23,6 +23,10 @@ impl Latency {
         self.0.saturating_record(us.max(1));
     }
 
+    pub(crate) fn add(&mut self, other: &Self) -> Result<()> {
+        Ok(self.0.add(&other.0)?)
+    }
+
     pub fn count(&self) -> u64 {
         self.0.len()
     }
@@ -71,7 +75,29 @@ pub struct Tally {
     /// Number of refusals that the clients have received, by the name of the error code. Clients retry most refused
     /// requests, so these do not count as `errors`.
     pub refusals: BTreeMap<&'static str, u64>,
+    pub signals: Signals,
     pub window: Window,
+}
+
+/// Counters of what users have received beside messages.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Signals {
+    pub receipts: u64,
+    pub typing: u64,
+    pub presence: u64,
+}
+
+impl Signals {
+    pub(crate) const fn add(&mut self, other: Self) {
+        self.receipts += other.receipts;
+        self.typing += other.typing;
+        self.presence += other.presence;
+    }
+
+    pub(crate) fn per_message(self, messages: u64) -> Value {
+        let share = |count: u64| count as f64 / messages.max(1) as f64;
+        json!({"receipts": share(self.receipts), "typing": share(self.typing), "presence": share(self.presence)})
+    }
 }
 
 /// Counters and latencies of the messages in the measured period of a benchmark, which begins after the logins and the
@@ -99,6 +125,7 @@ impl Tally {
             reordered: 0,
             redelivered: 0,
             refusals: BTreeMap::new(),
+            signals: Signals::default(),
             window: Window::new(u64::MAX, u64::MAX)?,
         })
     }
@@ -147,5 +174,48 @@ impl Window {
     #[allow(clippy::cast_precision_loss)] // far below 2^52
     pub fn per_second(&self, count: u64) -> f64 {
         count as f64 / self.seconds()
+    }
+}
+
+/// Returns the median, `None` without values.
+pub(crate) fn median(mut values: Vec<f64>) -> Option<f64> {
+    values.sort_by(f64::total_cmp);
+    let lower = values.get(values.len().checked_sub(1)? / 2)?;
+    let upper = values.get(values.len() / 2)?;
+    Some(f64::midpoint(*lower, *upper))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn goodput_is_compared_with_the_capacity_of_its_own_round() {
+        let sample = |(acked, capacity): (f64, f64)| Sample {
+            phase: Phase {
+                from_us: 0,
+                until_us: 1,
+                offered: 2.0 * capacity,
+                acked,
+                delivered: acked,
+                storage_write_ms: None,
+                server_cpu_us_per_message: 1.0,
+            },
+            capacity,
+            person_ms: Some(5.0),
+            person_p99_ms: None,
+            level: 3,
+        };
+        let figures = Samples([(50.0, 100.0), (400.0, 400.0), (600.0, 800.0)].map(sample).into()).json();
+        assert_eq!(figures["offered_ratio"], 2.0);
+        assert_eq!(figures["goodput_ratio"], 0.75);
+        assert_eq!(figures["goodput_ratio_min"], 0.5);
+        assert!(figures["person_in_storage_writes"].is_null());
+    }
+
+    #[test]
+    fn median_of_an_even_number_lies_between_the_middle_ones() {
+        assert_eq!(median(vec![9.0, 1.0, 2.0, 4.0]), Some(3.0));
+        assert_eq!(median(Vec::new()), None);
     }
 }

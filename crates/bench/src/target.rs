@@ -57,6 +57,11 @@ impl Target {
         self.own.as_mut()
     }
 
+    /// Returns the directory of the server, as `--dir` names it.
+    pub(crate) fn directory(&self) -> Result<&Path> {
+        self.ready.ca_file.parent().context("the server's authority is in no directory")
+    }
+
     pub fn pid(&self) -> u32 {
         self.ready.pid
     }

@@ -6,14 +6,17 @@ use std::os::fd::{AsFd, BorrowedFd};
 use std::sync::Arc;
 
 use rustix::net::{AddressFamily, SocketFlags, SocketType};
-use rustls::ClientConnection;
+use rustls::{ClientConnection, Connection, ServerConnection};
 use rustls_pki_types::ServerName;
 
 /// Maximum number of bytes that are read from a socket at once.
 pub const READ_BYTES: usize = 64 * 1_024;
 /// Number of connections that the load generator opens from one source IP address before it uses the next. It is a
 /// little lower than the number of ephemeral ports that Linux has for one address.
-const CONNECTIONS_PER_SOURCE: usize = 25_000;
+pub(crate) const CONNECTIONS_PER_SOURCE: usize = 25_000;
+
+/// Maximum number of bytes that wait for room in the socket at a server's end. A further write fails.
+const SERVER_OUTPUT_BYTES_MAX: usize = 64 << 20;
 
 /// Address of the server, and the TLS settings for connecting to it.
 #[derive(Clone)]
@@ -25,10 +28,10 @@ pub struct Endpoint {
 /// A non-blocking socket with its TLS state.
 pub struct Transport {
     socket: TcpStream,
-    tls: ClientConnection,
+    tls: Connection,
 }
 
-/// State of the server's end of a connection, as a read has found it: still open, or closed by the server.
+/// State of the other end of a connection, as a read has found it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Peer {
     Open,
@@ -43,7 +46,16 @@ impl Transport {
         let mut tls = ClientConnection::new(Arc::clone(&endpoint.tls), name).map_err(io::Error::other)?;
         // TLS needs no limit for waiting data, because the client core already limits it.
         tls.set_buffer_limit(None);
-        Ok(Self { socket: connect(endpoint.address, number)?, tls })
+        Ok(Self { socket: connect(endpoint.address, number)?, tls: tls.into() })
+    }
+
+    /// Takes the server's end of a new connection.
+    pub(crate) fn accept(socket: TcpStream, config: Arc<rustls::ServerConfig>) -> io::Result<Self> {
+        socket.set_nodelay(true)?;
+        socket.set_nonblocking(true)?;
+        let mut tls = ServerConnection::new(config).map_err(io::Error::other)?;
+        tls.set_buffer_limit(Some(SERVER_OUTPUT_BYTES_MAX));
+        Ok(Self { socket, tls: tls.into() })
     }
 
     pub fn descriptor(&self) -> BorrowedFd<'_> {
@@ -60,7 +72,7 @@ impl Transport {
     }
 
     /// Reads the available bytes from the socket, decrypts them, and appends the result to `plain`. `buffer` is scratch
-    /// space. Returns `Peer::Closed` if the server has closed the connection.
+    /// space. Returns `Peer::Closed` if the other end has closed the connection.
     pub fn read(&mut self, buffer: &mut [u8], plain: &mut Vec<u8>) -> io::Result<Peer> {
         loop {
             let length = match self.socket.read(buffer) {

@@ -140,7 +140,8 @@ impl TlsConfig {
     }
 
     /// Returns the current settings for a new connection.
-    pub(crate) fn current(&self) -> Arc<rustls::ServerConfig> {
+    #[must_use]
+    pub fn current(&self) -> Arc<rustls::ServerConfig> {
         Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner).rustls)
     }
 }

@@ -1,4 +1,4 @@
-//! Tests of the hidden commands of `iris bench`, with the flags and the JSON fields that they had in release 0.1.
+//! Tests of `iris bench`. Its hidden commands keep the flags and the JSON fields that they had in release 0.1.
 
 #![allow(clippy::unwrap_used)]
 
@@ -91,6 +91,62 @@ fn plan_prints_the_formula_for_five_billion_users() {
 
 mod long {
     use super::*;
+
+    #[test]
+    fn single_is_compared_with_another_binary_and_the_relay() {
+        let directory = tempfile::tempdir().unwrap();
+        let other = env!("CARGO_BIN_EXE_iris");
+        let arguments = format!("single --spawn --pairs 2 --seconds 1 --connections 4 --compare {other}");
+        let (output, report) = bench(directory.path(), &arguments);
+        assert!(output.status.success(), "{report}");
+        assert_eq!(report["errors"], 0);
+        assert!(report["per_message"]["receipts"].as_f64().unwrap() > 0.0, "{report}");
+        for subject in ["other", "relay"] {
+            assert!(report[subject]["acked_per_second"].as_f64().unwrap() > 0.0, "{report}");
+            assert!(report[subject]["cpu_ratio"].is_number(), "{report}");
+        }
+    }
+
+    #[test]
+    fn mixed_has_groups_receipts_typing_and_presence_and_loses_nothing() {
+        let directory = tempfile::tempdir().unwrap();
+        let (output, report) =
+            bench(directory.path(), "mixed --spawn --pairs 1 --seconds 2 --connections 20 --rate 40");
+        assert!(output.status.success(), "{report}");
+        assert_eq!(report["errors"], 0);
+        assert!(report["delivered_per_second"].as_f64() > report["acked_per_second"].as_f64(), "{report}");
+        for signal in ["receipts", "typing", "presence"] {
+            assert!(report["per_message"][signal].as_f64().unwrap() > 0.0, "{report}");
+        }
+    }
+
+    #[test]
+    fn curve_is_drawn_for_the_server_and_the_relay() {
+        let directory = tempfile::tempdir().unwrap();
+        let arguments = "curve --spawn --seconds 1 --connections 2 --rate 100 --svg chart.svg";
+        let (output, report) = bench(directory.path(), arguments);
+        assert!(output.status.success(), "{report}");
+        assert!(report["relay"]["90%"]["send_to_receive_ms"]["p99"].is_number(), "{report}");
+        let chart = std::fs::read_to_string(directory.path().join("chart.svg")).unwrap();
+        assert_eq!(chart.matches("<polyline").count(), 6);
+    }
+
+    #[test]
+    fn connections_beyond_the_descriptors_of_one_process_are_held_by_others() {
+        let directory = tempfile::tempdir().unwrap();
+        let _server = DevServer::start(&directory.path().join("iris-dev"));
+        let script = "ulimit -n 100 && exec \"$0\" bench connections --connections 110 --json report.json";
+        let mut shell = std::process::Command::new("sh");
+        let output =
+            shell.current_dir(&directory).args(["-c", script, env!("CARGO_BIN_EXE_iris")]).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        let report: Value =
+            serde_json::from_slice(&std::fs::read(directory.path().join("report.json")).unwrap()).unwrap();
+        assert_eq!(report["errors"], 0);
+        // The two pairs have connected, too.
+        assert_eq!(report["server"]["edge"]["hellos_answered"], 114);
+        assert!(report["pair_median_ratio"].is_number(), "{report}");
+    }
 
     #[test]
     fn overload_of_a_slowed_server_loses_nothing_and_is_drawn() {

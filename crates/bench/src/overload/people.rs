@@ -9,15 +9,17 @@ use iris_client_core::{ClientCore, ClientEvent, Restored};
 use iris_protocol::ServerFrame;
 use serde_json::json;
 
-use crate::client_pool::{StallDetector, add_users};
+use crate::client_pool::{Faults, StallDetector, add_users};
 use crate::clock::Stopwatch;
 use crate::generator::{Access, Application, Generator};
+use crate::key_logs;
 use crate::message_tag::MessageTag;
 use crate::report::Report;
 use crate::run_seed::seed;
 use crate::schedule::Schedule;
 use crate::tally::Latency;
-use crate::traffic::Traffic;
+use crate::topology::Topology;
+use crate::traffic::{PEERS, Traffic};
 
 const PEOPLE: usize = 16;
 /// Messages per second of all people together. The interval is no multiple of the throttle's period.
@@ -31,7 +33,7 @@ pub(super) struct People {
     deliveries: Vec<(u64, u64)>,
     /// Each overload level that the server has reported, with the time of the report.
     levels: Vec<(u64, u8)>,
-    unanswered: usize,
+    faults: Faults,
 }
 
 /// Lets the people write in turn until `is_over` is set, and then waits for their last messages.
@@ -41,13 +43,18 @@ pub(super) fn chat(
     body_bytes: usize,
     is_over: &AtomicBool,
 ) -> Result<People> {
-    let mut generator = Generator::new(access, clock, seed()?)?;
+    let seed = seed()?;
+    let mut generator = Generator::new(access, clock, seed)?;
     let names = add_users(&mut generator, PEOPLE)?;
-    let traffic = Traffic::new(&names, body_bytes, clock)?;
-    let mut people = People { traffic, clock, deliveries: Vec::new(), levels: Vec::new(), unanswered: 0 };
+    let traffic = Traffic::new(Topology::ring(PEOPLE, PEERS), &names, body_bytes, clock, seed)?;
+    let mut people =
+        People { traffic, clock, deliveries: Vec::new(), levels: Vec::new(), faults: Faults::default() };
     for index in 0..PEOPLE {
         generator.start(index, Restored::default());
     }
+    // The requests are repeated until the people have logged in.
+    let conversations = people.traffic.conversations();
+    key_logs::begin(&mut generator, &mut people, conversations)?;
 
     let mut schedule = Schedule::new(RATE, clock.micros());
     let mut writer = 0;
@@ -71,7 +78,7 @@ pub(super) fn chat(
             break; // The report counts what is missing.
         }
     }
-    people.unanswered = generator.cores().map(ClientCore::unsettled).sum();
+    people.faults = Faults::of(&people.traffic, &generator);
     Ok(people)
 }
 
@@ -93,17 +100,7 @@ impl People {
     /// Adds the people's faults to those of the programs in the report. Their refusals get a key of their own.
     pub(super) fn add_faults(&self, report: &mut Report) {
         let tally = &self.traffic.tally;
-        let faults = [
-            ("errors", tally.errors + tally.disconnects),
-            ("lost", self.traffic.lost()),
-            ("duplicated", tally.duplicated),
-            ("reordered", tally.reordered),
-            ("unanswered", self.unanswered as u64),
-        ];
-        for (key, count) in faults {
-            let sum = report.count(key) + count;
-            report.put(key, sum);
-        }
+        self.faults.add_to(report);
         let refusals: u64 = tally.refusals.values().sum();
         report.put("people", json!({"acked": tally.acked, "refusals": refusals}));
     }
