@@ -29,6 +29,7 @@ pub(crate) enum CallPurpose {
     CollectLogs,
     PublishInDoubt,
     Trim,
+    ListRuns,
     DropRuns(Vec<RunName>),
     Discard,
     WarmUp(VnodeId),

@@ -413,6 +413,7 @@ impl Worker {
                 storage.publish_resolved(vnodes, cx, result)
             }
             (CallPurpose::Load(_), Outcome::OwnerSealed) => cx.stop(StopReason::Sealed),
+            (CallPurpose::ListRuns, Outcome::Runs(result)) => storage.purges.begin(vnodes, cx, result),
             (CallPurpose::DropRuns(names), Outcome::Done(result)) => {
                 storage.garbage.dropped(cx, names, result)
             }

@@ -9,6 +9,7 @@ use iris_store_local::{Config, Disk, DiskError, LocalEngine, SimDisk};
 
 use crate::Options;
 use crate::observed_logs::{ObservedChunks, ObservedLogs};
+use crate::removals::TextsInRuns;
 
 /// The simulated disk, and everything that is needed to open the storage on it.
 pub(crate) struct Storage {
@@ -26,6 +27,8 @@ pub(crate) struct Storage {
     /// `true` if a call of the disk was made to fail since the last restart. This may explain why the server does not
     /// start.
     pub(crate) is_faulty: bool,
+    /// `None` in worlds that do not wait for the purge.
+    pub(crate) texts: Option<TextsInRuns>,
 }
 
 /// The opened storage of the simulated server.
@@ -52,6 +55,7 @@ impl Storage {
             is_bounded: false,
             was_bounded: false,
             is_faulty: false,
+            texts: options.purges.then(TextsInRuns::default),
         }
     }
 
@@ -59,7 +63,10 @@ impl Storage {
     pub(crate) fn open(&self, seed: u64) -> Result<Opened, String> {
         let disk: Arc<dyn Disk> = Arc::new(self.disk.clone());
         let local = LocalEngine::open(disk, self.config.clone()).map_err(|error| error.to_string())?;
-        let engine = self.encrypted(local.engine())?;
+        let mut engine = self.encrypted(local.engine())?;
+        if let Some(texts) = &self.texts {
+            engine = texts.observe(engine);
+        }
         let observed = ObservedChunks::default();
         let logs = Arc::new(ObservedLogs::new(engine.logs, observed.clone(), seed, self.doubts_per_cent));
         Ok(Opened { local, engine: Engine { logs, ..engine }, observed })

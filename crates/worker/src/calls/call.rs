@@ -84,9 +84,11 @@ impl Call {
             Work::AwaitCopies { .. } => CallQueue::Copies,
             Work::Heartbeat(_) => CallQueue::Heartbeat,
             Work::Merge { is_overdue: true, .. } => CallQueue::OverdueMerges,
-            Work::Merge { .. } | Work::Expire(_) | Work::DropRuns(_) | Work::CollectLogs { .. } => {
-                CallQueue::Background
-            }
+            Work::Merge { .. }
+            | Work::Expire(_)
+            | Work::ListRuns
+            | Work::DropRuns(_)
+            | Work::CollectLogs { .. } => CallQueue::Background,
             _ => CallQueue::Write,
         }
     }
@@ -123,6 +125,7 @@ impl Call {
             Work::Flush(_) => "flush",
             Work::Merge { .. } => "merge",
             Work::Expire(_) => "expire",
+            Work::ListRuns => "list runs",
             Work::DropRuns(_) => "drop runs",
             Work::Discard(_) => "discard",
             Work::WarmUp { .. } => "warm up",
@@ -187,6 +190,7 @@ pub(crate) enum Work {
         is_overdue: bool,
     },
     Expire(Expire),
+    ListRuns,
     DropRuns(Vec<RunName>),
     /// Frees memory tables on another thread, because this takes a while for large ones.
     Discard(Vec<Arc<MemTable>>),
@@ -398,6 +402,7 @@ pub(crate) enum Outcome {
     Heartbeat(Result<HeartbeatResult, StoreError>),
     Ownership(Result<Ownership, StoreError>),
     Fenced(Result<Fenced, StoreError>),
+    Runs(Result<Vec<RunInfo>, StoreError>),
     /// A read did not find a row or run, or found damage, and the worker's log is sealed. So the vnode's new owner may
     /// have replaced the runs, and the worker has to stop.
     OwnerSealed,

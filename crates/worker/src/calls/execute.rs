@@ -79,6 +79,7 @@ pub fn execute(call: Call, engine: &Engine, cache: &SharedCache) -> CallResult {
         Work::Flush(work) => Outcome::Flushed(flush(work, engine, cache)),
         Work::Merge { merges, .. } => Outcome::Merged(merge::merge_all(merges, engine, cache)),
         Work::Expire(work) => Outcome::Expired(expire(work, engine, &uncached, &blocks)),
+        Work::ListRuns => Outcome::Runs(engine.runs.list()),
         Work::DropRuns(names) => Outcome::Done(drop_runs(&names, engine, cache)),
         Work::WarmUp { runs, bytes_max } => {
             warm_up(&runs, bytes_max, engine, cache);

@@ -1,10 +1,14 @@
 //! The purge: takes the bytes of removed messages out of the runs and the log.
 //!
-//! A vnode's purge waits for a flush, lets merges rewrite the runs that may have such bytes, waits until these runs
-//! are deleted, and then drops the rows that called for it. After a crash the rows are still there, and it begins again.
+//! A vnode's purge lists the stored runs, waits for a flush, lets merges rewrite the runs that may have such bytes, waits until
+//! these runs are deleted, and then drops the rows that called for it. After a crash the rows are still there, and it begins again.
+//!
+//! It also deletes the listed runs that the manifest does not name. A failed write or a former owner has left them behind. None
+//! is the work of a later owner: that would have sealed this worker's log first, but the flush follows a later commit.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_store::{RunInfo, StoreError};
 use iris_tables::Window;
 use iris_types::limits::{
     ERASE_INTERVAL_MS, EXPIRY_CHECK_INTERVAL_MS, PURGE_CHECK_INTERVAL_MS, PURGE_DELAY_DAYS,
@@ -14,16 +18,21 @@ use iris_vnode::Event;
 use iris_vnode::purge::PurgePlan;
 use iris_vnode::removal::Redaction;
 
+use crate::calls::call::Work;
 use crate::context::Context;
 use crate::lifecycle::Phase;
 use crate::log::commit::commit;
 use crate::memory::vnodes::Vnodes;
+use crate::output::StopReason;
+use crate::pending_calls::CallPurpose;
 use crate::removal::cutoff::final_cutoff;
 use crate::storage::Storage;
 
 /// The purges of a worker's vnodes.
 #[derive(Debug)]
 pub(crate) struct Purges {
+    /// Vnodes whose purges begin when the engine has listed its runs.
+    due: BTreeSet<VnodeId>,
     running: BTreeMap<VnodeId, Purge>,
     /// Vnodes whose purge may be able to take its next step.
     changed: BTreeSet<VnodeId>,
@@ -40,13 +49,16 @@ struct Purge {
     retention_days: Option<u32>,
     /// Position that the vnode's checkpoint has to reach, so that all removed bodies are in runs.
     flushed_at: Position,
-    /// Runs to rewrite. `None` until the flush is done.
+    /// The vnode's runs that the engine had when the purge began.
+    stored: BTreeSet<RunName>,
+    /// Runs to rewrite or to delete. `None` until the flush is done.
     outdated: Option<BTreeSet<RunName>>,
 }
 
 impl Purges {
     pub(super) const fn new(mono: Monotonic) -> Self {
         Self {
+            due: BTreeSet::new(),
             running: BTreeMap::new(),
             changed: BTreeSet::new(),
             least_checkpoint: Position::ZERO,
@@ -79,24 +91,58 @@ impl Purges {
         self.running.retain(|_, purge| purge.retention_days.is_none() || purge.retention_days == days);
     }
 
-    /// Begins the purges that are due, and updates the statistics.
+    /// Has the runs listed if purges are due, and updates the statistics.
     fn check(&mut self, vnodes: &Vnodes, cx: &mut Context) {
         self.last_check = cx.clocks.mono;
         cx.removal.is_check_wanted = false;
         cx.statistics.removal_rows = 0;
         cx.statistics.purge_wait_days = 0;
         let cutoff = final_cutoff(cx);
+        let mut due = BTreeSet::new();
         for hosted in vnodes.walk() {
             let rows = &hosted.purge_rows;
             let days = rows.days_waited(Window::of(cx.clocks.now), cutoff);
             cx.statistics.removal_rows += rows.removal_count() as u64;
             cx.statistics.purge_wait_days = cx.statistics.purge_wait_days.max(days.into());
             if (days >= PURGE_DELAY_DAYS || rows.is_crowded()) && !self.running.contains_key(&hosted.id) {
-                let flushed_at = self.flush_all(cx);
-                let retention_days = cutoff.retention_days;
-                let purge = Purge { plan: rows.plan(cutoff), retention_days, flushed_at, outdated: None };
-                self.running.insert(hosted.id, purge);
+                due.insert(hosted.id);
             }
+        }
+        if self.due.is_empty() && !due.is_empty() {
+            self.due = due;
+            cx.call(Work::ListRuns, CallPurpose::ListRuns);
+        }
+    }
+
+    /// Begins the purges that are due, once the engine has listed its runs.
+    pub(crate) fn begin(
+        &mut self,
+        vnodes: &Vnodes,
+        cx: &mut Context,
+        listed: Result<Vec<RunInfo>, StoreError>,
+    ) {
+        let due = std::mem::take(&mut self.due);
+        let listed = match listed {
+            Ok(listed) if cx.lifecycle.phase == Phase::Serving => listed,
+            Err(StoreError::Poisoned(what)) => return cx.stop(StopReason::Poisoned(what)),
+            _ => {
+                cx.removal.is_check_wanted = true;
+                return;
+            }
+        };
+        let cutoff = final_cutoff(cx);
+        let retention_days = cutoff.retention_days;
+        let flushed_at = self.flush_all(cx);
+        let mut stored: BTreeMap<VnodeId, BTreeSet<RunName>> = BTreeMap::new();
+        for run in listed.iter().filter(|run| due.contains(&run.vnode)) {
+            stored.entry(run.vnode).or_default().insert(run.name);
+        }
+        // A vnode may have been released meanwhile.
+        for hosted in due.into_iter().filter_map(|vnode| vnodes.get(vnode)) {
+            let plan = hosted.purge_rows.plan(cutoff);
+            let stored = stored.remove(&hosted.id).unwrap_or_default();
+            let purge = Purge { plan, retention_days, flushed_at, stored, outdated: None };
+            self.running.insert(hosted.id, purge);
         }
     }
 
@@ -138,14 +184,22 @@ impl Storage {
         if hosted.checkpoint.position < purge.flushed_at {
             return;
         }
-        // The result of a merge that began without the redaction has to be rewritten, too.
-        if purge.outdated.is_none() && self.merging.concerns(vnode) {
+        // The result of a merge that began without the redaction has to be rewritten, too. And the manifest does not name the
+        // runs of an unfinished merge or expiry yet.
+        if purge.outdated.is_none() && (self.merging.concerns(vnode) || self.expiring.holds(vnode)) {
             self.purges.changed.insert(vnode);
             return;
         }
         let runs = hosted.runs.manifest().runs();
-        let concerned = || runs.iter().filter(|run| purge.plan.concerns(run)).map(|run| run.name).collect();
-        let outdated = purge.outdated.get_or_insert_with(concerned);
+        let outdated = purge.outdated.get_or_insert_with(|| {
+            let mut unnamed = std::mem::take(&mut purge.stored);
+            for run in runs {
+                unnamed.remove(&run.name);
+            }
+            self.garbage.add(cx.calls.next_id(), unnamed.iter().copied().collect());
+            let concerned = runs.iter().filter(|run| purge.plan.concerns(run)).map(|run| run.name);
+            concerned.chain(unnamed).collect()
+        });
         if runs.iter().any(|run| outdated.contains(&run.name)) {
             self.merging.look_at(vnode);
         } else if self.garbage.has_any(outdated) || cx.log.is_full(&cx.config.limits) {

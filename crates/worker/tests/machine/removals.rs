@@ -1,11 +1,13 @@
 //! Removal of messages by deletions, timers and retention, and the purge of their bytes.
 
+use iris_store::NewRun;
+use iris_tables::Table;
 use iris_types::keys::{KeyEventKind, KeyRequest, PutKeyEvent};
 use iris_types::limits::{REMOVAL_ROWS_MAX, REMOVES_MAX};
 use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request, SendMessage, Sent};
 use iris_types::{
-    Body, BodyKind, ErrorCode, InboxItem, KeyEventNumber, Policy, RemovedMessage, Seq, Target, Timer,
-    Timestamp,
+    Body, BodyKind, ErrorCode, InboxItem, KeyEventNumber, Policy, RemovedMessage, RunName, Seq, Target,
+    Timer, Timestamp,
 };
 use iris_worker::{Input, WorkerLimits};
 use sha2::{Digest, Sha256};
@@ -117,6 +119,25 @@ fn deleted_message_is_a_stub_at_once_and_its_bytes_are_gone_after_a_week() {
         check(&mut world);
         assert!(!world.store_contains(&removed) && world.store_contains(&kept));
     }
+}
+
+#[test]
+fn purge_deletes_runs_that_a_failed_write_or_a_former_owner_has_left() {
+    let mut world = World::new(1, small());
+    let removed = secret("removed");
+    let first = world.send("a", "b", &removed);
+    world.settle();
+    let engine = world.engine.engine();
+    let named = iris_worker::runs(&engine).unwrap();
+    let run = named.into_iter().find(|run| run.table == Table::Messages).unwrap();
+    let vnode = world.count().of_direct(&user("a"), &user("b"));
+    let copy = NewRun { name: RunName([7; 16]), ..iris_worker::read_run(&engine, vnode, run).unwrap() };
+    engine.runs.put(vec![copy]).unwrap();
+    world.delete("a", &direct("b"), &[name_of(first)]).unwrap();
+    world.pass_hours(WEEK_HOURS);
+    assert!(engine.runs.list().unwrap().iter().all(|run| run.name != RunName([7; 16])));
+    assert!(!world.runs_contain(&removed));
+    assert_eq!(world.read_everywhere("b", &direct("a")), [STUB, DELETION]);
 }
 
 #[test]

@@ -72,11 +72,11 @@ impl<'a> Audit<'a> {
         let Some(purged) = &self.world.recorder.removals.purged else { return Ok(()) };
         // A region that a user has left gets no deletions for that user's inbox.
         let has_former_homes = self.world.options.home_move_every_ms > 0;
-        for message in &purged.in_runs {
+        for (message, run) in &purged.in_runs {
             let fate = self.fate(*message);
             let is_deleted = fate.deletion.is_some_and(|deletion| deletion.reaches_all) && !has_former_homes;
             if is_deleted || fate.end.is_some_and(|end| end <= purged.before.plus_millis(DAY_MS)) {
-                return Err(format!("after the purge a run has the text of {message:?}: {fate:?}"));
+                return Err(format!("after the purge {run:?} has the text of {message:?}: {fate:?}"));
             }
         }
         Ok(())

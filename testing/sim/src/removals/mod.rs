@@ -8,6 +8,7 @@ mod actions;
 mod audit;
 mod fates;
 mod purge;
+mod runs;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,6 +16,7 @@ use iris_checkers::{Conversation, Device, Message};
 use iris_types::{Body, BodyKind, Change, ConversationSummary, MessageId, Timestamp, UserId};
 use iris_vnode::events::MessageEvent;
 
+pub(crate) use self::runs::TextsInRuns;
 use crate::device::CANARY;
 
 /// What the audit needs to know besides the recording.

@@ -1,13 +1,10 @@
 //! The phase of the purge. The clocks jump by days, the power fails, and in the end the runs are searched for texts.
 
-use std::collections::BTreeSet;
-
 use iris_checkers::{Message, Observation};
-use iris_store::Engine;
+use iris_store::RunInfo;
 use iris_types::Timestamp;
 use iris_types::limits::{EXPIRY_CHECK_INTERVAL_MS, PURGE_DELAY_DAYS};
 
-use super::messages_in;
 use crate::faults::{DAY_MS, Fault};
 use crate::world::World;
 
@@ -18,8 +15,8 @@ const CHANGES_MAX: u64 = 200;
 pub(super) struct Purged {
     /// Time of the wall clock before its jump.
     pub(super) before: Timestamp,
-    /// Messages of which a run still has the text.
-    pub(super) in_runs: BTreeSet<Message>,
+    /// Messages of which a run still has the text, each with that run.
+    pub(super) in_runs: Vec<(Message, RunInfo)>,
 }
 
 impl World {
@@ -37,31 +34,15 @@ impl World {
         if !self.run_until_idle() {
             return false;
         }
-        let found: Result<Vec<Vec<Message>>, String> = self.server.engines().map(messages_in_runs).collect();
-        match found {
-            Ok(found) => {
-                let in_runs = found.into_iter().flatten().collect();
-                self.recorder.removals.purged = Some(Purged { before, in_runs });
-            }
-            Err(problem) => self.defect(|| format!("after the purge: {problem}")),
+        let mut in_runs = Vec::new();
+        let storages = [&self.storage].into_iter().chain(&self.other_storages);
+        for (storage, engine) in storages.zip(self.server.engines()) {
+            let Some(Ok(found)) = storage.texts.as_ref().map(|texts| texts.stored(engine)) else {
+                unreachable!("the runs are observed, and the disk has no fault")
+            };
+            in_runs.extend(found);
         }
+        self.recorder.removals.purged = Some(Purged { before, in_runs });
         true
     }
-}
-
-/// Returns the messages of which a run has the text.
-fn messages_in_runs(engine: &Engine) -> Result<Vec<Message>, String> {
-    let named = iris_worker::runs(engine).map_err(|error| error.to_string())?;
-    let mut found = Vec::new();
-    for stored in engine.runs.list().map_err(|error| error.to_string())? {
-        let Some(run) = named.iter().find(|run| run.name == stored.name) else {
-            return Err(format!("no manifest names {stored:?}, so no purge rewrites it"));
-        };
-        let run = iris_worker::read_run(engine, stored.vnode, *run).map_err(|error| error.to_string())?;
-        for block in &run.blocks {
-            let plain = iris_tables::unpack(block).map_err(|error| format!("{error:?}"))?;
-            found.extend(messages_in(&plain));
-        }
-    }
-    Ok(found)
 }
