@@ -237,6 +237,7 @@ impl Field for Removal {
 }
 
 #[cfg(test)]
+#[allow(clippy::unwrap_used, reason = "the values of the test are valid")]
 mod tests {
     use iris_types::{Body, BodyKind, ConversationTitle, MessageId, Seq};
 
