@@ -8,6 +8,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { LANGUAGES, catalogue, englishDefinition, problems } from './catalogues.mjs';
 import { emojiList } from './emoji.mjs';
+import { reorder } from './reorder.mjs';
 
 /** Size of the WebAssembly module as browsers load it: with Brotli, which all accept where the web client runs. */
 const MODULE_BYTES_MAX = 700_000;
@@ -23,9 +24,10 @@ mkdirSync(join(app, 'assets'), { recursive: true });
 
 const tsc = join(here, 'node_modules/typescript/bin/tsc');
 execFileSync(process.execPath, [tsc, '--project', join(here, 'sdk'), '--outDir', sdk], { stdio: 'inherit' });
-for (const file of ['iris_client_web.js', 'iris_client_web.d.ts', 'iris_client_web_bg.wasm']) {
+for (const file of ['iris_client_web.js', 'iris_client_web.d.ts']) {
   cpSync(join(wasm, file), join(sdk, 'wasm', file));
 }
+writeFileSync(join(sdk, 'wasm/iris_client_web_bg.wasm'), reorder(readFileSync(join(wasm, 'iris_client_web_bg.wasm'))));
 
 await build({
   absWorkingDir: here,
@@ -51,7 +53,7 @@ await build({
   target: ['chrome111', 'firefox113', 'safari16.4'],
   charset: 'utf8',
 });
-cpSync(join(wasm, 'iris_client_web_bg.wasm'), join(app, 'assets/iris_client_web_bg.wasm'));
+cpSync(join(sdk, 'wasm/iris_client_web_bg.wasm'), join(app, 'assets/iris_client_web_bg.wasm'));
 for (const file of ['index.html', 'console.html']) cpSync(join(here, 'app/public', file), join(app, file));
 for (const file of ['icon.svg', 'iris.webmanifest']) cpSync(join(here, 'app/public', file), join(app, 'assets', file));
 

@@ -33,6 +33,7 @@ const INPUTS: &[&str] = &[
     "web/build.mjs",
     "web/catalogues.mjs",
     "web/emoji.mjs",
+    "web/reorder.mjs",
     "web/package-lock.json",
     "web/sdk/src/",
     "web/sdk/tsconfig.json",
