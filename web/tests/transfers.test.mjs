@@ -1,6 +1,8 @@
 // Uploads and downloads, with the SDK in Node against the real server.
 import assert from 'node:assert/strict';
 import { createCipheriv } from 'node:crypto';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { IDBFactory } from 'fake-indexeddb';
 import { Database } from '../sdk/dist/database.js';
@@ -104,6 +106,45 @@ test('an upload goes on after its client and the server were killed, and holds u
   const blob = await bob.files.download({ with: 'a2' }, item, { onProgress: (done) => progress.push(done) });
   assert.ok((await bytesOf(blob)).equals(BYTES));
   assert.deepEqual([progress.length, progress.at(-1), await ann.files.uploads()], [3, BYTES.length, []]);
+});
+
+test('uploads that a restore has dropped are sent again from the local copy', LIMIT, async () => {
+  const gate = holding(1);
+  let lists = 0;
+  // The second list confirms the whole upload. Its answer comes only after the restore.
+  const confirming = async (url, request) => {
+    const response = await fetch(url, request);
+    if (request.method !== 'GET' || ++lists !== 2) return response;
+    const body = await response.text();
+    await restore();
+    return new Response(body);
+  };
+  const [ann, bob, cem] = await Promise.all([device('a6', { fetch: gate.fetch }), device('b6'), device('c6', { fetch: confirming })]);
+  for (const iris of [ann, cem]) await (await iris.send({ to: 'b6', text: 'a file follows' })).done;
+  const backups = join(server.directory, 'backups');
+  await server.command('backup', '--to', backups);
+  const restore = async () => {
+    await server.kill();
+    rmSync(join(server.directory, 'data'), { recursive: true });
+    await server.command('restore', backups);
+    await server.start();
+  };
+  await ann.files.upload({ to: 'b6', name: 'unfinished', blob: new Blob([BYTES]) });
+  await gate.reached;
+  const failed = next(cem, 'error');
+  await cem.files.upload({ to: 'b6', name: 'complete', text: 'the plan', blob: new Blob([BYTES]) });
+  const { name, number } = await failed;
+  assert.equal(name, 'upload_gone');
+  gate.go();
+  assert.ok((await (await cem.send({ to: 'b6', text: 'a text' })).done).sent);
+  assert.equal(await cem.resend(number), null);
+
+  for (const [user, name, text] of [['a6', 'unfinished', ''], ['c6', 'complete', 'the plan']]) {
+    const item = await fileOf(bob, user, name);
+    assert.equal(item.text, text);
+    assert.ok((await bytesOf(await bob.files.download({ with: user }, item))).equals(BYTES));
+  }
+  assert.deepEqual((await cem.outbox()).filter(({ failed }) => failed), []);
 });
 
 test('a cancelled upload leaves nothing, and one that is too large or has too long a caption never begins', LIMIT, async () => {

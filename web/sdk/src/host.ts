@@ -5,6 +5,7 @@ import { Driver, type DriverOptions } from './driver.js';
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import { IrisError } from './error.js';
 import type { With } from './events.js';
+import { countParts } from './files/cipher.js';
 import type { Remote } from './files/remote.js';
 import type { Upload } from './files/store.js';
 import { Uploader } from './files/uploader.js';
@@ -132,7 +133,7 @@ export class Host {
       connectFailed: (error) => this.#change({ reason: error.plain() }),
       databaseFailed: (error) => this.#stopped(error),
     });
-    const keyOf = ({ file }: Upload): string => `file:${file.id}`;
+    const keyOf = ({ key, file }: Upload): string => key ?? `file:${file.id}`;
     this.#uploader = new Uploader({
       store: options.database.files,
       remote: options.remote,
@@ -281,9 +282,23 @@ export class Host {
     // With this key the message is sent once, however often the call is repeated.
     const key = `resend:${number}`;
     if (!failed) return (await this.#options.database.sendOf(key))?.number ?? null;
-    const again = await this.#send({ key, message: messageOf(failed.unsent) });
+    const message = messageOf(failed.unsent);
+    const again = (await this.#uploadAgain(key, message)) ? null : await this.#send({ key, message });
     await this.#takeFailed(number);
     return again;
+  }
+
+  /** Makes a message an upload again, because the server may have dropped its file. Returns false without a whole copy of a file. */
+  async #uploadAgain(key: string, given: Calls['send']['arguments']['message']): Promise<boolean> {
+    const { files } = this.#options.database;
+    const { file, text, reply_to, ref } = given;
+    const sealed = file && (await files.whole(file, countParts(file)));
+    if (!sealed) return false;
+    const target = 'to' in given ? { to: given.to } : { group: given.group };
+    const message = { ...(text && { text }), ...(reply_to && { reply_to }), ref };
+    await files.putUpload({ ...sealed, target, message, key, order: await files.nextOrder() });
+    await this.#uploader.load();
+    return true;
   }
 
   async #sendAgain(lost: number): Promise<number | null> {

@@ -313,7 +313,10 @@ export class Iris {
     return all.sort((one, other) => one.number - other.number).map(old.addToOutgoing);
   }
 
-  /** Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send. */
+  /**
+   * Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send.
+   * A file becomes an upload again if the browser still has its copy. Then the result is null, and `transfer` notices follow.
+   */
   resend(number: number): Promise<number | null> {
     return this.#tab.call('resend', { number });
   }

@@ -35,6 +35,7 @@ error-file_too_large = Diese Datei ist zu groß. Iris sendet Dateien bis 100 MiB
 error-file_unreadable = Diese Datei lässt sich nicht lesen. Ist es ein Ordner, packe ihn zuerst in eine ZIP-Datei.
 error-file_damaged = Diese Datei ist beschädigt, daher öffnet Iris sie nicht. Lass sie dir noch einmal schicken.
 error-file_gone = Diese Datei ist nicht mehr auf dem Server.
+error-upload_gone = Der Server hat diesen Upload nicht mehr. Sende ihn noch einmal, und wenn das nicht klappt, hänge die Datei neu an.
 error-files_off = Dieser Server speichert keine Dateien. Frag die Serververwaltung.
 error-user_quota = Du hast so viele Dateien gesendet, wie an einem Tag erlaubt sind. Versuche es morgen wieder.
 error-conversation_quota = Dieser Chat hat keinen Platz für weitere Dateien. Lösche einige, oder frag die Serververwaltung.

@@ -35,6 +35,7 @@ error-file_too_large = This file is too large. Iris sends files of up to 100 MiB
 error-file_unreadable = This file cannot be read. If it is a folder, pack it into a ZIP file first.
 error-file_damaged = This file is damaged, so Iris does not open it. Ask for it again.
 error-file_gone = This file is no longer on the server.
+error-upload_gone = The server no longer has this upload. Send it again, and if that fails, attach the file again.
 error-files_off = This server stores no files. Ask whoever runs it.
 error-user_quota = You have sent as many files as one day allows. Try again tomorrow.
 error-conversation_quota = This chat has no room for more files. Delete some, or ask whoever runs the server.

@@ -63,6 +63,16 @@ export async function open(file: FileInfo, partOf: (part: number, parts: number)
   }
 }
 
+/** Returns the number of a file's encrypted parts. */
+export function countParts(file: FileInfo): number {
+  const opener = failingAs('file_damaged', () => new Opener(file.key));
+  try {
+    return opener.parts();
+  } finally {
+    opener.free();
+  }
+}
+
 /** Returns the bytes as a picture, or undefined unless they are JPEG, PNG, WebP or GIF. */
 export function asPicture(bytes: Uint8Array<ArrayBuffer>): Blob | undefined {
   const type = safeMediaType(bytes, 'image/png');

@@ -5,7 +5,7 @@
  */
 
 import { IrisError, type PlainError } from '../error.js';
-import type { Target } from '../events.js';
+import type { FileInfo, Target } from '../events.js';
 import type { MessagePointer } from '../items.js';
 import { COPIES_BYTES_MAX, COPIES_MAX, UPLOADS_MAX } from '../limits.js';
 import { answer, completion } from '../requests.js';
@@ -20,6 +20,8 @@ export interface Upload extends Sealed {
   message: { text?: string; reply_to?: MessagePointer; ref?: unknown };
   /** Later uploads have greater numbers. */
   order: number;
+  /** The key of its send, if it replaces one that has failed. */
+  key?: string;
   /** The reason why it has failed. It is not continued then. */
   error?: PlainError;
 }
@@ -40,6 +42,16 @@ export class FileStore {
 
   async part(id: string, part: number): Promise<Uint8Array | undefined> {
     return answer<Uint8Array | undefined>(this.#begin('readonly').objectStore('parts').get([id, part]));
+  }
+
+  /** Returns the copy of a file as an upload needs it, or undefined unless it has all of its `parts`. */
+  async whole(file: FileInfo, parts: number): Promise<Sealed | undefined> {
+    const transaction = this.#begin('readonly');
+    const [count, copy] = await Promise.all([
+      answer<number>(transaction.objectStore('parts').count(partsOf(file.id))),
+      answer<Copy | undefined>(transaction.objectStore('copies').get(file.id)),
+    ]);
+    return copy && count === parts ? { file, parts, sealedSize: copy.bytes } : undefined;
   }
 
   /** Stores a part. Parts come in ascending order. Only those of an upload have to survive a power cut. */
@@ -113,6 +125,10 @@ export class FileStore {
 
 /** Deletes the parts of a file in a transaction that includes {@link FILE_STORES}. */
 export function dropCopy(transaction: IDBTransaction, id: string): void {
-  transaction.objectStore('parts').delete(IDBKeyRange.bound([id], [id, []]));
+  transaction.objectStore('parts').delete(partsOf(id));
   transaction.objectStore('copies').delete(id);
+}
+
+function partsOf(id: string): IDBKeyRange {
+  return IDBKeyRange.bound([id], [id, []]);
 }
