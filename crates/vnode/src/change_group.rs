@@ -137,7 +137,7 @@ fn decide_planned(
     let mut recipients: Vec<Recipient> = recipients.into_values().collect();
     recipients.sort_unstable_by(|one, other| one.user.cmp(&other.user));
     let (authorship, body) = (Authorship::Group { author: user.clone() }, plan.change.to_body());
-    let (event, sent) = append(conversation, authorship, request.id, id_key, &body, (seq, now), chunk);
+    let (event, sent) = append(conversation, authorship, request.id, id_key, body.clone(), (seq, now), chunk);
     if needs_key_event(&plan.change) {
         events.push(key_log::append_change(conversation, key_event, user, &body, now).into());
     }

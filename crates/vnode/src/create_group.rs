@@ -80,7 +80,7 @@ pub fn decide(
     conversation.members = Members::Group(Box::new(group));
     let body = Change::Created(create.title.clone()).to_body();
     let authorship = Authorship::Group { author: creator.clone() };
-    let (event, sent) = append(conversation, authorship, create.id, id_key, &body, (seq, now), chunk);
+    let (event, sent) = append(conversation, authorship, create.id, id_key, body, (seq, now), chunk);
     Decision::New(DecidedChange { event, sent, events, recipients })
 }
 

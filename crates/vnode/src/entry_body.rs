@@ -42,11 +42,17 @@ impl EntryBody {
     /// these entries. They contain copies if all copies together have at most `copies_bytes_max` bytes.
     #[must_use]
     pub fn for_entries(body: &Body, entries: usize, copies_bytes_max: usize) -> Self {
-        if body.bytes().len().saturating_mul(entries) <= copies_bytes_max {
+        if Self::is_copied(body.bytes().len(), entries, copies_bytes_max) {
             Self::Copy(body.clone())
         } else {
             Self::Reference(BodyReference { at_hand: Some(body.clone()), ..BodyReference::to(body) })
         }
+    }
+
+    /// Returns `true` if [`Self::for_entries`] copies a body of `length` bytes.
+    #[must_use]
+    pub const fn is_copied(length: usize, entries: usize, copies_bytes_max: usize) -> bool {
+        length.saturating_mul(entries) <= copies_bytes_max
     }
 
     /// Returns the body. `None` for a reference whose body is not in memory and has to be read from its conversation.

@@ -97,27 +97,36 @@ pub fn decide(
         IdCheck::Duplicate { sent, after } => return Decision::Duplicate { sent, after },
         IdCheck::Refused { code, after } => return Decision::Refused { code, after },
     };
-    let checked = check_id(send.id, now, &lookups)
-        .and_then(|()| check_device(&lookups))
-        .and_then(|()| conversation.may_write(author))
-        .and_then(|authorship| check_users(&lookups).map(|()| authorship))
-        .and_then(|authorship| {
-            check_body(conversation, &send.body, lookups.requires_encryption).map(|()| authorship)
-        })
-        .and_then(|authorship| check_attributes(conversation, author, &send.body).map(|()| authorship))
-        .and_then(|authorship| check_upload(conversation, author, &send.body, now).map(|()| authorship))
-        .and_then(|authorship| check_removes(conversation, author, &lookups.targets).map(|()| authorship))
-        .and_then(|authorship| check_previous(conversation, author, send, &lookups).map(|()| authorship))
-        .and_then(|authorship| Ok((authorship, conversation.last.next().ok_or(ErrorCode::Unavailable)?)));
-    match checked {
+    match check_new(conversation, author, send, &lookups, now) {
         Ok((authorship, seq)) => {
             let body = with_targets(&send.body, &lookups.targets);
             let body = stamp(conversation, body, lookups.retention_days, now);
-            let (event, sent) = append(conversation, authorship, send.id, id_key, &body, (seq, now), chunk);
+            let (event, sent) = append(conversation, authorship, send.id, id_key, body, (seq, now), chunk);
             Decision::New { event, sent }
         }
         Err(code) => Decision::Refused { code, after: conversation.last_change },
     }
+}
+
+/// Checks a message that is not a retry, and returns its authorship and its seq.
+fn check_new(
+    conversation: &Conversation,
+    author: &Author,
+    send: &SendMessage,
+    lookups: &DedupLookup,
+    now: Timestamp,
+) -> Result<(Authorship, Seq), ErrorCode> {
+    check_id(send.id, now, lookups)?;
+    check_device(lookups)?;
+    let authorship = conversation.may_write(author)?;
+    check_users(lookups)?;
+    check_body(conversation, &send.body, lookups.requires_encryption)?;
+    check_attributes(conversation, author, &send.body)?;
+    check_upload(conversation, author, &send.body, now)?;
+    check_removes(conversation, author, &lookups.targets)?;
+    check_previous(conversation, author, send, lookups)?;
+    let seq = conversation.last.next().ok_or(ErrorCode::Unavailable)?;
+    Ok((authorship, seq))
 }
 
 /// Returns the key under which a new use of `id` by `author` is stored. Returns `None` if the author has a message with
@@ -220,7 +229,7 @@ pub(crate) fn append(
     authorship: Authorship,
     id: MessageId,
     id_key: IdKey,
-    body: &Body,
+    body: Body,
     (seq, sent_at): (Seq, Timestamp),
     chunk: ChunkNumber,
 ) -> (MessageEvent, Sent) {
@@ -238,6 +247,5 @@ pub(crate) fn append(
         offset: None,
         durability: Durability::Quorum,
     };
-    let body = body.clone();
     (MessageEvent { conversation: conversation.id, authorship, seq, id, id_key, sent_at, body }, sent)
 }

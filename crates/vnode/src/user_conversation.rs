@@ -76,6 +76,8 @@ impl UserConversation {
     fn leave_out(&mut self, seq: Seq) {
         match self.own_ranges.last_mut() {
             None if seq <= self.read => {}
+            // The usual case needs no range, and so no allocation.
+            None if self.older_own == 0 && seq.0 - 1 == self.read.0 => self.read = seq,
             Some((_, last)) if seq <= *last => {}
             Some((_, last)) if last.0.saturating_add(1) == seq.0 => *last = seq,
             _ => self.own_ranges.push((seq, seq)),

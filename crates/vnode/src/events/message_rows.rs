@@ -12,14 +12,13 @@ use crate::rows::{self, ConversationListRow, ListRowKind, RowBuffer};
 use crate::{UserConversation, item};
 
 impl MessageEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
+    pub(super) fn rows(&self, put: &mut dyn RowWriter, row: &mut RowBuffer) {
         let (none, author) = (Window::default(), self.authorship.author());
-        let mut row = RowBuffer::with_room_for(self.body.bytes().len().min(rows::SHARED_BYTES_MIN));
         row.key(|bytes| rows::put_message_key(bytes, self.conversation, self.seq));
         row.value(|bytes| rows::put_message_without_body(bytes, &author, self.id, self.sent_at, &self.body));
         row.write_with_body(&self.body, put, Table::Messages, Window::of(self.sent_at));
         row.key(|bytes| match self.id_key {
-            IdKey::First => rows::put_message_id_key(bytes, self.id, self.conversation),
+            IdKey::First => bytes.extend_from_slice(&rows::message_id_key_array(self.id, self.conversation)),
             IdKey::Author => bytes.extend(rows::author_id_key(self.id, self.conversation, &author)),
         });
         row.value(|bytes| put_varint(bytes, self.seq.0));
@@ -36,55 +35,44 @@ impl MessageEvent {
             && self.body.kind() != BodyKind::CHANGE
             && !self.body.attributes().quiet
         {
-            let key = rows::last_sent_key(self.conversation, author.as_bytes());
             let sent = LastSent { seq: self.seq, delivered: 0, read: 0 };
-            put.put(Table::Conversations, none, &key, &rows::last_sent_value(sent));
+            row.key(|bytes| rows::put_last_sent_key(bytes, self.conversation, author.as_bytes()));
+            row.value(|bytes| rows::put_last_sent_value(bytes, sent));
+            row.write_to(put, Table::Conversations, none);
         }
     }
 }
 
 impl EntryEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
-        let mut row = RowBuffer::with_room_for(match &self.item {
-            InboxItem::Message(message) => message.body.stored_bytes(),
-            _ => 0,
-        });
+    pub(super) fn rows(&self, put: &mut dyn RowWriter, row: &mut RowBuffer) {
         if let InboxItem::Message(message) = &self.item {
             let body = match &message.body {
                 EntryBody::Copy(body) if self.omits_body => &EntryBody::Reference(BodyReference::to(body)),
                 body => body,
             };
-            put_message_entry(
-                put,
-                &mut row,
-                (&self.user, self.offset),
-                message,
-                body,
-                message.origin.as_ref(),
-            );
-            return put_last_message_row(put, &mut row, &self.user, message, MembershipStatus::Member);
+            put_message_entry(put, row, (&self.user, self.offset), message, body, message.origin.as_ref());
+            return put_last_message_row(put, row, &self.user, message, MembershipStatus::Member);
         }
         row.key(|bytes| rows::put_inbox_key(bytes, &self.user, self.offset));
         row.value(|bytes| item::put(bytes, &self.item));
         row.write_to(put, Table::Inbox, Window::of(self.item.at()));
-        put_last_offset(put, &mut row, &self.user, self.offset);
+        put_last_offset(put, row, &self.user, self.offset);
     }
 }
 
 impl GroupEntriesEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
-        let mut row = RowBuffer::with_room_for(self.message.body.stored_bytes());
+    pub(super) fn rows(&self, put: &mut dyn RowWriter, row: &mut RowBuffer) {
         for GroupEntry { offset, recipient } in &self.entries {
             let origin = recipient.origin.as_ref();
             put_message_entry(
                 put,
-                &mut row,
+                row,
                 (&recipient.user, *offset),
                 &self.message,
                 &self.message.body,
                 origin,
             );
-            put_last_message_row(put, &mut row, &recipient.user, &self.message, recipient.standing);
+            put_last_message_row(put, row, &recipient.user, &self.message, recipient.standing);
             if recipient.is_joining {
                 let is_own = recipient.user == self.message.from;
                 let state = UserConversation::joined_at(self.message.seq, is_own);

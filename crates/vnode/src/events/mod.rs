@@ -90,7 +90,7 @@ use crate::entry_body::{StoredItem, StoredMessage};
 use crate::forward::Recipient;
 use crate::group::LastSent;
 use crate::message_ids::IdKey;
-use crate::rows::{self, DUE, ListRowKind, PendingWork, PurgeRow, UnsentReceipts};
+use crate::rows::{self, DUE, ListRowKind, PendingWork, PurgeRow, RowBuffer, UnsentReceipts};
 use crate::stream_ends::StreamProgress;
 
 pub use authorship::Authorship;
@@ -339,10 +339,15 @@ impl Event {
 
     /// Passes to `rows` the rows that a memory table receives when the event is committed.
     pub fn rows(&self, rows: &mut dyn RowWriter) {
+        self.rows_through(rows, &mut RowBuffer::default());
+    }
+
+    /// Does the same as [`Self::rows`] with the caller's `buffer`, so that a series of events needs only one.
+    pub fn rows_through(&self, rows: &mut dyn RowWriter, buffer: &mut RowBuffer) {
         let none = Window::default();
         match self {
-            Self::Message(event) => event.rows(rows),
-            Self::Entry(event) => event.rows(rows),
+            Self::Message(event) => event.rows(rows, buffer),
+            Self::Entry(event) => event.rows(rows, buffer),
             Self::Forward { destination, position, forward, .. } => {
                 rows.put(Table::Pending, none, &rows::forward_key(*destination, *position), forward);
             }
@@ -370,17 +375,16 @@ impl Event {
             Self::Member { group, user, member } => {
                 rows.put(Table::Conversations, none, &rows::member_key(*group, user.as_bytes()), member);
             }
-            Self::GroupEntries(event) => event.rows(rows),
+            Self::GroupEntries(event) => event.rows(rows, buffer),
             Self::Cell(event) => event.rows(rows),
             Self::KeyLog(event) => event.rows(rows),
             Self::File(event) => event.rows(rows),
             Self::UserConversation { user, conversation, row } => {
-                rows.put(
-                    Table::ConversationLists,
-                    none,
-                    &rows::list_key(user, *conversation, ListRowKind::UserConversation),
-                    row,
-                );
+                buffer.key(|bytes| {
+                    rows::put_list_key(bytes, user, *conversation, ListRowKind::UserConversation)
+                });
+                buffer.value(|bytes| bytes.extend_from_slice(row));
+                buffer.write_to(rows, Table::ConversationLists, none);
             }
             Self::DirectMembers { conversation, members } => {
                 rows.put(Table::Conversations, none, &rows::direct_members_key(*conversation), members);

@@ -149,12 +149,16 @@ fn put_author(bytes: &mut Vec<u8>, author: &Author) {
 /// conversations may have the same key. Whoever reads the row has to check that the message at its seq has this id.
 #[must_use]
 pub fn message_id_key(id: MessageId, conversation: ConversationId) -> Bytes {
-    build(24, |bytes| put_message_id_key(bytes, id, conversation))
+    Bytes::copy_from_slice(&message_id_key_array(id, conversation))
 }
 
-pub fn put_message_id_key(bytes: &mut Vec<u8>, id: MessageId, conversation: ConversationId) {
-    bytes.put_slice(&id.to_bytes());
-    bytes.put_slice(&conversation.0[..8]);
+/// Returns [`message_id_key`] without an allocation.
+#[must_use]
+pub fn message_id_key_array(id: MessageId, conversation: ConversationId) -> [u8; 24] {
+    let mut key = [0; 24];
+    key[..16].copy_from_slice(&id.to_bytes());
+    key[16..].copy_from_slice(&conversation.0[..8]);
+    key
 }
 
 /// Returns the key of a message id in the table MessageIds for an author who was not the first to use that id.
@@ -337,7 +341,12 @@ pub fn member_key(group: ConversationId, user: &[u8]) -> Bytes {
 
 #[must_use]
 pub fn last_sent_key(group: ConversationId, user: &[u8]) -> Bytes {
-    part_key(group, Part::LastSent, user)
+    build(17 + user.len(), |bytes| put_last_sent_key(bytes, group, user))
+}
+
+pub fn put_last_sent_key(bytes: &mut Vec<u8>, group: ConversationId, user: &[u8]) {
+    put_part_key(bytes, group, Part::LastSent);
+    bytes.put_slice(user);
 }
 
 /// Returns the value in the table MessageIds for a queued message that was refused: seq 0, the code and the author.
@@ -426,11 +435,13 @@ fn split_group_key(key: &[u8]) -> Option<(Part, &[u8])> {
 
 #[must_use]
 pub fn last_sent_value(sent: LastSent) -> Bytes {
-    build(16, |bytes| {
-        for number in [sent.seq.0, sent.delivered.into(), sent.read.into()] {
-            put_varint(bytes, number);
-        }
-    })
+    build(16, |bytes| put_last_sent_value(bytes, sent))
+}
+
+pub fn put_last_sent_value(bytes: &mut Vec<u8>, sent: LastSent) {
+    for number in [sent.seq.0, sent.delivered.into(), sent.read.into()] {
+        put_varint(bytes, number);
+    }
 }
 
 pub fn read_last_sent(value: Bytes) -> Result<LastSent, Malformed> {

@@ -73,24 +73,24 @@ use iris_types::Body;
 use crate::events::RowWriter;
 
 /// Message bodies of at least this many bytes are not copied into a row. The row shares their memory, which costs less.
-pub(crate) const SHARED_BYTES_MIN: usize = 1_024; // layout
-/// Number of bytes that a row buffer reserves for the key and value of a row, not counting a message body.
-const ROOM_BYTES: usize = 512; // layout
+const SHARED_BYTES_MIN: usize = 1_024; // layout
+/// Number of bytes that a new row buffer reserves. It is enough for the rows of most messages.
+const ROOM_BYTES: usize = 1_024; // layout
 
-/// Buffer in which the rows of an event are built one after the other.
-#[derive(Debug, Default)]
+/// Buffer in which the rows of events are built one after the other.
+#[derive(Debug)]
 pub struct RowBuffer {
     bytes: Vec<u8>,
     key_bytes: usize,
 }
 
-impl RowBuffer {
-    /// Returns a buffer with room for rows that contain `body_bytes` of a message body.
-    #[must_use]
-    pub fn with_room_for(body_bytes: usize) -> Self {
-        Self { bytes: Vec::with_capacity(ROOM_BYTES + body_bytes), key_bytes: 0 }
+impl Default for RowBuffer {
+    fn default() -> Self {
+        Self { bytes: Vec::with_capacity(ROOM_BYTES), key_bytes: 0 }
     }
+}
 
+impl RowBuffer {
     /// Starts a new row and discards the previous one. `write` has to append the row's key to the buffer.
     pub fn key(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
         self.bytes.clear();

@@ -58,8 +58,8 @@ fn admit_to_chunk(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, 
 pub(crate) fn row_bytes_of_next(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> usize {
     let next = vnodes.conversations.get(slot).and_then(|state| Some((state.id, state.queue.front()?)));
     let Some((conversation, next)) = next else { return 0 }; // The queue is empty.
-    let body = match &next.command {
-        ConversationCommand::Send(send) => send.body.clone(),
+    let body_bytes = match &next.command {
+        ConversationCommand::Send(send) => send.body.bytes().len(),
         // Only parts that have arrived count. Otherwise anybody could hold up the queue by naming many.
         ConversationCommand::PutKeyEvent(put) => {
             let upload = UploadId::new(&next.caller.user, conversation, put.after, put.hash);
@@ -70,8 +70,9 @@ pub(crate) fn row_bytes_of_next(vnodes: &mut Vnodes, cx: &mut Context, slot: Con
     };
     let members = members_by_vnode(vnodes, cx, slot)
         .map_or(0, |homes| homes.iter().map(|(_, users)| users.len()).sum());
-    let entry = EntryBody::for_entries(&body, members, cx.config.limits.body_copies_bytes_max);
-    body.bytes().len() + members * (ENTRY_ROWS_BYTES + entry.stored_bytes())
+    let is_copied = EntryBody::is_copied(body_bytes, members, cx.config.limits.body_copies_bytes_max);
+    let copy_bytes = if is_copied { body_bytes } else { 0 };
+    body_bytes + members * (ENTRY_ROWS_BYTES + copy_bytes)
 }
 
 /// Returns `true` if `caller` may queue another command for a conversation. Returns `false` only if the conversation waits

@@ -37,14 +37,16 @@ pub(crate) fn permit(
     user: &UserId,
     key: ConversationKey,
 ) -> QuotaDecision {
-    let home = cx.config.vnodes.of_user(user);
+    let slot = vnodes.user_index.get(user).copied();
+    let cached = slot.and_then(|slot| vnodes.users.get(slot));
+    let home = cached.map_or_else(|| cx.config.vnodes.of_user(user), |state| state.vnode);
     if vnodes.get(home).is_none() {
         return remote_permit(cx, user, home, key);
     }
     let rate = cx.config.limits.messages;
     let mono = cx.clocks.mono;
     // If `waits_for_recipient` is `false`, the author may not be in memory, and then no quota applies.
-    let Some(state) = vnodes.user_slot_mut(user) else { return QuotaDecision::Granted };
+    let Some(state) = slot.and_then(|slot| vnodes.users.get_mut(slot)) else { return QuotaDecision::Granted };
     let retry_after_ms = state.send_quota.retry_after_ms(rate, mono);
     if retry_after_ms == 0 {
         return QuotaDecision::Granted;

@@ -39,7 +39,7 @@ pub(crate) fn find_own_id(
         return LookupResult::Known(IdUse::Free);
     }
     let name = || MessageName { conversation: state.id, id, author: pending.author.clone() };
-    match hosted.find(Table::MessageIds, &rows::message_id_key(id, state.id)) {
+    match hosted.find(Table::MessageIds, &rows::message_id_key_array(id, state.id)) {
         MemoryLookup::Known(None) => LookupResult::Known(IdUse::Free),
         MemoryLookup::Known(Some(_)) => LookupResult::Known(use_in_memory(hosted, &name())),
         MemoryLookup::Unknown => match pending.own_id.result(hosted.runs_version) {
@@ -75,7 +75,7 @@ pub(crate) fn find_previous(
         return LookupResult::Known(false);
     }
     let name = || MessageName { conversation: state.id, id, author: pending.author.clone() };
-    match hosted.find(Table::MessageIds, &rows::message_id_key(id, state.id)) {
+    match hosted.find(Table::MessageIds, &rows::message_id_key_array(id, state.id)) {
         MemoryLookup::Known(None) => LookupResult::Known(false),
         MemoryLookup::Known(Some(_)) => LookupResult::Known(is_predecessor(&use_in_memory(hosted, &name()))),
         MemoryLookup::Unknown => match pending.previous_id.result(hosted.runs_version) {

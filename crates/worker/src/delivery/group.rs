@@ -65,7 +65,7 @@ pub(crate) fn deliver_group_message(
     let committed_position = CommittedPosition::Message(slot, event.seq);
     commit(vnodes, cx, vnode, Event::Message(event), Some(committed_position));
     vnodes.update_roster_bytes(slot);
-    let mut delivered = Vec::new();
+    let mut delivered = Vec::with_capacity(entries);
     for (home, recipients) in homes {
         delivered.extend(deliver_to_vnode(vnodes, cx, vnode, home, &message, recipients, chunk));
     }

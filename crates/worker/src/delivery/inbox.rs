@@ -89,14 +89,14 @@ pub(crate) fn append_entry(
         cx.defect("an entry for a user who is not in memory");
         return None;
     };
-    let name = user.user.clone();
+    let name = &user.user;
     let update = match &item {
         InboxItem::Message(message) => Some(ListUpdate {
             conversation: message.conversation,
             seq: message.seq,
             standing: MembershipStatus::Member,
             is_joining: false,
-            is_own: message.from == name,
+            is_own: message.from == *name,
             is_quiet: message.body.attributes().quiet,
         }),
         _ => None,
@@ -106,7 +106,7 @@ pub(crate) fn append_entry(
         // A reference cannot leave its cell, and the log keeps the flag only for an entry that follows its message.
         let is_local = from.is_none() && cx.config.cells.count() == 1;
         let omits_body = is_local && deliver::may_omit_body(state, &item);
-        deliver::decide(state, &name, item, from, chunk).map(|event| EntryEvent { omits_body, ..event })
+        deliver::decide(state, name, item, from, chunk).map(|event| EntryEvent { omits_body, ..event })
     });
     let Some(event) = decided else {
         cx.defect("an entry for an inbox that is not loaded or has no offset left");
@@ -145,7 +145,8 @@ pub(crate) fn append_group_entries(
     from: Option<(VnodeId, Position)>,
     chunk: ChunkNumber,
 ) -> Vec<DeliveredEntry> {
-    let (mut entries, mut delivered) = (Vec::new(), Vec::new());
+    let mut entries = Vec::with_capacity(recipients.len());
+    let mut delivered = Vec::with_capacity(recipients.len());
     let count = if is_planted(Bug::VnodeMemberSkipped) { 1 } else { recipients.len() };
     for recipient in recipients.into_iter().take(count) {
         let slot = vnodes.user_index.get(&recipient.user).copied();
@@ -166,14 +167,14 @@ pub(crate) fn append_group_entries(
         entries.push(GroupEntry { offset, recipient });
     }
     cx.statistics.inbox_entries += entries.len() as u64;
-    let (conversation, seq, author) = (message.conversation, message.seq, message.from.clone());
+    let StoredMessage { conversation, seq, .. } = message;
     let is_quiet = message.body.attributes().quiet;
     let updates: Vec<(UserRef, ListUpdate)> = delivered
         .iter()
         .zip(&entries)
         .map(|(one, entry)| {
             let GroupEntry { recipient, .. } = entry;
-            let is_own = recipient.user == author;
+            let is_own = recipient.user == message.from;
             let (standing, is_joining) = (recipient.standing, recipient.is_joining);
             (one.slot, ListUpdate { conversation, seq, standing, is_joining, is_own, is_quiet })
         })

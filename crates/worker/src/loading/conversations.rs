@@ -43,10 +43,13 @@ pub(crate) fn ensure_direct(
     cx: &mut Context,
     names: [UserId; 2],
 ) -> Option<ConversationRef> {
+    let key = ConversationKey::Direct(vnodes.direct_ids.of(&names));
+    if let Some(slot) = use_cached(vnodes, key) {
+        return Some(slot);
+    }
     let [lower, higher] = &names;
     let vnode = cx.config.vnodes.of_direct(lower, higher);
-    let key = ConversationKey::Direct(vnodes.direct_ids.of(&names));
-    ensure_conversation(vnodes, cx, key, vnode, |cx| {
+    add_conversation(vnodes, cx, key, vnode, |cx| {
         let homes = names.each_ref().map(|member| address_of(cx, None, member));
         Participants::Direct { names, homes }
     })
@@ -59,23 +62,29 @@ pub(crate) fn ensure_group(
     cx: &mut Context,
     group: ConversationId,
 ) -> Option<ConversationRef> {
+    let key = ConversationKey::Group(group);
+    if let Some(slot) = use_cached(vnodes, key) {
+        return Some(slot);
+    }
     let vnode = cx.config.vnodes.of_group(group);
-    ensure_conversation(vnodes, cx, ConversationKey::Group(group), vnode, |_| Participants::Group {
-        homes: None,
-    })
+    add_conversation(vnodes, cx, key, vnode, |_| Participants::Group { homes: None })
 }
 
-fn ensure_conversation(
+/// Returns a reference to a conversation that is in memory, and marks it as used.
+fn use_cached(vnodes: &mut Vnodes, key: ConversationKey) -> Option<ConversationRef> {
+    let slot = vnodes.conversation_index.get(&key).copied()?;
+    vnodes.conversations.get_mut(slot)?.used = true;
+    Some(slot)
+}
+
+/// Adds a conversation that is not in memory, and starts to load it.
+fn add_conversation(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     key: ConversationKey,
     vnode: VnodeId,
     participants: impl FnOnce(&Context) -> Participants,
 ) -> Option<ConversationRef> {
-    if let Some(slot) = vnodes.conversation_index.get(&key).copied() {
-        vnodes.conversations.get_mut(slot)?.used = true;
-        return Some(slot);
-    }
     if !vnodes.accepts(vnode) {
         return None;
     }

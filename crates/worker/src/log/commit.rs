@@ -3,6 +3,7 @@
 use iris_store::{Appended, Doubt, Resolved, StoreError};
 use iris_types::VnodeId;
 use iris_types::planted::{Bug, is_planted};
+use iris_vnode::rows::RowBuffer;
 use iris_vnode::{ChunkNumber, Event};
 
 use crate::calls::call::Work;
@@ -95,26 +96,28 @@ fn committed(vnodes: &mut Vnodes, cx: &mut Context) {
         cx.statistics.storage_write.record_ms(cx.clocks.mono.millis_since(*arrived));
     }
     cx.log.row_bytes = cx.log.row_bytes.saturating_sub(chunk.contents.row_bytes);
+    let mut buffer = RowBuffer::default();
     for (vnode, event) in &chunk.contents.events {
-        apply(vnodes, cx, *vnode, event);
+        apply(vnodes, cx, *vnode, event, &mut buffer);
     }
     for position in &chunk.contents.positions {
         vnodes.mark_committed(*position, chunk.number);
     }
-    cx.log.released.append(&mut chunk.contents.effects);
+    debug_assert!(cx.log.released.is_empty(), "the effects of the chunk before have run");
+    std::mem::swap(&mut cx.log.released, &mut chunk.contents.effects);
     cx.log.last_bytes = chunk.bytes.len();
     cx.log.recycle(chunk.contents);
 }
 
 /// Adds the rows of a committed event to the memory table, where reads and flushes find them.
-fn apply(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, event: &Event) {
+fn apply(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, event: &Event, buffer: &mut RowBuffer) {
     let mono = cx.clocks.mono;
     let flush_bytes = cx.config.limits.flush_bytes;
     let Some(hosted) = vnodes.get_mut(vnode) else {
         return cx.defect("a committed event of a vnode that is not on this worker");
     };
     let before = hosted.active.bytes();
-    hosted.apply(event);
+    hosted.apply(event, buffer);
     let after = hosted.active.bytes();
     vnodes.note_rows(vnode, mono);
     cx.admission.dirty_bytes = (cx.admission.dirty_bytes + after).saturating_sub(before);

@@ -12,6 +12,7 @@ use iris_tables::{
 use iris_types::{BlockRef, Epoch, Monotonic, Position, Timestamp, VnodeId};
 use iris_vnode::page::Row;
 use iris_vnode::purge::PurgeRows;
+use iris_vnode::rows::RowBuffer;
 use iris_vnode::stream_ends::StreamEnds;
 use iris_vnode::streams::{Incoming, Outgoing};
 use iris_vnode::{ChunkNumber, Event, Map};
@@ -205,8 +206,8 @@ impl Vnode {
     }
 
     /// Adds the rows of a committed event to the memory table. Also updates `stream_ends` and `purge_rows`.
-    pub(crate) fn apply(&mut self, event: &Event) {
-        event.rows(&mut self.active);
+    pub(crate) fn apply(&mut self, event: &Event, buffer: &mut RowBuffer) {
+        event.rows_through(&mut self.active, buffer);
         if let Some(progress) = event.stream_progress() {
             self.stream_ends.record(progress);
         } else if let Event::Purge { row, is_done } = event {

@@ -98,7 +98,8 @@ fn freeze(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Option<Flush
 fn apply_in_flight(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
     let events = cx.log.in_flight.iter().flat_map(|chunk| &chunk.contents.events);
     if let Some(hosted) = vnodes.get_mut(vnode) {
-        events.filter(|(of, _)| *of == vnode).for_each(|(_, event)| hosted.apply(event));
+        let mut buffer = rows::RowBuffer::default();
+        events.filter(|(of, _)| *of == vnode).for_each(|(_, event)| hosted.apply(event, &mut buffer));
     }
 }
 
