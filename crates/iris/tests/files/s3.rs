@@ -31,7 +31,7 @@ fn server_starts_and_texts_flow_while_the_store_is_down() {
     let upload = alice.create("bob", 1, bytes.len()).unwrap();
     assert_eq!(upload.put(1, &bytes[MIB..]), 503);
     alice.send("bob", Attributes::new());
-    service.restart();
+    service.restart("iris");
     Device::log_in(&server, "alice").send_file("bob", 1, &bytes);
     assert!(download(&server, 1) == bytes);
 }
@@ -44,7 +44,7 @@ fn advice_about_the_bucket_helps() {
     let server = Configured::new(&folder.path().join("server"), &[("[admin]", &section)]);
     service.kill();
     advice(&server.doctor().1, "files", "start the service");
-    service.restart();
+    service.restart("iris");
     write_private(&service.secret_file(), b"another-secret");
     let findings = server.doctor().1;
     advice(&findings, "files", "correct the credentials");

@@ -14,6 +14,7 @@ use crate::support::{PATIENCE, run, write_private};
 
 const SERVICES: [&str; 4] = ["master", "volume", "filer", "s3"];
 const CERTIFICATE: &str = "s3.pem";
+const LOG: &str = "log";
 const KEY_ID: &str = "iris";
 pub(super) const SECRET: &str = "secret-of-the-test";
 
@@ -52,11 +53,17 @@ impl SeaweedFs {
         let ports = SERVICES.map(|_| [reserved_port(), reserved_port()]);
         let mut service = Self { directory, ports, child: None };
         write_private(&service.secret_file(), format!("{SECRET}\n").as_bytes());
-        service.restart();
+        service.spawn();
         service
     }
 
-    pub(super) fn restart(&mut self) {
+    /// Starts the service again, and waits until it can write to `bucket`.
+    pub(super) fn restart(&mut self, bucket: &str) {
+        self.spawn();
+        self.wait_until_writable(bucket);
+    }
+
+    fn spawn(&mut self) {
         let mut command = Command::new("weed");
         command.current_dir(&self.directory).args([
             "server",
@@ -71,12 +78,26 @@ impl SeaweedFs {
         for (service, [(http, _), (grpc, _)]) in SERVICES.iter().zip(&self.ports) {
             command.args([format!("-{service}.port={http}"), format!("-{service}.port.grpc={grpc}")]);
         }
-        let log = self.directory.join("log");
-        command.stderr(File::create(&log).unwrap());
+        command.stderr(File::create(self.directory.join(LOG)).unwrap());
         self.child = Some(command.spawn().expect("`weed` is on the PATH: see CONTRIBUTING.md"));
+        self.repeat_until_done("GET", "", &[]);
+    }
+
+    /// Writes and deletes an object. The service answers requests for lists before it has a volume to write to.
+    fn wait_until_writable(&self, bucket: &str) {
+        let probe = format!("{bucket}/probe");
+        self.repeat_until_done("PUT", &probe, &["--upload-file", CERTIFICATE]);
+        self.request("DELETE", &probe, &[]).unwrap();
+    }
+
+    fn repeat_until_done(&self, method: &str, path: &str, options: &[&str]) {
         let deadline = Instant::now() + 2 * PATIENCE;
-        while self.request("GET", "").is_none() {
-            assert!(Instant::now() < deadline, "{}", std::fs::read_to_string(&log).unwrap());
+        while self.request(method, path, options).is_none() {
+            assert!(
+                Instant::now() < deadline,
+                "{}",
+                std::fs::read_to_string(self.directory.join(LOG)).unwrap()
+            );
             std::thread::sleep(Duration::from_millis(250)); // poll: it does not tell when it is ready
         }
     }
@@ -98,7 +119,8 @@ impl SeaweedFs {
 
     /// Creates a bucket, and returns the configuration for it.
     pub(super) fn new_bucket(&self, bucket: &str) -> String {
-        self.request("PUT", bucket).unwrap();
+        self.request("PUT", bucket, &[]).unwrap();
+        self.wait_until_writable(bucket);
         self.section(bucket)
     }
 
@@ -114,18 +136,19 @@ impl SeaweedFs {
 
     /// Returns the listing of a bucket, which is XML.
     pub(super) fn objects(&self, bucket: &str) -> String {
-        self.request("GET", bucket).unwrap()
+        self.request("GET", bucket, &[]).unwrap()
     }
 
     fn endpoint(&self) -> String {
         format!("https://127.0.0.1:{}", self.ports[3][0].0)
     }
 
-    /// Returns the body of the response, `None` if the request has failed.
-    fn request(&self, method: &str, path: &str) -> Option<String> {
+    /// Returns the body of the response, `None` if the request has failed. `options` are for curl.
+    fn request(&self, method: &str, path: &str, options: &[&str]) -> Option<String> {
         let mut curl = Command::new("curl");
         curl.args(["--silent", "--fail", "--max-time", "30", "--noproxy", "*", "--request", method]);
         curl.args(["--aws-sigv4", "aws:amz:us-east-1:s3", "--user", &format!("{KEY_ID}:{SECRET}")]);
+        curl.current_dir(&self.directory).args(options);
         curl.arg("--cacert").arg(self.directory.join(CERTIFICATE));
         let (code, body, _) = run(curl.arg(format!("{}/{path}", self.endpoint())));
         (code == Some(0)).then_some(body)
