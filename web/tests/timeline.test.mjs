@@ -69,11 +69,15 @@ test('replies, reactions, edits and deletions reach both timelines, and released
     assert.deepEqual([message.text, message.reactions], ['it is hunter3', [{ emoji: '😱', users: ['b1'] }]]);
     assert.deepEqual([reply.reply_to.text, reply.reply_to.edited, reply.reply_to.key], ['it is hunter3', true, message.key]);
   }
-  assert.deepEqual((await bob.iris.stored(first.conversation)).map(({ text }) => text), [first.text, 'wrong chat']);
+  const stored = await bob.iris.stored(first.conversation);
+  assert.deepEqual(stored.map(({ text, edited, mentions }) => [text, edited, mentions]), [['it is hunter3', true, undefined], ['wrong chat', undefined, undefined]]);
   assert.equal((await bob.iris.conversations())[0].last.text, 'wrong chat');
   assert.ok(await isStored(bob.indexedDB, 'hunter3'));
 
+  // The notice comes before the device has erased the message.
+  const storedAtNotice = new Promise((resolve) => bob.iris.onNotice('deleted', () => resolve(bob.iris.stored(first.conversation, first.seq + 1))));
   await sent(ann.iris.delete(ann.place, first));
+  assert.deepEqual(await storedAtNotice, []);
   await sent(ann.iris.send({ to: 'b1', text: 'sorry' }));
   for (const { iris, place, indexedDB } of [ann, bob]) {
     const [gone, reply] = await itemsWhen(iris, place, (items) => items.length === 3 && items[0].type === 'deleted');
@@ -83,6 +87,20 @@ test('replies, reactions, edits and deletions reach both timelines, and released
     assert.equal(await isStored(indexedDB, 'hunter'), false);
   }
   assert.deepEqual(events, [first.text, 'edited', 'deleted', 'sorry']);
+});
+
+test('the list of conversations has the latest text of the last message', LIMIT, async () => {
+  const [ann, bob] = await pair('a9', 'b9');
+  const preview = async () => (await bob.iris.conversations())[0].last.text;
+  const { id } = await sent(ann.iris.send({ to: 'b9', text: 'at five' }));
+  const edited = new Promise((resolve) => bob.iris.onNotice('edited', resolve));
+  await sent(ann.iris.edit(ann.place, { from: 'a9', id }, 'at six'));
+  await edited;
+  assert.equal(await preview(), 'at six');
+  const deleted = new Promise((resolve) => bob.iris.onNotice('deleted', resolve));
+  await sent(ann.iris.delete(ann.place, { from: 'a9', id }));
+  await deleted;
+  assert.doesNotMatch((await preview()) ?? '', /five|six/);
 });
 
 test('a timer gives later messages an end, and bad changes are refused with a reason', LIMIT, async () => {
