@@ -39,7 +39,7 @@ pub(super) fn run(from: &Path, server: &ServerSelection) -> Result<()> {
     let engine = old.engine();
     Replaced(Generation(generation)).store(&engine)?;
     print_line!("looking at the messages since {}", date(Timestamp(since)));
-    let messages = old.messages_since(&engine, Timestamp(since));
+    let messages = old.messages_since(&engine, Timestamp(since), wall());
     let count = salvage(messages.map(|found| found.context("cannot read the data of the lost region")), ask)?;
     if count.unknown > 0 {
         print_line!("{} messages are too old to tell if the copy had them.", count.unknown);

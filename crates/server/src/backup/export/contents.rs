@@ -102,8 +102,9 @@ impl StoppedServer {
         &'a self,
         engine: &'a Engine,
         since: Timestamp,
+        now: Timestamp,
     ) -> impl Iterator<Item = Result<FoundMessage, StoreError>> + 'a {
-        self.vnodes.iter().flat_map(move |vnode| MessagesSince::new(engine, vnode, since))
+        self.vnodes.iter().flat_map(move |vnode| MessagesSince::new(engine, vnode, since, now))
     }
 
     /// Reads all blocks of one of the runs in `contents`.
