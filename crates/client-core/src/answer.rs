@@ -264,7 +264,8 @@ impl ClientCore {
     pub(crate) fn query_answered(&mut self, query: QueryNumber, answer: Answer, now: Now) {
         let answer = match answer {
             Answer::HistoryPage(page) if self.is_fetch(query) => return self.fetched(query, Ok(page)),
-            Answer::HistoryPage(page) if self.queries.history_read(query).is_some() => {
+            Answer::HistoryPage(mut page) if self.queries.history_read(query).is_some() => {
+                self.hide_deleted(&mut page);
                 let time = self.clock.read(now);
                 return self.queries.history_answered(
                     query,

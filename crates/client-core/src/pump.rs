@@ -84,7 +84,7 @@ impl ClientCore {
             while self.outbox.in_window() < self.window
                 && let Some(number) = self.outbox.pop(self.window)
             {
-                if !self.complete_draft(number, now) {
+                if self.end_forgotten_repeat(number) || !self.complete_draft(number, now) {
                     continue;
                 }
                 let ciphertext = match self.outbound(number, now) {

@@ -45,3 +45,77 @@ fn senders_repeat_messages_and_removals_after_a_restore_and_report_the_rest() {
     alice.ask("discard_lost", json!({"outbox_number": lost["outbox_number"]}), "done");
     assert_eq!(alice.ask("losses", json!({}), "losses")["lost"], json!([]));
 }
+
+mod long {
+    use iris_protocol::client::ClientEvent;
+    use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request, RequestId};
+    use iris_types::{ConversationId, HistoryEntry, Target};
+
+    use super::*;
+    use crate::conversations::{at, event, post, start, texts, timeline_when};
+    use crate::encryption::{assert_no_alarm, group, history, synced};
+    use crate::support::{iris, run};
+    use crate::web::{Browser, plain};
+
+    /// Returns the history of a group of alice as the server gives it.
+    fn entries(server: &DevServer, group: ConversationId) -> Vec<HistoryEntry> {
+        let address = server.ready()["web_address"].as_str().unwrap().to_owned();
+        let arguments = ["token", "--user", "alice", "--device", "browser", "--dir"];
+        let (_, token, _) = run(iris().args(arguments).arg(server.directory()));
+        let mut browser = Browser::open(plain(&address), &address, "http", token.trim());
+        let read = ReadHistory { with: Target::Group(group), from: HistoryFrom::Latest, limit: 100 };
+        browser.machine.request(RequestId(1), &Request::ReadHistory(read)).unwrap();
+        match browser.wait(|event| matches!(event, ClientEvent::Answered { .. })) {
+            ClientEvent::Answered { answer: Answer::HistoryPage(page), .. } => page.entries,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    #[test]
+    fn messages_stay_deleted_although_their_author_repeats_them_after_a_restore() {
+        let folder = tempfile::tempdir().unwrap();
+        let backups = folder.path().join("backups");
+        let to = backups.to_str().unwrap();
+        let mut server = DevServer::start(&folder.path().join("dev"));
+        let devices = [("alice", "a"), ("bob", "phone"), ("bob", "laptop")];
+        let [mut alice, mut phone, mut laptop] = devices.map(|(user, name)| synced(start(&server, user, name)));
+        let tea = group(&mut alice, &["bob"]);
+        post(&mut alice, "alice", "send", at(&tea, json!({"text": "kept"})));
+        phone.wait_for_text("kept");
+        laptop.wait_for_text("kept");
+        done(&server, &["backup", "--to", to]);
+
+        let secret = post(&mut phone, "bob", "send", at(&tea, json!({"text": "password"})));
+        let rude = post(&mut phone, "bob", "send", at(&tea, json!({"text": "rude"})));
+        assert_eq!(phone.quit().1, Some(0));
+        laptop.wait_for_text("rude");
+        alice.wait_for_text("rude");
+        let first = post(&mut laptop, "bob", "delete", at(&tea, json!({"message": secret})));
+        post(&mut alice, "alice", "delete", at(&tea, json!({"message": rude})));
+        assert_eq!([laptop.quit().1, alice.quit().1], [Some(0); 2]);
+        server.kill();
+        std::fs::remove_dir_all(server.data()).unwrap();
+        done(&server, &["restore", to]);
+        server.restart();
+
+        // The admin's deletion comes back before its target, and the author's after it.
+        let mut alice = synced(start(&server, "alice", "a"));
+        post(&mut alice, "alice", "send", at(&tea, json!({"text": "new"})));
+        assert_eq!(alice.quit().1, Some(0));
+        let mut phone = start(&server, "bob", "phone");
+        event(&mut phone, "repeated", |it| it["id"] == rude["id"]);
+        let [alice, laptop] = [("alice", "a"), ("bob", "laptop")].map(|(user, name)| start(&server, user, name));
+        event(&mut phone, "deleted", |it| it["message"] == rude);
+        event(&mut phone, "deleted", |it| it["message"] == secret && it["id"] != first["id"]);
+
+        let mut tablet = synced(start(&server, "alice", "tablet"));
+        timeline_when(&mut tablet, &tea, |page| texts(page) == ["kept", "new", "deleted", "deleted"]);
+        assert_eq!(history(&mut tablet, &tea), ["kept", "new"]);
+        assert_no_alarm(&[&alice, &phone, &laptop, &tablet]);
+        let id = u128::from_str_radix(tea["group"].as_str().unwrap(), 16).unwrap();
+        let entries = entries(&server, ConversationId(id.to_be_bytes()));
+        let stubs = entries.iter().filter(|entry| entry.body.as_stub().is_some());
+        let stubs = Vec::from_iter(stubs.map(|entry| json!(entry.id.to_string())));
+        assert_eq!(stubs, [secret["id"].clone(), rude["id"].clone()]);
+    }
+}

@@ -8,7 +8,7 @@ use iris_types::{Body, BodyKind, ConversationId, InboxMessage, MessageId, Timest
 
 use super::deletion::Deletion;
 use super::model::{Content, Reference};
-use super::shown::{has_ended, show};
+use super::shown::{has_ended, is_hidden, show};
 use crate::turn_outputs::AfterStored;
 use crate::{ClientCore, ClientEvent, EncryptionEvent, MessageName, Notice, Now, Output};
 
@@ -102,7 +102,7 @@ impl ClientCore {
         }
     }
 
-    /// Gives the content in the outputs of this turn the form that applications get, and drops messages whose time is over.
+    /// Gives the content in the outputs of this turn the form that applications get, and drops deleted and expired messages.
     pub(crate) fn show_outputs(&mut self, now: Now) {
         if self.encryption.is_none() {
             return;
@@ -116,14 +116,12 @@ impl ClientCore {
     /// Returns `false` if the application does not get the output.
     fn show_output(&mut self, output: &mut Output, time: Timestamp) -> bool {
         match output {
-            Output::Event(ClientEvent::Message { offset, message })
-                if has_ended(&message.body, message.sent_at, time) =>
-            {
+            Output::Event(ClientEvent::Message { offset, message }) if self.is_gone(message, time) => {
                 self.inbox.skip(*offset);
                 return false;
             }
             Output::Event(ClientEvent::Encryption(EncryptionEvent::Decrypted { number, message }))
-                if has_ended(&message.body, message.sent_at, time) =>
+                if self.is_gone(message, time) =>
             {
                 self.handled(crate::HandledUpTo::Decrypted(*number));
                 return false;
@@ -132,13 +130,42 @@ impl ClientCore {
                 ClientEvent::Message { message, .. }
                 | ClientEvent::Encryption(EncryptionEvent::Decrypted { message, .. }),
             ) => show(&mut message.body),
-            Output::Notice(Notice::Repeated { entry, .. }) if change_in(&entry.body).is_some() => {
-                return false;
+            Output::Notice(Notice::Repeated { with, entry }) => {
+                if is_hidden(&entry.body)
+                    || has_ended(&entry.body, entry.sent_at, time)
+                    || self.journal.is_deleted(with.conversation(&self.config.user), &entry.from, entry.id)
+                {
+                    return false;
+                }
+                show(&mut entry.body);
             }
-            Output::Notice(Notice::Repeated { entry, .. }) => show(&mut entry.body),
+            Output::Notice(Notice::Changed {
+                with,
+                content: Content::Edit { target: Reference::Sent { from, id }, .. },
+                ..
+            }) => return !self.journal.is_deleted(with.conversation(&self.config.user), from, *id),
             _ => {}
         }
         true
+    }
+
+    fn is_gone(&self, message: &InboxMessage, time: Timestamp) -> bool {
+        has_ended(&message.body, message.sent_at, time)
+            || self.is_deleted_body(message.conversation, &message.from, message.id, &message.body)
+    }
+
+    /// Replaces the deleted messages that a restore of the server has brought back by their stubs.
+    pub(crate) fn hide_deleted(&self, page: &mut HistoryPage) {
+        for entry in &mut page.entries {
+            if self.is_deleted_body(page.conversation, &entry.from, entry.id, &entry.body) {
+                entry.body = entry.body.to_stub();
+            }
+        }
+    }
+
+    /// Returns `true` if the message is known to be deleted. Nobody deletes a change of a group, or a stub.
+    fn is_deleted_body(&self, conversation: ConversationId, from: &UserId, id: MessageId, body: &Body) -> bool {
+        body.kind() != BodyKind::CHANGE && self.journal.is_deleted(conversation, from, id)
     }
 
     fn apply_change(

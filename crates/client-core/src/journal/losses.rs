@@ -220,7 +220,7 @@ impl ClientCore {
         }
     }
 
-    fn end_repeat(&mut self, number: MessageNumber) {
+    pub(super) fn end_repeat(&mut self, number: MessageNumber) {
         let outcome = Outcome::Failed(ErrorCode::NotAccepted.into());
         match self.outbox.settle(number, outcome, &mut self.outputs) {
             Some(unsent) => {

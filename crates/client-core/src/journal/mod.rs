@@ -4,12 +4,13 @@
 //! - `cursor.rs`, `signs.rs`: the signs of a restore that the server's check of the cursor does not show.
 //! - `comparison.rs`, `repair.rs`: the journal is compared with the history, and what that lacks is repeated.
 //! - `losses.rs`, `lost_message.rs`: what cannot be repeated is reported.
-//! - `erasure.rs`: deleted and expired messages are forgotten.
+//! - `erasure.rs`, `deleted.rs`: deleted and expired messages are forgotten, and the names of deleted ones are kept.
 //!
 //! This file records what the rest of the client sees.
 
 mod comparison;
 mod cursor;
+mod deleted;
 mod departures;
 mod erasure;
 mod losses;
@@ -29,6 +30,7 @@ use iris_types::{
 };
 
 pub(crate) use self::cursor::LastMessage;
+use self::deleted::Deleted;
 use self::departures::{Departures, Movement};
 use self::losses::LostMessages;
 pub use self::lost_message::{LossCause, LostMessage};
@@ -47,6 +49,7 @@ pub(crate) struct Journal {
     messages: Messages,
     departures: Departures,
     lost: LostMessages,
+    deleted: Deleted,
     repairs: Repairs,
     signs: Signs,
     /// `true` if nothing is recorded: see [`ClientCore::without_journal`].
@@ -60,6 +63,7 @@ impl Journal {
             messages: Messages::restore(&mut stored),
             departures: Departures::restore(&mut stored),
             lost: LostMessages::restore(&mut stored),
+            deleted: Deleted::restore(&mut stored),
             repairs: Repairs::restore(&mut stored),
             signs: Signs::restore(&mut stored),
             is_off: false,

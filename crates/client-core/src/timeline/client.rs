@@ -158,6 +158,7 @@ impl ClientCore {
             }
             self.outputs.push(Output::Notice(Notice::Timeline(answer)));
         }
+        self.follow_erasures();
     }
 
     /// Asks for history once the inbox is read, which has the newest messages and shows a restore.

@@ -136,7 +136,7 @@ impl Transaction<'_> {
     fn take_stub(&mut self, mut arrived: Arrived<'_>, stub: Message) {
         let seq = stub.entry.seq;
         let is_known = arrived.occupant.is_some() || arrived.named.seq(self.head.base) == Some(seq);
-        let is_deleted_edit = arrived.named.is_removed && stub.entry.body.attributes().quiet;
+        let is_deleted_edit = arrived.named.removed_at.is_some() && stub.entry.body.attributes().quiet;
         if is_known || is_deleted_edit {
             return;
         }
@@ -246,19 +246,26 @@ impl Transaction<'_> {
             named.relations.add_deletion(deletion(None));
         } else if !self.chat(target.conversation).is_some_and(|chat| matches!(chat.with, Target::Group(_))) {
             return;
+        } else if message.number.is_some() {
+            // This device knows whose message it has meant, also if a restore has moved that meanwhile.
+            named.relations.add_deletion(deletion(None));
         }
-        for removed in &message.entry.body.attributes().removes {
+        // A deletion from before a restore can name a later place, where the server has removed nothing.
+        for removed in message.entry.body.attributes().removes.iter().filter(|it| it.seq < message.entry.seq) {
             if removed.id != target.id {
                 self.edit_removed(&MessageName { id: removed.id, ..target.clone() }, removed.seq);
-            } else if *by != target.from {
-                named.relations.add_deletion(deletion(Some((self.head.base, removed.seq))));
+                continue;
+            }
+            named.removed_at = Some((self.head.base, removed.seq));
+            if *by != target.from {
+                named.relations.add_deletion(deletion(named.removed_at));
             }
         }
     }
 
     /// Records that a deletion explains the stub of an edit.
     fn edit_removed(&mut self, edit: &MessageName, seq: Seq) {
-        let named = Named { is_removed: true, ..self.named(edit) };
+        let named = Named { removed_at: Some((self.head.base, seq)), ..self.named(edit) };
         self.put(keys::name(edit), &named);
         if self.message(STUB, edit, seq).is_some_and(|stub| stub.entry.body.attributes().quiet) {
             self.delete(keys::numbered(STUB, edit.conversation, seq.0));
@@ -291,6 +298,8 @@ impl Transaction<'_> {
         }
         let is_deleted = named.relations.deletion(&name.from).is_some();
         if is_deleted {
+            let leftovers = self.take_leftovers(name, named, message.as_ref());
+            self.changes.deleted.push((name.clone(), leftovers));
             self.erase_versions(name, named, message.as_ref());
         }
         // The message has not arrived, or only a stub of it that nothing explains.

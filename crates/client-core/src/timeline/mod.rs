@@ -3,7 +3,7 @@
 //! - `api.rs`, `item.rs`: queries, notices and items.
 //! - `client.rs`, `arrivals.rs`: the connection to the rest of the client. `jobs.rs`: the order of the work.
 //! - `table.rs`, `keys.rs`, `fields.rs`, `rows.rs`, `chat.rs`: the table in the local database.
-//! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`: its changes.
+//! - `intake.rs`, `messages.rs`, `relations.rs`, `expiry.rs`, `leftovers.rs`: its changes.
 //! - `fold.rs`, `view.rs`, `unsent.rs`, `page.rs`, `search.rs`, `facts.rs`, `current.rs`: its readers.
 //! - `demand.rs`, `fetcher.rs`, `fetch.rs`: history from the server.
 
@@ -23,6 +23,7 @@ mod intake;
 mod item;
 mod jobs;
 mod keys;
+mod leftovers;
 mod messages;
 mod page;
 mod relations;

@@ -107,6 +107,11 @@ impl Relations {
         confirmed.min_by_key(|deletion| (deletion.by != *author, deletion.is_doubtful, deletion.by.clone()))
     }
 
+    /// Returns `true` if `user` has deleted the message beyond doubt.
+    pub(super) fn is_deleted_by(&self, user: &UserId) -> bool {
+        self.deletions.iter().any(|it| it.by == *user && it.unconfirmed.is_none() && !it.is_doubtful)
+    }
+
     /// Returns the relations that decide how the message looks.
     pub(super) fn winners(&self, author: &UserId, base: Offset) -> Self {
         if let Some(deletion) = self.deletion(author) {

@@ -40,8 +40,8 @@ pub(super) struct Named {
     pub(super) is_readable: bool,
     /// The message that this one edits, deletes or reacts to.
     pub(super) target: Option<MessageName>,
-    /// `true` if a deletion has named this message as an edit of its target.
-    pub(super) is_removed: bool,
+    /// Base and `seq` under which a deletion has named this message, as its target or as an edit of that.
+    pub(super) removed_at: Option<(Offset, Seq)>,
     /// `true` if the message was erased when it expired. It never returns.
     pub(super) is_expired: bool,
     pub(super) relations: Relations,
@@ -55,7 +55,7 @@ pub(super) struct Expiry {
 
 record!(Head { base, epoch, imported, is_imported });
 record!(Message { entry, number, expires_at, epoch, relations });
-record!(Named { place, is_readable, target, is_removed, is_expired, relations });
+record!(Named { place, is_readable, target, removed_at, is_expired, relations });
 record!(Expiry { name, place });
 
 /// Degree to which the device can read a message. A later arrival never lowers it.

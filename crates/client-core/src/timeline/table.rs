@@ -7,12 +7,13 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
-use iris_types::{ConversationId, Seq, Target, Timestamp, UserId};
+use iris_types::{ConversationId, RemovedMessage, Seq, Target, Timestamp, UserId};
 
 use super::api::TimelineNotice;
 use super::chat::Chat;
 use super::fields::{Field, decode, encode};
 use super::keys;
+use super::leftovers::Erasures;
 use super::rows::{Head, Message, Named, earlier};
 use super::unsent::Unsent;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
@@ -32,6 +33,7 @@ pub(super) struct Table {
     pub(super) version: u64,
     /// `false` if no conversation lacks history.
     pub(super) may_have_holes: bool,
+    pub(super) erasures: Erasures,
     reads: Reads,
 }
 
@@ -70,6 +72,8 @@ pub(super) struct Changes {
     rows: BTreeMap<Bytes, Option<Bytes>>,
     pub(super) chats: BTreeMap<ConversationId, Chat>,
     pub(super) erased: Vec<ErasedMessage>,
+    /// See the field of [`Erasures`].
+    pub(super) deleted: Vec<(MessageName, Vec<RemovedMessage>)>,
     /// Messages of this device that are no longer unsent.
     pub(super) sent: Vec<MessageNumber>,
     pub(super) next_expiry: Option<Timestamp>,
@@ -173,6 +177,10 @@ impl Table {
                 Some(value) => TableOperation::Put(TableRow { key, value }),
                 None => TableOperation::Delete(key),
             });
+        }
+        self.erasures.deleted.append(&mut changes.deleted);
+        for erased in &changes.erased {
+            self.erasures.erased.push(erased.name.clone());
         }
         if !changes.erased.is_empty() {
             outputs.store(StoreOperation::Erase(changes.erased));

@@ -1,7 +1,7 @@
 //! Deleted and disappearing messages: stubs in the transcript, timers, and restores of the server.
 
 use iris_client_core::{
-    Alarm, Content, ContentError, Draft, EncryptionQuery, NewMessage, Outcome, Reference,
+    Alarm, Content, ContentError, Draft, EncryptionQuery, NewMessage, Notice, Outcome, Reference,
 };
 use iris_types::limits::BODY_BYTES_MAX;
 use iris_types::{Attributes, GroupChange, Policy, RemovedMessage, Seq, Timer};
@@ -82,7 +82,10 @@ fn deletion_by_an_admin_is_announced_only_if_the_server_has_removed_its_target()
     let (_, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob", "carol"]);
     let target = write(&mut world, BOB, &group, "rude");
     let Reference::Sent { id, .. } = target else { panic!("it is sent") };
-    // A member has an own message with the same id removed.
+    // A member with a changed client has an own message with the same id removed.
+    world.devices[CAROL].has_timeline = false;
+    world.restart(CAROL);
+    world.calm();
     world.send(CAROL, NewMessage { id: Some(id), ..NewMessage::new(group.clone(), text("decoy")) });
     world.calm();
     let mut attributes = Attributes::new();
@@ -181,6 +184,95 @@ fn lost_deletion_is_sent_again_and_no_deleted_text_comes_back() {
         }
         assert_quiet(&world);
     }
+}
+
+#[test]
+fn message_stays_deleted_if_its_author_has_missed_the_deletion_and_repeats_it() {
+    for (is_by_admin, is_author_first) in [(false, false), (false, true), (true, false), (true, true)] {
+        let mut world = world_with_timelines(&["alice", "bob"]);
+        let laptop = approved(&mut world, BOB, "laptop");
+        let (deleter, witness) = if is_by_admin { (ALICE, laptop) } else { (laptop, ALICE) };
+        let (conversation, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob"]);
+        write(&mut world, BOB, &group, "kept");
+        world.calm();
+        let backup = world.server.clone();
+        let target = write(&mut world, BOB, &group, "password");
+        let Reference::Sent { id, .. } = target else { panic!("it is sent") };
+        world.calm();
+        world.turn_off(BOB);
+        send(&mut world, deleter, &group, Draft::deletion(target).unwrap());
+        world.calm();
+        world.turn_off(deleter);
+        world.restore_server(backup);
+        world.restart(witness);
+        world.calm();
+        write(&mut world, witness, &group, "new");
+        for at in if is_author_first { [BOB, deleter] } else { [deleter, BOB] } {
+            world.restart(at);
+            world.calm();
+            assert_eq!(world.server.has_body(conversation, id), is_author_first && at == BOB);
+            assert_eq!(history(&mut world, witness, &group), ["kept", "new"]);
+        }
+        assert!(!world.devices[witness].notices.iter().any(|it| matches!(it, Notice::Repeated { .. })));
+        for at in [ALICE, BOB, laptop] {
+            assert!(!has_stored(&world, at, "password"));
+        }
+        assert_quiet(&world);
+    }
+}
+
+#[test]
+fn history_has_no_deleted_text_while_the_deletion_is_lost() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    let target = write(&mut world, ALICE, &to("bob"), "password");
+    let backup = world.server.clone();
+    send(&mut world, ALICE, &to("bob"), Draft::deletion(target).unwrap());
+    world.turn_off(ALICE);
+    world.restore_server(backup);
+    world.restart(BOB);
+    world.calm();
+    assert_eq!(removed(&world), [false]);
+    assert_eq!(history(&mut world, BOB, &to("alice")), [""; 0]);
+}
+
+#[test]
+fn edit_that_crosses_a_deletion_is_removed_by_one_further_deletion() {
+    for deleter in [ALICE, BOB] {
+        let mut world = world_with_timelines(&["alice", "bob", "carol"]);
+        let (conversation, group) = create_group(&mut world, ALICE, Policy::ADMINS_ADD, &["bob", "carol"]);
+        let target = write(&mut world, BOB, &group, "first");
+        send(&mut world, deleter, &group, Draft::deletion(target.clone()).unwrap());
+        world.turn_off(ALICE);
+        let sends = world.server.sends.len();
+        let mut quiet = Attributes::new();
+        quiet.quiet = true;
+        let edit = Content::Edit { target, version: 1, text: "password".to_owned() };
+        send(&mut world, BOB, &group, crafted(&edit, &quiet));
+        world.calm();
+        assert!(!has_stored(&world, BOB, "password"), "a restore would repeat the edit");
+        world.restart(ALICE);
+        world.calm();
+        assert_eq!(world.server.sends.len(), sends + 2);
+        assert!(!world.server.has_body(conversation, world.server.sends[sends].id));
+        assert!(!changes(&world, CAROL).contains(&edit));
+        assert_quiet(&world);
+    }
+}
+
+#[test]
+fn repetition_ends_if_its_message_expires_in_the_outbox() {
+    let mut world = world_with_timelines(&["alice", "bob"]);
+    send(&mut world, ALICE, &to("bob"), Draft::timer(Some(3_600)).unwrap());
+    let backup = world.server.clone();
+    write(&mut world, ALICE, &to("bob"), "brief");
+    world.turn_off(BOB);
+    world.restore_server(backup.clone());
+    // The repetition and its answer are lost as well.
+    world.run_until(|world| removed(world).len() == 2);
+    world.restore_server(backup);
+    sleep(&mut world, 2 * HOUR_MS);
+    assert_eq!(removed(&world).len(), 1);
+    assert_eq!(world.devices[ALICE].core.losses(), []);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use iris_types::{Attributes, Body, ConversationId, InboxItem, Seq};
+use iris_types::{Attributes, Body, ConversationId, InboxItem, MessageId, Seq};
 
 use super::Server;
 
@@ -19,6 +19,12 @@ impl Server {
             }
         }
         body.clone()
+    }
+
+    /// Returns `true` if the history has more than a stub of a message.
+    pub(crate) fn has_body(&self, conversation: ConversationId, id: MessageId) -> bool {
+        let mut history = self.history.get(&conversation).into_iter().flatten();
+        history.any(|entry| entry.id == id && entry.body.as_stub().is_none())
     }
 
     /// Replaces the body of a message, in the history and in all inboxes.

@@ -1,0 +1,76 @@
+//! Finds the *leftovers* of this user's deletions, and has the server remove them.
+//!
+//! A deletion names the places of a message and its edits. It misses an edit that has crossed it, and whatever an author
+//! repeats in a new place after a restore. So each device of the deleting user that meets such a body sends a further deletion.
+
+use iris_types::{Attributes, BodyKind, RemovedMessage};
+
+use super::rows::{Message, Named};
+use super::table::Transaction;
+use crate::{ClientCore, Content, Draft, MessageName, NewMessage, Reference};
+
+/// What the jobs of the timeline have erased, until the rest of the client has acted on it.
+#[derive(Debug, Default)]
+pub(super) struct Erasures {
+    /// Deleted messages, each with its leftovers.
+    pub(super) deleted: Vec<(MessageName, Vec<RemovedMessage>)>,
+    /// Deleted and expired messages, and their edits.
+    pub(super) erased: Vec<MessageName>,
+}
+
+impl Transaction<'_> {
+    /// Returns the leftovers of a deleted message, before its versions are erased. Each is returned only once, so that a
+    /// server that removes nothing causes no endless deletions.
+    pub(super) fn take_leftovers(
+        &mut self,
+        name: &MessageName,
+        named: &mut Named,
+        message: Option<&Message>,
+    ) -> Vec<RemovedMessage> {
+        let mut leftovers = Vec::new();
+        if !named.relations.is_deleted_by(self.me) {
+            return leftovers;
+        }
+        let base = self.head.base;
+        // An item that was deleted before has a placeholder.
+        let whole = message.filter(|it| !it.is_stub() && it.entry.body.kind() != BodyKind::UNSUPPORTED);
+        if let Some(seq) = whole.map(|message| message.entry.seq)
+            && named.removed_at.replace((base, seq)) != Some((base, seq))
+        {
+            leftovers.push(RemovedMessage::new(seq, name.id));
+        }
+        for edit in named.relations.edits.iter().filter(|edit| edit.base == base && !edit.texts.is_empty()) {
+            let edit_name = MessageName { id: edit.id, ..name.clone() };
+            if self.named(&edit_name).removed_at != Some((base, edit.seq)) {
+                leftovers.push(RemovedMessage::new(edit.seq, edit.id));
+            }
+        }
+        leftovers
+    }
+}
+
+impl ClientCore {
+    /// Acts on what the timeline has erased, in the transaction that stores it.
+    pub(super) fn follow_erasures(&mut self) {
+        let Some(timeline) = &mut self.timeline else { return }; // The client has no timeline.
+        let Erasures { deleted, erased } = std::mem::take(&mut timeline.table.erasures);
+        for (name, leftovers) in deleted {
+            let chat = timeline.table.chats.get(&name.conversation).filter(|_| !leftovers.is_empty());
+            if let Some(chat) = chat {
+                let target = Reference::Sent { from: name.from.clone(), id: name.id };
+                let mut attributes = Attributes::new();
+                attributes.quiet = true;
+                attributes.removes = leftovers;
+                let draft = Draft { content: Content::Deletion { target }, attributes: Some(attributes) };
+                if let Ok(body) = draft.to_body() {
+                    // If the outbox is full, the leftovers stay on the server.
+                    _ = self.outbox.accept(NewMessage::new(chat.with.clone(), body), None, &mut self.outputs);
+                }
+            }
+            self.journal.add_deleted(name, &mut self.outputs);
+        }
+        for name in &erased {
+            self.forget_erased(name);
+        }
+    }
+}
