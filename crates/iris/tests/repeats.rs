@@ -78,7 +78,8 @@ mod long {
         let to = backups.to_str().unwrap();
         let mut server = DevServer::start(&folder.path().join("dev"));
         let devices = [("alice", "a"), ("bob", "phone"), ("bob", "laptop")];
-        let [mut alice, mut phone, mut laptop] = devices.map(|(user, name)| synced(start(&server, user, name)));
+        let [mut alice, mut phone, mut laptop] =
+            devices.map(|(user, name)| synced(start(&server, user, name)));
         let tea = group(&mut alice, &["bob"]);
         post(&mut alice, "alice", "send", at(&tea, json!({"text": "kept"})));
         phone.wait_for_text("kept");
@@ -104,7 +105,8 @@ mod long {
         assert_eq!(alice.quit().1, Some(0));
         let mut phone = start(&server, "bob", "phone");
         event(&mut phone, "repeated", |it| it["id"] == rude["id"]);
-        let [alice, laptop] = [("alice", "a"), ("bob", "laptop")].map(|(user, name)| start(&server, user, name));
+        let [alice, laptop] =
+            [("alice", "a"), ("bob", "laptop")].map(|(user, name)| start(&server, user, name));
         event(&mut phone, "deleted", |it| it["message"] == rude);
         event(&mut phone, "deleted", |it| it["message"] == secret && it["id"] != first["id"]);
 

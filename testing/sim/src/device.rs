@@ -413,6 +413,7 @@ impl World {
             Output::Notice(notice) => {
                 self.encryption.note_reach(index, &notice);
                 self.encryption.note_page(index, &notice);
+                self.encryption.check_content_notice(index, &notice);
                 self.note_key_changes(index, &notice);
             }
             Output::Store { token, operations } => {

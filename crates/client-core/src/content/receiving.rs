@@ -164,7 +164,13 @@ impl ClientCore {
     }
 
     /// Returns `true` if the message is known to be deleted. Nobody deletes a change of a group, or a stub.
-    fn is_deleted_body(&self, conversation: ConversationId, from: &UserId, id: MessageId, body: &Body) -> bool {
+    fn is_deleted_body(
+        &self,
+        conversation: ConversationId,
+        from: &UserId,
+        id: MessageId,
+        body: &Body,
+    ) -> bool {
         body.kind() != BodyKind::CHANGE && self.journal.is_deleted(conversation, from, id)
     }
 

@@ -251,7 +251,8 @@ impl Transaction<'_> {
             named.relations.add_deletion(deletion(None));
         }
         // A deletion from before a restore can name a later place, where the server has removed nothing.
-        for removed in message.entry.body.attributes().removes.iter().filter(|it| it.seq < message.entry.seq) {
+        for removed in message.entry.body.attributes().removes.iter().filter(|it| it.seq < message.entry.seq)
+        {
             if removed.id != target.id {
                 self.edit_removed(&MessageName { id: removed.id, ..target.clone() }, removed.seq);
                 continue;

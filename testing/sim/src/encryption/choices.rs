@@ -121,6 +121,7 @@ impl Choices {
         if self.has_content {
             self.key_backup = true;
             self.wipes = None;
+            self.has_restore |= bug.is_none() && seed % 2 == 1;
             self.device_changes = if self.has_restore { 0 } else { self.device_changes.max(2) };
             self.late_per_cent = 0;
             options.days_every_ms = 0;

@@ -1,16 +1,20 @@
 //! Worlds whose users also reply, edit, react and delete. `timelines.rs` checks them.
 //!
 //! All users are in one group from its beginning, and keep their identities, so each may read all of their conversations.
-//! Devices are added, restored from old storage, or get their keys late. Some worlds restore the server instead.
+//! Devices are added, restored from old storage, or get their keys late. Every second world restores the server instead.
+
+use std::ops::Range;
 
 use bytes::Bytes;
 use iris_client_core::{
-    Content, ContentError, Draft, MemoryDatabase, NewGroup, Query, Reference, UnsentMessage,
+    Content, ContentError, Draft, MemoryDatabase, NewGroup, Outcome, Query, Reference, SettledMessage,
+    UnsentMessage,
 };
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
-use iris_types::{GroupDescription, GroupTitle, Policy, Refusal, Seq, Target};
+use iris_types::{GroupDescription, GroupTitle, MessageId, Policy, Refusal, Seq, Target};
 
 use super::Scenario;
+use super::deletions::deleted_by;
 use crate::device::{CANARY, user_name};
 use crate::world::{Event, World};
 
@@ -23,17 +27,30 @@ impl Scenario {
         }
     }
 
-    /// Returns `true` if the written change `number` may end with this refusal, because its target can be gone.
+    /// Returns `true` if the written change `number` may end with this refusal, because its target is gone.
     pub(super) fn may_lack_target(&self, number: usize, refusal: Refusal) -> bool {
-        let is_gone = |target: &Reference| {
-            let deletion = Content::Deletion { target: target.clone() };
-            // A crash can lose the message that an outbox number names.
-            matches!(target, Reference::Unsent(_))
-                || self.is_restored
-                || self.contents.by_id.values().any(|it| *it == deletion)
+        let is_gone = |target: &usize| {
+            let is_target = |id: MessageId| self.messages.number(id) == Some(*target);
+            // A crash can lose a text before it is stored. A restore loses it until its author repeats it.
+            !self.messages.encrypted().any(|message| is_target(message.id))
+                || self.contents.lost.iter().copied().any(is_target)
+                || self.contents.by_id.values().filter_map(deleted_by).any(is_target)
+                // A copy of an outbox has no id for an outbox number that the original has sent.
+                || self.messages.written[number].is_copied
         };
         ContentError::of_refusal(refusal) == Some(ContentError::UnknownMessage)
             && self.contents.targets.get(&number).is_some_and(is_gone)
+    }
+
+    /// Returns `true` if a device has sent by itself a deletion of a message that a user had deleted.
+    pub(super) fn is_further_deletion(&self, settled: &SettledMessage) -> bool {
+        let content = settled.id.and_then(|id| self.contents.by_id.get(&id));
+        let is_written = |deletion: &Content| {
+            self.contents.by_id.iter().any(|(id, it)| it == deletion && self.messages.number(*id).is_some())
+        };
+        settled.reference.is_none()
+            && matches!(settled.outcome, Outcome::Sent { .. })
+            && content.is_some_and(|content| deleted_by(content).is_some() && is_written(content))
     }
 }
 
@@ -52,7 +69,12 @@ impl World {
             self.run_traffic(traffic_ms);
             let backup = self.back_up_server();
             self.run_traffic_with_faults(traffic_ms);
-            self.restore_server(backup);
+            // Authors who are away miss deletions, and come back before or after those who have deleted.
+            self.keep_devices_away(&(traffic_ms..2 * traffic_ms));
+            self.run_traffic(traffic_ms);
+            let lost = self.restore_server(backup);
+            self.encryption.contents.lost.extend(lost.iter().map(|(message, _)| message.id));
+            self.keep_devices_away(&(0..traffic_ms));
         }
         self.run_traffic_with_faults(traffic_ms);
         if self.encryption.is_restored && self.settle() {
@@ -63,6 +85,8 @@ impl World {
             self.install(person, None, MemoryDatabase::default(), self.now);
             if self.settle() && self.read_timelines() {
                 self.check_timelines();
+                self.encryption.check_removed_bodies();
+                self.encryption.check_repetitions();
             }
         }
         self.encryption.check_received();
@@ -76,39 +100,41 @@ impl World {
             self.copy_storage(index);
         }
         let to = self.any_target(index);
-        let target = self.any_reference(index, &to);
+        let chosen = self.any_reference(index, &to);
+        let target = chosen.as_ref().map(|(reference, _)| reference.clone());
         let conversation = to.conversation(&self.devices[index].user);
         let user = &self.devices[index].user;
         let is_own =
             target.as_ref().is_some_and(|it| !matches!(it, Reference::Sent { from, .. } if from != user));
-        // An admin's deletion names a `seq`, so it misses a message that its author repeats after a restore.
         let is_admin = matches!(to, Target::Group(_))
-            && self.encryption.messages.at(conversation, Seq(1)).is_some_and(|first| first.author == *user)
-            && !self.encryption.choices.has_restore;
-        let text = format!("{CANARY}{}", self.encryption.messages.written.len());
-        let draft = match (self.random.u8(..20), target.clone()) {
+            && self.encryption.messages.at(conversation, Seq(1)).is_some_and(|first| first.author == *user);
+        let last_deleting = if self.encryption.choices.has_restore { 14 } else { 11 };
+        let number = self.encryption.messages.written.len();
+        let text = format!("{CANARY}{number}");
+        let draft = match (self.random.u8(..20), target) {
             (0..=2, _) if has_changes => return self.add_or_restore_device(index),
             (3, _) => return self.read_history(index, to),
             (4..=5, Some(target)) => Draft::message(&text, Some(target), None),
             (6..=9, Some(target)) if is_own => Draft::edit(target, &text),
-            (10..=11, Some(target)) if is_own || is_admin => Draft::deletion(target),
+            (roll @ 10.., Some(target)) if roll <= last_deleting && (is_own || is_admin) => {
+                Draft::deletion(target)
+            }
             (12..=15, Some(target)) => {
                 let emoji = ["👍", "🎉"].into_iter().filter(|_| self.random.bool());
                 Draft::reaction(target, emoji.map(str::to_owned).collect())
             }
             _ => {
                 let Ok(body) = Draft::message(&text, None, None) else { unreachable!("a short text") };
-                let number = self.write_body(index, &to, body, Bytes::from(text));
+                let outbox_number = self.write_body(index, &to, body, Bytes::from(text));
                 return self
                     .encryption
                     .contents
                     .last_texts
-                    .extend(number.map(|it| ((index, conversation), it)));
+                    .extend(outbox_number.map(|it| ((index, conversation), (it, number))));
             }
         };
         let Ok(body) = draft else { unreachable!("short and valid content") };
-        let number = self.encryption.messages.written.len();
-        self.encryption.contents.targets.extend(target.map(|target| (number, target)));
+        self.encryption.contents.targets.extend(chosen.map(|(_, target)| (number, target)));
         self.write_body(index, &to, body, Bytes::from(text));
     }
 
@@ -116,6 +142,15 @@ impl World {
         self.plan_faults();
         self.run_traffic(duration_ms);
         self.heal();
+    }
+
+    fn keep_devices_away(&mut self, duration_ms: &Range<u64>) {
+        for index in self.encryption.live_devices() {
+            if self.random.u8(..3) == 0 {
+                let back_in_ms = self.random.u64(duration_ms.clone());
+                self.crash_device(index, back_in_ms);
+            }
+        }
     }
 
     fn first_ready_device(&self) -> Option<usize> {
@@ -133,12 +168,14 @@ impl World {
         self.ask_noted(founder, Query::CreateGroup(NewGroup { title, description, policy, members }));
     }
 
-    /// Returns one of the last messages that the device has shown, or its own last text by the outbox number.
-    fn any_reference(&mut self, index: usize, to: &Target) -> Option<Reference> {
+    /// Returns one of the last messages that the device has shown, or its own last text by the outbox number. The second value
+    /// is the number of that text.
+    fn any_reference(&mut self, index: usize, to: &Target) -> Option<(Reference, usize)> {
         let scenario = &self.encryption;
         let conversation = to.conversation(&self.devices[index].user);
         if self.random.u8(..4) == 0 {
-            return scenario.contents.last_texts.get(&(index, conversation)).copied().map(Reference::Unsent);
+            let (outbox_number, number) = *scenario.contents.last_texts.get(&(index, conversation))?;
+            return Some((Reference::Unsent(outbox_number), number));
         }
         let shown = scenario.messages.encrypted().filter(|message| {
             message.conversation == conversation
@@ -147,7 +184,8 @@ impl World {
         });
         let shown = Vec::from_iter(shown);
         let message = self.random.choice(&shown[shown.len().saturating_sub(3)..])?;
-        Some(Reference::Sent { from: message.author.clone(), id: message.id })
+        let reference = Reference::Sent { from: message.author.clone(), id: message.id };
+        Some((reference, scenario.messages.number(message.id)?))
     }
 
     fn add_or_restore_device(&mut self, index: usize) {

@@ -29,7 +29,7 @@ impl World {
                     }
                 }
                 StoreOperation::PutKeys { bytes: Some(bytes), .. } => self.encryption.note_keys(index, bytes),
-                StoreOperation::PutSent(own) => {
+                StoreOperation::PutSent(own) if !self.encryption.choices.has_content => {
                     let (conversation, from) = (own.conversation, &self.devices[index].user.clone());
                     self.check_shown(
                         index,
@@ -198,8 +198,7 @@ impl World {
 
     fn settled(&mut self, index: usize, settled: &SettledMessage) {
         let scenario = &mut self.encryption;
-        // A device sends a lost deletion as a new message by itself.
-        if scenario.choices.has_content && scenario.is_restored && settled.reference.is_none() {
+        if scenario.is_further_deletion(settled) {
             return;
         }
         let Some(number) = number_of(settled.reference.as_ref()) else {
@@ -245,9 +244,8 @@ impl World {
 
     /// Checks that a message has the text, the author and the conversation with which it was written.
     fn check_shown(&mut self, index: usize, sighting: &Sighting<'_>) {
-        // Edits change what is shown. T1 checks these worlds.
         if self.encryption.choices.has_content {
-            return;
+            return self.encryption.check_shown_content(index, sighting);
         }
         let Sighting { conversation, seq, id, from, body } = *sighting;
         if body.kind() == BodyKind::DOUBTFUL_TEXT && !self.encryption.attacker.is_active {

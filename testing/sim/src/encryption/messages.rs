@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use iris_client_core::{Content, MessageNumber, Reference, Restored, TimelinePage, UnsentMessage};
+use iris_client_core::{Content, MessageNumber, Restored, TimelinePage, UnsentMessage};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, CreateGroup, InboxMessage, MessageId, Policy, Seq, Target, UserId,
 };
@@ -91,10 +91,14 @@ pub(super) struct Messages {
 pub(super) struct Contents {
     /// The content with which each id was committed, or is about to be.
     pub(super) by_id: BTreeMap<MessageId, Content>,
-    /// The target that the user has chosen for each written change.
-    pub(super) targets: BTreeMap<usize, Reference>,
-    /// The outbox number of the last text of each device in each conversation.
-    pub(super) last_texts: BTreeMap<(usize, ConversationId), MessageNumber>,
+    /// The number of the text that the user has chosen as the target of each written change.
+    pub(super) targets: BTreeMap<usize, usize>,
+    /// The outbox number and the number of the last text of each device in each conversation.
+    pub(super) last_texts: BTreeMap<(usize, ConversationId), (MessageNumber, usize)>,
+    /// The messages that the restore has lost.
+    pub(super) lost: BTreeSet<MessageId>,
+    /// The messages whose deletion each device has announced.
+    pub(super) announced: BTreeSet<(usize, MessageId)>,
     /// The last page that each device has shown of each conversation.
     pub(super) pages: BTreeMap<(usize, ConversationId), TimelinePage>,
 }

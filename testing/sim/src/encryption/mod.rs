@@ -17,7 +17,7 @@
 //! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
 //! | G4 | a user who loses all storage gets the history back by signing in | `wipes.rs` |
 //! | G5 | senders repair a restore of the server | `restores.rs` |
-//! | T1 | all devices show the same replies, edits, reactions and deletions | `content.rs`, `timelines.rs` |
+//! | T1 | all devices show the same replies, edits, reactions and deletions, and deleted texts stay away | `content.rs`, `timelines.rs`, `deletions.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
 
@@ -28,6 +28,7 @@ mod calm;
 pub mod campaign;
 mod choices;
 mod content;
+mod deletions;
 mod delivery;
 mod device_lists;
 mod devices;

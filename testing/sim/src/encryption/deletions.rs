@@ -1,0 +1,110 @@
+//! Checks the part of T1 that concerns deletions: no device gives a text after it has announced its deletion, the server
+//! removes every deleted body, and a restore loses only deleted messages.
+
+use std::collections::BTreeSet;
+
+use iris_client_core::{Content, Notice, Reference};
+use iris_types::{BodyKind, MessageId};
+
+use super::messages::Sighting;
+use super::{Check, Scenario};
+
+/// Returns the id of the message that this content deletes.
+pub(super) fn deleted_by(content: &Content) -> Option<MessageId> {
+    if let Content::Deletion { target: Reference::Sent { id, .. } } = content { Some(*id) } else { None }
+}
+
+/// Returns the id of the message whose text the content with this id has, and that text.
+fn version_of(id: MessageId, content: &Content) -> Option<(MessageId, &str)> {
+    match content {
+        Content::Message { text, .. } => Some((id, text.as_str())),
+        Content::Edit { target: Reference::Sent { id, .. }, text, .. } => Some((*id, text.as_str())),
+        _ => None,
+    }
+}
+
+impl Scenario {
+    /// Records the deletions that a device announces, and checks the texts in its notices.
+    pub(crate) fn check_content_notice(&mut self, index: usize, notice: &Notice) {
+        match notice {
+            Notice::Changed { id, content, .. } => {
+                self.contents.announced.extend(deleted_by(content).map(|deleted| (index, deleted)));
+                if let Some((edited, _)) = version_of(*id, content) {
+                    self.check_not_deleted(index, edited);
+                }
+            }
+            Notice::Repeated { entry, .. } if entry.body.as_text().is_some() => {
+                self.check_not_deleted(index, entry.id);
+            }
+            Notice::Lost(lost) if self.choices.has_content => {
+                self.problems
+                    .add(Check::T1, format!("d{index} reports {lost:?}, although no reader has changed"));
+            }
+            _ => {}
+        }
+    }
+
+    /// Checks that a message of an event has one of the texts that its author has given it.
+    pub(super) fn check_shown_content(&mut self, index: usize, sighting: &Sighting<'_>) {
+        let Sighting { conversation, seq, id, from, body } = *sighting;
+        if matches!(body.kind(), BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::NO_KEY) {
+            return;
+        }
+        self.check_not_deleted(index, id);
+        let mut versions = self.contents.by_id.iter().filter_map(|(id, content)| version_of(*id, content));
+        let is_right = versions.any(|(of, text)| of == id && body.as_text() == Some(text))
+            && self.messages.text(id).is_some_and(|it| it.author == *from && it.conversation == conversation);
+        if !is_right {
+            let text = format!("d{index} shows {body:?} as message {} of {from} in {conversation}", seq.0);
+            self.problems.add(Check::E1, text);
+        }
+    }
+
+    /// Checks that the server has accepted the removal of each deleted message and of each of its edits.
+    pub(super) fn check_removed_bodies(&mut self) {
+        let mut removed = BTreeSet::new();
+        for message in self.messages.encrypted() {
+            removed.extend(message.body.attributes().removes.iter().map(|it| (it.seq, it.id)));
+        }
+        let deleted = self.deleted_bodies();
+        for message in self.messages.encrypted() {
+            if deleted.contains(&message.id) && !removed.contains(&(message.seq, message.id)) {
+                self.problems.add(Check::T1, format!("the server keeps the deleted {message}"));
+            }
+        }
+    }
+
+    /// Checks that each acknowledged message that the restore has lost is in the log once, or else is deleted.
+    pub(super) fn check_repetitions(&mut self) {
+        let deleted = self.deleted_bodies();
+        for id in &self.contents.lost {
+            let is_acknowledged =
+                self.messages.text(*id).is_some_and(|text| self.devices[text.device].shown.contains_key(id));
+            let count = self.messages.encrypted().filter(|message| message.id == *id).count();
+            self.totals.repeated += u64::from(is_acknowledged && count == 1);
+            if count > 1 || count == 0 && is_acknowledged && !deleted.contains(id) {
+                self.problems
+                    .add(Check::G5, format!("the lost message {id} is {count} times in the history"));
+            }
+        }
+    }
+
+    fn check_not_deleted(&mut self, index: usize, id: MessageId) {
+        if self.contents.announced.contains(&(index, id)) {
+            self.problems.add(Check::T1, format!("d{index} gives a text of {id} after its deletion"));
+        }
+    }
+
+    /// Returns the ids of the messages that the log deletes, and those of their edits.
+    fn deleted_bodies(&self) -> BTreeSet<MessageId> {
+        let log = self.messages.encrypted().filter_map(|message| self.contents.by_id.get(&message.id));
+        let deleted = BTreeSet::from_iter(log.filter_map(deleted_by));
+        let mut bodies = BTreeSet::new();
+        for (id, content) in &self.contents.by_id {
+            if version_of(*id, content).is_some_and(|(of, _)| deleted.contains(&of)) {
+                bodies.insert(*id);
+            }
+        }
+        bodies
+    }
+}
