@@ -14,7 +14,7 @@ use iris_protocol::{Capabilities, ClientFrame, ServerFrame, ServerLimits, Versio
 use iris_types::request::{Answer, Attached, Request, RequestId, SendMessage, Sent};
 use iris_types::{
     ConversationId, ConversationTitle, InboxEntry, InboxItem, InboxMessage, Offset, Receipt, ReceiptMarkers,
-    Seq, Timestamp, UserId,
+    Seq, Target, Timestamp, UserId,
 };
 
 use crate::frames::Frames;
@@ -131,8 +131,8 @@ impl Router {
         let mut route = match self.sessions[index].route {
             Some(route) => route,
             None => {
-                let to = message.to.user().and_then(|user| self.connections.get(user));
-                let to = *to.context("the recipient is not connected")?;
+                let Target::User(recipient) = &message.to else { bail!("the relay has no groups") };
+                let to = *self.connections.get(recipient).context("the recipient is not connected")?;
                 Route { from: index, to, conversation: message.to.conversation(&from), seq: Seq(0) }
             }
         };
