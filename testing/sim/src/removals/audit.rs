@@ -145,7 +145,7 @@ impl<'a> Audit<'a> {
             if !is_right {
                 return Err(format!("{} with another last message: {previewed:?} of {sent_at:?}", item()));
             }
-            let Some(message) = previewed else { continue };
+            let Some(message) = previewed else { continue }; // The preview has no text.
             let fate = self.fate(message);
             // The recording does not say when a list was requested, so only the reads at the end count as later.
             let read = Read { device, began: 0, is_of_inbox: true };
