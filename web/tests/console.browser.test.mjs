@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
 import { addAuthenticator, link } from './browser.mjs';
-import { FIELD, waitForTicks } from './pages.mjs';
+import { FIELD, openChat, say, texts, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
 import { PASSWORD, PHONE, assertAccessible, enter, join, visit } from './people.mjs';
-import { Server } from './server.mjs';
+import { Server, clockAhead, recoveryKey } from './server.mjs';
 import { LIMIT, server } from './world.mjs';
 
 const button = (name) => `main button:has-text("${name}")`;
@@ -239,19 +239,88 @@ test('a limit is changed, and set back to its default', LIMIT, async (t) => {
   await (await visit(t, await server.admin('invite', '--user', 'tim'))).waitForSelector('text=Choose how you sign in to Example Org');
 });
 
-test('a retention is set, and lifted again', LIMIT, async (t) => {
+test('a retention is set after a warning, and lengthened and lifted without one', LIMIT, async (t) => {
   const page = await join(t, 'rhea', 'Rhea', '--role', 'administrator');
-  const saved = async (days) => {
-    const answer = page.waitForResponse((response) => response.url().endsWith('/admin/settings/change'));
-    await page.fill('[name=retention_days]', days);
-    await page.press('[name=retention_days]', 'Enter');
-    return (await (await answer).json()).retention_days;
+  const type = (days) => page.fill('[name=retention_days]', days).then(() => page.press('[name=retention_days]', 'Enter'));
+  const saving = async (work) => {
+    const [answer] = await Promise.all([page.waitForResponse('**/admin/settings/change'), work()]);
+    return (await answer.json()).retention_days;
   };
   await open(page, 'limits', 'Limits');
-  assert.equal(await saved('365'), 365);
-  await page.reload();
-  assert.equal(await page.inputValue('[name=retention_days]'), '365');
-  assert.equal(await saved(''), null);
+  await type('365');
+  await page.waitForSelector('dialog[open]:has-text("Remove messages after 365 days?")');
+  await assertAccessible(page, 'warning about a retention');
+  await enter(page, inDialog('Cancel'));
+  assert.equal((await post(page, 'admin/settings', { user: 'rhea' })).retention_days, null);
+  await type('365');
+  assert.equal(await saving(() => enter(page, inDialog('Remove them'))), 365);
+  for (const [before, days] of [['365', '400'], ['400', '']]) {
+    await page.reload();
+    assert.equal(await page.inputValue('[name=retention_days]'), before);
+    assert.equal(await saving(() => type(days)), Number(days) || null);
+  }
+});
+
+test('the quotas for files refuse a file with their reason, and hold up no text', LIMIT, async (t) => {
+  const page = await join(t, 'quinn', 'Quinn', '--role', 'administrator');
+  await join(t, 'quirin', 'Quirin');
+  const chat = await page.context().newPage();
+  await chat.goto(page.url());
+  await openChat(chat, 'quirin');
+  await open(page, 'limits', 'Limits');
+  const setLimits = async (user, conversation) => {
+    await page.reload();
+    await page.getByLabel('Uploads a day, in MiB').fill(user);
+    await page.getByLabel('Files of a chat, in MiB').fill(conversation);
+    await enter(page, button('Save'));
+    await page.waitForSelector('text=Saved');
+  };
+  const attach = async (name) => {
+    await chat.setInputFiles('.composer input[type=file]', { name, mimeType: 'text/plain', buffer: Buffer.alloc(1_500_000, name) });
+    await chat.getByLabel('Caption').press('Enter');
+  };
+  await setLimits('', '1');
+  await attach('first.txt');
+  await chat.waitForSelector('text=This chat has no room for more files');
+  await setLimits('1', '');
+  await attach('second.txt');
+  await chat.waitForSelector('text=more than you may still send today');
+  await say(chat, 'a text');
+  await waitForTicks(chat, 'sent', 1);
+  await setLimits('', '');
+  await attach('third.txt');
+  await waitForText(chat, 'third.txt');
+  await waitForTicks(chat, 'sent', 2);
+});
+
+test('after a retention, a new device shows one line for the messages that the server has removed', LIMIT, async (t) => {
+  const own = await Server.start();
+  t.after(() => own.stop());
+  const openAs = async (user, now) => {
+    const page = await visit(t, 'about:blank');
+    await page.clock.setSystemTime(now);
+    await page.goto(link(own.origin, user, await own.token(user), recoveryKey(user)));
+    await waitForKeys(page);
+    return page;
+  };
+  const [alice, bob] = [await openAs('alice', Date.now()), await openAs('bob', Date.now())];
+  await openChat(alice, 'bob');
+  for (const text of ['old one', 'old two', 'old three']) await say(alice, text);
+  await waitForTicks(alice, 'delivered', 3);
+  await Promise.all([alice.close(), bob.close(), own.kill()]);
+
+  const seconds = 31 * 86_400;
+  own.environment = clockAhead(seconds);
+  await own.start();
+  await own.admin('settings', '--set', 'retention_days=30');
+  const page = await openAs('bob', Date.now() + seconds * 1000);
+  await page.click('.chat-row:has-text("alice")');
+  await page.waitForSelector('.change:has-text("Messages removed on the server")');
+  await say(page, 'a new one');
+  await waitForTicks(page, 'sent', 1);
+  assert.equal(await page.locator('.change:has-text("Messages removed on the server")').count(), 1);
+  assert.deepEqual(await texts(page), ['a new one']);
+  await assertAccessible(page, 'removed messages');
 });
 
 test('a group whose suspended owner a restore has brought back gets another', LIMIT, async (t) => {

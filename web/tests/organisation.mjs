@@ -1,13 +1,12 @@
 // A server with the defaults of `iris setup`, whose clock can be moved by days.
-import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { BINARY } from './server.mjs';
+import { BINARY, clockAhead } from './server.mjs';
 
 const DAY_S = 86_400;
 
@@ -114,12 +113,7 @@ export class Organisation {
   }
 
   #environment() {
-    if (this.aheadS === 0) return process.env;
-    const library = readdirSync('/usr/lib')
-      .map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`)
-      .find((file) => existsSync(file));
-    assert.ok(library, 'libfaketime is missing: sudo apt-get install --yes libfaketime');
-    return { ...process.env, LD_PRELOAD: library, FAKETIME: `+${this.aheadS}`, FAKETIME_DONT_FAKE_MONOTONIC: '1', NO_FAKE_STAT: '1' };
+    return { ...process.env, ...(this.aheadS !== 0 && clockAhead(this.aheadS)) };
   }
 }
 

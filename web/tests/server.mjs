@@ -1,7 +1,8 @@
 // The real server, started by the tests in a directory of its own.
+import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { createHash, createHmac, randomUUID } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, watch, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -12,6 +13,15 @@ const START_MS_MAX = 30_000;
 /** Returns the recovery key with which the tests approve a user's further devices. */
 export function recoveryKey(user) {
   return `${createHash('sha256').update(user).digest('hex').slice(0, 51)}0`;
+}
+
+/** Returns the environment variables that put the clock of a process ahead. */
+export function clockAhead(seconds) {
+  const library = readdirSync('/usr/lib')
+    .map((folder) => `/usr/lib/${folder}/faketime/libfaketimeMT.so.1`)
+    .find((file) => existsSync(file));
+  assert.ok(library, 'libfaketime is missing: sudo apt-get install --yes libfaketime');
+  return { LD_PRELOAD: library, FAKETIME: `+${seconds}`, FAKETIME_DONT_FAKE_MONOTONIC: '1', NO_FAKE_STAT: '1' };
 }
 
 export class Server {
@@ -73,9 +83,7 @@ export class Server {
   }
 
   async token(user, seconds = 3600) {
-    const run = promisify(execFile);
-    const { stdout } = await run(BINARY, ['token', '--user', user, '--dir', this.directory, '--seconds', String(seconds)]);
-    return stdout.trim();
+    return this.command('token', '--user', user, '--seconds', String(seconds));
   }
 
   /** Runs `iris admin`, and returns what it prints. */
@@ -85,7 +93,7 @@ export class Server {
 
   /** Runs a command of `iris` for this server, and returns what it prints. */
   async command(...words) {
-    const { stdout } = await promisify(execFile)(BINARY, [...words, '--dir', this.directory]);
+    const { stdout } = await promisify(execFile)(BINARY, [...words, '--dir', this.directory], { env: { ...process.env, ...this.environment } });
     return stdout.trim();
   }
 

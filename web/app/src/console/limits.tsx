@@ -1,11 +1,16 @@
 /** The name of the organisation, and the limits with their defaults and reasons. */
 
+import { useState } from 'preact/hooks';
+import { now } from '../model/clock.js';
 import { say } from '../model/voice.js';
 import { hasWords, t } from '../model/words.js';
-import { Form, useAttempts } from '../ui/forms.js';
+import { Confirm, Form, useAttempts, type Confirmation } from '../ui/forms.js';
 import { Loaded, useAnswer } from './loading.js';
 import { Heading } from './parts.js';
 import { ask } from './server.js';
+import { date } from './words.js';
+
+const DAY_MS = 86_400_000;
 
 interface Limit {
   key: string;
@@ -28,6 +33,7 @@ interface Settings {
 export function Limits() {
   const answer = useAnswer(() => ask<Settings>('settings'));
   const attempts = useAttempts();
+  const [confirmation, confirm] = useState<Confirmation>();
   const save = async (shown: Settings, value: (name: string) => string) => {
     // Only what was edited is sent, so that it does not undo the change of another administrator.
     const edited = shown.limits.filter((limit) => value(limit.key) !== textOf(limit));
@@ -38,8 +44,13 @@ export function Limits() {
     const days = value('retention_days') === '' ? null : Number(value('retention_days'));
     const retention = days === shown.retention_days ? {} : { retention_days: days };
     if (edited.length === 0 && name === shown.name && isOn === shown.password_recovery && days === shown.retention_days) return say(t('console-nothing-has-changed'));
-    answer.set(await ask<Settings>('settings/change', { limits, ...recovery, ...retention, ...(name === shown.name ? {} : { name }) }));
-    say(t('console-saved'));
+    const work = async (): Promise<void> => {
+      answer.set(await ask<Settings>('settings/change', { limits, ...recovery, ...retention, ...(name === shown.name ? {} : { name }) }));
+      say(t('console-saved'));
+    };
+    if (days === null || days >= (shown.retention_days ?? Infinity)) return work();
+    const text = t('console-retention-confirm', { date: date(now() - days * DAY_MS), days });
+    confirm({ title: t('console-retention-confirm-title', { days }), text, verb: t('console-retention-confirm-verb'), work });
   };
   return (
     <>
@@ -75,6 +86,7 @@ export function Limits() {
           </Form>
         )}
       </Loaded>
+      {confirmation && <Confirm {...confirmation} close={() => confirm(undefined)} />}
     </>
   );
 }

@@ -208,7 +208,7 @@ function Info({ app, close }: { app: App; close: () => void }) {
       {chat.isGroup && <GroupInfo key={chat.key} app={app} chat={chat} />}
       {!chat.isGroup && chat.user !== app.user && (
         <button type="button" class="row-button is-danger" onClick={() => block(!chat.blocked.value)}>
-          <Icon name="block" /> {chat.blocked.value ? t('panels-unblock') : t('panels-block')} {chat.name.value}
+          <Icon name="block" /> {t(chat.blocked.value ? 'panels-unblock' : 'panels-block', { name: chat.name.value })}
         </button>
       )}
     </SidePanel>
