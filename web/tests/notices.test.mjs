@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { IDBFactory } from 'fake-indexeddb';
 import { model } from './model.mjs';
 
-const { isHeard, showInstead, subscribe } = await model('notices');
+const { isHeard, showInstead, subscribe, withText } = await model('notices');
 
 test('a browser that ignores tags shows one notification for each chat, and a quiet one makes no second sound', async () => {
   let shown = [];
@@ -27,6 +27,12 @@ test('only a mention gets through a mute, unless that is muted, too', () => {
   const chats = [{ muted: false }, { muted: true }, { muted: true, mentions_muted: true }];
   const heard = (message) => chats.map((chat) => isHeard(chat, message, 'anna'));
   assert.deepEqual([{}, { mentions: ['ben'] }, { mentions: ['anna'] }].map(heard), [[true, false, false], [true, false, false], [true, true, false]]);
+});
+
+test('a timer hides the text, and a retention does not', () => {
+  const shows = (days, timer, more) => withText({ item: { type: 'message', sent_at: 5, expires_at: days && 5 + days * 86_400_000, ...more }, timer }) !== undefined;
+  assert.deepEqual([shows(undefined, null), shows(30, null), shows(365, null), shows(undefined, 3600)], [true, true, true, true]);
+  assert.deepEqual([shows(28, null), shows(90, 90 * 86_400), shows(undefined, null, { doubtful: true })], [false, false, false]);
 });
 
 test('a subscription that the server has lost is replaced for all users of the browser, and never registered again', async () => {

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { AXE, faults } from './axe.mjs';
 import { launch } from './browser.mjs';
+import { choose } from './hands.mjs';
 import { Browser, openChat, say, texts, waitForText, waitForTicks } from './pages.mjs';
 import { PushService } from './pushservice.mjs';
 import { closeAll, connect, giveKeys, itemWhen, live } from './sdkclient.mjs';
@@ -167,6 +168,16 @@ test('a closed page is notified, from the offer to the click', LIMIT, async () =
   await say(ben, 'four');
   await showing(worker, () => renewed.next().then(deliver));
   await waitForShown(worker, [tested, 'ben: four']);
+
+  // A deletion takes its text from the screen, too. The message before it comes back without a sound.
+  await say(ben, 'a password');
+  await showing(worker, () => renewed.next().then(deliver));
+  await waitForShown(worker, [tested, 'ben: a password']);
+  await choose(ben, 'a password', 'Delete for everybody');
+  await ben.click('dialog[open] .button-danger');
+  await showing(worker, () => renewed.next().then(deliver));
+  await waitForShown(worker, [tested, 'ben: four']);
+  assert.equal(await worker.evaluate(isHeard), false);
   const [address] = await worker.evaluate(click);
   const opened = await profile.newPage();
   await opened.goto(origin + address);
@@ -258,6 +269,143 @@ test('the service worker reads like one more tab, and gives way to a page', { ti
   // Without a token the worker gives up, by its real clock.
   await worker.evaluate(() => Object.assign(self, { setTimeout: self.realTimeout, fetch: () => new Promise(() => undefined) }) && true);
   await notified('not the older text', 'Tea: New message from finn');
+});
+
+/** Opens a whole browser for a new user who has switched notifications on, with a group "Tea" in which `sender` writes. */
+async function subscribed(t, user, sender) {
+  const folder = mkdtempSync(join(tmpdir(), 'iris-profile-'));
+  const context = await launch(folder);
+  t.after(() => context.close().then(() => rmSync(folder, { recursive: true, force: true })));
+  const [, given] = await newSubscription();
+  await context.addInitScript(AXE);
+  await context.addInitScript(replacePushManager, given);
+  await context.grantPermissions(['notifications']);
+  const page = await joinAs(context, user);
+  const { origin } = new URL(page.url());
+  const [worker, deliver] = await workerOf(context, origin);
+  await page.click('[aria-label="Settings"]');
+  await page.getByRole('switch', { name: 'Notifications' }).check();
+  await page.waitForSelector('text=Also when this page is closed');
+  await page.keyboard.press('Escape');
+  const writer = await connect(server, sender, 'phone');
+  await live(writer);
+  const group = await writer.groups.create({ name: 'Tea', members: [user], policy: ['admins_add'] });
+  const send = async (text) => ({ from: sender, id: (await (await writer.send({ group, text })).done).sent.id });
+  await send('hello');
+  await page.click('.chat-row:has-text("hello")');
+  await waitForText(page, 'hello');
+  await waitForShown(worker, []);
+  // The server's own pushes are 5 seconds apart. The first test and `notifications.test.mjs` show that they have this form.
+  const push = (more) => showing(worker, () => deliver({ text: JSON.stringify({ user, conversation: group, unread: 1, ...more }) }));
+  const reopen = async () => {
+    const opened = await context.newPage();
+    await opened.goto(origin);
+    return opened;
+  };
+  return { page, worker, writer, group, send, push, reopen };
+}
+
+test('a notification shows as much as the user has chosen, and no deleted text', { timeout: 300_000 }, async (t) => {
+  const { worker, writer, group, send, push, reopen, page: first } = await subscribed(t, 'hana', 'ivan');
+  const names = { from: 'ivan', name: 'ivan', group: 'Tea' };
+  const isSilent = () => worker.evaluate(async () => (await self.registration.getNotifications())[0].silent);
+  const remove = async (message) => (await writer.delete({ group }, message)).done;
+  await first.close();
+
+  const secret = await send('**the code** is 1234');
+  await push(names);
+  await waitForShown(worker, ['Tea, ivan: the code is 1234']);
+  await remove(secret);
+  await push({ ...names, deleted: true });
+  await waitForShown(worker, ['Tea, ivan: A message was deleted']);
+  assert.equal(await isSilent(), true);
+
+  // A message that comes with a deletion is heard, because the server does not announce what the device has.
+  await remove(await send('a mistake'));
+  await send('the correction');
+  await push({ ...names, deleted: true });
+  await waitForShown(worker, ['Tea, ivan: the correction']);
+  assert.ok(!(await isSilent()));
+
+  /** Reads the chat, and chooses what notifications show. Returns the page, and what it has told the server. */
+  const choosing = async (label) => {
+    const page = await reopen();
+    await page.click('.chat-row:has-text("Tea")');
+    await waitForShown(worker, []);
+    await page.keyboard.press('Escape');
+    await page.click('[aria-label="Settings"]');
+    await page.waitForSelector('text=Also when this page is closed');
+    const hides = label === 'Nothing';
+    const told = page.waitForResponse((answer) => answer.url().endsWith('/subscribe') && answer.request().postDataJSON().hide_names === hides);
+    await page.getByLabel('Notifications show').selectOption({ label });
+    assert.ok((await told).ok());
+    assert.deepEqual(await faults(page, label), []);
+    await page.keyboard.press('Escape');
+    return page;
+  };
+  let page = await choosing('Sender');
+  await showing(page, () => send('one'));
+  await waitForShown(worker, ['Tea, ivan: New message']);
+  await showing(page, () => send('two'));
+  await waitForShown(worker, ['Tea, ivan: 2 new messages']);
+  await page.close();
+  const third = await send('three');
+  await push({ ...names, unread: 3 });
+  await waitForShown(worker, ['Tea: 3 new messages, the last from ivan']);
+  await remove(third);
+  await push({ ...names, unread: 3, deleted: true });
+  await waitForShown(worker, ['Tea: 3 new messages, the last from ivan']);
+  assert.equal(await isSilent(), true);
+
+  page = await choosing('Nothing');
+  await showing(page, () => send('four'));
+  await waitForShown(worker, ['Iris: New message']);
+  await page.close();
+  await send('five');
+  await push({ unread: 2 });
+  await waitForShown(worker, ['Iris: 2 new messages']);
+});
+
+test('a mention gets through a mute, until the user switches that off', { timeout: 300_000 }, async (t) => {
+  const { page, worker, writer, send, reopen } = await subscribed(t, 'jana', 'karl');
+  const mentions = page.getByRole('switch', { name: 'Notify me of mentions' });
+  const openInfo = async (tab) => {
+    await tab.click('.chat-row:has-text("Tea")');
+    await tab.click('[aria-label="Info"]');
+  };
+  const leave = async () => {
+    for (const key of ['Escape', 'Escape']) await page.keyboard.press(key);
+    await page.waitForSelector('.composer', { state: 'detached' });
+  };
+  await page.click('[aria-label="Info"]');
+  await page.getByRole('switch', { name: 'Mute' }).waitFor();
+  assert.equal(await mentions.count(), 0, 'a chat that is not muted has no such switch');
+  await page.getByRole('switch', { name: 'Mute' }).click();
+  assert.ok(await mentions.isChecked());
+  assert.deepEqual(await faults(page, 'muted'), []);
+  await leave();
+  await showing(page, async () => {
+    await send('**tea** for @jana');
+    await send('and for all');
+  });
+  await page.waitForSelector('.chat-row:has-text("and for all")');
+  await waitForShown(worker, ['Tea, karl: tea for @jana']);
+
+  await openInfo(page);
+  await waitForShown(worker, []);
+  await mentions.click();
+  // Another tab learns of it only from the server.
+  const other = await reopen();
+  await openInfo(other);
+  await other.getByRole('switch', { name: 'Notify me of mentions', checked: false }).waitFor();
+  await other.close();
+  await leave();
+  await showing(page, async () => {
+    await send('@jana again');
+    await writer.send({ to: 'jana', text: 'elsewhere' });
+  });
+  await waitForShown(worker, ['karl: elsewhere']);
+  assert.match(await page.title(), /^\(1\)/, 'the title counts only the other chat');
 });
 
 test('an iPhone is told to add the page to its Home Screen', LIMIT, async () => {

@@ -2,7 +2,8 @@
 
 import { Iris, type ChatSummary, type Item, type With } from '@iris/sdk';
 import { post, type Granted } from '../src/model/api.js';
-import { isHeard, withdrawDeleted, type Notice, type Subscriber } from '../src/model/notices.js';
+import { gistWith } from '../src/model/gist.js';
+import { isHeard, withText, withdrawDeleted, type Notice, type Subscriber, type Told } from '../src/model/notices.js';
 import { t } from '../src/model/words.js';
 import { cached } from './cache.js';
 
@@ -11,6 +12,8 @@ const SYNC_MS_MAX = 4_000;
 const READ_MS_MAX = 1_000;
 /** The newest items of a chat, among which the one to show is looked for. */
 const ITEMS = 32;
+/** The most users that one request may name. Others are shown by their user names. */
+const NAMES_MAX = 50;
 const MODULE = '/assets/iris_client_web_bg.wasm';
 
 /** The end of the last client. Only one runs at a time. */
@@ -18,17 +21,24 @@ let closed: Promise<unknown> = Promise.resolve();
 
 /**
  * Returns the notifications for `conversation`, and for the other chats whose messages have come with it, because the server
- * announces no message that the device has. Chats that could not be read in time are missing.
+ * announces no message that the device has. Chats that could not be read in time are missing. After a deletion, a message that
+ * the device had before is told without a sound.
  */
-export async function read(worker: ServiceWorkerRegistration, subscriber: Subscriber, conversation: string): Promise<Notice[]> {
+export async function read(worker: ServiceWorkerRegistration, subscriber: Subscriber, conversation: string, isDeletion: boolean): Promise<Notice[]> {
   const syncEnd = after(SYNC_MS_MAX);
   const arrived = new Set<string>();
   const opening = closed.then(() => open(subscriber));
-  const synced = opening.then((iris) => sync(iris, conversation, arrived));
+  let isKnown = false;
+  const synced = opening.then(async (iris) => {
+    if (!(await sync(iris, conversation, arrived))) return;
+    isKnown = isDeletion && !arrived.has(conversation);
+    arrived.add(conversation);
+  });
   const reading = Promise.race([synced.catch(report), syncEnd]).then(async () => {
     const iris = await opening;
     await withdrawDeleted(worker, iris);
-    return noticesOf(iris, arrived);
+    const notices = await noticesOf(iris, arrived, conversation);
+    return notices.map((notice) => (isKnown && notice.about.conversation === conversation ? { ...notice, isSilent: true } : notice));
   });
   const result = Promise.race([reading, syncEnd.then(() => after(READ_MS_MAX))]).catch(report);
   closed = result.then(async () => (await opening).close(0)).catch(() => undefined);
@@ -62,57 +72,62 @@ async function open({ user, device, encrypts, invitationKey }: Subscriber): Prom
   });
 }
 
-/** Resolves when the device has the newest messages of the conversation, with their keys. Adds the chats that have news to `arrived`. */
-async function sync(iris: Iris, conversation: string, arrived: Set<string>): Promise<void> {
+/**
+ * Resolves when the device has the newest messages of the conversation, with their keys, or with `false` if there is no such
+ * conversation. Adds the chats whose messages come meanwhile to `arrived`.
+ */
+async function sync(iris: Iris, conversation: string, arrived: Set<string>): Promise<boolean> {
   // A page that leads shows its own notifications.
   for (const name of ['message', 'member'] as const) iris.on(name, (entry) => void (iris.state.leads && arrived.add(entry.conversation)));
   await new Promise<void>((resolve) => iris.on('state', ({ status }) => (status === 'live' ? resolve() : undefined)));
   // The server's answer proves that the connection of a page that leads still works.
   const chat = (await iris.conversations()).find((one) => one.conversation === conversation);
-  if (!chat) return;
+  if (!chat) return false;
   const waits = (item: Item): boolean => item.type === 'unreadable' && item.unreadable === 'waiting' && (item.seq ?? 0) > chat.read;
   const timeline = iris.timeline(chat, { limit: ITEMS });
   await new Promise<void>((resolve) => timeline.subscribe(({ items, last_seq }) => (last_seq >= chat.seq && !items.some(waits) ? resolve() : undefined)));
   timeline.close();
-  arrived.add(conversation);
+  return true;
 }
 
-async function noticesOf(iris: Iris, arrived: ReadonlySet<string>): Promise<Notice[]> {
+async function noticesOf(iris: Iris, arrived: ReadonlySet<string>, announced: string): Promise<Notice[]> {
   const chats = (await iris.chats()).filter(({ conversation }) => arrived.has(conversation));
-  const news = (await Promise.all(chats.map((chat) => newestOf(iris, chat)))).flat();
-  const names = await namesOf(iris.user, news.map(({ item }) => item.from));
-  return news.map(({ chat, item }): Notice => {
-    const name = names.get(item.from) ?? item.from;
+  const news = (await Promise.all(chats.map((chat) => newestOf(iris, chat, chat.conversation === announced)))).flat();
+  const names = await namesOf(iris.user, news.flatMap(({ item }) => [item.from, ...mentionsOf(item)]));
+  const nameOf = (user: string): string => names.get(user) ?? user;
+  return news.map(({ chat, item, timer }): Notice => {
+    const title = chat.name === undefined ? nameOf(item.from) : `${chat.name}, ${nameOf(item.from)}`;
+    const about = { user: iris.user, conversation: chat.conversation };
+    if (item.type === 'deleted') return { title, body: t('notify-deleted'), about, isSilent: true };
     const place: With = 'with' in chat ? { with: chat.with } : { group: chat.group };
-    const text = textOf(item);
+    const message = withText({ item, timer });
     return {
-      title: chat.name === undefined ? name : `${chat.name}, ${name}`,
-      body: text ?? t('notify-count', { count: Math.max(chat.unread, 1) }),
-      about: { user: iris.user, conversation: chat.conversation, ...(item.id !== undefined && { place, message: { from: item.from, id: item.id } }) },
+      title,
+      body: message ? gistWith(message, nameOf) : t('notify-count', { count: Math.max(chat.unread, 1) }),
+      about: { ...about, ...(item.id !== undefined && { place, message: { from: item.from, id: item.id } }) },
     };
   });
 }
 
-/** Returns the newest unread item of a chat that the user wants to hear of, if there is one. */
-async function newestOf(iris: Iris, chat: ChatSummary): Promise<{ chat: ChatSummary; item: Item }[]> {
-  const { items } = await iris.items(chat, { limit: ITEMS });
-  const isNews = (item: Item): boolean => (item.seq ?? 0) > chat.read && item.from !== iris.user && !['deleted', 'removed', 'lost'].includes(item.type);
-  const item = items.findLast((one) => isNews(one) && isHeard(chat, one, iris.user));
-  return item ? [{ chat, item }] : [];
+/**
+ * Returns the newest unread item of a chat that the user wants to hear of, if there is one. For the chat that the server has
+ * announced something has to be shown, so there a deleted message is the last resort.
+ */
+async function newestOf(iris: Iris, chat: ChatSummary, isAnnounced: boolean): Promise<(Told & { chat: ChatSummary })[]> {
+  const { items, timer } = await iris.items(chat, { limit: ITEMS });
+  const unread = items.filter(({ seq = 0, from }) => seq > chat.read && from !== iris.user);
+  const news = unread.findLast((one) => !['deleted', 'removed', 'lost'].includes(one.type) && isHeard(chat, one, iris.user));
+  const item = news ?? unread.findLast(({ type }) => isAnnounced && type === 'deleted');
+  return item ? [{ chat, item, timer }] : [];
 }
 
-/** Returns no text for a message that disappears, or that somebody else than its sender may have written. */
-function textOf(item: Item): string | undefined {
-  if (item.type !== 'message' || item.expires_at !== undefined || item.doubtful) return undefined;
-  const { pieces, file } = item;
-  if (!file || item.text !== '') return pieces.map(({ text }) => text).join('');
-  if (file.duration_ms !== undefined) return t('files-kind-voice');
-  return file.width === undefined ? file.name : t('files-kind-picture');
+function mentionsOf(item: Item): string[] {
+  return item.type === 'message' ? item.pieces.flatMap(({ mention }) => mention ?? []) : [];
 }
 
 /** Returns display names by user, or none if the server does not tell them at once. */
 async function namesOf(me: string, users: readonly string[]): Promise<Map<string, string>> {
-  const asked = post<{ users: { user: string; name: string }[] }>('users/profiles', { user: me, users: [...new Set(users)] });
+  const asked = post<{ users: { user: string; name: string }[] }>('users/profiles', { user: me, users: [...new Set(users)].slice(0, NAMES_MAX) });
   const found = await Promise.race([asked, after(READ_MS_MAX / 2)]).catch(() => undefined);
   return new Map(found?.users.map(({ user, name }) => [user, name]));
 }

@@ -4,7 +4,7 @@
  * It cannot keep an old page alive, so a new version replaces it at once.
  */
 
-import { NAMELESS, addressOf, renew, showInstead, subscribers, type Notice, type Order, type Subject } from '../src/model/notices.js';
+import { NAMELESS, addressOf, renew, showInstead, shownAbout, subscribers, type Notice, type Order, type Subject, type Subscriber } from '../src/model/notices.js';
 import { bestLanguage, loadLanguage, t } from '../src/model/words.js';
 import { cached, fillCache, serve } from './cache.js';
 import { idle, read } from './reading.js';
@@ -19,6 +19,7 @@ interface Content extends Subject {
   unread?: number;
   name?: string;
   group?: string;
+  deleted?: boolean;
   test?: boolean;
 }
 
@@ -47,9 +48,10 @@ async function show(content: Content): Promise<void> {
   const words = loadLanguage(bestLanguage(subscriber?.language ? [subscriber.language] : navigator.languages), async (path) => (await cached(path)) ?? fetch(path));
   await Promise.race([words, new Promise((resolve) => setTimeout(resolve, ANSWER_MS_MAX))]);
   const wantsText = subscriber?.detail === 'text' && conversation !== undefined;
-  const notices = wantsText ? await read(self.registration, subscriber, conversation) : [];
+  const notices = wantsText ? await read(self.registration, subscriber, conversation, content.deleted === true) : [];
   const others = notices.filter(({ about }) => about.conversation !== conversation);
-  const own = notices.find(({ about }) => about.conversation === conversation) ?? withoutText(content);
+  const found = notices.find(({ about }) => about.conversation === conversation);
+  const own = found ?? (content.deleted ? await afterDeletion(content, subscriber) : withoutText(content));
   for (const notice of [...others, own]) await showInstead(self.registration, notice);
   await idle();
 }
@@ -58,6 +60,16 @@ function withoutText({ user, conversation, unread: count = 1, name, group, test 
   const about: Subject = conversation === undefined ? { user } : { user, conversation };
   const news = group === undefined || name === undefined ? t('notify-count', { count }) : t('notify-count-from', { count, name });
   return { title: group ?? name ?? NAMELESS, body: test ? t('notify-test') : news, about };
+}
+
+/**
+ * Returns what takes the place of a notification that may show a deleted text. It cannot just be closed, because every push has
+ * to show something. With the choice "Sender" there is no text, so the notification stays as it is.
+ */
+async function afterDeletion(content: Content, subscriber: Subscriber | undefined): Promise<Notice> {
+  const { title, about } = withoutText(content);
+  const [kept] = subscriber?.detail === 'sender' ? await shownAbout(self.registration, about) : [];
+  return { title: kept?.title ?? title, body: kept?.body ?? t('notify-deleted'), about, isSilent: true };
 }
 
 /** Brings a page of the user to the front, or opens one. Pages of other users are left alone. */

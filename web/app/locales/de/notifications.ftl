@@ -10,6 +10,7 @@ notify-count-from =
         [one] Neue Nachricht von { $name }
        *[other] { $count } neue Nachrichten, die letzte von { $name }
     }
+notify-deleted = Eine Nachricht wurde gelöscht
 notify-test = Das ist ein Test. Benachrichtigungen funktionieren auf diesem Gerät.
 
 # The offer and the settings
@@ -30,7 +31,7 @@ notify-reach-no-account = Nur solange diese Seite offen ist, weil du kein Konto 
 notify-reach-not-in-browser = Nur solange diese Seite offen ist: Dieser Browser hat keinen Push-Dienst oder erreicht ihn nicht.
 notify-reach-not-on-server = Nur solange diese Seite offen ist: Dieser Server sendet keine.
 notify-reach-no-answer = Der Server kennt diese Einstellung noch nicht. Er bekommt sie, wenn sich diese Seite wieder verbindet.
-notify-shows = Benachrichtigungen zeigen
+notify-shows = Inhalt
 notify-shows-hint = Auf diesem Gerät. Verschwindende Nachrichten zeigen nie ihren Text.
 notify-detail-text = Absender und Text
 notify-detail-sender = Absender

@@ -10,6 +10,7 @@ notify-count-from =
         [one] New message from { $name }
        *[other] { $count } new messages, the last from { $name }
     }
+notify-deleted = A message was deleted
 notify-test = This is a test. Notifications work on this device.
 
 # The offer and the settings

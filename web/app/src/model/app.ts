@@ -51,7 +51,7 @@ export class App {
   readonly list = computed(() => listed(this.chats.value.values(), { filter: this.filter.value, archived: this.showArchived.value }));
   readonly hasArchived = computed(() => [...this.chats.value.values()].some((chat) => chat.archived.value));
   readonly unread = computed(() => {
-    const chats = [...this.chats.value.values()].filter((chat) => (!chat.muted.value || chat.isMentioned) && !chat.archived.value);
+    const chats = [...this.chats.value.values()].filter((chat) => (!chat.muted.value || (chat.isMentioned && !chat.mentionsMuted.value)) && !chat.archived.value);
     return chats.reduce((sum, chat) => sum + (chat.unread > 0 ? 1 : 0), 0);
   });
 

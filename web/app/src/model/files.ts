@@ -1,6 +1,6 @@
 /** Files that the person sends: those that wait in the dialog, and the uploads. */
 
-import type { FileInfo, MessageItem, NewFile, Transfer } from '@iris/sdk';
+import type { MessageItem, NewFile, Transfer } from '@iris/sdk';
 import { signal } from '@preact/signals';
 import { ApiError } from './api.js';
 import type { App } from './app.js';
@@ -90,18 +90,6 @@ export async function saveFile(app: App, chat: Chat, { file }: MessageItem): Pro
   link.click();
   // Safari reads the address only after its question to the person.
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-}
-
-/** Returns how a file is shown, by the word of its sender. */
-export function kindOf({ type, width, height, duration_ms }: FileInfo): 'picture' | 'voice' | 'file' {
-  if (type.startsWith('image/') && width && height) return 'picture';
-  return type.startsWith('audio/') && duration_ms ? 'voice' : 'file';
-}
-
-/** Returns a few words for a file, for the list of chats, quotes and notifications. */
-export function fileLabel(file: FileInfo): string {
-  const kind = kindOf(file);
-  return kind === 'file' ? file.name : t(`files-kind-${kind}`);
 }
 
 export function sizeText(bytes: number): string {

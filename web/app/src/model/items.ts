@@ -4,7 +4,7 @@ import type { Item, MessageItem } from '@iris/sdk';
 import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
-import { fileLabel } from './files.js';
+import { gistWith } from './gist.js';
 import { locale, t } from './words.js';
 
 /** Units of time with their seconds, the longest first. */
@@ -52,18 +52,9 @@ export function lineOf(item: Item, me: string): string {
   }
 }
 
-/** Returns the text of a message as it is shown: without markers, and with the display names of those whom it mentions. */
-function plainText({ pieces }: MessageItem): string {
-  const parts = pieces.map(({ text, mention, block }) => {
-    if (mention !== undefined) return `@${displayName(mention)}`;
-    return block ? ` ${text} ` : text;
-  });
-  return parts.join('').trim();
-}
-
 /** Returns the text of a message behind the label of its file. */
 export function gistOf(item: MessageItem): string {
-  return [item.file && fileLabel(item.file), plainText(item)].filter(Boolean).join(' · ');
+  return gistWith(item, displayName);
 }
 
 /** Returns a timer in the largest unit that divides it. */

@@ -1,6 +1,6 @@
 /** Notifications as the page and the service worker both make them. Nothing here needs a window. */
 
-import type { Iris, MessageReference, With } from '@iris/sdk';
+import type { Iris, Item, MessageItem, MessageReference, With } from '@iris/sdk';
 import { ApiError, post } from './api.js';
 import { decode } from './base64url.js';
 import { harmless } from './hidden.js';
@@ -18,6 +18,8 @@ export interface Notice {
   title: string;
   body: string;
   about: Subject;
+  /** It tells nothing new, so it makes no sound. */
+  isSilent?: boolean;
 }
 
 /** How much a notification shows: sender and text, the sender, or nothing. */
@@ -50,6 +52,8 @@ export const INVITATION_KEY = 'invitation key';
 const ICON = '/assets/icon-192.png';
 /** Characters of a message that a notification shows. */
 const SHOWN_MAX = 300;
+/** A little less than the shortest retention. A message that ends earlier was sent under a timer. */
+const RETAINED_MS_MIN = 29 * 86_400_000;
 
 export function detailOf({ hideNames, hideText }: Hiding): Detail {
   if (hideNames) return 'nothing';
@@ -62,18 +66,35 @@ export function isHeard(chat: { muted: boolean; mentions_muted?: boolean | undef
   return !chat.muted || (!chat.mentions_muted && mentions.includes(user));
 }
 
-/** Returns `true` if the message of a notification was deleted. */
-export async function isDeleted(iris: Iris, { place, message }: Subject): Promise<boolean> {
-  if (!place || !message) return false;
-  const { items, anchor } = await iris.items(place, { around: message, limit: 1 });
-  return items.some(({ key, type }) => key === anchor && type === 'deleted');
+/** An item with the timer of its chat. */
+export interface Told {
+  item: Item;
+  timer: number | null;
+}
+
+/**
+ * Returns the message whose text a notification may show: none that disappears by a timer, or that somebody else than its sender
+ * may have written. A retention gives every message an end, so the end alone does not tell.
+ */
+export function withText({ item, timer }: Told): MessageItem | undefined {
+  if (item.type !== 'message' || item.doubtful) return undefined;
+  const disappears = item.expires_at !== undefined && (timer !== null || item.expires_at - item.sent_at < RETAINED_MS_MIN);
+  return disappears ? undefined : item;
+}
+
+/** Returns the message of a notification as it is now, if the device has it. */
+export async function toldBy(iris: Iris, { place, message }: Subject): Promise<Told | undefined> {
+  if (!place || !message) return undefined;
+  const { items, anchor, timer } = await iris.items(place, { around: message, limit: 1 });
+  const item = items.find(({ key }) => key === anchor);
+  return item && { item, timer };
 }
 
 /** Takes back the user's notifications whose messages were deleted. */
 export async function withdrawDeleted(worker: ServiceWorkerRegistration, iris: Iris): Promise<void> {
   for (const shown of await worker.getNotifications()) {
     const about = shown.data as Subject;
-    if (about.user === iris.user && (await isDeleted(iris, about))) shown.close();
+    if (about.user === iris.user && (await toldBy(iris, about))?.item.type === 'deleted') shown.close();
   }
 }
 
@@ -82,22 +103,28 @@ function tagOf({ user, conversation }: Subject): string {
   return `${user} ${conversation ?? 'test'}`;
 }
 
+/** Returns the notifications that are shown about a subject's conversation. Safari may ignore a filter by tag. */
+export async function shownAbout(worker: ServiceWorkerRegistration, subject: Subject): Promise<Notification[]> {
+  // Nothing may keep a new one from being shown.
+  const all = await worker.getNotifications().catch(() => []);
+  return all.filter(({ data }) => data && tagOf(data as Subject) === tagOf(subject));
+}
+
 /**
  * Shows a notification in the place of the former one about its subject. That one is closed first, because Safari ignores the tag,
  * and Firefox replaces a notification without a sound. A `quiet` one stays silent if it replaces another.
  */
-export async function showInstead(worker: ServiceWorkerRegistration, { title, body, about }: Notice, quiet = false): Promise<void> {
-  const tag = tagOf(about);
+export async function showInstead(worker: ServiceWorkerRegistration, { title, body, about, isSilent }: Notice, quiet = false): Promise<void> {
   let isReplacing = false;
   if (!renotifies()) {
-    // Safari may ignore the filter, too. Nothing may keep the new one from being shown.
-    const former = (await worker.getNotifications().catch(() => [])).filter(({ data }) => data && tagOf(data as Subject) === tag);
+    const former = await shownAbout(worker, about);
     for (const notification of former) notification.close();
     isReplacing = former.length > 0;
   }
   const characters = [...harmless(body)];
   const text = characters.length > SHOWN_MAX ? `${characters.slice(0, SHOWN_MAX).join('')}…` : characters.join('');
-  const options = { body: text, tag, data: about, icon: ICON, renotify: !quiet, ...(quiet && isReplacing && { silent: true }) };
+  const silent = isSilent || (quiet && isReplacing);
+  const options = { body: text, tag: tagOf(about), data: about, icon: ICON, renotify: !quiet && !silent, ...(silent && { silent }) };
   await worker.showNotification(harmless(title), options);
 }
 

@@ -5,7 +5,8 @@ import type { Entry, Iris } from '@iris/sdk';
 import type { App } from './app.js';
 import { isLookedAt } from './attention.js';
 import type { Chat } from './chat.js';
-import { NAMELESS, detailOf, isDeleted, showInstead, withdrawDeleted, type Subject } from './notices.js';
+import { gistOf } from './items.js';
+import { NAMELESS, detailOf, showInstead, toldBy, withText, withdrawDeleted, type Subject } from './notices.js';
 import { t } from './words.js';
 
 /** A message that is new to the person. */
@@ -66,14 +67,17 @@ export function notifyOf(app: App, { chat, entry, title, text }: News): void {
   if (!preferences.notifications || !app.state.value.leads || isShown || permission() !== 'granted') return;
   const detail = detailOf(preferences);
   const message = 'change' in entry ? undefined : entry;
-  const hasText = detail === 'text' && message?.expires_at === undefined && !message?.doubtful;
   const about = { user: app.user, conversation: entry.conversation, ...(message && { place: chat.with, message: { from: message.from, id: message.id } }) };
-  const notice = { title: detail === 'nothing' ? NAMELESS : title, body: hasText ? text : t('notify-count', { count: 1 }), about };
+  const count = t('notify-count', { count: Math.max(chat.unread, 1) });
   // A page in the background has to be heard, because the server sends nothing to a device that has the message.
   const quiet = isLookedAt.value;
   void inTurn(async () => {
+    const told = await toldBy(app.iris, about).catch(() => undefined);
     // Its deletion may have come right behind it.
-    if (await isDeleted(app.iris, about).catch(() => false)) return;
+    if (told?.item.type === 'deleted') return;
+    const shown = told && withText(told);
+    const words = message ? shown && gistOf(shown) : text;
+    const notice = { title: detail === 'nothing' ? NAMELESS : title, body: (detail === 'text' && words) || count, about };
     await showInstead(await serviceWorker(), notice, quiet).catch(() => (isRefused.value = true));
   });
 }

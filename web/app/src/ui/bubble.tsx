@@ -7,7 +7,7 @@ import { canAnswer, canEdit, toggleReaction } from '../model/actions.js';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { fileLabel } from '../model/files.js';
+import { fileLabel } from '../model/gist.js';
 import { colourOf, fullTime, timeOfDay } from '../model/format.js';
 import { lineOf, tickOf } from '../model/items.js';
 import { locale, t } from '../model/words.js';
