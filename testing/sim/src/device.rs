@@ -20,6 +20,7 @@ use iris_types::request::HistoryFrom;
 use iris_types::{Body, BodyKind, DeviceId, MessageId, Seq, Target, UserId};
 
 use self::revocation::RevocationState;
+use crate::canary::CANARY;
 use crate::inventory::Inventory;
 use crate::network::LinkId;
 use crate::recorder::hash_of;
@@ -478,9 +479,6 @@ impl World {
         Target::User(user_name(peer))
     }
 }
-
-/// Word at the start of each message text. No file of an encrypted storage may contain it.
-pub(crate) const CANARY: &str = "canary-";
 
 /// Numbers in the names of the users. They are chosen so that the users are spread over both workers if there are
 /// several vnodes.

@@ -20,6 +20,7 @@
 //!   and `inventory.rs` the last phase. `removals/` adds deletions, quiet messages and timers.
 
 pub mod campaign;
+mod canary;
 mod device;
 pub mod encryption;
 mod faults;

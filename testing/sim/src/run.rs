@@ -8,7 +8,8 @@ use iris_types::planted::{Bug, plant};
 use iris_types::{Body, BodyKind, DeviceId, MessageId, Target, UserId};
 
 use crate::Options;
-use crate::device::{CANARY, DeviceProcess, user_name};
+use crate::canary::CANARY;
+use crate::device::{DeviceProcess, user_name};
 use crate::faults::DAY_MS;
 use crate::inventory::{Inventory, Repeat};
 use crate::options::UNTIL_IDLE_MS_MAX;

@@ -13,11 +13,12 @@ mod runs;
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_checkers::{Conversation, Device, Message};
+use iris_store::RunInfo;
 use iris_types::{Body, BodyKind, Change, ConversationSummary, MessageId, Timestamp, UserId};
 use iris_vnode::events::MessageEvent;
 
 pub(crate) use self::runs::TextsInRuns;
-use crate::device::CANARY;
+use crate::canary::messages_in;
 
 /// What the audit needs to know besides the recording.
 #[derive(Default)]
@@ -32,7 +33,7 @@ pub(crate) struct Removals {
     jumps: Vec<(usize, u64)>,
     listed: Vec<Listed>,
     /// `None` in worlds that do not wait for the purge.
-    purged: Option<purge::Purged>,
+    purged: Option<Purged>,
 }
 
 struct DurableMessage {
@@ -54,6 +55,14 @@ struct Listed {
     sent_at: Timestamp,
     /// The message whose text the preview has, if any.
     previewed: Option<Message>,
+}
+
+/// The result of the phase of the purge.
+struct Purged {
+    /// Time of the wall clock before its jump.
+    before: Timestamp,
+    /// Messages of which a run still has the text, each with that run.
+    in_runs: Vec<(Message, RunInfo)>,
 }
 
 impl Removals {
@@ -96,14 +105,4 @@ impl Removals {
         let last_seq = item.last_seq.0;
         self.listed.push(Listed { device, conversation, last_seq, sent_at: item.last.sent_at, previewed });
     }
-}
-
-/// Returns the messages whose texts begin somewhere in `bytes`.
-fn messages_in(bytes: &[u8]) -> impl Iterator<Item = Message> {
-    (0..bytes.len()).filter_map(move |start| {
-        let rest = bytes[start..].strip_prefix(CANARY.as_bytes())?;
-        let (number, rest) = rest.split_at(rest.iter().take_while(|byte| byte.is_ascii_digit()).count());
-        let number = std::str::from_utf8(number).ok()?.parse().ok()?;
-        rest.starts_with(b" x").then_some(Message(number))
-    })
 }

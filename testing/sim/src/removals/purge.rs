@@ -1,23 +1,14 @@
 //! The phase of the purge. The clocks jump by days, the power fails, and in the end the runs are searched for texts.
 
-use iris_checkers::{Message, Observation};
-use iris_store::RunInfo;
-use iris_types::Timestamp;
+use iris_checkers::Observation;
 use iris_types::limits::{EXPIRY_CHECK_INTERVAL_MS, PURGE_DELAY_DAYS};
 
+use super::Purged;
 use crate::faults::{DAY_MS, Fault};
 use crate::world::World;
 
 /// Maximum number of changes of the disk before the power fails. A purge makes about as many.
 const CHANGES_MAX: u64 = 200;
-
-/// The result of the phase.
-pub(super) struct Purged {
-    /// Time of the wall clock before its jump.
-    pub(super) before: Timestamp,
-    /// Messages of which a run still has the text, each with that run.
-    pub(super) in_runs: Vec<(Message, RunInfo)>,
-}
 
 impl World {
     /// Lets the server purge all that was removed so far. Returns `false` if the world does not come to rest.

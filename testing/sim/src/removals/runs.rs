@@ -8,7 +8,7 @@ use iris_checkers::Message;
 use iris_store::{Engine, NewRun, RunInfo, Runs, StoreError};
 use iris_types::{BlockRef, RunName};
 
-use super::messages_in;
+use crate::canary::messages_in;
 
 /// For each run that was ever written, the messages whose texts it has.
 #[derive(Clone, Default)]
