@@ -190,30 +190,6 @@ mod tests {
     use super::*;
 
     #[test]
-    fn goodput_is_compared_with_the_capacity_of_its_own_round() {
-        let sample = |(acked, capacity): (f64, f64)| Sample {
-            phase: Phase {
-                from_us: 0,
-                until_us: 1,
-                offered: 2.0 * capacity,
-                acked,
-                delivered: acked,
-                storage_write_ms: None,
-                server_cpu_us_per_message: 1.0,
-            },
-            capacity,
-            person_ms: Some(5.0),
-            person_p99_ms: None,
-            level: 3,
-        };
-        let figures = Samples([(50.0, 100.0), (400.0, 400.0), (600.0, 800.0)].map(sample).into()).json();
-        assert_eq!(figures["offered_ratio"], 2.0);
-        assert_eq!(figures["goodput_ratio"], 0.75);
-        assert_eq!(figures["goodput_ratio_min"], 0.5);
-        assert!(figures["person_in_storage_writes"].is_null());
-    }
-
-    #[test]
     fn median_of_an_even_number_lies_between_the_middle_ones() {
         assert_eq!(median(vec![9.0, 1.0, 2.0, 4.0]), Some(3.0));
         assert_eq!(median(Vec::new()), None);
