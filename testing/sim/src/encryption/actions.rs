@@ -11,7 +11,8 @@ use iris_types::{
 
 use super::messages::{Phase, Written};
 use super::traffic::SentKeyEvent;
-use crate::device::{CANARY, user_name};
+use crate::canary::CANARY;
+use crate::device::user_name;
 use crate::world::World;
 
 /// Maximum number of groups in a world. One more is created while the server attacks.

@@ -15,7 +15,8 @@ use iris_types::{GroupDescription, GroupTitle, MessageId, Policy, Refusal, Seq, 
 
 use super::Scenario;
 use super::deletions::deleted_by;
-use crate::device::{CANARY, user_name};
+use crate::canary::CANARY;
+use crate::device::user_name;
 use crate::world::{Event, World};
 
 impl Scenario {

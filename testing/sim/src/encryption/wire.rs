@@ -12,7 +12,7 @@ use iris_vnode::{ChunkReader, Event};
 
 use super::traffic::SentKeyEvent;
 use super::{Check, Scenario};
-use crate::device::CANARY;
+use crate::canary::CANARY;
 use crate::network::LinkId;
 use crate::world::World;
 
