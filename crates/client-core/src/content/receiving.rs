@@ -133,7 +133,11 @@ impl ClientCore {
             Output::Notice(Notice::Repeated { with, entry }) => {
                 if is_hidden(&entry.body)
                     || has_ended(&entry.body, entry.sent_at, time)
-                    || self.journal.is_deleted(with.conversation(&self.config.user), &entry.from, entry.id)
+                    || self.journal.deleted.contains(
+                        with.conversation(&self.config.user),
+                        &entry.from,
+                        entry.id,
+                    )
                 {
                     return false;
                 }
@@ -143,7 +147,7 @@ impl ClientCore {
                 with,
                 content: Content::Edit { target: Reference::Sent { from, id }, .. },
                 ..
-            }) => return !self.journal.is_deleted(with.conversation(&self.config.user), from, *id),
+            }) => return !self.journal.deleted.contains(with.conversation(&self.config.user), from, *id),
             _ => {}
         }
         true
@@ -171,7 +175,7 @@ impl ClientCore {
         id: MessageId,
         body: &Body,
     ) -> bool {
-        body.kind() != BodyKind::CHANGE && self.journal.is_deleted(conversation, from, id)
+        body.kind() != BodyKind::CHANGE && self.journal.deleted.contains(conversation, from, id)
     }
 
     fn apply_change(

@@ -4,7 +4,7 @@
 use iris_types::limits::JOURNAL_MESSAGES_MAX;
 use iris_types::{ConversationId, MessageId, UserId};
 
-use super::{Journal, stored};
+use super::stored;
 use crate::MessageName;
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::TurnOutputs;
@@ -13,7 +13,7 @@ const DELETED: &str = "j/deleted/";
 
 /// The names, ascending by id, and so by age.
 #[derive(Debug, Default)]
-pub(super) struct Deleted(Vec<MessageName>);
+pub(crate) struct Deleted(Vec<MessageName>);
 
 impl Deleted {
     pub(super) fn restore(values: &mut StoredKeys) -> Self {
@@ -29,25 +29,23 @@ impl Deleted {
     fn insert(&mut self, name: MessageName) {
         self.0.insert(self.0.partition_point(|known| known.id <= name.id), name);
     }
-}
 
-impl Journal {
-    pub(crate) fn is_deleted(&self, conversation: ConversationId, from: &UserId, id: MessageId) -> bool {
-        let names = &self.deleted.0;
+    pub(crate) fn contains(&self, conversation: ConversationId, from: &UserId, id: MessageId) -> bool {
+        let names = &self.0;
         let later = names.iter().skip(names.partition_point(|known| known.id < id));
         later.take_while(|it| it.id == id).any(|it| it.conversation == conversation && it.from == *from)
     }
 
-    pub(crate) fn add_deleted(&mut self, name: MessageName, outputs: &mut TurnOutputs) {
-        if self.is_deleted(name.conversation, &name.from, name.id) {
+    pub(crate) fn add(&mut self, name: MessageName, outputs: &mut TurnOutputs) {
+        if self.contains(name.conversation, &name.from, name.id) {
             return;
         }
         stored::put(outputs, stored_name(&name), |writer| {
             writer.bytes(&name.id.to_bytes()).bytes(&name.conversation.0).name(name.from.as_bytes());
         });
-        self.deleted.insert(name);
-        if self.deleted.0.len() > JOURNAL_MESSAGES_MAX {
-            stored::delete(outputs, stored_name(&self.deleted.0.remove(0)));
+        self.insert(name);
+        if self.0.len() > JOURNAL_MESSAGES_MAX {
+            stored::delete(outputs, stored_name(&self.0.remove(0)));
         }
     }
 }

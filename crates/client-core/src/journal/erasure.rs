@@ -12,7 +12,7 @@ impl ClientCore {
         let author = deletion.author;
         if deletion.by == author {
             let name = MessageName { conversation, id: deletion.id, from: author.clone() };
-            self.journal.add_deleted(name, &mut self.outputs);
+            self.journal.deleted.add(name, &mut self.outputs);
         }
         if *author == self.config.user {
             self.forget_own(conversation, &|seq, id, body| deletion.covers(author, seq, id, body));

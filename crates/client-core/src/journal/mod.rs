@@ -49,7 +49,7 @@ pub(crate) struct Journal {
     messages: Messages,
     departures: Departures,
     lost: LostMessages,
-    deleted: Deleted,
+    pub(crate) deleted: Deleted,
     repairs: Repairs,
     signs: Signs,
     /// `true` if nothing is recorded: see [`ClientCore::without_journal`].

@@ -6,17 +6,8 @@
 use iris_types::{Attributes, BodyKind, RemovedMessage};
 
 use super::rows::{Message, Named};
-use super::table::Transaction;
+use super::table::{Erasures, Transaction};
 use crate::{ClientCore, Content, Draft, MessageName, NewMessage, Reference};
-
-/// What the jobs of the timeline have erased, until the rest of the client has acted on it.
-#[derive(Debug, Default)]
-pub(super) struct Erasures {
-    /// Deleted messages, each with its leftovers.
-    pub(super) deleted: Vec<(MessageName, Vec<RemovedMessage>)>,
-    /// Deleted and expired messages, and their edits.
-    pub(super) erased: Vec<MessageName>,
-}
 
 impl Transaction<'_> {
     /// Returns the leftovers of a deleted message, before its versions are erased. Each is returned only once, so that a
@@ -67,7 +58,7 @@ impl ClientCore {
                     _ = self.outbox.accept(NewMessage::new(chat.with.clone(), body), None, &mut self.outputs);
                 }
             }
-            self.journal.add_deleted(name, &mut self.outputs);
+            self.journal.deleted.add(name, &mut self.outputs);
         }
         for name in &erased {
             self.forget_erased(name);

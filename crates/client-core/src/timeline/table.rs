@@ -13,7 +13,6 @@ use super::api::TimelineNotice;
 use super::chat::Chat;
 use super::fields::{Field, decode, encode};
 use super::keys;
-use super::leftovers::Erasures;
 use super::rows::{Head, Message, Named, earlier};
 use super::unsent::Unsent;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
@@ -35,6 +34,15 @@ pub(super) struct Table {
     pub(super) may_have_holes: bool,
     pub(super) erasures: Erasures,
     reads: Reads,
+}
+
+/// What the jobs of the timeline have erased, until the rest of the client has acted on it.
+#[derive(Debug, Default)]
+pub(super) struct Erasures {
+    /// Deleted messages, each with its leftovers: see `leftovers.rs`.
+    pub(super) deleted: Vec<(MessageName, Vec<RemovedMessage>)>,
+    /// Deleted and expired messages, and their edits.
+    pub(super) erased: Vec<MessageName>,
 }
 
 /// The reads of the current job.
