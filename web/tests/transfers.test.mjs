@@ -108,7 +108,8 @@ test('an upload goes on after its client and the server were killed, and holds u
   assert.deepEqual([progress.length, progress.at(-1), await ann.files.uploads()], [3, BYTES.length, []]);
 });
 
-test('uploads that a restore has dropped are sent again from the local copy', LIMIT, async () => {
+// Three clients run, and the server is backed up and restored.
+test('uploads that a restore has dropped are sent again from the local copy', { timeout: 2 * LIMIT.timeout }, async () => {
   const gate = holding(1);
   let lists = 0;
   // The second list confirms the whole upload. Its answer comes only after the restore.

@@ -5,6 +5,7 @@ import type { JSX } from 'preact';
 import type { App } from '../model/app.js';
 import { explainCode } from '../model/errors.js';
 import { dayName, dayOf, fullTime, shortTime } from '../model/format.js';
+import { fileLabel } from '../model/gist.js';
 import { isLine, lineOf } from '../model/items.js';
 import type { Line } from '../model/lines.js';
 import { t } from '../model/words.js';
@@ -86,7 +87,8 @@ export const Row = memo(
 
 /** A message that was refused. It is in no timeline, and waits for the person's decision. */
 export function Refused({ app, outgoing, refusal }: { app: App; outgoing: Outgoing; refusal: Refusal }): JSX.Element {
-  const { number, text = '' } = outgoing;
+  const { number, file } = outgoing;
+  const text = [file && fileLabel(file), outgoing.text].filter(Boolean).join(' · ');
   return (
     <div class="message is-own is-waiting is-failed opens closes">
       <div class="bubble">
