@@ -2,13 +2,29 @@
 
 const READ_HISTORY = 0x06;
 const REFUSED = 0x83;
+const GAP = 0x87;
+const PAGE_END = 0x88;
+const BATCH = 0xa0;
 const DATA_CORRUPT = 502;
 const HEADER_BYTES = 3;
 
-/** Refuses a profile's requests for pages with the message `lost`, of a conversation with `count` messages. */
+/**
+ * Refuses a profile's requests for pages with the message `lost`, of a conversation with `count` messages. The inbox has that
+ * message too, so its first page is replaced by a gap.
+ */
 export function loseMessage(profile, { lost, count }) {
+  let isFirstPage = true;
   return profile.routeWebSocket(/\/ws$/, (page) => {
     const server = page.connectToServer();
+    server.onMessage((message) => {
+      for (const frame of framesOf(message)) {
+        if (isFirstPage && frame[0] === PAGE_END) {
+          page.send(gapBefore(frame));
+          isFirstPage = false;
+        }
+        if (!isFirstPage || frame[0] !== BATCH) page.send(frame);
+      }
+    });
     page.onMessage((message) => {
       for (const frame of framesOf(message)) {
         if (frame[0] === READ_HISTORY && includes(frame, lost, count)) page.send(refusal(frame));
@@ -32,6 +48,16 @@ function includes(frame, lost, count) {
   if (from === 2) return seq < lost && lost <= seq + limit;
   const end = from === 1 ? seq : count + 1;
   return end - limit <= lost && lost < end;
+}
+
+/** Returns a gap from the first offset to the last one of a page. The fields of PageEnd begin with `request` (4) and `last` (8). */
+function gapBefore(pageEnd) {
+  const gap = Buffer.alloc(HEADER_BYTES + 16);
+  gap[0] = GAP;
+  gap.writeUInt16BE(16, 1);
+  gap.writeBigUInt64BE(1n, HEADER_BYTES);
+  pageEnd.copy(gap, HEADER_BYTES + 8, HEADER_BYTES + 4, HEADER_BYTES + 12);
+  return gap;
 }
 
 function refusal(frame) {

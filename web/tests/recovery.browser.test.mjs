@@ -161,7 +161,8 @@ test('a leaked password ends the recovery key, and the new password has the next
   await readNote(await signIn(t, addressOf(page), 'emil', NEW_PASSWORD));
 });
 
-test('a person can do without the wrap of the password', LIMIT, async (t) => {
+// Four browsers derive a key from the password, twice as many as in the other tests.
+test('a person can do without the wrap of the password', { timeout: 2 * LIMIT.timeout }, async (t) => {
   const page = await join(t, 'finn', 'Finn');
   await writeNote(page, 'finn');
   await page.click('[aria-label="Settings"]');

@@ -60,10 +60,10 @@ test('a line stands for a message that the server has lost, and all others are s
   await loseMessage(own, { lost: 3, count: 5 });
   const alice = await browser.open(own, server, 'alice-lost');
   await openChat(alice, 'bob-lost');
-  await waitForText(alice, 'one');
+  for (const text of ['one', 'two', 'four', 'five']) await waitForText(alice, text);
+  await alice.waitForSelector('.change:has-text("Messages are missing here")');
   assert.deepEqual(await texts(alice), ['one', 'two', 'four', 'five']);
-  const next = await alice.$eval('.change:not([data-seq])', (line) => line.nextElementSibling.textContent);
-  assert.match(next, /^four/);
+  assert.match(await alice.textContent('.change:has-text("Messages are missing here") + .message'), /^four/);
   await alice.waitForSelector('.chat-row .badge', { state: 'detached' });
   assert.equal(await alice.locator('.toast').count(), 0, 'nothing is reported as an error');
   browser.assertNoErrors();
