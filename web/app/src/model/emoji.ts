@@ -68,7 +68,7 @@ function emojiOf([character, name, keywords, _version, ...tones]: Row): Emoji {
 function missingVersions(rows: readonly Row[]): Set<number> {
   const canvas = document.createElement('canvas').getContext('2d');
   if (!canvas) return new Set();
-  canvas.font = `24px ${getComputedStyle(document.body).fontFamily}`;
+  canvas.font = `24px ${getComputedStyle(document.body).getPropertyValue('--font-emoji')}`;
   const known = canvas.measureText('😀').width;
   const samples = new Map(rows.toReversed().map(([character, , , version]) => [version, character]));
   const missing = [...samples].filter(([, character]) => Math.abs(canvas.measureText(character).width - known) > known * WIDTH_TOLERANCE);
