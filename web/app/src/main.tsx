@@ -22,7 +22,7 @@ import { ScannedCode } from './ui/code.js';
 import { Conversation, NoConversation } from './ui/conversation.js';
 import { Dialogs } from './ui/dialogs.js';
 import { Logo } from './ui/icons.js';
-import { leaveKeysToInputMethods } from './ui/keys.js';
+import { leaveKeysToInputMethods, openSelectsByArrows } from './ui/keys.js';
 import { Panels } from './ui/panels.js';
 import { Reauthentication } from './ui/reauthentication.js';
 import { Blocked, Failed, OtherVersion, SignIn, SignedOut, Stopped, StorageNotice } from './ui/screens.js';
@@ -120,6 +120,7 @@ async function main(): Promise<void> {
   followTheme();
   followClock();
   leaveKeysToInputMethods();
+  openSelectsByArrows();
   takeOpened();
   const container = document.getElementById('app');
   if (container) render(<Root />, container);

@@ -1,4 +1,4 @@
-/** Keys that are not the page's. */
+/** Rules for keys that hold on the whole page. */
 
 /** What browsers report for a key that an input method takes; Safari also for the Enter that ends a composition. */
 const INPUT_METHOD_KEY = 229;
@@ -12,4 +12,17 @@ export function leaveKeysToInputMethods(): void {
     if (event.isComposing || event.keyCode === INPUT_METHOD_KEY) event.stopImmediatePropagation();
   };
   addEventListener('keydown', filter, { capture: true });
+}
+
+/**
+ * Lets an arrow key open a closed `<select>`, as on macOS. On Linux and Windows it would choose the next option at once, so each
+ * option on the way would take effect: a timer for everybody, a role, a language.
+ */
+export function openSelectsByArrows(): void {
+  addEventListener('keydown', (event) => {
+    const { target, key, altKey } = event;
+    if (!(target instanceof HTMLSelectElement) || !key.startsWith('Arrow') || altKey || !('showPicker' in target)) return;
+    event.preventDefault();
+    target.showPicker();
+  });
 }
