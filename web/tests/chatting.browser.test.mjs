@@ -6,6 +6,7 @@ import { PHONE } from './colleague.mjs';
 import { fill } from './fill.mjs';
 import { choose, chooseByKeys, longPress, menuEntry, message, pressOn, reach, reactByKeys, swipe, type } from './hands.mjs';
 import { FIELD, createGroup, openChat, say, texts, waitForText, waitForTicks } from './pages.mjs';
+import { join } from './people.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
 async function open(t, user, options) {
@@ -68,6 +69,23 @@ test('people reply, react, edit and delete, and a quote follows its message', LI
   await bob.getByLabel('Search chats').fill('tulip');
   await has(bob, '.hits-note', 'Nothing found');
   browser.assertNoErrors();
+});
+
+test('a mention has its display name in a quote, in the search and for a screen reader', LIMIT, async (t) => {
+  const [nora, otto] = [await join(t, 'nbe', 'Nora Berg'), await join(t, 'oli', 'Otto Lind')];
+  await nora.click('[aria-label="New chat"]');
+  await nora.getByLabel('Name of a person', { exact: true }).fill('Otto');
+  await nora.click('.pick:has-text("Otto Lind")');
+  await say(nora, '**Thanks** @oli for the cake');
+  await has(otto, '[aria-live="polite"]', 'Thanks @Otto Lind for the cake');
+  await otto.click('.chat-row:has-text("Thanks @Otto Lind")');
+  await choose(otto, 'cake', 'Reply');
+  await type(otto, 'With pleasure, @olivia and I baked it');
+  await has(nora, '.bubble .quote', 'Thanks @Otto Lind for the cake');
+  await nora.getByLabel('Search chats').fill('otto');
+  await has(nora, '.hit mark', 'Otto');
+  await has(nora, '.hits-note', '1 message found');
+  assert.equal(await nora.locator('.hit').count(), 1);
 });
 
 test('formatted, quoted, edited and found texts are never markup, and cause no request', LIMIT, async (t) => {
@@ -209,12 +227,16 @@ test('a message disappears from chat, list and search when its time is over, als
   await say(jana, 'This stays');
   await waitForTicks(jana, 'sent', 1);
   await jana.getByLabel('Info').click();
-  await jana.getByRole('combobox', { name: 'Disappearing messages' }).selectOption('1 hour');
+  // An arrow key opens the list, and sets none of the timers on its way.
+  const setting = jana.getByRole('combobox', { name: 'Disappearing messages' });
+  await setting.press('ArrowDown');
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp', 'Enter']) await jana.keyboard.press(key);
   await has(jana, '.timer-mark', '1 hour');
   await say(jana, 'This goes');
   await openChat(karl, 'jana');
   await has(karl, '.change', 'jana set disappearing messages to 1 hour');
   await has(karl, '.bubble:has(.bubble-timer)', 'This goes');
+  assert.equal(await karl.locator('.change[data-key]').count(), 1);
   assert.deepEqual(await faults(jana, 'timer'), []);
   await karl.clock.fastForward('01:05:00');
   await message(karl, 'This goes').waitFor({ state: 'detached' });
@@ -239,6 +261,8 @@ test('the search finds an old message and leads there, and stored chats are read
   await page.keyboard.type('message 30');
   await has(page, '.find-count', '1 of 11');
   await has(page, '.is-found', 'message 309');
+  await page.waitForFunction(() => [...(CSS.highlights.get('match') ?? [])].join() === 'message 30');
+  await has(page, '.bar-status', 'Waiting for a connection');
   await page.keyboard.press('Shift+Enter');
   await has(page, '.is-found .bubble-text', /^message 30$/);
   await page.getByLabel('End search').click();

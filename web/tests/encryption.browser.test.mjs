@@ -267,6 +267,9 @@ test('a member whom nobody has let in raises an alarm and is admitted, and a los
   await olga.reload();
   await olga.waitForSelector('.bubble:has-text("from the thief") .bubble-doubt');
   await olga.waitForSelector('.is-alarm');
+  await olga.locator('article', { hasText: 'from the thief' }).press('r');
+  await say(olga, 'not mine');
+  await olga.waitForSelector('.bubble .quote:has-text("Sender not verified: from the thief")');
 });
 
 test('a new browser reads a message whose author has gone, and that no device of its user has received', LIMIT, async (t) => {

@@ -51,6 +51,7 @@ chat-members =
        *[other] { $count } Mitglieder
     }
 chat-online = online
+chat-no-connection = Warten auf Verbindung …
 chat-suspended = Konto gesperrt
 chat-typing = schreibt …
 chat-typing-names =

@@ -51,6 +51,7 @@ chat-members =
        *[other] { $count } members
     }
 chat-online = online
+chat-no-connection = Waiting for a connection…
 chat-suspended = account suspended
 chat-typing = typing…
 chat-typing-names =

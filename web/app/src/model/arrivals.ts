@@ -8,6 +8,7 @@ import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
 import { authorOf, previewOf } from './entry.js';
 import { harmless } from './hidden.js';
+import { lineOf } from './items.js';
 import { isHeard } from './notices.js';
 import { hasReceived, notifyOf, type News } from './notify.js';
 import { announce } from './voice.js';
@@ -21,6 +22,8 @@ const HEARD_MAX = 20;
 export class Arrivals {
   readonly #app: App;
   readonly #incoming: Entry[] = [];
+  /** The end of the last announcement. The next one waits for it, so that messages are read out in their order. */
+  #announced = Promise.resolve();
   #showing: ReturnType<typeof setTimeout> | undefined;
 
   constructor(app: App) {
@@ -83,12 +86,19 @@ export class Arrivals {
   /** Screen readers are told of each message, the system of each chat that nobody looks at. */
   #tell(news: readonly News[]): void {
     const app = this.#app;
-    if (news.length <= HEARD_MAX) news.forEach(({ title, text }) => announce(`${title}: ${text}`));
-    else announce(t('chat-new-messages', { count: news.length }));
+    const sentences = news.length <= HEARD_MAX ? news.map((one) => sentenceOf(app, one)) : [t('chat-new-messages', { count: news.length })];
+    for (const sentence of sentences) this.#announced = this.#announced.then(async () => announce(await sentence));
     if (news.length > 0) hasReceived.value = true;
     const latest = new Map(news.map((one) => [one.chat, one]));
     for (const one of latest.values()) notifyOf(app, one);
   }
+}
+
+/** Returns the sentence that a screen reader reads for a message. Its entry has the text as it was typed, its item as it is shown. */
+async function sentenceOf(app: App, { chat, entry, title, text }: News): Promise<string> {
+  const page = await app.iris.items(chat.with, { around: { seq: entry.seq }, limit: 1 }).catch(() => undefined);
+  const item = page?.items.find(({ seq }) => seq === entry.seq);
+  return `${title}: ${item ? lineOf(item, app.user) : text}`;
 }
 
 /** What fails with one message, or with something extra, must not keep the others from being shown. */

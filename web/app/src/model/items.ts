@@ -1,6 +1,6 @@
 /** The items of a timeline in words. */
 
-import type { Item, MessageItem } from '@iris/sdk';
+import type { Item, MessageItem, Quote } from '@iris/sdk';
 import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
@@ -33,7 +33,7 @@ export function isLine({ type }: Item): boolean {
 export function lineOf(item: Item, me: string): string {
   switch (item.type) {
     case 'message':
-      return item.doubtful ? t('message-unverified', { text: gistOf(item) }) : gistOf(item);
+      return markedGistOf(item);
     case 'deleted':
       if (item.by === me) return t('message-deleted-by-you');
       return item.by === item.from ? t('message-deleted') : t('message-deleted-by', { name: displayName(item.by) });
@@ -55,6 +55,16 @@ export function lineOf(item: Item, me: string): string {
 /** Returns the text of a message behind the label of its file. */
 export function gistOf(item: MessageItem): string {
   return gistWith(item, displayName);
+}
+
+/** Returns the words of a quote, or the reason why it has none. */
+export function quoteText(quote: Quote): string {
+  return quote.state === 'shown' ? markedGistOf(quote) : t(`quote-${quote.state}`);
+}
+
+function markedGistOf(message: MessageItem | Quote): string {
+  const text = gistWith(message, displayName);
+  return message.doubtful ? t('message-unverified', { text }) : text;
 }
 
 /** Returns a timer in the largest unit that divides it. */

@@ -1,13 +1,15 @@
 /** Completion of mentions: the name that is being typed, and the members whom it may mean. */
 
 import type { Iris } from '@iris/sdk';
-import { displayName } from './directory.js';
+import { displayName, learnedNames } from './directory.js';
 import { searchable } from './names.js';
 
 /** The most members that are offered at once, and the most that are read of a group. */
 const OFFERED_MAX = 8;
 const MEMBERS_MAX = 1_000;
 const ROSTER_PAGE = 100;
+/** The most users whose mentions one search looks for. Each of them takes a pass through the history. */
+const SOUGHT_MAX = 4;
 
 /** An @ that begins a word, and what follows up to the end. */
 const BEGUN = /(?<![\p{L}\p{N}._@+-])@([\p{L}\p{M}\p{N}._@+-]{0,64})$/u;
@@ -31,6 +33,14 @@ export function completions(users: readonly string[], typed: string): string[] {
   const wanted = searchable(typed);
   const matches = (user: string): boolean => [user, ...displayName(user).split(/[\s-]+/)].some((word) => searchable(word).startsWith(wanted));
   return users.filter(matches).slice(0, OFFERED_MAX);
+}
+
+/** Returns the users whose display name has the typed text as whole words, although their user name lacks it. */
+export function usersCalled(typed: string): string[] {
+  const wanted = searchable(typed).replace(/^@/, '');
+  const wordsOf = (text: string): string => ` ${searchable(text).replace(/[\s-]+/g, ' ')} `;
+  const called = [...learnedNames.peek()].filter(([user, name]) => wordsOf(name).includes(wordsOf(wanted)) && !searchable(`@${user}`).includes(searchable(typed)));
+  return called.slice(0, SOUGHT_MAX).map(([user]) => user);
 }
 
 /** Returns the members of a group, without those who are only invited. */

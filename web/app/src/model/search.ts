@@ -2,6 +2,7 @@
 
 import type { Hit, Iris, With } from '@iris/sdk';
 import { signal } from '@preact/signals';
+import { usersCalled } from './mentions.js';
 
 /** The most hits of one search. */
 export const HITS_MAX = 200;
@@ -18,9 +19,11 @@ export interface Results {
   since: number | null;
 }
 
+type Batch = Omit<Results, 'isRunning'>;
+
 export class Search {
   readonly results = signal<Results>({ hits: [], isRunning: true, since: null });
-  readonly #batches: () => AsyncIterable<{ hits: Hit[]; since: number | null }>;
+  readonly #batches: () => AsyncIterable<Batch>;
   readonly #failed: (error: unknown) => void;
   readonly #stops: (() => void)[];
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -28,7 +31,7 @@ export class Search {
   #isClosed = false;
 
   constructor(iris: Iris, text: string, place: With | undefined, failed: (error: unknown) => void) {
-    this.#batches = () => iris.search(text, { limit: HITS_MAX, ...(place && { place }) });
+    this.#batches = () => batchesOf(iris, text, place);
     this.#failed = failed;
     this.#stops = [
       iris.onNotice('fetching', () => this.results.value.hits.length < HITS_MAX && this.#repeat()),
@@ -52,8 +55,7 @@ export class Search {
     const { key } = hit.item;
     const { items } = await iris.items('with' in hit ? { with: hit.with } : { group: hit.group }, { around: key, limit: 1 });
     const item = items.find((one) => one.key === key && one.type === 'message');
-    const isHit = (one: Hit): boolean => one.item.conversation === hit.item.conversation && one.item.key === key;
-    const hits = this.results.value.hits.flatMap((one) => (isHit(one) ? (item ? { ...one, item } : []) : one));
+    const hits = this.results.value.hits.flatMap((one) => (isSame(one, hit) ? (item ? { ...one, item } : []) : one));
     this.results.value = { ...this.results.value, hits };
     // A run that is under way may have passed the item before it changed.
     if (this.#timer !== undefined) this.#isOutdated = true;
@@ -72,7 +74,7 @@ export class Search {
     try {
       for await (const { hits, since } of this.#batches()) {
         if (this.#isClosed) return;
-        results = { hits: [...results.hits, ...hits], isRunning, since };
+        results = { hits: merged(results.hits, hits), isRunning, since };
         if (isRunning) this.results.value = results;
       }
     } catch (error) {
@@ -82,4 +84,25 @@ export class Search {
     this.#timer = undefined;
     if (this.#isOutdated && !this.#isClosed) this.#repeat();
   }
+}
+
+/** Yields the hits of a text, and then the mentions that are shown with it as their name. A stored mention has only the user name. */
+async function* batchesOf(iris: Iris, text: string, place: With | undefined): AsyncGenerator<Batch, void> {
+  const options = { limit: HITS_MAX, ...(place && { place }) };
+  yield* iris.search(text, options);
+  for (const user of usersCalled(text)) {
+    for await (const { hits, since } of iris.search(`@${user}`, options)) {
+      yield { hits: hits.filter(({ item }) => item.type === 'message' && item.mentions.includes(user)), since };
+    }
+  }
+}
+
+/** Returns the newest of both lists, each hit once. */
+function merged(hits: readonly Hit[], more: readonly Hit[]): Hit[] {
+  const added = more.filter((hit) => !hits.some((one) => isSame(one, hit)));
+  return [...hits, ...added].sort((one, other) => other.item.sent_at - one.item.sent_at).slice(0, HITS_MAX);
+}
+
+function isSame({ item: one }: Hit, { item: other }: Hit): boolean {
+  return one.conversation === other.conversation && one.key === other.key;
 }

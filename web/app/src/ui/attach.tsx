@@ -4,6 +4,7 @@ import type { Transfer } from '@iris/sdk';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
+import { hasPointer } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
 import { explainCode } from '../model/errors.js';
 import { FILE_BYTES_MAX, type Offered, offer, offerFiles, sendOffered, sizeText, uploads, withdraw } from '../model/files.js';
@@ -23,6 +24,8 @@ interface Props {
 export function AttachButton({ chat }: Props): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   const picked = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
+    // The dialog gives the focus back to the element that had it, and people go on typing.
+    if (hasPointer()) currentTarget.form?.querySelector('textarea')?.focus();
     void offerFiles(chat, [...(currentTarget.files ?? [])]);
     // Otherwise the same file could not be picked again.
     currentTarget.value = '';

@@ -14,7 +14,7 @@ import { Picture } from './picture.js';
 import { VoicePlayer } from './voice-note.js';
 
 export function Attachment({ app, chat, item }: { app: App; chat: Chat; item: MessageItem }): JSX.Element | null {
-  // What cannot be shown or played can still be saved.
+  // The reason why a picture or voice note cannot be shown. It then becomes a file card, so that it can still be saved.
   const [problem, setProblem] = useState('');
   const { file } = item;
   if (!file) return null;

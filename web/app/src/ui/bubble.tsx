@@ -7,9 +7,8 @@ import { canAnswer, canEdit, toggleReaction } from '../model/actions.js';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { fileLabel } from '../model/gist.js';
 import { colourOf, fullTime, timeOfDay } from '../model/format.js';
-import { lineOf, tickOf } from '../model/items.js';
+import { lineOf, quoteText, tickOf } from '../model/items.js';
 import { locale, t } from '../model/words.js';
 import { Attachment } from './attachment.js';
 import { useGestures } from './gestures.js';
@@ -155,9 +154,8 @@ function Action({ icon, label, act }: { icon: string; label: string; act: (butto
 
 /** The message that a reply answers. A click leads there. */
 function Quote({ quote, chat, me, tabIndex }: { quote: QuoteOf; chat: Chat; me: string; tabIndex: number }): JSX.Element {
-  const { from, id, key, state, file, text, edited } = quote;
+  const { from, id, key, state, edited } = quote;
   const item = key ?? (id === undefined ? undefined : { from, id });
-  const words = state === 'shown' ? [file && fileLabel(file), text].filter(Boolean).join(' · ') : t(`quote-${state}`);
   const jump = ({ detail }: MouseEvent): void => {
     // A click that the keyboard has made counts no presses.
     if (item !== undefined) chat.timeline.go({ to: 'item', item, takesFocus: detail === 0 });
@@ -169,7 +167,7 @@ function Quote({ quote, chat, me, tabIndex }: { quote: QuoteOf; chat: Chat; me: 
         {edited && <small> · {t('message-edited')}</small>}
       </span>
       <span class="quote-text" dir="auto">
-        {words}
+        {quoteText(quote)}
       </span>
     </button>
   );

@@ -33,7 +33,7 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
           <span class="bar-text">
             <h2>{chat.name.value}</h2>
             <span class="bar-facts">
-              <Presence chat={chat} />
+              <Presence app={app} chat={chat} />
               <TimerMark chat={chat} />
             </span>
           </span>
@@ -110,7 +110,10 @@ function Foot({ app, chat }: { app: App; chat: Chat }) {
   );
 }
 
-function Presence({ chat }: { chat: Chat }) {
+function Presence({ app, chat }: { app: App; chat: Chat }) {
+  const { status, reason } = app.state.value;
+  // A phone hides the list and its banner. Without a reason, this is the first attempt to connect.
+  if (status === 'connecting' && reason) return <span class="bar-status">{t('chat-no-connection')}</span>;
   if (chat.typing.value.size > 0) {
     const names = [...chat.typing.value].map(displayName);
     return <span class="bar-status is-typing">{chat.isGroup ? t('chat-typing-names', { names: names.join(', '), count: names.length }) : t('chat-typing')}</span>;

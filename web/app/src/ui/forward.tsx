@@ -6,7 +6,7 @@ import { useState } from 'preact/hooks';
 import { forward } from '../model/actions.js';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { gistOf } from '../model/items.js';
+import { lineOf } from '../model/items.js';
 import { listed } from '../model/list.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
@@ -31,7 +31,7 @@ export function Forward({ app, from, item, close }: { app: App; from: Chat; item
   return (
     <FormDialog title={t('forward-title')} close={close}>
       <p class="dialog-subject" dir="auto">
-        {gistOf(item)}
+        {lineOf(item, app.user)}
       </p>
       <input
         class="field"

@@ -9,6 +9,7 @@ import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { QUICK_REACTIONS } from '../model/emoji.js';
 import { saveFile } from '../model/files.js';
+import { lineOf } from '../model/items.js';
 import { announce } from '../model/voice.js';
 import { t } from '../model/words.js';
 import { EmojiPicker } from './emoji-picker.js';
@@ -71,6 +72,10 @@ export function Menu({ app, chat, item, request, close }: Props): JSX.Element {
   const own = ownReactions(item, app.user);
   return (
     <Popup dialog={dialog} at={request} view={view} close={close}>
+      {/* Shown only on a phone, where the sheet may cover the message. */}
+      <p class="dialog-subject" dir="auto">
+        {lineOf(item, app.user)}
+      </p>
       {view === 'emoji' ? (
         <EmojiPicker app={app} pick={react} />
       ) : (

@@ -7,7 +7,7 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
 import { explain } from '../model/errors.js';
-import { gistOf } from '../model/items.js';
+import { lineOf } from '../model/items.js';
 import { t } from '../model/words.js';
 import { FormDialog } from './forms.js';
 import { Avatar } from './parts.js';
@@ -27,7 +27,7 @@ export function MessageInfo({ app, chat, item, close }: Props & { close: () => v
   return (
     <FormDialog title={t('info-title')} close={close}>
       <p class="dialog-subject" dir="auto">
-        {gistOf(item)}
+        {lineOf(item, app.user)}
       </p>
       <People title={t('menu-reactions')} users={reacted} note={emojiOf} />
       {chat.isGroup && item.from === app.user && item.seq !== undefined && <Readers app={app} chat={chat} seq={item.seq} />}

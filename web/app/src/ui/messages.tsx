@@ -57,7 +57,7 @@ export function Lines({ app, lines = [] }: { app: App; lines: readonly Line[] | 
 }
 
 export const Row = memo(
-  function Row({ day, unread, ...props }: BubbleProps & Place): JSX.Element {
+  function Row({ day, unread, lines, ...props }: BubbleProps & Place & { lines: readonly Line[] | undefined }): JSX.Element {
     const { app, item } = props;
     return (
       <>
@@ -66,6 +66,7 @@ export const Row = memo(
             <span>{dayName(item.sent_at)}</span>
           </div>
         )}
+        <Lines app={app} lines={lines} />
         {unread && (
           <div class="unread-line" role="separator">
             <span>{t('chat-unread-line')}</span>
@@ -82,7 +83,7 @@ export const Row = memo(
       </>
     );
   },
-  ['item', 'opens', 'closes', 'day', 'unread', 'isFound', 'hasMenu', 'isTabStop'],
+  ['item', 'opens', 'closes', 'day', 'unread', 'lines', 'isFound', 'hasMenu', 'isTabStop'],
 );
 
 /** A message that was refused. It is in no timeline, and waits for the person's decision. */

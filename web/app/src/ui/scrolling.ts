@@ -10,8 +10,9 @@ import type { Move } from '../model/timeline.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
 
-/** Pixels from an end at which the window moves, and at which one counts as being there. */
+/** Distance in pixels from the first or last item below which more items are loaded. */
 const NEAR = 900;
+/** Distance in pixels from the end below which the chat follows new messages. */
 const AT_END = 40;
 
 /** A row on the screen, and its distance from the top of the timeline. */
@@ -39,12 +40,12 @@ export function useScrolling(app: App, chat: Chat, firstUnread: Item | undefined
   const { has_older, has_newer, fetching, loading } = timeline.state.value;
   const move = timeline.move.value;
   const canFetch = fetching && app.state.value.status !== 'connecting';
-  // Whoever looks again, or sees the messages again behind a panel, has read them.
+  // Messages count as read only while the window has the focus and nothing covers them.
   const isSeen = isLookedAt.value && !isCovered(app);
 
-  // What is drawn next may lie above what one reads: remember where that is now, before anything changes.
+  // This render may add or remove rows above the visible ones. `keepPlace` needs their positions from before the page changes.
   const anchors = scroller.current ? anchorsOf(scroller.current) : [];
-  // The scroll event comes a frame late, so `isAtEnd` can be outdated. A drawing in between must not undo the scrolling.
+  // The scroll event comes a frame late, so `isAtEnd` can be outdated. A render in that frame must not jump back to the end.
   const hasLeftEnd = scroller.current !== null && scroller.current.scrollTop < lastTop.current && distanceToEnd(scroller.current) >= AT_END;
 
   /** Scrolls to the destination of a move. Returns `false` while its message is being fetched. */
@@ -65,7 +66,7 @@ export function useScrolling(app: App, chat: Chat, firstUnread: Item | undefined
     return true;
   };
 
-  /** Says what was read, and moves the window when an end is near. */
+  /** Marks the visible items as read, and loads more items when the first or last one is near. */
   const looked = (): void => {
     const box = scroller.current;
     if (!box || loading || timeline.move.peek()) return;
@@ -78,7 +79,7 @@ export function useScrolling(app: App, chat: Chat, firstUnread: Item | undefined
     else if (isNearEdge || timeline.followsEnd) timeline.holdAt(middleKey(box));
   };
 
-  // After each drawing: go where it was wished, stay at the end, or keep what was on the screen where it was.
+  // After each render: carry out a requested jump, stay at the end, or keep the visible rows in their places.
   useLayoutEffect(() => {
     const box = scroller.current;
     if (!box || loading) return;

@@ -13,6 +13,7 @@ import { lineOf } from '../model/items.js';
 import { HITS_MAX, type Results, Search } from '../model/search.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
+import { useHighlight } from './highlight.js';
 import { Icon } from './icons.js';
 import { Avatar, IconButton } from './parts.js';
 
@@ -48,6 +49,8 @@ export function ChatSearch({ app, chat, close }: { app: App; chat: Chat; close: 
   useEffect(() => {
     if (key !== undefined) chat.timeline.go({ to: 'item', item: key, takesFocus: false });
   }, [chat, key]);
+  // The timeline frames the hit once its move has ended.
+  useHighlight(chat.timeline.move.value ? '' : typed.trim());
   const step = (by: number): void => setChosen(hits.at((at + by) % hits.length)?.item.key);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') step(event.shiftKey ? -1 : 1);

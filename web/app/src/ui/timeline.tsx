@@ -41,20 +41,20 @@ export function Timeline({ app, chat }: Props): JSX.Element {
   const isOnItsWay = timeline.move.value?.to === 'unread' && !firstUnread && fetching && app.state.value.status !== 'connecting';
   const lines = linesOf(chat, app.keys.warnings.value, app.user);
   const tabStop = items.find(({ key }) => key === focused) ?? items.findLast((item) => !isLine(item));
-  const rows = items.flatMap((item, at) => [
-    lines.has(at) && <Lines key={`before ${item.key}`} app={app} lines={lines.get(at)} />,
+  const rows = items.map((item, at) => (
     <Row
       key={item.key}
       app={app}
       chat={chat}
       item={item}
       {...placeOf(items, at, firstUnread)}
+      lines={lines.get(at)}
       isFound={item.key === found}
       hasMenu={item.key === menu?.key}
       isTabStop={item === tabStop}
       openMenu={setMenu}
-    />,
-  ]);
+    />
+  ));
   const subject = menu && timeline.find(menu.key);
 
   return (
@@ -74,7 +74,7 @@ export function Timeline({ app, chat }: Props): JSX.Element {
       >
         <div class="timeline-column">
           {isOnItsWay ? <Skeletons /> : <Top app={app} chat={chat} />}
-          {!isOnItsWay && rows.filter(Boolean)}
+          {!isOnItsWay && rows}
           {!has_newer && !loading && <Lines app={app} lines={lines.get(items.length)} />}
           {!has_newer && !loading && <Bottom app={app} chat={chat} />}
         </div>
