@@ -219,7 +219,7 @@ impl ClientCore {
 
 /// Returns `true` if decrypted messages may have become doubtful by the event of this step, or may have ceased to be.
 fn changes_doubt(step: &AfterStored, accepting: Option<QueryNumber>) -> bool {
-    let AfterStored::Event(event) = step else { return false };
+    let AfterStored::Event(event) = step else { return false }; // Only events tell of doubt.
     match event {
         ClientEvent::Encryption(
             EncryptionEvent::ContactDevicesChanged { removed, .. }
