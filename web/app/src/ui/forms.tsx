@@ -66,7 +66,8 @@ export function Problem({ text }: { text: string }) {
 /** A dialog that gives the focus back also when its work closes it. If the element is gone, the page's heading gets it. */
 export function FormDialog(props: { title: string; close: () => void; isKept?: boolean; children: ComponentChildren }) {
   const [before] = useState(document.activeElement);
-  useEffect(() => () => queueMicrotask(() => focus(before)), []);
+  // This runs a frame after the dialog has closed, when a quick key may have moved the focus on.
+  useEffect(() => () => queueMicrotask(() => document.activeElement === document.body && focus(before)), []);
   return <Dialog {...props} />;
 }
 
