@@ -1,7 +1,10 @@
 // The first days of three people in Debian's Firefox, driven by WebDriver BiDi. Nobody meets a question about keys.
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import puppeteer from 'puppeteer-core';
+import { drawPicture } from './pictures.mjs';
 import { Server } from './server.mjs';
 
 const FIREFOX = process.env.FIREFOX ?? '/usr/bin/firefox-esr';
@@ -12,7 +15,9 @@ const TROUBLE = '.approval, .notice, .is-alarm, .bubble-doubt, .is-wait, .failur
 
 function startFirefox() {
   // Firefox asks no service of its makers.
-  const extraPrefsFirefox = { 'network.dns.forceResolve': '127.0.0.1', 'network.proxy.type': 0 };
+  const network = { 'network.dns.forceResolve': '127.0.0.1', 'network.proxy.type': 0 };
+  const microphone = { 'media.navigator.streams.fake': true, 'media.navigator.permission.disabled': true };
+  const extraPrefsFirefox = { ...network, ...microphone };
   return puppeteer.launch({ browser: 'firefox', executablePath: FIREFOX, extraPrefsFirefox });
 }
 
@@ -29,7 +34,9 @@ class Device {
   }
 
   /** Returns the first element of `selector` that contains `text`, as soon as there is one. */
-  find(selector, text = '') {
+  async find(selector, text = '') {
+    // Firefox draws a tab in the background ever more rarely, and a click waits for a drawing.
+    await this.page.bringToFront();
     const search = (wanted, part) => [...document.querySelectorAll(wanted)].find((one) => one.textContent.includes(part));
     return this.page.waitForFunction(search, { polling: 100 }, selector, text).catch(async (cause) => {
       throw new Error(`no ${selector} with "${text}" in: ${await this.page.$eval('body', (body) => body.innerText)}`, { cause });
@@ -126,6 +133,20 @@ async function usesRichMessages(device, other) {
   await other.find('.is-found', 'Welcome, everybody');
 }
 
+/** The first device sends a picture and a voice note, which the browser itself has to encode, and the second one decodes the picture. */
+async function sendsFiles(device, other, directory) {
+  const path = join(directory, 'plan.png');
+  writeFileSync(path, await drawPicture(device.page, 300, 120, 'image/png'));
+  await (await device.find('.composer input[type=file]')).uploadFile(path);
+  await device.type('[aria-label=Caption]', 'The plan\n');
+  const picture = await other.find('.picture:not(.is-preview) img');
+  assert.equal(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth)), 300);
+  await device.press('[aria-label="Record a voice message"]');
+  await device.page.waitForFunction(() => /[1-9]/.test(document.querySelector('[role=timer]')?.textContent), { polling: 100 });
+  await device.page.keyboard.press('Enter');
+  await other.find('.voice-note');
+}
+
 test('in Firefox, invited people read what was written before they came, also after losing their storage', { timeout: 300_000 }, async (t) => {
   const server = await Server.start();
   t.after(() => server.stop());
@@ -156,6 +177,8 @@ test('in Firefox, invited people read what was written before they came, also af
 
   const annaAgain = await (await open(new URL(links.anna).origin)).signIn('anna');
   await annaAgain.reads('Office', [...history, 'Me, too']);
-  await usesRichMessages(annaAgain, await (await open(new URL(links.anna).origin)).signIn('dora'));
+  const doraAgain = await (await open(new URL(links.anna).origin)).signIn('dora');
+  await usesRichMessages(annaAgain, doraAgain);
+  await sendsFiles(annaAgain, doraAgain, server.directory);
   assert.deepEqual(errors, []);
 });
