@@ -7,7 +7,7 @@ const PLACES = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/goog
 const SHELL = '/usr/bin/chromium-headless-shell';
 
 /** Starts Chromium. With `directory` it is the whole browser with one lasting profile there, and no private window. */
-export function launch(directory) {
+export function launch(directory, flags = []) {
   const places = [process.env.CHROMIUM, directory === undefined && SHELL, ...PLACES];
   const executablePath = places.find((place) => place && existsSync(place));
   if (!executablePath) throw new Error('Chromium is missing: sudo apt-get install --yes chromium');
@@ -17,6 +17,7 @@ export function launch(directory) {
     args: [
       '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
       '--disable-component-update', '--disable-sync', '--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream',
+      ...flags,
     ],
   };
   return directory === undefined ? chromium.launch(options) : chromium.launchPersistentContext(directory, options);

@@ -51,13 +51,28 @@ function watchPasskeys() {
   };
 }
 
+/** Stands in for the system's notifications, which the headless shell lacks, and for a browser without Web Push. Runs in the page. */
+function recordNotifications() {
+  if (!globalThis.ServiceWorkerRegistration) return;
+  globalThis.notifications = [];
+  Object.defineProperty(Notification, 'permission', { value: 'granted' });
+  ServiceWorkerRegistration.prototype.showNotification = async (title, { body }) => void globalThis.notifications.push(`${title}: ${body}`);
+  PushManager.prototype.getSubscription = async () => null;
+  PushManager.prototype.subscribe = () => Promise.reject(new Error('no push service'));
+}
+
 /** Returns all that a page shows about messages and their encryption. Runs in the page. */
 function readScreen() {
   const all = (selector, read = (element) => element.textContent.trim()) => [...document.querySelectorAll(selector)].map(read);
   const textOf = (bubble) => bubble.querySelector('.bubble-text').textContent;
   const partsOf = (message) => {
-    const parts = [...message.querySelectorAll('.quote-text, .reaction, .bubble-edited, .file-card strong, .picture:has(img)')];
-    return parts.map((part) => `${textOf(message)} has ${part.matches('.picture') ? 'a picture' : part.textContent}`);
+    const within = (selector, read) => [...message.querySelectorAll(selector)].map((part) => `${textOf(message)} has ${read(part)}`);
+    return [
+      ...within('.quote-text, .mention, .reaction, .bubble-edited, .file-card strong', (part) => part.textContent),
+      ...within('.bubble-text :is(strong, code, pre)', (part) => part.localName),
+      ...within('.picture:has(img)', () => 'a picture'),
+      ...within('.bubble-timer', () => 'a timer'),
+    ];
   };
   return {
     isEncrypted: document.querySelector('.lock[aria-label="Encrypted end to end"]') !== null,
@@ -75,14 +90,17 @@ function readScreen() {
 export class Device {
   /** The open page. */
   page;
+  /** Seconds by which the clock of the open page is ahead. */
+  aheadS = 0;
   #world;
   #profile;
-  /** Seconds by which the clock of the open page is ahead. */
-  #aheadS = 0;
+  /** The lines of the open page's console. */
+  #logged = [];
 
   /**
    * `world` has the `organisation`, the `browser`, the `leaks`, and lists for the `errors` of pages and the `trouble` that they show.
    * A person without a `password` has a passkey. The pages of one who `needsAccess` can be checked with axe.
+   * Those of one who `isNotified` record their notifications.
    */
   static async create(world, person, label, kind) {
     const device = new Device();
@@ -95,6 +113,7 @@ export class Device {
     await device.#profile.addInitScript(watchScreen, TROUBLE);
     await device.#profile.addInitScript(watchPasskeys);
     if (person.needsAccess) await device.#profile.addInitScript(AXE);
+    if (person.isNotified) await device.#profile.addInitScript(recordNotifications);
     return device;
   }
 
@@ -102,13 +121,14 @@ export class Device {
   async use(work, address = this.#world.organisation.origin) {
     const { aheadS } = this.#world.organisation;
     if (!this.page || this.page.isClosed()) await this.#openPage();
-    if (aheadS !== this.#aheadS) await this.page.addInitScript(moveClock, (aheadS - this.#aheadS) * 1_000);
-    this.#aheadS = aheadS;
+    if (aheadS !== this.aheadS) await this.page.addInitScript(moveClock, (aheadS - this.aheadS) * 1_000);
+    this.aheadS = aheadS;
     try {
       await this.page.goto(address);
       return await work(this);
     } catch (error) {
-      throw new Error(`${this.name}: ${error.message}\nThe screen says:\n${(await this.page.innerText('body')).replace(/\n+/g, ' | ')}`, { cause: error });
+      const screen = (await this.page.innerText('body')).replace(/\n+/g, ' | ');
+      throw new Error(`${this.name}: ${error.message}\nThe screen says:\n${screen}\nThe console says:\n${this.#logged.join('\n')}`, { cause: error });
     } finally {
       // A virtual passkey ends with its tab.
       await (this.person.password ? this.page.close() : this.page.goto('about:blank'));
@@ -117,8 +137,10 @@ export class Device {
 
   async #openPage() {
     this.page = await this.#profile.newPage();
-    this.#aheadS = 0;
+    this.aheadS = 0;
+    this.#logged = [];
     this.#world.leaks.tap(this.page);
+    this.page.on('console', (line) => this.#logged.push(line.text()));
     this.page.on('pageerror', (error) => this.#world.errors.push(`${this.name}: ${error.message}`));
     if (!this.person.password) await addAuthenticator(this.page);
   }
@@ -203,11 +225,26 @@ export class Device {
     await this.page.locator('.chat-row.is-open .chat-row-preview:has(.ticks-sent, .ticks-delivered, .ticks-read)', { hasText: text }).waitFor({ state: 'attached' });
   }
 
+  /** Types a caption in the dialog that offers a file, and waits until it is sent. Returns the caption. */
+  async sendOffered(caption) {
+    await this.page.waitForSelector('[aria-label=Caption]:focus');
+    await this.page.keyboard.insertText(caption);
+    await this.page.keyboard.press('Enter');
+    await this.page.locator('.message:not(.is-waiting)', { hasText: caption }).waitFor();
+    return caption;
+  }
+
   /** Saves a picture of the page, if IRIS_SCREENSHOTS names a directory. */
   async picture(name) {
     const directory = process.env.IRIS_SCREENSHOTS;
-    const day = this.#aheadS / 86_400 + 1;
+    const day = this.aheadS / 86_400 + 1;
     if (directory) await this.page.screenshot({ path: `${directory}/${day} ${this.name}, ${name}.png`, animations: 'disabled' });
+  }
+
+  /** Waits for a notification, and returns all that the open page has shown. */
+  async notifications() {
+    await this.page.waitForFunction(() => globalThis.notifications.length > 0);
+    return this.page.evaluate(() => globalThis.notifications);
   }
 
   screen() {

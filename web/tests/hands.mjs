@@ -50,6 +50,31 @@ export async function reach(page, element, key = 'Tab') {
   }
 }
 
+/** Goes to an element by `way`, a key, and presses a key there. */
+export async function pressAt(page, element, key = 'Enter', way = 'Tab') {
+  await reach(page, element, way);
+  await page.keyboard.press(key);
+}
+
+/** Goes from the field to the button that attaches, and picks a file. */
+export async function pickByKeys(page, file) {
+  const choosing = page.waitForEvent('filechooser');
+  await pressAt(page, page.getByLabel('Attach a picture or file'), 'Enter', 'Shift+Tab');
+  await (await choosing).setFiles(file);
+  await page.waitForSelector('.offered');
+}
+
+/** Gives the field a file by the event `paste` or `drop`. */
+export function giveFile(page, event, { name, mimeType, buffer }) {
+  const give = (target, [event, name, type, bytes]) => {
+    const data = new DataTransfer();
+    data.items.add(new File([new Uint8Array(bytes)], name, { type }));
+    const options = { bubbles: true, cancelable: true };
+    target.dispatchEvent(event === 'paste' ? new ClipboardEvent(event, { ...options, clipboardData: data }) : new DragEvent(event, { ...options, dataTransfer: data }));
+  };
+  return page.locator(FIELD).evaluate(give, [event, name, mimeType, [...buffer]]);
+}
+
 /** Goes from the field to a message by the arrow keys, and presses a key there. */
 export async function pressOn(page, text, key) {
   await message(page, text).waitFor();

@@ -43,10 +43,10 @@ export class Organisation {
     return /https:\/\/\S+/.exec(await this.command('admin', ...words))[0];
   }
 
-  /** Lets a night pass. Pages that are open keep their clocks, so close them first. */
-  async nextDay() {
+  /** Lets nights pass. Pages that are open keep their clocks, so close them first. */
+  async nextDay(nights = 1) {
     await this.#end();
-    this.aheadS += DAY_S;
+    this.aheadS += nights * DAY_S;
     await this.#serve();
   }
 

@@ -17,6 +17,11 @@ export async function drawPicture(page, width, height, type) {
   return Buffer.from(await page.evaluate(draw, [width, height, type]));
 }
 
+/** Returns a small picture as a file to pick, paste or drop. */
+export async function pictureFile(page, name) {
+  return { name, mimeType: 'image/png', buffer: await drawPicture(page, 300, 120, 'image/png') };
+}
+
 /** Adds Exif data to a JPEG: it has to be turned clockwise, and has `LOCATION` as its description. */
 export function asTurnedPhoto(jpeg) {
   const text = Buffer.from(`${LOCATION}\0`);

@@ -1,29 +1,28 @@
-// A week of eight people on a server with the default settings. Only one page is open at a time, so nobody ever depends on another
-// being online. All trouble that a page shows is counted, and each evening every chat on every device is compared with what was written.
-// With IRIS_SCREENSHOTS=DIRECTORY, pictures of them are saved there.
+// A week of eight people on a server with the default settings. Except for one notification, only one page is open at a time, so nobody
+// depends on another being online. All trouble that a page shows is counted, and each evening every chat on every device is compared
+// with what was written. With IRIS_SCREENSHOTS=DIRECTORY, pictures of them are saved there.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { setTimeout as pause } from 'node:timers/promises';
-import { faults as accessFaults } from './axe.mjs';
 import { launch } from './browser.mjs';
 import { Device, LAPTOP, PHONE } from './colleague.mjs';
-import { choose, chooseByKeys, longPress, menuEntry, message, pressOn, reach, reactByKeys, swipe, type } from './hands.mjs';
+import { CANARY, addChat, expect, faultsOf, inspect, inspectAll, titleOf, written } from './expectations.mjs';
+import { choose, giveFile, longPress, menuEntry, message, swipe, type } from './hands.mjs';
+import { KeyboardUser } from './keyboard-user.mjs';
 import { Leaks } from './leaks.mjs';
 import { Organisation } from './organisation.mjs';
 import { FIELD } from './pages.mjs';
-import { drawPicture } from './pictures.mjs';
+import { pictureFile } from './pictures.mjs';
 
-const CANARY = 'zq7c4nary';
 const EVERYBODY = 'Everybody';
 const DAY = { timeout: 900_000 };
-/** Milliseconds that a screen may take to become right, and between two looks at it. */
-const SCREEN_MS_MAX = 20_000;
-const LOOK_MS = 200;
+const RETENTION_DAYS = 30;
 /** Short notes that ask nothing and are not about keys. */
 const NOTES = [/^6 links are made$/, /^Added Heidi$/, /^Forwarded to Erin$/, /^The device is removed$/, /^The server was restored from a backup\./];
 
 const organisation = await Organisation.start();
-const world = { organisation, browser: await launch(), leaks: new Leaks(), errors: [], trouble: [] };
+// The browser does not know the server's authority, and would refuse the service worker.
+const browser = await launch(undefined, ['--ignore-certificate-errors']);
+const world = { organisation, browser, leaks: new Leaks(), errors: [], trouble: [] };
 world.leaks.forbid('the canary', CANARY);
 after(async () => {
   await world.browser.close();
@@ -31,17 +30,12 @@ after(async () => {
 });
 
 const [alice, bob, carol, dave, erin, frank, grace, heidi] = ['Alice', 'Bob', 'Carol', 'Dave', 'Erin', 'Frank', 'Grace', 'Heidi'].map((name) => {
-  const person = { name, user: name.toLowerCase(), devices: [], needsAccess: name === 'Frank' };
+  const person = { name, user: name.toLowerCase(), devices: [], needsAccess: name === 'Frank', isNotified: name === 'Frank' };
   // Erin has a passkey.
   if (name !== 'Erin') setPassword(person, `marmalade kite ${name} 71`);
   return person;
 });
 
-/**
- * What the screens have to show. A message and a reset each name the people who were members at the time. The `parts` of a
- * message are its quote, file, reactions and mark of an edit.
- */
-const chats = [];
 const everybody = addChat([alice, bob, carol, dave, erin, frank, grace], EVERYBODY);
 const welcome = addChat([alice, bob]);
 let project;
@@ -50,16 +44,6 @@ let payroll;
 function setPassword(person, password) {
   person.password = password;
   world.leaks.forbid(`the password "${password}"`, password);
-}
-
-function addChat(members, title) {
-  const chat = { members, title, messages: [], resets: [] };
-  chats.push(chat);
-  return chat;
-}
-
-function titleOf(chat, person) {
-  return chat.title ?? chat.members.find((member) => member !== person).name;
 }
 
 async function addDevice(person, label, kind) {
@@ -80,20 +64,18 @@ async function write(device, chat, words) {
   return expect(device, chat, text);
 }
 
-/** Notes a message that all screens have to show, and returns the note. */
-function expect(device, chat, text, ...parts) {
-  const expected = { text, parts, device, readers: [...chat.members] };
-  chat.messages.push(expected);
-  return expected;
-}
-
-function written(chat, words) {
-  return chat.messages.find(({ text }) => text.startsWith(words));
-}
-
 async function say(device, chat, words) {
   await device.openChat(titleOf(chat, device.person));
   return write(device, chat, words);
+}
+
+/** Deletes a message of the open chat for everybody. */
+async function remove({ page }, expected) {
+  await choose(page, expected.text, 'Delete for everybody');
+  await page.click('dialog .button-danger');
+  await message(page, expected.text).waitFor({ state: 'detached' });
+  await page.waitForSelector('.is-waiting', { state: 'detached' });
+  expected.isDeleted = true;
 }
 
 /** Opens a person's first device only to write. */
@@ -109,62 +91,6 @@ async function arrive(person, link, kind, work) {
     await device.chooseCredential();
     await work(device);
   }, link);
-}
-
-/** Returns the items of one list that the other lacks. An item that is there twice counts twice. */
-function without(items, others) {
-  const left = [...others];
-  return items.filter((item) => !left.includes(item) || !left.splice(left.indexOf(item), 1));
-}
-
-/** Returns all that is wrong on a screen. Only a line for each reset and the marks on a lost device's messages are right. */
-function faultsOf(screen, chat, person) {
-  const all = chat.messages.filter(({ readers, endsAtS = Infinity }) => readers.includes(person) && organisation.aheadS < endsAtS);
-  const messages = all.filter(({ isDeleted, isVoiceNote }) => !isDeleted && !isVoiceNote);
-  const parts = messages.flatMap(({ text, parts }) => parts.map((part) => `${text} has ${part}`));
-  const counts = { deleted: all.filter(({ isDeleted }) => isDeleted).length, voiceNotes: all.filter(({ isVoiceNote }) => isVoiceNote).length };
-  const texts = messages.map(({ text }) => text);
-  const marked = messages.filter(({ device }) => device.isLost).map(({ text }) => text);
-  const resets = chat.resets.filter(({ readers }) => readers.includes(person)).map(({ of }) => `${of === person ? 'Your' : `${of.name}’s`} keys have changed`);
-  const lines = screen.lines.map((line) => /^\S+ keys have changed/.exec(line)?.[0] ?? line);
-  const kinds = {
-    missing: without(texts, screen.texts),
-    'shown twice or to an outsider': without(screen.texts, texts),
-    'part missing': without(parts, screen.parts),
-    'part without a reason': without(screen.parts, parts),
-    'wrong number': Object.entries(counts).flatMap(([what, count]) => (screen[what] === count ? [] : `${screen[what]} ${what}`)),
-    warning: [...screen.unsent, ...without(lines, resets), ...(screen.isEncrypted ? [] : ['the lock is not closed'])],
-    question: screen.dialogs,
-    'marked without a reason': without(screen.marked, marked),
-    'not marked': without(marked, screen.marked),
-    'no line': without(resets, lines),
-  };
-  return Object.entries(kinds).flatMap(([kind, found]) => found.map((what) => `${kind}: ${what}`));
-}
-
-/** Opens a chat, and returns what is still wrong there once it has had time to load. */
-async function inspect(device, chat) {
-  const title = titleOf(chat, device.person);
-  await device.openChat(title);
-  const end = performance.now() + SCREEN_MS_MAX;
-  let faults = faultsOf(await device.screen(), chat, device.person);
-  while (faults.length > 0 && performance.now() < end) {
-    await pause(LOOK_MS);
-    faults = faultsOf(await device.screen(), chat, device.person);
-  }
-  await device.picture(title);
-  return faults.map((fault) => `${device.name}, ${title}: ${fault}`);
-}
-
-/** Returns what is wrong in all chats of a device. Also opens its list of devices, where warnings about the own account stand. */
-async function inspectAll(device) {
-  const faults = [];
-  for (const chat of chats.filter(({ members }) => members.includes(device.person))) faults.push(...(await inspect(device, chat)));
-  await device.showList();
-  await device.press('Devices');
-  await device.page.waitForSelector('.device');
-  await device.picture('Devices');
-  return faults;
 }
 
 /** Returns the trouble that pages have shown since the last call. */
@@ -223,71 +149,6 @@ day('Monday: the owner invites six people, writes to them before anybody has sig
   return faults;
 });
 
-/** Frank replies, mentions, reacts, edits, deletes, forwards and searches by keyboard alone. Returns what axe finds on the way. */
-async function useKeyboard(device) {
-  const { page } = device;
-  const { keyboard } = page;
-  const faults = [];
-  const check = async (name) => faults.push(...(await accessFaults(page, name)));
-  const welcomed = written(everybody, 'Welcome');
-  await keyboard.press('Control+k');
-  await keyboard.type(EVERYBODY);
-  await page.waitForSelector('.chat-row-name:text-is("Erin")', { state: 'detached' });
-  for (const key of ['ArrowDown', 'Enter']) await keyboard.press(key);
-
-  await pressOn(page, welcomed.text, 'r');
-  await keyboard.type('**Thank you**, @ali');
-  await page.getByRole('option', { name: 'Alice' }).waitFor();
-  await check('a reply with a mention');
-  await keyboard.press('Enter');
-  await type(page, CANARY);
-  await message(page, 'Thank you').waitFor();
-  await keyboard.press('ArrowUp');
-  await type(page, ' and `all`');
-  expect(device, everybody, `Thank you, @Alice ${CANARY} and all`, welcomed.text, 'edited');
-  await reactByKeys(page, welcomed.text, 'party popper');
-  welcomed.parts.push('🎉');
-
-  await type(page, `My password is ${CANARY}`);
-  await chooseByKeys(page, 'My password', 'Delete for everybody');
-  await reach(page, page.locator('dialog .button-danger'));
-  await keyboard.press('Enter');
-  await page.waitForSelector('article.is-deleted:focus');
-  expect(device, everybody, '').isDeleted = true;
-  await keyboard.press('Escape');
-
-  const forwarded = written(everybody, 'Bob is here');
-  await chooseByKeys(page, forwarded.text, 'Forward');
-  await reach(page, page.getByRole('checkbox', { name: 'Erin' }));
-  await keyboard.press('Space');
-  await check('forwarding');
-  await keyboard.press('Enter');
-  await page.waitForSelector('article:focus');
-  expect(device, payroll, forwarded.text);
-  await keyboard.press('Escape');
-
-  await keyboard.press('Tab');
-  await keyboard.press('Enter');
-  await page.getByRole('timer').filter({ hasNotText: '0:00' }).waitFor();
-  await keyboard.press('Enter');
-  await page.waitForSelector('.message:not(.is-waiting) .voice-note');
-  expect(device, everybody, '').isVoiceNote = true;
-  await chooseByKeys(page, 'Thank you', 'Who has read it');
-  await page.getByText('Read by 0 of 6').waitFor();
-  await check('readers');
-  await keyboard.press('Escape');
-
-  await keyboard.press('Control+k');
-  await keyboard.press('Control+a');
-  await keyboard.type('blue folder');
-  await page.waitForSelector('.hit');
-  for (const key of ['ArrowDown', 'Enter']) await keyboard.press(key);
-  await page.waitForSelector('.is-found:focus:has-text("The payroll")');
-  await page.waitForSelector(`.message:not(.is-waiting):has-text("${forwarded.text}")`);
-  await check('a hit');
-  return faults;
-}
-
 day('Tuesday: Bob adds a phone, Carol begins a second group, and Frank uses the keyboard alone', async () => {
   const phone = await addDevice(bob, 'phone', PHONE);
   await phone.use(async () => {
@@ -305,42 +166,33 @@ day('Tuesday: Bob adds a phone, Carol begins a second group, and Frank uses the 
     (await write(device, project, 'I will write the summary.')).parts.push(written(project, 'The draft').text);
   });
   payroll = addChat([frank, erin]);
-  return frank.devices[0].use(async (device) => {
-    await device.beginChat('Erin');
-    await write(device, payroll, 'The payroll is in the blue folder.');
-    return useKeyboard(device);
+  const [laptop] = frank.devices;
+  const user = new KeyboardUser(laptop);
+  await laptop.use(async () => {
+    await laptop.beginChat('Erin');
+    await write(laptop, payroll, 'The payroll is in the blue folder.');
+    await user.muteGroup(everybody);
+    await user.talkInGroup(everybody, payroll);
+    await user.search('blue folder', written(everybody, 'Bob is here').text);
+    await user.sendCodeAndPicture(payroll);
+    await user.sendDisappearing(payroll);
+    await organisation.without(() => user.cancelUpload());
   });
+  await laptop.use(async () => {
+    await user.switchNotificationsOn();
+    await user.readInGerman(everybody);
+  });
+  return user.faults;
 });
 
-/** Sends a file with a caption in the open chat. `part` is what screens show of it. */
-async function sendFile(device, chat, file, words, part) {
-  const { page } = device;
-  const text = `${words} ${CANARY}`;
-  await page.setInputFiles('.composer input[type=file]', file);
-  await page.getByLabel('Caption').fill(text);
-  await page.keyboard.press('Enter');
-  await page.locator('.message:not(.is-waiting)', { hasText: text }).waitFor();
-  expect(device, chat, text, part);
-}
-
-async function setTimer(device, label) {
-  await device.press('Info');
-  await device.page.getByRole('combobox', { name: 'Disappearing messages' }).selectOption(label);
-  await device.page.waitForSelector('.timer-mark', { state: label === 'Off' ? 'detached' : 'attached' });
-  await device.press('Close');
-}
-
-day('Wednesday: Erin sends files and a message that disappears, Carol replaces her phone, and Alice deletes as an admin', async () => {
+day('Wednesday: Erin pastes and drops files, Carol replaces her phone, and Alice deletes as an admin and mentions Frank', async () => {
   await erin.devices[0].use(async (device) => {
     await device.openChat('Project');
-    const picture = { name: 'plan.png', mimeType: 'image/png', buffer: await drawPicture(device.page, 300, 120, 'image/png') };
-    await sendFile(device, project, picture, 'The plan.', 'a picture');
+    await giveFile(device.page, 'paste', await pictureFile(device.page, 'plan.png'));
+    expect(device, project, await device.sendOffered(`The plan. ${CANARY}`), 'a picture');
     const name = `${CANARY}.txt`;
-    await sendFile(device, project, { name, mimeType: 'text/plain', buffer: Buffer.from(`Notes ${CANARY}`) }, 'My notes.', name);
-    await device.openChat('Frank');
-    await setTimer(device, '8 hours');
-    (await write(device, payroll, 'The code of the safe is 4711.')).endsAtS = organisation.aheadS + 8 * 3_600;
-    await setTimer(device, 'Off');
+    await giveFile(device.page, 'drop', { name, mimeType: 'text/plain', buffer: Buffer.from(`Notes ${CANARY}`) });
+    expect(device, project, await device.sendOffered(`My notes. ${CANARY}`), name);
   });
   const advertisement = await dropIn(grace, everybody, 'Buy my old bicycle!');
   const [old] = carol.devices;
@@ -363,17 +215,27 @@ day('Wednesday: Erin sends files and a message that disappears, Carol replaces h
   });
   await dropDevice(old);
   await dropIn(carol, project, 'This is my new phone.');
-  await alice.devices[0].use(async (device) => {
-    await device.openChat(EVERYBODY);
-    await device.page.waitForSelector('.bar-status:has-text("members")');
-    await choose(device.page, advertisement.text, 'Delete for everybody');
-    await device.page.click('dialog .button-danger');
-    advertisement.isDeleted = true;
-    await write(device, everybody, 'Lunch is at noon.');
+  return frank.devices[0].use(async (muted) => {
+    await muted.ready();
+    await alice.devices[0].use(async (device) => {
+      await device.openChat(EVERYBODY);
+      await device.page.waitForSelector('.bar-status:has-text("members")');
+      await remove(device, advertisement);
+      await write(device, everybody, 'Lunch is at noon.');
+      await device.page.fill(FIELD, '@fra');
+      await device.page.getByRole('option', { name: 'Frank' }).click();
+      await type(device.page, `pays. ${CANARY}`);
+      await device.page.waitForSelector('.message.is-own:not(.is-waiting) .mention');
+      expect(device, everybody, `@Frank pays. ${CANARY}`, '@Frank');
+    });
+    await muted.page.getByLabel('You were mentioned').waitFor();
+    await muted.picture('mentioned');
+    const shown = (await muted.notifications()).join(' | ');
+    return shown === `Everybody, Alice: @Frank pays. ${CANARY}` ? [] : [`${muted.name}: wrong notifications: ${shown}`];
   });
 });
 
-day('Thursday: Dave loses his only phone, and Bob writes while the server is down', async () => {
+day('Thursday: Dave loses his only phone, and Bob starts, searches and writes while the server is down', async () => {
   const [lost] = dave.devices;
   await dropIn(dave, everybody, 'I am on the train.');
   await dropDevice(lost);
@@ -397,8 +259,11 @@ day('Thursday: Dave loses his only phone, and Bob writes while the server is dow
     await device.openChat(EVERYBODY);
     await message(page, 'I left my phone').waitFor();
     await organisation.without(async () => {
-      await page.click('.chat-row:has(.chat-row-name:text-is("Project"))');
-      await message(page, 'The draft is due').waitFor();
+      await page.reload();
+      await page.fill('.search input', 'draft is due');
+      await page.click('.hit');
+      await page.waitForSelector('.is-found:has-text("The draft is due")');
+      await device.picture('offline');
       await page.fill(FIELD, text);
       await device.press('Send');
       await page.locator('.is-waiting', { hasText: text }).waitFor();
@@ -459,11 +324,15 @@ day('Sunday: the server is restored from the backup of the morning', async () =>
   await dropIn(alice, everybody, 'The office is closed tomorrow.');
   await dropIn(heidi, everybody, 'Already?');
   await dropIn(carol, project, 'The draft is out.');
-  await dropIn(bob, welcome, 'May I take Tuesday off?');
+  await bob.devices[0].use(async (device) => {
+    await say(device, welcome, 'May I take Tuesday off?');
+    await device.openChat(EVERYBODY);
+    await remove(device, written(everybody, 'Hello from the window'));
+  });
   await dave.devices[0].use((device) => inspect(device, everybody));
   await organisation.restore();
   await dropIn(frank, everybody, 'Was the server down?');
-  // A lost message comes back when its sender next connects.
+  // A lost message or deletion comes back when its sender next connects.
   await dropIn(alice, everybody, 'Yes, for a moment.');
   await dropIn(heidi, everybody, 'I did not notice.');
   await dropIn(carol, project, 'Comments are welcome.');
@@ -485,9 +354,31 @@ test('the count notices trouble: Heidi loses her only phone and her password, an
     await phone.openChat(EVERYBODY);
     await page.waitForSelector('.bubble-other');
     await phone.picture('after starting over');
-    assert.ok(faultsOf(await phone.screen(), everybody, heidi).some((fault) => fault.startsWith('missing: Welcome, Heidi!')));
+    assert.ok(faultsOf(await phone.screen(), everybody, phone).some((fault) => fault.startsWith('missing: Welcome, Heidi!')));
   }, await organisation.link('recover', '--user', 'heidi'));
   const trouble = takeTrouble().join('\n');
   assert.match(trouble, /question: Approve this browser/);
   assert.match(trouble, /unreadable: This device cannot open this message/);
+});
+
+test('a month after a retention is set, new messages are gone, and older ones stay only on devices that had them', DAY, async () => {
+  await organisation.command('admin', 'settings', '--set', `retention_days=${RETENTION_DAYS}`);
+  const [laptop] = bob.devices;
+  const passing = await dropIn(bob, welcome, 'This stays for a month.');
+  passing.parts.push('a timer');
+  passing.endsAtS = organisation.aheadS + RETENTION_DAYS * 86_400;
+  assert.deepEqual(await alice.devices[0].use((device) => inspect(device, welcome)), []);
+  await organisation.nextDay(RETENTION_DAYS + 1);
+  // Nothing signed explains the end of these messages, so one line stands for them.
+  welcome.lines.push('Removed on the server');
+  const recent = await dropIn(alice, welcome, 'A month has passed.');
+  recent.parts.push('a timer');
+  assert.deepEqual(await laptop.use((device) => inspect(device, welcome)), []);
+  const tablet = await addDevice(bob, 'tablet', PHONE);
+  welcome.messages = [recent];
+  await tablet.use(async () => {
+    await tablet.signIn();
+    assert.deepEqual(await inspect(tablet, welcome), []);
+  });
+  assert.deepEqual([...takeTrouble(), ...world.errors], []);
 });
