@@ -238,8 +238,8 @@ impl Generator {
         // The device may have lost this connection when an earlier event was handled.
         let Some(transport) = &mut self.devices[index].transport else { return };
         let mut result = Ok(Peer::Open);
+        self.plain.clear();
         if flags.intersects(EventFlags::IN | EventFlags::HUP | EventFlags::ERR) {
-            self.plain.clear();
             result = transport.read(&mut self.buffer, &mut self.plain);
         }
         if result.is_ok() && flags.contains(EventFlags::OUT) {
