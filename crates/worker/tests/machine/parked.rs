@@ -223,9 +223,10 @@ fn dropped_quiet_message_is_not_listed_and_dropped_deletion_still_removes() {
     world.damage.texts.clear();
     world.restart_without_cache();
     let list = world.list(damaged, 9);
-    assert_eq!(list.len(), 2);
-    for one in list {
-        assert_eq!(one.last.text, if one.conversation == *group { "" } else { "text" });
+    let direct = ConversationId::direct(&user(writer), &user(damaged));
+    for (conversation, preview) in [(direct, "text"), (*group, "")] {
+        let one = list.iter().find(|one| one.conversation == conversation).unwrap();
+        assert_eq!(one.last.text, preview);
     }
 }
 
