@@ -18,6 +18,8 @@ import { t } from './words.js';
 const SHOW_MS = 30;
 /** Messages that come together and are read out one by one; of more, their number is. */
 const HEARD_MAX = 20;
+/** Characters that can begin formatting or a mention. */
+const FORMATTING = /[*_~`>@]/;
 
 export class Arrivals {
   readonly #app: App;
@@ -96,6 +98,9 @@ export class Arrivals {
 
 /** Returns the sentence that a screen reader reads for a message. Its entry has the text as it was typed, its item as it is shown. */
 async function sentenceOf(app: App, { chat, entry, title, text }: News): Promise<string> {
+  const isPlain = 'change' in entry || (entry.file === undefined && !FORMATTING.test(text));
+  // Reading the item of each plain message would slow down a device that catches up.
+  if (isPlain) return `${title}: ${text}`;
   const page = await app.iris.items(chat.with, { around: { seq: entry.seq }, limit: 1 }).catch(() => undefined);
   const item = page?.items.find(({ seq }) => seq === entry.seq);
   return `${title}: ${item ? lineOf(item, app.user) : text}`;
