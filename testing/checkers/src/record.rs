@@ -204,6 +204,10 @@ pub enum Fact {
     },
     Server(ServerFact),
     Observed(Observation),
+    /// The message that the device has just received was removed. The client shows nothing for its stub.
+    StubDelivered {
+        message: Message,
+    },
 }
 
 /// A message that a user sends, and its outcome. There is one `Invoke` when the application passes the message to the

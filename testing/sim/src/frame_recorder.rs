@@ -1,6 +1,7 @@
 //! Records the frames on a connection: delivered inbox entries before the client core removes duplicates,
 //! acknowledgements, logins, and requests about groups and the user's own state.
 
+mod histories;
 mod requests;
 
 use std::collections::BTreeMap;
@@ -14,6 +15,7 @@ use iris_types::limits::FRAME_PAYLOAD_BYTES_MAX;
 use iris_types::request::{Answer, Request, RequestId, Sent};
 use iris_types::{InboxEntry, InboxItem, Offset, UserId};
 
+use self::histories::Histories;
 use crate::recorder::Recorder;
 
 /// Decodes the frames in both directions of a connection and records them.
@@ -24,6 +26,7 @@ pub(crate) struct FrameRecorder {
     /// Nonce and date of the last login. They are recorded together with the server's answer.
     login: (u64, u64),
     pending: BTreeMap<RequestId, PendingRequest>,
+    histories: Histories,
 }
 
 /// Bytes of an incomplete frame.
@@ -63,6 +66,11 @@ impl FrameRecorder {
                 Ok(ClientFrame::Request(_, Request::Acknowledge { up_to })) => {
                     connection.fact(Fact::Acknowledge { up_to: up_to.0 }, recorder);
                 }
+                Ok(ClientFrame::Request(id, Request::ReadHistory(read))) if recorder.records_pages => {
+                    if let Some(fact) = self.histories.request(id, read, recorder) {
+                        connection.fact(fact, recorder);
+                    }
+                }
                 Ok(ClientFrame::Request(id, request)) => self.request(id, request, connection, recorder),
                 Ok(_) | Err(_) => {}
             }
@@ -89,6 +97,15 @@ impl FrameRecorder {
                 Ok(ServerFrame::Entry(entry)) => connection.entry(&entry, recorder),
                 Ok(ServerFrame::Answer(id, Answer::Sent(sent))) => self.sent(id, &sent, connection, recorder),
                 Ok(ServerFrame::Answer(id, Answer::Done)) => self.done(id, connection, recorder),
+                Ok(ServerFrame::HistoryEntry(item)) if recorder.records_pages => {
+                    self.histories.add(item.request, vec![item.entry]);
+                }
+                Ok(ServerFrame::HistoryBatch(batch)) if recorder.records_pages => {
+                    self.histories.add(batch.request, batch.entries);
+                }
+                Ok(ServerFrame::HistoryEnd(end)) if recorder.records_pages => {
+                    self.histories.end(&end, recorder, |fact, recorder| connection.fact(fact, recorder));
+                }
                 Ok(ServerFrame::Batch(items)) => {
                     for item in items {
                         match item {
@@ -129,7 +146,12 @@ impl Connection<'_> {
             Entry::Whole(InboxEntry { offset, item: InboxItem::Message(message) }) => {
                 let place = (message.conversation, message.seq.0);
                 let body = Some(&message.body);
-                Fact::Delivered(recorder.seen(offset.0, place, message.id, &message.from, body))
+                let seen = recorder.seen(offset.0, place, message.id, &message.from, body);
+                self.fact(Fact::Delivered(seen), recorder);
+                if message.body.as_stub().is_some() {
+                    self.fact(Fact::StubDelivered { message: seen.message }, recorder);
+                }
+                return;
             }
             Entry::Whole(InboxEntry { offset, item }) => match recorder.recording.notification(item) {
                 Some(notice) => Fact::Noticed { offset: offset.0, notice },

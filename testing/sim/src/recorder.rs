@@ -21,6 +21,8 @@ pub(crate) struct Recorder {
     /// Changes of groups that devices have requested.
     pub(crate) changes: BTreeSet<Message>,
     pub(crate) removals: Removals,
+    /// `true` if complete readings of histories are recorded from the frames, and not from the events of applications.
+    pub(crate) records_pages: bool,
 }
 
 impl Recorder {

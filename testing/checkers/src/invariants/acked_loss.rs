@@ -114,6 +114,7 @@ fn collect(index: &Index<'_>) -> (Vec<DeviceEntries>, BTreeMap<(User, Message), 
         let held = &mut devices[record.process.index()];
         match record.fact {
             Fact::Shown(seen) => held.messages.push(seen.message),
+            Fact::StubDelivered { message } => held.messages.push(message),
             Fact::Delivered(seen) => {
                 if recording.is_fresh(record.process) {
                     held.messages.push(seen.message);

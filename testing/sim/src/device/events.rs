@@ -145,7 +145,7 @@ impl World {
             HistoryFrom::After(seq) => seq.0 == 0,
             HistoryFrom::Before(_) => false,
         };
-        let complete = from_an_end && !more;
+        let complete = from_an_end && !more && !self.recorder.records_pages;
         let fact = HistoryFact::Ok { reading: reading.number, conversation, complete };
         self.recorder.fact(device, incarnation, Fact::History(fact));
         self.inventory_read(index);
