@@ -91,7 +91,7 @@ export class KeyboardUser {
     const { page } = this.#device;
     await type(page, ['Run this:', '```', `pay --all ${CANARY}`, '```'].join('\n'));
     await page.waitForSelector('.message:not(.is-waiting) .code-block');
-    expect(this.#device, chat, `Run this:pay --all ${CANARY}`, 'pre');
+    expect(this.#device, chat, `Run this:\npay --all ${CANARY}`, 'pre');
     await pickByKeys(page, await pictureFile(page, 'folder.png'));
     await this.#check('a picture before it is sent');
     expect(this.#device, chat, await this.#device.sendOffered(`This folder. ${CANARY}`), 'a picture');

@@ -370,7 +370,7 @@ test('a month after a retention is set, new messages are gone, and older ones st
   assert.deepEqual(await alice.devices[0].use((device) => inspect(device, welcome)), []);
   await organisation.nextDay(RETENTION_DAYS + 1);
   // Nothing signed explains the end of these messages, so one line stands for them.
-  welcome.lines.push('Removed on the server');
+  welcome.lines.push('Messages removed on the server');
   const recent = await dropIn(alice, welcome, 'A month has passed.');
   recent.parts.push('a timer');
   assert.deepEqual(await laptop.use((device) => inspect(device, welcome)), []);
