@@ -1,7 +1,7 @@
 //! Worlds whose users also reply, edit, react and delete. `timelines.rs` checks them.
 //!
 //! All users are in one group from its beginning, and keep their identities, so each may read all of their conversations.
-//! Devices are added, restored from old storage, or get their keys late. Every second world restores the server instead.
+//! Devices are added, restored from old storage, or get their keys late. About three worlds in seven restore the server instead.
 
 use std::ops::Range;
 
