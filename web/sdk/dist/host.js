@@ -1,6 +1,7 @@
 /** The tab that holds the connection: carries out the calls of all tabs, and sends them all events in order. */
 import { Driver } from './driver.js';
 import { IrisError } from './error.js';
+import { countParts } from './files/cipher.js';
 import { Uploader } from './files/uploader.js';
 import { PASSING_EVENTS_MAX, TOLD_OUTCOMES_MAX } from './limits.js';
 import { entryEvent } from './entries.js';
@@ -38,7 +39,7 @@ export class Host {
             connectFailed: (error) => this.#change({ reason: error.plain() }),
             databaseFailed: (error) => this.#stopped(error),
         });
-        const keyOf = ({ file }) => `file:${file.id}`;
+        const keyOf = ({ key, file }) => key ?? `file:${file.id}`;
         this.#uploader = new Uploader({
             store: options.database.files,
             remote: options.remote,
@@ -184,9 +185,23 @@ export class Host {
         const key = `resend:${number}`;
         if (!failed)
             return (await this.#options.database.sendOf(key))?.number ?? null;
-        const again = await this.#send({ key, message: messageOf(failed.unsent) });
+        const message = messageOf(failed.unsent);
+        const again = (await this.#uploadAgain(key, message)) ? null : await this.#send({ key, message });
         await this.#takeFailed(number);
         return again;
+    }
+    /** Makes a message an upload again, because the server may have dropped its file. Returns false without a whole copy of a file. */
+    async #uploadAgain(key, given) {
+        const { files } = this.#options.database;
+        const { file, text, reply_to, ref } = given;
+        const sealed = file && (await files.whole(file, countParts(file)));
+        if (!sealed)
+            return false;
+        const target = 'to' in given ? { to: given.to } : { group: given.group };
+        const message = { ...(text && { text }), ...(reply_to && { reply_to }), ref };
+        await files.putUpload({ ...sealed, target, message, key, order: await files.nextOrder() });
+        await this.#uploader.load();
+        return true;
     }
     async #sendAgain(lost) {
         // With this key a repeated call gets the same answer.

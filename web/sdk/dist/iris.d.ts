@@ -8,14 +8,9 @@ import type { Entry } from './events.js';
 import type { Losses } from './losses.js';
 import { type Load, type NoticeTypes } from './notices.js';
 import type { Options, UnnamedOptions } from './options.js';
+import { type Sending } from './sends.js';
 import { Timeline } from './timeline.js';
-import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outcome, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
-/** A send in the outbox. */
-export interface Sending {
-    number: number;
-    /** Resolves with the outcome. Stays pending if the client is closed before. */
-    done: Promise<Outcome>;
-}
+import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
 /** A device of a user. */
 export declare class Iris {
     #private;
@@ -98,7 +93,10 @@ export declare class Iris {
     }): AsyncGenerator<SearchBatch, void>;
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     outbox(): Promise<Outgoing[]>;
-    /** Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send. */
+    /**
+     * Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send.
+     * A file becomes an upload again if the browser still has its copy. Then the result is null, and `transfer` notices follow.
+     */
     resend(number: number): Promise<number | null>;
     /** Removes a message that has failed. */
     discard(number: number): Promise<void>;
@@ -115,7 +113,10 @@ export declare class Iris {
      * bounds all pages together.
      */
     history(of: With, question?: HistoryQuestion): AsyncGenerator<Page, void>;
-    /** Returns the newest messages before a `seq` that this device has stored, ascending. Does not ask the server. */
+    /**
+     * Returns the newest messages before a `seq` that this device has stored, ascending. Does not wait for the server. As in the
+     * history, they have their latest texts, and none is deleted or expired. A client that has stopped gives the first texts.
+     */
     stored(conversation: string, before?: number, limit?: number): Promise<Entry[]>;
     /** Returns all conversations, ascending by id. Previews of encrypted messages can be missing until the state is `live`. */
     conversations(): Promise<Summary[]>;

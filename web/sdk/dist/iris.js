@@ -1,25 +1,25 @@
 /** The client of an application. */
+import { Commands, placeOf, withTarget } from './commands.js';
 import { Database, deleteDatabase, devicesOf } from './database.js';
 import * as old from './deprecated.js';
 import { forgetDeviceName, ownDeviceName } from './device-name.js';
 import { Emitter } from './emitter.js';
 import { Encryption } from './encryption.js';
-import { IrisError } from './error.js';
 import { Groups, Presence } from './features.js';
 import { Files } from './files.js';
 import { Remote } from './files/remote.js';
 import { takeOver } from './former.js';
-import { PAGE_ITEMS_MAX, REFERENCE_BYTES_MAX, WINDOW_ITEMS } from './limits.js';
+import { History } from './history.js';
+import { PAGE_ITEMS_MAX, WINDOW_ITEMS } from './limits.js';
 import { loadMachine } from './machine.js';
 import { Notices } from './notices.js';
 import { pointerOf } from './pointer.js';
-import { withPreview } from './previews.js';
 import { onReturn } from './returns.js';
+import { search } from './search.js';
+import { Sends } from './sends.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
 import { isSamePlace, Timeline } from './timeline.js';
-import { messageOf, outcomeEvent } from './types.js';
-const encoder = new TextEncoder();
 /** A device of a user. */
 export class Iris {
     user;
@@ -31,40 +31,38 @@ export class Iris {
     files;
     /** The user's devices. */
     devices = {
-        list: async () => (await this.#ask('devices', 'devices', {})).items.map(old.addToDevice),
+        list: async () => (await this.#commands.ask('devices', 'devices', {})).items.map(old.addToDevice),
         /** Gives a device a label for people: 1 to 64 bytes without control characters. */
         rename: async (device, label) => {
-            await this.#ask('done', 'device_rename', { device, name: label });
+            await this.#commands.ask('done', 'device_rename', { device, name: label });
         },
         /** Ends a device for ever. If it is this one, the state becomes `stopped`. */
         revoke: async (device) => {
-            await this.#ask('done', 'device_revoke', { device });
+            await this.#commands.ask('done', 'device_revoke', { device });
         },
     };
     #database;
     #emitter = new Emitter();
     #notices = new Notices();
     #tab;
-    #commands;
-    #waiting = new Map();
+    #call = (name, given) => this.#tab.call(name, given);
+    #commands = new Commands(this.#call);
+    #sends;
+    #history;
     #closed = new AbortController();
     #leave;
     #factory;
     #locks;
-    #wantsPersistence;
     constructor(user, device, options, database) {
         this.user = user;
         this.device = device;
         this.#database = database;
-        this.#commands = old.machineCommands();
-        this.groups = new Groups((event, command, fields) => this.#ask(event, command, fields));
-        this.presence = new Presence((event, command, fields) => this.#ask(event, command, fields), (users, group) => this.#presenceOf(users, group));
+        this.groups = new Groups((event, command, fields) => this.#commands.ask(event, command, fields));
+        this.presence = new Presence((event, command, fields) => this.#commands.ask(event, command, fields), (users, group) => this.#presenceOf(users, group));
         const encryption = options.encryption ?? (database.heritage.isPlain ? false : {});
-        this.encryption = new Encryption((event, command, fields) => this.#ask(event, command, fields), () => this.#tab.call('waits', {}), encryption !== false);
-        this.#wantsPersistence = encryption !== false;
-        this.#emitter.on('sent', (sent) => this.#settle(sent.number, { sent }));
-        this.#emitter.on('accepted', (accepted) => this.#settle(accepted.number, { accepted }));
-        this.#emitter.on('error', (error) => this.#settle(error.number, { error }));
+        this.encryption = new Encryption((event, command, fields) => this.#commands.ask(event, command, fields), () => this.#tab.call('waits', {}), encryption !== false);
+        this.#sends = new Sends(this.#call, database, this.#emitter, encryption !== false);
+        this.#history = new History(this.#commands, database, () => this.state.status === 'stopped');
         const locks = locksOf(options);
         this.#factory = options.indexedDB ?? indexedDB;
         this.#locks = locks;
@@ -81,9 +79,9 @@ export class Iris {
             openSocket: options.openSocket ?? ((url) => new WebSocket(url)),
             ticker: options.ticker ?? new URL('./ticker.js', import.meta.url),
             emit: (event) => this.#emit(event),
-            leaderChanged: () => void this.#lookUp(),
+            leaderChanged: () => void this.#sends.lookUp(),
         });
-        this.files = new Files(database.files, remote, (name, given) => this.#tab.call(name, given), this.#closed.signal);
+        this.files = new Files(database.files, remote, this.#call, this.#closed.signal);
         this.#leave = onReturn(() => void this.#tab.call('nudge', {}).catch(() => undefined));
     }
     /**
@@ -165,32 +163,23 @@ export class Iris {
     }
     /** Sends a message, connected or not. When it resolves the message is in the local database. */
     async send(given) {
-        const message = old.fromOldMessage(given);
-        const { text, ref, reply_to } = message;
-        const key = crypto.randomUUID();
-        if (ref !== undefined && encoder.encode(JSON.stringify(ref)).length > REFERENCE_BYTES_MAX) {
-            throw new IrisError('bad_command', `ref: at most ${REFERENCE_BYTES_MAX} bytes of JSON`);
-        }
-        this.#askForPersistence();
-        const whole = { ...message, ...(text !== undefined && { text: wellFormed(text) }), ...(reply_to && { reply_to: pointerOf(reply_to) }) };
-        const number = await this.#tab.call('send', { key, message: whole });
-        return { number, done: this.#done(number, key) };
+        return this.#sends.message(given);
     }
     /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
     async edit(place, message, text) {
-        return this.#change(place, { command: 'edit', message: pointerOf(message), text: wellFormed(text) });
+        return this.#sends.change(place, { command: 'edit', message: pointerOf(message), text: wellFormed(text) });
     }
     /** Sets all of this user's reactions to a message: at most 8, or none. */
     async react(place, message, emoji) {
-        return this.#change(place, { command: 'react', message: pointerOf(message), emoji: [...emoji] });
+        return this.#sends.change(place, { command: 'react', message: pointerOf(message), emoji: [...emoji] });
     }
     /** Deletes a message for everybody. Its author and the admins of its group may do so. */
     async delete(place, message) {
-        return this.#change(place, { command: 'delete', message: pointerOf(message) });
+        return this.#sends.change(place, { command: 'delete', message: pointerOf(message) });
     }
     /** Lets later messages disappear after 1 hour to 90 days, or with `null` stay. In a group only admins may do so. */
     async setTimer(place, seconds) {
-        return this.#change(place, { command: 'timer', seconds });
+        return this.#sends.change(place, { command: 'timer', seconds });
     }
     /** Opens a window on the timeline of a conversation. Close it when it is no longer shown. */
     timeline(place, { limit = WINDOW_ITEMS } = {}) {
@@ -210,45 +199,27 @@ export class Iris {
     }
     /** Reads a part of a timeline from the device, connected or not. */
     async items(place, question = {}) {
-        return this.#ask('timeline', 'timeline', { ...placeOf(place), ...question });
+        return this.#commands.ask('timeline', 'timeline', { ...placeOf(place), ...question });
     }
     /** Returns the conversations as the device has last known them, connected or not. The one with the latest item is the first. */
     async chats() {
-        return (await this.#ask('chats', 'chats', {})).items;
+        return (await this.#commands.ask('chats', 'chats', {})).items;
     }
     /**
      * Searches the stored items of one conversation or of all, regardless of case and accents. Leaving the loop ends the search.
      * `limit` bounds the hits of all batches together, and is at most 256.
      */
     async *search(text, { place, limit = PAGE_ITEMS_MAX } = {}) {
-        const id = crypto.randomUUID();
-        const fields = { ...(place && placeOf(place)), text: wellFormed(text), limit: Math.min(limit, PAGE_ITEMS_MAX) };
-        const seen = new Set();
-        // A new leader begins the search again.
-        const isNew = ({ conversation, item }) => seen.size < seen.add(`${conversation} ${item.key}`).size;
-        try {
-            for (let more = true; more;) {
-                for (const batch of await this.#tab.call('search', { id, fields })) {
-                    more = batch.more;
-                    yield { ...batch, hits: batch.hits.filter(isNew) };
-                }
-            }
-        }
-        finally {
-            // It fails only if the client has stopped.
-            this.#tab.call('endSearch', { id }).catch(() => undefined);
-        }
+        yield* search(this.#call, text, place, limit);
     }
     /** Returns the sends that wait for the server, and those that have failed and were not sent again or discarded. */
     async outbox() {
-        const [unsent, failed] = await Promise.all([this.#database.unsent(), this.#database.failed()]);
-        const all = [
-            ...unsent.map((send) => ({ ...messageOf(send), number: send.number, queued: send.queued ?? false, failed: null })),
-            ...failed.map(({ unsent: send, refusal }) => ({ ...messageOf(send), number: send.number, queued: false, failed: refusal })),
-        ];
-        return all.sort((one, other) => one.number - other.number).map(old.addToOutgoing);
+        return this.#sends.outbox();
     }
-    /** Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send. */
+    /**
+     * Sends a message that has failed again, as a new one. Returns its new number, or null if there is none to send.
+     * A file becomes an upload again if the browser still has its copy. Then the result is null, and `transfer` notices follow.
+     */
     resend(number) {
         return this.#tab.call('resend', { number });
     }
@@ -270,53 +241,40 @@ export class Iris {
     }
     /** Reads one page of history, ascending: at most 256 entries, the newest or the nearest before or after a `seq`. */
     async page(of, question = {}) {
-        const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);
-        const events = await this.#events('history', { ...of, ...question, limit });
-        const entries = await Promise.all(events.flatMap(entriesOf).map((entry) => this.#withStoredText(entry)));
-        return old.addToPage({ entries, more: fieldsOf('history_end', events).more });
+        return this.#history.page(of, question);
     }
     /**
      * Reads pages of history: from the newest or from `before` back, or forward from `after`. Each page ascends. `limit`
      * bounds all pages together.
      */
     async *history(of, question = {}) {
-        let left = question.limit ?? Number.POSITIVE_INFINITY;
-        let place = { ...question };
-        while (left > 0) {
-            const page = await this.page(of, { ...place, limit: Math.min(left, PAGE_ITEMS_MAX) });
-            const [first, last] = [page.entries[0], page.entries.at(-1)];
-            if (!first || !last)
-                return;
-            yield page;
-            left -= page.entries.length;
-            if (!page.more)
-                return;
-            place = question.after === undefined ? { before: first.seq } : { after: last.seq };
-        }
+        yield* this.#history.pages(of, question);
     }
-    /** Returns the newest messages before a `seq` that this device has stored, ascending. Does not ask the server. */
+    /**
+     * Returns the newest messages before a `seq` that this device has stored, ascending. Does not wait for the server. As in the
+     * history, they have their latest texts, and none is deleted or expired. A client that has stopped gives the first texts.
+     */
     async stored(conversation, before = Number.MAX_SAFE_INTEGER, limit = PAGE_ITEMS_MAX) {
-        return (await this.#database.messages(conversation, before, limit)).map(old.addToEntry);
+        return (await this.#history.stored(conversation, before, limit)).map(old.addToEntry);
     }
     /** Returns all conversations, ascending by id. Previews of encrypted messages can be missing until the state is `live`. */
     async conversations() {
-        const { items } = await this.#ask('conversations', 'conversations', {});
-        return Promise.all(items.map(async (item) => old.addToSummary(await withPreview(item, this.#database))));
+        return this.#history.conversations();
     }
     /**
      * Marks everything up to this message as read, on all of the user's devices. The mark is kept until the server has it,
      * over reconnects and reloads.
      */
     async read(target, seq) {
-        await this.#ask('done', 'read', { ...withTarget(target), seq });
+        await this.#commands.ask('done', 'read', { ...withTarget(target), seq });
     }
     /** Returns the members who have received and read a message. */
     async receipts(target, seq) {
-        return this.#ask('receipts', 'receipts', { ...withTarget(target), seq });
+        return this.#commands.ask('receipts', 'receipts', { ...withTarget(target), seq });
     }
     /** Changes the user's flags for a conversation. Those that are left out stay. Mentions get through `mute`, unless `mute_mentions` is set. */
     async flag(target, flags) {
-        await this.#ask('done', 'flag', { ...withTarget(target), ...flags });
+        await this.#commands.ask('done', 'flag', { ...withTarget(target), ...flags });
     }
     /** Reports that the user is writing or has stopped. May be called at each key press. Has no effect without a connection. */
     async typing(target, on) {
@@ -324,17 +282,17 @@ export class Iris {
     }
     /** Refuses direct messages of a user. The user is not told. */
     async block(user) {
-        await this.#ask('done', 'block', { user });
+        await this.#commands.ask('done', 'block', { user });
     }
     async unblock(user) {
-        await this.#ask('done', 'unblock', { user });
+        await this.#commands.ask('done', 'unblock', { user });
     }
     async settings() {
-        return old.addToSettings(await this.#ask('settings', 'settings', {}));
+        return old.addToSettings(await this.#commands.ask('settings', 'settings', {}));
     }
     /** Changes some settings. Those that are left out stay. */
     async changeSettings(change) {
-        await this.#ask('done', 'settings', old.fromOldSettings(change));
+        await this.#commands.ask('done', 'settings', old.fromOldSettings(change));
     }
     /**
      * Waits until everything is sent, at most `deadlineMs`, and closes the connection and the database. Other tabs continue.
@@ -354,86 +312,11 @@ export class Iris {
         for (const each of old.withOldEvents(event))
             await this.#emitter.emit(each);
     }
-    async #change(place, given) {
-        const key = crypto.randomUUID();
-        const target = 'with' in place ? { to: place.with } : { group: place.group };
-        const number = await this.#tab.call('send', { key, message: { ...target, ...given } });
-        return { number, done: this.#done(number, key) };
-    }
-    /** Asks the browser not to delete the keys when space is short. Some ask the user, so it waits for the first message. */
-    #askForPersistence() {
-        if (!this.#wantsPersistence)
-            return;
-        this.#wantsPersistence = false;
-        // Everything works without it.
-        globalThis.navigator?.storage?.persist?.().catch(() => undefined);
-    }
-    /** Returns what this device has stored of a message whose keys it no longer has. Other entries stay as they are. */
-    async #withStoredText(entry) {
-        const lacksKey = (it) => !('change' in it) && (it.unreadable === 'waiting' || it.unreadable === 'no_key');
-        if (!lacksKey(entry))
-            return entry;
-        const [stored] = await this.stored(entry.conversation, entry.seq + 1, 1);
-        return stored?.seq === entry.seq && stored.id === entry.id && !lacksKey(stored) ? { ...stored, history: true } : entry;
-    }
-    /** Runs a command. Returns the fields of the event that answers it. */
-    async #ask(event, command, fields) {
-        return fieldsOf(event, await this.#events(command, fields));
-    }
-    /** Runs a command. Returns all events that answer it. */
-    #events(command, fields) {
-        if (!this.can(command))
-            throw new IrisError('unsupported', `this client does not know ${command}`);
-        return this.#tab.call('ask', { command, fields });
-    }
     async #presenceOf(users, group) {
-        const events = await this.#events('presence', { users, group });
+        const events = await this.#commands.events('presence', { users, group });
         return events.flatMap((event) => ('presence' in event ? old.addToPresence(event.presence) : []));
-    }
-    #done(number, key) {
-        return new Promise((resolve) => {
-            this.#waiting.set(number, { key, resolve });
-            // The send may have been settled before this tab knew its number.
-            void this.#lookUpOne(number, key);
-        });
-    }
-    #settle(number, outcome) {
-        this.#waiting.get(number)?.resolve(old.addToOutcome(outcome));
-        this.#waiting.delete(number);
-    }
-    /** Looks up the outcomes that this tab waits for. A former leader may not have reported them. */
-    async #lookUp() {
-        for (const [number, { key }] of [...this.#waiting])
-            await this.#lookUpOne(number, key);
-    }
-    async #lookUpOne(number, key) {
-        const known = await this.#database.sendOf(key).catch(() => undefined);
-        if (!known?.outcome)
-            return;
-        const event = outcomeEvent(known.number, known.outcome);
-        this.#settle(number, { [event.name]: event.value });
     }
 }
 function locksOf({ locks }) {
     return locks === undefined ? globalThis.navigator?.locks : (locks ?? undefined);
-}
-/** Returns the fields of the event of that name. */
-function fieldsOf(name, events) {
-    const found = events.map((event) => event[name]).find((fields) => fields !== undefined);
-    if (found === undefined)
-        throw new IrisError('bad_frame', `no ${name} among the answers`);
-    return found;
-}
-function entriesOf(event) {
-    if ('message' in event)
-        return [event.message];
-    return 'member' in event ? [event.member] : [];
-}
-/** Returns only the field that names the conversation, so that a hit or a summary will do as a place. */
-function placeOf(place) {
-    return 'with' in place ? { with: place.with } : { group: place.group };
-}
-/** Names the conversation of a target in a question about it. */
-function withTarget(target) {
-    return 'to' in target ? { with: target.to } : target;
 }

@@ -29,8 +29,12 @@ export interface Quote {
     state: 'shown' | 'missing' | 'deleted';
     /** The beginning of its text. */
     text?: string;
+    /** The same beginning with its styles and mentions. */
+    pieces: Piece[];
     file?: FileInfo;
     edited?: true;
+    /** Somebody else than its author may have written the text. */
+    doubtful?: true;
 }
 /** One emoji, and the users who have reacted with it. */
 export interface Reaction {

@@ -43,6 +43,8 @@ export const WINDOW_ITEMS = 120;
 export const THUMBNAIL_BYTES_MAX = 16 * 1024;
 /** Uploads that have not ended. */
 export const UPLOADS_MAX = 32;
+/** Times that an upload asks for the stored parts: at its start, at its end, and once more if the server has dropped it meanwhile. */
+export const UPLOAD_ROUNDS_MAX = 3;
 /** Requests for tickets and parts that a tab's uploads, and its downloads, have under way. The server allows a user 4. */
 export const FILE_REQUESTS_MAX = 2;
 /** Milliseconds for one part of 1 MiB, which is enough at 70 kbit/s. */

@@ -1,5 +1,7 @@
 /** Previews of encrypted messages for the list of conversations. The server cannot make them. */
 import type { Database } from './database.js';
-import type { Summary } from './events.js';
-/** Returns the row with the start of its last message, if that is encrypted and this device has the text. */
-export declare function withPreview(summary: Summary, database: Database): Promise<Summary>;
+import type { Entry, Summary } from './events.js';
+/** Returns the last message of a row, if that is encrypted and this device has stored it. */
+export declare function lastStored({ conversation, seq, last }: Summary, database: Database): Promise<Entry | undefined>;
+/** Returns the row with the start of the text of its last message, if there is one. */
+export declare function withPreview(summary: Summary, stored: Entry | undefined): Summary;

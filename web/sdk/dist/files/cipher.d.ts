@@ -16,6 +16,8 @@ export declare function seal(blob: Blob, name: string, put: PutPart): Promise<Se
  * @throws `file_damaged` otherwise.
  */
 export declare function open(file: FileInfo, partOf: (part: number, parts: number) => Promise<Uint8Array>): Promise<Blob>;
+/** Returns the number of a file's encrypted parts. */
+export declare function countParts(file: FileInfo): number;
 /** Returns the bytes as a picture, or undefined unless they are JPEG, PNG, WebP or GIF. */
 export declare function asPicture(bytes: Uint8Array<ArrayBuffer>): Blob | undefined;
 export declare function read(blob: Blob): Promise<Uint8Array<ArrayBuffer>>;

@@ -49,6 +49,16 @@ export async function open(file, partOf) {
         opener.free();
     }
 }
+/** Returns the number of a file's encrypted parts. */
+export function countParts(file) {
+    const opener = failingAs('file_damaged', () => new Opener(file.key));
+    try {
+        return opener.parts();
+    }
+    finally {
+        opener.free();
+    }
+}
 /** Returns the bytes as a picture, or undefined unless they are JPEG, PNG, WebP or GIF. */
 export function asPicture(bytes) {
     const type = safeMediaType(bytes, 'image/png');

@@ -25,7 +25,7 @@ export class Remote {
     async #request(exchange, path, request) {
         for (let pause = FILE_RETRY_MS_MIN;; pause = Math.min(2 * pause, FILE_RETRY_MS_MAX)) {
             try {
-                return await this.#inTurn(() => this.#attempt(exchange, path, request));
+                return await unless(exchange.signal, () => this.#inTurn(() => this.#attempt(exchange, path, request)));
             }
             catch (error) {
                 if (exchange.signal.aborted)

@@ -4,7 +4,7 @@
  * Parts are stored encrypted, as the server has them, and their key is only in the message. Any tab may write them.
  */
 import { type PlainError } from '../error.js';
-import type { Target } from '../events.js';
+import type { FileInfo, Target } from '../events.js';
 import type { MessagePointer } from '../items.js';
 import type { Sealed } from './cipher.js';
 /** `parts` has bytes by id and number, `copies` a {@link Copy} for each id in `parts`, and `uploads` an {@link Upload} by id. */
@@ -19,6 +19,8 @@ export interface Upload extends Sealed {
     };
     /** Later uploads have greater numbers. */
     order: number;
+    /** The key of its send, if it replaces one that has failed. */
+    key?: string;
     /** The reason why it has failed. It is not continued then. */
     error?: PlainError;
 }
@@ -27,6 +29,8 @@ export declare class FileStore {
     /** `begin` starts a transaction over {@link FILE_STORES}. */
     constructor(begin: (mode: IDBTransactionMode, durability?: IDBTransactionDurability) => IDBTransaction);
     part(id: string, part: number): Promise<Uint8Array | undefined>;
+    /** Returns the copy of a file as an upload needs it, or undefined unless it has all of its `parts`. */
+    whole(file: FileInfo, parts: number): Promise<Sealed | undefined>;
     /** Stores a part. Parts come in ascending order. Only those of an upload have to survive a power cut. */
     putPart(id: string, part: number, bytes: Uint8Array, durability: IDBTransactionDurability): Promise<void>;
     /** Marks a copy as used, and deletes those that were used longest ago until the others are within the bounds. */

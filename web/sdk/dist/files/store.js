@@ -17,6 +17,15 @@ export class FileStore {
     async part(id, part) {
         return answer(this.#begin('readonly').objectStore('parts').get([id, part]));
     }
+    /** Returns the copy of a file as an upload needs it, or undefined unless it has all of its `parts`. */
+    async whole(file, parts) {
+        const transaction = this.#begin('readonly');
+        const [count, copy] = await Promise.all([
+            answer(transaction.objectStore('parts').count(partsOf(file.id))),
+            answer(transaction.objectStore('copies').get(file.id)),
+        ]);
+        return copy && count === parts ? { file, parts, sealedSize: copy.bytes } : undefined;
+    }
     /** Stores a part. Parts come in ascending order. Only those of an upload have to survive a power cut. */
     async putPart(id, part, bytes, durability) {
         const transaction = this.#begin('readwrite', durability);
@@ -85,6 +94,9 @@ export class FileStore {
 }
 /** Deletes the parts of a file in a transaction that includes {@link FILE_STORES}. */
 export function dropCopy(transaction, id) {
-    transaction.objectStore('parts').delete(IDBKeyRange.bound([id], [id, []]));
+    transaction.objectStore('parts').delete(partsOf(id));
     transaction.objectStore('copies').delete(id);
+}
+function partsOf(id) {
+    return IDBKeyRange.bound([id], [id, []]);
 }

@@ -1,5 +1,6 @@
 /** Sends stored uploads to the server, and then their messages to the outbox. It runs in the tab that leads. */
 import { asIrisError, IrisError } from '../error.js';
+import { UPLOAD_ROUNDS_MAX } from '../limits.js';
 /** The files of one conversation go one after the other, so that their messages keep their order. */
 export class Uploader {
     #options;
@@ -110,20 +111,27 @@ export class Uploader {
         this.#change(end).catch(() => undefined);
         this.#startNext();
     }
+    /** Resolves when the server lists all parts. */
     async #sendParts(task, signal) {
         const { store, remote, askTicket } = this.#options;
         const { file, parts } = task.upload;
         const exchange = { id: file.id, signal, askTicket: () => askTicket(task.upload), waits: () => this.#update(task, { state: 'waiting' }) };
-        const present = new Set(await remote.parts(exchange));
-        for (let part = 0; part < parts; part += 1) {
-            if (present.has(part))
-                continue;
-            this.#update(task, { state: 'running', done: Math.floor((file.size * part) / parts) });
-            const bytes = await store.part(file.id, part);
-            if (!bytes)
-                throw new IrisError('file_damaged', 'the browser has lost a part of the file: cancel it, and send it again');
-            await remote.put(exchange, part, bytes);
+        for (let round = 0; round < UPLOAD_ROUNDS_MAX; round += 1) {
+            // A ticket outlives an upload that the server drops. A new one begins the upload again in that case.
+            exchange.ticket = undefined;
+            const present = new Set(await remote.parts(exchange));
+            const missing = Array.from({ length: parts }, (_, part) => part).filter((part) => !present.has(part));
+            if (missing.length === 0)
+                return;
+            for (const [at, part] of missing.entries()) {
+                this.#update(task, { state: 'running', done: Math.floor((file.size * (parts - missing.length + at)) / parts) });
+                const bytes = await store.part(file.id, part);
+                if (!bytes)
+                    throw new IrisError('file_damaged', 'the browser has lost a part of the file: cancel it, and send it again');
+                await remote.put(exchange, part, bytes);
+            }
         }
+        throw new IrisError('unavailable', 'the server does not keep the parts of the file: resume the upload later');
     }
     #update(task, change) {
         task.transfer = { ...task.transfer, ...change };
