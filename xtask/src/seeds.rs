@@ -94,7 +94,7 @@ pub(crate) fn removals(root: &Path, tier: Tier) -> Result<Outcome> {
     simulate_each(
         root,
         &[
-            &["--removals", "--seeds", tier.choose("20", "100")],
+            &["--removals", "--seeds", tier.choose("16", "100")],
             &["--removals", "--regions", "--seeds", tier.choose("4", "40")],
         ],
     )

@@ -66,7 +66,11 @@ fn check_direct(
         add("delivered", own(delivered), last);
     }
     if marks.always_sends_receipts(author) && marks.always_sends_receipts(reader) {
-        let least = own(marks.done(reader, conversation));
+        // The reader's marker passes quiet messages by itself, so marking them as read changes nothing and sends no receipt.
+        let mut least = own(marks.done(reader, conversation));
+        while index.is_quiet(conversation, least) {
+            least = own(least - 1);
+        }
         let most = own(marks.greatest(reader, conversation, usize::MAX));
         if own(read) < least || own(read) > most {
             add("read", own(read), least);
