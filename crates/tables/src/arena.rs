@@ -21,12 +21,12 @@ pub(crate) struct Place {
 
 impl Arena {
     /// Stores the concatenation of `parts`, such as a key and its value, and returns its position.
-    pub(crate) fn push(&mut self, parts: [&[u8]; 2]) -> Place {
+    #[inline]
+    pub(crate) fn push<const N: usize>(&mut self, parts: [&[u8]; N]) -> Place {
         let length = parts.iter().map(|part| part.len()).sum();
         let has_room = |block: &Vec<u8>| block.capacity() - block.len() >= length;
         if !self.blocks.last().is_some_and(has_room) {
-            let doubled = FIRST_BLOCK_BYTES << self.blocks.len().min(16);
-            self.blocks.push(Vec::with_capacity(doubled.min(LAST_BLOCK_BYTES).max(length)));
+            self.add_block(length);
         }
         let number = self.blocks.len() - 1;
         let Some(block) = self.blocks.last_mut() else { return Place { block: 0, start: 0 } };
@@ -38,6 +38,12 @@ impl Arena {
         // counted in 32 bits.
         let fits = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
         Place { block: fits(number), start: fits(start) }
+    }
+
+    #[cold]
+    fn add_block(&mut self, bytes_min: usize) {
+        let doubled = FIRST_BLOCK_BYTES << self.blocks.len().min(16);
+        self.blocks.push(Vec::with_capacity(doubled.min(LAST_BLOCK_BYTES).max(bytes_min)));
     }
 
     /// Returns `length` bytes of the byte string stored at `place`, starting at its offset `skip`.

@@ -6,6 +6,7 @@
 //!
 //! - [`Table`], [`Window`]: the tables, and the days whose rows expire together.
 //! - [`MemTable`]: sorted rows that are only in the log so far. They become [`BuiltRun`]s.
+//! - [`RowBatch`]: rows that wait for their commit.
 //! - [`RunMeta`], [`Manifest`]: the list of a vnode's runs.
 //! - [`RunSet`]: a snapshot of these runs for reading. Newer runs take precedence.
 //! - [`plan_merges`], [`RunMerger`]: merging of runs. [`expired`]: runs whose window has expired.
@@ -18,6 +19,7 @@
 #![forbid(unsafe_code)]
 
 mod arena;
+mod batch;
 mod block;
 mod build;
 mod cache;
@@ -44,6 +46,7 @@ mod sequence;
 mod set;
 mod table;
 
+pub use batch::{BatchRow, RowBatch};
 pub use build::BuiltRun;
 pub use cache::BlockCache;
 pub use compression::unpack;

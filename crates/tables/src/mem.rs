@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashMap};
-use std::hash::{BuildHasher, BuildHasherDefault};
+use std::hash::{BuildHasher, BuildHasherDefault, Hasher};
 use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -15,7 +15,7 @@ use crate::build::RunBuilder;
 use crate::filter::FilterBits;
 use crate::key::compare;
 use crate::prefix::indexed_part;
-use crate::{BuiltRun, Direction, Table, Window};
+use crate::{BatchRow, BuiltRun, Direction, Table, Window};
 
 /// Estimated memory in bytes that a row takes besides its key and value.
 const ROW_OVERHEAD_BYTES: usize = 64;
@@ -61,7 +61,10 @@ struct MemRow {
     place: Place,
     key_bytes: u32,
     value_bytes: u32,
-    window: Window,
+    /// Day to which the row belongs.
+    day: Window,
+    /// Last byte of the key. Most rows with the same hash differ in it, so their keys need not be read.
+    key_end: Option<u8>,
     /// Index of the next row whose key has the same hash, or [`NONE`].
     next: u32,
 }
@@ -79,7 +82,7 @@ struct Order {
 #[derive(Debug, Default)]
 struct IdentityHasher(u64);
 
-impl std::hash::Hasher for IdentityHasher {
+impl Hasher for IdentityHasher {
     fn finish(&self) -> u64 {
         self.0
     }
@@ -109,7 +112,17 @@ impl MemTable {
     /// to be the same in each call for a key. Tables without time windows ignore it.
     pub fn put(&mut self, table: Table, window: Window, key: &[u8], value: &[u8]) {
         let rows = &mut self.tables[table.place()];
-        self.bytes += rows.put(&mut self.arena, table.window(window), key, value);
+        self.bytes += rows.put(&mut self.arena, window, key, value, [key, value]);
+    }
+
+    /// Inserts a row of a batch like [`Self::put`].
+    #[inline]
+    pub fn put_row(&mut self, row: BatchRow<'_>) {
+        if let Some(shared) = row.shared {
+            return self.put_shared(row.table, row.window, row.key, row.value, shared);
+        }
+        let rows = &mut self.tables[row.table.place()];
+        self.bytes += rows.put(&mut self.arena, row.window, row.key, row.value, [row.whole]);
     }
 
     /// Inserts a row like [`Self::put`], with `value` followed by `shared` as its value. `shared` is not copied, so
@@ -120,7 +133,7 @@ impl MemTable {
             return self.put(table, window, key, &[value, shared].concat());
         }
         let place = u32::try_from(rows.rows.len()).unwrap_or(NONE);
-        self.bytes += rows.put(&mut self.arena, table.window(window), key, value) + shared.len();
+        self.bytes += rows.put(&mut self.arena, window, key, value, [key, value]) + shared.len();
         rows.shared.push((place, shared.clone()));
     }
 
@@ -211,7 +224,7 @@ impl MemTable {
             let row = &rows.rows[place as usize];
             let (key, value) = (row.key(&self.arena), rows.value(&self.arena, place));
             if keep(table, key, &value) {
-                let window = row.window;
+                let window = table.window(row.day);
                 let builder = builders.entry(window);
                 let builder = builder.or_insert_with(|| RunBuilder::new(table, window, 0, age, bits));
                 built.extend(builder.push(names, key, &value));
@@ -232,22 +245,32 @@ impl Rows {
         Self { table, rows: Vec::new(), index, shared: Vec::new(), order: Mutex::default() }
     }
 
-    /// Inserts a row, or replaces the value of its key. Returns the number of bytes by which the memory table has
-    /// grown.
-    fn put(&mut self, arena: &mut Arena, window: Window, key: &[u8], value: &[u8]) -> usize {
+    /// Inserts a row, or replaces the value of its key. `parts` are `key` and `value`, in one piece or in two. Returns the
+    /// number of bytes by which the memory table has grown.
+    #[inline]
+    fn put<const N: usize>(
+        &mut self,
+        arena: &mut Arena,
+        day: Window,
+        key: &[u8],
+        value: &[u8],
+        parts: [&[u8]; N],
+    ) -> usize {
         let length = |bytes: &[u8]| u32::try_from(bytes.len()).unwrap_or(u32::MAX);
         let place = u32::try_from(self.rows.len()).unwrap_or(NONE);
+        let key_end = key.last().copied();
         if let Some(index) = &mut self.index {
             let mut last = *index.entry(hash_of(indexed_part(self.table, key))).or_insert(place);
             while let Some(former) = self.rows.get_mut(last as usize) {
-                if former.key(arena) == key {
+                if former.key_end == key_end && former.key(arena) == key {
                     let grown = former.value_bytes < length(value);
                     if grown {
-                        former.place = arena.push([key, value]);
+                        former.place = arena.push(parts);
                     } else {
                         arena.get_mut(former.place, key.len(), value.len()).copy_from_slice(value);
                     }
-                    (former.window, former.value_bytes) = (window, length(value));
+                    former.day = day;
+                    former.value_bytes = length(value);
                     return if grown { key.len() + value.len() } else { 0 };
                 }
                 if former.next == NONE {
@@ -256,12 +279,12 @@ impl Rows {
                 last = former.next;
             }
         }
-        let (key_bytes, value_bytes) = (length(key), length(value));
         self.rows.push(MemRow {
-            place: arena.push([key, value]),
-            key_bytes,
-            value_bytes,
-            window,
+            place: arena.push(parts),
+            key_bytes: length(key),
+            value_bytes: length(value),
+            day,
+            key_end,
             next: NONE,
         });
         key.len() + value.len() + ROW_OVERHEAD_BYTES
@@ -337,8 +360,11 @@ impl MemRow {
     }
 }
 
+#[inline]
 fn hash_of(key: &[u8]) -> u64 {
-    FixedState::default().hash_one(key)
+    let mut hasher = FixedState::default().build_hasher();
+    hasher.write(key);
+    hasher.finish()
 }
 
 /// Iterator over rows of a memory table in one direction.

@@ -313,9 +313,13 @@ pub fn put_sized(into: &mut impl BufMut, bytes: &[u8]) {
 }
 
 /// Writes a length byte and a name. The longest names are titles of groups, with at most 100 bytes.
+#[inline]
 pub fn put_name(into: &mut impl BufMut, name: &[u8]) {
     into.put_u8(u8::try_from(name.len()).unwrap_or(u8::MAX));
-    into.put_slice(name);
+    // Many names are optional, and a copy of nothing still costs a call.
+    if !name.is_empty() {
+        into.put_slice(name);
+    }
 }
 
 /// Writes the title of a conversation: a user's name, or a zero byte and a group's title.
@@ -330,6 +334,7 @@ pub fn put_conversation_title(into: &mut impl BufMut, peer: &ConversationTitle) 
 }
 
 /// Writes an integer in LEB128.
+#[inline]
 pub fn put_varint(into: &mut impl BufMut, mut value: u64) {
     while value >= 0x80 {
         into.put_u8((value & 0x7f) as u8 | 0x80);
@@ -370,6 +375,7 @@ pub fn put_body(into: &mut impl BufMut, body: &Body) {
 }
 
 /// Writes a message body up to its bytes, which the caller has to append.
+#[inline]
 pub fn put_body_without_bytes(into: &mut impl BufMut, body: &Body) {
     if body.has_attributes() {
         put_attributes(into, body.attributes());

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use iris_types::{ConversationTitle, InboxEntry, InboxItem, Offset, Position, UserId, VnodeId};
+use iris_types::{ConversationTitle, InboxEntry, InboxItem, InboxMessage, Offset, Position, VnodeId};
 
-use crate::entry_body::{EntryBody, StoredItem, StoredMessage};
-use crate::events::{EntryEvent, GroupEntriesEvent, GroupEntry};
+use crate::entry_body::{BodyReference, EntryBody, StoredItem, StoredMessage};
+use crate::events::{GroupEntriesEvent, GroupEntry};
 use crate::forward::Recipient;
 use crate::{ChunkNumber, UserState};
 
@@ -16,40 +16,49 @@ const OMITTED_BODY_BYTES_MIN: usize = 64; // layout
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NewEntry {
     Whole(Arc<InboxEntry>),
-    /// The body of the message is not in memory, so the entry cannot be pushed, and the devices have to sync.
-    WithoutBody(Offset),
+    /// Only the offset is known, so the devices have to sync. The body of the message is not in memory, or no device was
+    /// connected when the entry was decided.
+    Offset(Offset),
 }
 
 impl NewEntry {
+    /// Returns the entry with a copy of `item`.
     #[must_use]
-    pub fn new(offset: Offset, item: StoredItem) -> Self {
-        match item.try_map_body(EntryBody::into_body) {
-            Some(item) => Self::Whole(Arc::new(InboxEntry { offset, item })),
-            None => Self::WithoutBody(offset),
+    pub fn new(offset: Offset, item: &StoredItem) -> Self {
+        match item {
+            InboxItem::Message(message) => Self::of_message(offset, message),
+            item => match item.clone().try_map_body(EntryBody::into_body) {
+                Some(item) => Self::Whole(Arc::new(InboxEntry { offset, item })),
+                None => Self::Offset(offset),
+            },
         }
+    }
+
+    fn of_message(offset: Offset, message: &StoredMessage) -> Self {
+        let body = match &message.body {
+            EntryBody::Copy(body) | EntryBody::Reference(BodyReference { at_hand: Some(body), .. }) => body,
+            EntryBody::Reference(_) => return Self::Offset(offset),
+        };
+        let item = InboxItem::Message(InboxMessage {
+            conversation: message.conversation,
+            seq: message.seq,
+            id: message.id,
+            from: message.from.clone(),
+            with: message.with.clone(),
+            origin: message.origin.clone(),
+            sent_at: message.sent_at,
+            body: body.clone(),
+        });
+        Self::Whole(Arc::new(InboxEntry { offset, item }))
     }
 
     #[must_use]
     pub fn offset(&self) -> Offset {
         match self {
             Self::Whole(entry) => entry.offset,
-            Self::WithoutBody(offset) => *offset,
+            Self::Offset(offset) => *offset,
         }
     }
-}
-
-/// Appends an item to a user's inbox at the next offset, and returns the event that stores the entry. Returns `None` if
-/// the offset would overflow. If the item arrived in a forward, `from` is that forward's source vnode and stream
-/// position.
-pub fn decide(
-    state: &mut UserState,
-    user: &UserId,
-    item: StoredItem,
-    from: Option<(VnodeId, Position)>,
-    chunk: ChunkNumber,
-) -> Option<EntryEvent> {
-    let offset = next_offset(state, chunk)?;
-    Some(EntryEvent { user: user.clone(), offset, from, item, omits_body: false })
 }
 
 /// Returns `true` if the entry for `item` is better stored without its copy of a body, because the user's only device has sent

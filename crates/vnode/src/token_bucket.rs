@@ -53,22 +53,25 @@ impl TokenBucket {
 
     /// Returns the milliseconds until a token is available, 0 if there is one.
     #[must_use]
-    pub fn retry_after_ms(&mut self, rate: Rate, now: Monotonic) -> u32 {
-        self.fill(rate, now);
-        let missing = (self.taken + PARTS).saturating_sub(u64::from(rate.burst.max(1)) * PARTS);
+    pub fn retry_after_ms(&self, rate: Rate, now: Monotonic) -> u32 {
+        let missing = (self.taken_at(rate, now) + PARTS).saturating_sub(u64::from(rate.burst.max(1)) * PARTS);
         u32::try_from(rate.wait(missing)).unwrap_or(u32::MAX)
     }
 
     /// Returns `true` if the bucket is full again and could be replaced by a new one.
     #[must_use]
     pub fn is_full(&self, rate: Rate, now: Monotonic) -> bool {
-        self.taken <= now.millis_since(self.at).saturating_mul(u64::from(rate.per_minute))
+        self.taken_at(rate, now) == 0
     }
 
     fn fill(&mut self, rate: Rate, now: Monotonic) {
-        let came = now.millis_since(self.at).saturating_mul(u64::from(rate.per_minute));
-        self.taken = self.taken.saturating_sub(came);
+        self.taken = self.taken_at(rate, now);
         self.at = now;
+    }
+
+    /// Returns the parts of tokens that are missing from the bucket at `now`.
+    fn taken_at(&self, rate: Rate, now: Monotonic) -> u64 {
+        self.taken.saturating_sub(now.millis_since(self.at).saturating_mul(u64::from(rate.per_minute)))
     }
 }
 

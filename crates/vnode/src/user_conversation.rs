@@ -149,24 +149,28 @@ impl UserConversation {
     #[must_use]
     pub fn encode(&self) -> Bytes {
         let mut bytes = Vec::with_capacity(16 + self.own_ranges.len() * 4);
-        put_varint(&mut bytes, self.read.0);
-        put_varint(&mut bytes, self.messages_written);
-        put_varint(&mut bytes, self.older_own);
-        put_varint(&mut bytes, self.older_own_last.0);
+        self.put(&mut bytes);
+        Bytes::from(bytes)
+    }
+
+    pub(crate) fn put(&self, bytes: &mut Vec<u8>) {
+        put_varint(bytes, self.read.0);
+        put_varint(bytes, self.messages_written);
+        put_varint(bytes, self.older_own);
+        put_varint(bytes, self.older_own_last.0);
         bytes.put_u8(self.flags.bits());
-        put_varint(&mut bytes, self.own_ranges.len() as u64);
+        put_varint(bytes, self.own_ranges.len() as u64);
         let mut before = self.read.0;
         for (first, last) in &self.own_ranges {
-            put_varint(&mut bytes, first.0.saturating_sub(before));
-            put_varint(&mut bytes, last.0 - first.0);
+            put_varint(bytes, first.0.saturating_sub(before));
+            put_varint(bytes, last.0 - first.0);
             before = last.0;
         }
         if self.last_quiet != Seq::ZERO {
             let mut field = Vec::new();
             put_varint(&mut field, self.last_quiet.0);
-            put_tagged(&mut bytes, LAST_QUIET_TAG, &field);
+            put_tagged(bytes, LAST_QUIET_TAG, &field);
         }
-        Bytes::from(bytes)
     }
 
     /// Decodes a member's state of a conversation from its row in the table ConversationLists.

@@ -86,14 +86,19 @@ pub(crate) fn drop_user_command(vnodes: &mut Vnodes, cx: &mut Context, command: 
 }
 
 /// Runs an effect once the chunk is committed, or immediately if it is committed already.
+#[inline]
 pub(crate) fn after_commit(cx: &mut Context, chunk: ChunkNumber, effect: Effect) {
     match cx.log.effects_after(chunk) {
         Some(effects) => effects.push(effect),
+        None => run_soon(cx, effect),
+    }
+}
+
+fn run_soon(cx: &mut Context, effect: Effect) {
+    match effect {
         // An answer is sent immediately, so that no later output for the same connection overtakes it.
-        None => match effect {
-            Effect::Answer { session, id, answer } => send_answer(cx, session, id, answer),
-            effect => cx.tasks.push_back(Task::Run(Box::new(effect))),
-        },
+        Effect::Answer { session, id, answer } => send_answer(cx, session, id, answer),
+        effect => cx.tasks.push_back(Task::Run(Box::new(effect))),
     }
 }
 

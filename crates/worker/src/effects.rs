@@ -86,7 +86,7 @@ fn push_to_connections(
     let sessions = user.sessions.iter().filter(|session| Some(session.id) != except);
     cx.outputs.extend(sessions.map(|session| match entry {
         NewEntry::Whole(entry) => Output::Push { session: session.id, entry: Arc::clone(entry) },
-        NewEntry::WithoutBody(offset) => Output::SyncNeeded { session: session.id, offset: *offset },
+        NewEntry::Offset(offset) => Output::SyncNeeded { session: session.id, offset: *offset },
     }));
     if is_planted(Bug::CursorMovedAtPush) {
         note_pushed(vnodes, cx, slot, entry.offset());

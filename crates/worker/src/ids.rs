@@ -8,19 +8,25 @@ use sha2::{Digest, Sha256};
 pub(crate) struct IdGenerator {
     seed: [u8; 32],
     count: u64,
+    /// Id of the last chunk, as a number. `None` before the first.
+    last_chunk: Option<u128>,
 }
 
 impl IdGenerator {
     pub(crate) const fn new(seed: [u8; 32]) -> Self {
-        Self { seed, count: 0 }
+        Self { seed, count: 0, last_chunk: None }
     }
 
     pub(crate) fn log(&mut self) -> LogId {
         LogId(self.next_16())
     }
 
+    /// Returns the id of the next chunk. Only the first is a hash, which would otherwise take a tenth of the time of a small
+    /// commit. The others count on in their first bytes, which are a part of the nonce for encryption at rest.
     pub(crate) fn chunk(&mut self) -> ChunkId {
-        ChunkId(self.next_16())
+        let id = self.last_chunk.unwrap_or_else(|| u128::from_le_bytes(self.next_16())).wrapping_add(1);
+        self.last_chunk = Some(id);
+        ChunkId(id.to_le_bytes())
     }
 
     pub(crate) fn run(&mut self) -> RunName {

@@ -1,10 +1,10 @@
 //! Events that only a deployment with several cells has.
 
 use bytes::BufMut;
-use iris_tables::{Table, Window};
+use iris_tables::{RowBatch, Table, Window};
 use iris_types::{CellId, ConversationId, ErrorCode, MessageId, Seq, UserId};
 
-use super::{Event, RowWriter, kind};
+use super::{Event, kind};
 use crate::codec::{Malformed, Reader, put_name, put_varint};
 use crate::conversation::Author;
 use crate::home::{Home, HomeRow};
@@ -49,7 +49,7 @@ impl CellEvent {
         }
     }
 
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
+    pub(super) fn rows(&self, put: &mut RowBatch) {
         let none = Window::default();
         match self {
             Self::ConversationHome { conversation, cell } => {

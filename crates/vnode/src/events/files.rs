@@ -1,10 +1,10 @@
 //! The event about a file.
 
 use bytes::{BufMut, Bytes};
-use iris_tables::{Table, Window};
+use iris_tables::{RowBatch, Table, Window};
 use iris_types::files::StoredFile;
 
-use super::{Event, RowWriter, kind};
+use super::{Event, kind};
 use crate::codec::{Malformed, Reader, put_sized};
 use crate::rows;
 
@@ -19,7 +19,7 @@ pub struct FileEvent {
 }
 
 impl FileEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
+    pub(super) fn rows(&self, put: &mut RowBatch) {
         put.put(Table::Files, Window::default(), &rows::file_key(self.stored), &self.row);
         let key = rows::uploads_key(self.stored.conversation);
         put.put(Table::Conversations, Window::default(), &key, &self.uploads);

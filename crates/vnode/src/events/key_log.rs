@@ -1,11 +1,11 @@
 //! Events of a conversation's key log.
 
 use bytes::{BufMut, Bytes};
-use iris_tables::{Table, Window};
+use iris_tables::{RowBatch, Table, Window};
 use iris_types::keys::KeyEvent;
 use iris_types::{ConversationId, KeyEventNumber, Timestamp};
 
-use super::{RowWriter, kind};
+use super::kind;
 use crate::codec::{Malformed, Reader, put_date, put_sized, put_varint};
 use crate::conversation::KeyLogEnd;
 use crate::rows;
@@ -44,7 +44,7 @@ impl KeyLogEvent {
         }
     }
 
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
+    pub(super) fn rows(&self, put: &mut RowBatch) {
         match self {
             Self::Appended { conversation, created, event } => {
                 let key = rows::key_event_key(*conversation, event.number);

@@ -1,84 +1,108 @@
 //! The rows that the events of messages and inbox entries write.
 
-use iris_tables::{Table, Window};
+use iris_tables::{RowBatch, Table, Window};
 use iris_types::{BodyKind, DeviceId, InboxItem, MembershipStatus, Offset, UserId};
 
-use super::{Authorship, EntryEvent, GroupEntriesEvent, GroupEntry, MessageEvent, RowWriter};
+use super::{Authorship, BorrowedEntry, GroupEntriesEvent, GroupEntry, MessageEvent};
 use crate::codec::put_varint;
 use crate::entry_body::{BodyReference, EntryBody, StoredMessage};
 use crate::group::LastSent;
 use crate::message_ids::IdKey;
-use crate::rows::{self, ConversationListRow, ListRowKind, RowBuffer};
+use crate::rows::{self, ConversationListRow, ListRowKind};
 use crate::{UserConversation, item};
 
+/// Message bodies of at least this many bytes are not copied into a row. The row shares their memory, which costs less.
+const SHARED_BYTES_MIN: usize = 1_024; // layout
+
 impl MessageEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter, row: &mut RowBuffer) {
-        let (none, author) = (Window::default(), self.authorship.author());
-        row.key(|bytes| rows::put_message_key(bytes, self.conversation, self.seq));
-        row.value(|bytes| rows::put_message_without_body(bytes, &author, self.id, self.sent_at, &self.body));
-        row.write_with_body(&self.body, put, Table::Messages, Window::of(self.sent_at));
-        row.key(|bytes| match self.id_key {
+    pub(super) fn put_rows(&self, batch: &mut RowBatch) {
+        let none = Window::default();
+        self.put_message_row(batch);
+        let id_key = |bytes: &mut Vec<u8>| match self.id_key {
             IdKey::First => bytes.extend_from_slice(&rows::message_id_key_array(self.id, self.conversation)),
-            IdKey::Author => bytes.extend(rows::author_id_key(self.id, self.conversation, &author)),
-        });
-        row.value(|bytes| put_varint(bytes, self.seq.0));
-        row.write_to(put, Table::MessageIds, Window::of(self.id.timestamp()));
-        row.key(|bytes| rows::put_conversation_key(bytes, self.conversation));
-        row.value(|bytes| match &self.authorship {
+            IdKey::Author => {
+                bytes.extend(rows::author_id_key(self.id, self.conversation, &self.authorship.author()));
+            }
+        };
+        let id_window = Window::of(self.id.timestamp());
+        batch.build(Table::MessageIds, id_window, id_key, |bytes| put_varint(bytes, self.seq.0));
+        let head = |bytes: &mut Vec<u8>| match &self.authorship {
             Authorship::Direct { lower, higher, .. } => {
                 rows::put_conversation_value(bytes, self.seq, lower, higher);
             }
             Authorship::Group { .. } => rows::put_group_head_value(bytes, self.seq),
-        });
-        row.write_to(put, Table::Conversations, none);
+        };
+        batch.build(
+            Table::Conversations,
+            none,
+            |bytes| rows::put_conversation_key(bytes, self.conversation),
+            head,
+        );
         if let Authorship::Group { author } = &self.authorship
             && self.body.kind() != BodyKind::CHANGE
             && !self.body.attributes().quiet
         {
             let sent = LastSent { seq: self.seq, delivered: 0, read: 0 };
-            row.key(|bytes| rows::put_last_sent_key(bytes, self.conversation, author.as_bytes()));
-            row.value(|bytes| rows::put_last_sent_value(bytes, sent));
-            row.write_to(put, Table::Conversations, none);
+            batch.build(
+                Table::Conversations,
+                none,
+                |bytes| rows::put_last_sent_key(bytes, self.conversation, author.as_bytes()),
+                |bytes| rows::put_last_sent_value(bytes, sent),
+            );
         }
+    }
+
+    fn put_message_row(&self, batch: &mut RowBatch) {
+        let window = Window::of(self.sent_at);
+        let author = self.authorship.author();
+        let key = |bytes: &mut Vec<u8>| rows::put_message_key(bytes, self.conversation, self.seq);
+        let head = |bytes: &mut Vec<u8>| {
+            rows::put_message_without_body(bytes, &author, self.id, self.sent_at, &self.body);
+        };
+        let body = self.body.bytes();
+        if body.len() >= SHARED_BYTES_MIN {
+            return batch.build_shared(Table::Messages, window, key, head, body);
+        }
+        batch.build(Table::Messages, window, key, |bytes| {
+            head(bytes);
+            bytes.extend_from_slice(body);
+        });
     }
 }
 
-impl EntryEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter, row: &mut RowBuffer) {
-        if let InboxItem::Message(message) = &self.item {
+impl BorrowedEntry<'_> {
+    pub(super) fn put_rows(&self, batch: &mut RowBatch) {
+        if let InboxItem::Message(message) = self.item {
             let body = match &message.body {
                 EntryBody::Copy(body) if self.omits_body => &EntryBody::Reference(BodyReference::to(body)),
                 body => body,
             };
-            put_message_entry(put, row, (&self.user, self.offset), message, body, message.origin.as_ref());
-            return put_last_message_row(put, row, &self.user, message, MembershipStatus::Member);
+            put_message_entry(batch, (self.user, self.offset), message, body, message.origin.as_ref());
+            return put_last_message_row(batch, self.user, message, MembershipStatus::Member);
         }
-        row.key(|bytes| rows::put_inbox_key(bytes, &self.user, self.offset));
-        row.value(|bytes| item::put(bytes, &self.item));
-        row.write_to(put, Table::Inbox, Window::of(self.item.at()));
-        put_last_offset(put, row, &self.user, self.offset);
+        batch.build(
+            Table::Inbox,
+            Window::of(self.item.at()),
+            |bytes| rows::put_inbox_key(bytes, self.user, self.offset),
+            |bytes| item::put(bytes, self.item),
+        );
+        put_last_offset(batch, self.user, self.offset);
     }
 }
 
 impl GroupEntriesEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter, row: &mut RowBuffer) {
+    pub(super) fn rows(&self, batch: &mut RowBatch) {
+        let message = &self.message;
         for GroupEntry { offset, recipient } in &self.entries {
             let origin = recipient.origin.as_ref();
-            put_message_entry(
-                put,
-                row,
-                (&recipient.user, *offset),
-                &self.message,
-                &self.message.body,
-                origin,
-            );
-            put_last_message_row(put, row, &recipient.user, &self.message, recipient.standing);
+            put_message_entry(batch, (&recipient.user, *offset), message, &message.body, origin);
+            put_last_message_row(batch, &recipient.user, message, recipient.standing);
             if recipient.is_joining {
-                let is_own = recipient.user == self.message.from;
-                let state = UserConversation::joined_at(self.message.seq, is_own);
+                let is_own = recipient.user == message.from;
+                let state = UserConversation::joined_at(message.seq, is_own);
                 let key =
-                    rows::list_key(&recipient.user, self.message.conversation, ListRowKind::UserConversation);
-                put.put(Table::ConversationLists, Window::default(), &key, &state.encode());
+                    rows::list_key(&recipient.user, message.conversation, ListRowKind::UserConversation);
+                batch.put(Table::ConversationLists, Window::default(), &key, &state.encode());
             }
         }
     }
@@ -86,32 +110,40 @@ impl GroupEntriesEvent {
 
 /// Writes the inbox entry for a message, with `body` as its body. `origin` is the sending device in the author's own inbox, and
 /// `None` in all others.
+#[inline]
 fn put_message_entry(
-    put: &mut dyn RowWriter,
-    row: &mut RowBuffer,
+    batch: &mut RowBatch,
     (user, offset): (&UserId, Offset),
     message: &StoredMessage,
     body: &EntryBody,
     origin: Option<&DeviceId>,
 ) {
-    row.key(|bytes| rows::put_inbox_key(bytes, user, offset));
-    row.value(|bytes| {
+    let value = |bytes: &mut Vec<u8>| {
         item::put_message_without_body(bytes, message, origin);
         body.put(bytes);
-    });
-    row.write_to(put, Table::Inbox, Window::of(message.sent_at));
-    put_last_offset(put, row, user, offset);
+    };
+    batch.build(
+        Table::Inbox,
+        Window::of(message.sent_at),
+        |bytes| rows::put_inbox_key(bytes, user, offset),
+        value,
+    );
+    put_last_offset(batch, user, offset);
 }
 
-fn put_last_offset(put: &mut dyn RowWriter, row: &mut RowBuffer, user: &UserId, offset: Offset) {
-    row.key(|bytes| rows::put_last_offset_key(bytes, user));
-    row.value(|bytes| put_varint(bytes, offset.0));
-    row.write_to(put, Table::Users, Window::default());
+#[inline]
+fn put_last_offset(batch: &mut RowBatch, user: &UserId, offset: Offset) {
+    batch.build(
+        Table::Users,
+        Window::default(),
+        |bytes| rows::put_last_offset_key(bytes, user),
+        |bytes| put_varint(bytes, offset.0),
+    );
 }
 
+#[inline]
 fn put_last_message_row(
-    put: &mut dyn RowWriter,
-    row: &mut RowBuffer,
+    batch: &mut RowBatch,
     user: &UserId,
     message: &StoredMessage,
     standing: MembershipStatus,
@@ -119,7 +151,10 @@ fn put_last_message_row(
     if message.body.attributes().quiet {
         return; // The user conversation records its seq.
     }
-    row.key(|bytes| rows::put_list_key(bytes, user, message.conversation, ListRowKind::LastMessage));
-    row.value(|bytes| ConversationListRow::of(message, standing).put(bytes));
-    row.write_to(put, Table::ConversationLists, Window::default());
+    batch.build(
+        Table::ConversationLists,
+        Window::default(),
+        |bytes| rows::put_list_key(bytes, user, message.conversation, ListRowKind::LastMessage),
+        |bytes| ConversationListRow::put_of(bytes, message, standing),
+    );
 }

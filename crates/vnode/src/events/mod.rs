@@ -69,20 +69,18 @@
 
 mod authorship;
 mod cells;
+mod committable;
 mod files;
 mod key_log;
 mod kind;
 mod message_rows;
 mod parked;
 mod reader;
-mod row_writer;
 mod writer;
 
 use bytes::Bytes;
-use iris_tables::{Table, Window};
-use iris_types::{
-    Body, ConversationId, InboxItem, MessageId, Offset, Position, Seq, Timestamp, UserId, VnodeId,
-};
+use iris_tables::{RowBatch, Table, Window};
+use iris_types::{Body, ConversationId, MessageId, Offset, Position, Seq, Timestamp, UserId, VnodeId};
 
 use crate::account::{AuditId, DirectoryEntry};
 use crate::devices::Cursors;
@@ -90,16 +88,16 @@ use crate::entry_body::{StoredItem, StoredMessage};
 use crate::forward::Recipient;
 use crate::group::LastSent;
 use crate::message_ids::IdKey;
-use crate::rows::{self, DUE, ListRowKind, PendingWork, PurgeRow, RowBuffer, UnsentReceipts};
+use crate::rows::{self, DUE, ListRowKind, PendingWork, PurgeRow, UnsentReceipts};
 use crate::stream_ends::StreamProgress;
 
 pub use authorship::Authorship;
 pub use cells::CellEvent;
+pub use committable::{BorrowedEntry, BorrowedUserConversation, Committable, VnodeChange};
 pub use files::FileEvent;
 pub use key_log::{KeyEventPiece, KeyLogEvent};
 pub use parked::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
 pub use reader::ChunkReader;
-pub use row_writer::RowWriter;
 pub use writer::ChunkWriter;
 
 /// A committed change in one vnode.
@@ -260,65 +258,24 @@ pub struct GroupEntry {
 /// Callback that is called with the table, time window, key and value of each row that an event writes.
 pub type RowSink<'a> = dyn FnMut(Table, Window, &[u8], &[u8]) + 'a;
 
-/// `RowWriter` that passes each row to a callback. It first joins the two parts of a value from `put_shared`.
-struct WholeRows<'a, 'b>(&'a mut RowSink<'b>);
-
-impl RowWriter for WholeRows<'_, '_> {
-    fn put(&mut self, table: Table, window: Window, key: &[u8], value: &[u8]) {
-        (self.0)(table, window, key, value);
-    }
-
-    fn put_shared(&mut self, table: Table, window: Window, key: &[u8], value: &[u8], shared: &Bytes) {
-        (self.0)(table, window, key, &[value, shared].concat());
-    }
-}
-
 /// Approximate memory in bytes that an event or a push takes, without names and message body.
 const OVERHEAD_BYTES: usize = 256; // layout
-/// Approximate memory in bytes that the rows for a message in its conversation take, without the body.
-const MESSAGE_ROWS_BYTES: usize = 600; // layout
 /// Approximate memory in bytes that the rows for one inbox entry take, without the message body: the entry, the inbox's
 /// last offset, and the row in the conversation list.
 pub const ENTRY_ROWS_BYTES: usize = 400; // layout
 
 impl Event {
-    /// Returns the approximate memory in bytes that the event and its pushes take until the commit. Only forwards and
-    /// inbox entries of group messages are estimated here. For all other events it returns 0, and the caller counts
-    /// their encoded size.
-    #[must_use]
-    pub fn bytes(&self) -> usize {
-        match self {
-            Self::Forward { forward, .. } => forward.len(),
-            Self::GroupEntries(event) => event.entries.len() * 2 * OVERHEAD_BYTES,
-            _ => 0,
-        }
-    }
-
-    /// Returns the approximate number of bytes that the event's rows take in a memory table.
-    #[must_use]
-    pub fn row_bytes(&self) -> usize {
-        match self {
-            Self::Message(event) => MESSAGE_ROWS_BYTES + event.body.bytes().len(),
-            Self::Entry(EntryEvent { omits_body: true, .. }) => ENTRY_ROWS_BYTES,
-            Self::Entry(EntryEvent { item: InboxItem::Message(message), .. }) => {
-                ENTRY_ROWS_BYTES + message.body.stored_bytes()
-            }
-            Self::GroupEntries(event) => {
-                event.entries.len() * (ENTRY_ROWS_BYTES + event.message.body.stored_bytes())
-            }
-            Self::Forward { forward, .. } => OVERHEAD_BYTES + forward.len(),
-            Self::KeyRow { value, .. } => OVERHEAD_BYTES + value.len(),
-            Self::Cell(event) => OVERHEAD_BYTES + event.body_bytes(),
-            Self::File(event) => 2 * OVERHEAD_BYTES + event.uploads.len(),
-            Self::KeyLog(event) => 2 * OVERHEAD_BYTES + event.stored_bytes(),
-            _ => OVERHEAD_BYTES,
-        }
-    }
-
-    /// Passes to `put` the rows that a takeover writes when it replays the event. These are the rows of [`Self::rows`],
+    /// Passes to `put` the rows that a takeover writes when it replays the event. These are the rows of [`Committable::rows`],
     /// and a row of pending work if the event may have left receipts unsent.
     pub fn replayed_rows(&self, put: &mut RowSink<'_>) {
-        self.rows(&mut WholeRows(put));
+        let mut batch = RowBatch::default();
+        self.rows(&mut batch);
+        for row in batch.iter() {
+            match row.shared {
+                Some(shared) => put(row.table, row.window, row.key, &[row.value, shared].concat()),
+                None => put(row.table, row.window, row.key, row.value),
+            }
+        }
         if let Some(receipts) = self.unsent_receipts() {
             put(Table::Pending, Window::default(), &PendingWork::Receipts(receipts).key(), DUE);
         }
@@ -337,17 +294,38 @@ impl Event {
         }
     }
 
-    /// Passes to `rows` the rows that a memory table receives when the event is committed.
-    pub fn rows(&self, rows: &mut dyn RowWriter) {
-        self.rows_through(rows, &mut RowBuffer::default());
+    /// Returns the new positions of the stream that this event advances, at the stream's source or at its destination.
+    /// `None` if the event advances no stream.
+    #[must_use]
+    pub fn stream_progress(&self) -> Option<StreamProgress> {
+        match self {
+            Self::Forward { destination, position: sent, confirmed, .. }
+            | Self::Stream { destination, last: sent, confirmed } => Some(StreamProgress::Outgoing {
+                destination: *destination,
+                sent: *sent,
+                confirmed: *confirmed,
+            }),
+            Self::Entry(EntryEvent { from: Some((source, applied)), .. })
+            | Self::GroupEntries(GroupEntriesEvent { from: Some((source, applied)), .. })
+            | Self::ForwardApplied { source, position: applied }
+            | Self::Parked(ParkedEvent { source, position: applied, .. }) => {
+                Some(StreamProgress::Incoming { source: *source, applied: *applied })
+            }
+            _ => None,
+        }
+    }
+}
+
+impl Committable for Event {
+    fn put_fields(&self, writer: &mut ChunkWriter) -> u8 {
+        writer.put_fields(self)
     }
 
-    /// Does the same as [`Self::rows`] with the caller's `buffer`, so that a series of events needs only one.
-    pub fn rows_through(&self, rows: &mut dyn RowWriter, buffer: &mut RowBuffer) {
+    fn rows(&self, rows: &mut RowBatch) {
         let none = Window::default();
         match self {
-            Self::Message(event) => event.rows(rows, buffer),
-            Self::Entry(event) => event.rows(rows, buffer),
+            Self::Message(event) => event.rows(rows),
+            Self::Entry(event) => event.borrowed().rows(rows),
             Self::Forward { destination, position, forward, .. } => {
                 rows.put(Table::Pending, none, &rows::forward_key(*destination, *position), forward);
             }
@@ -375,16 +353,13 @@ impl Event {
             Self::Member { group, user, member } => {
                 rows.put(Table::Conversations, none, &rows::member_key(*group, user.as_bytes()), member);
             }
-            Self::GroupEntries(event) => event.rows(rows, buffer),
+            Self::GroupEntries(event) => event.rows(rows),
             Self::Cell(event) => event.rows(rows),
             Self::KeyLog(event) => event.rows(rows),
             Self::File(event) => event.rows(rows),
             Self::UserConversation { user, conversation, row } => {
-                buffer.key(|bytes| {
-                    rows::put_list_key(bytes, user, *conversation, ListRowKind::UserConversation)
-                });
-                buffer.value(|bytes| bytes.extend_from_slice(row));
-                buffer.write_to(rows, Table::ConversationLists, none);
+                let key = rows::list_key(user, *conversation, ListRowKind::UserConversation);
+                rows.put(Table::ConversationLists, none, &key, row);
             }
             Self::DirectMembers { conversation, members } => {
                 rows.put(Table::Conversations, none, &rows::direct_members_key(*conversation), members);
@@ -407,24 +382,34 @@ impl Event {
         }
     }
 
-    /// Returns the new positions of the stream that this event advances, at the stream's source or at its destination.
-    /// `None` if the event advances no stream.
-    #[must_use]
-    pub fn stream_progress(&self) -> Option<StreamProgress> {
+    fn row_bytes(&self) -> usize {
         match self {
-            Self::Forward { destination, position: sent, confirmed, .. }
-            | Self::Stream { destination, last: sent, confirmed } => Some(StreamProgress::Outgoing {
-                destination: *destination,
-                sent: *sent,
-                confirmed: *confirmed,
-            }),
-            Self::Entry(EntryEvent { from: Some((source, applied)), .. })
-            | Self::GroupEntries(GroupEntriesEvent { from: Some((source, applied)), .. })
-            | Self::ForwardApplied { source, position: applied }
-            | Self::Parked(ParkedEvent { source, position: applied, .. }) => {
-                Some(StreamProgress::Incoming { source: *source, applied: *applied })
+            Self::Message(event) => event.row_bytes(),
+            Self::Entry(event) => event.borrowed().row_bytes(),
+            Self::GroupEntries(event) => {
+                event.entries.len() * (ENTRY_ROWS_BYTES + event.message.body.stored_bytes())
             }
-            _ => None,
+            Self::Forward { forward, .. } => OVERHEAD_BYTES + forward.len(),
+            Self::KeyRow { value, .. } => OVERHEAD_BYTES + value.len(),
+            Self::Cell(event) => OVERHEAD_BYTES + event.body_bytes(),
+            Self::File(event) => 2 * OVERHEAD_BYTES + event.uploads.len(),
+            Self::KeyLog(event) => 2 * OVERHEAD_BYTES + event.stored_bytes(),
+            _ => OVERHEAD_BYTES,
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        match self {
+            Self::Forward { forward, .. } => forward.len(),
+            Self::GroupEntries(event) => event.entries.len() * 2 * OVERHEAD_BYTES,
+            _ => 0,
+        }
+    }
+
+    fn vnode_change(&self) -> Option<VnodeChange> {
+        match self {
+            Self::Purge { row, is_done } => Some(VnodeChange::Purge { row: *row, is_done: *is_done }),
+            _ => self.stream_progress().map(VnodeChange::Stream),
         }
     }
 }

@@ -2,10 +2,9 @@
 //! can be read, or dropped if too many forwards are parked.
 
 use bytes::{BufMut, Bytes};
-use iris_tables::{Table, Window};
+use iris_tables::{RowBatch, Table, Window};
 use iris_types::{ConversationId, InboxItem, MembershipStatus, Offset, Position, UserId, VnodeId};
 
-use super::RowWriter;
 use crate::UserConversation;
 use crate::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 use crate::forward::Forward;
@@ -55,7 +54,7 @@ pub struct SkippedEvent {
 }
 
 impl ParkedEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
+    pub(super) fn rows(&self, put: &mut RowBatch) {
         let (source, position) = (self.source, self.position);
         for (user, forward) in self.forward.per_user() {
             let key = PendingWork::Parked { user, source, position }.key();
@@ -77,7 +76,7 @@ impl ParkedEvent {
 }
 
 impl UnparkedEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
+    pub(super) fn rows(&self, put: &mut RowBatch) {
         let none = Window::default();
         let (user, source, position) = (self.user.clone(), self.source, self.position);
         put.put(Table::Pending, none, &PendingWork::Parked { user, source, position }.key(), &[]);
@@ -162,7 +161,7 @@ impl Dropped {
 }
 
 impl SkippedEvent {
-    pub(super) fn rows(&self, put: &mut dyn RowWriter) {
+    pub(super) fn rows(&self, put: &mut RowBatch) {
         let (none, value) = (Window::default(), rows::offset_value(self.up_to));
         put.put(Table::Users, none, &rows::last_offset_key(&self.user), &value);
         put.put(Table::Users, none, &rows::trimmed_key(self.user.as_bytes()), &value);

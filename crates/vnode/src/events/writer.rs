@@ -8,7 +8,7 @@ use iris_types::{
     UserId, VnodeId,
 };
 
-use super::{Authorship, EntryEvent, Event, GroupEntriesEvent, MessageEvent, kind};
+use super::{Authorship, BorrowedEntry, Committable, Event, GroupEntriesEvent, MessageEvent, kind};
 use crate::account::Field as _;
 use crate::codec::{put_body, put_name, put_sent_at, put_sized, put_varint};
 use crate::conversation::Side;
@@ -18,7 +18,7 @@ use crate::{item, rows};
 /// Flag in the first byte of an `ENTRY_OF_MESSAGE` event. It says that the inbox entry has a reference to the message's
 /// body instead of a copy. The rest of that byte is the [`Side`] of the inbox's owner.
 pub(super) const REFERS: u8 = 2;
-/// Flag in the same byte for [`EntryEvent::omits_body`]. It is never combined with [`REFERS`].
+/// Flag in the same byte for [`super::EntryEvent::omits_body`]. It is never combined with [`REFERS`].
 pub(super) const OMITS_BODY: u8 = 4;
 /// Tag of [`MessageEvent::id_key`].
 pub(super) const ID_KEY: u64 = 1;
@@ -74,30 +74,45 @@ impl ChunkWriter {
         Self { bytes, vnodes: Vec::new(), numbers: Vec::new(), message: None }
     }
 
-    pub fn push(&mut self, vnode: VnodeId, epoch: Epoch, event: &Event) {
+    /// Returns a writer for the next chunk, with a buffer of `bytes` bytes. It takes over the lists of vnodes, so nothing
+    /// may be pushed to this writer afterwards.
+    #[must_use]
+    pub fn successor(&mut self, bytes: usize) -> Self {
+        let mut vnodes = std::mem::take(&mut self.vnodes);
+        let mut numbers = std::mem::take(&mut self.numbers);
+        for (vnode, _) in vnodes.drain(..) {
+            if let Some(number) = numbers.get_mut(usize::from(vnode.0)) {
+                *number = 0;
+            }
+        }
+        Self { vnodes, numbers, ..Self::with_capacity(bytes) }
+    }
+
+    #[inline]
+    pub fn push(&mut self, vnode: VnodeId, epoch: Epoch, event: &impl Committable) {
         self.put_vnode(vnode, epoch);
         let start = self.bytes.len();
         // Kind, and the length if it has one byte.
         self.bytes.put_slice(&[0, 0]);
-        let kind = self.put_fields(event);
+        let kind = event.put_fields(self);
         let length = self.bytes.len() - start - 2;
-        if let Some(byte) = self.bytes.get_mut(start) {
-            *byte = kind;
+        if let Some(head) = self.bytes.get_mut(start..start + 2) {
+            head.copy_from_slice(&[kind, length as u8]);
         }
-        self.put_length(start + 1, length);
+        if length >= 0x80 {
+            self.put_long_length(start + 1, length);
+        }
     }
 
-    /// Writes the length of an event at `at`, where one byte is free for it. If the length needs more bytes, the fields
-    /// of the event are moved to make room.
-    fn put_length(&mut self, at: usize, length: usize) {
+    /// Writes the length of an event at `at`, where one byte is free for it. The length needs more, so the fields of the
+    /// event are moved.
+    fn put_long_length(&mut self, at: usize, length: usize) {
         let end = self.bytes.len();
         let more = (usize::BITS - length.leading_zeros()).saturating_sub(1) as usize / 7;
-        if more > 0 {
-            self.bytes.resize(end + more, 0);
-            self.bytes.copy_within(at + 1..end, at + 1 + more);
-            if let Some(message) = self.message.as_mut().filter(|message| message.author.start > at) {
-                message.move_names(more);
-            }
+        self.bytes.resize(end + more, 0);
+        self.bytes.copy_within(at + 1..end, at + 1 + more);
+        if let Some(message) = self.message.as_mut().filter(|message| message.author.start > at) {
+            message.move_names(more);
         }
         if let Some(mut field) = self.bytes.get_mut(at..=at + more) {
             put_varint(&mut field, length as u64);
@@ -120,15 +135,20 @@ impl ChunkWriter {
         Bytes::from(self.bytes)
     }
 
+    #[inline]
     fn put_vnode(&mut self, vnode: VnodeId, epoch: Epoch) {
-        let place = usize::from(vnode.0);
-        if place >= self.numbers.len() {
-            self.numbers.resize((place + 1).next_multiple_of(NUMBERS_STEP), 0);
-        }
-        let known = self.numbers.get(place).copied().unwrap_or(0);
+        let known = self.numbers.get(usize::from(vnode.0)).copied().unwrap_or(0);
         let is_same = |number: u16| self.vnodes.get(usize::from(number) - 1) == Some(&(vnode, epoch));
         if known > 0 && is_same(known) {
             return put_varint(&mut self.bytes, known.into());
+        }
+        self.put_new_vnode(vnode, epoch);
+    }
+
+    fn put_new_vnode(&mut self, vnode: VnodeId, epoch: Epoch) {
+        let place = usize::from(vnode.0);
+        if place >= self.numbers.len() {
+            self.numbers.resize((place + 1).next_multiple_of(NUMBERS_STEP), 0);
         }
         self.vnodes.push((vnode, epoch));
         if let Some(number) = self.numbers.get_mut(place) {
@@ -140,11 +160,11 @@ impl ChunkWriter {
     }
 
     /// Writes the fields of an event and returns its kind.
-    fn put_fields(&mut self, event: &Event) -> u8 {
+    pub(super) fn put_fields(&mut self, event: &Event) -> u8 {
         let bytes = &mut self.bytes;
         match event {
             Event::Message(event) => self.put_message(event),
-            Event::Entry(event) => self.put_entry(event),
+            Event::Entry(event) => self.put_entry(&event.borrowed()),
             Event::GroupEntries(event) => self.put_group_entries(event),
             Event::Cell(event) => event.put(bytes),
             Event::KeyLog(event) => event.put(bytes),
@@ -152,7 +172,7 @@ impl ChunkWriter {
                 self.put_forward(*destination, (*position, *confirmed), forward)
             }
             Event::UserConversation { user, conversation, row } => {
-                self.put_user_conversation(user, *conversation, row)
+                self.put_user_conversation(user, *conversation, |bytes| bytes.put_slice(row))
             }
             Event::Stream { destination, last, confirmed } => {
                 put_stream(bytes, *destination, *last, *confirmed);
@@ -209,7 +229,7 @@ impl ChunkWriter {
         }
     }
 
-    fn put_message(&mut self, event: &MessageEvent) -> u8 {
+    pub(super) fn put_message(&mut self, event: &MessageEvent) -> u8 {
         let bytes = &mut self.bytes;
         bytes.put_slice(&event.conversation.0);
         let (kind, author, other) = match &event.authorship {
@@ -232,8 +252,8 @@ impl ChunkWriter {
         kind
     }
 
-    fn put_entry(&mut self, event: &EntryEvent) -> u8 {
-        if let InboxItem::Message(message) = &event.item
+    pub(super) fn put_entry(&mut self, event: &BorrowedEntry<'_>) -> u8 {
+        if let InboxItem::Message(message) = event.item
             && let Some(side) = self.side_of(event, message)
         {
             let flag = match message.body {
@@ -250,13 +270,13 @@ impl ChunkWriter {
         put_name(&mut self.bytes, event.user.as_bytes());
         put_varint(&mut self.bytes, event.offset.0);
         put_source(&mut self.bytes, event.from);
-        item::put(&mut self.bytes, &event.item);
+        item::put(&mut self.bytes, event.item);
         kind::ENTRY
     }
 
     /// Returns the [`Side`] of the inbox's owner if the entry is for the last message in the chunk, and that is a
     /// direct message. The entry can then be encoded without repeating the message. Otherwise returns `None`.
-    fn side_of(&self, event: &EntryEvent, message: &StoredMessage) -> Option<Side> {
+    fn side_of(&self, event: &BorrowedEntry<'_>, message: &StoredMessage) -> Option<Side> {
         let last = self.message.as_ref().filter(|last| last.is(message))?;
         let (other, side) = last.other.as_ref()?;
         let ConversationTitle::User(with) = &message.with else { return None };
@@ -297,16 +317,22 @@ impl ChunkWriter {
         kind::GROUP_ENTRIES
     }
 
-    fn put_user_conversation(&mut self, user: &UserId, conversation: ConversationId, row: &[u8]) -> u8 {
+    /// Writes the event of a user conversation, whose row `put_row` appends, and returns its kind.
+    pub(super) fn put_user_conversation(
+        &mut self,
+        user: &UserId,
+        conversation: ConversationId,
+        put_row: impl FnOnce(&mut Vec<u8>),
+    ) -> u8 {
         let last = self.message.as_ref().filter(|last| last.conversation == conversation);
         let author = last.and_then(|last| self.bytes.get(last.author.clone()));
         if author.is_some_and(|author| author == user.as_bytes()) {
-            self.bytes.put_slice(row);
+            put_row(&mut self.bytes);
             return kind::CONVERSATION_OF_AUTHOR;
         }
         put_name(&mut self.bytes, user.as_bytes());
         self.bytes.put_slice(&conversation.0);
-        self.bytes.put_slice(row);
+        put_row(&mut self.bytes);
         kind::USER_CONVERSATION
     }
 

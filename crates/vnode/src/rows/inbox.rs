@@ -25,6 +25,7 @@ pub fn inbox_key(user: &UserId, offset: Offset) -> Bytes {
     build(user.as_bytes().len() + 9, |bytes| put_inbox_key(bytes, user, offset))
 }
 
+#[inline]
 pub fn put_inbox_key(bytes: &mut Vec<u8>, user: &UserId, offset: Offset) {
     bytes.put_slice(user.as_bytes());
     bytes.put_u8(0);
@@ -84,11 +85,16 @@ pub enum LastMessage {
 /// Returns the preview of a message for a conversation list. It has no text if the message is removed or will expire,
 /// because the list's row does not know when.
 pub(crate) fn list_preview(from: UserId, sent_at: Timestamp, body: &Body) -> Preview {
+    let (kind, text) = preview_content(body);
+    Preview { from, sent_at, kind, text }
+}
+
+/// Returns the kind and the text of [`list_preview`].
+#[inline]
+fn preview_content(body: &Body) -> (BodyKind, Bytes) {
     match body.as_stub() {
-        None if body.attributes().expires_at.is_none() => Preview::of(from, sent_at, body),
-        stub => {
-            Preview { from, sent_at, kind: stub.map_or(body.kind(), |stub| stub.kind), text: Bytes::new() }
-        }
+        None if body.attributes().expires_at.is_none() => (body.kind(), body.preview()),
+        stub => (stub.map_or(body.kind(), |stub| stub.kind), Bytes::new()),
     }
 }
 
@@ -105,19 +111,25 @@ impl ConversationListRow {
     }
 
     pub fn put(&self, bytes: &mut Vec<u8>) {
-        put_varint(bytes, self.last.0);
-        let is_reference = matches!(self.message, LastMessage::Reference { .. });
-        bytes.put_u8(self.standing.number() | if is_reference { NO_PREVIEW } else { 0 });
-        put_conversation_title(bytes, &self.with);
-        match &self.message {
+        let (sent_at, preview) = match &self.message {
             LastMessage::Preview(Preview { from, sent_at, kind, text }) => {
-                put_date(bytes, *sent_at);
-                put_name(bytes, if self.with.user() == Some(from) { &[] } else { from.as_bytes() });
-                bytes.put_u8(kind.0);
-                put_sized(bytes, text);
+                (*sent_at, Some((from, *kind, &text[..])))
             }
-            LastMessage::Reference { sent_at } => put_date(bytes, *sent_at),
-        }
+            LastMessage::Reference { sent_at } => (*sent_at, None),
+        };
+        ListRowFields { with: &self.with, standing: self.standing, last: self.last, sent_at, preview }
+            .put(bytes);
+    }
+
+    /// Writes the row that [`Self::of`] returns, without copying names.
+    pub(crate) fn put_of(bytes: &mut Vec<u8>, message: &StoredMessage, standing: MembershipStatus) {
+        let content = match &message.body {
+            EntryBody::Copy(body) => Some(preview_content(body)),
+            EntryBody::Reference(_) => None,
+        };
+        let preview = content.as_ref().map(|(kind, text)| (&message.from, *kind, &text[..]));
+        let StoredMessage { ref with, seq, sent_at, .. } = *message;
+        ListRowFields { with, standing, last: seq, sent_at, preview }.put(bytes);
     }
 
     #[must_use]
@@ -159,6 +171,31 @@ impl ConversationListRow {
     }
 }
 
+/// The borrowed fields of a [`ConversationListRow`].
+struct ListRowFields<'a> {
+    with: &'a ConversationTitle,
+    standing: MembershipStatus,
+    last: Seq,
+    sent_at: Timestamp,
+    /// Author, kind and text.
+    preview: Option<(&'a UserId, BodyKind, &'a [u8])>,
+}
+
+impl ListRowFields<'_> {
+    #[inline]
+    fn put(&self, bytes: &mut Vec<u8>) {
+        put_varint(bytes, self.last.0);
+        bytes.put_u8(self.standing.number() | if self.preview.is_none() { NO_PREVIEW } else { 0 });
+        put_conversation_title(bytes, self.with);
+        put_date(bytes, self.sent_at);
+        if let Some((from, kind, text)) = self.preview {
+            put_name(bytes, if self.with.user() == Some(from) { &[] } else { from.as_bytes() });
+            bytes.put_u8(kind.0);
+            put_sized(bytes, text);
+        }
+    }
+}
+
 /// Kinds of rows that a conversation has in the conversation list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ListRowKind {
@@ -173,6 +210,7 @@ pub fn list_key(user: &UserId, conversation: ConversationId, part: ListRowKind) 
     build(user.as_bytes().len() + 18, |bytes| put_list_key(bytes, user, conversation, part))
 }
 
+#[inline]
 pub fn put_list_key(bytes: &mut Vec<u8>, user: &UserId, conversation: ConversationId, part: ListRowKind) {
     put_name_key(bytes, user.as_bytes());
     bytes.put_slice(&conversation.0);

@@ -66,60 +66,7 @@ pub use pending::*;
 pub use purge::*;
 pub use user::*;
 
-use bytes::{BufMut, Bytes};
-use iris_tables::{Table, Window};
-use iris_types::Body;
-
-use crate::events::RowWriter;
-
-/// Message bodies of at least this many bytes are not copied into a row. The row shares their memory, which costs less.
-const SHARED_BYTES_MIN: usize = 1_024; // layout
-/// Number of bytes that a new row buffer reserves. It is enough for the rows of most messages.
-const ROOM_BYTES: usize = 1_024; // layout
-
-/// Buffer in which the rows of events are built one after the other.
-#[derive(Debug)]
-pub struct RowBuffer {
-    bytes: Vec<u8>,
-    key_bytes: usize,
-}
-
-impl Default for RowBuffer {
-    fn default() -> Self {
-        Self { bytes: Vec::with_capacity(ROOM_BYTES), key_bytes: 0 }
-    }
-}
-
-impl RowBuffer {
-    /// Starts a new row and discards the previous one. `write` has to append the row's key to the buffer.
-    pub fn key(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
-        self.bytes.clear();
-        write(&mut self.bytes);
-        self.key_bytes = self.bytes.len();
-    }
-
-    /// Appends the bytes that `write` produces to the value of the current row. Call `key` first.
-    pub fn value(&mut self, write: impl FnOnce(&mut Vec<u8>)) {
-        write(&mut self.bytes);
-    }
-
-    /// Passes the finished row to `rows`.
-    pub fn write_to(&self, rows: &mut dyn RowWriter, table: Table, window: Window) {
-        let (key, value) = self.bytes.split_at(self.key_bytes);
-        rows.put(table, window, key, value);
-    }
-
-    /// Passes the row to `rows` with a message body at its end. A large body is not copied: the row shares its memory
-    /// with the event.
-    pub fn write_with_body(&mut self, body: &Body, rows: &mut dyn RowWriter, table: Table, window: Window) {
-        if body.bytes().len() < SHARED_BYTES_MIN {
-            self.bytes.put_slice(body.bytes());
-            return self.write_to(rows, table, window);
-        }
-        let (key, value) = self.bytes.split_at(self.key_bytes);
-        rows.put_shared(table, window, key, value, body.bytes());
-    }
-}
+use bytes::Bytes;
 
 fn build(capacity: usize, write: impl FnOnce(&mut Vec<u8>)) -> Bytes {
     let mut bytes = Vec::with_capacity(capacity);

@@ -130,6 +130,7 @@ pub fn last_offset_key(user: &UserId) -> Bytes {
     user_key(user.as_bytes(), UserPart::LastOffset)
 }
 
+#[inline]
 pub fn put_last_offset_key(bytes: &mut Vec<u8>, user: &UserId) {
     put_user_key(bytes, user.as_bytes(), UserPart::LastOffset);
 }

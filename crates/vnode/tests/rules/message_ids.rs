@@ -49,7 +49,7 @@ fn replayed(events: &[Event]) -> MemTable {
     for event in events {
         let (_, _, read) = ChunkReader::new(chunk(event)).unwrap().next_event().unwrap().unwrap();
         assert_eq!(read, *event);
-        read.rows(&mut table);
+        read.replayed_rows(&mut |of, window, key, value| table.put(of, window, key, value));
     }
     table
 }

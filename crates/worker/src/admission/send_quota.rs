@@ -30,14 +30,14 @@ pub(crate) enum QuotaDecision {
 
 /// Checks if the send quota of `user` allows one more message. If another worker has to be asked first, returns
 /// `Waiting`, and the conversation `key` is resumed when the answer arrives. The quota is not reduced until
-/// [`consume_quota`] is called.
+/// [`consume_quota`] is called. `slot` is the user in memory, if there.
 pub(crate) fn permit(
-    vnodes: &mut Vnodes,
+    vnodes: &Vnodes,
     cx: &mut Context,
     user: &UserId,
+    slot: Option<UserRef>,
     key: ConversationKey,
 ) -> QuotaDecision {
-    let slot = vnodes.user_index.get(user).copied();
     let cached = slot.and_then(|slot| vnodes.users.get(slot));
     let home = cached.map_or_else(|| cx.config.vnodes.of_user(user), |state| state.vnode);
     if vnodes.get(home).is_none() {
@@ -46,7 +46,7 @@ pub(crate) fn permit(
     let rate = cx.config.limits.messages;
     let mono = cx.clocks.mono;
     // If `waits_for_recipient` is `false`, the author may not be in memory, and then no quota applies.
-    let Some(state) = slot.and_then(|slot| vnodes.users.get_mut(slot)) else { return QuotaDecision::Granted };
+    let Some(state) = cached else { return QuotaDecision::Granted };
     let retry_after_ms = state.send_quota.retry_after_ms(rate, mono);
     if retry_after_ms == 0 {
         return QuotaDecision::Granted;
@@ -59,10 +59,22 @@ pub(crate) fn permit(
 /// large message counts as several, and may overdraw the quota: then the user's next message is refused until it has
 /// refilled.
 pub(crate) fn consume_quota(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, bytes: usize) {
+    let slot = vnodes.user_index.get(user).copied();
+    consume_quota_in(vnodes, cx, user, slot, bytes);
+}
+
+/// Does the same as [`consume_quota`] for a caller that has found the user in memory at `slot`, or has not.
+pub(crate) fn consume_quota_in(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    user: &UserId,
+    slot: Option<UserRef>,
+    bytes: usize,
+) {
     let count = u32::try_from(bytes.div_ceil(SEND_QUOTA_UNIT_BYTES).max(1)).unwrap_or(u32::MAX);
     let rate = cx.config.limits.messages;
     let mono = cx.clocks.mono;
-    if let Some(state) = vnodes.user_slot_mut(user) {
+    if let Some(state) = slot.and_then(|slot| vnodes.users.get_mut(slot)) {
         state.send_quota.overdraw(count, rate, mono);
     } else if let Some(lease) = cx.admission.send_quotas.leases.get_mut(user) {
         lease.owed += count.saturating_sub(lease.left.max(1));

@@ -14,7 +14,7 @@ use iris_vnode::{UserConversation, rows};
 
 use crate::calls::call::{Recovered, Repair, RepairVnode};
 use crate::calls::execute::{Damage, put_runs};
-use crate::memory::direct_ids::ordered;
+use crate::memory::direct_index::ordered;
 
 type Tables = BTreeMap<VnodeId, MemTable>;
 

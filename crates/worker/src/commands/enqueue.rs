@@ -1,8 +1,6 @@
 //! Adds a command to its conversation's queue, and starts to load everything that it needs.
 
-use std::collections::VecDeque;
-
-use iris_types::{ErrorCode, Refusal, Target};
+use iris_types::{ErrorCode, Refusal, Target, UserId};
 use iris_vnode::{Author, ChunkNumber, Side};
 
 use crate::admission::overload::{BUSY_RETRY_MS, has_room_to_wait, overload_refusal};
@@ -18,8 +16,7 @@ use crate::loading::user_conversations::{
 };
 use crate::loading::users::{ensure_user, wait_for_user};
 use crate::memory::conversations::{Address, CachedConversation, Participants};
-use crate::memory::direct_ids::ordered;
-use crate::memory::refs::{ConversationRef, NeededRows};
+use crate::memory::refs::{ConversationRef, NeededRows, UserRef};
 use crate::memory::vnodes::Vnodes;
 use crate::tasks::Task;
 
@@ -41,8 +38,9 @@ pub(crate) fn conversation_command(
     }
     let (slot, author) = match target {
         Target::User(other) => {
-            let names = ordered(&caller.user, other);
-            let side = if names[0] == caller.user { Side::Lower } else { Side::Higher };
+            let own = &caller.user;
+            let (names, side) =
+                if own <= other { ([own, other], Side::Lower) } else { ([other, own], Side::Higher) };
             (ensure_direct(vnodes, cx, names), Author::Side(side))
         }
         Target::Group(group) => (ensure_group(vnodes, cx, *group), Author::Member(caller.user.clone())),
@@ -75,7 +73,8 @@ fn enqueue(
     let number = cx.loading.next_pending;
     cx.loading.next_pending += 1;
     if state.queue.is_empty() {
-        state.queue = VecDeque::with_capacity(1);
+        state.queue = std::mem::take(&mut cx.loading.spare_queue);
+        state.queue.reserve_exact(1);
     }
     let (own_id, previous_id, is_change) = (LookupState::Unasked, LookupState::Unasked, command.is_change());
     let pending = QueuedCommand {
@@ -117,48 +116,89 @@ pub(crate) fn load_members(
         cx.defect(NOT_QUEUED);
         return false;
     };
-    let (id, key, vnode) = (state.id, state.key, state.vnode);
-    let author = pending.caller.user.clone();
-    // The author's list is read after the conversation, because a new conversation does not need it. The load of the
-    // conversation resumes the queue.
-    let (is_in_no_list, is_list_deferred) = (state.is_in_no_list(), state.may_turn_out_unused());
-    let members = match &state.participants {
-        Participants::Group { .. } if state.homes.is_some() && pending.caller.is_passed_on() => [None, None],
-        Participants::Group { .. } => [Some(author.clone()), None],
-        Participants::Direct { names, homes } => {
-            let waits_for = |Address { vnode: home, .. }| {
-                home == vnode
-                    || cx.config.limits.waits_for_recipient && cx.config.cells.behind(home).is_none()
-            };
-            let [lower, higher] = names;
-            [(lower, homes[0]), (higher, homes[1])].map(|(name, home)| waits_for(home).then(|| name.clone()))
+    let homes = match &state.participants {
+        Participants::Direct { homes, .. } => *homes,
+        Participants::Group { .. } if state.homes.is_some() && pending.caller.is_passed_on() => return true,
+        Participants::Group { .. } => {
+            let author = pending.caller.user.clone();
+            return ensure_user(vnodes, cx, &author)
+                .is_none_or(|user| load_member(vnodes, cx, slot, user, true));
         }
     };
+    let vnode = state.vnode;
+    let author = pending.author.clone();
     let mut all = true;
-    for member in members.iter().flatten() {
+    for (side, Address { vnode: home, .. }) in [Side::Lower, Side::Higher].into_iter().zip(homes) {
+        let is_awaited =
+            home == vnode || cx.config.limits.waits_for_recipient && cx.config.cells.behind(home).is_none();
+        let is_author = author == Author::Side(side);
         // A message to a user whose rows cannot be read waits in the stream.
-        if !cx.delivery.parked.is_empty()
-            && *member != author
-            && is_unreadable(cx, &NeededRows::User(member.clone()))
-        {
+        if !is_awaited || !is_author && is_unreadable_recipient(vnodes, cx, slot, side) {
             continue;
         }
         // A user of another worker receives the message through the stream.
-        let Some(user) = ensure_user(vnodes, cx, member) else { continue };
-        if !vnodes.is_user_loaded(user) {
-            all = false;
-            wait_for_user(vnodes, cx, user, Waiter::Conversation(key));
-        } else if is_list_deferred {
-            all = false;
-        } else if *member == author
-            && !(is_in_no_list && add_empty_user_conversation(vnodes, cx, user, id))
-            && let Some(missing) = missing_user_conversation(vnodes, cx, user, &[id])
-        {
-            all = false;
-            wait_for_user_conversation(vnodes, cx, user, missing, Waiter::Conversation(key));
-        }
+        let Some(user) = ensure_member(vnodes, cx, slot, side) else { continue };
+        all &= load_member(vnodes, cx, slot, user, is_author);
     }
     all
+}
+
+/// Returns `true` if the rows of a direct conversation's member cannot be read, unless it is a conversation with oneself.
+fn is_unreadable_recipient(vnodes: &Vnodes, cx: &Context, slot: ConversationRef, side: Side) -> bool {
+    !cx.delivery.parked.is_empty()
+        && vnodes.direct_names(slot).is_some_and(|names @ [lower, higher]| {
+            lower != higher && is_unreadable(cx, &NeededRows::User(side.of(names).clone()))
+        })
+}
+
+/// Does the same as [`ensure_user`] for a member of a direct conversation, which remembers the result.
+fn ensure_member(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    side: Side,
+) -> Option<UserRef> {
+    let place = usize::from(side.number());
+    let known = vnodes.conversations.get(slot)?.member_slots[place];
+    if let Some(user) = vnodes.users.get_mut(known) {
+        user.used = true;
+        return Some(known);
+    }
+    let name = side.of(vnodes.direct_names(slot)?).clone();
+    let found = ensure_user(vnodes, cx, &name)?;
+    vnodes.conversations.get_mut(slot)?.member_slots[place] = found;
+    Some(found)
+}
+
+/// Returns `true` if `user` is loaded, and so is the user conversation of an author. Otherwise the queue of the
+/// conversation in `slot` is resumed later.
+fn load_member(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    user: UserRef,
+    is_author: bool,
+) -> bool {
+    let Some(state) = vnodes.conversations.get(slot) else {
+        cx.defect(NOT_QUEUED);
+        return false;
+    };
+    let CachedConversation { id, key, .. } = *state;
+    if !vnodes.is_user_loaded(user) {
+        wait_for_user(vnodes, cx, user, Waiter::Conversation(key));
+        return false;
+    }
+    // The author's list is read after the conversation, because a new conversation does not need it. The load of the
+    // conversation resumes the queue.
+    if state.may_turn_out_unused() {
+        return false;
+    }
+    if !is_author || state.is_in_no_list() && add_empty_user_conversation(vnodes, cx, user, id) {
+        return true;
+    }
+    let Some(missing) = missing_user_conversation(vnodes, cx, user, &[id]) else { return true };
+    wait_for_user_conversation(vnodes, cx, user, missing, Waiter::Conversation(key));
+    false
 }
 
 /// Queues a command that changes a conversation, or refuses it if the worker is overloaded.
@@ -176,6 +216,28 @@ pub(crate) fn conversation_change(
 }
 
 impl Vnodes {
+    fn direct_names(&self, slot: ConversationRef) -> Option<[&UserId; 2]> {
+        match &self.conversations.get(slot)?.participants {
+            Participants::Direct { names, .. } => Some(names.each_ref()),
+            Participants::Group { .. } => None,
+        }
+    }
+
+    /// Returns the user `name` if that user is in memory. `member` is the same user in the conversation `state`.
+    #[inline]
+    pub(crate) fn member_slot(
+        &self,
+        state: &CachedConversation,
+        member: &Author,
+        name: &UserId,
+    ) -> Option<UserRef> {
+        let known = match member {
+            Author::Side(side) => state.member_slots[usize::from(side.number())],
+            Author::Member(_) => UserRef::NONE,
+        };
+        if self.users.get(known).is_some() { Some(known) } else { self.user_index.get(name).copied() }
+    }
+
     /// Returns a conversation, and the command at index `place` of its queue.
     pub(crate) fn queued(
         &self,

@@ -1,7 +1,5 @@
 //! Removal of commands from a conversation's queue.
 
-use std::collections::VecDeque;
-
 use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::ChunkNumber;
 
@@ -18,6 +16,7 @@ pub(crate) fn refuse_queue(vnodes: &mut Vnodes, cx: &mut Context, slot: Conversa
     }
 }
 
+#[inline]
 pub(crate) fn take_front(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -26,6 +25,7 @@ pub(crate) fn take_front(
     take_queued(vnodes, cx, slot, 0)
 }
 
+#[inline]
 pub(crate) fn take_queued(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -33,11 +33,14 @@ pub(crate) fn take_queued(
     place: usize,
 ) -> Option<QueuedCommand> {
     let queue = &mut vnodes.conversations.get_mut(slot)?.queue;
-    let pending = queue.remove(place)?;
+    let pending = if place == 0 { queue.pop_front() } else { queue.remove(place) }?;
     if queue.is_empty() {
         // An empty queue still holds several times the memory of the rest of a conversation, and most conversations are
         // idle.
-        *queue = VecDeque::new();
+        let empty = std::mem::take(queue);
+        if empty.capacity() == 1 {
+            cx.loading.spare_queue = empty;
+        }
     }
     cx.loading.waiting = cx.loading.waiting.saturating_sub(1);
     cx.loading.waiting_bytes = cx.loading.waiting_bytes.saturating_sub(pending.bytes());

@@ -377,17 +377,17 @@ fn prepare_key_event(
 
 /// Checks the send quota of the first queued command's author. Returns a refusal if it is used up, `Waiting` if the
 /// author's worker has to grant permits first, and `None` if the message may be sent.
-fn check_quota(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) -> Option<Readiness> {
+fn check_quota(vnodes: &Vnodes, cx: &mut Context, slot: ConversationRef) -> Option<Readiness> {
     let state = vnodes.conversations.get(slot)?;
     // The cell of the author has counted a message that comes from there.
-    let caller = Some(&state.queue.front()?.caller).filter(|caller| !caller.is_passed_on())?;
-    let (user, key) = (caller.user.clone(), state.key);
-    match permit(vnodes, cx, &user, key) {
+    let front = state.queue.front().filter(|front| !front.caller.is_passed_on())?;
+    let author = vnodes.member_slot(state, &front.author, &front.caller.user);
+    match permit(vnodes, cx, &front.caller.user, author, state.key) {
         QuotaDecision::Granted => None,
         QuotaDecision::Waiting => Some(Readiness::Waiting),
         QuotaDecision::Refused(refusal) => {
             // Only an operator's changes are relayed. A user must not be able to prevent them by using up the quota.
-            let is_relayed = ReplyTo::behind(vnodes.queued(slot, 0)?.1.caller.session).is_some();
+            let is_relayed = ReplyTo::behind(front.caller.session).is_some();
             (!is_relayed).then_some(Readiness::Refused(refusal))
         }
     }

@@ -4,11 +4,11 @@
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::ConnectionId;
 use iris_types::{
-    ConversationId, ConversationState, ConversationTitle, GroupReceipt, InboxItem, MembershipStatus,
+    ConversationId, ConversationState, ConversationTitle, GroupReceipt, InboxItem, MembershipStatus, Offset,
     Position, Receipt, ReceiptMarkers, Seq, Settings, UserId, VnodeId,
 };
 use iris_vnode::deliver::NewEntry;
-use iris_vnode::events::{EntryEvent, GroupEntriesEvent, GroupEntry};
+use iris_vnode::events::{BorrowedEntry, GroupEntriesEvent, GroupEntry};
 use iris_vnode::{ChunkNumber, Event, Forward, Recipient, StoredItem, StoredMessage, deliver};
 
 use crate::answers::after_commit;
@@ -16,7 +16,7 @@ use crate::context::Context;
 use crate::delivery::notifications::note_arrival;
 use crate::delivery::streams::{is_direct, queue_forward};
 use crate::loading::user_conversations::{ListUpdate, update_conversation_list};
-use crate::log::commit::commit;
+use crate::log::commit::{commit, commit_borrowed};
 use crate::log::state::CommittedPosition;
 use crate::memory::conversations::Address;
 use crate::memory::refs::UserRef;
@@ -33,25 +33,87 @@ pub(crate) struct DeliveredEntry {
     pub(crate) entry: NewEntry,
 }
 
+impl DeliveredEntry {
+    /// Returns the entry at `offset` of the user in `slot`. It has a copy of `item` only if the user has a session
+    /// besides `except`.
+    #[inline]
+    pub(crate) fn new(
+        vnodes: &Vnodes,
+        (slot, offset): (UserRef, Offset),
+        item: &StoredItem,
+        except: Option<ConnectionId>,
+    ) -> Self {
+        let mut sessions = vnodes.users.get(slot).into_iter().flat_map(|user| &user.sessions);
+        let is_pushed = sessions.any(|session| Some(session.id) != except);
+        Self { slot, entry: if is_pushed { NewEntry::new(offset, item) } else { NewEntry::Offset(offset) } }
+    }
+}
+
 /// Delivers an item from vnode `source` to a user at an address. Returns the new inbox entry, for the caller
 /// to push, or `None` if the item is sent as a forward instead.
 pub(crate) fn deliver(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     source: VnodeId,
-    (user, Address { vnode: destination, version }): (&UserId, Address),
+    to: (&UserId, Address),
     item: StoredItem,
     chunk: ChunkNumber,
 ) -> Option<DeliveredEntry> {
-    let slot = vnodes.user_index.get(user).copied().filter(|slot| vnodes.is_ready_for(*slot, version, &item));
-    if let Some(slot) = slot
-        && is_direct(vnodes, cx, source, destination)
-    {
-        return append_entry(vnodes, cx, destination, slot, item, None, chunk);
+    let slot = vnodes.user_index.get(to.0).copied();
+    match direct_recipient(vnodes, cx, source, to.1, slot, &item) {
+        Some(slot) => append_entry(vnodes, cx, to.1.vnode, slot, item, None, chunk),
+        None => {
+            forward_entry(vnodes, cx, source, to, item, chunk);
+            None
+        }
     }
-    let forward = Forward::Entry { to: user.clone(), version, item };
-    queue_forward(vnodes, cx, source, destination, forward, chunk);
-    None
+}
+
+/// Does the same as [`deliver`] with a message, for a caller that has found the user in memory at `slot`, or has not.
+/// Returns the user and the offset of the new entry.
+pub(crate) fn deliver_message(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    source: VnodeId,
+    to: (&UserId, Address),
+    slot: Option<UserRef>,
+    message: &StoredItem,
+    chunk: ChunkNumber,
+) -> Option<(UserRef, Offset)> {
+    match direct_recipient(vnodes, cx, source, to.1, slot, message) {
+        Some(slot) => Some((slot, append_item(vnodes, cx, to.1.vnode, slot, message, None, chunk)?)),
+        None => {
+            forward_entry(vnodes, cx, source, to, message.clone(), chunk);
+            None
+        }
+    }
+}
+
+/// Returns `slot` if `item` can enter the inbox of that user without a forward.
+#[inline]
+fn direct_recipient(
+    vnodes: &Vnodes,
+    cx: &mut Context,
+    source: VnodeId,
+    address: Address,
+    slot: Option<UserRef>,
+    item: &StoredItem,
+) -> Option<UserRef> {
+    slot.filter(|slot| {
+        vnodes.is_ready_for(*slot, address.version, item) && is_direct(vnodes, cx, source, address.vnode)
+    })
+}
+
+fn forward_entry(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    source: VnodeId,
+    (user, address): (&UserId, Address),
+    item: StoredItem,
+    chunk: ChunkNumber,
+) {
+    let forward = Forward::Entry { to: user.clone(), version: address.version, item };
+    queue_forward(vnodes, cx, source, address.vnode, forward, chunk);
 }
 
 /// Delivers a group's message from the group's vnode `source` to the `recipients` that belong to vnode `destination`.
@@ -84,56 +146,77 @@ pub(crate) fn append_entry(
     from: Option<(VnodeId, Position)>,
     chunk: ChunkNumber,
 ) -> Option<DeliveredEntry> {
-    let is_missed = matches!(&item, InboxItem::Message(message) if misses_inbox(cx, message));
+    let settings = vnodes.loaded_user(slot).map(|(_, state)| state.settings).unwrap_or_default();
+    let item = hide_read_receipts(item, settings);
+    let offset = append_item(vnodes, cx, vnode, slot, &item, from, chunk)?;
+    Some(DeliveredEntry::new(vnodes, (slot, offset), &item, None))
+}
+
+/// Appends an item to the inbox of a loaded user, and returns its offset.
+fn append_item(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    vnode: VnodeId,
+    slot: UserRef,
+    item: &StoredItem,
+    from: Option<(VnodeId, Position)>,
+    chunk: ChunkNumber,
+) -> Option<Offset> {
+    let message = if let InboxItem::Message(message) = item { Some(message) } else { None };
+    let is_missed = message.is_some_and(|message| misses_inbox(cx, message));
     let Some(user) = vnodes.users.get_mut(slot) else {
         cx.defect("an entry for a user who is not in memory");
         return None;
     };
-    let name = &user.user;
-    let update = match &item {
-        InboxItem::Message(message) => Some(ListUpdate {
-            conversation: message.conversation,
-            seq: message.seq,
-            standing: MembershipStatus::Member,
-            is_joining: false,
-            is_own: message.from == *name,
-            is_quiet: message.body.attributes().quiet,
-        }),
-        _ => None,
-    };
     let decided = user.state.as_mut().filter(|_| !is_missed).and_then(|state| {
-        let item = hide_read_receipts(item, state.settings);
         // A reference cannot leave its cell, and the log keeps the flag only for an entry that follows its message.
         let is_local = from.is_none() && cx.config.cells.count() == 1;
-        let omits_body = is_local && deliver::may_omit_body(state, &item);
-        deliver::decide(state, name, item, from, chunk).map(|event| EntryEvent { omits_body, ..event })
+        Some((is_local && deliver::may_omit_body(state, item), deliver::next_offset(state, chunk)?))
     });
-    let Some(event) = decided else {
+    let Some((omits_body, offset)) = decided else {
         cx.defect("an entry for an inbox that is not loaded or has no offset left");
         return None;
     };
-    user.note_entry(event.offset, &event.item);
-    if let InboxItem::Message(message) = &event.item {
-        note_arrival(cx, user, (message, false), (event.offset, chunk));
-    }
+    user.note_entry(offset, item);
     cx.statistics.inbox_entries += 1;
-    let (entry, position) = (NewEntry::new(event.offset, event.item.clone()), event.offset);
-    let other = match &event.item {
-        InboxItem::Message(StoredMessage { with: ConversationTitle::User(other), .. }) => Some(other.clone()),
-        _ => None,
-    };
-    if let InboxItem::Message(message) = &event.item {
+    if let Some(message) = message {
+        note_arrival(cx, user, (message, false), (offset, chunk));
         record_delivered(vnodes, cx, vnode, message);
     }
-    commit(vnodes, cx, vnode, Event::Entry(event), Some(CommittedPosition::Entry(slot, position)));
-    if let Some(update) = update
-        && update_conversation_list(vnodes, cx, slot, update, chunk)
-        && other.is_some()
+    let name = &vnodes.users.get(slot)?.user;
+    let event = BorrowedEntry { user: name, offset, from, item, omits_body };
+    commit_borrowed(vnodes, cx, vnode, &event, Some(CommittedPosition::Entry(slot, offset)));
+    if let Some(message) = message {
+        let is_own = message.from == *name;
+        list_direct_message(vnodes, cx, slot, message, is_own, chunk);
+    }
+    Some(offset)
+}
+
+/// Updates the conversation list of the user in `slot`, whose inbox has got `message`.
+#[inline]
+fn list_direct_message(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: UserRef,
+    message: &StoredMessage,
+    is_own: bool,
+    chunk: ChunkNumber,
+) {
+    let update = ListUpdate {
+        conversation: message.conversation,
+        seq: message.seq,
+        standing: MembershipStatus::Member,
+        is_joining: false,
+        is_own,
+        is_quiet: message.body.attributes().quiet,
+    };
+    if update_conversation_list(vnodes, cx, slot, update, chunk)
+        && let ConversationTitle::User(other) = &message.with
     {
         // Both users have written now, so they may be allowed to see each other's presence.
-        after_commit(cx, chunk, Effect::ReevaluatePresence { slot, about: other });
+        after_commit(cx, chunk, Effect::ReevaluatePresence { slot, about: Some(other.clone()) });
     }
-    Some(DeliveredEntry { slot, entry })
 }
 
 pub(crate) fn append_group_entries(
@@ -163,7 +246,9 @@ pub(crate) fn append_group_entries(
         user.note_entry(offset, &item);
         let is_joining = recipient.is_joining && recipient.standing != MembershipStatus::Gone;
         note_arrival(cx, user, (&message, is_joining), (offset, chunk));
-        delivered.push(DeliveredEntry { slot, entry: NewEntry::new(offset, item) });
+        let entry =
+            if user.sessions.is_empty() { NewEntry::Offset(offset) } else { NewEntry::new(offset, &item) };
+        delivered.push(DeliveredEntry { slot, entry });
         entries.push(GroupEntry { offset, recipient });
     }
     cx.statistics.inbox_entries += entries.len() as u64;
@@ -233,6 +318,7 @@ pub(crate) fn deliver_conversation_state(
 }
 
 /// Pushes an entry to the user's connections, except to the session `except`, once the chunk is committed.
+#[inline]
 pub(crate) fn push_entry(
     cx: &mut Context,
     delivered: DeliveredEntry,

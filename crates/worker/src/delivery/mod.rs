@@ -1,6 +1,7 @@
 //! Delivery of items to inboxes: at once, or as forwards through a stream between two vnodes.
 
 pub(crate) mod arrivals;
+pub(crate) mod direct;
 pub(crate) mod forwards;
 pub(crate) mod group;
 pub(crate) mod inbox;

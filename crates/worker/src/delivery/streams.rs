@@ -204,6 +204,9 @@ pub(crate) fn send_frames(vnodes: &mut Vnodes, cx: &mut Context) {
         return;
     }
     resend(vnodes, cx);
+    if cx.delivery.streams.unsent.is_empty() {
+        return;
+    }
     // Forwards to vnodes of this worker may create more forwards, which are sent in the next turn.
     for (source, destination) in std::mem::take(&mut cx.delivery.streams.unsent) {
         while let Some(frame) = next_frame(vnodes, cx, source, destination) {
@@ -335,6 +338,9 @@ pub(crate) fn confirm_watermark(
 }
 
 pub(crate) fn send_confirms(vnodes: &mut Vnodes, cx: &mut Context) {
+    if cx.delivery.streams.confirms.is_empty() {
+        return;
+    }
     for ((source, destination), up_to) in std::mem::take(&mut cx.delivery.streams.confirms) {
         let confirm = Confirm { source, destination, up_to };
         if let Some(cell) = cx.config.cells.behind(source) {

@@ -18,7 +18,6 @@ use crate::ephemeral::Ephemeral;
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
 use crate::memory::conversations::{CachedConversation, Participants};
-use crate::memory::direct_ids::ordered;
 use crate::memory::refs::{ConversationKey, ConversationRef, NeededRows};
 use crate::memory::vnodes::Vnodes;
 use crate::receipts::schedule::schedule_group_receipts;
@@ -36,23 +35,28 @@ const DIRECT: Limit = Limit { rows: 7, bytes: usize::MAX };
 /// group itself.
 const ROSTER: Limit = Limit { rows: 3 * GROUP_ROSTER_MAX + 5, bytes: GROUP_ROSTER_BYTES_MAX };
 
-/// Returns a reference to a direct conversation and starts to load it if necessary. `None` means that its vnode is on
-/// another worker or being released, or that its rows are damaged.
+/// Returns a reference to a direct conversation and starts to load it if necessary. `names` are in ascending order.
+/// `None` means that its vnode is on another worker or being released, or that its rows are damaged.
 pub(crate) fn ensure_direct(
     vnodes: &mut Vnodes,
     cx: &mut Context,
-    names: [UserId; 2],
+    names: [&UserId; 2],
 ) -> Option<ConversationRef> {
-    let key = ConversationKey::Direct(vnodes.direct_ids.of(&names));
-    if let Some(slot) = use_cached(vnodes, key) {
+    if let Some(slot) = vnodes.direct_index.find(names, &vnodes.conversations) {
+        vnodes.conversations.get_mut(slot)?.used = true;
         return Some(slot);
     }
-    let [lower, higher] = &names;
-    let vnode = cx.config.vnodes.of_direct(lower, higher);
-    add_conversation(vnodes, cx, key, vnode, |cx| {
-        let homes = names.each_ref().map(|member| address_of(cx, None, member));
-        Participants::Direct { names, homes }
-    })
+    let [lower, higher] = names;
+    let key = ConversationKey::Direct(ConversationId::direct(lower, higher));
+    let slot = use_cached(vnodes, key).or_else(|| {
+        let vnode = cx.config.vnodes.of_direct(lower, higher);
+        add_conversation(vnodes, cx, key, vnode, |cx| {
+            let homes = names.map(|member| address_of(cx, None, member));
+            Participants::Direct { names: names.map(UserId::clone), homes }
+        })
+    })?;
+    vnodes.direct_index.add(names, slot, &vnodes.conversations);
+    Some(slot)
 }
 
 /// Returns a reference to a group and starts to load it if necessary. `None` means that its vnode is on another worker
@@ -88,30 +92,15 @@ fn add_conversation(
     if !vnodes.accepts(vnode) {
         return None;
     }
-    let (participants, id) = (participants(cx), key.id());
+    let participants = participants(cx);
     let remote_home = match &participants {
         Participants::Direct { homes: [lower, _], .. } => cx.config.cells.behind(lower.vnode),
         Participants::Group { .. } => None,
     };
-    let (conversation, queue) = (None, std::collections::VecDeque::new());
-    let slot = CachedConversation {
-        id,
-        key,
-        vnode,
-        remote_home,
-        homes: (cx.config.cells.count() > 1).then(Box::default),
-        participants,
-        conversation,
-        was_unused: false,
-        queue,
-        streams: Vec::new(),
-        has_receipts_scheduled: false,
-        awaits_room: false,
-        awaits_chunk: false,
-        roster_bytes: 0,
-        used: true,
-    };
-    let slot = vnodes.conversations.insert(slot)?;
+    let homes = (cx.config.cells.count() > 1).then(Box::default);
+    let state =
+        CachedConversation { remote_home, homes, ..CachedConversation::new(key, vnode, participants) };
+    let slot = vnodes.conversations.insert(state)?;
     vnodes.conversation_index.insert(key, slot);
     load_conversation(vnodes, cx, slot);
     vnodes.conversation_index.get(&key).copied()
@@ -262,7 +251,7 @@ pub(crate) fn conversation_of(
     target: &Target,
 ) -> Option<ConversationRef> {
     match target {
-        Target::User(other) => ensure_direct(vnodes, cx, ordered(user, other)),
+        Target::User(other) => ensure_direct(vnodes, cx, [user.min(other), user.max(other)]),
         Target::Group(group) => ensure_group(vnodes, cx, *group),
     }
 }

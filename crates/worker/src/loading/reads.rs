@@ -47,6 +47,11 @@ pub(crate) fn push_read(
 }
 
 pub(crate) fn issue_loads(vnodes: &mut Vnodes, cx: &mut Context) {
+    cx.statistics.waiting = cx.loading.waiting as u64;
+    cx.statistics.state_bytes = vnodes.state_bytes() as u64;
+    if cx.loading.reads.is_empty() {
+        return;
+    }
     let mut reads = std::mem::take(&mut cx.loading.reads);
     let mut for_pages: Vec<_> = reads.extract_if(.., |(purpose, _)| is_for_page(vnodes, purpose)).collect();
     for (purpose, read) in &mut for_pages {
@@ -58,8 +63,6 @@ pub(crate) fn issue_loads(vnodes: &mut Vnodes, cx: &mut Context) {
     }
     issue(cx, for_pages, ReadsFor::Pages);
     issue(cx, reads, ReadsFor::Decisions);
-    cx.statistics.waiting = cx.loading.waiting as u64;
-    cx.statistics.state_bytes = vnodes.state_bytes() as u64;
 }
 
 fn issue(cx: &mut Context, reads: Vec<(LoadPurpose, Read)>, kind: ReadsFor) {

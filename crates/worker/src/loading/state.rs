@@ -1,5 +1,7 @@
 //! Reads that are under way, and what they are for.
 
+use std::collections::VecDeque;
+
 use std::ops::Range;
 
 use bytes::Bytes;
@@ -16,6 +18,7 @@ use iris_vnode::{ChunkNumber, read_history, read_inbox, read_key_log};
 use crate::admin::AdminId;
 use crate::calls::call::Read;
 use crate::commands::Caller;
+use crate::commands::QueuedCommand;
 use crate::files::state::FileRead;
 use crate::memory::key_queues::KeyRead;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
@@ -33,6 +36,9 @@ pub(crate) struct Loading {
     /// Number that the next queued command gets. It is unique on this worker, so that the result of a read finds the
     /// command that waits for it.
     pub(crate) next_pending: u64,
+    /// An empty queue for the next conversation that gets a command. Most commands are decided at once, so that all
+    /// conversations take turns with this one.
+    pub(crate) spare_queue: VecDeque<QueuedCommand>,
 }
 
 impl Loading {

@@ -5,8 +5,9 @@ use iris_tables::{Limit, Table, TableError};
 use iris_types::limits::{USER_CONVERSATIONS_CACHED_MAX, USER_CONVERSATIONS_WHILE_READING_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{ConversationId, ErrorCode, MembershipStatus, Seq};
+use iris_vnode::events::BorrowedUserConversation;
 use iris_vnode::page::Row;
-use iris_vnode::{ChunkNumber, Event, UserConversation, rows};
+use iris_vnode::{ChunkNumber, UserConversation, rows};
 
 use crate::admission::overload::has_room_to_wait;
 use crate::answers::refuse_user_command;
@@ -16,7 +17,7 @@ use crate::context::Context;
 use crate::delivery::unreadable::{rows_found, user_conversation_readable};
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::LoadPurpose;
-use crate::log::commit::commit;
+use crate::log::commit::commit_borrowed;
 use crate::memory::refs::{NeededRows, UserRef};
 use crate::memory::user_conversation_reads::UserConversationRead;
 use crate::memory::users::{CachedListRow, CachedUser, CachedUserConversation, PendingListUpdate};
@@ -223,20 +224,24 @@ pub(crate) fn change_user_conversation(
 ) {
     let loaded = vnodes.users.get_mut(slot).and_then(|user| {
         let known = user.conversations.get_mut(&conversation)?;
-        Some((user.vnode, user.user.clone(), known, user.state.as_mut()))
+        Some((known, user.state.as_mut()))
     });
-    let Some((vnode, user, known, state)) = loaded else {
+    let Some((known, state)) = loaded else {
         return cx.defect("a change of a user conversation that is not loaded");
     };
     if !change(&mut known.state) {
         return;
     }
     known.last_change = chunk;
-    let row = known.state.encode();
     if let Some(state) = state {
         state.last_change = chunk;
     }
-    commit(vnodes, cx, vnode, Event::UserConversation { user, conversation, row }, None);
+    if let Some(user) = vnodes.users.get(slot)
+        && let Some(known) = user.conversations.get(&conversation)
+    {
+        let event = BorrowedUserConversation { user: &user.user, conversation, state: &known.state };
+        commit_borrowed(vnodes, cx, user.vnode, &event, None);
+    }
 }
 
 /// Updates the cached conversation list after a message was delivered to the user. Returns `true` if this is the first

@@ -3,13 +3,13 @@
 use iris_store::{Appended, Doubt, Resolved, StoreError};
 use iris_types::VnodeId;
 use iris_types::planted::{Bug, is_planted};
-use iris_vnode::rows::RowBuffer;
+use iris_vnode::events::Committable;
 use iris_vnode::{ChunkNumber, Event};
 
 use crate::calls::call::Work;
 use crate::calls::cell::without_generation;
 use crate::context::Context;
-use crate::log::state::{Chunk, CommittedPosition, InDoubt, InFlight};
+use crate::log::state::{Chunk, ChunkContents, CommittedPosition, EncodedEvent, InDoubt, InFlight};
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::pending_calls::CallPurpose;
@@ -28,20 +28,32 @@ const NO_APPEND: &str = "an append without a chunk in flight";
 /// the offsets of the inbox entries and the seqs of the messages that the event adds; they become readable at the
 /// commit.
 pub(crate) fn commit(
-    vnodes: &mut Vnodes,
+    vnodes: &Vnodes,
     cx: &mut Context,
     vnode: VnodeId,
     event: Event,
     positions: impl IntoIterator<Item = CommittedPosition>,
 ) {
+    commit_borrowed(vnodes, cx, vnode, &event, positions);
+}
+
+/// Does the same as [`commit`] for an event in any form. The event is encoded at once, also as rows, so that the commit
+/// has little left to do before the answers leave.
+pub(crate) fn commit_borrowed(
+    vnodes: &Vnodes,
+    cx: &mut Context,
+    vnode: VnodeId,
+    event: &impl Committable,
+    positions: impl IntoIterator<Item = CommittedPosition>,
+) {
     let Some(epoch) = vnodes.get(vnode).map(|hosted| hosted.epoch) else {
         return cx.defect("an event of a vnode that is not on this worker");
     };
-    cx.regions.home_moves.note(&event);
+    cx.regions.home_moves.note(event);
     let mono = cx.clocks.mono;
     let chunk = &mut cx.log.open;
     let before = chunk.writer.len();
-    chunk.writer.push(vnode, without_generation(epoch), &event);
+    chunk.writer.push(vnode, without_generation(epoch), event);
     let event_bytes = event.bytes().max(chunk.writer.len() - before);
     let row_bytes = event.row_bytes();
     chunk.event_bytes += event_bytes;
@@ -49,8 +61,16 @@ pub(crate) fn commit(
     cx.log.gathered_bytes += event_bytes;
     cx.log.row_bytes += row_bytes;
     cx.admission.row_allowance = cx.admission.row_allowance.map(|bytes| bytes.saturating_sub(row_bytes));
-    chunk.contents.events.push((vnode, event));
-    chunk.contents.positions.extend(positions);
+    let contents = &mut chunk.contents;
+    let rows_before = contents.rows.len();
+    event.rows(&mut contents.rows);
+    contents.events.push(EncodedEvent { vnode, rows: contents.rows.len() - rows_before });
+    if let Some(change) = event.vnode_change() {
+        contents.changes.push((vnode, change));
+    }
+    for position in positions {
+        contents.positions.push(position);
+    }
     cx.log.since.get_or_insert(mono);
 }
 
@@ -96,10 +116,7 @@ fn committed(vnodes: &mut Vnodes, cx: &mut Context) {
         cx.statistics.storage_write.record_ms(cx.clocks.mono.millis_since(*arrived));
     }
     cx.log.row_bytes = cx.log.row_bytes.saturating_sub(chunk.contents.row_bytes);
-    let mut buffer = RowBuffer::default();
-    for (vnode, event) in &chunk.contents.events {
-        apply(vnodes, cx, *vnode, event, &mut buffer);
-    }
+    apply(vnodes, cx, &chunk.contents);
     for position in &chunk.contents.positions {
         vnodes.mark_committed(*position, chunk.number);
     }
@@ -109,19 +126,26 @@ fn committed(vnodes: &mut Vnodes, cx: &mut Context) {
     cx.log.recycle(chunk.contents);
 }
 
-/// Adds the rows of a committed event to the memory table, where reads and flushes find them.
-fn apply(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, event: &Event, buffer: &mut RowBuffer) {
-    let mono = cx.clocks.mono;
+/// Adds the rows of a committed chunk to the memory tables, where reads and flushes find them.
+fn apply(vnodes: &mut Vnodes, cx: &mut Context, contents: &ChunkContents) {
+    const NOT_HERE: &str = "a committed event of a vnode that is not on this worker";
     let flush_bytes = cx.config.limits.flush_bytes;
-    let Some(hosted) = vnodes.get_mut(vnode) else {
-        return cx.defect("a committed event of a vnode that is not on this worker");
-    };
-    let before = hosted.active.bytes();
-    hosted.apply(event, buffer);
-    let after = hosted.active.bytes();
-    vnodes.note_rows(vnode, mono);
-    cx.admission.dirty_bytes = (cx.admission.dirty_bytes + after).saturating_sub(before);
-    cx.flush_wanted |= after >= flush_bytes;
+    let mut rows = contents.rows.iter();
+    for event in &contents.events {
+        let Some(hosted) = vnodes.get_mut(event.vnode) else { return cx.defect(NOT_HERE) };
+        let before = hosted.active.bytes();
+        for row in rows.by_ref().take(event.rows) {
+            hosted.active.put_row(row);
+        }
+        let after = hosted.active.bytes();
+        vnodes.note_rows(event.vnode, cx.clocks.mono);
+        cx.admission.dirty_bytes += after - before;
+        cx.flush_wanted |= after >= flush_bytes;
+    }
+    for (vnode, change) in &contents.changes {
+        let Some(hosted) = vnodes.get_mut(*vnode) else { return cx.defect(NOT_HERE) };
+        hosted.apply(*change);
+    }
 }
 
 /// Appends the next chunk if none is in flight and there is something to commit.

@@ -3,9 +3,11 @@
 use std::collections::VecDeque;
 
 use bytes::Bytes;
+use iris_tables::RowBatch;
 use iris_types::keys::KeyEventKind;
 use iris_types::{ChunkId, KeyEventNumber, LogId, Monotonic, Offset, Position, Seq, VnodeId};
-use iris_vnode::{ChunkNumber, ChunkWriter, Event};
+use iris_vnode::events::VnodeChange;
+use iris_vnode::{ChunkNumber, ChunkWriter};
 
 use crate::config::WorkerLimits;
 use crate::log::guarantees::Guarantees;
@@ -65,12 +67,23 @@ pub(crate) struct Chunk {
 /// Events of a chunk, and everything that is done once they are committed.
 #[derive(Debug, Default)]
 pub(crate) struct ChunkContents {
-    pub(crate) events: Vec<(VnodeId, Event)>,
+    pub(crate) events: Vec<EncodedEvent>,
+    /// Rows of all events, in their order.
+    pub(crate) rows: RowBatch,
+    /// Changes that some events make besides their rows.
+    pub(crate) changes: Vec<(VnodeId, VnodeChange)>,
     pub(crate) positions: Vec<CommittedPosition>,
     pub(crate) effects: Vec<Effect>,
     pub(crate) arrivals: Vec<Monotonic>,
     /// Estimated bytes that the chunk's events will add to the memory tables when they are committed.
     pub(super) row_bytes: usize,
+}
+
+/// An event of a chunk: its vnode, and the number of its rows.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct EncodedEvent {
+    pub(crate) vnode: VnodeId,
+    pub(crate) rows: usize,
 }
 
 /// An offset of an inbox, or a seq or key event of a conversation, up to which readers may read once the chunk is
@@ -112,6 +125,8 @@ pub(crate) enum InDoubt {
 impl ChunkContents {
     fn clear(&mut self) {
         self.events.clear();
+        self.rows.clear();
+        self.changes.clear();
         self.positions.clear();
         self.effects.clear();
         self.arrivals.clear();
@@ -157,7 +172,7 @@ impl CommitLog {
     /// Opens the next chunk and returns the previous one.
     fn replace_open(&mut self) -> Chunk {
         let contents = std::mem::take(&mut self.spare);
-        let writer = ChunkWriter::with_capacity(self.last_bytes);
+        let writer = self.open.writer.successor(self.last_bytes);
         let next = Chunk { number: ChunkNumber(self.open.number.0 + 1), contents, writer, event_bytes: 0 };
         std::mem::replace(&mut self.open, next)
     }

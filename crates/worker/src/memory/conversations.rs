@@ -10,7 +10,7 @@ use iris_vnode::{ChunkNumber, Conversation, Members};
 
 use crate::commands::QueuedCommand;
 use crate::ephemeral::ReplyTo;
-use crate::memory::refs::ConversationKey;
+use crate::memory::refs::{ConversationKey, UserRef};
 use crate::memory::users::OVERHEAD_BYTES;
 
 /// Bytes of a loaded conversation with an empty queue, roughly.
@@ -29,6 +29,9 @@ pub(crate) struct CachedConversation {
     /// `None` in a deployment with one cell.
     pub(crate) homes: Option<Box<Homes>>,
     pub(crate) participants: Participants,
+    /// The two members of a direct conversation where they were last found in memory, the lower name first. They may
+    /// have been evicted since.
+    pub(crate) member_slots: [UserRef; 2],
     /// State of the conversation, with its members and recent messages. `None` while it is being loaded.
     pub(crate) conversation: Option<Conversation>,
     /// `true` if this is a direct conversation that had nothing but key events when it was loaded, and in which nobody has
@@ -54,6 +57,28 @@ pub(crate) struct CachedConversation {
 }
 
 impl CachedConversation {
+    /// Returns a conversation that is not loaded yet, for a deployment with one cell.
+    pub(crate) const fn new(key: ConversationKey, vnode: VnodeId, participants: Participants) -> Self {
+        Self {
+            id: key.id(),
+            key,
+            vnode,
+            remote_home: None,
+            homes: None,
+            participants,
+            member_slots: [UserRef::NONE; 2],
+            conversation: None,
+            was_unused: false,
+            queue: VecDeque::new(),
+            streams: Vec::new(),
+            has_receipts_scheduled: false,
+            awaits_room: false,
+            awaits_chunk: false,
+            roster_bytes: 0,
+            used: true,
+        }
+    }
+
     /// Returns `true` if the conversation must not be evicted: it is being loaded, or has uncommitted changes, queued
     /// commands or scheduled receipts. `committed` is the number of the last committed chunk.
     pub(super) fn is_needed(&self, committed: ChunkNumber) -> bool {

@@ -1,7 +1,7 @@
 //! The in-memory state of a worker's vnodes: memory tables, and cached users and conversations.
 
 pub(crate) mod conversations;
-pub(crate) mod direct_ids;
+pub(crate) mod direct_index;
 pub(crate) mod eviction;
 pub(crate) mod key_queues;
 pub(crate) mod refs;

@@ -10,12 +10,12 @@ use iris_tables::{
     BlockError, BlockKind, Blocks, Direction, Limit, MemTable, RunSet, Table, TableError, overlay,
 };
 use iris_types::{BlockRef, Epoch, Monotonic, Position, Timestamp, VnodeId};
+use iris_vnode::events::VnodeChange;
 use iris_vnode::page::Row;
 use iris_vnode::purge::PurgeRows;
-use iris_vnode::rows::RowBuffer;
 use iris_vnode::stream_ends::StreamEnds;
 use iris_vnode::streams::{Incoming, Outgoing};
-use iris_vnode::{ChunkNumber, Event, Map};
+use iris_vnode::{ChunkNumber, Map};
 
 use crate::calls::blocks::SharedCache;
 use crate::memory::refs::UserRef;
@@ -205,13 +205,11 @@ impl Vnode {
         self.runs.scan(table, range.start, range.end, direction, limit, &NoBlocks).ok()
     }
 
-    /// Adds the rows of a committed event to the memory table. Also updates `stream_ends` and `purge_rows`.
-    pub(crate) fn apply(&mut self, event: &Event, buffer: &mut RowBuffer) {
-        event.rows_through(&mut self.active, buffer);
-        if let Some(progress) = event.stream_progress() {
-            self.stream_ends.record(progress);
-        } else if let Event::Purge { row, is_done } = event {
-            self.purge_rows.set(*row, *is_done);
+    /// Makes the change that a committed event causes besides its rows.
+    pub(crate) fn apply(&mut self, change: VnodeChange) {
+        match change {
+            VnodeChange::Stream(progress) => self.stream_ends.record(progress),
+            VnodeChange::Purge { row, is_done } => self.purge_rows.set(row, is_done),
         }
     }
 

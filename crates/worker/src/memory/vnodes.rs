@@ -10,7 +10,7 @@ use iris_vnode::{Map, Nonces, UserState, rows};
 
 use crate::calls::members::ServedVnodes;
 use crate::memory::conversations::CachedConversation;
-use crate::memory::direct_ids::DirectIds;
+use crate::memory::direct_index::DirectIndex;
 use crate::memory::key_queues::KeyQueue;
 use crate::memory::refs::{ConversationKey, ConversationKind, ConversationRef, UserKind, UserRef};
 use crate::memory::slab::{Ref, Slab};
@@ -68,7 +68,7 @@ pub(crate) struct Vnodes {
     pub(crate) conversation_index: Map<ConversationKey, ConversationRef>,
     /// Queues of the users for whom work on keys waits.
     pub(crate) key_queues: BTreeMap<UserRef, KeyQueue>,
-    pub(crate) direct_ids: DirectIds,
+    pub(crate) direct_index: DirectIndex,
     pub(crate) nonces: Nonces,
     /// Connections whose login or registration is not finished. The value is `true` while the connection is open, and
     /// `false` if it was closed meanwhile and must not become a session.
@@ -161,7 +161,7 @@ impl Vnodes {
             conversations: Slab::default(),
             conversation_index: Map::default(),
             key_queues: BTreeMap::new(),
-            direct_ids: DirectIds::default(),
+            direct_index: DirectIndex::default(),
             nonces: Nonces::default(),
             attaching: Map::default(),
             revoked_connections: RevokedConnections::default(),

@@ -14,7 +14,7 @@ use iris_vnode::rows::{self, ConversationListRow, ListRowKind, MessageRow};
 use iris_vnode::{Author, Malformed, UserConversation};
 
 use super::draft::{Draft, malformed};
-use crate::memory::direct_ids::ordered;
+use crate::memory::direct_index::ordered;
 
 /// State of a conversation as far as its messages and its members' conversation lists show it. Its lost rows are
 /// rebuilt from this.

@@ -2,23 +2,22 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, SendMessage, Sent};
-use iris_types::{ConversationTitle, Durability, ErrorCode, Format, InboxItem, QueuedOutcome, UserId};
+use iris_types::{Durability, ErrorCode, Format, QueuedOutcome};
 use iris_vnode::events::{Authorship, MessageEvent};
 use iris_vnode::send_message::{Decision, DedupLookup, decide, free_id_key};
-use iris_vnode::{Author, ChunkNumber, EntryBody, Event, StoredMessage};
+use iris_vnode::{Author, ChunkNumber};
 
-use crate::admission::send_quota::consume_quota;
+use crate::admission::send_quota::consume_quota_in;
 use crate::answers::{after_commit, answer_caller, is_critical, prove_ownership, refuse, refuse_by_state};
 use crate::commands::enqueue::conversation_change;
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
+use crate::delivery::direct::deliver_direct_message;
 use crate::delivery::group::deliver_group_message;
-use crate::delivery::inbox::{DeliveredEntry, deliver, push_entry};
+use crate::delivery::inbox::{DeliveredEntry, push_entry};
 use crate::files::create_file::bind_file;
 use crate::log::commit::commit;
 use crate::log::guarantees::GuaranteedSend;
-use crate::log::state::CommittedPosition;
-use crate::memory::conversations::Participants;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 use crate::regions::cells::locations::record_home;
@@ -179,35 +178,47 @@ fn commit_send(
     }
     cx.log.note_arrival(caller.arrived);
     cx.spans.note_decision(event.id, caller.arrived, chunk, &cx.clocks);
+    let Some(state) = vnodes.conversations.get(slot) else {
+        return cx.defect("a message in a conversation that is not in memory");
+    };
     let recipients = match event.authorship {
         Authorship::Direct { .. } => 2,
-        Authorship::Group { .. } => {
-            let conversation = vnodes.conversations.get(slot).and_then(|state| state.conversation.as_ref());
-            conversation.and_then(|conversation| conversation.group()).map_or(1, |group| group.joined)
-        }
+        Authorship::Group { .. } => state
+            .conversation
+            .as_ref()
+            .and_then(|conversation| conversation.group())
+            .map_or(1, |group| group.joined),
     };
-    consume_quota(vnodes, cx, &caller.user, event.body.bytes().len() * recipients);
-    let expires = event.body.attributes().expires_at.is_some();
+    let author = vnodes.member_slot(state, &event.authorship.author(), &caller.user);
+    consume_quota_in(vnodes, cx, &caller.user, author, event.body.bytes().len() * recipients);
     if event.body.has_attributes() {
         act_on_attributes(vnodes, cx, slot, &event);
     }
-    let delivered = match event.authorship.clone() {
-        Authorship::Direct { lower, higher, .. } => {
-            deliver_direct_message(vnodes, cx, slot, caller, event, [lower, higher], chunk)
-        }
-        Authorship::Group { .. } => deliver_group_message(vnodes, cx, slot, Some(caller), event, None, chunk),
-    };
     // Only an answer that leaves with the commit can take the place of the entry in the sender's inbox. Only the
     // entry tells when a message expires.
-    let replaces_entry = sent.durability == Durability::Quorum && !expires && !is_stand_in(caller.session);
-    let own = vnodes.user_index.get(&caller.user).copied().filter(|_| replaces_entry);
-    let is_own = |delivered: &&DeliveredEntry| Some(delivered.slot) == own;
-    let offset = delivered.iter().find(is_own).map(|delivered| delivered.entry.offset());
+    let replaces_entry = sent.durability == Durability::Quorum
+        && event.body.attributes().expires_at.is_none()
+        && !is_stand_in(caller.session);
+    let own = author.filter(|_| replaces_entry);
+    let is_own = |delivered: &DeliveredEntry| Some(delivered.slot) == own;
     let after = if is_planted(Bug::AckBeforeCommit) { ChunkNumber::default() } else { chunk };
-    answer_send(vnodes, cx, slot, caller, Sent { offset, ..sent }, after);
-    for delivered in delivered {
-        let except = (Some(delivered.slot) == own).then_some(caller.session);
+    let answer = |vnodes: &Vnodes, cx: &mut Context, own: Option<&DeliveredEntry>| {
+        let offset = own.map(|own| own.entry.offset());
+        answer_send(vnodes, cx, slot, caller, Sent { offset, ..sent }, after);
+    };
+    let push = |cx: &mut Context, delivered: DeliveredEntry| {
+        let except = is_own(&delivered).then_some(caller.session);
         push_entry(cx, delivered, except, chunk);
+    };
+    if matches!(event.authorship, Authorship::Direct { .. }) {
+        let answered = own.map(|_| caller.session);
+        let entries = deliver_direct_message(vnodes, cx, slot, caller, &event, answered, chunk);
+        answer(vnodes, cx, entries.iter().flatten().find(|entry| is_own(entry)));
+        entries.into_iter().flatten().for_each(|entry| push(cx, entry));
+    } else {
+        let entries = deliver_group_message(vnodes, cx, slot, Some(caller), event, None, chunk);
+        answer(vnodes, cx, entries.iter().find(|entry| is_own(entry)));
+        entries.into_iter().for_each(|entry| push(cx, entry));
     }
 }
 
@@ -232,50 +243,4 @@ fn act_on_attributes(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
         let vnode = state.vnode;
         commit(vnodes, cx, vnode, event, None);
     }
-}
-
-/// Commits a direct message and delivers it to both members. Returns the inbox entries that were appended without a
-/// forward, the sender's first, for the caller to push.
-fn deliver_direct_message(
-    vnodes: &mut Vnodes,
-    cx: &mut Context,
-    slot: ConversationRef,
-    caller: &Caller,
-    event: MessageEvent,
-    names: [UserId; 2],
-    chunk: ChunkNumber,
-) -> Vec<DeliveredEntry> {
-    let direct = vnodes.conversations.get(slot).and_then(|state| match &state.participants {
-        Participants::Direct { homes, .. } => Some((state.vnode, *homes)),
-        Participants::Group { .. } => None,
-    });
-    let Some((vnode, [low, high])) = direct else {
-        cx.defect("a direct message outside a direct conversation");
-        return Vec::new();
-    };
-    let [lower, higher] = names;
-    let (sender, recipient) =
-        if caller.user == lower { ((lower, low), (higher, high)) } else { ((higher, high), (lower, low)) };
-    let ((sender, sender_home), (recipient, recipient_home)) = (sender, recipient);
-    let message = StoredMessage {
-        conversation: event.conversation,
-        seq: event.seq,
-        id: event.id,
-        from: sender.clone(),
-        with: ConversationTitle::User(recipient.clone()),
-        origin: Some(caller.device.clone()),
-        sent_at: event.sent_at,
-        body: EntryBody::for_entries(&event.body, 2, cx.config.limits.body_copies_bytes_max),
-    };
-    let received =
-        StoredMessage { with: ConversationTitle::User(sender.clone()), origin: None, ..message.clone() };
-    let mark = CommittedPosition::Message(slot, event.seq);
-    commit(vnodes, cx, vnode, Event::Message(event), Some(mark));
-    let own = deliver(vnodes, cx, vnode, (&sender, sender_home), InboxItem::Message(message), chunk);
-    let other = if sender == recipient {
-        None
-    } else {
-        deliver(vnodes, cx, vnode, (&recipient, recipient_home), InboxItem::Message(received), chunk)
-    };
-    own.into_iter().chain(other).collect()
 }

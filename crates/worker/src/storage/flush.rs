@@ -96,10 +96,14 @@ fn freeze(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) -> Option<Flush
 
 /// Adds the rows of the chunk in flight to the memory table as if they were committed. Only a planted bug calls this.
 fn apply_in_flight(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
-    let events = cx.log.in_flight.iter().flat_map(|chunk| &chunk.contents.events);
-    if let Some(hosted) = vnodes.get_mut(vnode) {
-        let mut buffer = rows::RowBuffer::default();
-        events.filter(|(of, _)| *of == vnode).for_each(|(_, event)| hosted.apply(event, &mut buffer));
+    // No chunk is in flight.
+    let (Some(chunk), Some(hosted)) = (&cx.log.in_flight, vnodes.get_mut(vnode)) else { return };
+    let owners = chunk.contents.events.iter().flat_map(|event| std::iter::repeat_n(event.vnode, event.rows));
+    for (_, row) in owners.zip(chunk.contents.rows.iter()).filter(|(of, _)| *of == vnode) {
+        hosted.active.put_row(row);
+    }
+    for (_, change) in chunk.contents.changes.iter().filter(|(of, _)| *of == vnode) {
+        hosted.apply(*change);
     }
 }
 

@@ -149,6 +149,10 @@ impl Storage {
             self.merging.next_look = self.merging.next_look.min(self.merging.pause_end.time);
             return;
         }
+        if self.merging.candidates.is_empty() {
+            self.merging.backlog = backlog_of(&[]);
+            return;
+        }
         let mut plans = Vec::new();
         for vnode in std::mem::take(&mut self.merging.candidates) {
             if self.merging.unpublished.contains(&vnode) {

@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_tables::{Table, TableError, Window};
+use iris_tables::{BatchRow, RowBatch, Table, TableError};
 use iris_types::limits::{HOME_MOVE_CHANGES_BYTES_MAX, HOME_MOVES_RUNNING_MAX};
 use iris_types::placement::VnodeCount;
 use iris_types::{CellId, Monotonic, Offset, UserId, VnodeId};
-use iris_vnode::events::RowWriter;
+use iris_vnode::ChunkNumber;
+use iris_vnode::events::Committable;
 use iris_vnode::move_step::{MovedRow, USER_TABLES};
 use iris_vnode::page::Row;
 use iris_vnode::rows::{self, MoveWork};
-use iris_vnode::{ChunkNumber, Event};
 
 /// The users who are leaving this worker's cell, and those whose old rows it deletes.
 #[derive(Debug, Default)]
@@ -165,9 +165,24 @@ impl HomeMoves {
 
     /// Keeps the rows that a newly decided event writes for users whose rows are being copied.
     #[inline]
-    pub(crate) fn note(&mut self, event: &Event) {
+    pub(crate) fn note(&mut self, event: &impl Committable) {
         if !self.changes.is_empty() {
-            event.rows(self);
+            self.note_rows(event);
+        }
+    }
+
+    #[cold]
+    fn note_rows(&mut self, event: &dyn Committable) {
+        let mut batch = RowBatch::default();
+        event.rows(&mut batch);
+        for BatchRow { table, key, value, shared, .. } in batch.iter() {
+            if let Some((name, key)) = rows::split_user_key(key).filter(|_| USER_TABLES.contains(&table))
+                && let Some(changes) = self.changes.get_mut(name).filter(|changes| !changes.has_overflowed())
+            {
+                let value = [value, shared.map_or(&[], |shared| shared)].concat();
+                changes.bytes += key.len() + value.len();
+                changes.rows.insert((table, Bytes::copy_from_slice(key)), value.into());
+            }
         }
     }
 
@@ -179,21 +194,6 @@ impl HomeMoves {
             copies.chain(self.deletions.running.get_mut(user)).filter_map(|scan| scan.read.as_mut());
         if let Some(read) = reads.find(|read| read.number == number) {
             read.result = Some(result);
-        }
-    }
-}
-
-impl RowWriter for HomeMoves {
-    fn put(&mut self, table: Table, _: Window, key: &[u8], value: &[u8]) {
-        self.put_shared(table, Window::default(), key, value, &Bytes::new());
-    }
-
-    fn put_shared(&mut self, table: Table, _: Window, key: &[u8], value: &[u8], shared: &Bytes) {
-        if let Some((name, key)) = rows::split_user_key(key).filter(|_| USER_TABLES.contains(&table))
-            && let Some(changes) = self.changes.get_mut(name).filter(|changes| !changes.has_overflowed())
-        {
-            changes.bytes += key.len() + value.len() + shared.len();
-            changes.rows.insert((table, Bytes::copy_from_slice(key)), [value, shared].concat().into());
         }
     }
 }
