@@ -36,6 +36,8 @@ struct State<T> {
     internal: VecDeque<T>,
     /// `true` if a level was forced since the reader's last turn.
     is_level_forced: bool,
+    /// `true` while the reader waits and nobody has woken it. Only then a sender makes the system call that wakes it.
+    is_asleep: bool,
     closed: bool,
 }
 
@@ -49,6 +51,7 @@ impl<T> Mailbox<T> {
             intake: Intake::default(),
             internal: VecDeque::new(),
             is_level_forced: false,
+            is_asleep: false,
             closed: false,
         };
         Self { state: Mutex::new(state), arrived: Condvar::new() }
@@ -61,18 +64,19 @@ impl<T> Mailbox<T> {
             return;
         }
         let mut state = self.lock();
-        for message in std::mem::take(batch) {
+        let mut refused = Vec::new();
+        for message in batch.drain(..) {
             let content: &ToCore = message.borrow();
             let ticket = Ticket::of(content);
             let is_essential = matches!(content, ToCore::Detach { .. } | ToCore::Register { .. });
             if !state.closed && (is_essential || state.intake.accepts(ticket.is_bulk)) {
                 state.intake.push(message.into(), ticket, now);
             } else if !is_essential {
-                batch.push(message);
+                refused.push(message);
             }
         }
-        drop(state);
-        self.arrived.notify_one();
+        self.wake(state);
+        batch.append(&mut refused);
     }
 
     /// Adds an event that does not come from an edge, such as the result of a call. Such events do not count towards
@@ -83,8 +87,7 @@ impl<T> Mailbox<T> {
             return Err(Closed);
         }
         state.internal.push_back(item);
-        drop(state);
-        self.arrived.notify_one();
+        self.wake(state);
         Ok(())
     }
 
@@ -93,8 +96,7 @@ impl<T> Mailbox<T> {
         let mut state = self.lock();
         state.intake.force_level(level, until);
         state.is_level_forced = true;
-        drop(state);
-        self.arrived.notify_one();
+        self.wake(state);
     }
 
     /// Moves all internal events into `internal`, and the requests for one turn with their times of arrival into `requests`
@@ -108,7 +110,8 @@ impl<T> Mailbox<T> {
     ) {
         let mut state = self.lock();
         let has_any = !state.internal.is_empty() || (requests.is_some() && state.intake.waiting() > 0);
-        if !has_any && !state.is_level_forced && !state.closed {
+        if !has_any && !state.is_level_forced && !state.closed && time_left != Some(Duration::ZERO) {
+            state.is_asleep = true;
             state = match time_left {
                 Some(time_left) => {
                     let waited = self.arrived.wait_timeout(state, time_left);
@@ -116,6 +119,7 @@ impl<T> Mailbox<T> {
                 }
                 None => self.arrived.wait(state).unwrap_or_else(PoisonError::into_inner),
             };
+            state.is_asleep = false;
         }
         state.is_level_forced = false;
         internal.append(&mut state.internal);
@@ -142,6 +146,15 @@ impl<T> Mailbox<T> {
 
     pub(crate) fn is_closed(&self) -> bool {
         self.lock().closed
+    }
+
+    /// Releases the lock, and wakes the reader if it sleeps.
+    fn wake(&self, mut state: MutexGuard<'_, State<T>>) {
+        let is_asleep = std::mem::take(&mut state.is_asleep);
+        drop(state);
+        if is_asleep {
+            self.arrived.notify_one();
+        }
     }
 
     /// Locks the queues, even if another thread has panicked while it held the lock. That is safe, because each change

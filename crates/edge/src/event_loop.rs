@@ -98,7 +98,7 @@ impl EventLoop {
         let context =
             LoopContext::new((number_in_sessions, &inbox), config, admission, Arc::clone(&control.refusals));
         let epoll = epoll::create(CreateFlags::CLOEXEC)?;
-        epoll::add(&epoll, inbox.descriptor(), EventData::new_u64(INBOX), EventFlags::IN)?;
+        epoll::add(&epoll, inbox.descriptor(), EventData::new_u64(INBOX), EventFlags::IN | EventFlags::ET)?;
         let acceptors = (INBOX + 1..)
             .zip(sockets)
             .map(|(token, (socket, service))| Acceptor::new(socket, token, service, &epoll))
@@ -217,7 +217,6 @@ impl EventLoop {
     }
 
     fn handle_wake_up(&mut self) {
-        self.inbox.reset_wake_up();
         for (address, response) in self.inbox.take_responses() {
             let key = key_of(address);
             if let Some(connection) = self.slab.at(key) {

@@ -47,7 +47,7 @@ impl EdgeInbox {
 
     /// Wakes the event loop, so that it runs one turn.
     pub fn wake(&self) {
-        // The write fails only if the event loop was woken very often and has not run yet.
+        // The write fails only after 2^64 wake-ups.
         let _ = rustix::io::write(&self.wake_up, &1_u64.to_ne_bytes());
     }
 
@@ -78,11 +78,7 @@ impl EdgeInbox {
         self.awake.store(true, Ordering::SeqCst);
     }
 
-    /// Resets the eventfd that has woken the event loop, so that epoll stops reporting it.
-    pub(crate) fn reset_wake_up(&self) {
-        let _ = rustix::io::read(&self.wake_up, &mut [0_u8; 8]);
-    }
-
+    /// Returns the eventfd that wakes the event loop. It is never read, so epoll has to report only its changes.
     pub(crate) fn descriptor(&self) -> BorrowedFd<'_> {
         self.wake_up.as_fd()
     }
