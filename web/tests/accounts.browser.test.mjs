@@ -64,6 +64,19 @@ test('an invited person chooses a password, finds a colleague by name, and stays
   await later.waitForSelector('.chat-row:has-text("Ben Weber")');
 });
 
+test('a name that is entered before the directory has answered opens its chat', LIMIT, async (t) => {
+  const page = await join(t, 'hasty', 'Hasty');
+  await server.admin('invite', '--user', 'late', '--name', 'Late Comer');
+  let answer;
+  const isAllowed = new Promise((resolve) => (answer = resolve));
+  await page.route('**/api/v1/users/*', (route) => isAllowed.then(() => route.continue()));
+  await page.click('[aria-label="New chat"]');
+  await enter(page, '.dialog [aria-label="Name of a person"]', 'late');
+  answer();
+  await page.waitForSelector(FIELD);
+  await page.waitForSelector('main :text("Late Comer")');
+});
+
 test('an open page replaces its expired token by itself', LIMIT, async (t) => {
   const page = await join(t, 'carl', 'Carl');
   const [device] = (await server.admin('devices', '--user', 'carl')).split(' ');

@@ -10,7 +10,7 @@ import { AddDevice } from './adding.js';
 import { Approve } from './approval.js';
 import { PickEverybody, Picks, useColleagues } from './colleagues.js';
 import { Icon } from './icons.js';
-import { NameHint, PersonName, nameOf, usePerson } from './names.js';
+import { NameHint, PersonName, nameOf, useEnter, usePerson } from './names.js';
 import { Avatar, Dialog, IconButton, Switch } from './parts.js';
 import { TurnOnEncryption } from './plain.js';
 import { ResetIdentity } from './recovery.js';
@@ -54,12 +54,13 @@ function NewChat({ app, close }: { app: App; close: () => void }) {
     close();
     app.openChat(app.chatWith(user));
   };
+  const enter = useEnter(name, typed, open);
   return (
     <Dialog title={t('dialogs-new-chat')} close={close}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (chosen !== undefined) open(chosen);
+          enter();
         }}
       >
         <input
@@ -118,11 +119,11 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
   const [isOpen, setOpen] = useState(false);
   const { users: others, everybody } = useColleagues(app.user, people(app.chats.value.values()));
   const { typed, matches } = usePerson(person, others);
-  const chosen = nameOf(typed);
   const add = (user: string) => {
     if (user !== app.user && !members.includes(user)) setMembers([...members, user]);
     setPerson('');
   };
+  const enter = useEnter(person, typed, add);
   const addEverybody = () =>
     void app.run(async () => {
       const users = await everybody();
@@ -188,7 +189,7 @@ function NewGroup({ app, close }: { app: App; close: () => void }) {
             // Enter in this field never creates the group.
             if (event.key !== 'Enter') return;
             event.preventDefault();
-            if (chosen !== undefined) add(chosen);
+            enter();
           }}
         />
         <NameHint typed={typed} />

@@ -12,7 +12,7 @@ import { PickEverybody, Picks, useColleagues } from './colleagues.js';
 import { Confirm, type Confirmation } from './forms.js';
 import { GroupSettings } from './group-settings.js';
 import { Icon } from './icons.js';
-import { NameHint, PersonName, nameOf, usePerson } from './names.js';
+import { NameHint, PersonName, nameOf, useEnter, usePerson } from './names.js';
 import { Avatar } from './parts.js';
 
 /** Members that one look brings. */
@@ -163,13 +163,14 @@ function Newcomer({ app, verb, isListed, bring, offerAll }: NewcomerProps) {
     setPerson('');
     bring(user);
   };
+  const enter = useEnter(person, typed, add);
   return (
     <>
       <form
         class="inline-form"
         onSubmit={(event) => {
           event.preventDefault();
-          if (chosen !== undefined) add(chosen);
+          enter();
         }}
       >
         <input
@@ -182,7 +183,7 @@ function Newcomer({ app, verb, isListed, bring, offerAll }: NewcomerProps) {
           onFocus={() => setListShown(true)}
           onInput={(event) => setPerson(event.currentTarget.value)}
         />
-        <button type="submit" class="button" disabled={chosen === undefined}>
+        <button type="submit" class="button" disabled={chosen === undefined && typed.is !== 'searching'}>
           {verb}
         </button>
       </form>

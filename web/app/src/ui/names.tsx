@@ -36,6 +36,24 @@ export function usePerson(text: string, known: readonly string[]): { typed: Type
   return { typed: second === undefined ? { is: 'known', user: first } : { is: 'ambiguous', users: matches }, matches };
 }
 
+/**
+ * Returns the action of the Enter key, which calls `take` with the person who is meant by `text`. If the directory has
+ * not answered yet, that happens when it does, unless the text has changed.
+ */
+export function useEnter(text: string, typed: Typed, take: (user: string) => void): () => void {
+  const [entered, setEntered] = useState<string>();
+  const takeChosen = () => {
+    const chosen = nameOf(typed);
+    if (chosen !== undefined) take(chosen);
+  };
+  useEffect(() => {
+    if (entered === undefined || (entered === text && typed.is === 'searching')) return;
+    setEntered(undefined);
+    if (entered === text) takeChosen();
+  });
+  return () => (typed.is === 'searching' ? setEntered(text) : takeChosen());
+}
+
 /** A person's display name, and the user name if it differs, because two people may have one display name. */
 export function PersonName({ user }: { user: string }) {
   const name = displayName(user);
