@@ -42,7 +42,8 @@ impl ClientCore {
         }
     }
 
-    /// Starts a query about the timeline. Its answer has all messages whose events the application has got.
+    /// Starts a query about the timeline. Its answer has all messages whose events the application has got, unless more
+    /// than [`iris_types::limits::TIMELINE_AWAITED_ARRIVALS_MAX`] of them wait to be folded.
     ///
     /// # Errors
     /// [`QueryError`] if too many queries are open, or if the client has no timeline.
@@ -161,15 +162,18 @@ impl ClientCore {
         self.follow_erasures();
     }
 
-    /// Asks for history once the inbox is read, which has the newest messages and shows a restore.
+    /// Asks for history once the inbox is read, which has the newest messages and shows a restore. Somebody who waits gets
+    /// it during a long sync, whose first page has shown that.
     pub(crate) fn fetch_history(&mut self, now: Now) {
         let Some(timeline) = &mut self.timeline else { return }; // The client has no timeline.
         timeline.fetch_at = None;
-        if !self.link.is_ready() || !self.inbox.is_synced() || !timeline.is_current() {
+        let is_catching_up =
+            self.inbox.is_accepted() && timeline.intake.is_far_behind(timeline.intake.written);
+        if !self.link.is_ready() || !(self.inbox.is_synced() || is_catching_up) || !timeline.is_current() {
             return;
         }
         timeline.fetcher.serve_demands(&timeline.table, &mut self.outputs);
-        if !self.load.pauses_background() {
+        if self.inbox.is_synced() && !self.load.pauses_background() {
             timeline.fetch_at = timeline.fetcher.serve_background(&mut timeline.table, now.monotonic);
         }
         for fetch in timeline.fetcher.fetches.iter_mut().filter(|fetch| matches!(fetch.state, State::Due)) {

@@ -4,7 +4,7 @@
 //! between the two loses nothing, and the inbox never waits for the timeline's reads.
 
 use iris_e2ee::{Malformed, Reader, Writer};
-use iris_types::limits::TIMELINE_BATCH_ROWS;
+use iris_types::limits::{TIMELINE_AWAITED_ARRIVALS_MAX, TIMELINE_BATCH_ROWS};
 use iris_types::{
     Change, ConversationId, ConversationState, ConversationTitle, HistoryEntry, MembershipStatus, Offset,
     Seq, Target, Timestamp,
@@ -132,6 +132,11 @@ impl Intake {
     /// Returns `true` if all is folded that had arrived when [`Self::written`] had this value.
     pub(super) fn has_folded(&self, written: u64) -> bool {
         self.folded.is_some_and(|folded| folded >= written)
+    }
+
+    /// Returns `true` if too much that had arrived when [`Self::written`] had this value is not folded to wait for it.
+    pub(super) fn is_far_behind(&self, written: u64) -> bool {
+        self.folded.is_some_and(|folded| written.saturating_sub(folded) > TIMELINE_AWAITED_ARRIVALS_MAX)
     }
 
     /// Records the result of a batch that has begun when [`Self::written`] had this value.

@@ -128,7 +128,8 @@ impl Timeline {
         }
     }
 
-    /// Chooses the next job. Somebody waits for queries, so they come first, once they can see all that came before them.
+    /// Chooses the next job. Somebody waits for queries, so they come first, once they can see all that came before them,
+    /// or if that would take too long.
     fn next_job(&mut self, clocks: Clocks) -> Option<Job> {
         if self.is_current() {
             let version = Some(self.table.version);
@@ -139,7 +140,11 @@ impl Timeline {
             {
                 return Some(Job::LookUp(it.with.clone(), it.name.clone()));
             }
-            if self.asked.front().is_some_and(|(.., after)| is_due(*after)) {
+            if self
+                .asked
+                .front()
+                .is_some_and(|(.., after)| is_due(*after) || self.intake.is_far_behind(*after))
+            {
                 return self.asked.pop_front().map(|(number, query, _)| Job::Query(number, query));
             }
             if let Some(fetch) = self.fetcher.fetches.iter().find(|fetch| fetch.is_answered()) {

@@ -2,7 +2,7 @@
 
 use iris_client_core::{Anchor, ClientEvent, Reference, TimelineNotice, TimelineQuery};
 use iris_types::request::{MarkRead, Request};
-use iris_types::{ErrorCode, Refusal, Seq};
+use iris_types::{ConversationId, ErrorCode, HistoryEntry, InboxItem, InboxMessage, Refusal, Seq};
 
 use super::{
     BOB, alice, fetch_all, go_offline, lines, newest, notices, numbers, page, whole_page, world_with_history,
@@ -234,4 +234,29 @@ fn restore_of_the_server_replaces_the_items() {
     assert!(notices(&world, BOB).any(|notice| *notice == TimelineNotice::Stale));
     let all = whole_page(&mut world, BOB, &alice(), &Anchor::Latest, 50);
     assert_eq!((lines(&all.items), all.last_seq), (numbers(1, 3), Seq(3)));
+}
+
+#[test]
+fn newest_messages_are_shown_long_before_a_large_inbox_is_read() {
+    let mut world = world_with_history(8_000, 256);
+    let conversation = ConversationId::direct(&user("alice"), &user("bob"));
+    for entry in world.server.history_of(&user("alice"), &user("bob")) {
+        let HistoryEntry { seq, id, from, sent_at, body } = entry;
+        let with = from.clone().into();
+        let message = InboxMessage { conversation, seq, id, from, with, origin: None, sent_at, body };
+        world.server.append(&user("bob"), InboxItem::Message(message), &mut Vec::new());
+    }
+    world.restart(BOB);
+    world.run_until(|world| world.devices[BOB].events.len() > 1_500);
+    let is_synced = |world: &World| world.devices[BOB].events.contains(&ClientEvent::Synced);
+    let shown = loop {
+        let shown = lines(&page(&mut world, BOB, &alice(), Anchor::Latest, 3).items);
+        if shown == numbers(7_998, 8_000) || is_synced(&world) {
+            break shown;
+        }
+    };
+    assert_eq!((shown, is_synced(&world)), (numbers(7_998, 8_000), false));
+    world.calm();
+    let middle = whole_page(&mut world, BOB, &alice(), &Anchor::AroundSeq(Seq(4_000)), 4);
+    assert_eq!(lines(&middle.items), numbers(3_998, 4_001));
 }
