@@ -48,6 +48,11 @@ impl RowBatch {
         );
     }
 
+    /// Returns `true` if the rows take less than a quarter of the batch's buffer.
+    pub const fn is_mostly_unused(&self) -> bool {
+        self.bytes.len() < self.bytes.capacity() / 4
+    }
+
     /// Adds a row whose key and value the two functions append to the buffer.
     #[inline]
     pub fn build(

@@ -27,7 +27,7 @@ name! {
     LogId
 }
 name! {
-    /// Random id of a chunk in a log. After an append in doubt, the worker compares it with the id in the log to learn
+    /// Unique id of a chunk in a log. After an append in doubt, the worker compares it with the id in the log to learn
     /// if its chunk was written.
     ChunkId
 }

@@ -168,7 +168,7 @@ type Step = fn(&mut Worker, ChunkNumber);
 #[rustfmt::skip]
 const STEPS: &[(&str, Step)] = &[
     ("event of a vnode elsewhere", |worker, _| {
-        commit(&mut worker.vnodes, &mut worker.cx, NOWHERE, Event::ForwardApplied { source: VnodeId(0), position: Position(1) }, None);
+        commit(&worker.vnodes, &mut worker.cx, NOWHERE, Event::ForwardApplied { source: VnodeId(0), position: Position(1) }, None);
     }),
     ("send to a conversation that is not loaded", |worker, _| {
         decide_send(&mut worker.vnodes, &mut worker.cx, NOTHING, &caller(), &Author::Side(Side::Lower), &message(2), <_>::default());

@@ -1,4 +1,4 @@
-//! Generator for the names of logs, chunks and runs: hashes of a seed and a counter.
+//! Generator for the names of logs, chunks and runs, which derives them from a seed and a counter.
 
 use iris_types::{ChunkId, LogId, RunName};
 use sha2::{Digest, Sha256};

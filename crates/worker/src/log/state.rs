@@ -182,6 +182,9 @@ impl CommitLog {
     pub(super) fn recycle(&mut self, mut contents: ChunkContents) {
         let is_busy = contents.events.len() >= contents.events.capacity() / 4;
         if is_busy && contents.events.capacity() > self.spare.events.capacity() {
+            if contents.rows.is_mostly_unused() {
+                contents.rows = RowBatch::default();
+            }
             contents.clear();
             self.spare = contents;
         }

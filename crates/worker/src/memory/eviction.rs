@@ -4,6 +4,7 @@ use iris_vnode::{Map, recipients};
 
 use crate::context::Context;
 use crate::memory::conversations::CONVERSATION_BYTES;
+use crate::memory::direct_index::DirectIndex;
 use crate::memory::refs::{ConversationRef, UserRef};
 use crate::memory::users::USER_BYTES;
 use crate::memory::vnodes::Vnodes;
@@ -67,6 +68,7 @@ pub(crate) fn forget_conversations(vnodes: &mut Vnodes, cx: &mut Context) {
     if vnodes.conversations.len() == 0 {
         vnodes.conversations.shrink();
         vnodes.conversation_index = Map::default();
+        vnodes.direct_index = DirectIndex::default();
     }
 }
 
