@@ -42,8 +42,9 @@ impl ClientCore {
         }
     }
 
-    /// Starts a query about the timeline. Its answer has all messages whose events the application has got, unless more
-    /// than [`iris_types::limits::TIMELINE_AWAITED_ARRIVALS_MAX`] of them wait to be folded.
+    /// Starts a query about the timeline. Its answer has all messages whose events the application has got. If more than
+    /// [`iris_types::limits::TIMELINE_AWAITED_ARRIVALS_MAX`] of them wait to be folded, a page has what the device has so
+    /// far, unless its anchor is [`crate::Anchor::After`] or [`crate::Anchor::AroundMessage`].
     ///
     /// # Errors
     /// [`QueryError`] if too many queries are open, or if the client has no timeline.
@@ -172,7 +173,7 @@ impl ClientCore {
         if !self.link.is_ready() || !(self.inbox.is_synced() || is_catching_up) || !timeline.is_current() {
             return;
         }
-        timeline.fetcher.serve_demands(&timeline.table, &mut self.outputs);
+        timeline.fetcher.serve_demands(&timeline.table, self.inbox.is_synced(), &mut self.outputs);
         if self.inbox.is_synced() && !self.load.pauses_background() {
             timeline.fetch_at = timeline.fetcher.serve_background(&mut timeline.table, now.monotonic);
         }

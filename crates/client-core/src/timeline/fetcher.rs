@@ -23,7 +23,7 @@ pub(super) struct Fetcher {
 
 impl Fetcher {
     /// Begins fetches for the demands, the latest first, and ends the demands that are met.
-    pub(super) fn serve_demands(&mut self, table: &Table, outputs: &mut TurnOutputs) {
+    pub(super) fn serve_demands(&mut self, table: &Table, is_synced: bool, outputs: &mut TurnOutputs) {
         for at in (0..self.demands.all.len()).rev() {
             let demand = &self.demands.all[at];
             let conversation = demand.conversation;
@@ -34,6 +34,10 @@ impl Fetcher {
                 continue;
             }
             let chat = table.chat(conversation, &demand.with);
+            if !is_synced && chat.newest == 0 {
+                // The inbox or the list of conversations has to come first: it brings the title and what is unread.
+                continue;
+            }
             let lacking =
                 chat.hole().filter(|_| demand.lacks_history(&chat)).map(|hole| (hole, Purpose::Demand));
             let recheck = |it: Recheck| (Hole { first: it.first, before: Some(it.before) }, Purpose::Recheck);

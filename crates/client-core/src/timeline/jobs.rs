@@ -70,6 +70,18 @@ pub(super) struct Clocks {
     pub(super) confirmed: Option<Timestamp>,
 }
 
+/// Returns `true` for a page that is of use even if it lacks some arrivals. Programs follow a conversation with
+/// [`Anchor::After`] and look messages up with [`Anchor::AroundMessage`], so those have to see all.
+const fn is_for_showing(query: &TimelineQuery) -> bool {
+    matches!(
+        query,
+        TimelineQuery::Page {
+            at: Anchor::Latest | Anchor::Before(_) | Anchor::Around(_) | Anchor::AroundSeq(_),
+            ..
+        }
+    )
+}
+
 impl Timeline {
     pub(super) fn new(intake: Intake, is_new_database: bool, decompose: Decompose) -> Self {
         Self {
@@ -129,7 +141,7 @@ impl Timeline {
     }
 
     /// Chooses the next job. Somebody waits for queries, so they come first, once they can see all that came before them,
-    /// or if that would take too long.
+    /// or, for a page to show, if that would take too long.
     fn next_job(&mut self, clocks: Clocks) -> Option<Job> {
         if self.is_current() {
             let version = Some(self.table.version);
@@ -140,12 +152,10 @@ impl Timeline {
             {
                 return Some(Job::LookUp(it.with.clone(), it.name.clone()));
             }
-            if self
-                .asked
-                .front()
-                .is_some_and(|(.., after)| is_due(*after) || self.intake.is_far_behind(*after))
-            {
-                return self.asked.pop_front().map(|(number, query, _)| Job::Query(number, query));
+            let is_ready =
+                |query, after| is_due(after) || (is_for_showing(query) && self.intake.is_far_behind(after));
+            if let Some(at) = self.asked.iter().position(|(_, query, after)| is_ready(query, *after)) {
+                return self.asked.remove(at).map(|(number, query, _)| Job::Query(number, query));
             }
             if let Some(fetch) = self.fetcher.fetches.iter().find(|fetch| fetch.is_answered()) {
                 return Some(Job::StoreFetched(fetch.conversation));

@@ -247,6 +247,8 @@ fn newest_messages_are_shown_long_before_a_large_inbox_is_read() {
         world.server.append(&user("bob"), InboxItem::Message(message), &mut Vec::new());
     }
     world.restart(BOB);
+    world.run_until(|world| world.devices[BOB].events.len() > 100);
+    world.devices[BOB].core.conversations().unwrap();
     world.run_until(|world| world.devices[BOB].events.len() > 1_500);
     let is_synced = |world: &World| world.devices[BOB].events.contains(&ClientEvent::Synced);
     let shown = loop {

@@ -2,7 +2,7 @@
 
 /// Maximum number of rows that the timeline folds, searches or erases in one step. Queries run between the steps.
 pub const TIMELINE_BATCH_ROWS: usize = 256;
-/// Maximum number of arrivals whose folding a query waits for. A device that catches up on a longer inbox answers with what it
+/// Maximum number of arrivals whose folding a page waits for. A device that catches up on a longer inbox shows what it
 /// has, because nobody looks at an empty chat for minutes.
 pub const TIMELINE_AWAITED_ARRIVALS_MAX: u64 = 512;
 /// Maximum number of reads by which one page skips items that have expired, but are not erased yet.
