@@ -38,20 +38,22 @@ export function usePerson(text: string, known: readonly string[]): { typed: Type
 
 /**
  * Returns the action of the Enter key, which calls `take` with the person who is meant by `text`. If the directory has
- * not answered yet, that happens when it does, unless the text has changed.
+ * not answered yet, that happens when it does, provided that `text` is unchanged and is the person's whole name: nobody
+ * has seen whom a part of a name would find.
  */
 export function useEnter(text: string, typed: Typed, take: (user: string) => void): () => void {
   const [entered, setEntered] = useState<string>();
-  const takeChosen = () => {
-    const chosen = nameOf(typed);
-    if (chosen !== undefined) take(chosen);
-  };
+  const chosen = nameOf(typed);
   useEffect(() => {
     if (entered === undefined || (entered === text && typed.is === 'searching')) return;
     setEntered(undefined);
-    if (entered === text) takeChosen();
+    if (entered !== text || chosen === undefined) return;
+    if ([chosen, displayName(chosen)].some((name) => fold(name) === fold(text.trim()))) take(chosen);
   });
-  return () => (typed.is === 'searching' ? setEntered(text) : takeChosen());
+  return () => {
+    if (typed.is === 'searching') setEntered(text);
+    else if (chosen !== undefined) take(chosen);
+  };
 }
 
 /** A person's display name, and the user name if it differs, because two people may have one display name. */
