@@ -334,7 +334,7 @@ impl Inbox {
     pub(crate) fn acknowledgement(&mut self, now: Monotonic, is_sending: bool) -> Option<Offset> {
         let has_none = self.stored <= self.acknowledged || !self.is_accepted;
         if has_none || self.unprocessed.len() > UNDELIVERED_ENTRIES_MAX {
-            self.unacknowledged_since = None;
+            self.withhold_acknowledgement();
             return None;
         }
         let since = *self.unacknowledged_since.get_or_insert(now);
@@ -348,6 +348,11 @@ impl Inbox {
         self.unacknowledged_bytes = 0;
         self.acknowledged = self.stored;
         Some(self.remote(self.stored))
+    }
+
+    /// Sends no acknowledgement in this turn, so that the server stops pushing.
+    pub(crate) const fn withhold_acknowledgement(&mut self) {
+        self.unacknowledged_since = None;
     }
 
     /// Returns the cursor for a sync, `None` if none is due. After the request is sent, the caller passes its id to

@@ -27,9 +27,12 @@ impl ClientCore {
             if self.encryption.is_some() { self.pump_encrypted_sends(now) } else { self.pump_sends(now) }
         }
         let (is_draining, may_sync) = (self.link.is_draining(), self.may_sync());
+        let is_congested = !is_draining && self.is_timeline_congested();
         let Some(connection) = self.link.ready() else { return }; // Nothing can be sent before the next login.
         let is_sending = is_draining || connection.pending_output_bytes() > 0;
-        if let Some(up_to) = self.inbox.acknowledgement(now.monotonic, is_sending) {
+        if is_congested {
+            self.inbox.withhold_acknowledgement();
+        } else if let Some(up_to) = self.inbox.acknowledgement(now.monotonic, is_sending) {
             connection.acknowledge(up_to);
         }
         if let Some(after) = self.inbox.sync_due(now.monotonic).filter(|_| may_sync) {

@@ -42,8 +42,8 @@ impl ClientCore {
         }
     }
 
-    /// Starts a query about the timeline. Its answer has all messages whose events the application has got. If more than
-    /// [`iris_types::limits::TIMELINE_AWAITED_ARRIVALS_MAX`] of them wait to be folded, a page has what the device has so
+    /// Starts a query about the timeline. Its answer has all messages whose events the application has got. While the device
+    /// catches up on more than [`iris_types::limits::TIMELINE_AWAITED_ARRIVALS_MAX`] of them, a page has what is folded so
     /// far, unless its anchor is [`crate::Anchor::After`] or [`crate::Anchor::AroundMessage`].
     ///
     /// # Errors
@@ -100,6 +100,11 @@ impl ClientCore {
         timeline.fetch_at.into_iter().chain(timeline.expire_at).min()
     }
 
+    /// Returns `true` if the server should push no further entries until more arrivals are folded.
+    pub(crate) fn is_timeline_congested(&self) -> bool {
+        self.timeline.as_ref().is_some_and(|timeline| timeline.intake.is_long())
+    }
+
     /// Returns `true` if no query waits for its answer. Pages of history that nobody has asked for do not count.
     pub(crate) fn has_no_queries(&self) -> bool {
         let Some(timeline) = &self.timeline else { return self.queries.is_empty() };
@@ -143,6 +148,12 @@ impl ClientCore {
         let Some(timeline) = &mut self.timeline else { return }; // The client has no timeline.
         let time = self.clock.read(now);
         let confirmed = self.clock.confirmed(now);
+        let was_catching_up = timeline.is_catching_up;
+        let is_behind = timeline.intake.is_long() || (was_catching_up && !self.inbox.is_synced());
+        timeline.is_catching_up = is_behind && self.link.is_ready() && self.inbox.is_accepted();
+        if was_catching_up && !timeline.is_catching_up {
+            timeline.answers.push(TimelineNotice::Stale);
+        }
         let mut turn = Turn { me: &self.config.user, now: time, outputs: &mut self.outputs };
         timeline.run_jobs(&mut turn, Clocks { monotonic: now.monotonic, confirmed });
         if timeline.next_hidden.take_if(|at| *at <= time).is_some() {
@@ -168,9 +179,10 @@ impl ClientCore {
     pub(crate) fn fetch_history(&mut self, now: Now) {
         let Some(timeline) = &mut self.timeline else { return }; // The client has no timeline.
         timeline.fetch_at = None;
-        let is_catching_up =
-            self.inbox.is_accepted() && timeline.intake.is_far_behind(timeline.intake.written);
-        if !self.link.is_ready() || !(self.inbox.is_synced() || is_catching_up) || !timeline.is_current() {
+        if !self.link.is_ready()
+            || !(self.inbox.is_synced() || timeline.is_catching_up)
+            || !timeline.is_current()
+        {
             return;
         }
         timeline.fetcher.serve_demands(&timeline.table, self.inbox.is_synced(), &mut self.outputs);

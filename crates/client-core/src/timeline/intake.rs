@@ -1,7 +1,7 @@
 //! The intake: a queue in the table of all that has arrived and is not folded yet.
 //!
 //! An arrival is stored in the transaction that moves the cursor, and deleted in the one that stores its effects. So a kill
-//! between the two loses nothing, and the inbox never waits for the timeline's reads.
+//! between the two loses nothing. While the intake is long, the device acknowledges nothing, so that the server stops pushing.
 
 use iris_e2ee::{Malformed, Reader, Writer};
 use iris_types::limits::{TIMELINE_AWAITED_ARRIVALS_MAX, TIMELINE_BATCH_ROWS};
@@ -134,9 +134,9 @@ impl Intake {
         self.folded.is_some_and(|folded| folded >= written)
     }
 
-    /// Returns `true` if too much that had arrived when [`Self::written`] had this value is not folded to wait for it.
-    pub(super) fn is_far_behind(&self, written: u64) -> bool {
-        self.folded.is_some_and(|folded| written.saturating_sub(folded) > TIMELINE_AWAITED_ARRIVALS_MAX)
+    /// Returns `true` if more than [`TIMELINE_AWAITED_ARRIVALS_MAX`] arrivals of this start are not folded.
+    pub(super) fn is_long(&self) -> bool {
+        self.written.saturating_sub(self.folded.unwrap_or(0)) > TIMELINE_AWAITED_ARRIVALS_MAX
     }
 
     /// Records the result of a batch that has begun when [`Self::written`] had this value.

@@ -45,6 +45,8 @@ pub(crate) struct Timeline {
     pub(super) accepting: Option<QueryNumber>,
     /// Number of this turn's outputs that the timeline has seen.
     pub(super) seen_outputs: usize,
+    /// `true` from the moment at which the intake of a connected device gets long, until it is short and the inbox is read.
+    pub(super) is_catching_up: bool,
     pub(super) fetch_at: Option<Monotonic>,
     pub(super) expire_at: Option<Monotonic>,
 }
@@ -72,14 +74,8 @@ pub(super) struct Clocks {
 
 /// Returns `true` for a page that is of use even if it lacks some arrivals. Programs follow a conversation with
 /// [`Anchor::After`] and look messages up with [`Anchor::AroundMessage`], so those have to see all.
-const fn is_for_showing(query: &TimelineQuery) -> bool {
-    matches!(
-        query,
-        TimelineQuery::Page {
-            at: Anchor::Latest | Anchor::Before(_) | Anchor::Around(_) | Anchor::AroundSeq(_),
-            ..
-        }
-    )
+const fn is_for_showing(at: &Anchor) -> bool {
+    matches!(at, Anchor::Latest | Anchor::Before(_) | Anchor::Around(_) | Anchor::AroundSeq(_))
 }
 
 impl Timeline {
@@ -99,6 +95,7 @@ impl Timeline {
             imported_at: 0,
             accepting: None,
             seen_outputs: 0,
+            is_catching_up: false,
             fetch_at: None,
             expire_at: None,
         }
@@ -141,7 +138,7 @@ impl Timeline {
     }
 
     /// Chooses the next job. Somebody waits for queries, so they come first, once they can see all that came before them,
-    /// or, for a page to show, if that would take too long.
+    /// or at once for a page to show while the device catches up.
     fn next_job(&mut self, clocks: Clocks) -> Option<Job> {
         if self.is_current() {
             let version = Some(self.table.version);
@@ -152,9 +149,12 @@ impl Timeline {
             {
                 return Some(Job::LookUp(it.with.clone(), it.name.clone()));
             }
-            let is_ready =
-                |query, after| is_due(after) || (is_for_showing(query) && self.intake.is_far_behind(after));
-            if let Some(at) = self.asked.iter().position(|(_, query, after)| is_ready(query, *after)) {
+            let is_early = |query: &TimelineQuery| {
+                self.is_catching_up && matches!(query, TimelineQuery::Page { at, .. } if is_for_showing(at))
+            };
+            if let Some(at) =
+                self.asked.iter().position(|(_, query, after)| is_due(*after) || is_early(query))
+            {
                 return self.asked.remove(at).map(|(number, query, _)| Job::Query(number, query));
             }
             if let Some(fetch) = self.fetcher.fetches.iter().find(|fetch| fetch.is_answered()) {
@@ -242,7 +242,10 @@ impl Timeline {
         turn: &mut Turn<'_>,
         clocks: Clocks,
     ) -> Option<()> {
-        let (page, need) = self.table.attempt(turn, |transaction| transaction.page(with, at, limit))?;
+        // The hole is about to be filled, which would push away what somebody reads behind it.
+        let ends_at_holes = self.is_catching_up && is_for_showing(at);
+        let (page, need) =
+            self.table.attempt(turn, |transaction| transaction.page(with, at, limit, ends_at_holes))?;
         self.fetcher.demands.add(page.conversation, with, need, clocks.monotonic);
         self.next_hidden =
             earlier(self.next_hidden, page.items.iter().filter_map(|item| item.expires_at).min());

@@ -35,9 +35,33 @@ fn seq_of(position: Position) -> u64 {
     position.try_into().unwrap_or(u64::MAX)
 }
 
+impl Lines {
+    /// Drops the lines that a hole separates from the place `split`.
+    fn end_at_holes(&mut self, chat: &Chat, split: Position) {
+        let place = seq_of(split).min(chat.newest).max(1);
+        let range = chat.ranges.iter().find(|range| (range.first..=range.last).contains(&place));
+        let first = range.map_or(place.saturating_add(1), |range| range.first);
+        let last = range.map_or(place, |range| range.last);
+        let is_older = |line: &Line| line.position < first.into();
+        let is_newer = |line: &Line| last < chat.newest && line.position > last.into();
+        if self.lines.iter().any(is_older) {
+            self.seqs.start = 0;
+            self.has_older = true;
+        }
+        self.has_newer |= self.lines.iter().any(is_newer);
+        self.lines.retain(|line| !is_older(line) && !is_newer(line));
+    }
+}
+
 impl Transaction<'_> {
-    /// Returns a page, and what the device has to fetch for it.
-    pub(super) fn page(&mut self, with: &Target, at: &Anchor, limit: usize) -> (TimelinePage, Need) {
+    /// Returns a page, and what the device has to fetch for it. With `ends_at_holes`, no message is missing between its items.
+    pub(super) fn page(
+        &mut self,
+        with: &Target,
+        at: &Anchor,
+        limit: usize,
+        ends_at_holes: bool,
+    ) -> (TimelinePage, Need) {
         let conversation = with.conversation(self.me);
         let chat = self.chat(conversation).cloned().unwrap_or_else(|| Chat::new(with.clone()));
         let mut view = View::new(self, conversation);
@@ -48,6 +72,9 @@ impl Transaction<'_> {
         let recheck = self.recheck(&chat, &lines);
         self.add_removed(conversation, &chat, at, &mut lines);
         self.add_lost(&chat, &mut lines);
+        if ends_at_holes && chat.hole().is_some() {
+            lines.end_at_holes(&chat, window.split);
+        }
 
         // Where the stored items end too early, one more page of history is wanted.
         let first =

@@ -247,9 +247,8 @@ fn newest_messages_are_shown_long_before_a_large_inbox_is_read() {
         world.server.append(&user("bob"), InboxItem::Message(message), &mut Vec::new());
     }
     world.restart(BOB);
-    world.run_until(|world| world.devices[BOB].events.len() > 100);
-    world.devices[BOB].core.conversations().unwrap();
     world.run_until(|world| world.devices[BOB].events.len() > 1_500);
+    world.devices[BOB].core.conversations().unwrap();
     let is_synced = |world: &World| world.devices[BOB].events.contains(&ClientEvent::Synced);
     let shown = loop {
         let shown = lines(&page(&mut world, BOB, &alice(), Anchor::Latest, 3).items);
@@ -258,6 +257,13 @@ fn newest_messages_are_shown_long_before_a_large_inbox_is_read() {
         }
     };
     assert_eq!((shown, is_synced(&world)), (numbers(7_998, 8_000), false));
+    let acknowledged = world.server.acknowledged.last().map_or(0, |(_, up_to)| up_to.0);
+    assert!(acknowledged + 512 < world.devices[BOB].events.len() as u64, "{acknowledged}");
+    for at in [Anchor::AroundSeq(Seq(7_750)), Anchor::Latest] {
+        let items = page(&mut world, BOB, &alice(), at, 200).items;
+        let seqs: Vec<u64> = items.iter().filter_map(|item| Some(item.seq?.0)).collect();
+        assert!(!seqs.is_empty() && seqs.windows(2).all(|pair| pair[1] == pair[0] + 1), "{seqs:?}");
+    }
     world.calm();
     let middle = whole_page(&mut world, BOB, &alice(), &Anchor::AroundSeq(Seq(4_000)), 4);
     assert_eq!(lines(&middle.items), numbers(3_998, 4_001));

@@ -3,7 +3,7 @@
 /// Maximum number of rows that the timeline folds, searches or erases in one step. Queries run between the steps.
 pub const TIMELINE_BATCH_ROWS: usize = 256;
 /// Maximum number of arrivals whose folding a page waits for. A device that catches up on a longer inbox shows what it
-/// has, because nobody looks at an empty chat for minutes.
+/// has, and withholds its acknowledgements, because storing further entries would delay each read.
 pub const TIMELINE_AWAITED_ARRIVALS_MAX: u64 = 512;
 /// Maximum number of reads by which one page skips items that have expired, but are not erased yet.
 pub const TIMELINE_SCANS_MAX: usize = 8;
