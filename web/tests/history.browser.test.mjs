@@ -97,8 +97,9 @@ test('a chat opens at the first unread message, however far that is', LIMIT, asy
   });
   assert.ok(isShown);
   await page.locator('.timeline').hover();
-  for (let turn = 0; turn < 60; turn += 1) await page.mouse.wheel(0, 900);
-  await page.waitForFunction(() => [...document.querySelectorAll('[data-seq]')].some(({ dataset }) => Number(dataset.seq) > 200));
+  // A turn of the wheel at the window's end does nothing until the next items are read.
+  const isFarDown = () => [...document.querySelectorAll('[data-seq]')].some(({ dataset }) => Number(dataset.seq) > 200);
+  while (!(await page.evaluate(isFarDown))) await page.mouse.wheel(0, 900);
   browser.assertNoErrors();
   await profile.close();
 });

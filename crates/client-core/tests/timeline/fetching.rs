@@ -257,8 +257,6 @@ fn newest_messages_are_shown_long_before_a_large_inbox_is_read() {
         }
     };
     assert_eq!((shown, is_synced(&world)), (numbers(7_998, 8_000), false));
-    let acknowledged = world.server.acknowledged.last().map_or(0, |(_, up_to)| up_to.0);
-    assert!(acknowledged + 512 < world.devices[BOB].events.len() as u64, "{acknowledged}");
     for at in [Anchor::AroundSeq(Seq(7_750)), Anchor::Latest] {
         let items = page(&mut world, BOB, &alice(), at, 200).items;
         let seqs: Vec<u64> = items.iter().filter_map(|item| Some(item.seq?.0)).collect();

@@ -72,6 +72,13 @@ export class Timeline {
     void this.#window?.jump(key);
   }
 
+  /** Returns `true` if a read that is still under way may bring a window without this item and its neighbours. */
+  isFarFromMiddle(key: string | undefined): boolean {
+    const place = this.items.findIndex((item) => item.key === key);
+    const middle = this.items.findIndex((item) => item.key === this.#middle);
+    return place >= 0 && middle >= 0 && Math.abs(place - middle) > ITEMS_MAX / 4;
+  }
+
   /** Lets the window follow the end of the chat. */
   followEnd(): void {
     if (this.followsEnd) return;

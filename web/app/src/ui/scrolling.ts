@@ -75,8 +75,12 @@ export function useScrolling(app: App, chat: Chat, firstUnread: Item | undefined
     const atEnd = !has_newer && below < AT_END;
     setAtEnd(atEnd);
     const isNearEdge = (has_older && box.scrollTop < NEAR) || (has_newer && below < NEAR);
-    if (atEnd) timeline.followEnd();
-    else if (isNearEdge || timeline.followsEnd) timeline.holdAt(middleKey(box));
+    if (atEnd) {
+      timeline.followEnd();
+      return;
+    }
+    const middle = middleKey(box);
+    if (isNearEdge || timeline.followsEnd || timeline.isFarFromMiddle(middle)) timeline.holdAt(middle);
   };
 
   // After each render: carry out a requested jump, stay at the end, or keep the visible rows in their places.
