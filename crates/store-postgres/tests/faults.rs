@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use iris_store::{Appended, Change, Compared, Copies, Doubt, Engine, LogEnd, NewRun, Resolved, StoreError};
 use iris_store_postgres::{Config, Lease};
-use iris_testkit::postgres::PostgresServer;
+use iris_testkit::postgres::{PostgresServer, wait_for};
 use iris_types::{ChunkId, LogId, Position, RunName, VnodeId};
 
 use crate::support::{config, open};
@@ -21,24 +21,23 @@ pub(crate) fn append(engine: &Engine, at: u64) -> Appended {
     engine.logs.append(LOG, Position(at), chunk(at), &at.to_be_bytes())
 }
 
-/// Number of attempts after which an append should have succeeded.
-const ATTEMPTS: usize = 100;
-
-/// Appends chunks one after the other, whatever it takes, as a worker does.
+/// Appends chunks one after the other, whatever it takes, as a worker does. Like a worker, it pauses between attempts: the
+/// engine refuses at once while an earlier statement waits for a standby.
 pub(crate) fn append_all(engine: &Engine, positions: std::ops::RangeInclusive<u64>) {
     for at in positions {
         let mut appended = append(engine, at);
-        for _ in 0..ATTEMPTS {
+        wait_for(|| {
             if appended != Appended::InDoubt(Doubt::NoAnswer) {
-                break;
+                return Ok(());
             }
-            match engine.logs.resolve(LOG, Position(at), chunk(at)) {
-                Ok(Resolved::Committed) => appended = Appended::Committed,
-                Ok(Resolved::Open) => appended = append(engine, at),
-                Ok(Resolved::Sealed(end)) => appended = Appended::Sealed(end),
-                Err(_) => {}
-            }
-        }
+            appended = match engine.logs.resolve(LOG, Position(at), chunk(at)) {
+                Ok(Resolved::Committed) => Appended::Committed,
+                Ok(Resolved::Open) => append(engine, at),
+                Ok(Resolved::Sealed(end)) => Appended::Sealed(end),
+                Err(error) => return Err(format!("the append at {at} is not resolved: {error}")),
+            };
+            Err(format!("the append at {at} ends with {appended:?}"))
+        });
         assert_eq!(appended, Appended::Committed, "at {at}");
     }
 }
@@ -103,10 +102,15 @@ fn copies_are_complete_only_when_every_named_standby_has_the_chunk() {
     append_all(&engine, 1..=1);
     let copies = |at| engine.logs.await_copies(LOG, Position(at));
     let lacks = |at, text| matches!(copies(at), Ok(Copies::Incomplete(reason)) if reason.contains(text));
-    let becomes_complete = |at| (0..ATTEMPTS).any(|_| copies(at) == Ok(Copies::Complete));
+    let await_complete = |at| {
+        wait_for(|| match copies(at) {
+            Ok(Copies::Complete) => Ok(()),
+            other => Err(format!("the copies of {at} are {other:?}")),
+        });
+    };
     assert!(lacks(1, "GRANT pg_read_all_stats"), "{:?}", copies(1));
     primary.query("GRANT pg_read_all_stats TO plain");
-    assert!(becomes_complete(1), "{:?}", copies(1));
+    await_complete(1);
     second.freeze();
     append_all(&engine, 2..=2);
     // The three workers that a core may have wait at the same time, each on a connection of its own.
@@ -118,7 +122,7 @@ fn copies_are_complete_only_when_every_named_standby_has_the_chunk() {
     let watchers = "SELECT count(*) FROM pg_stat_activity WHERE usename = 'plain' AND query LIKE '%FROM pg_stat_replication%'";
     assert_eq!(primary.query(watchers), "3");
     second.resume();
-    assert!(becomes_complete(2), "{:?}", copies(2));
+    await_complete(2);
     primary.configure("synchronous_standby_names = 'ANY 1 (*)'");
     primary.reload();
     primary.wait_until("SHOW synchronous_standby_names", "ANY 1 (*)");

@@ -255,7 +255,7 @@ fn send(processes: &[Pid], signal: Signal) {
 
 /// Calls `look` until it succeeds. Panics with its last error if that takes too long.
 #[allow(clippy::disallowed_methods, reason = "another process tells of no event")]
-pub(crate) fn wait_for(mut look: impl FnMut() -> Result<(), String>) {
+pub fn wait_for(mut look: impl FnMut() -> Result<(), String>) {
     let mut found = Ok(());
     for _ in 0..LOOKS {
         found = look();
