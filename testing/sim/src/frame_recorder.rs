@@ -147,8 +147,10 @@ impl Connection<'_> {
                 let place = (message.conversation, message.seq.0);
                 let body = Some(&message.body);
                 let seen = recorder.seen(offset.0, place, message.id, &message.from, body);
+                // The audit of removals checks that this stub is of a removed message. Any other stub counts as a loss.
+                let is_audited = recorder.removals.is_stub(recorder.recording.records.len());
                 self.fact(Fact::Delivered(seen), recorder);
-                if message.body.as_stub().is_some() {
+                if is_audited {
                     self.fact(Fact::StubDelivered { message: seen.message }, recorder);
                 }
                 return;

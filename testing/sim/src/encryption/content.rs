@@ -28,8 +28,9 @@ impl Scenario {
         }
     }
 
-    /// Returns `true` if the written change `number` may end with this refusal, because its target is gone.
-    pub(super) fn may_lack_target(&self, number: usize, refusal: Refusal) -> bool {
+    /// Returns `true` if the written change `number` may end with this refusal on the device `index`, because its target is
+    /// gone.
+    pub(super) fn may_lack_target(&self, index: usize, number: usize, refusal: Refusal) -> bool {
         let is_gone = |target: &usize| {
             let is_target = |id: MessageId| self.messages.number(id) == Some(*target);
             // A crash can lose a text before it is stored. A restore loses it until its author repeats it.
@@ -37,7 +38,7 @@ impl Scenario {
                 || self.contents.lost.iter().copied().any(is_target)
                 || self.contents.by_id.values().filter_map(deleted_by).any(is_target)
                 // A copy of an outbox has no id for an outbox number that the original has sent.
-                || self.messages.written[number].is_copied
+                || self.devices[index].is_copy && self.messages.written[number].is_copied
         };
         ContentError::of_refusal(refusal) == Some(ContentError::UnknownMessage)
             && self.contents.targets.get(&number).is_some_and(is_gone)

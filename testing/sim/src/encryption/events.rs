@@ -218,7 +218,7 @@ impl World {
                 ErrorCode::NotMember | ErrorCode::UnknownUser => true,
                 ErrorCode::IdConflict => scenario.messages.written[number].is_copied,
                 ErrorCode::IdTooOld | ErrorCode::Expired => self.days_ms > 0,
-                _ => scenario.may_lack_target(number, refusal),
+                _ => scenario.may_lack_target(index, number, refusal),
             },
         };
         if !is_excused && !scenario.attacker.is_active {

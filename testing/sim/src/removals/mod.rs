@@ -73,6 +73,11 @@ impl Removals {
         Some(original)
     }
 
+    /// Returns `true` if `note_stub` has noted a stub for the record `record`.
+    pub(crate) fn is_stub(&self, record: usize) -> bool {
+        self.stubs.contains(&record)
+    }
+
     pub(crate) fn note_durable(
         &mut self,
         conversation: Conversation,
