@@ -35,6 +35,8 @@ pub struct PurgePlan {
     pub redaction: Redaction,
     /// First and last day of each span in which removed messages were sent.
     spans: BTreeSet<(Window, Window)>,
+    /// `true` if only the table Pending is rewritten.
+    is_sweep: bool,
     /// Rows to drop at the end.
     pub done: Vec<PurgeRow>,
     /// Row to add after that. `None` without a retention.
@@ -154,7 +156,14 @@ impl PurgeRows {
             done.extend(self.retention.map(|before| PurgeRow::Retention { before }));
         }
         let retention = retained_from.map(|before| PurgeRow::Retention { before });
-        PurgePlan { redaction: self.redaction(cutoff), spans, done, retention }
+        PurgePlan { redaction: self.redaction(cutoff), spans, is_sweep: false, done, retention }
+    }
+
+    /// Returns the plan of a sweep: a purge that only rewrites the table Pending, which drops the confirmed forwards.
+    #[must_use]
+    pub fn sweep(&self) -> PurgePlan {
+        let redaction = self.redaction(Cutoff::default());
+        PurgePlan { redaction, spans: BTreeSet::new(), is_sweep: true, done: Vec::new(), retention: None }
     }
 }
 
@@ -167,7 +176,8 @@ impl PurgePlan {
                 let last_day = run.table.last_day(run.window);
                 self.spans.iter().any(|(first, last)| *first <= last_day && run.window <= *last)
             }
-            Table::ConversationLists | Table::Pending => true,
+            Table::ConversationLists => !self.is_sweep,
+            Table::Pending => true,
             Table::MessageIds
             | Table::Users
             | Table::Conversations

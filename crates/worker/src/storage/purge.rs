@@ -5,23 +5,27 @@
 //!
 //! It also deletes the listed runs that the manifest does not name. A failed write or a former owner has left them behind. None
 //! is the work of a later owner: that would have sealed this worker's log first, but the flush follows a later commit.
+//!
+//! With several cells, bodies also pass through vnodes that never learn of their removal: queued messages, the rows of a move, and
+//! entries that a former home passes on. A confirmed forward stays in its run until a merge. So each vnode is *swept* once a day.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_store::{RunInfo, StoreError};
-use iris_tables::Window;
+use iris_tables::{Table, Window};
 use iris_types::limits::{
     ERASE_INTERVAL_MS, EXPIRY_CHECK_INTERVAL_MS, PURGE_CHECK_INTERVAL_MS, PURGE_DELAY_DAYS,
 };
-use iris_types::{Monotonic, Position, RunName, VnodeId};
+use iris_types::{Monotonic, Position, RunName, Timestamp, VnodeId};
 use iris_vnode::Event;
-use iris_vnode::purge::PurgePlan;
+use iris_vnode::purge::{Cutoff, PurgePlan};
 use iris_vnode::removal::Redaction;
 
 use crate::calls::call::Work;
 use crate::context::Context;
 use crate::lifecycle::Phase;
 use crate::log::commit::commit;
+use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::pending_calls::CallPurpose;
@@ -36,6 +40,8 @@ pub(crate) struct Purges {
     running: BTreeMap<VnodeId, Purge>,
     /// Vnodes whose purge may be able to take its next step.
     changed: BTreeSet<VnodeId>,
+    /// Start of the day on which the last purge of each vnode began, if it has ended on this worker.
+    swept: BTreeMap<VnodeId, Timestamp>,
     /// Position that all checkpoints have to reach, so that the log is trimmed up to there.
     pub(super) least_checkpoint: Position,
     last_check: Monotonic,
@@ -45,8 +51,8 @@ pub(crate) struct Purges {
 #[derive(Debug)]
 struct Purge {
     plan: PurgePlan,
-    /// Retention with which the plan was made.
-    retention_days: Option<u32>,
+    /// Cutoff with which the plan was made.
+    cutoff: Cutoff,
     /// Position that the vnode's checkpoint has to reach, so that all removed bodies are in runs.
     flushed_at: Position,
     /// The vnode's runs that the engine had when the purge began.
@@ -61,6 +67,7 @@ impl Purges {
             due: BTreeSet::new(),
             running: BTreeMap::new(),
             changed: BTreeSet::new(),
+            swept: BTreeMap::new(),
             least_checkpoint: Position::ZERO,
             last_check: mono,
             last_trim: mono,
@@ -84,11 +91,13 @@ impl Purges {
     /// Gives up the purge of a released vnode. Its next owner begins again.
     pub(super) fn forget(&mut self, vnode: VnodeId) {
         self.running.remove(&vnode);
+        self.swept.remove(&vnode);
     }
 
     /// Gives up the purges that apply another retention than the present one.
     pub(crate) fn follow_retention(&mut self, days: Option<u32>) {
-        self.running.retain(|_, purge| purge.retention_days.is_none() || purge.retention_days == days);
+        self.running
+            .retain(|_, purge| purge.cutoff.retention_days.is_none() || purge.cutoff.retention_days == days);
     }
 
     /// Has the runs listed if purges are due, and updates the statistics.
@@ -104,7 +113,8 @@ impl Purges {
             let days = rows.days_waited(Window::of(cx.clocks.now), cutoff);
             cx.statistics.removal_rows += rows.removal_count() as u64;
             cx.statistics.purge_wait_days = cx.statistics.purge_wait_days.max(days.into());
-            if (days >= PURGE_DELAY_DAYS || rows.is_crowded()) && !self.running.contains_key(&hosted.id) {
+            let is_due = has_due_removals(hosted, cx) || self.needs_sweep(hosted, cx);
+            if is_due && !self.running.contains_key(&hosted.id) {
                 due.insert(hosted.id);
             }
         }
@@ -112,6 +122,13 @@ impl Purges {
             self.due = due;
             cx.call(Work::ListRuns, CallPurpose::ListRuns);
         }
+    }
+
+    /// Returns `true` if the vnode may have forwards from other cells or for them in its runs, and was not swept today.
+    fn needs_sweep(&self, hosted: &Vnode, cx: &Context) -> bool {
+        cx.config.cells.count() > 1
+            && self.swept.get(&hosted.id).copied().unwrap_or_default() != cx.removal.trusted_time
+            && hosted.runs.manifest().runs().iter().any(|run| run.table == Table::Pending)
     }
 
     /// Begins the purges that are due, once the engine has listed its runs.
@@ -131,7 +148,6 @@ impl Purges {
             }
         };
         let cutoff = final_cutoff(cx);
-        let retention_days = cutoff.retention_days;
         let flushed_at = self.flush_all(cx);
         let mut stored: BTreeMap<VnodeId, BTreeSet<RunName>> = BTreeMap::new();
         for run in listed.iter().filter(|run| due.contains(&run.vnode)) {
@@ -139,9 +155,10 @@ impl Purges {
         }
         // A vnode may have been released meanwhile.
         for hosted in due.into_iter().filter_map(|vnode| vnodes.get(vnode)) {
-            let plan = hosted.purge_rows.plan(cutoff);
+            let rows = &hosted.purge_rows;
+            let plan = if has_due_removals(hosted, cx) { rows.plan(cutoff) } else { rows.sweep() };
             let stored = stored.remove(&hosted.id).unwrap_or_default();
-            let purge = Purge { plan, retention_days, flushed_at, stored, outdated: None };
+            let purge = Purge { plan, cutoff, flushed_at, stored, outdated: None };
             self.running.insert(hosted.id, purge);
         }
     }
@@ -154,6 +171,12 @@ impl Purges {
         self.last_trim = cx.clocks.mono;
         self.least_checkpoint
     }
+}
+
+/// Returns `true` if the removed bodies of a vnode have waited long enough, or are too many to wait.
+fn has_due_removals(hosted: &Vnode, cx: &Context) -> bool {
+    let rows = &hosted.purge_rows;
+    rows.days_waited(Window::of(cx.clocks.now), final_cutoff(cx)) >= PURGE_DELAY_DAYS || rows.is_crowded()
 }
 
 impl Storage {
@@ -211,7 +234,7 @@ impl Storage {
     }
 
     fn end_purge(&mut self, vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId) {
-        let Some(Purge { plan, .. }) = self.purges.running.remove(&vnode) else {
+        let Some(Purge { plan, cutoff, .. }) = self.purges.running.remove(&vnode) else {
             return cx.defect("the end of a purge that is not running");
         };
         let done = plan.done.into_iter().map(|row| Event::Purge { row, is_done: true });
@@ -219,6 +242,7 @@ impl Storage {
             cx.log.open_chunk(&cx.config.limits);
             commit(vnodes, cx, vnode, event, None);
         }
+        self.purges.swept.insert(vnode, cutoff.now);
         cx.statistics.purges += 1;
         // The next check waits, so that it sees these events committed.
         self.purges.last_check = cx.clocks.mono;

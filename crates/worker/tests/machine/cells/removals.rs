@@ -57,3 +57,33 @@ fn deleted_messages_leave_twins_and_queues_and_do_not_move_with_a_home() {
         }
     }
 }
+
+#[test]
+fn queued_message_leaves_a_cell_that_never_learns_of_its_deletion() {
+    let mut regions = Regions::new(3, small());
+    let anna = regions.user_in(0, "anna");
+    let bert = regions.user_in(1, "bert");
+    let text = secret("queued");
+    regions.send(&anna, &bert, "kept");
+    regions.pass(1_000);
+
+    regions.cut_both_ways(0, 1);
+    let id = regions.id();
+    regions.queue(&bert, message(id, &anna, &text));
+    regions.step(HOUR);
+    assert!(regions.cells[1].runs_contain(&text));
+    regions.heal();
+    regions.move_home(&bert, 2);
+    // This shows the conversation Bert's new home, so the deletion takes no way through the former one.
+    regions.send(&anna, &bert, "after the move");
+    regions.pass(5_000);
+
+    let deletion = removing(message(regions.id(), &anna, "deletion"), &[RemovedMessage::new(Seq(2), id)]);
+    regions.queue(&bert, deletion);
+    regions.pass(1_000);
+    assert!(regions.cells[1].runs_contain(&text));
+    (0..5 * 24).for_each(|_| regions.step(HOUR));
+    for (cell, world) in regions.cells.iter().enumerate() {
+        assert!(!world.store_contains(&text), "cell {cell} has the text");
+    }
+}
