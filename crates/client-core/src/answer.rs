@@ -2,7 +2,7 @@
 
 use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
-use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
+use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
 use iris_types::{BodyKind, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp};
 
@@ -44,14 +44,31 @@ impl ClientCore {
     /// reason for the end, `None` if it is unknown.
     pub(crate) fn lose(&mut self, refusal: Option<Refusal>, now: Now) {
         self.forget_connection();
-        let cap_ms = if self.outbox.has_unsent() { RETRY_WITH_UNSENT_CAP_MS } else { RETRY_CAP_MS };
-        let Some(at) = self.link.lost(refusal, now.monotonic, cap_ms, &mut self.random) else {
+        let is_awaited = self.needs_server();
+        let Some(at) = self.link.lost(refusal, now.monotonic, is_awaited, &mut self.random) else {
             return; // The client has stopped, so no connection follows.
         };
         if self.link.must_report_loss() {
             self.outputs.event(ClientEvent::Disconnected);
         }
         self.outputs.push(Output::Connect { at });
+    }
+
+    /// Connects sooner if the application has sent a message or asked a query during a long wait for the next connection.
+    pub(crate) fn hurry_connection(&mut self, now: Now) {
+        if self.link.waits_long()
+            && self.needs_server()
+            && let Some(at) = self.link.hurry(now.monotonic)
+        {
+            self.outputs.push(Output::Connect { at });
+        }
+    }
+
+    /// Returns `true` if a message or a query of the application waits for the server.
+    fn needs_server(&self) -> bool {
+        self.outbox.has_unsent()
+            || self.has_server_queries()
+            || self.encryption.as_ref().is_some_and(|encryption| encryption.has_queries())
     }
 
     /// Does everything that is due: pings, retries, and the end of typing notices.

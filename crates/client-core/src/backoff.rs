@@ -31,6 +31,11 @@ impl RetryDelay {
         Self::draw(now.plus_millis(u64::from(retry_after_ms)), 0, cap_ms, random)
     }
 
+    /// Returns the same delay with another upper limit.
+    pub(crate) const fn capped(self, cap_ms: u64) -> Self {
+        Self { cap_ms, ..self }
+    }
+
     /// Returns the time of the next attempt. `before` is the number of failures before the current one. The delay is
     /// random, up to 0.5 s after the first failure, 1 s after the second, and so on up to `cap_ms`.
     pub(crate) fn at(self, before: u32) -> Monotonic {

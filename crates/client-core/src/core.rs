@@ -281,6 +281,7 @@ impl ClientCore {
         if self.link.start() {
             self.outputs.push(Output::Connect { at: now.monotonic });
         }
+        self.hurry_connection(now);
         self.act_on_time(now);
         self.pump(now);
         // A step can add changes that have to be stored, and so lead to further steps.

@@ -2,7 +2,7 @@
 
 use iris_protocol::DrainHint;
 use iris_protocol::client::ClientConnection;
-use iris_types::limits::{LOGIN_REPEATS_MAX, STABLE_CONNECTION_MS};
+use iris_types::limits::{LOGIN_REPEATS_MAX, RETRY_AWAITED_CAP_MS, RETRY_CAP_MS, STABLE_CONNECTION_MS};
 use iris_types::{ErrorCode, Monotonic, Refusal};
 
 use crate::backoff::RetryDelay;
@@ -19,6 +19,8 @@ pub(crate) struct Link {
     ready_at: Option<Monotonic>,
     /// Time at which the client disconnects from a server that has announced a drain. `None` if none was announced.
     leave_at: Option<Monotonic>,
+    /// Set while the client waits longer for its next connection than it would if the application needed the server.
+    long_wait: Option<LongWait>,
     /// `true` if `ClientEvent::Disconnected` was emitted since the last login, so that it is not emitted twice.
     loss_reported: bool,
 }
@@ -31,6 +33,13 @@ enum State {
     ConnectRequested,
     Open(Box<ClientConnection>),
     Stopped,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct LongWait {
+    until: Monotonic,
+    /// The earlier end that applies once the application needs the server.
+    awaited_until: Monotonic,
 }
 
 /// Next step after the server has refused the login or closed the connection.
@@ -77,6 +86,7 @@ impl Link {
             return false;
         }
         self.state = State::Open(Box::new(connection));
+        self.long_wait = None;
         self.leave_at = None;
         true
     }
@@ -125,12 +135,12 @@ impl Link {
     }
 
     /// Records that the connection has ended. Returns the time to connect again, `None` if the client has stopped.
-    /// `cap_ms` limits the random delay.
+    /// `is_awaited` is `true` if the application needs the server.
     pub(crate) fn lost(
         &mut self,
         refusal: Option<Refusal>,
         now: Monotonic,
-        cap_ms: u64,
+        is_awaited: bool,
         random: &mut fastrand::Rng,
     ) -> Option<Monotonic> {
         if self.is_stopped() {
@@ -142,9 +152,31 @@ impl Link {
             self.failures = 0;
         }
         let retry_after_ms = refusal.map_or(0, |refusal| refusal.retry_after_ms);
-        let at = RetryDelay::after_refusal(now, retry_after_ms, cap_ms, random).at(self.failures);
+        let delay = RetryDelay::after_refusal(now, retry_after_ms, RETRY_CAP_MS, random);
+        let until = delay.at(self.failures);
+        let awaited_until = delay.capped(RETRY_AWAITED_CAP_MS).at(self.failures);
         self.failures = self.failures.saturating_add(1);
-        Some(self.leave_at.take().map_or(at, |leave_at| leave_at.max(now)))
+        self.long_wait = None;
+        if let Some(leave_at) = self.leave_at.take() {
+            return Some(leave_at.max(now));
+        }
+        if is_awaited {
+            return Some(awaited_until);
+        }
+        self.long_wait = (awaited_until < until).then_some(LongWait { until, awaited_until });
+        Some(until)
+    }
+
+    /// Returns `true` if [`Self::hurry`] may shorten the wait for the next connection.
+    pub(crate) const fn waits_long(&self) -> bool {
+        self.long_wait.is_some()
+    }
+
+    /// Shortens the wait for the next connection, because the application needs the server now. Returns the new time to
+    /// connect, `None` if it stays.
+    pub(crate) fn hurry(&mut self, now: Monotonic) -> Option<Monotonic> {
+        let wait = self.long_wait.take()?;
+        (now < wait.until).then(|| wait.awaited_until.max(now))
     }
 
     /// Drops the connection for an immediate retry of the login, without counting a failure for the backoff.
@@ -156,6 +188,7 @@ impl Link {
 
     pub(crate) fn stop(&mut self) {
         self.state = State::Stopped;
+        self.long_wait = None;
     }
 
     /// Returns `true` if the caller has to report the loss of the connection to the application. This is the case only

@@ -13,7 +13,7 @@ use iris_protocol::read_history::{HistoryBatch, HistoryEnd};
 use iris_protocol::read_inbox::{Gap, OwnSent, PageEnd};
 use iris_protocol::refusal::Refused;
 use iris_protocol::{Capabilities, ClientFrame, ServerFrame, ServerLimits, frame};
-use iris_types::limits::{CLIENT_WINDOW, REQUEST_RETRY_CAP_MS, RETRY_WITH_UNSENT_CAP_MS};
+use iris_types::limits::{CLIENT_WINDOW, REQUEST_RETRY_CAP_MS, RETRY_AWAITED_CAP_MS};
 use iris_types::request::{Answer, Attached, Request, RequestId, SendMessage, Sent};
 use iris_types::{
     Body, BodyKind, ConversationId, DeviceId, Durability, ErrorCode, Fingerprint, HistoryEntry, MessageId,
@@ -388,7 +388,47 @@ fn only_a_device_with_unsent_messages_reconnects_within_seconds() {
     };
     let mut device = Device::live();
     device.queue();
-    assert!(longest_wait(&mut device) > 4 * RETRY_WITH_UNSENT_CAP_MS);
+    assert!(longest_wait(&mut device) > 4 * RETRY_AWAITED_CAP_MS);
     device.add(Durability::Quorum);
-    assert!(longest_wait(&mut device) <= RETRY_WITH_UNSENT_CAP_MS);
+    assert!(longest_wait(&mut device) <= RETRY_AWAITED_CAP_MS);
+}
+
+/// Returns a device that has failed to connect so often that it waits more than half a minute.
+fn device_in_a_long_wait() -> Device {
+    let mut device = Device::live();
+    while device.connect_at.millis_since(device.now.monotonic) < 3 * RETRY_AWAITED_CAP_MS {
+        device.core.disconnected(device.now);
+        device.run();
+    }
+    device
+}
+
+#[test]
+fn message_or_query_during_a_long_wait_shortens_it() {
+    let mut writer = device_in_a_long_wait();
+    writer.add(Durability::Quorum);
+    let mut reader = device_in_a_long_wait();
+    reader.core.ask(Request::ListDevices).unwrap();
+    reader.run();
+    for device in [writer, reader] {
+        assert!(device.connect_at.millis_since(device.now.monotonic) <= RETRY_AWAITED_CAP_MS);
+    }
+}
+
+#[test]
+fn message_late_in_a_long_wait_connects_at_once_but_cancels_no_attempt() {
+    let mut device = device_in_a_long_wait();
+    device.now.monotonic = device.now.monotonic.plus_millis(2 * RETRY_AWAITED_CAP_MS);
+    device.add(Durability::Quorum);
+    let attempt = device.now.monotonic;
+    assert_eq!(device.connect_at, attempt);
+    device.now.monotonic = attempt.plus_millis(1);
+    device.add(Durability::Quorum);
+    assert_eq!(device.connect_at, attempt);
+
+    let mut device = device_in_a_long_wait();
+    let attempt = device.connect_at;
+    device.now.monotonic = attempt.plus_millis(1);
+    device.add(Durability::Quorum);
+    assert_eq!(device.connect_at, attempt);
 }

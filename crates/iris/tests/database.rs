@@ -1,7 +1,10 @@
 //! Tests of a server that has its data in PostgreSQL. The database is real, and is killed like the server.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
+use std::time::Duration;
+
 use iris_testkit::postgres::PostgresServer;
+use iris_types::limits::RETRY_CAP_MS;
 use serde_json::json;
 
 use crate::support::configured::Configured;
@@ -26,6 +29,8 @@ fn chat_survives_the_death_of_server_and_database() {
     let (mut alice, mut bob) = (server.chat("alice", "a"), server.chat("bob", "b"));
     alice.wait_for("synced");
     bob.wait_for("synced");
+    // Each short connection doubles the wait for the next one, up to this limit while Bob only reads.
+    bob.patience += Duration::from_millis(RETRY_CAP_MS);
     let mut expected = Vec::new();
     for round in 0..4 {
         for number in 0..30 {

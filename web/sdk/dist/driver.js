@@ -62,8 +62,6 @@ export class Driver {
         // An attempt that takes long may use a network that is gone.
         if (!connecting.timer && at < connecting.at + ATTEMPT_MS_MIN)
             return;
-        this.#transport?.close();
-        this.#transport = undefined;
         this.#connectAt(at);
     }
     losses() {
@@ -126,7 +124,9 @@ export class Driver {
     #act(output) {
         switch (output.type) {
             case 'connect':
-                this.#connectAt(output.at);
+                // The machine may shorten its wait although `nudge` has begun an attempt already.
+                if (!this.#connecting || output.at < this.#connecting.at)
+                    this.#connectAt(output.at);
                 break;
             case 'disconnect':
                 this.#disconnect();
@@ -198,7 +198,7 @@ export class Driver {
         });
     }
     #connectAt(at) {
-        clearTimeout(this.#connecting?.timer);
+        this.#disconnect();
         const connecting = { at, timer: undefined };
         this.#connecting = connecting;
         const delay = Math.max(0, at - now().monotonic);

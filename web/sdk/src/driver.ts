@@ -96,8 +96,6 @@ export class Driver {
     }
     // An attempt that takes long may use a network that is gone.
     if (!connecting.timer && at < connecting.at + ATTEMPT_MS_MIN) return;
-    this.#transport?.close();
-    this.#transport = undefined;
     this.#connectAt(at);
   }
 
@@ -159,7 +157,8 @@ export class Driver {
   #act(output: Output): void {
     switch (output.type) {
       case 'connect':
-        this.#connectAt(output.at);
+        // The machine may shorten its wait although `nudge` has begun an attempt already.
+        if (!this.#connecting || output.at < this.#connecting.at) this.#connectAt(output.at);
         break;
       case 'disconnect':
         this.#disconnect();
@@ -231,7 +230,7 @@ export class Driver {
   }
 
   #connectAt(at: number): void {
-    clearTimeout(this.#connecting?.timer);
+    this.#disconnect();
     const connecting = { at, timer: undefined as Timer | undefined };
     this.#connecting = connecting;
     const delay = Math.max(0, at - now().monotonic);

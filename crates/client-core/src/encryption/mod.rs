@@ -92,10 +92,14 @@ impl Encryption {
         [request, self.users.deadline(), self.conversations.deadline()].into_iter().flatten().min()
     }
 
+    /// Returns `true` if a query of the application about encryption waits for its answer.
+    pub(crate) fn has_queries(&self) -> bool {
+        !self.asked.is_empty() || self.users.open_queries() > 0
+    }
+
     pub(crate) fn is_idle(&self) -> bool {
-        self.asked.is_empty()
+        !self.has_queries()
             && (self.requests.is_idle() || self.requests.is_server_old)
-            && self.users.open_queries() == 0
             && self.conversations.is_idle()
     }
 }

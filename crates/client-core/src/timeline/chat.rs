@@ -125,11 +125,25 @@ impl Chat {
         if !self.has_end {
             return u64::MAX;
         }
-        let mut from = self.newest.saturating_add(1);
+        self.complete_before(self.newest.saturating_add(1))
+    }
+
+    /// Returns the `seq` from which on the device has everything before `end`. Lost messages are no hole.
+    pub(super) fn complete_before(&self, end: u64) -> u64 {
+        let mut from = end;
         while let Some(range) = self.known().find(|it| it.first < from && from <= it.last.saturating_add(1)) {
             from = range.first;
         }
         from
+    }
+
+    /// Returns the `seq` up to which the device has everything after `start`. Lost messages are no hole.
+    pub(super) fn complete_after(&self, start: u64) -> u64 {
+        let mut to = start;
+        while let Some(range) = self.known().find(|it| it.last > to && it.first <= to.saturating_add(1)) {
+            to = range.last;
+        }
+        to
     }
 
     /// Returns the part of the history to fetch next, `None` if the device has all that it can get.
@@ -218,6 +232,7 @@ mod tests {
         assert_eq!(chat.complete_since(), Some(Timestamp(8)));
         chat.lost.push(range(5, 7));
         assert_eq!(chat.hole(), Some(Hole { first: 1, before: Some(3) }));
+        assert_eq!((chat.complete_before(10), chat.complete_after(2), chat.complete_after(1)), (3, 12, 1));
         chat.cover(range(1, 2));
         assert_eq!((chat.hole(), chat.left()), (None, 0));
     }

@@ -107,9 +107,15 @@ impl ClientCore {
 
     /// Returns `true` if no query waits for its answer. Pages of history that nobody has asked for do not count.
     pub(crate) fn has_no_queries(&self) -> bool {
-        let Some(timeline) = &self.timeline else { return self.queries.is_empty() };
+        !self.has_server_queries()
+            && self.timeline.as_ref().is_none_or(|timeline| timeline.query_count() == 0)
+    }
+
+    /// Returns `true` if a query waits for the server's answer. Pages of history for the timeline do not count.
+    pub(crate) fn has_server_queries(&self) -> bool {
+        let Some(timeline) = &self.timeline else { return !self.queries.is_empty() };
         let fetches = timeline.fetcher.fetches.iter().filter(|fetch| matches!(fetch.state, State::Asked(_)));
-        timeline.query_count() == 0 && self.queries.len() == fetches.count()
+        self.queries.len() != fetches.count() || timeline.fetcher.demands.query_count() > 0
     }
 
     /// Returns `true` if a query fetches history for the timeline.

@@ -47,6 +47,9 @@ pub(crate) struct Timeline {
     pub(super) seen_outputs: usize,
     /// `true` from the moment at which the intake of a connected device gets long, until it is short and the inbox is read.
     pub(super) is_catching_up: bool,
+    /// `true` after a page that went before the waiting arrivals. The next one has to wait for a fold, because an application
+    /// that asks without a pause would otherwise stop the sync.
+    is_fold_next: bool,
     pub(super) fetch_at: Option<Monotonic>,
     pub(super) expire_at: Option<Monotonic>,
 }
@@ -96,6 +99,7 @@ impl Timeline {
             accepting: None,
             seen_outputs: 0,
             is_catching_up: false,
+            is_fold_next: false,
             fetch_at: None,
             expire_at: None,
         }
@@ -150,12 +154,16 @@ impl Timeline {
                 return Some(Job::LookUp(it.with.clone(), it.name.clone()));
             }
             let is_early = |query: &TimelineQuery| {
-                self.is_catching_up && matches!(query, TimelineQuery::Page { at, .. } if is_for_showing(at))
+                self.is_catching_up
+                    && !self.is_fold_next
+                    && matches!(query, TimelineQuery::Page { at, .. } if is_for_showing(at))
             };
             if let Some(at) =
                 self.asked.iter().position(|(_, query, after)| is_due(*after) || is_early(query))
             {
-                return self.asked.remove(at).map(|(number, query, _)| Job::Query(number, query));
+                let (number, query, after) = self.asked.remove(at)?;
+                self.is_fold_next |= !is_due(after);
+                return Some(Job::Query(number, query));
             }
             if let Some(fetch) = self.fetcher.fetches.iter().find(|fetch| fetch.is_answered()) {
                 return Some(Job::StoreFetched(fetch.conversation));
@@ -167,6 +175,7 @@ impl Timeline {
             }
         }
         if !self.intake.has_folded(self.intake.written) {
+            self.is_fold_next = false;
             return Some(Job::Fold(self.intake.written));
         }
         self.searches.front().map(|search| Job::Search(search.query))

@@ -39,9 +39,8 @@ impl Lines {
     /// Drops the lines that a hole separates from the place `split`.
     fn end_at_holes(&mut self, chat: &Chat, split: Position) {
         let place = seq_of(split).min(chat.newest).max(1);
-        let range = chat.ranges.iter().find(|range| (range.first..=range.last).contains(&place));
-        let first = range.map_or(place.saturating_add(1), |range| range.first);
-        let last = range.map_or(place, |range| range.last);
+        let first = chat.complete_before(place.saturating_add(1));
+        let last = chat.complete_after(first.saturating_sub(1)).max(place);
         let is_older = |line: &Line| line.position < first.into();
         let is_newer = |line: &Line| last < chat.newest && line.position > last.into();
         if self.lines.iter().any(is_older) {

@@ -1,6 +1,6 @@
 //! History from the server: on demand and in the background, with kills, overload, damage and restores.
 
-use iris_client_core::{Anchor, ClientEvent, Reference, TimelineNotice, TimelineQuery};
+use iris_client_core::{Anchor, ClientEvent, Notice, Reference, TimelineNotice, TimelineQuery};
 use iris_types::request::{MarkRead, Request};
 use iris_types::{ConversationId, ErrorCode, HistoryEntry, InboxItem, InboxMessage, Refusal, Seq};
 
@@ -236,8 +236,8 @@ fn restore_of_the_server_replaces_the_items() {
     assert_eq!((lines(&all.items), all.last_seq), (numbers(1, 3), Seq(3)));
 }
 
-#[test]
-fn newest_messages_are_shown_long_before_a_large_inbox_is_read() {
+/// Returns a world in which bob's new device has 8,000 messages in its inbox.
+fn world_with_large_inbox() -> World {
     let mut world = world_with_history(8_000, 256);
     let conversation = ConversationId::direct(&user("alice"), &user("bob"));
     for entry in world.server.history_of(&user("alice"), &user("bob")) {
@@ -247,6 +247,42 @@ fn newest_messages_are_shown_long_before_a_large_inbox_is_read() {
         world.server.append(&user("bob"), InboxItem::Message(message), &mut Vec::new());
     }
     world.restart(BOB);
+    world
+}
+
+#[test]
+fn sync_keeps_pace_with_the_timeline_and_ends_although_pages_are_asked_without_a_pause() {
+    let mut world = world_with_large_inbox();
+    let mut open = 0;
+    for _ in 0..20_000 {
+        let device = &mut world.devices[BOB];
+        if device.events.contains(&ClientEvent::Synced) {
+            return;
+        }
+        for notice in std::mem::take(&mut device.notices) {
+            if let Notice::Timeline(TimelineNotice::Page { page, .. }) = notice {
+                let unfolded = (device.events.len() as u64).saturating_sub(page.last_seq.0);
+                assert!(unfolded < 4_000, "{unfolded} messages wait for the timeline");
+                open -= 1;
+            }
+        }
+        while open < 4 {
+            device
+                .core
+                .ask_timeline(TimelineQuery::Page { with: alice(), at: Anchor::Latest, limit: 3 })
+                .unwrap();
+            open += 1;
+        }
+        if !world.step() {
+            world.pass_ms(10);
+        }
+    }
+    panic!("the sync has stopped after {} events", world.devices[BOB].events.len());
+}
+
+#[test]
+fn newest_messages_are_shown_long_before_a_large_inbox_is_read() {
+    let mut world = world_with_large_inbox();
     world.run_until(|world| world.devices[BOB].events.len() > 1_500);
     world.devices[BOB].core.conversations().unwrap();
     let is_synced = |world: &World| world.devices[BOB].events.contains(&ClientEvent::Synced);

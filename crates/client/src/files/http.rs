@@ -12,7 +12,7 @@ use hyper::header::{AUTHORIZATION, HOST, RETRY_AFTER};
 use hyper::{Method, Request, Response, StatusCode};
 use hyper_util::rt::TokioIo;
 use iris_types::files::{FileRefusal, FileTicket};
-use iris_types::limits::{FILE_PART_BYTES, FILE_REQUEST_MS_MAX, RETRY_BASE_MS, RETRY_WITH_UNSENT_CAP_MS};
+use iris_types::limits::{FILE_PART_BYTES, FILE_REQUEST_MS_MAX, RETRY_AWAITED_CAP_MS, RETRY_BASE_MS};
 use serde_json::Value;
 use tokio::sync::{Notify, mpsc, oneshot};
 use tokio::task::JoinSet;
@@ -86,7 +86,7 @@ impl FileServer {
             if failures == 1 {
                 self.report(Report::Interrupted(reason)).await;
             }
-            let bound = (RETRY_BASE_MS << failures.min(16)).min(RETRY_WITH_UNSENT_CAP_MS);
+            let bound = (RETRY_BASE_MS << failures.min(16)).min(RETRY_AWAITED_CAP_MS);
             let jitter = Duration::from_millis(random_seed().unwrap_or(bound) % (bound + 1));
             tokio::time::sleep(retry_after + jitter).await;
             failures = failures.saturating_add(1);

@@ -6,9 +6,9 @@ pub const RETRY_BASE_MS: u64 = 500;
 /// Upper limit in milliseconds of the random wait before a client connects again. It is long, because all clients
 /// reconnect after an outage, and each login costs the server a handshake.
 pub const RETRY_CAP_MS: u64 = 60_000;
-/// Upper limit in milliseconds of the random wait before a client with unsent messages connects again. Few clients have
-/// any, and their users are waiting.
-pub const RETRY_WITH_UNSENT_CAP_MS: u64 = 10_000;
+/// Upper limit in milliseconds of the random wait before a client with unsent messages or unanswered queries connects
+/// again. Few clients have any, and their users are waiting.
+pub const RETRY_AWAITED_CAP_MS: u64 = 10_000;
 /// Upper limit in milliseconds of the random wait before a connected client repeats a request that the server has
 /// refused temporarily.
 pub const REQUEST_RETRY_CAP_MS: u64 = 4_000;
