@@ -155,6 +155,7 @@ fn check_nonce(known: Option<&Devices>, login: &Login, nonces: &Nonces) -> Resul
 /// [`NONCES_STORED_MAX`] nonces, that of the earliest login is dropped. A replay of that login is the most likely to be
 /// refused for its date anyway.
 fn store_nonce(devices: &mut Devices, login: &Login) {
+    devices.nonces.reserve_exact(1);
     devices.nonces.push((login.nonce, login.at));
     if devices.nonces.len() > NONCES_STORED_MAX
         && let Some(earliest) = (0..devices.nonces.len()).min_by_key(|index| devices.nonces[*index].1)
@@ -196,6 +197,8 @@ pub(crate) fn register_device(
     }
     let removed = device_to_remove(devices, is_connected)?;
     devices.list.retain(|device| Some(&device.name) != removed.as_ref());
+    // Most users have one or two devices, and a list would make room for four.
+    devices.list.reserve_exact(1);
     devices.list.push(Device {
         name: name.clone(),
         label: None,

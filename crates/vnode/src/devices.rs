@@ -208,7 +208,11 @@ impl Devices {
                 has_synced: false,
             });
         }
-        let (revoked, nonces) = (read_dated(&mut reader)?, read_dated(&mut reader)?);
+        // These lists stay in memory for as long as the user is online.
+        list.shrink_to_fit();
+        let revoked = read_dated(&mut reader)?;
+        let mut nonces = read_dated(&mut reader)?;
+        nonces.shrink_to_fit();
         reader.end()?;
         Ok(Self { list, revoked_before, revoked, nonces, ..Self::default() })
     }

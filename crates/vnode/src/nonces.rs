@@ -43,7 +43,7 @@ impl Nonces {
     }
 
     pub fn remember(&mut self, user: &UserId, nonce: [u8; NONCE_BYTES], mono: Monotonic) {
-        self.users.entry(user.clone()).or_default().push(nonce);
+        self.users.entry(user.clone()).or_insert_with(|| Vec::with_capacity(1)).push(nonce);
         self.order.push_back((mono, user.clone()));
     }
 

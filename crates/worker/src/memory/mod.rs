@@ -6,6 +6,7 @@ pub(crate) mod eviction;
 pub(crate) mod key_queues;
 pub(crate) mod refs;
 pub(crate) mod slab;
+pub(crate) mod small_map;
 pub(crate) mod typing_notices;
 pub(crate) mod user_conversation_reads;
 pub(crate) mod users;

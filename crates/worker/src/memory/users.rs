@@ -10,6 +10,7 @@ use iris_vnode::token_bucket::TokenBucket;
 use iris_vnode::{ChunkNumber, StoredItem, UserConversation, UserState};
 
 use crate::commands::{Caller, Waiter};
+use crate::memory::small_map::SmallMap;
 use crate::memory::typing_notices::TypingNotices;
 use crate::memory::user_conversation_reads::UserConversationReads;
 use crate::presence::state::{ConnectionSubscriptions, WatchKey, WatcherLease};
@@ -61,9 +62,8 @@ pub(crate) struct CachedUser {
     /// Send quota: the number of messages that the user may still send. It refills at a fixed rate.
     pub(crate) send_quota: TokenBucket,
     pub(crate) typing_notices: TypingNotices,
-    /// User conversations in memory. Boxed, because most users have one or two, and a map allocates room for at least
-    /// eleven.
-    pub(crate) conversations: BTreeMap<ConversationId, Box<CachedUserConversation>>,
+    /// User conversations in memory. Boxed, so that an insertion moves few bytes.
+    pub(crate) conversations: SmallMap<ConversationId, Box<CachedUserConversation>>,
     /// Reads of user conversations that are under way.
     pub(crate) conversation_reads: UserConversationReads,
     /// Recent changes of the conversation list for conversations that are not in `conversations`. When such a
@@ -168,7 +168,7 @@ impl CachedUser {
             seen: Timestamp(0),
             send_quota: TokenBucket::default(),
             typing_notices: TypingNotices::default(),
-            conversations: BTreeMap::new(),
+            conversations: SmallMap::default(),
             conversation_reads: UserConversationReads::default(),
             pending_list_updates: Vec::new(),
             pending_read_markers: BTreeMap::new(),
@@ -202,6 +202,10 @@ impl CachedUser {
             && self.pending_list_updates.len().is_power_of_two();
         if removes_committed && self.conversation_reads.is_empty() {
             self.pending_list_updates.retain(|update| update.last_change > committed);
+        }
+        if self.pending_list_updates.is_empty() {
+            // For most users no second one follows soon.
+            self.pending_list_updates.reserve_exact(1);
         }
         self.pending_list_updates.push(update);
     }

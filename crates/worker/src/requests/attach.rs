@@ -76,6 +76,8 @@ pub(crate) fn add_session(
         slot.end_watching(replaced);
     }
     let id = session.id;
+    // Most users have one session, and a list would make room for four.
+    slot.sessions.reserve_exact(1);
     slot.sessions.push(session);
     let after = slot.sessions.len();
     count_sessions(vnodes, cx, before, after);
