@@ -44,6 +44,7 @@ flush_interval_ms = 100
 log_tail_bytes = 524288
 state_cache_bytes = 65536
 block_cache_bytes = 262144
+index_cache_bytes = 0
 ";
 /// Time between two kills in milliseconds. It is random within this range.
 const KILL_AFTER_MS: std::ops::Range<u64> = 150..1_500;

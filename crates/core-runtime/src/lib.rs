@@ -77,6 +77,8 @@ pub struct CoreConfig {
     pub engine: Engine,
     /// Bytes of decoded run blocks that are kept in memory, for all workers together.
     pub block_cache_bytes: usize,
+    /// Further bytes of that cache for index blocks.
+    pub index_cache_bytes: usize,
     /// One random seed for each worker, from which the worker generates unique names for its logs, chunks and runs.
     pub seeds: Vec<[u8; 32]>,
     pub clock: CoreClock,
@@ -153,7 +155,7 @@ impl Core {
             cluster: ClusterState::new(config.member.is_some()),
             to_cells: config.to_cells,
             call_queues: CallQueues::new(workers),
-            block_cache: SharedCache::new(config.block_cache_bytes),
+            block_cache: SharedCache::with_index_room(config.block_cache_bytes, config.index_cache_bytes),
             tracer: config.tracer,
             first_format: config.format,
             statistics: (0..workers).map(|_| Mutex::default()).collect(),

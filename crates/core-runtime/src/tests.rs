@@ -23,6 +23,7 @@ fn config(clock: CoreClock, report: EventHandler) -> CoreConfig {
         limits: WorkerLimits::default(),
         engine: iris_store::memory::MemoryEngine::new().engine(),
         block_cache_bytes: 0,
+        index_cache_bytes: 0,
         seeds: vec![[1; 32]],
         clock,
         edges: Vec::new(),

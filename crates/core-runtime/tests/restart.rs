@@ -110,6 +110,7 @@ impl Server {
             limits: WorkerLimits::default(),
             engine: faulty,
             block_cache_bytes: 0,
+            index_cache_bytes: 0,
             seeds: (0..workers).map(|worker| [worker as u8 + 16 * life; 32]).collect(),
             clock: Arc::new(clock),
             edges: vec![Arc::new(Inbox(Mutex::new(inbox)))],

@@ -206,6 +206,7 @@ pub struct Worker {
     pub(crate) log_tail_bytes: u64,
     pub(crate) state_cache_bytes: usize,
     pub(crate) block_cache_bytes: usize,
+    pub(crate) index_cache_bytes: usize,
     /// Time in milliseconds for which a chunk waits for further events, even if no other chunk is being written.
     pub(crate) linger_ms: u64,
     /// `true` if the messages and reads of all direct conversations are linearizable.
@@ -224,6 +225,7 @@ impl Default for Worker {
             log_tail_bytes: limits::LOG_TAIL_BYTES_MAX,
             state_cache_bytes: limits::STATE_CACHE_BYTES,
             block_cache_bytes: limits::BLOCK_CACHE_BYTES,
+            index_cache_bytes: limits::INDEX_CACHE_BYTES,
             linger_ms: 0,
             critical_direct_conversations: false,
         }

@@ -391,6 +391,9 @@ pub const FREE_MEMORY_DIVISOR: usize = 4;
 pub const WAITING_BYTES_MAX: usize = 64 * 1_024 * 1_024;
 /// Default size in bytes of the cache of decoded run blocks.
 pub const BLOCK_CACHE_BYTES: usize = 42 * 1_024 * 1_024;
+/// Default of the further memory for the indexes and Bloom filters of runs, in bytes. A conversation takes about two
+/// bytes, so only a very large store fills it.
+pub const INDEX_CACHE_BYTES: usize = 128 * 1_024 * 1_024;
 /// Bytes of loaded users and conversations that a worker keeps in memory. Above this, unchanged ones are evicted.
 pub const STATE_CACHE_BYTES: usize = 20 * 1_024 * 1_024;
 /// Free bytes on the disk below which the server refuses writes. On a small disk the limit is 5 % of its size.

@@ -32,13 +32,14 @@ use crate::regions::SHOWN;
 /// Settings of the section `[worker]`. Memory tables and caches are small, so that they are full within the first
 /// quarter. With the defaults they fill for days at this load, which would look like a leak. There are few vnodes,
 /// because the list of each one's runs grows with the data, and is not part of `index_bytes`.
-const WORKER: [&str; 6] = [
+const WORKER: [&str; 7] = [
     "vnodes = 2",
     "flush_bytes = 16384",
     "flush_interval_ms = 10000",
     "log_tail_bytes = 4194304",
     "state_cache_bytes = 131072",
     "block_cache_bytes = 131072",
+    "index_cache_bytes = 0",
 ];
 /// Turns the thread caches of jemalloc off. It counts their free objects as allocated, which moves the figure by several
 /// percent.

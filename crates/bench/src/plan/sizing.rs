@@ -1,7 +1,7 @@
 //! Computes from measurements how many machines a load needs. Each machine runs an edge and a core.
 
 use anyhow::{Context, Result, ensure};
-use iris_types::limits::{BLOCK_CACHE_BYTES, DIRTY_BYTES_MAX, STATE_CACHE_BYTES};
+use iris_types::limits::{BLOCK_CACHE_BYTES, DIRTY_BYTES_MAX, INDEX_CACHE_BYTES, STATE_CACHE_BYTES};
 
 use super::estimate::{Estimate, round_up};
 use super::exceeded::Deployment;
@@ -14,7 +14,7 @@ const PROCESSOR_SHARE: f64 = 0.5;
 const MEMORY_SHARE: f64 = 0.8;
 const DISK_SHARE: f64 = 0.7;
 /// Memory of a server without connections, when its memory tables and caches are full.
-const BASE_BYTES: f64 = (DIRTY_BYTES_MAX + BLOCK_CACHE_BYTES + STATE_CACHE_BYTES) as f64;
+const BASE_BYTES: f64 = (DIRTY_BYTES_MAX + BLOCK_CACHE_BYTES + INDEX_CACHE_BYTES + STATE_CACHE_BYTES) as f64;
 /// The number of vnodes is fixed when the data are created. With so many for each machine, a cluster can still grow.
 const VNODES_PER_MACHINE: f64 = 32.0;
 /// Default of the setting `vnodes`.

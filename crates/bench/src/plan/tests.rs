@@ -106,8 +106,8 @@ fn scarcest_resource_decides_the_number_of_machines() {
     assert_eq!(machines("--dau 10000 --rate 100000 --days 1"), "5*");
     // 14.6 TB on disks of which 700 GB may be used.
     assert_eq!(machines("--dau 1000000"), "21*");
-    // 10 GB for connections, of which 706 MB fit beside the caches.
-    assert_eq!(machines("--dau 10000000 --rate 1 --days 1 --memory-gib 1"), "15*");
+    // 10 GB for connections, of which 572 MB fit beside the caches.
+    assert_eq!(machines("--dau 10000000 --rate 1 --days 1 --memory-gib 1"), "18*");
 }
 
 #[test]

@@ -51,6 +51,7 @@ pub(super) fn start_core(
             limits: worker_limits(config, storage, log_tail_bytes_max),
             engine: storage.engine(),
             block_cache_bytes: worker.block_cache_bytes / count,
+            index_cache_bytes: worker.index_cache_bytes / count,
             seeds: (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?,
             clock: clock_of_the_core(),
             edges: edges.to_vec(),

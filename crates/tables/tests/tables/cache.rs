@@ -60,6 +60,31 @@ fn block_inserted_twice_counts_once() {
 }
 
 #[test]
+fn index_blocks_that_fit_into_their_room_are_never_evicted() {
+    let mut cache = BlockCache::with_index_room(5_000, 20_000);
+    (0..20).for_each(|number| cache.insert(RUN, number, BlockKind::Index, block(800)));
+    (20..1_000).for_each(|number| cache.insert(RUN, number, BlockKind::Rows, block(800)));
+    assert!((0..20).all(|number| cache.lookup(RUN, number).is_some()));
+    let rows = (20..1_000).filter(|number| cache.lookup(RUN, *number).is_some()).count();
+    assert_eq!(rows, 5, "rows get the capacity, and none of the room");
+}
+
+#[test]
+fn index_blocks_beyond_their_room_share_the_capacity() {
+    let mut cache = BlockCache::with_index_room(5_000, 20_000);
+    for number in 0..1_000 {
+        let kind = if number % 3 == 0 { BlockKind::Rows } else { BlockKind::Index };
+        cache.insert(RUN, number, kind, block(800));
+        assert!(cache.bytes() <= 25_000, "{number}");
+        assert!(cache.lookup(RUN, number).is_some(), "{number}");
+    }
+    assert!(cache.bytes() > 20_000);
+    cache.remove_runs(|_| true);
+    (0..100).for_each(|number| cache.insert(RUN, number, BlockKind::Rows, block(800)));
+    assert!(cache.bytes() <= 5_000, "removed index blocks leave no room for rows");
+}
+
+#[test]
 fn index_blocks_stay_longer_than_others() {
     let mut cache = BlockCache::new(20 * 1_000);
     cache.insert(RUN, 0, BlockKind::Index, block(800));

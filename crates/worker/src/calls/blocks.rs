@@ -24,11 +24,18 @@ impl SharedCache {
     /// Creates a cache of at most `bytes_max` bytes.
     #[must_use]
     pub fn new(bytes_max: usize) -> Self {
-        let shard = |_| Mutex::new(BlockCache::new(bytes_max / CACHE_SHARDS));
+        Self::with_index_room(bytes_max, 0)
+    }
+
+    /// Creates a cache of at most `bytes_max` bytes, and `index_room` further bytes of index blocks.
+    #[must_use]
+    pub fn with_index_room(bytes_max: usize, index_room: usize) -> Self {
+        let shard =
+            |_| Mutex::new(BlockCache::with_index_room(bytes_max / CACHE_SHARDS, index_room / CACHE_SHARDS));
         Self { shards: (0..CACHE_SHARDS).map(shard).collect(), capacity: bytes_max }
     }
 
-    /// Returns the greatest size of the cache in bytes.
+    /// Returns the greatest size of the cache in bytes, without the room for index blocks.
     pub(crate) const fn capacity(&self) -> usize {
         self.capacity
     }
