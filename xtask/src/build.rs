@@ -86,6 +86,16 @@ fn shipped(root: &Path) -> Result<Outcome> {
     process::run(command, LIMIT)
 }
 
+/// Builds the examples whose instructions are counted, with the profile of releases.
+fn counted_examples(root: &Path) -> Result<Outcome> {
+    let mut command = tools::cargo(root);
+    command.args(["build", "--quiet", "--release", "--locked", "--examples"]);
+    command.args(["--package", "iris-worker", "--package", "iris-edge"]);
+    // Without this feature rustix looks for the clock in a library of the kernel that valgrind has unmapped.
+    command.args(["--features", "rustix/use-libc-auxv"]);
+    process::run(command, LIMIT)
+}
+
 /// Builds the fuzz targets with libFuzzer. Only the crates of this repository get instrumentation. No other program may
 /// be selected, because instrumented code links only with libFuzzer.
 fn fuzz_targets(root: &Path) -> Result<Outcome> {
@@ -119,6 +129,11 @@ pub(crate) fn previous_release(root: &Path) -> Result<PathBuf> {
 /// Returns the path of a program in its release build, and builds it if necessary.
 pub(crate) fn shipped_program(root: &Path, name: &str) -> Result<PathBuf> {
     built(root, shipped, "release", name)
+}
+
+/// Returns the path of an example whose instructions are counted, and builds it if necessary.
+pub(crate) fn counted_example(root: &Path, name: &str) -> Result<PathBuf> {
+    built(root, counted_examples, "release/examples", name)
 }
 
 fn built(root: &Path, build: fn(&Path) -> Result<Outcome>, folder: &str, name: &str) -> Result<PathBuf> {

@@ -13,6 +13,7 @@ mod dependencies;
 mod differential;
 mod figures;
 mod fuzz;
+mod instructions;
 mod interface;
 mod lints;
 mod outcome;

@@ -40,9 +40,13 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("ls", "/usr/lib/nginx/modules/ngx_stream_module.so", "libnginx-mod-stream"),
 ];
 
-/// Further programs for `--full`: libFuzzer is compiled with `g++`, and the web client runs in a second browser.
-const FULL_PROGRAMS: &[(&str, &str, &str)] =
-    &[("g++", "--version", "g++"), ("firefox-esr", "--version", "firefox-esr")];
+/// Further programs for `--full`: libFuzzer is compiled with `g++`, the web client runs in a second browser, and valgrind
+/// counts instructions.
+const FULL_PROGRAMS: &[(&str, &str, &str)] = &[
+    ("g++", "--version", "g++"),
+    ("firefox-esr", "--version", "firefox-esr"),
+    ("valgrind", "--version", "valgrind"),
+];
 
 /// Compilation target for browsers.
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";

@@ -9,8 +9,8 @@ use crate::outcome::Outcome;
 use crate::report::{self, Finished};
 use crate::tier::Tier::{self, Full, Quick, Standard};
 use crate::{
-    build, chaos, dependencies, fuzz, interface, lints, outsiders, package, prerequisites, process,
-    processor_time, python, rust_tests, seeds, soak, tidy, web, web_tests,
+    build, chaos, dependencies, fuzz, instructions, interface, lints, outsiders, package, prerequisites,
+    process, processor_time, python, rust_tests, seeds, soak, tidy, web, web_tests,
 };
 
 /// Work that a step does. It limits the time of each command that it runs.
@@ -90,6 +90,7 @@ const PHASES: &[Phase] = &[
             Step { name: "planted bugs", from: Full, work: Fixed(seeds::planted_bugs) },
             Step { name: "tests of many worlds", from: Full, work: Fixed(rust_tests::many_worlds) },
             Step { name: "fuzz", from: Full, work: Fixed(fuzz::briefly) },
+            Step { name: "instructions", from: Full, work: Fixed(instructions::check) },
             Step { name: "web client as committed", from: Full, work: Fixed(web::check) },
             Step { name: "sdk for macos and windows", from: Full, work: Fixed(outsiders::other_systems) },
             Step { name: "install from git", from: Full, work: Fixed(outsiders::install_from_git) },

@@ -184,6 +184,7 @@ impl EventLoop {
     }
 
     /// Runs one turn: processes `events`, deadlines and messages from the core, and sends all output.
+    #[inline(never)] // The example `edge_message_cost` counts the instructions of this function.
     fn turn(&mut self, events: &[Event]) -> io::Result<()> {
         self.context.now = self.clock.now();
         self.context.totals.turns += 1;
