@@ -4,14 +4,14 @@ use anyhow::{Context, Result};
 use serde_json::json;
 
 use crate::client_pool::ClientPool;
-use crate::holder::{Holder, connections_per_process, idle_users};
+use crate::holder::{Holder, connections_per_process, idle_users, share_of};
 use crate::kernel_memory::KernelMemory;
 use crate::load;
-use crate::options::Load;
+use crate::options::{Connections, Load};
 use crate::process;
 use crate::relay::RelaySettings;
 use crate::report::Report;
-use crate::target::Target;
+use crate::target::{OwnServer, Target};
 use crate::topology::Topology;
 use crate::workload::{Pace, Phase, ProcessorTime, Workload};
 
@@ -28,14 +28,16 @@ const RELAY_LOGINS_MAX: usize = 500;
 
 /// Logs users in at a fixed rate, sends one message from each, waits, and measures the memory of the server and the
 /// kernel. A pair chats before that, and beside the idle users.
-pub(crate) fn connections(load: &Load) -> Result<Report> {
+pub(crate) fn connections(options: &Connections) -> Result<Report> {
+    let load = &options.arguments.load;
     load::check_body(load)?;
     let connections = load.connections.unwrap_or(CONNECTIONS).max(1);
     let rate = load.rate.unwrap_or(RATE);
-    let target = Target::open(load, "")?;
+    let target = open(load, options.edges)?;
     let mut report = Report::new("connections");
     report
         .put("connections", connections)
+        .put("edges", target.edges())
         .put("body_bytes", load.body)
         .put("protocol", load.protocol)
         .put("rate", rate);
@@ -68,6 +70,13 @@ pub(crate) fn connections(load: &Load) -> Result<Report> {
     Ok(report)
 }
 
+fn open(load: &Load, edges: Option<u8>) -> Result<Target> {
+    let Some(edges) = edges else { return Target::open(load, "") };
+    let mut own = OwnServer::new(load, "")?;
+    own.processes = Some(format!("--edges={edges}"));
+    Target::start(own)
+}
+
 /// Connects all users, lets them rest, and adds what that has cost to the report. The users of this process come last,
 /// so that their time to connect is measured beside the most connections.
 fn connect_and_rest(
@@ -77,25 +86,24 @@ fn connect_and_rest(
     report: &mut Report,
 ) -> Result<(ClientPool, Vec<Holder>)> {
     let rate = load.rate.unwrap_or(RATE);
-    let pid = target.pid();
-    let own = connections.min(connections_per_process());
+    let own = share_of(connections, target);
     // The users are created before the first measurement, because the generator's memory must not count.
     let mut pool = idle_users(load, target, own)?;
-    let server_before = process::resident_bytes(pid)?;
+    let server_before = target.sum(process::resident_bytes)?;
     let kernel_before = KernelMemory::read()?;
-    let holders = Holder::start_all(load, target, connections - own, rate)?;
+    let holders = Holder::start_all(load, target, connections - own, own, rate)?;
 
-    let cpu_before_us = process::cpu_us(pid)?;
+    let cpu_before_us = target.sum(process::cpu_us)?;
     pool.log_in(Some(rate))?;
-    let server_logged_in = process::resident_bytes(pid)?;
-    let login_cpu_us = process::cpu_us(pid)? - cpu_before_us;
+    let server_logged_in = target.sum(process::resident_bytes)?;
+    let login_cpu_us = target.sum(process::cpu_us)? - cpu_before_us;
     pool.one_message_each()?;
 
-    let cpu_before_rest_us = process::cpu_us(pid)?;
+    let cpu_before_rest_us = target.sum(process::cpu_us)?;
     pool.run("resting", pool.clock.micros() + IDLE_US, None)?;
-    let rest_cpu_us = process::cpu_us(pid)? - cpu_before_rest_us;
+    let rest_cpu_us = target.sum(process::cpu_us)? - cpu_before_rest_us;
     let connection_seconds = connections as f64 * IDLE_US as f64 / 1e6;
-    let server = process::resident_bytes(pid)?;
+    let server = target.sum(process::resident_bytes)?;
     let server_each = server.saturating_sub(server_before) / connections as u64;
     let kernel_growth = KernelMemory::read()?.since(&kernel_before, connections as u64);
     let kernel_each = kernel_growth.bytes_per_connection;

@@ -36,27 +36,34 @@ pub(crate) fn connections_per_process() -> usize {
     limit.unwrap_or(usize::MAX).saturating_sub(DESCRIPTORS_SPARE).clamp(1, CONNECTIONS_PER_SOURCE)
 }
 
+/// Returns the number of connections that each process of the generator takes. Each process uses one edge.
+pub(crate) fn share_of(connections: usize, target: &Target) -> usize {
+    let processes = connections.div_ceil(connections_per_process()).next_multiple_of(target.edges());
+    connections.div_ceil(processes)
+}
+
 /// Creates users who will each send one message to the next one, and then rest. They are not logged in yet.
 pub(crate) fn idle_users(load: &Load, target: &Target, connections: usize) -> Result<ClientPool> {
     ClientPool::new(target.access(load, WINDOW)?, Topology::ring(connections, 1), load.body)
 }
 
 impl Holder {
-    /// Starts as many holders as `connections` need, one after the other, and waits until all their users are idle.
+    /// Starts as many holders as `connections` need, with at most `each` for one. Starts one after the other, and waits until
+    /// all their users are idle.
     pub(crate) fn start_all(
         load: &Load,
         target: &Target,
         connections: usize,
+        each: usize,
         rate: f64,
     ) -> Result<Vec<Self>> {
-        let each = connections_per_process();
         let start = |(index, first): (usize, usize)| {
             Self::start(load, target, index + 1, each.min(connections - first), rate)
         };
         (0..connections).step_by(each).enumerate().map(start).collect()
     }
 
-    /// Starts one holder. `number` counts from 1, and selects its source address.
+    /// Starts one holder. `number` counts from 1, and selects its source address and its edge.
     fn start(load: &Load, target: &Target, number: usize, connections: usize, rate: f64) -> Result<Self> {
         let mut child = Command::new(std::env::current_exe().context("cannot find this program's file")?)
             .args(["bench", "hold", "--dir"])
@@ -102,7 +109,8 @@ impl Drop for Holder {
 /// Runs a holder.
 pub(crate) fn hold(options: &Hold) -> Result<()> {
     let load = &options.load;
-    let target = Target::open(load, "")?;
+    let mut target = Target::open(load, "")?;
+    target.use_edge(usize::from(options.number) % target.edges());
     let mut pool = idle_users(load, &target, load.connections.unwrap_or(1).max(1))?;
     pool.generator.number_connections_from(usize::from(options.number) * CONNECTIONS_PER_SOURCE);
     pool.log_in(load.rate)?;

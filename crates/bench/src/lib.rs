@@ -81,7 +81,9 @@ pub fn run(scenario: &Scenario) -> Result<()> {
         Scenario::Curve(options) => curve::run(options),
         Scenario::Throughput(arguments) => publish(arguments, load::throughput),
         Scenario::Latency(arguments) => publish(arguments, load::latency),
-        Scenario::Connections(arguments) => publish(arguments, connections::connections),
+        Scenario::Connections(options) => {
+            connections::connections(options)?.publish(options.arguments.load.json.as_deref())
+        }
         Scenario::Reconnect(arguments) => publish(arguments, reconnect::reconnect),
         Scenario::Group(arguments) => publish(arguments, group::group),
         Scenario::Presence(arguments) => publish(arguments, presence::presence),

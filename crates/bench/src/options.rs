@@ -27,7 +27,7 @@ pub enum Scenario {
     /// Measure how long messages take at a given rate, from the time at which each was to be sent
     Latency(Arguments),
     /// Measure connect time and memory of idle connections
-    Connections(Arguments),
+    Connections(Connections),
     /// Measure how fast all clients are back after they have lost their connections at once
     Reconnect(Arguments),
     /// Measure messages to a group whose members are all connected
@@ -150,6 +150,16 @@ pub struct Curve {
     /// Draw the result into this file, as SVG
     #[arg(long)]
     pub svg: Option<PathBuf>,
+}
+
+/// Options of `connections`.
+#[derive(Debug, Args)]
+pub struct Connections {
+    #[command(flatten)]
+    pub arguments: Arguments,
+    /// Spread the connections over this many edge processes of the server of --spawn, if one has too few file descriptors
+    #[arg(long, requires = "spawn", value_parser = clap::value_parser!(u8).range(1..=32))]
+    pub edges: Option<u8>,
 }
 
 /// Options of `hold`.

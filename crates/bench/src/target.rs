@@ -66,6 +66,24 @@ impl Target {
         self.ready.pid
     }
 
+    /// Returns the sum of a figure over the server's process and those of its further edges.
+    pub(crate) fn sum(&self, figure: fn(u32) -> Result<u64>) -> Result<u64> {
+        let further = self.ready.further_edges.iter().map(|edge| edge.pid);
+        std::iter::once(self.pid()).chain(further).map(figure).sum()
+    }
+
+    /// Returns the number of the server's edge processes.
+    pub(crate) fn edges(&self) -> usize {
+        1 + self.ready.further_edges.len()
+    }
+
+    /// Makes clients connect to the edge with this number. The server's own process has the number 0.
+    pub(crate) fn use_edge(&mut self, number: usize) {
+        if let Some(edge) = number.checked_sub(1).and_then(|index| self.ready.further_edges.get(index)) {
+            self.ready.address = edge.address;
+        }
+    }
+
     /// Returns the server's statistics from `/stats`.
     pub fn statistics(&self) -> Result<Value> {
         statistics(&self.ready)

@@ -132,6 +132,17 @@ mod long {
     }
 
     #[test]
+    fn connections_are_spread_over_further_edges() {
+        let directory = tempfile::tempdir().unwrap();
+        let (output, report) = bench(directory.path(), "connections --spawn --connections 30 --edges 3");
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        assert_eq!(report["edges"], 3);
+        assert_eq!(report["errors"], 0);
+        // These are the statistics of the first edge, to which the two pairs have connected, too.
+        assert_eq!(report["server"]["edge"]["hellos_answered"], 14);
+    }
+
+    #[test]
     fn connections_beyond_the_descriptors_of_one_process_are_held_by_others() {
         let directory = tempfile::tempdir().unwrap();
         let _server = DevServer::start(&directory.path().join("iris-dev"));

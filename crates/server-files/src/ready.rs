@@ -27,6 +27,17 @@ pub struct Ready {
     pub secret_file: PathBuf,
     pub data_dir: PathBuf,
     pub pid: u32,
+    /// The other processes of `iris dev --edges`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub further_edges: Vec<FurtherEdge>,
+}
+
+/// An edge of a development server in a process of its own.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct FurtherEdge {
+    /// Address for clients that are not browsers.
+    pub address: SocketAddr,
+    pub pid: u32,
 }
 
 impl Ready {

@@ -4,6 +4,7 @@ pub(super) mod arguments;
 pub(super) mod cluster;
 pub(super) mod configuration;
 mod databases;
+mod edges;
 mod network;
 mod processes;
 mod regions;
@@ -20,13 +21,14 @@ use iris_admin::limits::Limits;
 use iris_admin::messages::{AccountChange, AdminRequest};
 use iris_server::node::plain_web::PlainWeb;
 use iris_server::node::{self, Serving};
-use iris_server_files::{DevFiles, Ready};
+use iris_server_files::{DevFiles, FurtherEdge, Ready};
 use iris_stdio::print_line;
 use iris_types::UserId;
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 
 use self::arguments::Dev;
 use self::configuration::configuration;
+use self::edges::DevEdge;
 use super::selection::ServerSelection;
 use super::serve::REPORTER;
 
@@ -53,12 +55,15 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
     let cluster = arguments.cluster.map(start).transpose()?;
     let start = |count| regions::DevRegions::start(&files, count, arguments, &mut config);
     let regions = arguments.regions.map(start).transpose()?;
+    let start = |count| edges::start_all(&files, count, &mut config);
+    let mut edges = arguments.edges.map(start).transpose()?.unwrap_or_default();
     let result = node::run(&config, Some(&plain), REPORTER, async |serving| {
         // `announce` writes this file, so a first start that was killed before it is a first start again.
         if !arguments.no_accounts && !files.last_address().exists() {
             create_accounts(&arguments.dir).await;
         }
-        announce(&files, &config.limits, serving)?;
+        let further_edges = wait_for_edges(&mut edges).await?;
+        announce(&files, &config.limits, serving, further_edges)?;
         cluster.iter().for_each(cluster::DevCluster::show);
         regions.iter().for_each(regions::DevRegions::show);
         Ok(())
@@ -96,7 +101,25 @@ async fn create_accounts(directory: &Path) {
     }
 }
 
-fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> {
+/// Waits until the further edges take clients.
+async fn wait_for_edges(edges: &mut Vec<DevEdge>) -> Result<Vec<FurtherEdge>> {
+    let mut waiting = std::mem::take(edges);
+    let wait = move || {
+        let ready = waiting.iter_mut().map(DevEdge::wait_until_ready).collect::<Result<_>>();
+        (waiting, ready)
+    };
+    #[allow(clippy::disallowed_methods, reason = "the calling thread has to serve the edges meanwhile")]
+    let (waited, ready) = tokio::task::spawn_blocking(wait).await?;
+    *edges = waited;
+    ready
+}
+
+fn announce(
+    files: &DevFiles,
+    limits: &Limits,
+    serving: &Serving,
+    further_edges: Vec<FurtherEdge>,
+) -> Result<()> {
     let (Some(address), Some(web_address), Some(web_https_address)) =
         (serving.address, serving.http_address, serving.https_address)
     else {
@@ -104,6 +127,8 @@ fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> 
     };
     let web_links = links(files, web_address)?;
     let shown: String = web_links.iter().map(|(user, link)| format!("    {user:<6} {link}\n")).collect();
+    let edges: String =
+        further_edges.iter().map(|edge| format!("A further edge is at {}\n", edge.address)).collect();
     Ready {
         address,
         web_address,
@@ -115,12 +140,14 @@ fn announce(files: &DevFiles, limits: &Limits, serving: &Serving) -> Result<()> 
         secret_file: files.secret(),
         data_dir: files.data(),
         pid: std::process::id(),
+        further_edges,
     }
     .write(&files.ready())?;
     iris_server_files::write_new(&files.last_address(), address.to_string().as_bytes(), 0o644)?;
     let folder = files.directory.display();
     print_line!(
         "Iris is ready at {address} (TLS 1.3); health at http://{}/readyz\n\
+         {edges}\
          Web client at http://{web_address}/ on this machine, and at https://{web_https_address}/\n\
          Your own app on localhost connects to ws://{web_address}/ws\n\
          Limits: {limits}\n\n\

@@ -25,6 +25,9 @@ pub(crate) struct Dev {
     /// Run this many regions on this machine: eu, us, asia, africa, oceania. Commands on standard input cut and heal them
     #[arg(long, conflicts_with = "cluster", value_parser = clap::value_parser!(u8).range(2..=5))]
     pub(crate) regions: Option<u8>,
+    /// Run this many edges for the one core. The first is this process, and each further one has a port of its own
+    #[arg(long, conflicts_with_all = ["cluster", "regions"], value_parser = clap::value_parser!(u8).range(1..=32))]
+    pub(crate) edges: Option<u8>,
     /// Delay in each direction between two regions, like eu-us=90ms
     #[arg(long, requires = "regions")]
     pub(crate) delay: Vec<String>,

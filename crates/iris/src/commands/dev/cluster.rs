@@ -132,7 +132,7 @@ fn reserve_ports(count: u16) -> Result<Vec<TcpListener>> {
 }
 
 /// Returns the paths of three files: the CA certificate, the certificate of `node`, and its private key.
-fn node_files(files: &DevFiles, node: &str) -> [PathBuf; 3] {
+pub(super) fn node_files(files: &DevFiles, node: &str) -> [PathBuf; 3] {
     let names = ["ca.pem".to_owned(), format!("nodes/{node}.pem"), format!("nodes/{node}.key")];
     names.map(|name| directory(files).join("certs").join(name))
 }
@@ -188,20 +188,24 @@ pub(super) fn core_configuration(files: &DevFiles, name: &str, address: &str, co
 
 /// Modifies `config` so that this process is the edge of the cores at `cores`, or an edge in `region`.
 pub(super) fn become_edge(config: &mut Config, files: &DevFiles, cores: Vec<String>, region: Option<String>) {
-    let [ca_file, certificate_file, key_file] = node_files(files, EDGE);
-    let (node, listen, advertise) = (EDGE.to_owned(), None, None);
-    config.cluster = Some(config::Cluster {
-        node,
-        region,
-        listen,
-        advertise,
-        cores,
+    config.cluster = Some(config::Cluster { region, cores, ..node_section(files, EDGE) });
+    config.role = Role::Edge;
+}
+
+/// Returns the section `[cluster]` with the name and certificates of `node`, and without addresses.
+pub(super) fn node_section(files: &DevFiles, node: &str) -> config::Cluster {
+    let [ca_file, certificate_file, key_file] = node_files(files, node);
+    config::Cluster {
+        node: node.to_owned(),
+        region: None,
+        listen: None,
+        advertise: None,
+        cores: Vec::new(),
         weight: 1,
         ca_file,
         certificate_file,
         key_file,
-    });
-    config.role = Role::Edge;
+    }
 }
 
 /// Returns the tables of the TOML file `overrides` that are copied into the configuration of each core.
@@ -213,16 +217,27 @@ pub(super) fn overrides_of_cores(overrides: Option<&Path>) -> Result<Table> {
 
 /// Makes a new authority, and certificates for the edge and for `cores`.
 pub(super) fn issue_certificates(files: &DevFiles, cores: &[String]) -> Result<()> {
-    let (iris, certs) = (std::env::current_exe()?, directory(files).join("certs"));
+    renew_authority(files)?;
+    issue_certificate(files, "edge", EDGE)?;
+    cores.iter().try_for_each(|name| issue_certificate(files, "core", name))
+}
+
+/// Replaces the authority of the nodes by a new one, and removes their certificates.
+pub(super) fn renew_authority(files: &DevFiles) -> Result<()> {
+    let certs = directory(files).join("certs");
     if certs.exists() {
         fs::remove_dir_all(&certs)?;
     }
-    let certify = |arguments: &[&str]| {
-        run(Command::new(&iris).args(["admin", "certs"]).args(arguments).arg("--dir").arg(&certs))
-    };
-    certify(&["init"])?;
-    certify(&["issue", "--role", "edge", "--node", EDGE])?;
-    cores.iter().try_for_each(|name| certify(&["issue", "--role", "core", "--node", name]))
+    run_certs(files, &["init"])
+}
+
+pub(super) fn issue_certificate(files: &DevFiles, role: &str, node: &str) -> Result<()> {
+    run_certs(files, &["issue", "--role", role, "--node", node])
+}
+
+fn run_certs(files: &DevFiles, arguments: &[&str]) -> Result<()> {
+    let mut command = Command::new(std::env::current_exe()?);
+    run(command.args(["admin", "certs"]).args(arguments).arg("--dir").arg(directory(files).join("certs")))
 }
 
 /// Starts the core whose configuration is in the folder `name`. It ends with the calling thread.

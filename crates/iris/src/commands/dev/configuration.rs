@@ -63,7 +63,10 @@ pub(super) fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config>
     }
     if let Some(section) = overrides.files {
         config.files = section;
-    } else if arguments.cluster.is_some() || arguments.regions.is_some() || config.storage.postgres.is_some()
+    } else if arguments.cluster.is_some()
+        || arguments.regions.is_some()
+        || arguments.edges.is_some()
+        || config.storage.postgres.is_some()
     {
         config.files.directory = Some(files.directory.join("files"));
     }
