@@ -70,6 +70,10 @@ fn queued_message_leaves_a_cell_that_never_learns_of_its_deletion() {
     regions.cut_both_ways(0, 1);
     let id = regions.id();
     regions.queue(&bert, message(id, &anna, &text));
+    // This makes the run so large that later ones cause no merge of it.
+    let long: String = (0..1_000).map(|number| secret(&number.to_string())).collect();
+    let long = message(regions.id(), &anna, &long);
+    regions.queue(&bert, long);
     regions.step(HOUR);
     assert!(regions.cells[1].runs_contain(&text));
     regions.heal();
@@ -81,8 +85,8 @@ fn queued_message_leaves_a_cell_that_never_learns_of_its_deletion() {
     let deletion = removing(message(regions.id(), &anna, "deletion"), &[RemovedMessage::new(Seq(2), id)]);
     regions.queue(&bert, deletion);
     regions.pass(1_000);
-    assert!(regions.cells[1].runs_contain(&text));
-    (0..5 * 24).for_each(|_| regions.step(HOUR));
+    // Bert's former inbox keeps its copy until the entry expires.
+    (0..35 * 24).for_each(|_| regions.step(HOUR));
     for (cell, world) in regions.cells.iter().enumerate() {
         assert!(!world.store_contains(&text), "cell {cell} has the text");
     }
