@@ -57,7 +57,8 @@ pub(crate) fn check(root: &Path) -> Result<Outcome> {
 impl Budget {
     fn check(&self, root: &Path) -> Result<Outcome> {
         // A run without messages has the cost of the start, such as the handshakes.
-        let counted = self.count(root, MESSAGES)?.saturating_sub(self.count(root, 0)?) / MESSAGES;
+        let start = self.count(root, 0)?;
+        let counted = self.count(root, MESSAGES)?.saturating_sub(start) / MESSAGES;
         let name = [&[self.example.name], self.arguments].concat().join(" ");
         // A pattern that matches no function would pass every budget.
         ensure!(
