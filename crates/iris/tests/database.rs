@@ -8,7 +8,7 @@ use iris_types::limits::RETRY_CAP_MS;
 use serde_json::json;
 
 use crate::support::configured::Configured;
-use crate::support::{DevServer, iris, run};
+use crate::support::{DevServer, PATIENCE, iris, run};
 
 /// Returns the settings for a database on this server.
 fn settings(database: &PostgresServer) -> String {
@@ -53,6 +53,8 @@ fn chat_survives_the_death_of_server_and_database() {
     assert_eq!(server.stop(), Some(0));
     server.restart();
     bob.seen.clear();
+    // A query shortens the wait for the next connection.
+    bob.patience = PATIENCE;
     bob.command(&json!({"history": {"with": "alice", "limit": 1_000}}));
     assert_eq!(bob.wait_for("history_end")["count"], json!(expected.len()));
     assert!(!server.data().exists(), "nothing is in files");
