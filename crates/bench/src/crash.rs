@@ -67,6 +67,9 @@ const SHOWN: usize = 20;
 pub fn run(load: &Load, kills: u64) -> Result<()> {
     load::check_body(load)?;
     let mut run = Run::start(load)?;
+    if kills > 0 {
+        run.run_until_files_change()?;
+    }
     while run.counters.kills < kills {
         run.run_for_a_while()?;
         run.kill_under_load()?;
@@ -156,6 +159,19 @@ impl Run {
         })
     }
 
+    /// Lets the server work under load until it has begun a new log segment and merged runs. Otherwise a few early
+    /// kills, or a slow machine, could end the test before the server has done either.
+    fn run_until_files_change(&mut self) -> Result<()> {
+        while self.clock.micros() < WAIT_US_MAX {
+            self.run_for_a_while()?;
+            self.count_segments()?;
+            if self.counters.rolls > 0 && self.worker_counter("merges")? > 0 {
+                break;
+            }
+        }
+        Ok(())
+    }
+
     /// Lets the server work under load for a random time.
     fn run_for_a_while(&mut self) -> Result<()> {
         let until_us = self.clock.micros() + self.random.u64(KILL_AFTER_MS) * 1_000;
@@ -167,12 +183,16 @@ impl Run {
     }
 
     fn kill_under_load(&mut self) -> Result<()> {
-        let statistics = target::statistics(&self.ready)?;
-        let count = |pointer| statistics.pointer(pointer).and_then(Value::as_u64).unwrap_or(0);
-        self.counters.runs += count("/worker/runs");
-        self.counters.merges += count("/worker/merges");
+        self.counters.runs += self.worker_counter("runs")?;
+        self.counters.merges += self.worker_counter("merges")?;
         self.count_segments()?;
         self.kill()
+    }
+
+    /// Returns a counter of the workers, which begins at zero with each start of the server.
+    fn worker_counter(&self, name: &str) -> Result<u64> {
+        let statistics = target::statistics(&self.ready)?;
+        Ok(statistics.pointer(&format!("/worker/{name}")).and_then(Value::as_u64).unwrap_or(0))
     }
 
     fn kill(&mut self) -> Result<()> {
