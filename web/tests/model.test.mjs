@@ -38,9 +38,9 @@ test('addresses end where people mean them to', async () => {
 
 test('long runs of brackets cost no time', async () => {
   const { partsOf } = await model('links');
-  const begin = performance.now();
+  const before = process.cpuUsage();
   partsOf(`https://example.org/${')'.repeat(32_000)}`);
-  assert.ok(performance.now() - begin < 500);
+  assert.ok(process.cpuUsage(before).user < 500_000);
 });
 
 test('typed names find the person who is meant', async () => {

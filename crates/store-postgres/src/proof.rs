@@ -227,7 +227,7 @@ mod tests {
     fn connect(runtime: &Runtime, server: &PostgresServer, user: &str) -> Tagged {
         let mut login = tokio_postgres::Config::new();
         login.host_path(server.socket()).user(user).dbname("postgres");
-        Tagged::new(Session::open(&runtime.handle, login, None, Duration::from_secs(1), None).unwrap())
+        Tagged::new(Session::open(&runtime.handle, login, None, Duration::from_secs(60), None).unwrap())
             .unwrap()
     }
 
@@ -244,17 +244,17 @@ mod tests {
         let runtime = Runtime::start().unwrap();
         for (user, weaker) in [("postgres", ""), ("postgres", "ANY 1 (one, two)"), ("plain", "")] {
             server.set_standby_names("ANY 2 (one, two)");
-            let connection = connect(&runtime, &server, user);
+            let mut connection = connect(&runtime, &server, user);
             let waits_under = Some(Replicated::read(&connection).unwrap().loaded);
             let mut prover = Prover { waits_under };
             if user == "plain" {
                 prover.prove(&connection, Demands::Standbys).unwrap();
             }
             server.set_standby_names(weaker);
-            let minute = 60 << 20;
-            connection.session.query_proven("SELECT 1", &[], minute).unwrap();
+            connection.session.query_proven("SELECT 1", &[], 0).unwrap();
             server.freeze_checkpointer();
             server.set_standby_names("ANY 2 (one, two)");
+            connection.session.set_time_limit(Duration::from_secs(1));
             let proven = prover.prove(&connection, Demands::Standbys);
             assert!(matches!(proven, Err(Failure::InDoubt(_))), "{user}, {weaker}: {proven:?}");
             server.resume();
@@ -269,13 +269,13 @@ mod tests {
         let runtime = Runtime::start().unwrap();
         server.freeze_checkpointer();
         server.set_standby_names("absent");
-        let connection = connect(&runtime, &server, "postgres");
+        let mut connection = connect(&runtime, &server, "postgres");
         let waits_under = Some(Replicated::read(&connection).unwrap().loaded);
         server.query("ALTER SYSTEM SET synchronous_standby_names = ''");
         server.resume();
-        let minute = 60 << 20;
-        connection.session.query_proven("SELECT 1", &[], minute).unwrap();
+        connection.session.query_proven("SELECT 1", &[], 0).unwrap();
         assert_eq!(Some(Replicated::read(&connection).unwrap().loaded), waits_under);
+        connection.session.set_time_limit(Duration::from_secs(1));
         let proven = Prover { waits_under }.prove(&connection, Demands::Standbys);
         assert!(matches!(proven, Err(Failure::InDoubt(_))), "{proven:?}");
     }

@@ -162,6 +162,11 @@ impl Session {
         self.waiter.observer = Some(observer);
     }
 
+    #[cfg(test)]
+    pub(crate) fn set_time_limit(&mut self, limit: Duration) {
+        self.waiter.wait_max = limit;
+    }
+
     pub(crate) fn is_closed(&self) -> bool {
         self.client.is_closed()
     }
@@ -352,10 +357,10 @@ mod tests {
     /// success, although no standby has the commit.
     #[test]
     fn statement_that_an_operator_cancels_is_in_doubt() {
-        let server = PostgresServer::start("");
-        server.query("CREATE TABLE numbers (number integer)");
-        server.configure("synchronous_standby_names = 'nobody'");
-        server.reload();
+        let server = PostgresServer::start("synchronous_standby_names = 'nobody'");
+        server.query("SET synchronous_commit = local; CREATE TABLE numbers (number integer)");
+        // Commits wait once the checkpointer has started and read the setting.
+        server.query("CHECKPOINT");
         let runtime = Runtime::start().unwrap();
         let mut login = Config::new();
         login.host_path(server.socket()).user("postgres").dbname("postgres");

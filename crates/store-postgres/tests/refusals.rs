@@ -32,8 +32,12 @@ fn database_that_could_lose_data_is_refused() {
     server.reload();
     server.wait_until("SHOW full_page_writes", "on");
     assert_eq!(problem(Config { is_single: false, ..config(&[&server]) }), Problem::NoStandby);
-    let late = Arc::new(|| wall().plus_millis(5_000));
-    assert!(matches!(problem(Config { clock: late, ..config(&[&server]) }), Problem::Clock(4_000..=5_000)));
+    let late = Arc::new(|| wall().plus_millis(60_000));
+    let began = wall();
+    let found = problem(Config { clock: late, ..config(&[&server]) });
+    // The time of the login counts for the database.
+    let least = 60_000 - wall().millis_since(began);
+    assert!(matches!(found, Problem::Clock(ms) if (least..=60_000).contains(&ms)), "{found:?}");
     open(config(&[&server]));
     server.query("UPDATE iris.version SET version = 3");
     assert_eq!(problem(config(&[&server])), Problem::OtherVersion { found: 3, wanted: 2 });
