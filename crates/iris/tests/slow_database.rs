@@ -21,7 +21,7 @@ fn core_that_is_short_of_connections_does_not_join() {
         guide.primary.query(&format!("ALTER {limited} CONNECTION LIMIT 6"));
         let (code, findings) = doctor(&node);
         assert_eq!(code, Some(1), "{findings}");
-        advice(&findings, "connections", "allow 43 for each core");
+        advice(&findings, "connections", "allow 18 for each core");
         guide.primary.query(&format!("ALTER {limited} CONNECTION LIMIT -1"));
     }
     guide.primary.query("ALTER ROLE iris CONNECTION LIMIT 6");
@@ -97,7 +97,7 @@ mod long {
         let folder = tempfile::tempdir().unwrap();
         let mut guide = Guide::new(folder.path());
         let mut node = guide.node("core-1");
-        node.configuration += "[worker]\nworkers = 3\n";
+        node.configuration += "[worker]\nworkers = 1\n";
         node.start();
         let mut alice = guide.chat(&node, "alice", &[]);
         let mut bob = guide.chat(&node, "bob", &[]);

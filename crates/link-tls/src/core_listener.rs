@@ -7,11 +7,13 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use iris_link::frame::hello::Hello;
-use iris_link::{BetweenCores, CoreEnd, EdgeLink, EdgeQueue, LinkError, LinkedCore, Routed, ToEdge};
+use iris_link::{
+    BetweenCores, CoreEnd, EdgeLink, EdgeQueue, LinkError, LinkedCore, Routed, SharedWindows, ToEdge,
+};
 use iris_types::Monotonic;
 use iris_types::limits::{
-    ACCEPT_PAUSE_MS, CORES_MAX, EDGES_MAX, HEALTH_NODES_MAX, LINK_HANDSHAKES_MAX, LINK_REFUSAL_LOG_MS,
-    LOST_EDGE_MS_MAX,
+    ACCEPT_PAUSE_MS, EDGES_MAX, HEALTH_NODES_MAX, INCOMING_CORES_MAX, LINK_HANDSHAKES_MAX,
+    LINK_REFUSAL_LOG_MS, LOST_EDGE_MS_MAX,
 };
 use iris_types::placement::VnodeCount;
 use tokio::net::{TcpListener, TcpStream};
@@ -50,6 +52,7 @@ struct Shared {
     /// Semaphore that limits the connections from edges to `EDGES_MAX`. `cores` does the same for those from cores.
     edges: Semaphore,
     cores: Semaphore,
+    windows: SharedWindows,
     /// Semaphore that limits the exchanges of health reports, so that they never take the place of a link.
     reports: Semaphore,
     refusals: Mutex<Refusals>,
@@ -77,10 +80,18 @@ impl CoreListener {
             let _runtime = tasks.runtime.enter();
             TcpListener::from_std(socket)?
         };
-        let (edges, cores) = (Semaphore::new(EDGES_MAX), Semaphore::new(CORES_MAX));
+        let (edges, cores) = (Semaphore::new(EDGES_MAX), Semaphore::new(INCOMING_CORES_MAX));
         let reports = Semaphore::new(HEALTH_NODES_MAX);
-        let shared =
-            Shared { config, tasks: tasks.clone(), edges, cores, reports, refusals: Mutex::default() };
+        let windows = SharedWindows::default();
+        let shared = Shared {
+            config,
+            tasks: tasks.clone(),
+            edges,
+            cores,
+            windows,
+            reports,
+            refusals: Mutex::default(),
+        };
         tasks.spawn(Arc::new(shared).listen(listener));
         Ok(Self { _thread: thread })
     }
@@ -121,7 +132,7 @@ impl Shared {
         let (room, most) = match role {
             _ if is_report => (&self.reports, HEALTH_NODES_MAX),
             NodeRole::Edge => (&self.edges, EDGES_MAX),
-            NodeRole::Core => (&self.cores, CORES_MAX),
+            NodeRole::Core => (&self.cores, INCOMING_CORES_MAX),
         };
         let Ok(place) = room.try_acquire() else {
             return self.log_refusal(address, &PeerError::TooMany(most));
@@ -160,7 +171,7 @@ impl Shared {
         let queue = Arc::new(Queue::default());
         let edge = ConnectedEdge { core: &**core, number: core.connect_edge(Arc::clone(&queue) as _) };
         let (clock, now) = (node.clock)();
-        let end = CoreEnd::new(node.greeter(), edge.number, *vnodes, clock, now);
+        let end = CoreEnd::with_window(node.greeter(), edge.number, *vnodes, self.windows.open(), clock, now);
         let (to_core, to_edge) = (Vec::new(), Vec::new());
         let mut link = FromEdge { config: &self.config, name, origin, end, queue: &queue, to_core, to_edge };
         let error = connection::run(node, stream, &mut link, &queue.wake).await;

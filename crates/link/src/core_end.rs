@@ -11,6 +11,7 @@ use crate::frame::hello::{Greeter, Hello};
 use crate::frame::to_core::{FromEdge, read_message};
 use crate::frame::to_edge::Writer;
 use crate::peer_connection::{Incoming, LinkError, PeerConnection, greeting};
+use crate::window::Window;
 use crate::{ACCOUNT_REQUEST, Routed, ToCore, ToEdge};
 
 /// Request id with which the core answers a login, which has no id of its own.
@@ -69,11 +70,24 @@ impl CoreEnd {
         clock: Timestamp,
         now: Monotonic,
     ) -> Self {
+        Self::with_window(own, edge, vnodes, Window::whole(), clock, now)
+    }
+
+    /// Does the same as [`Self::new`] for an edge that may send `window` ahead.
+    #[must_use]
+    pub fn with_window(
+        own: impl Into<Greeter>,
+        edge: u32,
+        vnodes: VnodeCount,
+        window: Window,
+        clock: Timestamp,
+        now: Monotonic,
+    ) -> Self {
         let hello = Hello { vnodes: vnodes.get(), ..greeting(own.into(), clock) };
         Self {
             edge,
             vnodes,
-            connection: PeerConnection::new(&hello, now),
+            connection: PeerConnection::with_window(&hello, window, now),
             writer: Writer::default(),
             serving: BTreeMap::new(),
             sessions: BTreeMap::new(),

@@ -8,6 +8,7 @@
 //! - [`Routes`]: the owner of each vnode as an edge knows it, and the requests that have no answer yet.
 //! - [`submit_to_cells`]: the choice among the routes to several cells.
 //! - [`EdgeEnd`], [`CoreEnd`]: the two ends of a link between processes.
+//! - [`SharedWindows`]: the credit that all edges of a core share.
 //! - [`BetweenCores`]: a connection between two cores.
 //! - [`HeldPackets`], [`Generations`]: the rules for packets between cells, with which a cell can go on with a copy.
 //! - [`LossDetector`]: the rule by which a cell is declared lost without an operator.
@@ -30,6 +31,7 @@ mod loss_detector;
 pub mod overload;
 mod peer_connection;
 mod routes;
+mod window;
 
 pub use between_cores::BetweenCores;
 pub use cells::{WithRoutes, submit_to_cells};
@@ -44,3 +46,4 @@ pub use link::{
 pub use loss_detector::{Abstention, LossDetector, Observation, Verdict};
 pub use peer_connection::LinkError;
 pub use routes::{LinkId, Routes};
+pub use window::{SharedWindows, Window};

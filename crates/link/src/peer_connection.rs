@@ -8,19 +8,20 @@ use iris_protocol::DecodeError;
 use iris_protocol::wire::{Reader, put_u32};
 use iris_types::limits::{
     CORE_MESSAGE_BYTES_MAX, LINK_FRAME_BYTES_MAX, LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS,
-    LINK_OUTPUT_BYTES_MAX, LINK_SILENCE_MS_MAX, LINK_WINDOW_BYTES,
+    LINK_OUTPUT_BYTES_MAX, LINK_SILENCE_MS_MAX,
 };
 use iris_types::{Format, Monotonic, Timestamp};
 
 use crate::frame::hello::{Greeter, Hello, VERSIONS, version_of};
 use crate::frame::{Envelope, FrameError, HEADER_BYTES, kind, put_frame, split};
+use crate::window::Window;
 
-/// Divisor of `LINK_WINDOW_BYTES` that gives the smallest grant of credit: new credit is sent once a quarter of the
+/// Divisor of the window that gives the smallest grant of credit: new credit is sent once a quarter of the
 /// window is processed.
 const CREDIT_PARTS: usize = 4;
-/// Maximum number of bytes that the other end may send without new credit before it is disconnected. It exceeds
-/// `LINK_WINDOW_BYTES`, because the last message may overdraw the credit.
-const UNCREDITED_BYTES_MAX: usize = LINK_WINDOW_BYTES + CORE_MESSAGE_BYTES_MAX + LINK_FRAME_BYTES_MAX;
+/// Number of bytes by which the other end may exceed the window before it is disconnected. Its last message may overdraw
+/// the credit.
+const OVERDRAFT_BYTES_MAX: usize = CORE_MESSAGE_BYTES_MAX + LINK_FRAME_BYTES_MAX;
 
 /// Reason why a connection between two processes has to be closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -64,8 +65,9 @@ pub(crate) struct PeerConnection {
     /// Bytes of messages that this end may still send. A message of any size may be sent while this is positive, so it
     /// can become negative.
     credit: i64,
-    /// Bytes of messages received since this end last granted credit. The next grant has this size.
+    /// Bytes of messages received since this end last granted credit.
     processed: usize,
+    window: Window,
     opened_at: Monotonic,
     received_at: Monotonic,
     sent_at: Monotonic,
@@ -82,8 +84,13 @@ pub(crate) enum Incoming<'a> {
 impl PeerConnection {
     /// Creates the state of a new connection, and queues this end's greeting `hello` as its first output.
     pub(crate) fn new(hello: &Hello, now: Monotonic) -> Self {
+        Self::with_window(hello, Window::whole(), now)
+    }
+
+    /// Does the same as [`Self::new`], and offers the other end `window`.
+    pub(crate) fn with_window(hello: &Hello, window: Window, now: Monotonic) -> Self {
         let mut output = Vec::new();
-        hello.encode(&mut output);
+        Hello { window: u32::try_from(window.bytes()).unwrap_or(u32::MAX), ..*hello }.encode(&mut output);
         Self {
             peer: None,
             cluster: hello.cluster,
@@ -92,6 +99,7 @@ impl PeerConnection {
             output,
             credit: 0,
             processed: 0,
+            window,
             opened_at: now,
             received_at: now,
             sent_at: now,
@@ -166,7 +174,7 @@ impl PeerConnection {
             (kind::HEARTBEAT, _) => {}
             _ => {
                 self.processed += HEADER_BYTES + payload.len();
-                if self.processed > UNCREDITED_BYTES_MAX {
+                if self.processed > self.window.bytes() + OVERDRAFT_BYTES_MAX {
                     return Err(LinkError::Credit);
                 }
                 // A frame that is skipped has cost its sender credit, too.
@@ -196,10 +204,11 @@ impl PeerConnection {
     }
 
     /// Queues a frame that grants the other end credit for the bytes received since the last grant. Does nothing while
-    /// these are less than a quarter of `LINK_WINDOW_BYTES`.
+    /// these are less than a quarter of the window.
     pub(crate) fn give_credit(&mut self) {
-        if self.processed >= LINK_WINDOW_BYTES / CREDIT_PARTS {
-            let bytes = u32::try_from(std::mem::take(&mut self.processed)).unwrap_or(u32::MAX);
+        if self.processed >= self.window.bytes() / CREDIT_PARTS {
+            let credit = self.window.renew(std::mem::take(&mut self.processed));
+            let bytes = u32::try_from(credit).unwrap_or(u32::MAX);
             put_frame(&mut self.output, kind::CREDIT, |out| put_u32(out, bytes));
         }
     }
@@ -240,10 +249,9 @@ impl PeerConnection {
     }
 }
 
-/// Returns this process's greeting, with the fields `event_loops` and `vnodes` set to 0. On a link between edge and
-/// core, the edge then sets `event_loops`, and the core sets `vnodes`.
+/// Returns this process's greeting, with the fields `window`, `event_loops` and `vnodes` set to 0. The connection sets
+/// `window`. On a link between edge and core, the edge sets `event_loops`, and the core sets `vnodes`.
 pub(crate) fn greeting(Greeter { process, cluster, format, build }: Greeter, clock: Timestamp) -> Hello {
-    let window = u32::try_from(LINK_WINDOW_BYTES).unwrap_or(u32::MAX);
     let versions = (version_of(format), VERSIONS.1);
-    Hello { versions, process, clock, window, event_loops: 0, vnodes: 0, cluster, build }
+    Hello { versions, process, clock, window: 0, event_loops: 0, vnodes: 0, cluster, build }
 }

@@ -73,7 +73,8 @@ impl<'a> Reader<'a> {
         Self { rest: payload }
     }
 
-    pub(crate) const fn is_empty(&self) -> bool {
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
         self.rest.is_empty()
     }
 

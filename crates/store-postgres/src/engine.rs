@@ -5,7 +5,8 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use iris_store::{Engine, StoreError};
 use iris_types::limits::{
-    DATABASE_CONNECTIONS_AHEAD, DATABASE_COPY_WATCHERS_MAX, DATABASE_READERS_MAX, DATABASE_WRITERS_MAX,
+    DATABASE_CONNECTIONS_AHEAD, DATABASE_READERS_PER_WORKER, DATABASE_WORKERS_MAX,
+    DATABASE_WRITERS_PER_WORKER,
 };
 
 use crate::activity::Activities;
@@ -78,14 +79,14 @@ impl PostgresEngine {
             return Err(OpenError::Unconfirmed);
         }
         servers.give_back(primary);
-        let writers = Pool::new(Arc::clone(&servers), DATABASE_WRITERS_MAX);
+        let writers = Pool::new(Arc::clone(&servers), DATABASE_WRITERS_PER_WORKER);
         if let Some(problem) = writers.until_answered(|session, _| schema::prepare(session))? {
             return Err(refuse(problem));
         }
         Ok(Self(Arc::new(Shared {
             writers: writers.proving(),
-            readers: Pool::new(Arc::clone(&servers), DATABASE_READERS_MAX),
-            copy_watchers: Pool::new(Arc::clone(&servers), DATABASE_COPY_WATCHERS_MAX),
+            readers: Pool::new(Arc::clone(&servers), DATABASE_READERS_PER_WORKER),
+            copy_watchers: Pool::new(Arc::clone(&servers), 1),
             kept: Mutex::default(),
             lease: Mutex::default(),
             compared: Mutex::new(servers.newest()),
@@ -102,6 +103,14 @@ impl PostgresEngine {
         let servers = Arc::new(Servers::new(config)?);
         servers.fill(1)?;
         Ok(Pool::new(servers, 1).until_answered(|session, _| schema::exists(session))?)
+    }
+
+    /// Allows the connections that this number of workers needs. A new engine allows those of one.
+    pub fn set_workers(&self, workers: u16) {
+        let workers = usize::from(workers).clamp(1, DATABASE_WORKERS_MAX);
+        self.0.writers.resize(workers * DATABASE_WRITERS_PER_WORKER);
+        self.0.readers.resize(workers * DATABASE_READERS_PER_WORKER);
+        self.0.copy_watchers.resize(workers);
     }
 
     /// Opens the connections that a busy server needs, so that its first reads and writes do not wait for logins.

@@ -1,7 +1,9 @@
 //! Errors of connecting to PostgreSQL and of running SQL statements.
 
 use iris_store::StoreError;
-use iris_types::limits::DATABASE_CONNECTIONS_MAX;
+use iris_types::limits::{
+    DATABASE_CONNECTIONS_MAX, DATABASE_CONNECTIONS_PER_WORKER, DATABASE_OPTIONAL_CONNECTIONS,
+};
 use tokio_postgres::error::{Severity, SqlState};
 
 use crate::check::Problem;
@@ -16,8 +18,10 @@ pub enum OpenError {
     /// A server refuses logins, because it has all the connections that it allows. The text gives the reasons.
     /// Tried in `crates/iris/tests/slow_database.rs::core_that_is_short_of_connections_does_not_join`.
     #[error(
-        "the database has too few free connections: {0}\n  allow {DATABASE_CONNECTIONS_MAX} for each core: raise \
-         max_connections, or the CONNECTION LIMIT of the role or the database"
+        "the database has too few free connections: {0}\n  allow {each} for each core, and \
+         {DATABASE_CONNECTIONS_PER_WORKER} for each further worker: raise max_connections, or the CONNECTION LIMIT of \
+         the role or the database",
+        each = DATABASE_CONNECTIONS_MAX + DATABASE_OPTIONAL_CONNECTIONS
     )]
     NoConnection(String),
     /// The primary answers, but its commits have waited for a standby for longer than [`crate::Config::wait_max`].

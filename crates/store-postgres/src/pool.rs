@@ -26,13 +26,13 @@ pub(crate) struct Pool {
     servers: Arc<Servers>,
     usage: Mutex<Usage>,
     returned: Condvar,
-    connections_max: usize,
     /// `true` if work succeeds only after the standbys are proven to have its commits.
     is_proving: bool,
 }
 
 #[derive(Default)]
 struct Usage {
+    connections_max: usize,
     lent: usize,
     /// Sessions whose statements were given up and may still run, each with the time at which that happened.
     abandoned: BTreeMap<Backend, Instant>,
@@ -43,13 +43,13 @@ struct Lent<'a>(&'a Pool);
 
 impl Pool {
     pub(crate) fn new(servers: Arc<Servers>, connections_max: usize) -> Self {
-        Self {
-            servers,
-            usage: Mutex::default(),
-            returned: Condvar::new(),
-            connections_max,
-            is_proving: false,
-        }
+        let usage = Mutex::new(Usage { connections_max, ..Usage::default() });
+        Self { servers, usage, returned: Condvar::new(), is_proving: false }
+    }
+
+    pub(crate) fn resize(&self, connections_max: usize) {
+        lock(&self.usage).connections_max = connections_max;
+        self.returned.notify_all();
     }
 
     /// Returns this pool as one for writes. The result of all its work is proven: see `proof.rs`.
@@ -124,7 +124,7 @@ impl Pool {
         }
         let reason = if awaits_standbys {
             UNCONFIRMED
-        } else if running > 0 && running + 1 >= self.connections_max {
+        } else if running > 0 && running + 1 >= lock(&self.usage).connections_max {
             "earlier statements hang, perhaps behind a lock or on a stalled disk"
         } else {
             return Ok(());
@@ -137,7 +137,7 @@ impl Pool {
     /// always let in, so that it can check the abandoned statements.
     fn lend(&self) -> Lent<'_> {
         let is_full =
-            |usage: &mut Usage| usage.lent > 0 && usage.lent + usage.abandoned.len() >= self.connections_max;
+            |usage: &mut Usage| usage.lent > 0 && usage.lent + usage.abandoned.len() >= usage.connections_max;
         self.returned.wait_while(lock(&self.usage), is_full).unwrap_or_else(PoisonError::into_inner).lent +=
             1;
         Lent(self)

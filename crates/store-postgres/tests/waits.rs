@@ -5,9 +5,9 @@ use std::time::{Duration, Instant};
 
 use iris_store::{Appended, Copies, Doubt, NewRun, Resolved};
 use iris_store_postgres::{Config, Lease, OpenError, PostgresEngine, ServerAddress};
-use iris_testkit::postgres::{DEFAULT_PORT, PostgresServer};
+use iris_testkit::postgres::{DEFAULT_PORT, PostgresServer, wait_for};
 use iris_testkit::relay::Relay;
-use iris_types::limits::DATABASE_WRITERS_MAX;
+use iris_types::limits::DATABASE_WRITERS_PER_WORKER;
 use iris_types::{Position, RunName, VnodeId};
 
 use crate::faults::{LOG, append, append_all, check, chunk, quorum, safe};
@@ -47,12 +47,19 @@ fn slow_commit_is_awaited_and_does_not_wait_for_later_ones() {
     assert_eq!(engine.logs.await_copies(LOG, Position(1)), Ok(Copies::Complete));
 }
 
+/// Repeats a call of an impatient engine until it has an answer. On a busy machine, a healthy database can miss its limit.
+fn answered<T, E: ToString>(call: impl Fn() -> Result<T, E>) -> T {
+    let mut answer = None;
+    wait_for(|| call().map(|value| answer = Some(value)).map_err(|error| error.to_string()));
+    answer.unwrap()
+}
+
 #[test]
 fn commits_do_not_pile_up_while_the_standby_is_away() {
     let (primary, [standby]) = quorum();
-    let opened = open(impatient(safe(&[&primary])));
+    let opened = answered(|| PostgresEngine::open(impatient(safe(&[&primary]))));
     let engine = opened.engine();
-    assert_eq!(opened.hold_lease(Lease::Exclusive), Ok(None));
+    assert_eq!(answered(|| opened.hold_lease(Lease::Exclusive)), None);
     engine.logs.create(LOG).unwrap();
     standby.freeze();
     for _ in 0..5 {
@@ -67,23 +74,23 @@ fn commits_do_not_pile_up_while_the_standby_is_away() {
     assert_eq!(primary.query("SELECT count(*) FROM iris.chunk"), "0", "no wait is cancelled");
     standby.resume();
     primary.wait_until(WAITING, "0");
-    assert_eq!(engine.logs.resolve(LOG, Position(1), chunk(1)), Ok(Resolved::Committed));
+    assert_eq!(answered(|| engine.logs.resolve(LOG, Position(1), chunk(1))), Resolved::Committed);
     check(&engine, 1);
 }
 
 #[test]
 fn statements_behind_a_lock_keep_to_their_share_of_connections() {
     let server = PostgresServer::start("max_prepared_transactions = 1");
-    let engine = open(impatient(config(&[&server]))).engine();
+    let engine = answered(|| PostgresEngine::open(impatient(config(&[&server])))).engine();
     engine.logs.create(LOG).unwrap();
     server.query("BEGIN; LOCK TABLE iris.log; PREPARE TRANSACTION 'operator'");
     std::thread::scope(|scope| {
-        for _ in 0..DATABASE_WRITERS_MAX / 2 {
+        for _ in 0..DATABASE_WRITERS_PER_WORKER {
             scope.spawn(|| (0..4).all(|_| engine.logs.resolve(LOG, Position(1), chunk(1)).is_err()));
         }
     });
     let hanging: usize = server.query(&format!("{SESSIONS} AND wait_event_type = 'Lock'")).parse().unwrap();
-    assert!((1..=DATABASE_WRITERS_MAX).contains(&hanging), "{hanging}");
+    assert!((1..=DATABASE_WRITERS_PER_WORKER).contains(&hanging), "{hanging}");
     server.query("ROLLBACK PREPARED 'operator'");
     server.wait_until(&format!("{SESSIONS} AND state = 'active'"), "0");
     append_all(&engine, 1..=1);

@@ -64,7 +64,7 @@ impl WorkerConfig {
 }
 
 /// Configuration of a worker as a member of a cluster. [`WorkerConfig::index`] is then the number that
-/// [`crate::calls::members::member_index`] returns for its name, and [`WorkerConfig::placement`] is not used.
+/// [`crate::member_index`] returns for its name, and [`WorkerConfig::placement`] is not used.
 #[derive(Clone, Debug)]
 pub struct MemberConfig {
     /// Name of this member, unique in the cluster. Vnodes are assigned to members by the hashes of their names.

@@ -150,8 +150,11 @@ pub enum StopReason {
     /// This member of a cluster could not reach the engine for so long that it has stopped serving its vnodes.
     #[error("the store did not answer for a long time")]
     CutOff,
-    /// Another process has joined the cluster under the name of this member.
-    #[error("another core has started with the name {name}: give each core its own (cluster.node)")]
+    /// Another process has joined the cluster under the name of this member, or has taken its register after it had gone.
+    #[error(
+        "another core has started with the name {name}: give each core its own (cluster.node); if none has, this core \
+         was away for so long that a new one has taken its place: start it again"
+    )]
     Replaced { name: String },
     /// The takeover found damaged or missing data. Nothing was changed.
     #[error("the start is refused: {0}")]

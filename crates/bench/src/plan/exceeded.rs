@@ -23,7 +23,7 @@ pub(super) fn describe(source: &str, deployment: Deployment) -> String {
     let limits = [
         (edges, "edges", EDGES_MAX as f64, "EDGES_MAX: each edge links to each core of every region"),
         (cores, "cores", CORES_MAX as f64, "CORES_MAX: the cores to which one node can link"),
-        (cores, "cores", f64::from(MEMBERS_MAX), "MEMBERS_MAX: the names of cores in the life of one region"),
+        (cores, "cores", f64::from(MEMBERS_MAX), "MEMBERS_MAX: the cores of one region"),
         (vnodes, "vnodes", VNODES_MAX, "the greatest value of the setting `vnodes`"),
         (connections / edges, "connections per edge", EDGE_SESSIONS_MAX as f64, "EDGE_SESSIONS_MAX"),
         (

@@ -6,17 +6,13 @@ use std::path::PathBuf;
 use anyhow::{Result, bail};
 use iris_link_tls::{NodeNames, NodeRole};
 use iris_store_postgres::Lease;
-use iris_types::limits::{CORES_MAX, DATABASE_COPY_WATCHERS_MAX, DATABASE_WRITERS_MAX, MEMBER_WEIGHT_MAX};
+use iris_types::limits::{CORES_MAX, DATABASE_WORKERS_MAX, MEMBER_WEIGHT_MAX};
 use serde::Deserialize;
 
 use super::Config;
 
 /// Rule for the name of a node, for error messages.
 pub(crate) const NODE_NAME_RULE: &str = "up to 63 small letters, digits and hyphens, like core-1";
-
-/// Number of connections to the database that the pool of writers needs for each member: six for its log, flushes,
-/// heartbeats, merges and isolations, and two to spare. In a pool that is used up, heartbeats would wait behind flushes.
-const CONNECTIONS_PER_WORKER: usize = 8; // layout
 
 /// The parts of a server that one process runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -115,7 +111,6 @@ impl Config {
     /// # Errors
     /// A section or key is missing that the role needs.
     pub fn with_role(mut self, role: Role) -> Result<Self> {
-        let workers_max = DATABASE_COPY_WATCHERS_MAX.min(DATABASE_WRITERS_MAX / CONNECTIONS_PER_WORKER);
         match &self.cluster {
             None if role == Role::All => {}
             None => {
@@ -136,10 +131,10 @@ impl Config {
             Some(_)
                 if role.has_core()
                     && self.storage.postgres.is_some()
-                    && usize::from(self.worker.workers) > workers_max =>
+                    && usize::from(self.worker.workers) > DATABASE_WORKERS_MAX =>
             {
                 bail!(
-                    "a core on PostgreSQL has at most {workers_max} workers: lower `workers` in [worker], and start more cores"
+                    "a core on PostgreSQL has at most {DATABASE_WORKERS_MAX} workers: lower `workers` in [worker], and start more cores"
                 )
             }
             Some(_) => self.storage.postgres.iter_mut().for_each(|postgres| postgres.lease = Lease::Shared),

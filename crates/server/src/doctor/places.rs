@@ -17,6 +17,7 @@ use crate::storage::check_converted;
 pub(super) struct Places {
     pub(super) storage: Storage,
     pub(super) backup: Option<Backup>,
+    pub(super) workers: u16,
     /// Paths of the TLS certificate and key for client connections. `None` for a core without an edge.
     pub(super) tls: Option<Tls>,
     /// `true` if the server gets and renews that certificate by itself.
@@ -66,6 +67,7 @@ impl Places {
             renews_certificate: config.renews_certificate(),
             name: crate::tls::certificate::expected_name(&config),
             backup: config.backup,
+            workers: config.worker.workers,
             tls: config.tls,
             cluster: config.cluster,
             tokens: config.tokens,

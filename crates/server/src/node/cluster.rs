@@ -11,7 +11,7 @@ use iris_core_runtime::{Core, Member};
 use iris_edge::{CoreLink, EdgeLink, FailureHandler};
 use iris_link::Generations;
 use iris_link_tls::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node, Versions};
-use iris_server_files::random;
+use iris_server_files::{random, wall};
 use iris_types::CellId;
 use iris_types::limits::HEARTBEAT_MS;
 use iris_worker::{Cell, MemberConfig, member_index};
@@ -212,7 +212,7 @@ impl Endpoint {
     }
 
     fn member(&self, weight: u8, storage: &Storage, generations: Option<Arc<Generations>>) -> Result<Member> {
-        let index = member_index(&storage.engine(), &self.name).context("cannot join the cluster")?;
+        let index = member_index(&storage.engine(), &self.name, wall()).context("cannot join the cluster")?;
         let core = Arc::clone(&self.core);
         let on_refused = move |address: &str| {
             core.get().and_then(Weak::upgrade).iter().for_each(|core| core.refused_by(address));

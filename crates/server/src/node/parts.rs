@@ -30,6 +30,9 @@ pub(super) fn start_core(
     tracer: Option<&Tracer>,
 ) -> Result<Parts> {
     let worker = &config.worker;
+    if let Some(database) = storage.database() {
+        database.set_workers(worker.workers);
+    }
     let cell = storage.cell(config)?;
     tracing::info!("the data are those of cluster {}, generation {}", cell.cluster, cell.generation);
     let mut regions = node.map(|node| node.enter_cell(config, &cell, storage)).transpose()?.flatten();

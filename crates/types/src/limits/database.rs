@@ -1,31 +1,37 @@
 //! Limits of the engine on PostgreSQL.
 
-use super::LOGS_MAX;
-
-/// Maximum number of connections that one Iris server has to one server of PostgreSQL. Besides those for reading, writing
-/// and watching copies, there is one each for the lease, for overdue statements, for the recovery copy and for the status.
-pub const DATABASE_CONNECTIONS_MAX: usize =
-    DATABASE_READERS_MAX + DATABASE_WRITERS_MAX + DATABASE_COPY_WATCHERS_MAX + 4;
-/// Milliseconds after which a server gives up a statement or a login, although the database may still be at work.
-pub const DATABASE_WAIT_MS_MAX: u64 = 30_000;
-/// Maximum number of connections to PostgreSQL with which one server reads runs. PostgreSQL permits 100 connections by
-/// default.
-pub const DATABASE_READERS_MAX: usize = 12;
-/// Maximum number of one server's connections to PostgreSQL for all work but reading runs: one for each log, and some
-/// for flushes, registers, merges and maintenance.
-pub const DATABASE_WRITERS_MAX: usize = LOGS_MAX + 8;
+/// Connections to PostgreSQL for each worker, with which a server reads runs.
+pub const DATABASE_READERS_PER_WORKER: usize = 4;
+/// Connections for each worker's other work: six for its log, flushes, heartbeats, merges and isolations, and two to
+/// spare. With fewer, heartbeats would wait behind flushes.
+pub const DATABASE_WRITERS_PER_WORKER: usize = 8;
+/// All connections for each worker. One more waits for all standbys, so that a slow standby delays nothing else.
+pub const DATABASE_CONNECTIONS_PER_WORKER: usize =
+    DATABASE_READERS_PER_WORKER + DATABASE_WRITERS_PER_WORKER + 1;
+/// Number of workers that get connections of their own, and the most that a core of a cluster may have. PostgreSQL
+/// permits 100 connections by default.
+pub const DATABASE_WORKERS_MAX: usize = 3;
+/// Maximum number of connections that a server with one worker has to one server of PostgreSQL. Besides those of the
+/// worker, there is one each for the lease, for overdue statements and for the status.
+pub const DATABASE_CONNECTIONS_MAX: usize = DATABASE_CONNECTIONS_PER_WORKER + 3;
+/// Further connections that a server may need: one for a recovery copy, and one during a backup.
+pub const DATABASE_OPTIONAL_CONNECTIONS: usize = 2;
 /// Connections that a core opens before it joins a cluster, besides that of its lease. It does not join with fewer.
 /// Otherwise requests for a vnode that moves would wait for logins to the database.
-pub const DATABASE_CONNECTIONS_AHEAD: usize = 16;
+pub const DATABASE_CONNECTIONS_AHEAD: usize = DATABASE_CONNECTIONS_PER_WORKER;
+/// Milliseconds after which a server gives up a statement or a login, although the database may still be at work.
+pub const DATABASE_WAIT_MS_MAX: u64 = 30_000;
 /// Maximum number of bytes that one SQL statement sends or receives, unless a single row is larger. It is limited,
 /// because PostgreSQL holds several copies of these bytes in memory.
 pub const DATABASE_BATCH_BYTES: usize = 4 * 1_024 * 1_024;
 /// Bytes of each log's newest chunks that stay in memory, to be written again if a fail-over of PostgreSQL loses the
 /// last commits. A standby that is about to take over lacks at most the commits of a few hundred milliseconds.
 pub const DATABASE_KEPT_BYTES_MAX: usize = 8 * 1_024 * 1_024;
-/// Connections to PostgreSQL with which one server waits for all standbys: one for each worker that a core may have. They
-/// are apart from the others, so that a slow standby delays nothing else.
-pub const DATABASE_COPY_WATCHERS_MAX: usize = 3;
+/// Milliseconds for which a backup may keep its snapshot. Until the snapshot ends, PostgreSQL cannot reuse the space of
+/// deleted chunks.
+pub const SNAPSHOT_MS_MAX: u64 = 60_000;
+/// Bytes of runs that a backup may still lack when it takes its snapshot.
+pub const SNAPSHOT_RUN_BYTES: u64 = 32 * 1_024 * 1_024;
 /// Size in bytes from which a chunk that is appended to a database shows that the worker is busy: about eight messages.
 pub const DATABASE_BUSY_CHUNK_BYTES: usize = 4 * 1_024;
 /// Least time in milliseconds between two appends of a busy worker to a database. A commit costs the three servers

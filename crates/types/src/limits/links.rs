@@ -29,6 +29,11 @@ pub const LINK_WRITE_BURST: u64 = 16;
 pub const LINK_LARGE_WRITE_BYTES: usize = 32 * 1_024;
 /// Bytes of messages that one end of a link may send before the other end has processed them.
 pub const LINK_WINDOW_BYTES: usize = 8 * 1_024 * 1_024;
+/// Size in bytes below which the window of an edge's link does not shrink, however many edges share a core.
+pub const LINK_WINDOW_BYTES_MIN: usize = 64 * 1_024;
+/// Bytes by which the windows of all edges at a core together may exceed [`LINK_WINDOW_BYTES_MIN`]. A core may have to
+/// keep what they send in memory.
+pub const SHARED_WINDOW_BYTES: usize = 512 * 1_024 * 1_024;
 /// Maximum number of bytes that one end of a link encodes before it writes them to the socket.
 pub const LINK_OUTPUT_BYTES_MAX: usize = 256 * 1_024;
 /// Minimum size in bytes of a message body that a link deduplicates: if consecutive pushes contain the same message,
@@ -56,13 +61,15 @@ pub const LINK_LOSS_MS_MAX: u64 = 20_000;
 /// user appears to be offline.
 pub const LOST_EDGE_MS_MAX: u64 = 5_000;
 /// Maximum number of edges that can be linked to one core at the same time.
-pub const EDGES_MAX: usize = 64;
+pub const EDGES_MAX: usize = 1_024;
+/// Maximum number of other cores, of all regions, that can be connected to one core at the same time.
+pub const INCOMING_CORES_MAX: usize = 1_024;
 /// Sessions that one edge may have at a core. Further logins are refused with `busy`. Linux allows a process about as many
 /// sockets, unless `fs.nr_open` is raised.
 pub const EDGE_SESSIONS_MAX: usize = 1_024 * 1_024;
 /// Milliseconds by which the clocks of edge and core may differ without a warning in the log.
 pub const LINK_CLOCK_SKEW_MS_MAX: u64 = 1_000;
-/// Maximum number of cores to which one edge or core can be connected.
+/// Maximum number of cores to which one edge or core can connect.
 pub const CORES_MAX: usize = 256;
 /// Maximum size in bytes of an internal message from one core to another.
 pub const CORE_MESSAGE_BYTES_MAX: usize = 4 * 1_024 * 1_024;

@@ -34,8 +34,13 @@ pub const COLLECT_HEARTBEATS: u64 = 60;
 /// Maximum number of vnodes that one member releases at the same time. Requests for these vnodes wait until all of them
 /// are flushed.
 pub const RELEASES_MAX: usize = 8;
-/// Maximum number of distinct member names over the whole life of a cluster. Members that have left still count.
+/// Maximum number of members that a cluster can have at the same time.
 pub const MEMBERS_MAX: u16 = 1_024;
+/// Number of members' records from which on a new name takes the record of a member that has gone. Each heartbeat reads
+/// all records.
+pub const MEMBER_RECORDS_KEPT: usize = 64;
+/// Milliseconds without a heartbeat after which a member has gone, although it has not said that it leaves.
+pub const MEMBER_GONE_MS: u64 = 3_600_000;
 /// Greatest weight that an operator can give a member of a cluster. Members get vnodes in proportion to their weights.
 pub const MEMBER_WEIGHT_MAX: u8 = 100;
 /// Bytes of a member's log after the oldest checkpoint above which vnodes are flushed. If the member fails, its users

@@ -3,6 +3,8 @@
 /// Milliseconds after which a failed scheduled backup or check is tried again. The time doubles with each failure, up to
 /// the interval of the schedule.
 pub const BACKUP_RETRY_MS: u64 = 60_000;
+/// Milliseconds after which a core of a cluster looks again, if another one is making or checking a backup.
+pub const BACKUP_TURN_MS: u64 = 1_000;
 /// Milliseconds after which the server reads its backup directory again, to notice backups and checks that an operator
 /// has made.
 pub const BACKUP_LOOK_MS: u64 = 60_000;

@@ -1,7 +1,8 @@
 //! Registers of the members of a cluster. They tell which members are alive, and where to send messages. Stale contents
 //! cannot cause data loss, because only seals and the vnode directory decide who owns a vnode.
 //!
-//! - `member/NNNNN`, a [`MemberRecord`]. Only its member writes it, and each write is a heartbeat.
+//! - `member/NNNNN`, a [`MemberRecord`], and the time of its write (8 bytes), which release 0.2 leaves out. Its member
+//!   writes it as a heartbeat. After the member has gone, a new name may take the register (`member_names.rs`).
 //! - `member/plan`, a [`Plan`]. Operators write it.
 //! - `member/65535`, the format (2 bytes) that a member has to know. An upgrade writes it. Each heartbeat and each claim
 //!   reads it, so it also shuts out a process that has checked the register `cell` just before the format rose.
@@ -13,8 +14,7 @@ use std::sync::Arc;
 
 use bytes::{BufMut, Bytes};
 use iris_store::{Change, Compared, Engine, StoreError, Value, Version};
-use iris_types::limits::MEMBERS_MAX;
-use iris_types::{Epoch, Format, LogId, VnodeId};
+use iris_types::{Epoch, Format, LogId, Timestamp, VnodeId};
 use iris_vnode::codec::{Malformed, Reader, put_sized, put_varint};
 
 use crate::calls::cell::CellError;
@@ -78,7 +78,11 @@ pub struct Plan {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct MemberRegisters {
     pub(crate) records: BTreeMap<WorkerIndex, (Version, MemberRecord)>,
+    /// Time at which each record was written, if it says so.
+    pub(super) written_at: BTreeMap<WorkerIndex, Timestamp>,
     pub(crate) plan: Plan,
+    /// `None` if no plan is stored.
+    plan_version: Option<Version>,
 }
 
 /// A member's record that is to be written as its heartbeat.
@@ -86,7 +90,8 @@ pub(crate) struct MemberRegisters {
 pub(crate) struct Heartbeat {
     pub(crate) index: WorkerIndex,
     pub(crate) record: MemberRecord,
-    /// `true` for the first heartbeat of a process, which may replace the record of an earlier process.
+    pub(crate) at: Timestamp,
+    /// `true` for the first heartbeat of a process, which may replace the record of an earlier process with its name.
     pub(crate) is_first: bool,
 }
 
@@ -98,7 +103,7 @@ pub(crate) enum HeartbeatResult {
     /// The record is not written, because its register changed after it was read, perhaps by an earlier heartbeat that
     /// arrived late.
     Conflict,
-    /// The record was not written, because another process has started under this member's name.
+    /// The record was not written, because another process has taken this member's name or register.
     Replaced,
 }
 
@@ -136,11 +141,28 @@ impl MemberRecord {
         let vnodes = vnodes.into();
         Ok(Self { name, address, weight, state, process, log, sequence, sessions, log_tail_bytes, vnodes })
     }
+}
 
-    fn encode(&self) -> Bytes {
+impl MemberRegisters {
+    /// Returns the change that stores `record` in the register `index` at the time `at`, unless that has changed.
+    pub(super) fn replace(&self, index: WorkerIndex, record: &MemberRecord, at: Timestamp) -> Change {
         let mut bytes = Vec::new();
-        self.put(&mut bytes);
-        bytes.into()
+        record.put(&mut bytes);
+        bytes.put_u64(at.0);
+        let expected = self.records.get(&index).map(|(version, _)| *version);
+        Change { key: key(index), expected, bytes: bytes.into() }
+    }
+
+    /// Returns the change that removes a member's pins and its drain mark from the plan. `None` if it has neither.
+    pub(super) fn remove_from_plan(&self, index: WorkerIndex) -> Option<Change> {
+        let mut plan = self.plan.clone();
+        plan.pins.retain(|_, member| *member != index);
+        plan.drained.remove(&index);
+        (plan != self.plan).then(|| Change {
+            key: PLAN.to_owned(),
+            expected: self.plan_version,
+            bytes: plan.encode(),
+        })
     }
 }
 
@@ -170,40 +192,6 @@ impl Plan {
         };
         read().map_err(|error| corrupt(PLAN, error))?;
         Ok(plan)
-    }
-}
-
-/// Returns the index of the cluster member with this name. A new name is registered with the lowest free index, and
-/// keeps it for ever.
-///
-/// # Errors
-/// Any [`StoreError`], also if the cluster has had [`MEMBERS_MAX`] names.
-pub fn member_index(engine: &Engine, name: &str) -> Result<WorkerIndex, StoreError> {
-    // Each conflict means that another member has taken the number, so the loop ends.
-    loop {
-        let records = read_members(engine)?.records;
-        if let Some((index, _)) = records.iter().find(|(_, (_, record))| record.name == name) {
-            return Ok(*index);
-        }
-        let index = (0..MEMBERS_MAX).map(WorkerIndex).find(|index| !records.contains_key(index));
-        let full = || format!("the cluster has had {MEMBERS_MAX} cores: use the name of one that has left");
-        let index = index.ok_or_else(|| StoreError::Io(full()))?;
-        let record = MemberRecord {
-            name: name.to_owned(),
-            address: String::new(),
-            weight: 0,
-            state: MemberState::Left,
-            process: [0; 16],
-            log: LogId([0; 16]),
-            sequence: 0,
-            sessions: 0,
-            log_tail_bytes: 0,
-            vnodes: Arc::default(),
-        };
-        let change = Change { key: key(index), expected: None, bytes: record.encode() };
-        if engine.registers.compare_and_set(&[change])? == Compared::Set {
-            return Ok(index);
-        }
     }
 }
 
@@ -243,31 +231,34 @@ pub(crate) fn decode_members(found: Vec<(String, Value)>) -> Result<MemberRegist
     for (key, Value { version, bytes }) in found {
         if key == PLAN {
             registers.plan = Plan::decode(bytes)?;
+            registers.plan_version = Some(version);
         } else if key == REQUIRED_FORMAT {
             let format = Reader::new(bytes, "required format").u16().map_err(|error| corrupt(&key, error))?;
             if Format(format) > Format::NEWEST {
                 return Err(StoreError::Io(CellError::NewerFormat(format).to_string()));
             }
         } else if let Some(index) = key.strip_prefix(PREFIX).and_then(|number| number.parse().ok()) {
-            let record = MemberRecord::read(&mut Reader::new(bytes, "record of a member"));
-            let record = record.map_err(|error| corrupt(&key, error))?;
+            let mut reader = Reader::new(bytes, "record of a member");
+            let record = MemberRecord::read(&mut reader).map_err(|error| corrupt(&key, error))?;
+            registers.written_at.extend(reader.u64().ok().map(|at| (WorkerIndex(index), Timestamp(at))));
             registers.records.insert(WorkerIndex(index), (version, record));
         }
     }
     Ok(registers)
 }
 
-/// Reads the records of all members, and then writes this member's record, unless another process has taken over its
-/// name.
+/// Reads the records of all members, and then writes this member's record, unless another process has taken its
+/// name or its register.
 pub(crate) fn heartbeat(work: &Heartbeat, engine: &Engine) -> Result<HeartbeatResult, StoreError> {
     // With a proven read, a heartbeat would take two commits. A claim reads the records again, with proof.
     let registers = decode_members(engine.registers.peek(PREFIX)?)?;
-    let found = registers.records.get(&work.index);
-    if !work.is_first && found.is_some_and(|(_, record)| record.process != work.record.process) {
+    let is_own = |found: &MemberRecord| {
+        if work.is_first { found.name == work.record.name } else { found.process == work.record.process }
+    };
+    if registers.records.get(&work.index).is_some_and(|(_, found)| !is_own(found)) {
         return Ok(HeartbeatResult::Replaced);
     }
-    let expected = found.map(|(version, _)| *version);
-    let change = Change { key: key(work.index), expected, bytes: work.record.encode() };
+    let change = registers.replace(work.index, &work.record, work.at);
     Ok(match engine.registers.compare_and_set(&[change])? {
         Compared::Set => HeartbeatResult::Written(registers),
         Compared::Conflict { .. } => HeartbeatResult::Conflict,

@@ -9,6 +9,7 @@ pub(crate) mod cut_log;
 pub(crate) mod directory;
 pub mod execute;
 pub mod isolation;
+pub mod member_names;
 pub mod members;
 pub(crate) mod merge;
 pub mod messages;

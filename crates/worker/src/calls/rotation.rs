@@ -285,7 +285,11 @@ mod tests {
             log_tail_bytes: 0,
             vnodes: [].into(),
         };
-        heartbeat(&Heartbeat { index: WorkerIndex(1), record, is_first: true }, &store.engine()).unwrap();
+        heartbeat(
+            &Heartbeat { at: iris_types::Timestamp(0), index: WorkerIndex(1), record, is_first: true },
+            &store.engine(),
+        )
+        .unwrap();
         store.keys().rotate_data_key().unwrap();
         assert!(!ends(&store, &[], false));
         assert!(ends(&store, &[], true));

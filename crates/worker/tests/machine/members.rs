@@ -35,7 +35,7 @@ impl World {
     /// Returns a new process of the member with this number.
     fn member(&mut self, index: usize) -> Worker {
         let name = format!("core-{index}");
-        assert_eq!(usize::from(member_index(&self.engine.engine(), &name).unwrap().0), index);
+        assert_eq!(usize::from(member_index(&self.engine.engine(), &name, Timestamp(0)).unwrap().0), index);
         self.members.processes += 1;
         let config = WorkerConfig {
             cells: iris_types::placement::Cells::SINGLE,

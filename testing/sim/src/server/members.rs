@@ -112,7 +112,8 @@ impl World {
         // The server is down.
         let Some(process) = self.server.process.as_ref().filter(|_| life == self.server.life) else { return };
         let (name, cell) = (format!("core-{number}"), CellId(number / self.options.workers));
-        let index = match member_index(&process.opened[usize::from(cell.0)].engine, &name) {
+        let index = match member_index(&process.opened[usize::from(cell.0)].engine, &name, self.wall_of(cell))
+        {
             Ok(index) if !self.storage.is_power_off() => index,
             Ok(_) => return self.crash_server(true),
             Err(error) => return self.start_failed(&error.to_string()),

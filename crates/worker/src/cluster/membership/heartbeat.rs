@@ -39,8 +39,12 @@ impl Membership {
             return;
         }
         self.round = Round::Running { began: cx.clocks.mono, state: self.state, is_repeated: false };
-        let heartbeat =
-            Heartbeat { index: cx.config.index, record: self.announce(cx), is_first: !self.has_joined };
+        let heartbeat = Heartbeat {
+            index: cx.config.index,
+            record: self.announce(cx),
+            at: cx.clocks.now,
+            is_first: !self.has_joined,
+        };
         cx.call(Work::Heartbeat(Box::new(heartbeat)), CallPurpose::Heartbeat);
     }
 

@@ -8,7 +8,7 @@ use crate::config::WorkerIndex;
 /// The cluster as one member sees it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClusterStatus {
-    /// All members that the cluster has ever had, including this one, ordered by their index.
+    /// All members that have a record, including this one and some that have left, ordered by their index.
     pub members: Vec<MemberStatus>,
     /// The owner of each vnode, by the vnode's number. `None` if no member that is alive serves it.
     pub owners: Vec<Option<WorkerIndex>>,
