@@ -70,7 +70,7 @@ pub(crate) enum Command {
     Probe(Probe),
     /// Copy the data while the server runs, or check such a copy
     Backup(Backup),
-    /// Write a backup into an empty data directory, or finish the restore of a database
+    /// Write a backup into an empty data directory or database, or finish a restore that PostgreSQL's tools have made
     Restore(Restore),
     /// Replace damaged parts of the data from a backup, while the server runs or while it is stopped
     Repair(Repair),

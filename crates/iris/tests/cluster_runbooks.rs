@@ -128,10 +128,14 @@ mod long {
         let hosts = format!("{},{}", guide.standby.socket().display(), guide.primary.socket().display());
         let here = |number| {
             let commands = block(runbook, number).replace("10.0.0.1,10.0.0.2,10.0.0.3", &hosts);
-            commands.replace("/var/backups", folder.to_str().unwrap())
+            commands.replace("runuser -u iris -- ", "").replace("/var/backups", folder.to_str().unwrap())
         };
         let mut node = small_node(&guide, "core-1");
+        let section = runbook.split("```toml\n").nth(1).unwrap().split("```").next().unwrap();
+        node.configuration += &section.replace("/var/backups", folder.to_str().unwrap());
+        std::fs::create_dir(folder.join("iris")).unwrap();
         node.start();
+        node.wait_for_log("a server starts with it", 1);
         let mut chats = pair(&guide, &node);
         check_delivery(&mut chats, "before");
         follow(&here(0), folder, &node);
@@ -139,8 +143,7 @@ mod long {
 
         assert_eq!(node.stop(), Some(0));
         guide.primary.query_in("iris", "TRUNCATE iris.chunk, iris.log CASCADE");
-        let variables = here(0).split("pg_dump").next().unwrap().to_owned();
-        follow(&(variables + &here(1)), folder, &node);
+        follow(&here(1), folder, &node);
         follow(&here(2), folder, &node);
         node.start();
         assert!(follow(&here(3), folder, &node).contains("are where they belong"));

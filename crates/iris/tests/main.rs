@@ -14,6 +14,7 @@ mod cluster_runbooks;
 mod conversations;
 mod damage;
 mod database;
+mod database_backup;
 mod devices;
 mod disk_faults;
 mod doctor;

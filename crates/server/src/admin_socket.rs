@@ -30,8 +30,10 @@ use tokio::net::{UnixListener, UnixStream};
 use tokio::sync::oneshot;
 use tokio::time::timeout;
 
-use crate::backup::revocations::{Recorder, has_revocations_to_repeat, repeat_revocations};
+use crate::backup::recorder::Recorder;
+use crate::backup::revocations::{has_revocations_to_repeat, repeat_revocations};
 use crate::backup::source::{Source, yield_to_clients};
+use crate::backup::writing::BackupSource;
 use crate::config::IN_A_DATABASE;
 use crate::core_operator::CoreOperator;
 use crate::key_rotation::KeyRotation;
@@ -64,8 +66,9 @@ pub(crate) struct AdminSocket {
     pub(crate) core: Arc<iris_core_runtime::Core>,
     pub(crate) status: Arc<Status>,
     pub(crate) engine: Engine,
-    /// The store that backups and repairs work on. `None` if the data are in a database, which has its own tools.
-    pub(crate) backup: Option<Arc<Source>>,
+    pub(crate) backup: Arc<dyn BackupSource>,
+    /// The store that repairs work on. `None` if the data are in a database.
+    pub(crate) files: Option<Arc<Source>>,
     pub(crate) recorder: Recorder,
     /// Limits of the configuration file, which apply unless the organisation has set others.
     pub(crate) configured: iris_admin::limits::Limits,
@@ -122,17 +125,21 @@ impl AdminSocket {
 
     /// Executes a long job, such as a backup, on a separate thread, so that other requests do not have to wait.
     fn start(&self, job: Job, stream: UnixStream) -> Result<()> {
-        let (source, core) = (self.backup.clone(), Arc::clone(&self.core));
+        let backup = Arc::clone(&self.backup);
+        let files = self.files.clone();
+        let core = Arc::clone(&self.core);
         let mut stream = stream.into_std()?;
         stream.set_nonblocking(false)?;
         let answer = move || {
-            let done = source.context(IN_A_DATABASE).and_then(|source| match job {
+            let done = match job {
                 Job::BackUp { to, keep } => {
                     yield_to_clients();
-                    source.back_up(&to, keep)
+                    backup.back_up(&to, keep)
                 }
-                Job::Repair { from } => repair(&source, &core, &from),
-            });
+                Job::Repair { from } => {
+                    files.context(IN_A_DATABASE).and_then(|files| repair(&files, &core, &from))
+                }
+            };
             let reply = reply(done, true);
             // If the administrator has stopped the command, the reply cannot be sent. The result is also in the log.
             let _ = reply.line().map(|line| stream.write_all(line.as_bytes()));
@@ -308,9 +315,9 @@ impl AdminSocket {
             bail!(audit::Unchanged("there is no such isolation: `iris admin isolated` lists all".to_owned()));
         }
         let text = format!("served again: {}", lifted.join(", "));
-        match &self.backup {
+        match &self.files {
             Some(source) => repeat_left_revocations(source, &self.core, text).await,
-            // Only a restore of files leaves revocations to repeat.
+            // In a database, `iris restore --database` repeats those that are left.
             None => Ok(text),
         }
     }

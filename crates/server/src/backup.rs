@@ -1,14 +1,17 @@
 //! Copies of a server's data, and the ways back from them: backup, restore, repair, export and import.
 //!
-//! If a server is running, it makes a backup or a repair itself. Otherwise [`without_server`] opens the data directory.
+//! If a server is running, it makes a backup or a repair itself. Otherwise [`without_server`] opens the store.
 
 pub mod check;
+pub mod chosen;
+mod database;
 pub(crate) mod directory;
 pub mod export;
 pub mod give_up;
 pub mod import;
 pub mod location;
 mod parts;
+pub(crate) mod recorder;
 pub(crate) mod requests;
 pub mod restore;
 pub(crate) mod revocations;
@@ -18,3 +21,4 @@ pub mod source;
 pub(crate) mod state;
 mod upgrade;
 pub mod without_server;
+pub(crate) mod writing;

@@ -58,6 +58,8 @@ pub const REPAIR: &str = "run `iris repair --from BACKUPS`, and restart the serv
 pub(crate) enum Storage {
     Files(Files),
     Database(Database),
+    /// The backup of a database. Changes stay in memory.
+    Memory(EncryptedStore),
 }
 
 impl Storage {
@@ -140,6 +142,22 @@ impl Storage {
         Self::checked(Self::Files(Files::open(config, config.directory()?)?))
     }
 
+    /// Opens a database for reading, beside the servers that use it. Returns `None` if it has no data. Creates nothing.
+    pub(crate) fn open_without_lease(
+        config: &config::Storage,
+        postgres: &config::Postgres,
+    ) -> Result<Option<Self>> {
+        Database::open_existing(config, postgres)?.map(Self::Database).map(Self::checked).transpose()
+    }
+
+    /// Opens `stored`, which has the encrypted data of a database's backup.
+    pub(crate) fn in_memory(stored: Engine, config: &config::Storage) -> Result<Self> {
+        let open =
+            data_key::read_register(&stored, &master_keys(config)?)?.context("there is no data key")?;
+        let ring = RingStorage::Register(Arc::clone(&stored.registers));
+        Self::checked(Self::Memory(encrypt(stored, open, ring, config)))
+    }
+
     /// Returns `storage` after checking its format. Fails if a newer version of Iris has written the data, so that this
     /// version does not modify them.
     fn checked(storage: Self) -> Result<Self> {
@@ -157,13 +175,14 @@ impl Storage {
         match self {
             Self::Files(files) => &files.encrypted,
             Self::Database(database) => &database.encrypted,
+            Self::Memory(encrypted) => encrypted,
         }
     }
 
     /// Returns the copy with which the region goes on after its loss. Data on files have none.
     pub(crate) fn recovery_copy(&self) -> Option<iris_store_postgres::RecoveryCopy> {
         match self {
-            Self::Files(_) => None,
+            Self::Files(_) | Self::Memory(_) => None,
             Self::Database(database) => database.engine.recovery_copy(),
         }
     }
@@ -171,7 +190,7 @@ impl Storage {
     /// Returns a number that grows whenever a standby of the database is promoted. It is 0 for files.
     pub(crate) fn timeline(&self) -> u32 {
         match self {
-            Self::Files(_) => 0,
+            Self::Files(_) | Self::Memory(_) => 0,
             Self::Database(database) => database.engine.timeline(),
         }
     }
@@ -179,7 +198,7 @@ impl Storage {
     /// Returns the sizes of writes, and the pauses between them, that suit the store's engine.
     pub(crate) const fn pacing(&self) -> iris_worker::Pacing {
         match self {
-            Self::Files(_) => iris_worker::Pacing::FILES,
+            Self::Files(_) | Self::Memory(_) => iris_worker::Pacing::FILES,
             Self::Database(_) => iris_worker::Pacing::DATABASE,
         }
     }
@@ -189,6 +208,7 @@ impl Storage {
         let stored = match self {
             Self::Files(files) => files.local.engine(),
             Self::Database(database) => database.stored(),
+            Self::Memory(_) => bail!("the registers of a backup cannot be listed"),
         };
         let keys = stored.registers.scan("")?.into_iter().map(|(key, _)| key);
         Ok(keys.filter(|key| key != data_key::REGISTER).collect())
@@ -198,15 +218,23 @@ impl Storage {
     /// configured, and for files, whose revocations are recorded beside their backups.
     pub(crate) fn revocations_directory(&self) -> Option<std::path::PathBuf> {
         match self {
-            Self::Files(_) => None,
+            Self::Files(_) | Self::Memory(_) => None,
             Self::Database(database) => database.revocations.clone(),
+        }
+    }
+
+    /// Returns the data directory, or `None` if a database has the data.
+    pub(crate) fn data_directory(&self) -> Option<&std::path::Path> {
+        match self {
+            Self::Files(files) => Some(&files.directory),
+            Self::Database(_) | Self::Memory(_) => None,
         }
     }
 
     /// Returns the engine on PostgreSQL, or `None` if the data are in files.
     pub(crate) const fn database(&self) -> Option<&iris_store_postgres::PostgresEngine> {
         match self {
-            Self::Files(_) => None,
+            Self::Files(_) | Self::Memory(_) => None,
             Self::Database(database) => Some(&database.engine),
         }
     }
@@ -215,7 +243,7 @@ impl Storage {
     pub(crate) fn local(&self) -> Option<&LocalEngine> {
         match self {
             Self::Files(files) => Some(&files.local),
-            Self::Database(_) => None,
+            Self::Database(_) | Self::Memory(_) => None,
         }
     }
 
@@ -230,6 +258,7 @@ impl Storage {
         match self {
             Self::Files(files) => files.maintain(core, status, clock),
             Self::Database(database) => database.maintain(status, clock),
+            Self::Memory(_) => Ok(Maintenance::default()),
         }
     }
 
@@ -239,7 +268,7 @@ impl Storage {
         match self {
             Self::Files(files) => files.close(),
             // The next start seals the logs.
-            Self::Database(_) => {}
+            Self::Database(_) | Self::Memory(_) => {}
         }
     }
 }

@@ -12,6 +12,7 @@
 //! - [`OpenError`], [`Problem`]: the reason for which a database is not used, with what to do about it.
 //! - [`ReplicationWatch`]: tells operators how the primary and its standbys are.
 //! - [`RecoveryCopy`]: tells how far the standby in another region is. [`StandbyServer`]: watches and promotes it there.
+//! - [`BackupReader`]: reads the database for a backup.
 //! - [`SCHEMA`]: the first tables, as SQL. [`Migration`]: a later addition to them.
 //!
 //! To understand the code, read first `session.rs` and `proof.rs` (when an answer of the database can be trusted),
@@ -21,6 +22,7 @@
 
 mod activity;
 mod append;
+mod backup;
 mod check;
 mod config;
 mod connector;
@@ -37,6 +39,7 @@ mod pooler;
 mod proof;
 mod registers;
 mod replication;
+mod restore;
 mod runs;
 mod runtime;
 mod schema;
@@ -45,6 +48,7 @@ mod session;
 mod standby;
 mod wait;
 
+pub use backup::{BackupReader, StoredRun};
 pub use check::{CLOCK_DIFFERENCE_MS, Problem};
 pub use config::{Config, Password, ServerAddress};
 pub use copies::RecoveryCopy;

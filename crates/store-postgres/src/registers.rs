@@ -53,7 +53,7 @@ impl PostgresEngine {
     }
 }
 
-fn read(row: &Row) -> Result<(String, Value), Failure> {
+pub(crate) fn read(row: &Row) -> Result<(String, Value), Failure> {
     Ok((value(row, 0)?, Value { version: Version(counter(row, 1)?), bytes: bytes_of(row, 2)? }))
 }
 

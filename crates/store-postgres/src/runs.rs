@@ -91,6 +91,17 @@ impl PostgresEngine {
     }
 }
 
+/// Reads the name, the vnode, the number of blocks and the size of a run from the first columns of `row`.
+pub(crate) fn info(row: &Row) -> Result<RunInfo, Failure> {
+    let vnode: i32 = value(row, 1)?;
+    Ok(RunInfo {
+        name: RunName(id_of(value(row, 0)?)?),
+        vnode: VnodeId(u16::try_from(vnode).map_err(|error| Failure::Malformed(error.to_string()))?),
+        blocks: u32::try_from(counter(row, 2)?).unwrap_or(u32::MAX),
+        bytes: counter(row, 3)?,
+    })
+}
+
 /// Writes runs in one transaction, so that all of them exist afterwards, or none.
 fn write(session: &Session, runs: &[NewRun]) -> Result<(), Failure> {
     session.batch("BEGIN")?;
@@ -179,15 +190,6 @@ impl Runs for PostgresEngine {
 
     fn list(&self) -> Result<Vec<RunInfo>, StoreError> {
         let rows = self.0.writers.until_answered(|session, _| session.query_proven(LIST, &[], 0))?;
-        let info = |row: &Row| {
-            let vnode: i32 = value(row, 1)?;
-            Ok(RunInfo {
-                name: RunName(id_of(value(row, 0)?)?),
-                vnode: VnodeId(u16::try_from(vnode).map_err(|error| Failure::Malformed(error.to_string()))?),
-                blocks: u32::try_from(counter(row, 2)?).unwrap_or(u32::MAX),
-                bytes: counter(row, 3)?,
-            })
-        };
         rows.iter().map(info).collect::<Result<_, Failure>>().map_err(StoreError::from)
     }
 

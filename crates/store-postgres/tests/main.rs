@@ -1,5 +1,6 @@
 //! Tests of the engine on PostgreSQL with real servers, in one program.
 
+mod backup;
 mod conformance;
 mod faults;
 mod migrations;

@@ -6,6 +6,7 @@
 //! - [`Logs`]: commit logs with one writer each, sealed once.
 //! - [`Runs`]: immutable blocks of derived state, written once.
 //! - [`Registers`]: small values changed by compare-and-set, several at once.
+//! - [`Item`]: logs and registers as a backup copies them.
 //! - [`memory`]: an engine in memory.
 //! - [`encryption`]: encryption at rest, as a layer over any engine.
 //! - [`keys`]: the data key, wrapped by the operator's master key.
@@ -15,6 +16,7 @@
 
 pub mod encryption;
 pub mod error;
+pub mod items;
 pub mod key_ring;
 pub mod keys;
 pub mod logs;
@@ -23,6 +25,7 @@ pub mod registers;
 pub mod runs;
 
 pub use error::StoreError;
+pub use items::Item;
 pub use logs::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved};
 pub use registers::{Change, Compared, Registers, Value, Version};
 pub use runs::{NewRun, RunInfo, Runs};

@@ -1,4 +1,4 @@
-//! A storage engine in memory, for tests and the simulator. It is the reference for the behaviour of the three traits.
+//! A storage engine in memory, for tests, the simulator and the start of a server on a backup. It is the reference for the behaviour of the three traits.
 //!
 //! Its contents exist as long as any clone of the [`MemoryEngine`]. So a test restarts a worker by creating a new
 //! worker with the same engine. Calls fail only if a test asks for it: see [`MemoryEngine::doubt_next_append`] and
@@ -13,7 +13,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 pub use faults::{DoubtOutcome, Operation};
 
-use crate::{Doubt, Engine, StoreError};
+use crate::{Doubt, Engine, Item, StoreError};
 
 /// An engine in memory. Clones share their contents.
 #[derive(Clone, Default)]
@@ -44,6 +44,29 @@ impl MemoryEngine {
             runs: Arc::new(self.clone()),
             registers: Arc::new(self.clone()),
         }
+    }
+
+    /// Stores a register, a log or a chunk as it is, and replaces an earlier one.
+    pub fn load(&self, item: Item) {
+        let mut state = self.state();
+        match item {
+            Item::Register { key, value } => drop(state.registers.insert(key, value)),
+            Item::Log { log, end, is_sealed } => state.logs.entry(log).or_default().set_end(end, is_sealed),
+            Item::Chunk { log, position, chunk, bytes } => {
+                state.logs.entry(log).or_default().set_chunk(position, chunk, bytes.into());
+            }
+        }
+    }
+
+    /// Returns all registers, logs and chunks.
+    #[must_use]
+    pub fn items(&self) -> Vec<Item> {
+        let state = self.state();
+        let registers = state
+            .registers
+            .iter()
+            .map(|(key, value)| Item::Register { key: key.clone(), value: value.clone() });
+        registers.chain(state.logs.iter().flat_map(|(id, log)| log.items(*id))).collect()
     }
 
     /// Makes the next append return `Appended::InDoubt` with the reason `doubt`. `outcome` says if and when the chunk

@@ -84,7 +84,7 @@ pub(super) fn run_job(server: &ServerSelection, job: &Job) -> Result<()> {
     let socket = server.socket()?;
     let text = match give_job(&socket, job)? {
         Some(text) => text,
-        None => without_server::run(&server.configuration()?.storage, &socket, job, print_waiting)?,
+        None => without_server::run(&server.configuration()?, &socket, job, print_waiting)?,
     };
     print_line!("{text}");
     Ok(())

@@ -1,12 +1,11 @@
-//! `iris restore`: writes a backup into an empty data directory, or finishes the restore of a database.
+//! `iris restore`: writes a backup into an empty data directory or database, or finishes a restore by PostgreSQL's tools.
 
 use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
 use clap::Args;
-use iris_server::backup::restore::{
-    DatabaseOrigin, RestoredDatabase, RestoredFiles, finish_database, restore_files,
-};
+use iris_server::backup::chosen::RestoredFiles;
+use iris_server::backup::restore::{DatabaseOrigin, RestoredDatabase, finish_database, restore_files};
 use iris_server::backup::source::listed;
 use iris_server::config::Config;
 use iris_server::storage::REPAIR;
@@ -58,7 +57,7 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
          Start the server. Clients notice by themselves that messages since then are gone.\n\
          Revocations that are recorded beside the backups stay in force: {revocations}.\n\
          They are known only as far as they were recorded in {}: repeat `iris admin revoke` for any other.",
-        config.storage.directory()?.display(),
+        config.storage.place(),
         backups.display()
     );
     if !unreadable.is_empty() {
@@ -68,9 +67,13 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
         );
     }
     if !lost.is_empty() {
+        let advice = match config.storage.postgres {
+            Some(_) => "to use one that does not list these files, empty the database, and give --at NAME",
+            None => REPAIR,
+        };
         bail!(
             "a part of these files is lost in the backup, and the server will refuse requests that need it:{}\n  other \
-             backups may have it: {REPAIR}",
+             backups may have it: {advice}",
             listed(&lost)
         );
     }

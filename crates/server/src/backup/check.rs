@@ -1,30 +1,35 @@
 //! Checks a backup: reads all of it, and starts a server on a copy of it.
 
 use std::fs;
+use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use iris_server_files::wall;
 use iris_store::key_ring::{MasterKeys, OpenRing};
 use iris_store_local::{Backup, BackupFile, RealDisk};
+use iris_types::Timestamp;
+use iris_types::limits::BACKUP_MS_MAX;
 
+use super::chosen::check_engine;
+use super::database::opened::{OpenedBackup, damaged_runs};
 use super::directory::{BackupDirectory, time_of};
 use super::location::Location;
 use super::source::NOT_FOR_REGIONS;
 use super::state::Check;
-use crate::config::Config;
+use crate::config::{Config, OF_AN_EDGE};
 use crate::node::offline_core;
-use crate::storage::{data_key, directory_owner, master_keys};
+use crate::storage::{Storage, data_key, directory_owner, master_keys};
 
 /// Name of the temporary directory in which `iris backup --check` starts a server on a copy of a backup. Its run files
-/// are hard links to those of the backup, if the file system allows it.
+/// are hard links to those of the backup, if the file system allows it. The copy of a database is in memory, and the
+/// directory only shows that a check is under way.
 const COPY: &str = "check";
 
 /// Checks the backup in the folder `path`, or the newest one if that is the directory of all backups. Returns a summary for
 /// the operator.
 pub fn check_path(path: &Path, config: &Config) -> Result<String> {
-    // This fails for a server on a database.
-    config.storage.directory()?;
+    ensure!(!config.storage.is_absent(), OF_AN_EDGE);
     let Location { directory, name } = Location::of(path)?;
     directory_owner::check_new(&directory)?;
     check(&directory, name.as_deref(), config)
@@ -52,6 +57,12 @@ pub(super) fn is_unfinished(directory: &Path) -> bool {
     directory.join(COPY).exists()
 }
 
+/// Returns `true` if such a check has begun within the longest time that a backup may take.
+pub(super) fn began_recently(directory: &Path, now: Timestamp) -> bool {
+    let modified_s = fs::metadata(directory.join(COPY)).map(|copy| copy.mtime().unsigned_abs());
+    modified_s.is_ok_and(|seconds| now.0.abs_diff(seconds.saturating_mul(1_000)) < BACKUP_MS_MAX)
+}
+
 fn read_and_start(
     (directory, backups): (&Path, &BackupDirectory),
     name: &str,
@@ -61,8 +72,13 @@ fn read_and_start(
     let folder = backups.folder(name);
     let OpenRing { ring, wrapped, .. } = data_key::read(&folder, master)?;
     let files = backups.read_list(name, &ring)?;
-    let own = RealDisk::open(&folder)?;
-    let mut damaged = Backup { shared: &backups.disk, own: &own, files: &files }.damaged_files();
+    check_engine(name, &files, &config.storage)?;
+    let is_database = config.storage.postgres.is_some();
+    let mut damaged = if is_database {
+        damaged_runs(directory, &files)
+    } else {
+        Backup { shared: &backups.disk, own: &RealDisk::open(&folder)?, files: &files }.damaged_files()
+    };
     damaged.extend(backups.damaged_parts(name)?);
     if !damaged.is_empty() {
         bail!(
@@ -72,13 +88,19 @@ fn read_and_start(
     }
     let copy = directory.join(COPY);
     remove(&copy)?;
-    config.storage.directory = Some(copy.clone());
-    let started = write_copy(directory, &folder, &copy, &files)
-        .and_then(|()| data_key::write(&copy, &wrapped))
-        .and_then(|()| {
-            offline_core::try_start(&config)
-                .with_context(|| format!("no server starts with the backup {name}"))
-        });
+    let no_start = || format!("no server starts with the backup {name}");
+    let opened = if is_database {
+        fs::create_dir(&copy)?;
+        OpenedBackup::open(directory, name, &files)
+            .and_then(|backup| Storage::in_memory(backup.engine(), &config.storage).with_context(no_start))
+    } else {
+        config.storage.directory = Some(copy.clone());
+        write_copy(directory, &folder, &copy, &files)
+            .and_then(|()| data_key::write(&copy, &wrapped))
+            .and_then(|()| Storage::open(&config.storage).with_context(no_start))
+    };
+    let started =
+        opened.and_then(|storage| offline_core::try_start(&config, &storage).with_context(no_start));
     // A copy that is left after an error could fill the disk.
     remove(&copy)?;
     started?;

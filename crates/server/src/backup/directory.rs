@@ -14,12 +14,14 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::{hexadecimal, random, write_private};
-use iris_store::encryption::{decrypt_file, encrypt_file};
-use iris_store::key_ring::{KeyRing, MasterKeys};
+use iris_store::encryption::{StoreKeys, decrypt_file, encrypt_file};
+use iris_store::key_ring::{KeyRing, MasterKeys, OpenRing};
 use iris_store::keys::{DataKey, KeyEpoch};
 use iris_store_local::{BackupFile, Disk as _, DiskError, RealDisk, read_store_id};
 use iris_types::Timestamp;
+use iris_worker::ClusterId;
 
+use super::database::items_file;
 use crate::storage::data_key;
 
 pub(super) const LIST: &str = "list";
@@ -36,8 +38,29 @@ pub(crate) struct ListKeys {
     pub(crate) ring: KeyRing,
     /// Keys that open the rings of backups whose data key the server has removed.
     pub(crate) masters: MasterKeys,
-    /// Id of the server's store. Another server may have the same master key, so that key proves nothing.
-    pub(crate) store: [u8; 16],
+    /// Another server may have the same master key, so that key proves nothing.
+    pub(crate) owner: Owner,
+}
+
+/// The store of which backups are made.
+#[derive(Clone, Copy)]
+pub(crate) enum Owner {
+    /// A data directory with this id.
+    Files([u8; 16]),
+    Database(ClusterId),
+}
+
+/// Error for a directory that another thread or process has locked.
+#[derive(Debug, thiserror::Error)]
+#[error("another backup into {} is under way", .0.display())]
+pub(crate) struct UnderWay(PathBuf);
+
+impl ListKeys {
+    pub(super) fn of(keys: &StoreKeys, owner: Owner) -> Self {
+        let OpenRing { ring, master, .. } = keys.ring();
+        let previous = keys.master_keys().ok().and_then(|configured| configured.previous);
+        Self { ring, masters: MasterKeys { current: master, previous }, owner }
+    }
 }
 
 /// The directory that contains all backups.
@@ -52,7 +75,7 @@ impl BackupDirectory {
         let context = || format!("cannot use {}", directory.display());
         let disk = RealDisk::open(directory).with_context(context)?;
         match disk.lock() {
-            Err(DiskError::Locked) => bail!("another backup into {} is under way", directory.display()),
+            Err(DiskError::Locked) => bail!(UnderWay(directory.to_owned())),
             locked => locked.with_context(context)?,
         }
         Ok(Self { directory: directory.to_owned(), disk })
@@ -180,8 +203,12 @@ impl BackupDirectory {
     /// Reads the list of a backup with the server's ring, or else with the backup's own: see [`Lists`].
     fn read_own_list(&self, name: &str, keys: &ListKeys) -> Result<Option<Vec<BackupFile>>> {
         let folder = self.folder(name);
-        let is_own =
-            || RealDisk::open(&folder).is_ok_and(|disk| read_store_id(&disk).ok() == Some(keys.store));
+        let is_own = || match keys.owner {
+            Owner::Files(id) => {
+                RealDisk::open(&folder).is_ok_and(|disk| read_store_id(&disk).ok() == Some(id))
+            }
+            Owner::Database(cluster) => items_file::cluster_of(&folder) == Some(cluster),
+        };
         match self.read_list(name, &keys.ring) {
             Err(_) if is_own() => {
                 let open = data_key::read(&folder, &keys.masters).ok();
@@ -339,7 +366,7 @@ mod tests {
 
     fn keys() -> ListKeys {
         let masters = iris_store::keys::MasterKey::new([9; 32]).into();
-        ListKeys { ring: DataKey::new([7; 32], KeyEpoch(1)).into(), masters, store: [1; 16] }
+        ListKeys { ring: DataKey::new([7; 32], KeyEpoch(1)).into(), masters, owner: Owner::Files([1; 16]) }
     }
 
     /// Adds a backup that has one run file, which no other backup has. If `is_whole` is `false`, the backup is marked

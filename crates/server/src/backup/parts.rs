@@ -22,15 +22,15 @@ const LIST: &str = "parts";
 
 /// The sizes of the parts of a backup in bytes.
 #[derive(Default)]
-pub(super) struct CopiedParts {
+pub(crate) struct CopiedParts {
     pub(super) bytes: u64,
     pub(super) new_bytes: u64,
 }
 
 impl BackupDirectory {
-    /// Adds the parts in the data directory `data` to the unfinished backup `name`. Calls `give_way` after each new one.
-    pub(super) fn copy_parts(&self, name: &str, data: &Path, give_way: &dyn Fn()) -> Result<CopiedParts> {
-        let parts = parts_in(&data.join(FILES_FOLDER))?;
+    /// Adds the parts in the directory `files` to the unfinished backup `name`. Calls `give_way` after each new one.
+    pub(super) fn copy_parts(&self, name: &str, files: &Path, give_way: &dyn Fn()) -> Result<CopiedParts> {
+        let parts = parts_in(files)?;
         let mut copied = CopiedParts::default();
         if parts.is_empty() {
             return Ok(copied);
@@ -38,7 +38,7 @@ impl BackupDirectory {
         let shared = self.folder(FILES_FOLDER);
         create_folder(&shared)?;
         for part in &parts {
-            let from = path_in(data, part);
+            let from = path_in(files, part);
             let cannot_read = || format!("cannot read {}", from.display());
             let bytes = fs::metadata(&from).with_context(cannot_read)?.len();
             copied.bytes += bytes;
@@ -53,8 +53,8 @@ impl BackupDirectory {
         Ok(copied)
     }
 
-    /// Writes the parts of the backup `name` into the data directory `data`. Returns those that are missing or damaged.
-    pub(super) fn restore_parts(&self, name: &str, data: &Path) -> Result<Vec<String>> {
+    /// Writes the parts of the backup `name` into the directory `files`. Returns those that are missing or damaged.
+    pub(super) fn restore_parts(&self, name: &str, files: &Path) -> Result<Vec<String>> {
         let mut lost = Vec::new();
         let parts = if let Ok(listed) = self.listed_parts(name) {
             listed
@@ -68,11 +68,16 @@ impl BackupDirectory {
                 lost.push(format!("{FILES_FOLDER}/{part}"));
                 continue; // One file must not keep all messages from being restored.
             };
-            let to = path_in(data, &part);
-            create_folder(to.parent().unwrap_or(data))?;
+            let to = path_in(files, &part);
+            create_folder(to.parent().unwrap_or(files))?;
             write_private(&to, &bytes)?;
         }
         Ok(lost)
+    }
+
+    /// Returns `true` if the backup `name` has parts.
+    pub(super) fn has_parts(&self, name: &str) -> bool {
+        self.folder(name).join(LIST).exists()
     }
 
     /// Reads all parts of the backup `name`, and returns those that are missing or damaged.
@@ -111,11 +116,11 @@ impl BackupDirectory {
     }
 }
 
-/// Returns the size of all parts in the data directory `data`.
-pub(super) fn bytes_of_parts(data: &Path) -> Result<u64> {
-    let parts = parts_in(&data.join(FILES_FOLDER))?;
+/// Returns the size of all parts in the directory `files`.
+pub(super) fn bytes_of_parts(files: &Path) -> Result<u64> {
+    let parts = parts_in(files)?;
     // The collector may delete a part meanwhile.
-    Ok(parts.iter().filter_map(|part| fs::metadata(path_in(data, part)).ok()).map(|found| found.len()).sum())
+    Ok(parts.iter().filter_map(|part| fs::metadata(path_in(files, part)).ok()).map(|found| found.len()).sum())
 }
 
 /// Returns the names that the parts in a file store's `directory` have in a backup.
@@ -138,8 +143,8 @@ fn is_part(name: &str) -> bool {
     cell.parse::<u16>().is_ok() && StoredFile::parse(file).is_some() && part.parse::<u32>().is_ok()
 }
 
-fn path_in(data: &Path, part: &str) -> PathBuf {
-    data.join(FILES_FOLDER).join(part.replace('_', "/"))
+fn path_in(files: &Path, part: &str) -> PathBuf {
+    files.join(part.replace('_', "/"))
 }
 
 /// Returns the names in `folder`, and none if there is no such folder.
@@ -199,7 +204,7 @@ mod tests {
             fs::write(&path, [*number; 10]).unwrap();
             fs::write(path.with_file_name("1#1"), "interrupted").unwrap();
         }
-        fs::write(data.path().join("files/0/owner"), "cluster").unwrap();
+        fs::write(data.path().join("0/owner"), "cluster").unwrap();
         fs::create_dir(backups.folder(name)).unwrap();
         let copied = backups.copy_parts(name, data.path(), &|| {}).unwrap();
         fs::write(backups.folder(name).join(crate::backup::directory::LIST), "").unwrap();
@@ -230,7 +235,7 @@ mod tests {
         fs::write(backups.folder(FIRST).join(LIST), "rot").unwrap();
         let data = tempfile::tempdir().unwrap();
         assert_eq!(backups.restore_parts(FIRST, data.path()).unwrap(), [format!("{FIRST}/parts")]);
-        assert_eq!(parts_in(&data.path().join(FILES_FOLDER)).unwrap(), [part(1)]);
+        assert_eq!(parts_in(data.path()).unwrap(), [part(1)]);
     }
 
     #[test]
@@ -244,7 +249,7 @@ mod tests {
         let data = tempfile::tempdir().unwrap();
         assert_eq!(backups.damaged_parts(FIRST).unwrap(), [damaged.as_str()]);
         assert_eq!(backups.restore_parts(FIRST, data.path()).unwrap(), [damaged]);
-        assert_eq!(parts_in(&data.path().join(FILES_FOLDER)).unwrap(), [part(2)]);
+        assert_eq!(parts_in(data.path()).unwrap(), [part(2)]);
         assert_eq!(fs::read(path_in(data.path(), &part(2))).unwrap(), [2; 10]);
     }
 }

@@ -1,21 +1,22 @@
-//! Writes a backup into an empty data directory, and gives restored data their next generation.
+//! Writes a backup into an empty data directory or database, and gives restored data their next generation.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use anyhow::{Context, Result, bail};
-use iris_server_files::{date, random, write_private};
+use anyhow::{Context, Result, bail, ensure};
+use iris_server_files::{date, write_private};
 use iris_store_local::{Backup, Disk as _, DiskError, RealDisk, RestoreError};
 use iris_store_postgres::Lease;
 use iris_types::Timestamp;
 use iris_worker::{Cell, Generation, Revocation};
 
-use super::directory::{BackupDirectory, time_of};
+use super::chosen::{Chosen, RestoredFiles, take_over};
+use super::database;
 use super::location::Location;
 use super::revocations;
-use super::since::Since;
+use super::since::{Found, Since};
 use super::source::{NOT_FOR_REGIONS, listed};
-use crate::config;
+use crate::config::{self, FILES_FOLDER};
 use crate::node::region_recovery;
 use crate::storage::directory_owner::{self, LOST_AND_FOUND};
 use crate::storage::restore_mark::UNFINISHED;
@@ -23,10 +24,6 @@ use crate::storage::{Storage, data_key, master_keys, missing_data, witness};
 
 /// Files that may be in a data directory although it counts as empty.
 const NO_DATA: [&str; 3] = ["lock", UNFINISHED, LOST_AND_FOUND];
-
-/// Note on a backup whose key ring cannot be opened.
-const AFTER_ROTATION: &str =
-    "if it is older than the master key, `previous_master_key_file` has to have the key before";
 
 /// The origin of the data that PostgreSQL's tools have put into a database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,25 +39,6 @@ pub struct RestoredDatabase {
     pub copy_ended_at: Option<Timestamp>,
     /// A sentence for the operator that says which revocations stay in force.
     pub revocations: String,
-}
-
-/// The result of [`restore_files`].
-pub struct RestoredFiles {
-    /// Name of the backup.
-    pub name: String,
-    /// Directory of all backups.
-    pub backups: PathBuf,
-    /// Number of the restored files.
-    pub files: usize,
-    pub generation: Generation,
-    /// Number of the revocations since the backup, which stay in force.
-    pub revocations: usize,
-    /// Descriptions of the records of revocations that cannot be read.
-    pub unreadable: Vec<String>,
-    /// Names of the files of which the backup lacks a part.
-    pub lost: Vec<String>,
-    /// Names of the parts of users' files that are missing or damaged in the backup.
-    pub lost_parts: Vec<String>,
 }
 
 /// Finishes a restore made with PostgreSQL's tools, by giving the data a new generation. The new generation is greater
@@ -128,13 +106,12 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
 /// Repeats all revocations that are recorded for a database, because the date of its backup is not known. Those that the
 /// backup contains change nothing. Returns a sentence for the operator.
 fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<String> {
-    let Some(directory) = storage.revocations_directory() else {
-        return Ok(
-            "What was revoked since then is valid again: repeat `iris admin revoke` for it.".to_owned()
-        );
-    };
+    let directory = storage.revocations_directory();
     let ring = storage.encrypted().keys().ring().ring;
-    let found = Since::of(&directory).after(Timestamp(0), &ring, &master_keys(&config.storage)?);
+    let found = match &directory {
+        Some(directory) => Since::of(directory).after(Timestamp(0), &ring, &master_keys(&config.storage)?),
+        None => Found::default(),
+    };
     if !found.revocations.is_empty() {
         revocations::store(&storage.engine(), &found.revocations)?;
     }
@@ -153,6 +130,11 @@ fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<Stri
             listed(&found.unreadable)
         );
     }
+    let Some(directory) = directory else {
+        return Ok(
+            "What was revoked since then is valid again: repeat `iris admin revoke` for it.".to_owned()
+        );
+    };
     Ok(format!(
         "Revocations that are recorded in {} stay in force: {}.",
         directory.display(),
@@ -160,9 +142,9 @@ fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<Stri
     ))
 }
 
-/// Restores a backup into the empty data directory. `path` is its folder, or the directory of all backups, of which the one
-/// named `at` or else the newest is taken. The new generation is greater than `used`. `on_unreserved` gets the reason if that
-/// generation cannot be recorded beside the backups.
+/// Restores a backup into the empty data directory or database. `path` is its folder, or the directory of all backups, of which
+/// the one named `at` or else the newest is taken. The new generation is greater than `used`. `on_unreserved` gets the reason if
+/// that generation cannot be recorded beside the backups.
 pub fn restore_files(
     config: &config::Config,
     path: &Path,
@@ -170,45 +152,26 @@ pub fn restore_files(
     used: Generation,
     on_unreserved: impl FnOnce(&anyhow::Error),
 ) -> Result<RestoredFiles> {
-    let directory = config.storage.directory()?;
+    ensure!(!config.storage.is_absent(), config::OF_AN_EDGE);
     if !config.regions.is_empty() {
         bail!("nothing was restored: {NOT_FOR_REGIONS}");
     }
-    let location = Location::of(path)?.at(at)?;
-    let from = &location.directory;
-    let backups = BackupDirectory::open(from)?;
+    let backup = Chosen::open(Location::of(path)?.at(at)?, &config.storage)?;
+    if let Some(postgres) = &config.storage.postgres {
+        return database::restore::restore(config, postgres, &backup, used, on_unreserved);
+    }
+    let directory = config.storage.directory()?;
     directory_owner::check_new(directory)?;
-    let name = backups.choose(location.name.as_deref())?;
-    let master =
-        master_keys(&config.storage).context("a backup needs the master key of the server that made it")?;
-    let others = || {
-        let names = backups.names(true).unwrap_or_default();
-        format!("cannot restore the backup {name}; --at NAME takes another one of: {}", names.join(", "))
-    };
-    let open =
-        data_key::read(&backups.folder(&name), &master).context(AFTER_ROTATION).with_context(others)?;
-    let files = backups.read_list(&name, &open.ring).with_context(others)?;
-    // The restored data must not depend on the previous master key.
-    let is_current = open.master == master.current;
-    let wrapped =
-        if is_current { open.wrapped } else { open.ring.wrap(&master.current, *random::<12>()?)? };
-    let own = RealDisk::open(&backups.folder(&name))?;
-    let backup = Backup { shared: &backups.disk, own: &own, files: &files };
-    let lost = write(&backup, &wrapped, directory, &others)?;
-    let lost_parts = backups.restore_parts(&name, directory).with_context(others)?;
-    let since = Since::of(from).after(time_of(&name).unwrap_or_default(), &open.ring, &master);
-
-    let generation = finish(config, from, used, &since.revocations, on_unreserved).with_context(others)?;
-    Ok(RestoredFiles {
-        name,
-        backups: from.clone(),
-        files: files.len(),
-        generation,
-        revocations: since.revocations.len(),
-        unreadable: since.unreadable,
-        lost,
-        lost_parts,
-    })
+    let Chosen { backups, name, files, .. } = &backup;
+    let others = || backup.others();
+    let own = RealDisk::open(&backups.folder(name))?;
+    let lost =
+        write(&Backup { shared: &backups.disk, own: &own, files }, &backup.wrapped, directory, &others)?;
+    let lost_parts = backups.restore_parts(name, &directory.join(FILES_FOLDER)).with_context(others)?;
+    let since = backup.revocations(&Since::of(&backup.directory));
+    let generation =
+        finish(config, &backup.directory, used, &since.revocations, on_unreserved).with_context(others)?;
+    Ok(backup.restored(generation, since, lost, lost_parts))
 }
 
 /// Writes the files of a backup and the encrypted data key `wrapped` to the data directory. Returns the names of the
@@ -252,20 +215,8 @@ fn finish(
     on_unreserved: impl FnOnce(&anyhow::Error),
 ) -> Result<Generation> {
     let storage = Storage::open_restored(&config.storage)?;
-    let (engine, since) = (storage.engine(), Since::of(backups));
-    // A backup without the register gets it as at a start. The others need no configuration with their number of vnodes.
-    let cell = Cell::read(&engine)?.map_or_else(|| storage.cell(config), Ok)?;
-    let used = used.max(since.last_generation()).max(witness::last_generation(config, &cell));
-    // Backups on a disk that can only be read are restored, too.
-    let used = since.reserve_generation(&cell, used).unwrap_or_else(|error| {
-        on_unreserved(&error);
-        used
-    });
-    let generation = Cell::take_next_generation(&engine, used)?;
-    let data = config.storage.directory()?;
-    revocations::record_in(&engine, data, &std::path::absolute(backups)?)?;
-    revocations::store(&engine, revocations)?;
-    let disk = RealDisk::open(data)?;
+    let generation = take_over(config, &storage, backups, used, revocations, on_unreserved)?;
+    let disk = RealDisk::open(config.storage.directory()?)?;
     disk.remove(UNFINISHED)?;
     disk.sync_directory("")?;
     Ok(generation)

@@ -2,6 +2,9 @@
 //!
 //! The backup directory is the record of what was done, so a restart neither repeats nor skips a backup. Only this thread
 //! reads it, because its disk may hang.
+//!
+//! The cores of a cluster share the directory. Its lock lets one of them work at a time, and the others take that work for
+//! their own.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,13 +12,14 @@ use std::time::Duration;
 use anyhow::{Result, bail};
 use iris_edge::{Clock, SystemClock};
 use iris_server_files::wall;
-use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS};
+use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS, BACKUP_TURN_MS};
 use iris_types::{Monotonic, Timestamp};
 
 use super::check;
-use super::directory::BackupDirectory;
-use super::source::{Source, yield_to_clients};
+use super::directory::{BackupDirectory, UnderWay, time_of};
+use super::source::yield_to_clients;
 use super::state::{BackupState, Check};
+use super::writing::{BackupSource, source_of};
 use crate::config::{self, Config};
 use crate::monitoring::status::{Phase, Status};
 use crate::storage::Storage;
@@ -23,7 +27,7 @@ use crate::storage::Storage;
 /// Starts the thread if the configuration has a schedule. It ends when the server drains. Nothing waits for it, because the
 /// next backup continues an interrupted one.
 pub(crate) fn start_schedule(config: &Config, storage: &Storage, status: &Arc<Status>) -> Result<()> {
-    let source = Source::of(storage, true);
+    let source = source_of(config, storage);
     let Some((backup, source)) = config.backup.clone().zip(source) else { return Ok(()) }; // There is no schedule.
     status.set_backups(BackupState::new(&backup));
     let schedule =
@@ -36,7 +40,7 @@ pub(crate) fn start_schedule(config: &Config, storage: &Storage, status: &Arc<St
 struct Schedule {
     backup: config::Backup,
     config: Config,
-    source: Source,
+    source: Arc<dyn BackupSource>,
     status: Arc<Status>,
     /// First line of the error of the last backup. `None` if it has succeeded.
     failure: Option<String>,
@@ -65,20 +69,37 @@ impl Schedule {
             tracing::warn!("the last check of the backup was interrupted, so the next one waits");
             checks.due = checks.due.max(now().plus_millis(checks.every_ms.min(BACKUP_MS_MAX)));
         }
+        let mut known = state.newest;
         while self.status.phase() != Phase::Draining {
+            if self.config.is_member() {
+                let newest = self.publish().newest;
+                if std::mem::replace(&mut known, newest) < newest {
+                    backups.follow(newest, (wall(), now()));
+                    self.failure = None;
+                }
+            }
             let (began, is_requested) = (now(), self.status.backup_requests.is_pending());
             if is_requested || began >= backups.due {
-                let is_done = self.back_up();
+                let Some(is_done) = self.back_up() else { continue }; // Another core has the directory.
                 backups.finish(is_done, began, now());
+                known = self.publish().newest;
                 if is_requested {
-                    // The console shows the result as soon as the request has ended.
-                    self.publish();
+                    // The result is published, so the console shows it as soon as the request has ended.
                     self.status.backup_requests.finish(is_done.then(wall));
                 }
             }
-            let (has_backup, began) = (self.publish().newest.is_some(), now());
+            let state = self.publish();
+            let (has_backup, began) = (state.newest.is_some(), now());
+            if self.config.is_member() {
+                checks
+                    .follow(state.check.filter(|check| check.is_good).map(|check| check.at), (wall(), began));
+                // Otherwise a check that has ended one core would end all others, too.
+                if check::began_recently(&self.backup.directory, wall()) {
+                    checks.due = checks.due.max(began.plus_millis(checks.every_ms.min(BACKUP_LOOK_MS)));
+                }
+            }
             if has_backup && began >= checks.due && self.status.phase() != Phase::Draining {
-                let is_done = self.check();
+                let Some(is_done) = self.check() else { continue }; // Another core has the directory.
                 checks.finish(is_done, began, now());
                 self.publish();
             }
@@ -90,8 +111,8 @@ impl Schedule {
         }
     }
 
-    /// Makes a backup and logs the result. Returns `true` if it has succeeded.
-    fn back_up(&mut self) -> bool {
+    /// Makes a backup and logs the result. Returns `true` if it has succeeded, and `None` after a wait for another core.
+    fn back_up(&mut self) -> Option<bool> {
         let back_up = |config::Backup { directory, keep, every, .. }: &config::Backup| {
             if !directory.is_dir() {
                 bail!(
@@ -107,7 +128,7 @@ impl Schedule {
                 .unwrap_or(*keep);
             self.source.back_up(directory, (!is_damaged).then_some(keep))
         };
-        self.failure = match back_up(&self.backup) {
+        self.failure = match self.unless_busy(back_up(&self.backup))? {
             Ok(summary) => {
                 tracing::info!("{summary}");
                 None
@@ -117,21 +138,52 @@ impl Schedule {
                 format!("{error:#}").lines().next().map(str::to_owned)
             }
         };
-        self.failure.is_none()
+        Some(self.failure.is_none())
     }
 
-    /// Checks the newest backup and logs the result. Returns `true` if it is good.
-    fn check(&self) -> bool {
-        check::check(&self.backup.directory, None, &self.config)
+    /// Checks the newest backup and logs the result. Returns `true` if it is good, and `None` after a wait for another
+    /// core.
+    fn check(&self) -> Option<bool> {
+        let checked = self
+            .unless_busy(check::check(&self.backup.directory, None, &self.config))?
             .inspect(|summary| tracing::info!("{summary}"))
-            .inspect_err(|error| tracing::error!("the check of the backup has failed: {error:#}"))
-            .is_ok()
+            .inspect_err(|error| tracing::error!("the check of the backup has failed: {error:#}"));
+        Some(checked.is_ok())
+    }
+
+    /// Returns `result`, unless another core of the cluster has locked the directory. Then waits a moment.
+    fn unless_busy(&self, result: Result<String>) -> Option<Result<String>> {
+        if self.config.is_member() && result.as_ref().is_err_and(anyhow::Error::is::<UnderWay>) {
+            std::thread::park_timeout(Duration::from_millis(BACKUP_TURN_MS));
+            return None;
+        }
+        Some(result)
+    }
+
+    /// Describes a backup that another core has written to the same path, but that is not there for this one. A restore
+    /// from either directory would lack the revocations that the other core has decided.
+    fn unshared(&self) -> Option<String> {
+        let folder = self.config.is_member().then(|| self.source.newest_of_any_core())??;
+        let made = time_of(folder.file_name()?.to_str()?);
+        let is_missing = folder.parent() == Some(&self.backup.directory) && !folder.exists();
+        // A newer backup may have displaced it since the database was asked.
+        let is_displaced = || BackupState::read(&self.backup).is_ok_and(|state| state.newest > made);
+        let problem = (is_missing && !is_displaced()).then(|| {
+            format!(
+                "this core does not see the backup {}: mount the same directory on all cores",
+                folder.display()
+            )
+        })?;
+        if self.status.backups().is_none_or(|shown| shown.failure.as_ref() != Some(&problem)) {
+            tracing::error!("{problem}");
+        }
+        Some(problem)
     }
 
     /// Reads the state of the backup directory, shows it to operators, and returns it.
     fn publish(&self) -> BackupState {
         let state = match BackupState::read(&self.backup) {
-            Ok(state) => BackupState { failure: self.failure.clone(), ..state },
+            Ok(state) => BackupState { failure: self.failure.clone().or_else(|| self.unshared()), ..state },
             Err(error) => {
                 BackupState { failure: Some(format!("{error:#}")), ..BackupState::new(&self.backup) }
             }
@@ -149,6 +201,14 @@ impl Timer {
         let last = last.filter(|last| *last <= wall);
         let left_ms = last.map_or(0, |last| every_ms.saturating_sub(wall.millis_since(last)));
         Self { every_ms, due: now.plus_millis(left_ms), retry_ms: BACKUP_RETRY_MS }
+    }
+
+    /// Puts the work off, because some core has done it at `last`.
+    fn follow(&mut self, last: Option<Timestamp>, clocks: (Timestamp, Monotonic)) {
+        let next = Self::new(Duration::from_millis(self.every_ms), last, clocks).due;
+        if next > clocks.1 {
+            self.due = self.due.max(next);
+        }
     }
 
     /// Sets the next time after an attempt from `began` to `now`.
@@ -176,6 +236,16 @@ mod tests {
     fn start_continues_the_interval_unless_the_last_time_is_unknown_or_in_the_future() {
         let due = |last| hourly(last).due.0;
         assert_eq!([Some(9 * HOUR + 5), Some(HOUR), Some(11 * HOUR), None].map(due), [5, 0, 0, 0]);
+    }
+
+    #[test]
+    fn work_of_another_core_puts_the_next_off_and_never_brings_it_forward() {
+        let mut timer = hourly(None);
+        let due = [None, Some(HOUR), Some(9 * HOUR + 5), Some(10 * HOUR), Some(9 * HOUR + 9)].map(|last| {
+            timer.follow(last.map(Timestamp), (Timestamp(10 * HOUR), Monotonic(0)));
+            timer.due.0
+        });
+        assert_eq!(due, [0, 0, 5, HOUR, HOUR]);
     }
 
     #[test]

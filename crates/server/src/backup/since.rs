@@ -40,9 +40,23 @@ pub(super) struct Found {
     pub(super) unreadable: Vec<String>,
 }
 
+impl Found {
+    /// Adds what another folder has recorded.
+    pub(super) fn extend(&mut self, other: Self) {
+        let is_new = |revocation: &Revocation| !self.revocations.contains(revocation);
+        let new: Vec<Revocation> = other.revocations.into_iter().filter(is_new).collect();
+        self.revocations.extend(new);
+        self.unreadable.extend(other.unreadable);
+    }
+}
+
 impl Since {
     pub(super) fn of(backups: &Path) -> Self {
         Self { folder: backups.join(SINCE) }
+    }
+
+    pub(super) fn exists(&self) -> bool {
+        self.folder.is_dir()
     }
 
     /// Creates the folder if necessary.
@@ -53,7 +67,7 @@ impl Since {
 
     /// Does the same as [`Self::make`], but touches no folder that exists.
     pub(super) fn make_if_missing(&self) -> Result<()> {
-        if self.folder.is_dir() { Ok(()) } else { self.make() }
+        if self.exists() { Ok(()) } else { self.make() }
     }
 
     /// Writes revocations durably to a new encrypted file in the folder. Does not create a missing folder but fails,

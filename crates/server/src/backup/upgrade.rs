@@ -10,7 +10,9 @@ use iris_types::Format;
 use iris_types::limits::UPGRADE_BACKUPS_MAX;
 
 use super::directory::BackupDirectory;
-use super::source::{Source, Written, listed};
+use super::source::{Source, listed};
+use super::writing::{BackupSource as _, Written};
+use crate::config::FILES_FOLDER;
 use crate::version::THIS_BUILD;
 
 /// Name of the file in the data directory that names the build of Iris that has served the data last.
@@ -129,7 +131,7 @@ impl Source {
         let space = self.engine.free_space()?;
         let room = space.free_bytes.saturating_sub(space.reserve_bytes);
         let needed = bytes_in(&self.directory.join("runs"))? + bytes_in(&self.directory.join("logs"))?;
-        let needed = needed + super::parts::bytes_of_parts(&self.directory)?;
+        let needed = needed + super::parts::bytes_of_parts(&self.directory.join(FILES_FOLDER))?;
         if needed > room / 2 {
             bail!(
                 "the server knows no directory for backups, and a copy of {} MiB would take more than half of the room on its own disk",
@@ -139,7 +141,7 @@ impl Source {
         let to = std::path::absolute(self.directory.join(OWN_BACKUPS))?;
         let written = self.write_and_log(&to, state);
         // This also removes the run files that a failed backup has copied.
-        match BackupDirectory::make(&to).and_then(|all| all.prune(UPGRADE_BACKUPS_MAX, &self.list_keys())) {
+        match BackupDirectory::make(&to).and_then(|all| all.prune(UPGRADE_BACKUPS_MAX, &self.list_keys()?)) {
             Ok(0) => {}
             Ok(removed) => tracing::info!(
                 "older backups removed from {}, which keeps the last {UPGRADE_BACKUPS_MAX}: {removed}",

@@ -31,8 +31,8 @@ impl Backup {
         if self.keep == 0 {
             return Err(("keep", "1 or more".to_owned()));
         }
-        if storage.directory.is_none() {
-            return Err(("[backup]", "is for data on files; PostgreSQL has its own tools".to_owned()));
+        if storage.is_absent() {
+            return Err(("[backup]", "is for a node with [storage]; an edge has no data".to_owned()));
         }
         Ok(())
     }

@@ -110,6 +110,14 @@ impl Config {
         own.or(self.files.s3.as_ref()).map(FilePlace::S3).or_else(|| directory().map(FilePlace::Directory))
     }
 
+    /// Returns the directory with the files of this server's cell. `None` if it has no files, or a bucket.
+    pub(crate) fn file_directory(&self) -> Option<PathBuf> {
+        match self.file_place(self.cells().own())? {
+            FilePlace::Directory(directory) => Some(directory),
+            FilePlace::S3(_) => None,
+        }
+    }
+
     /// Returns the folder for files in the data directory of a single server. Other nodes could not reach that of a core.
     fn files_beside_data(&self) -> Option<PathBuf> {
         Some(self.storage.directory.as_ref().filter(|_| self.cluster.is_none())?.join(FILES_FOLDER))

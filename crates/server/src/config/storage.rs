@@ -10,7 +10,7 @@ use serde::{Deserialize, Deserializer};
 
 /// Message for commands that work with files, if the server has its data in a database.
 pub(crate) const IN_A_DATABASE: &str = "this server has its data in PostgreSQL, and the command is for data on files\n  use the tools \
-                             of the database: pg_basebackup or pgBackRest copy it, pg_amcheck checks it";
+                             of the database, such as pg_amcheck, or restore a backup";
 
 /// Error message for commands that need the data, if the configuration has no section `[storage]`.
 pub const OF_AN_EDGE: &str =
@@ -88,6 +88,14 @@ impl Storage {
     /// instead.
     pub fn directory(&self) -> Result<&Path> {
         self.directory.as_deref().context(if self.is_absent() { OF_AN_EDGE } else { IN_A_DATABASE })
+    }
+
+    /// Describes where the data are, for operators.
+    pub fn place(&self) -> String {
+        match &self.postgres {
+            Some(postgres) => format!("the database {}", postgres.database),
+            None => self.directory.as_deref().unwrap_or(Path::new("")).display().to_string(),
+        }
     }
 
     /// Returns the file with the previous master key, or `None` if it does not exist. The file has a default name and may

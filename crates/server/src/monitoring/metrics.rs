@@ -144,10 +144,10 @@ fn process(page: &mut Page<'_>, health: &Health) -> fmt::Result {
 fn backups(page: &mut Page<'_>, health: &Health) -> fmt::Result {
     let (state, now) = (health.status.backups(), wall());
     let state = state.as_ref();
-    let scheduled = health.files.as_ref().map(|_| u64::from(state.is_some()));
+    let scheduled = health.config.role.has_core().then(|| u64::from(state.is_some()));
     page.gauge(
         "iris_backup_scheduled",
-        "Is 1 if a server on files has the section [backup].",
+        "Is 1 if a server or a core has the section [backup].",
         plain(scheduled),
     )?;
     let age = state.and_then(|state| state.newest).map(|at| seconds(at, now));

@@ -13,7 +13,7 @@ use super::cluster::{ClusterNode, Links};
 use super::offline_core::finish_restore;
 use super::parts::{Parts, start_core};
 use super::process::clock_of_the_core;
-use crate::backup::revocations::Recorder;
+use crate::backup::recorder::Recorder;
 use crate::backup::schedule::start_schedule;
 use crate::config::Config;
 use crate::core_operator::CoreOperator;
@@ -62,7 +62,7 @@ impl CoreNode {
         outlets: Outlets<'_>,
     ) -> Result<Self> {
         let Outlets { reports, on_failure, tracer } = outlets;
-        // A restore writes files only, and an import has repeated its revocations before it copies them.
+        // The restore of a database has repeated its revocations itself, and so has an import.
         if storage.local().is_some() {
             finish_restore(config, &storage).await?;
         }
@@ -74,7 +74,7 @@ impl CoreNode {
         let collector =
             files::open(config, config.cells().own())?.map(|store| Collector::new(store, cell.cluster));
         let notifications = web_push::start(&config.notifications, &parts.first, &parts.all, on_failure)?;
-        let recorder = Recorder::start(&parts.first, &storage)?;
+        let recorder = Recorder::start(&parts.all, &storage)?;
         let keys = KeyRotation::new(storage.encrypted().clone());
         Ok(Self { recorder, notifications, keys, collector, parts, storage })
     }
@@ -89,6 +89,9 @@ impl CoreNode {
     pub(super) fn maintain(&self, config: &Config, status: &Arc<Status>) -> Result<Maintenance> {
         let mut maintenance = self.storage.maintain(self.first(), status, clock_of_the_core())?;
         self.keys.start(&self.parts.all, &mut maintenance)?;
+        if config.is_member() {
+            self.recorder.post_problems(status);
+        }
         start_schedule(config, &self.storage, status)?;
         Ok(maintenance)
     }

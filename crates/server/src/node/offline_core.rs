@@ -49,13 +49,12 @@ impl OfflineCore {
     }
 }
 
-/// Starts the core on a data directory, and stops it as soon as it is ready. `iris backup --check` uses this to test a copy.
+/// Starts the core on a store, and stops it as soon as it is ready. `iris backup --check` uses this to test a copy.
 ///
 /// # Errors
 /// The reason for which a server would not start.
-pub(crate) fn try_start(config: &Config) -> Result<()> {
-    let storage = Storage::open(&config.storage)?;
-    runtime()?.block_on(OfflineCore::start(config, &storage, None)).map(drop)
+pub(crate) fn try_start(config: &Config, storage: &Storage) -> Result<()> {
+    runtime()?.block_on(OfflineCore::start(config, storage, None)).map(drop)
 }
 
 /// Starts the core, and stops it as soon as it has flushed all vnodes. Afterwards the logs are not needed, so `iris admin

@@ -12,6 +12,7 @@ use iris_http_api::SettingsReader;
 use super::core_node::CoreNode;
 use crate::admin_socket::AdminSocket;
 use crate::backup::source::Source;
+use crate::backup::writing::source_of;
 use crate::config::Config;
 use crate::monitoring::health::{self, Health};
 use crate::storage::losses;
@@ -44,7 +45,8 @@ pub(super) async fn serve(
             deployment: Deployment::new(config, Arc::clone(&parts.gate)),
             keys: Arc::clone(keys),
             core: Arc::clone(&parts.first),
-            backup: Source::of(storage, true).map(Arc::new),
+            backup: source_of(config, storage).context("the store has no backups")?,
+            files: Source::of(storage, true).map(Arc::new),
         };
         start_task("socket of `iris admin`", admin.serve(socket));
     }

@@ -104,7 +104,10 @@ pub(crate) fn read_or_make_register(engine: &Engine, master: &MasterKeys) -> Res
             return Ok(key);
         }
         if !engine.logs.list()?.is_empty() || !engine.runs.list()?.is_empty() {
-            bail!("the database has data, but not the data key, without which nobody can read them");
+            bail!(
+                "the database has data, but not the data key, without which nobody can read them\n  if `iris restore` was \
+                 interrupted, run it again"
+            );
         }
         let (_, wrapped) = make(&master.current)?;
         let change = Change { key: REGISTER.to_owned(), expected: None, bytes: wrapped.clone().into() };

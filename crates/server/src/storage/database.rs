@@ -9,6 +9,7 @@ use iris_core_runtime::CoreClock;
 use iris_server_files::{random, read_pem, read_private, wall};
 use iris_store::Engine;
 use iris_store::encryption::{EncryptedStore, RingStorage};
+use iris_store::key_ring::OpenRing;
 use iris_store_postgres::{Config, Lease, OpenError, Password, PostgresEngine, StandbyServer};
 use iris_types::limits::DATABASE_WAIT_MS_MAX;
 use iris_types::pasted;
@@ -48,10 +49,32 @@ impl Database {
         }
         until_reachable(|| engine.check_commits())?;
         let open = data_key::read_or_make_register(&engine.engine(), &master)?;
+        Ok(Self::new(engine, open, config, postgres))
+    }
+
+    /// Opens the store without the lease. Returns `None` if the database has no data key. Creates nothing.
+    pub(super) fn open_existing(
+        config: &config::Storage,
+        postgres: &config::Postgres,
+    ) -> Result<Option<Self>> {
+        if !PostgresEngine::has_tables(login(postgres)?)? {
+            return Ok(None);
+        }
+        let engine = PostgresEngine::open(login(postgres)?)?;
+        let open = data_key::read_register(&engine.engine(), &master_keys(config)?)?;
+        Ok(open.map(|open| Self::new(engine, open, config, postgres)))
+    }
+
+    fn new(
+        engine: PostgresEngine,
+        open: OpenRing,
+        config: &config::Storage,
+        postgres: &config::Postgres,
+    ) -> Self {
         let encrypted =
             encrypt(engine.engine(), open, RingStorage::Register(engine.engine().registers), config);
         let revocations = postgres.revocations_directory.clone();
-        Ok(Self { encrypted, engine, lease: postgres.lease, revocations })
+        Self { encrypted, engine, lease: postgres.lease, revocations }
     }
 
     /// Returns the engine without the layer of encryption. It reads and writes bytes as they are stored.
@@ -76,22 +99,23 @@ pub(crate) fn check(postgres: &config::Postgres) -> Result<PostgresEngine> {
     Ok(engine)
 }
 
-/// Returns the encrypting engine, for reads without the lease. Returns `None` if the database has no data key. Creates
-/// nothing.
-pub(super) fn open_existing(config: &config::Storage, postgres: &config::Postgres) -> Result<Option<Engine>> {
-    if !PostgresEngine::has_tables(login(postgres)?)? {
-        return Ok(None);
-    }
-    let engine = PostgresEngine::open(login(postgres)?)?.engine();
-    let open = data_key::read_register(&engine, &master_keys(config)?)?;
-    let storage = RingStorage::Register(Arc::clone(&engine.registers));
-    Ok(open.map(|open| encrypt(engine, open, storage, config).engine()))
+/// Opens a database that a restore is about to fill, and takes the lease for this process alone. `check` may refuse it. It is
+/// also called before the wait for the lease.
+pub(crate) fn open_to_restore(
+    postgres: &config::Postgres,
+    check: impl Fn(&PostgresEngine) -> Result<()>,
+) -> Result<PostgresEngine> {
+    let engine = connect(&login(postgres)?)?;
+    check(&engine)?;
+    take_lease(&engine, Lease::Exclusive)?;
+    check(&engine)?;
+    Ok(engine)
 }
 
-/// Returns `true` if the database has the tables of Iris. Waits for it as a start does, and creates nothing.
-pub(super) fn await_has_tables(postgres: &config::Postgres) -> Result<bool> {
+/// Returns `true` if the database has no data. Waits for it as a start does, and creates nothing.
+pub(super) fn await_has_no_data(postgres: &config::Postgres) -> Result<bool> {
     let login = login(postgres)?;
-    until_reachable(|| PostgresEngine::has_tables(login.clone()))
+    until_reachable(|| PostgresEngine::has_no_data(login.clone()))
 }
 
 /// Returns the configured server for a core that stands by beside it.

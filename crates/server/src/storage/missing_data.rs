@@ -29,7 +29,7 @@ pub(crate) struct MissingData {
 /// database stays empty for the data that belong there.
 pub(crate) fn check_before_opening(config: &Config) -> Result<()> {
     let is_absent = match &config.storage.postgres {
-        Some(postgres) => expected(config).is_some() && !database::await_has_tables(postgres)?,
+        Some(postgres) => has_run_before(config) && database::await_has_no_data(postgres)?,
         None => is_absent(config.storage.directory()?),
     };
     if is_absent { Ok(check_first_start(config)?) } else { Ok(()) }
@@ -54,7 +54,7 @@ pub(super) fn check_opened(config: &Config, engine: &Engine) -> Result<()> {
     }
     let files = listed(&witness::existing_files(config));
     Err(MissingData {
-        problem: format!("{MISSING}: {} has other data than {files} names", place(config)),
+        problem: format!("{MISSING}: {} has other data than {files} names", config.storage.place()),
         advice: format!("{}; to go on with the other data on purpose, remove {files}", how_to_find(config)),
     }
     .into())
@@ -82,7 +82,7 @@ fn check_generation(config: &Config, cell: &Cell) -> Result<(), MissingData> {
     Err(MissingData {
         problem: format!(
             "{MISSING}: {} has generation {}, but {files} shows that the server has run with generation {last} after a restore",
-            place(config),
+            config.storage.place(),
             cell.generation
         ),
         advice,
@@ -93,13 +93,11 @@ fn check_generation(config: &Config, cell: &Cell) -> Result<(), MissingData> {
 /// directory, which a server may be using. Other checks report a database that cannot be used.
 pub(crate) fn find(config: &Config) -> Option<MissingData> {
     let checked = match &config.storage.postgres {
-        Some(postgres) => {
-            expected(config)?;
-            match database::open_existing(&config.storage, postgres).ok()? {
-                Some(engine) => check_opened(config, &engine),
-                None => return check_first_start(config).err(),
-            }
-        }
+        Some(_) if !has_run_before(config) => return None,
+        Some(postgres) => match database::Database::open_existing(&config.storage, postgres).ok()? {
+            Some(database) => check_opened(config, &database.encrypted.engine()),
+            None => return check_first_start(config).err(),
+        },
         None => check_before_opening(config),
     };
     checked.err()?.downcast().ok()
@@ -109,6 +107,10 @@ pub(crate) fn find(config: &Config) -> Option<MissingData> {
 /// database may find it empty.
 fn expected(config: &Config) -> Option<Witness> {
     Witness::read(config).filter(|witness| !(witness.is_of_files() && config.storage.postgres.is_some()))
+}
+
+fn has_run_before(config: &Config) -> bool {
+    expected(config).is_some() || own_backups(config).is_some()
 }
 
 fn warn_of_data_left_on_files(config: &Config) {
@@ -150,14 +152,15 @@ fn check_first_start(config: &Config) -> Result<(), MissingData> {
     }
     let server = server_arguments(config);
     let restore = match (&config.storage.postgres, backups) {
-        (Some(_), _) => {
-            format!("restore a backup of the database, and run `iris restore --database {server}`")
-        }
-        (None, Some(backups)) => format!("run `iris restore {backups} {server}`"),
+        (_, Some(backups)) => format!("run `iris restore {backups} {server}`"),
+        (Some(_), None) => format!(
+            "restore a backup of the database, and run `iris restore --database {server}`; or, for one that Iris has \
+             made, only `iris restore BACKUPS {server}`"
+        ),
         (None, None) => format!("run `iris restore BACKUPS {server}`"),
     };
     Err(MissingData {
-        problem: format!("{MISSING}: {} has none, but {}", place(config), signs.join(", and ")),
+        problem: format!("{MISSING}: {} has none, but {}", config.storage.place(), signs.join(", and ")),
         advice: format!(
             "{}; if the data are lost, {restore}; to begin anew on purpose, without any account or message, {}",
             how_to_find(config),
@@ -174,13 +177,6 @@ fn dangling_link(directory: &Path) -> Option<&Path> {
 fn own_backups(config: &Config) -> Option<&Path> {
     let directory = config.backup.as_ref()?.directory.as_path();
     has_backup_for(directory, &master_keys(&config.storage).ok()?).then_some(directory)
-}
-
-fn place(config: &Config) -> String {
-    match &config.storage.postgres {
-        Some(postgres) => format!("the database {}", postgres.database),
-        None => listed(config.storage.directory.as_slice()),
-    }
 }
 
 fn how_to_find(config: &Config) -> &'static str {

@@ -6,7 +6,7 @@ use iris_types::{ChunkId, LogId, Position};
 
 use super::faults::{AppendFault, DoubtOutcome, Operation};
 use super::{MemoryEngine, State};
-use crate::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
+use crate::{Appended, Copies, Doubt, Item, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
 
 pub(super) type LogMap = BTreeMap<LogId, MemoryLog>;
 
@@ -33,6 +33,27 @@ struct Pending {
 impl MemoryLog {
     fn end(&self) -> LogEnd {
         LogEnd { last: self.last, chunk: self.last_chunk }
+    }
+
+    pub(super) fn set_end(&mut self, end: LogEnd, is_sealed: bool) {
+        self.last = end.last;
+        self.last_chunk = end.chunk;
+        self.sealed = is_sealed;
+    }
+
+    pub(super) fn set_chunk(&mut self, position: Position, chunk: ChunkId, bytes: Vec<u8>) {
+        self.chunks.insert(position.0, (chunk, bytes));
+    }
+
+    /// Returns this log, whose id is `log`, and then its chunks.
+    pub(super) fn items(&self, log: LogId) -> impl Iterator<Item = Item> {
+        let chunks = self.chunks.iter().map(move |(position, (chunk, bytes))| Item::Chunk {
+            log,
+            position: Position(*position),
+            chunk: *chunk,
+            bytes: bytes.clone().into(),
+        });
+        std::iter::once(Item::Log { log, end: self.end(), is_sealed: self.sealed }).chain(chunks)
     }
 
     fn push(&mut self, chunk: ChunkId, bytes: Vec<u8>) {

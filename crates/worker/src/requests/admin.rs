@@ -1,7 +1,7 @@
 //! Admin commands: revoke tokens, list devices, revoke devices.
 
 use iris_types::keys::RevocationCause;
-use iris_types::{DeviceId, UserId};
+use iris_types::{DeviceId, Format, UserId};
 use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::{ChunkNumber, revoke_tokens};
 
@@ -51,7 +51,13 @@ pub(crate) fn run_admin(
         AdminCommand::Account { call, .. } => return run_account_call(vnodes, cx, slot, id, *call),
         AdminCommand::Home { order, .. } => return run_order(vnodes, cx, (slot, id), order),
         AdminCommand::Groups { .. } => return cx.defect("a command about groups that was not relayed"),
-        AdminCommand::Repeat(revocation) => {
+        AdminCommand::Repeat(mut revocation) => {
+            // The backup may be from before an upgrade.
+            if let Revoked::RetiredDevice(device) = &revocation.revoked
+                && cx.format < Format::REVOCATION_CAUSES
+            {
+                revocation.revoked = Revoked::Device(device.clone());
+            }
             let events = revocation.repeat(state, times.now, chunk);
             commit_events(vnodes, cx, (vnode, slot), events);
             vnodes.look_at_cursors(vnode, slot);

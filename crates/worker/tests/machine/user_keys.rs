@@ -305,6 +305,25 @@ fn only_the_user_learns_why_devices_were_revoked_and_the_first_format_stores_no_
 }
 
 #[test]
+fn retirement_that_is_repeated_in_a_backup_of_the_first_format_stores_no_cause() {
+    use RevocationCause::{Retired, Unknown};
+    for (format, cause) in [(Format::NEWEST, Retired), (Format::FIRST, Unknown)] {
+        let mut world = with_anna(1, WorkerLimits::default());
+        world.workers = world.workers.drain(..).map(|worker| worker.with_format(format)).collect();
+        let revoked = Revoked::RetiredDevice(device("old"));
+        world.revoke(AdminCommand::Repeat(Revocation {
+            user: user("anna"),
+            at: Timestamp(world.now),
+            revoked,
+        }));
+        let Answer::Keys(KeyAnswer::DeviceList(own)) = world.ask("anna", read_list("anna")) else {
+            panic!("no list")
+        };
+        assert_eq!(own.revoked, [(device("old"), cause)]);
+    }
+}
+
+#[test]
 fn evicted_device_has_no_prekeys_when_it_returns() {
     let mut world = with_anna(1, WorkerLimits::default());
     world.tell_user("anna", Input::Detach { session: session("anna"), user: user("anna") });

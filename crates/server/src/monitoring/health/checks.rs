@@ -117,9 +117,9 @@ pub(crate) fn of_configuration(config: &Config) -> Vec<Problem> {
     let mut add =
         |subject, text: &str, remedy: &str| found.push(Problem::new(Severity::Notice, subject, text, remedy));
     let postgres = config.storage.postgres.as_ref();
-    if postgres.is_some_and(|postgres| !postgres.backed_up) {
-        let remedy = "back PostgreSQL up with its own tools, as docs/runbooks/data-recovery.md does. Then write \
-                      `backed_up = true` in [storage.postgres]";
+    if config.backup.is_none() && postgres.is_some_and(|postgres| !postgres.backed_up) {
+        let remedy = "add the section `[backup]` with a `directory` that all cores share, as docs/runbooks/data-recovery.md \
+                      does. If PostgreSQL's own tools back it up, write `backed_up = true` in [storage.postgres]";
         add(Subject::Backups, "Iris makes no backups of its database, and knows of none", remedy);
     } else if config.storage.directory.is_some() && config.backup.is_none() {
         let remedy = "add the section `[backup]` with a `directory` on another disk to `iris.toml`, and restart the \

@@ -1,0 +1,144 @@
+//! Adds a backup to a directory, and removes old ones. These steps are the same for files and for a database.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use anyhow::{Result, bail};
+use iris_server_files::wall;
+use iris_store::Engine;
+use iris_store::key_ring::OpenRing;
+use iris_store_local::BackupFile;
+
+use super::database::source::DatabaseSource;
+use super::directory::{self, BackupDirectory, ListKeys};
+use super::parts::CopiedParts;
+use super::revocations;
+use super::since::Since;
+use super::source::{Source, listed};
+use crate::config::Config;
+use crate::storage::{REPAIR, Storage, data_key};
+
+/// What a source has written for a backup that has no list yet.
+pub(crate) struct Contents {
+    pub(super) files: Vec<BackupFile>,
+    /// Bytes of `files` that no earlier backup had.
+    pub(super) new_bytes: u64,
+    pub(super) parts: CopiedParts,
+    /// The keys with which the copied data are encrypted.
+    pub(super) keys: OpenRing,
+    /// Descriptions of the data that are missing, because the server has lost them.
+    pub(super) lost: Vec<String>,
+}
+
+/// Description of a backup that was written.
+pub(crate) struct Written {
+    pub(super) name: String,
+    /// Number and size of the files in the backup, as text.
+    pub(super) copied: String,
+    pub(super) lost: Vec<String>,
+}
+
+/// Returns the source of the backups of a server. `None` for a store that is itself a backup.
+pub(crate) fn source_of(config: &Config, storage: &Storage) -> Option<Arc<dyn BackupSource>> {
+    match Source::of(storage, true) {
+        Some(files) => Some(Arc::new(files)),
+        None => Some(Arc::new(DatabaseSource::of(config, storage)?)),
+    }
+}
+
+/// An open store of which backups are made.
+pub(crate) trait BackupSource: Send + Sync {
+    fn encrypted(&self) -> &Engine;
+
+    /// Returns `None` if a database has the data.
+    fn data_directory(&self) -> Option<&Path>;
+
+    fn list_keys(&self) -> Result<ListKeys>;
+
+    /// Copies the data durably to the new backup `name`. `known` are the files that earlier backups have written.
+    fn write(&self, backups: &BackupDirectory, name: &str, known: &BTreeSet<BackupFile>) -> Result<Contents>;
+
+    /// Records that the backup `name` in the directory `to` is finished. A failure is only logged, because the backup is good.
+    fn finished(&self, to: &Path, name: &str);
+
+    /// Returns the folder of the newest backup that any core on this store has made, if that is known.
+    fn newest_of_any_core(&self) -> Option<PathBuf> {
+        None
+    }
+
+    /// Returns `true` if the revocations in the directory `to` also serve backups that other tools make, of unknown age.
+    fn has_other_backups(&self, _to: &Path) -> bool {
+        false
+    }
+
+    /// Makes a backup in the directory `to`. If `keep` is given, removes the oldest backups so that this number
+    /// remains. Returns a summary for the operator.
+    ///
+    /// # Errors
+    /// The error says what the operator can do. The next backup continues the work of a failed one. If the store has
+    /// lost data, the backup is made all the same, but an error is returned and no older backup is removed.
+    fn back_up(&self, to: &Path, keep: Option<u32>) -> Result<String> {
+        let (backups, Written { name, copied, lost }) = self.write_next(to)?;
+        if !lost.is_empty() {
+            let advice = if self.data_directory().is_some() { REPAIR } else { "restore one of them" };
+            bail!(
+                "the backup {name} in {} lacks what the server has lost:{}\n  older ones may have it, so none was \
+                 removed: {advice}",
+                to.display(),
+                listed(&lost)
+            );
+        }
+        let removed = keep.map_or(Ok(0), |keep| backups.prune(keep, &self.list_keys()?))?;
+        if let Some(oldest) = backups.names(true)?.first().and_then(|name| directory::time_of(name))
+            && !self.has_other_backups(to)
+        {
+            Since::of(to).prune(oldest)?;
+        }
+        let removed = if removed > 0 { format!(", {removed} older ones removed") } else { String::new() };
+        Ok(format!("backup {name} in {}: {copied}{removed}", to.display()))
+    }
+
+    /// Adds a backup to the directory `to`, even if the store has lost data. Returns the directory, still locked.
+    fn write_next(&self, to: &Path) -> Result<(BackupDirectory, Written)> {
+        let data = self.data_directory().and_then(|data| data.canonicalize().ok());
+        if data.is_some() && data == to.canonicalize().ok() {
+            bail!("{} is the data directory: give another one, best on another disk", to.display());
+        }
+        let backups = BackupDirectory::make(to)?;
+        let known = backups.known(&self.list_keys()?)?;
+        backups.remove_unfinished()?;
+        Since::of(to).make()?;
+        // This comes first, so that each revocation is in the backup, or is recorded beside it.
+        if let Err(error) = revocations::record_in(self.encrypted(), self.data_directory(), to) {
+            // A server that cannot write its own disk needs a backup most.
+            tracing::error!("revocations are not recorded in {}: {error:#}", to.display());
+        }
+        let name = backups.new_name(wall())?;
+        let done = self.write(&backups, &name, &known).and_then(|contents| finish(&backups, &name, contents));
+        if done.is_err() {
+            // An unfinished backup may have filled the disk. If its removal fails, the next backup removes it.
+            let _ = backups.remove_unfinished();
+        }
+        let written = done?;
+        self.finished(to, &written.name);
+        Ok((backups, written))
+    }
+}
+
+/// Writes the keys and the list of the backup `name`, which then counts as finished.
+fn finish(backups: &BackupDirectory, name: &str, contents: Contents) -> Result<Written> {
+    let Contents { files, new_bytes, parts, keys, lost } = contents;
+    data_key::write(&backups.folder(name), &keys.wrapped)?;
+    let name = if lost.is_empty() { name.to_owned() } else { backups.mark_incomplete(name)? };
+    backups.write_list(&name, &files, &keys.ring.current)?;
+    let bytes: u64 = files.iter().map(|file| file.bytes).sum();
+    let mib = |bytes: u64| bytes.div_ceil(1 << 20);
+    let copied = format!(
+        "{} files, {} MiB, {} MiB of them new",
+        files.len(),
+        mib(bytes + parts.bytes),
+        mib(new_bytes + parts.new_bytes)
+    );
+    Ok(Written { name, copied, lost })
+}
