@@ -121,10 +121,13 @@ fn operator_is_told_about_the_database() {
     let (code, findings) = server.doctor();
     assert_eq!(code, Some(0), "{findings}");
     assert!(findings.contains("ok       database       postgres at /"), "{findings}");
-    let (code, _, error) =
-        run(iris().args(["backup", "--to", "backups", "--config"]).arg(server.file("iris.toml")));
+    let (code, _, error) = run(iris()
+        .args(["repair", "--from"])
+        .arg(folder.path())
+        .arg("--config")
+        .arg(server.file("iris.toml")));
     assert_eq!(code, Some(1));
-    assert!(error.contains("pg_basebackup"), "{error}");
+    assert!(error.contains("pg_amcheck"), "{error}");
     assert!(get(&server, "/readyz").contains(" 200 "));
     database.freeze();
     server.wait_for_log("the database does not answer", 1);

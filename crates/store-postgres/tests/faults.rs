@@ -97,7 +97,9 @@ fn append_is_in_doubt_until_a_standby_has_it() {
 fn copies_are_complete_only_when_every_named_standby_has_the_chunk() {
     let (primary, [_first, second]) = quorum();
     primary.query("CREATE ROLE plain LOGIN; GRANT CREATE ON DATABASE postgres TO plain");
-    let engine = open(Config { user: "plain".to_owned(), ..safe(&[&primary]) }).engine();
+    let opened = open(Config { user: "plain".to_owned(), ..safe(&[&primary]) });
+    opened.set_workers(3);
+    let engine = opened.engine();
     engine.logs.create(LOG).unwrap();
     append_all(&engine, 1..=1);
     let copies = |at| engine.logs.await_copies(LOG, Position(at));

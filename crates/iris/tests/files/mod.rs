@@ -15,6 +15,7 @@ use std::io::Write as _;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use iris_testkit::postgres::PostgresServer;
 use iris_types::files::FileRefusal;
 use iris_types::limits::FILE_PART_BYTES as MIB;
 use iris_types::{Attributes, FileId};
@@ -23,7 +24,7 @@ use self::device::{Device, contents, response};
 use crate::backup::done;
 use crate::support::configured::Configured;
 use crate::support::findings::wrong_clock;
-use crate::support::{DevServer, PATIENCE, iris, run};
+use crate::support::{DevServer, PATIENCE, iris, run, this_program};
 
 /// Starts a server with few vnodes. `section` is its configuration of files.
 fn start(directory: &Path, section: &str) -> DevServer {
@@ -243,6 +244,35 @@ fn restored_backup_opens_every_file_and_names_a_damaged_part() {
     let (code, said, errors) = crate::backup::command(&server, &["backup", "--check", to]);
     assert_eq!(code, Some(1));
     assert!(format!("{said}{errors}").contains(part.file_name().to_str().unwrap()), "{said}{errors}");
+}
+
+#[test]
+fn backup_of_a_database_has_the_files_in_its_directory() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = PostgresServer::start("");
+    let files = folder.path().join("files");
+    let section = format!(
+        "[files]\ndirectory = {files:?}\n[postgres]\nservers = [{:?}]\ndatabase = 'postgres'\nuser = 'postgres'\n\
+         single_database = true\n",
+        database.socket()
+    );
+    let mut server = start(&folder.path().join("dev"), &section);
+    let backups = folder.path().join("backups");
+    let to = backups.to_str().unwrap();
+    Device::log_in(&server, "alice").send_file("bob", 1, &contents(MIB + 1));
+    done(&server, &["backup", "--to", to]);
+    assert_eq!(server.stop(), Some(0));
+    std::fs::remove_dir_all(&files).unwrap();
+    database.query("DROP SCHEMA iris CASCADE");
+    let mut commands =
+        Configured::on_database(this_program(), &folder.path().join("commands"), &database, "postgres");
+    commands.reconfigure("vnodes = 256", "vnodes = 8");
+    commands.reconfigure("[admin]", &format!("[files]\ndirectory = {files:?}\n[admin]"));
+    std::fs::copy(server.directory().join("master.key"), commands.file("master.key")).unwrap();
+    let (code, _, errors) = run(iris().args(["restore", to, "--config"]).arg(commands.file("iris.toml")));
+    assert_eq!(code, Some(0), "{errors}");
+    server.restart();
+    assert!(download(&server, 1) == contents(MIB + 1));
 }
 
 mod long {
