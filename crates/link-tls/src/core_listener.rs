@@ -80,7 +80,8 @@ impl CoreListener {
             let _runtime = tasks.runtime.enter();
             TcpListener::from_std(socket)?
         };
-        let (edges, cores) = (Semaphore::new(EDGES_MAX), Semaphore::new(INCOMING_CORES_MAX));
+        let edges = Semaphore::new(EDGES_MAX);
+        let cores = Semaphore::new(INCOMING_CORES_MAX);
         let reports = Semaphore::new(HEALTH_NODES_MAX);
         let windows = SharedWindows::default();
         let shared = Shared {

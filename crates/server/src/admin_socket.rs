@@ -7,11 +7,11 @@ mod homes;
 mod keys;
 mod organisation;
 mod overload;
+mod repair;
 mod salvage;
 mod stranded;
 
 use std::io::{self, Write as _};
-use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -19,7 +19,7 @@ use anyhow::{Context, Result, anyhow, bail};
 use iris_admin::management;
 use iris_admin::messages::cluster::Report;
 use iris_admin::messages::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST};
-use iris_core_runtime::{AdminReply, IsolationReply};
+use iris_core_runtime::AdminReply;
 use iris_server_files::wall;
 use iris_store::Engine;
 use iris_types::limits::{ACCEPT_PAUSE_MS, TOKEN_AHEAD_MS_MAX};
@@ -30,8 +30,8 @@ use tokio::net::{UnixListener, UnixStream};
 use tokio::sync::oneshot;
 use tokio::time::timeout;
 
+use self::repair::{isolations, repair, repeat_left_revocations};
 use crate::backup::recorder::Recorder;
-use crate::backup::revocations::{has_revocations_to_repeat, repeat_revocations};
 use crate::backup::source::{Source, yield_to_clients};
 use crate::backup::writing::BackupSource;
 use crate::config::IN_A_DATABASE;
@@ -329,45 +329,6 @@ const fn time_limit(request: &AdminRequest) -> Duration {
     } else {
         ANSWER_TIME_LIMIT
     }
-}
-
-/// Repairs the running server's run files from the backups in `from`. Then reapplies revocations that were waiting for
-/// the repaired data, because the affected users can log in again at once. Returns a summary for the operator.
-fn repair(source: &Source, core: &iris_core_runtime::Core, from: &Path) -> Result<String> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
-    match source.repair(from) {
-        Ok(text) => runtime.block_on(repeat_left_revocations(source, core, text)),
-        // A repair that fails may have brought a part back.
-        Err(error) => bail!(runtime.block_on(repeat_left_revocations(source, core, format!("{error:#}")))?),
-    }
-}
-
-/// Reapplies revocations that a restore has undone, and that failed at startup because the user's data was damaged or
-/// isolated. Returns `text`, the reply for the operator, with a warning appended if some still fail.
-async fn repeat_left_revocations(
-    source: &Source,
-    core: &iris_core_runtime::Core,
-    text: String,
-) -> Result<String> {
-    repeat_revocations(&source.encrypted, core).await.with_context(|| text.clone())?;
-    // This makes the core notice at once which users it can serve again.
-    isolations(|reply| core.read_isolations(reply)).await.with_context(|| text.clone())?;
-    if has_revocations_to_repeat(&source.encrypted)? {
-        return Ok(format!(
-            "{text}\nwarning: some revocations that the restore has undone are not repeated yet, so their users \
-             are refused; the log names them, and each start tries again"
-        ));
-    }
-    Ok(text)
-}
-
-/// Calls `ask` with a reply callback for the core, waits for the reply, and returns the isolations in it as text.
-async fn isolations(ask: impl FnOnce(IsolationReply)) -> Result<Vec<String>> {
-    let (sender, receiver) = oneshot::channel();
-    // If the administrator's connection has ended, nobody receives the answer.
-    ask(Box::new(move |answer| drop(sender.send(answer))));
-    let all = receiver.await.context("the server is stopping; ask again when it is back")??;
-    Ok(all.iter().map(ToString::to_string).collect())
 }
 
 /// Converts the result of an administrator's request to the reply for `iris admin`. Logs every failure, and logs a

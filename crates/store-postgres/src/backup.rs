@@ -121,7 +121,7 @@ impl BackupReader {
             let values: Values<'_> =
                 &[(&after.0, Type::BYTEA), (&after.1, Type::INT8), (&bytes_max, Type::INT8)];
             let rows = self.query(CHUNKS, values)?;
-            let Some(last) = rows.last() else { return Ok(()) }; // All chunks are read.
+            let Some(last) = rows.last() else { return Ok(()) }; // An empty page follows the last chunk.
             after = value(last, 0).and_then(|log| Ok((log, value(last, 1)?))).map_err(StoreError::from)?;
             for row in &rows {
                 visit(chunk_of(row).map_err(StoreError::from)?)?;

@@ -89,7 +89,8 @@ impl Schedule {
                 }
             }
             let state = self.publish();
-            let (has_backup, began) = (state.newest.is_some(), now());
+            let has_backup = state.newest.is_some();
+            let began = now();
             if self.config.is_member() {
                 checks
                     .follow(state.check.filter(|check| check.is_good).map(|check| check.at), (wall(), began));

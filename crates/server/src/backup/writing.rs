@@ -19,7 +19,7 @@ use super::source::{Source, listed};
 use crate::config::Config;
 use crate::storage::{REPAIR, Storage, data_key};
 
-/// What a source has written for a backup that has no list yet.
+/// The files and keys of a backup whose data are copied, and whose list is still to be written.
 pub(crate) struct Contents {
     pub(super) files: Vec<BackupFile>,
     /// Bytes of `files` that no earlier backup had.
