@@ -10,7 +10,7 @@ use serde::Deserialize;
 use super::Config;
 use super::cluster::is_address;
 
-/// One region, which is one cell.
+/// One cell. It is a region of its own, unless it is `part_of` one.
 #[derive(Clone, Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
 pub struct Region {
@@ -20,6 +20,16 @@ pub struct Region {
     /// `true` for a region that was added later. It has only users who were moved there.
     #[serde(default)]
     pub added: bool,
+    /// Name of the region to which this cell belongs. It may be the name of another cell. It places no user, so it may change.
+    pub part_of: Option<String>,
+}
+
+impl Region {
+    /// Returns the name of the region to which this cell belongs.
+    #[must_use]
+    pub fn region_name(&self) -> &str {
+        self.part_of.as_deref().unwrap_or(&self.name)
+    }
 }
 
 impl Config {
@@ -87,6 +97,7 @@ impl Config {
                 return problem(format!("`cores` of {name} needs the HOST:PORT of its cores"));
             }
         }
+        self.check_parts().map_err(|text| ("part_of", text))?;
         if self.regions.first().is_some_and(|first| first.added)
             || !self.regions.is_sorted_by_key(|region| region.added)
         {
@@ -99,6 +110,20 @@ impl Config {
             return problem(
                 "`region` in [cluster] has to name the one to which this node belongs".to_owned(),
             );
+        }
+        Ok(())
+    }
+
+    /// Checks that each `part_of` is a name, and not that of a cell in another region.
+    fn check_parts(&self) -> Result<(), String> {
+        for region in self.regions.iter().filter_map(|cell| cell.part_of.as_ref()) {
+            if !NodeNames::is_valid(region) {
+                return Err(format!("`{region}` has to be a name of small letters, digits and hyphens"));
+            }
+            let named = self.regions.iter().find(|cell| cell.name == *region);
+            if let Some(outer) = named.map(Region::region_name).filter(|outer| outer != region) {
+                return Err(format!("`{region}` is itself part of `{outer}`: name that region instead"));
+            }
         }
         Ok(())
     }
@@ -150,6 +175,17 @@ mod tests {
     }
 
     #[test]
+    fn cell_joins_a_region_without_changing_its_id() {
+        let apart = parse(("", "")).unwrap();
+        let joined = parse(("name = \"us", "part_of = \"eu\"\nname = \"us")).unwrap();
+        assert_eq!(apart.regions.iter().map(Region::region_name).collect::<Vec<_>>(), ["eu", "us"]);
+        assert_eq!(joined.regions.iter().map(Region::region_name).collect::<Vec<_>>(), ["eu", "eu"]);
+        for cell in [CellId(0), CellId(1)] {
+            assert_eq!(joined.id_of_cell(cell), apart.id_of_cell(cell));
+        }
+    }
+
+    #[test]
     fn wrong_regions_are_named() {
         for (change, told) in [
             (("region = \"eu", "region = \"mars"), "has to name the one"),
@@ -157,6 +193,14 @@ mod tests {
             (("name = \"us", "name = \"eu"), "a name of its own"),
             (("name = \"eu", "added = true\nname = \"eu"), "have to follow the others"),
             ((":7450\"]", "\"]"), "needs the HOST:PORT"),
+            (("name = \"us", "part_of = \"Europe\"\nname = \"us"), "`Europe` has to be a name"),
+            (
+                (
+                    "\n[[regions]]\nname = \"us",
+                    "part_of = \"west\"\n[[regions]]\npart_of = \"eu\"\nname = \"us",
+                ),
+                "`eu` is itself part of `west`",
+            ),
         ] {
             assert!(parse(change).unwrap_err().contains(told), "{change:?}");
         }

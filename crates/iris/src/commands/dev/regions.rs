@@ -80,6 +80,7 @@ impl DevRegions {
                 name: name.clone(),
                 cores: vec![address.to_string()],
                 added: false,
+                part_of: None,
             };
             names.iter().zip(cores).map(region).collect::<Vec<_>>()
         };
