@@ -10,14 +10,17 @@ use iris_types::limits::{
     LINK_CONNECT_MS_MAX, LINK_GREETING_MS_MAX, LINK_READ_BYTES, LINK_REFUSED_RETRY_MS, LINK_RETRY_MS_MAX,
 };
 use rustls::ClientConfig;
+use rustls::server::Acceptor;
 use rustls_pki_types::ServerName;
 use tokio::io::{AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::sync::Notify;
 use tokio::time::{sleep, timeout};
-use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
+use tokio_rustls::{LazyConfigAcceptor, TlsConnector, TlsStream};
 
-use crate::identity::{ALPN_OF_CORES, ALPN_OF_EDGES, ALPN_OF_QUESTIONS, ALPN_OF_REPORTS};
+use crate::identity::{
+    ALPN_OF_CORES, ALPN_OF_EDGES, ALPN_OF_JOINS, ALPN_OF_QUESTIONS, ALPN_OF_REPORTS, Identity,
+};
 use crate::names::{NodeNames, NodeRole};
 use crate::node::Node;
 use crate::write_pace::WritePace;
@@ -41,6 +44,8 @@ pub(crate) enum PeerError {
     Protocol,
     #[error("its certificate does not allow the role {0} in this cluster")]
     Role(NodeRole),
+    #[error("the node {0} was removed with `iris admin node remove`")]
+    Removed(String),
     #[error("{0} nodes of its role are connected already")]
     TooMany(usize),
     #[error("too many handshakes are under way, and no address has more of them")]
@@ -132,7 +137,7 @@ pub(crate) async fn connect_with(
 }
 
 /// Opens a TCP connection to `address` (`host:port`). Tries each IP address of the host, each with its own time limit.
-async fn connect_socket(address: &str) -> Result<TcpStream, PeerError> {
+pub(crate) async fn connect_socket(address: &str) -> Result<TcpStream, PeerError> {
     let mut last = Err(PeerError::Network(ErrorKind::AddrNotAvailable.into()));
     for one in within(LINK_GREETING_MS_MAX, tokio::net::lookup_host(address)).await? {
         last = within(LINK_CONNECT_MS_MAX, TcpStream::connect(one)).await;
@@ -143,13 +148,21 @@ async fn connect_socket(address: &str) -> Result<TcpStream, PeerError> {
     last
 }
 
-/// Performs the TLS handshake of an incoming connection at a core. Returns the stream, and the role and node name that
-/// the other end's certificate proves.
-pub(crate) async fn accept(node: &Node, socket: TcpStream) -> Result<(Stream, NodeRole, String), PeerError> {
+/// Performs the TLS handshake of an incoming connection at a core.
+pub(crate) async fn shake_hands(identity: &Identity, socket: TcpStream) -> Result<Stream, PeerError> {
     socket.set_nodelay(true)?;
-    let settings = node.identity.current();
-    let stream: Stream =
-        within(LINK_GREETING_MS_MAX, TlsAcceptor::from(settings.server.clone()).accept(socket)).await?.into();
+    let settings = identity.current();
+    let handshake = async {
+        let begun = LazyConfigAcceptor::new(Acceptor::default(), socket).await?;
+        let is_join = begun.client_hello().alpn().is_some_and(|offered| offered.eq([ALPN_OF_JOINS]));
+        let server = if is_join { &settings.server_for_joins } else { &settings.server };
+        begun.into_stream(Arc::clone(server)).await
+    };
+    Ok(within(LINK_GREETING_MS_MAX, Box::pin(handshake)).await?.into())
+}
+
+/// Returns an incoming connection with the role and node name that the other end's certificate proves.
+pub(crate) fn accept(node: &Node, stream: Stream) -> Result<(Stream, NodeRole, String), PeerError> {
     let role = match stream.get_ref().1.alpn_protocol() {
         Some(ALPN_OF_EDGES) => NodeRole::Edge,
         Some(ALPN_OF_CORES | ALPN_OF_QUESTIONS) => NodeRole::Core,
@@ -164,10 +177,23 @@ pub(crate) async fn accept(node: &Node, socket: TcpStream) -> Result<(Stream, No
 /// Returns the node name in the certificate of the other end, which has to allow `role` in this node's cluster.
 pub(crate) fn name_of(node: &Node, stream: &Stream, role: NodeRole) -> Result<String, PeerError> {
     let settings = node.identity.current();
-    let tls = stream.get_ref().1;
-    let names = tls.peer_certificates().and_then(<[_]>::first).and_then(|own| NodeNames::of_certificate(own));
+    let names = names_of(stream);
+    check_present(&node.identity, names.as_ref())?;
     let names = names.filter(|names| names.cluster == settings.names.cluster && names.roles.contains(&role));
     Ok(names.ok_or(PeerError::Role(role))?.node)
+}
+
+/// Returns the names in the verified certificate of the other end, or `None` if it has shown none of a node.
+pub(crate) fn names_of(stream: &Stream) -> Option<NodeNames> {
+    NodeNames::of_certificate(stream.get_ref().1.peer_certificates()?.first()?)
+}
+
+/// Fails if `other` is a node that was removed from the cluster.
+pub(crate) fn check_present(identity: &Identity, other: Option<&NodeNames>) -> Result<(), PeerError> {
+    match other {
+        Some(names) if identity.is_removed(&names.node) => Err(PeerError::Removed(names.node.clone())),
+        _ => Ok(()),
+    }
 }
 
 async fn within<T>(limit_ms: u64, work: impl Future<Output = io::Result<T>>) -> Result<T, PeerError> {
@@ -189,6 +215,7 @@ pub(crate) trait End {
 /// tasks notify `wake` when `end` may have new output. Reading never waits for writing, so that two ends cannot block
 /// each other.
 pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &Notify) -> PeerError {
+    let other = names_of(&stream);
     let (mut reader, mut writer) = tokio::io::split(stream);
     let (mut incoming, mut output) = (vec![0; LINK_READ_BYTES], Output::default());
     let mut timer = std::pin::pin!(sleep(Duration::ZERO));
@@ -199,6 +226,9 @@ pub(crate) async fn run(node: &Node, stream: Stream, end: &mut impl End, wake: &
         let now = node.now();
         if let Err(error) = end.handle_deadline(now) {
             return error.into();
+        }
+        if let Err(error) = check_present(&node.identity, other.as_ref()) {
+            return error;
         }
         let pause_end = pace.pause_end(now);
         if output.bytes.is_empty() && pause_end.is_none() {

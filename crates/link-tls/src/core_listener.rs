@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::io;
 use std::net::SocketAddr;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use iris_link::frame::hello::Hello;
@@ -24,6 +24,7 @@ use tokio::time::sleep;
 use crate::connection::{self, End, PeerError, Stream};
 use crate::handshakes::to_evict;
 use crate::identity::{ALPN_OF_QUESTIONS, ALPN_OF_REPORTS};
+use crate::join::{self, JoinHandler};
 use crate::names::NodeRole;
 use crate::node::{Node, Tasks, Thread, lock};
 use crate::question::{self, QuestionHandler, ReportHandler};
@@ -44,6 +45,7 @@ pub struct CoreListenerConfig {
 /// end when this value is dropped.
 pub struct CoreListener {
     _thread: Thread,
+    on_join: Arc<OnceLock<JoinHandler>>,
 }
 
 struct Shared {
@@ -56,6 +58,7 @@ struct Shared {
     /// Semaphore that limits the exchanges of health reports, so that they never take the place of a link.
     reports: Semaphore,
     refusals: Mutex<Refusals>,
+    on_join: Arc<OnceLock<JoinHandler>>,
 }
 
 /// Number of refused connections since the last log line about them, and the earliest time of the next line.
@@ -84,6 +87,7 @@ impl CoreListener {
         let cores = Semaphore::new(INCOMING_CORES_MAX);
         let reports = Semaphore::new(HEALTH_NODES_MAX);
         let windows = SharedWindows::default();
+        let on_join = Arc::default();
         let shared = Shared {
             config,
             tasks: tasks.clone(),
@@ -92,9 +96,15 @@ impl CoreListener {
             windows,
             reports,
             refusals: Mutex::default(),
+            on_join: Arc::clone(&on_join),
         };
         tasks.spawn(Arc::new(shared).listen(listener));
-        Ok(Self { _thread: thread })
+        Ok(Self { _thread: thread, on_join })
+    }
+
+    /// Gives requests for certificates to `handler`. They are refused before the first call. A further one has no effect.
+    pub fn answer_joins(&self, handler: JoinHandler) {
+        self.on_join.get_or_init(|| handler);
     }
 }
 
@@ -120,12 +130,23 @@ impl Shared {
     }
 
     async fn shake_hands(self: Arc<Self>, socket: TcpStream, address: SocketAddr) {
-        match connection::accept(&self.config.node, socket).await {
-            Ok((stream, role, name)) => {
-                drop(self.tasks.spawn(Arc::clone(&self).serve(stream, address, role, name)))
-            }
-            Err(error) => self.log_refusal(address, &error),
+        if let Err(error) = self.admit(socket, address).await {
+            self.log_refusal(address, &error);
         }
+    }
+
+    /// Gives a new connection a task of its own, if it comes from a node. Anybody can ask for a certificate, so such a
+    /// request counts as a handshake until its end, and can be evicted like one.
+    async fn admit(self: &Arc<Self>, socket: TcpStream, address: SocketAddr) -> Result<(), PeerError> {
+        let node = &self.config.node;
+        let stream = connection::shake_hands(&node.identity, socket).await?;
+        if join::is_join(&stream) {
+            let handler = self.on_join.get().ok_or(PeerError::Protocol)?;
+            return join::answer(&node.identity, stream, Arc::clone(handler)).await;
+        }
+        let (stream, role, name) = connection::accept(node, stream)?;
+        self.tasks.spawn(Arc::clone(self).serve(stream, address, role, name));
+        Ok(())
     }
 
     async fn serve(self: Arc<Self>, stream: Stream, address: SocketAddr, role: NodeRole, name: String) {

@@ -1,6 +1,8 @@
 //! Certificate and key of this node, and the TLS settings built from them. Connections use only TLS 1.3, with
-//! certificates at both ends. Session resumption is off, so that each connection checks the certificates again.
+//! certificates at both ends. Only a request for a certificate may come without one. Session resumption is off, so that
+//! each connection checks the certificates again.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use rustls::client::Resumption;
@@ -20,16 +22,24 @@ pub const ALPN_OF_CORES: &[u8] = b"iris-cores/1";
 pub(crate) const ALPN_OF_QUESTIONS: &[u8] = b"iris-question/1";
 /// Protocol name (ALPN) in the TLS handshake of a connection on which any node and a core exchange their health reports.
 pub(crate) const ALPN_OF_REPORTS: &[u8] = b"iris-health/1";
+/// Protocol name (ALPN) in the TLS handshake of a connection on which any machine asks a core for a certificate.
+pub(crate) const ALPN_OF_JOINS: &[u8] = b"iris-join/1";
 
 /// Certificate and key of this node, and the authorities that it trusts. Clones share them, so [`Self::replace`] applies to
 /// all clones.
 #[derive(Clone)]
-pub struct Identity(Arc<RwLock<Arc<Settings>>>);
+pub struct Identity {
+    settings: Arc<RwLock<Arc<Settings>>>,
+    /// Names of the nodes that are refused although their certificates are valid.
+    removed: Arc<RwLock<BTreeSet<String>>>,
+}
 
 /// TLS settings for new connections.
 pub(crate) struct Settings {
     pub(crate) names: NodeNames,
     pub(crate) server: Arc<ServerConfig>,
+    /// Settings for [`ALPN_OF_JOINS`] alone, with which the other end needs no certificate.
+    pub(crate) server_for_joins: Arc<ServerConfig>,
     edge: Arc<ClientConfig>,
     core: Arc<ClientConfig>,
 }
@@ -62,6 +72,8 @@ impl Identity {
         roots.add_parsable_certificates(CertificateDer::pem_slice_iter(authorities).flatten());
         let roots = Arc::new(roots);
         let verifier = WebPkiClientVerifier::builder_with_provider(Arc::clone(&roots), Arc::clone(&provider));
+        let lenient =
+            verifier.clone().allow_unauthenticated().build().map_err(|_| IdentityError::NoAuthority)?;
         let verifier = verifier.build().map_err(|_| IdentityError::NoAuthority)?;
         let chain: Vec<_> = CertificateDer::pem_slice_iter(certificates).flatten().collect();
         let (own, intermediates) = chain.split_first().ok_or(IdentityError::NoCertificate)?;
@@ -79,16 +91,26 @@ impl Identity {
             client.alpn_protocols = vec![protocol.to_vec()];
             Arc::new(client)
         });
-        let mut server = ServerConfig::builder_with_provider(provider)
-            .with_protocol_versions(&[&TLS13])?
-            .with_client_cert_verifier(verifier)
-            .with_single_cert(chain, key)?;
+        let server_with = |verifier, chain| {
+            let mut server = ServerConfig::builder_with_provider(Arc::clone(&provider))
+                .with_protocol_versions(&[&TLS13])?
+                .with_client_cert_verifier(verifier)
+                .with_single_cert(chain, key.clone_key())?;
+            server.session_storage = Arc::new(NoServerSessionStorage {});
+            server.send_tls13_tickets = 0;
+            Ok::<_, rustls::Error>(server)
+        };
+        let with_authorities =
+            chain.iter().cloned().chain(CertificateDer::pem_slice_iter(authorities).flatten());
+        let mut for_joins = server_with(lenient, with_authorities.collect())?;
+        for_joins.alpn_protocols = vec![ALPN_OF_JOINS.to_vec()];
+        let mut server = server_with(verifier, chain)?;
         // The first of these that the other end offers is chosen.
         server.alpn_protocols =
             [ALPN_OF_REPORTS, ALPN_OF_QUESTIONS, ALPN_OF_EDGES, ALPN_OF_CORES].map(<[u8]>::to_vec).into();
-        server.session_storage = Arc::new(NoServerSessionStorage {});
-        server.send_tls13_tickets = 0;
-        Ok(Self(Arc::new(RwLock::new(Arc::new(Settings { names, server: Arc::new(server), edge, core })))))
+        let settings =
+            Settings { names, server: Arc::new(server), server_for_joins: Arc::new(for_joins), edge, core };
+        Ok(Self { settings: Arc::new(RwLock::new(Arc::new(settings))), removed: Arc::default() })
     }
 
     /// Returns the cluster, node name and roles that this node's certificate states.
@@ -101,11 +123,22 @@ impl Identity {
     /// affected.
     pub fn replace(&self, other: &Self) {
         let new = other.current();
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = new;
+        *self.settings.write().unwrap_or_else(PoisonError::into_inner) = new;
+    }
+
+    /// Refuses the nodes with these names from now on, and no others. Their open connections end within a heartbeat.
+    pub fn set_removed(&self, nodes: BTreeSet<String>) {
+        *self.removed.write().unwrap_or_else(PoisonError::into_inner) = nodes;
+    }
+
+    /// Returns `true` if `node` is among the names of the last [`Self::set_removed`].
+    #[must_use]
+    pub fn is_removed(&self, node: &str) -> bool {
+        self.removed.read().unwrap_or_else(PoisonError::into_inner).contains(node)
     }
 
     pub(crate) fn current(&self) -> Arc<Settings> {
-        Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.settings.read().unwrap_or_else(PoisonError::into_inner))
     }
 }
 

@@ -6,6 +6,7 @@
 //! - [`CoreListener`]: accepts the connections of edges and of other cores.
 //! - [`CoreSender`]: sends messages from one core to others.
 //! - [`ask`]: puts one question to another core. [`exchange_reports`]: the same for health reports, from any node.
+//! - [`JoinConnection`]: asks a core for a certificate, also from a machine that has none yet.
 //! - [`Versions`]: the versions of this node and of the connected ones.
 //!
 //! Links, listener and sender each have one thread, which ends when the value is dropped.
@@ -19,6 +20,7 @@ mod core_sender;
 mod edge_links;
 mod handshakes;
 mod identity;
+mod join;
 mod names;
 mod node;
 mod question;
@@ -30,6 +32,7 @@ pub use core_listener::{CoreListener, CoreListenerConfig};
 pub use core_sender::CoreSender;
 pub use edge_links::{EdgeLinks, LinkStatus};
 pub use identity::{ALPN_OF_CORES, ALPN_OF_EDGES, Identity, IdentityError};
+pub use join::{AuthorityCheck, JoinConnection, JoinError, JoinHandler, answer_join};
 pub use names::{NodeNames, NodeRole};
 pub use node::Node;
 pub use question::{QuestionHandler, Reply, ReportHandler, ask, exchange_reports};

@@ -1,6 +1,9 @@
 //! An edge with several cores, and cores with each other, over real sockets. The tests play the workers and the event loop.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::disallowed_methods)]
 
+#[path = "connections/joins.rs"]
+mod joins;
+
 use std::net::TcpListener;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, Sender, channel};
@@ -242,4 +245,19 @@ fn linked_node_is_listed_and_loses_its_link_when_a_format_is_required_that_it_do
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(ask(&node, &core.address, b"")).unwrap();
     assert_eq!(node.versions.linked(), []);
+}
+
+#[test]
+fn removed_node_loses_its_link() {
+    let node = node();
+    let core = core(&node, "127.0.0.1:0");
+    let (inbox, _heard) = channel();
+    let _links =
+        EdgeLinks::start(node.clone(), vec![core.address.clone()], vec![Arc::new(Inbox(inbox))]).unwrap();
+    next(&core.edges);
+    node.identity.set_removed(["one".to_owned()].into());
+    next(&core.disconnected);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let error = runtime.block_on(ask(&node, &core.address, b"")).unwrap_err();
+    assert!(error.to_string().contains("was removed"), "{error}");
 }

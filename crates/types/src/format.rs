@@ -27,6 +27,8 @@ impl Format {
     pub const PASSKEY_HANDLES: Self = Self(2);
     /// The master key and the data key can be rotated.
     pub const KEY_ROTATION: Self = Self(2);
+    /// Registers have the names of removed nodes, and the certificate that a cluster has got for its clients.
+    pub const CLUSTER_CERTIFICATES: Self = Self(2);
     /// Conversations have files.
     pub const FILES: Self = Self(2);
     /// Messages have attributes, and can be removed.
