@@ -10,6 +10,7 @@ mod conversations;
 mod database;
 mod defects;
 mod device_keys;
+mod directory;
 mod durability;
 mod e2ee;
 mod enrolment;
@@ -31,6 +32,7 @@ mod service_levels;
 mod storage;
 mod timeline;
 mod upgrades;
+mod weights;
 
 pub use accounts::*;
 pub use breakers::*;
@@ -42,6 +44,7 @@ pub use conversations::*;
 pub use database::*;
 pub use defects::*;
 pub use device_keys::*;
+pub use directory::*;
 pub use durability::*;
 pub use e2ee::*;
 pub use enrolment::*;
@@ -63,6 +66,7 @@ pub use service_levels::*;
 pub use storage::*;
 pub use timeline::*;
 pub use upgrades::*;
+pub use weights::*;
 
 // --- names and messages -----------------------------------------------------------------------------------
 

@@ -67,12 +67,12 @@ pub const DEVICE_CODE_MS: u64 = 10 * 60_000;
 /// Maximum size in bytes of a response that the terminal client reads from the HTTP API.
 pub const API_RESPONSE_BYTES_MAX: u64 = 64 * 1_024;
 
-/// Entries of the user directory in one answer from its vnode: at most 43 KiB.
+/// Entries of the user directory of format 1 in one answer from its vnode: at most 43 KiB.
 pub const DIRECTORY_PAGE_ENTRIES_MAX: usize = 256;
-/// Maximum number of users that an edge searches by a part of their name (about 20 MB). Further ones are found only by
-/// their exact user name.
+/// Maximum number of those entries that an edge copies for searches (about 20 MB). Further ones are found only by their
+/// exact user name, until they are converted.
 pub const DIRECTORY_ENTRIES_MAX: usize = 100_000;
-/// Milliseconds for which an edge searches its copy of the user directory before it reads it again. Each entry adds a
+/// Milliseconds for which an edge searches its copy of those entries before it reads them again. Each entry adds a
 /// millisecond, so that a large directory is read less often.
 pub const DIRECTORY_COPY_MS: u64 = 2_000;
 /// Maximum number of users in the result of a search.
