@@ -7,7 +7,7 @@ use iris_types::{
     CellId, ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Target, Timestamp,
     UserId, VnodeId,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall, FileCursor, GroupCursor, Role};
+use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, FileCursor, GroupCursor, Role};
 use iris_vnode::home::Home;
 use iris_vnode::revocation::Revocation;
 
@@ -97,9 +97,21 @@ impl AdminCommand {
             AccountCall::HandOverGroup { group, id, successor } => {
                 GroupCommand::HandOver { group, id, successor }
             }
+            // No user's vnode checks the role for this call.
+            call @ AccountCall::InCell { .. } => return Self::Account { user, call: Box::new(call) },
             _ => return Self::Account { user, call: Box::new(call) },
         };
         Self::Groups { user, command }
+    }
+
+    /// Returns the cell and the call, if the command is about rows that a cell keeps for itself.
+    pub(crate) fn cell_call(&self) -> Option<(Option<CellId>, &CellCall)> {
+        match self {
+            Self::Account { call, .. } if let AccountCall::InCell { cell, call } = &**call => {
+                Some((*cell, call))
+            }
+            _ => None,
+        }
     }
 
     /// Returns the first format in which this command exists.

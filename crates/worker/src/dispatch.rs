@@ -45,6 +45,7 @@ use crate::requests::acknowledge::acknowledge;
 use crate::requests::admin::run_admin;
 use crate::requests::attach::run_attach;
 use crate::requests::block_user::block_user;
+use crate::requests::cell_call::{relay_cell_call, run_cell_call};
 use crate::requests::change_group::{change_group, create_group};
 use crate::requests::directory::directory_read;
 use crate::requests::keys::key_request;
@@ -117,6 +118,9 @@ pub(crate) fn admin(vnodes: &mut Vnodes, cx: &mut Context, id: AdminId, command:
         // A core of the release before answers the same.
         let answer = AdminAnswer::Refused(Refusal::new(ErrorCode::UnknownOpcode));
         return cx.push_output(Output::Admin { id, answer });
+    }
+    if let Some((cell, call)) = command.cell_call() {
+        return relay_cell_call(cx, Origin::Admin(id), cell, call.clone());
     }
     let user = command.user().clone();
     let home = command.home(cx.config.vnodes);
@@ -192,6 +196,9 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
             if matches!(cx.lifecycle.phase, Phase::Serving) {
                 run_group_command(vnodes, cx, reply_to, user, command);
             }
+        }
+        Ephemeral::Admin { reply_to, ref command } if let Some((_, call)) = command.cell_call() => {
+            run_cell_call(vnodes, cx, command.home(cx.config.vnodes), reply_to, call.clone());
         }
         Ephemeral::Admin { reply_to, command } => {
             let user = command.user().clone();
@@ -368,8 +375,8 @@ pub(crate) fn loaded(vnodes: &mut Vnodes, cx: &mut Context, targets: Vec<LoadPur
             LoadPurpose::Message { asker, vnode, message } => {
                 message_read(vnodes, cx, asker, (vnode, message), result)
             }
-            LoadPurpose::Directory { id, listing, memory, .. } => {
-                directory_read(cx, id, &listing, memory, result)
+            LoadPurpose::Directory { id, vnode, listing, memory } => {
+                directory_read(vnodes, cx, vnode, id, &listing, memory, result)
             }
             LoadPurpose::Keys { slot, read } => key_rows_read(vnodes, cx, slot, read, result),
             LoadPurpose::Move { user, number, .. } => match result {

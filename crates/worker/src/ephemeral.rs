@@ -95,13 +95,18 @@ impl Ephemeral {
         }
     }
 
-    /// Returns the address for the answer if this message relays a client's read.
+    /// Returns the address for the answer if this message relays a read that does not wait for a silent cell.
     pub(crate) fn reader(&self) -> Option<ReplyTo> {
         match self {
             Self::Request { asker, request } if request.properties().access == Access::Read => {
                 Some(asker.reply_to)
             }
             Self::Receipts { asker, .. } => Some(asker.reply_to),
+            Self::Admin { reply_to, command: AdminCommand::Account { call, .. } }
+                if call.skips_silent_cell() =>
+            {
+                Some(*reply_to)
+            }
             Self::ForUser { message, .. } => message.reader(),
             _ => None,
         }

@@ -1,5 +1,5 @@
-//! The audit log: one row for each change that an administrator or operator has asked for, at the vnode of the user
-//! directory. No call deletes an entry.
+//! The audit log: one row for each change that an administrator or operator has asked for, at the vnode of
+//! [`super::DIRECTORY_HOME`] in the cell that has got the request. No call deletes an entry.
 //!
 //! The key of a row is `%`, 0, and the entry's id with all bits inverted, so that the newest comes first. No user has
 //! that name, so the rows share the table Users. The value is the entry.

@@ -5,9 +5,10 @@
 
 use bytes::Bytes;
 use iris_types::files::StoredFile;
-use iris_types::{ConversationId, DeviceId, Format, MessageId, Refusal, Timestamp, UserId};
+use iris_types::{CellId, ConversationId, DeviceId, Format, MessageId, Refusal, Timestamp, UserId};
 
 use super::audit::{AuditEntry, AuditId};
+use super::cell_call::CellCall;
 use super::directory::DirectoryEntry;
 use super::files::{FileCursor, ListedFile};
 use super::groups::{GroupCursor, GroupOverview};
@@ -65,11 +66,11 @@ pub enum AccountCall {
     CheckSuspension { device: DeviceId },
     /// Changes or reads subscriptions to notifications.
     Notifications(NotificationCall),
-    /// Adds an entry to the user directory, or replaces it. The call is for [`super::DIRECTORY_HOME`].
+    /// Adds an entry to the user directory of format 1, or replaces it. The call is for [`super::DIRECTORY_HOME`].
     List { entry: DirectoryEntry },
     /// Does the same as [`Self::List`] after [`Self::RenameSelf`]. It needs no role, because the directory only proposes names.
     Relist { entry: DirectoryEntry },
-    /// Reads a page of the user directory, ascending by user. The call is for [`super::DIRECTORY_HOME`].
+    /// Reads a page of that directory, ascending by user. The call is for [`super::DIRECTORY_HOME`].
     ReadDirectory { after: Option<UserId> },
     /// An operator's `call` that an edge makes for a user whose `role` and fresh session it has just read.
     /// [`super::permit`] has the rules.
@@ -132,14 +133,19 @@ pub enum AccountCall {
     AddHandleKey { key: HandleKey },
     /// Erases a suspended user, if the account has not changed for 30 days or the call `is_urgent`.
     Erase { is_urgent: bool },
-    /// Removes an entry from the user directory. The call is for [`super::DIRECTORY_HOME`].
+    /// Removes an entry from the user directory of format 1. The call is for [`super::DIRECTORY_HOME`].
     Unlist { user: UserId },
     /// Records in the direct conversation with `other` that the user is suspended: see [`crate::recipients`].
     MarkSuspended { other: UserId },
-    /// Writes an entry of the audit log, or its outcome. The call is for [`super::DIRECTORY_HOME`].
+    /// Does the same as [`CellCall::Record`] in format 1. The call is for [`super::DIRECTORY_HOME`].
     Record { entry: AuditEntry },
-    /// Reads a page of the audit log, the newest entry first. The call is for [`super::DIRECTORY_HOME`].
+    /// Does the same as [`CellCall::ReadAudit`] in format 1. The call is for [`super::DIRECTORY_HOME`].
     ReadAudit { before: Option<AuditId> },
+    /// Writes the user's present names into the user directory of the user's home. It needs no role, because it stores only
+    /// what the account says.
+    UpdateListing,
+    /// Makes `call` in `cell`, or in the cell that gets it if that is `None`.
+    InCell { cell: Option<CellId>, call: CellCall },
 }
 
 /// A user's change of the own credentials.
@@ -206,9 +212,14 @@ pub enum AccountAnswer {
         name: Option<DisplayName>,
         is_suspended: bool,
     },
-    /// A page of the user directory. It is full unless it is the last.
+    /// A page of the user directory of format 1. It is full unless it is the last.
     Directory {
         entries: Vec<DirectoryEntry>,
+    },
+    /// Some users, in ascending order. `next` continues the search that has found them.
+    Users {
+        users: Vec<UserId>,
+        next: Option<Bytes>,
     },
     /// The user's role, the time for which the session needs no re-authentication, and [`super::Account::access_at`].
     Rights {
@@ -317,6 +328,7 @@ impl AccountCall {
                 Format::NAME_CHANGES
             }
             Self::AddHandleKey { .. } => Format::PASSKEY_HANDLES,
+            Self::UpdateListing | Self::InCell { .. } => CellCall::FORMAT,
             Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
             Self::ChangeSettings { changes } if changes.iter().any(Setting::is_retention) => {
                 Format::ATTRIBUTES
@@ -331,6 +343,9 @@ impl AccountCall {
     pub const fn is_for_operators(&self) -> bool {
         if let Self::Notifications(call) = self {
             return call.is_for_cores();
+        }
+        if let Self::InCell { call, .. } = self {
+            return call.is_for_operators();
         }
         matches!(
             self,
@@ -374,6 +389,7 @@ impl AccountCall {
             Self::ReadProfile
                 | Self::ReadSummary
                 | Self::List { .. }
+                | Self::UpdateListing
                 | Self::ReadDirectory { .. }
                 | Self::ReadSettings
                 | Self::ChangeSettings { .. }
@@ -381,6 +397,16 @@ impl AccountCall {
                 | Self::Record { .. }
                 | Self::ReadAudit { .. }
         )
+    }
+
+    /// Returns `true` for a read whose caller goes on without a cell that is silent, and so should not wait for it.
+    #[must_use]
+    pub fn skips_silent_cell(&self) -> bool {
+        match self {
+            Self::OnBehalf { call, .. } => call.skips_silent_cell(),
+            Self::InCell { call, .. } => call.is_read(),
+            call => matches!(call, Self::ReadDirectory { .. }),
+        }
     }
 
     /// Returns `true` if the call stores a new right or name. Such calls are refused while the disk is full.
@@ -402,6 +428,7 @@ impl AccountCall {
                 | Self::ChangeCredentials { change: CredentialChange::AddPasskey(_), .. }
                 | Self::List { .. }
                 | Self::Relist { .. }
+                | Self::UpdateListing
                 | Self::Rename { .. }
                 | Self::RenameSelf { .. }
                 | Self::AddHandleKey { .. }

@@ -117,7 +117,8 @@ macro_rules! whole {
     };
 }
 
-// This module uses the macros above.
+// These modules use the macros above.
+mod cell_call;
 mod notifications;
 
 value!(bool, |value, into| into.put_u8(u8::from(*value)), |reader| reader.flag());
@@ -252,7 +253,9 @@ variants!(AccountCall:
     55 RenameSelf { secret, name },
     56 Relist { entry },
     57 CheckSuspension { device },
-    58 AddHandleKey { key }
+    58 AddHandleKey { key },
+    80 InCell { cell, call },
+    81 UpdateListing
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -275,7 +278,8 @@ variants!(AccountAnswer:
     70 Files { files, next },
     71 Collected { is_released },
     21 Group(overview),
-    22 Settings(list)
+    22 Settings(list),
+    80 Users { users, next }
 );
 variants!(AccountRefusal:
     1 InvalidLink,

@@ -1,7 +1,5 @@
-//! The user directory: one row for each account, all at one vnode, so that colleagues can be found by name.
-//!
-//! It only proposes names. A search reads the account of each user that it has found, so a row that is out of date
-//! shows nobody who is suspended, and no other display name than that of the account.
+//! The user directory of format 1: one row for each account, all at one vnode of one cell. Once the upgrade is finished, a core
+//! lists each of its users in a [`super::Shard`], and removes the row.
 //!
 //! The key of a row is `#`, 0, user. No user has that name, so the rows share the table Users. The value is the display
 //! name behind its length.
@@ -15,7 +13,8 @@ use super::state::DisplayName;
 use crate::Malformed;
 use crate::page::Row;
 
-/// Name whose vnode holds the directory. Calls about the directory are addressed to this user, who need not exist.
+/// Name whose vnode holds these rows, the settings and the audit log. Calls about them are addressed to this user, who need
+/// not exist.
 pub const DIRECTORY_HOME: &str = "directory";
 
 const PREFIX: &[u8] = b"#\0";

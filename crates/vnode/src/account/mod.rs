@@ -8,11 +8,12 @@
 //! - [`decide`]: the rules. [`end_sessions`]: the only way in which a session ends.
 //! - [`Role`], [`permit`]: the rights of administrators and owners. [`Summary`]: what they see of a user.
 //! - [`Recovery`]: the wraps of the recovery key.
-//! - [`DirectoryEntry`], [`AuditEntry`]: rows of the user directory and of the audit log.
+//! - [`CellCall`], [`Shard`], [`AuditEntry`]: the user directory and the audit log of a cell.
 //! - [`Subscription`], [`NotificationCall`], [`Audience`]: notifications, and the devices that get them.
 
 mod audit;
 mod call;
+mod cell_call;
 mod codec;
 mod decide;
 mod directory;
@@ -24,12 +25,15 @@ mod organisation;
 mod permission;
 mod recovery;
 mod role;
+mod shard;
 mod state;
 mod summary;
 mod withdraw;
+mod words;
 
 pub use audit::{AuditEntry, AuditId, AuditText, Outcome};
 pub use call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
+pub use cell_call::CellCall;
 pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
@@ -43,6 +47,7 @@ pub use organisation::{HandleKey, Setting};
 pub use permission::permit;
 pub use recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 pub use role::{InvalidRole, Role};
+pub use shard::{Shard, WordSearch};
 pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm,
     PasswordHash, SecretHash, Session, Subscription,
@@ -50,3 +55,4 @@ pub use state::{
 pub use summary::{DeviceDetails, SessionDates, Summary};
 pub(crate) use withdraw::account_event;
 pub use withdraw::{Changes, end_sessions};
+pub use words::Words;

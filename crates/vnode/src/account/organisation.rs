@@ -1,4 +1,5 @@
-//! The organisation's settings: one row for each that is set, at the vnode of the user directory.
+//! The organisation's settings: one row for each that is set, at the vnode of [`super::DIRECTORY_HOME`]. The first home of that
+//! name has the original, and each other cell a copy.
 //!
 //! The key of a row is `#`, 2, and the name of the setting. Its value is text or a key, which the vnode does not
 //! interpret. A change writes only its own rows, so concurrent changes of different settings do not undo each other.

@@ -150,7 +150,7 @@ pub enum Event {
         key: Bytes,
         value: Bytes,
     },
-    /// New entry of the user directory. `name` is an encoded `DisplayName`.
+    /// New entry of the user directory of format 1. `name` is an encoded `DisplayName`.
     Listed {
         user: UserId,
         name: Bytes,

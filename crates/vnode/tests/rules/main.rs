@@ -7,6 +7,7 @@ mod cells;
 mod chunks;
 mod creations;
 mod devices;
+mod directory;
 mod examples;
 mod group;
 mod histories;

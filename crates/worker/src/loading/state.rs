@@ -9,7 +9,7 @@ use iris_tables::{Direction, Table};
 use iris_types::keys::ReadKeyEvent;
 use iris_types::placement::VnodeCount;
 use iris_types::{ConversationId, Offset, RemovedMessage, UserId, VnodeId};
-use iris_vnode::account::{AuditId, FileCursor, GroupCursor};
+use iris_vnode::account::{AuditId, FileCursor, GroupCursor, Shard, WordSearch, Words};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
 use iris_vnode::removal::RemovalTarget;
@@ -23,6 +23,7 @@ use crate::files::state::FileRead;
 use crate::memory::key_queues::KeyRead;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::references::state::Asker;
+use crate::requests::update_listing::PendingListings;
 
 /// Reads that are issued at the end of the turn, and the amount of work that waits for reads.
 #[derive(Debug, Default)]
@@ -39,6 +40,7 @@ pub(crate) struct Loading {
     /// An empty queue for the next conversation that gets a command. Most commands are decided at once, so that all
     /// conversations take turns with this one.
     pub(crate) spare_queue: VecDeque<QueuedCommand>,
+    pub(crate) listings: PendingListings,
 }
 
 impl Loading {
@@ -123,8 +125,22 @@ pub(crate) struct TargetsRead {
 /// A page of users, audit entries, settings, groups or files that an account call asks for.
 #[derive(Debug)]
 pub(crate) enum Listing {
+    /// Entries of the user directory of format 1.
     Users {
         after: Option<UserId>,
+    },
+    Shard {
+        shard: Shard,
+        after: Option<UserId>,
+    },
+    Search {
+        shard: Shard,
+        search: WordSearch,
+    },
+    /// The entry of a user, whose rows are then replaced by those for `words`.
+    Replaced {
+        user: UserId,
+        words: Option<Words>,
     },
     Audit {
         before: Option<AuditId>,

@@ -10,10 +10,9 @@ use iris_vnode::ChunkNumber;
 use iris_vnode::home::Home;
 
 use crate::admin::AdminAnswer;
-use crate::answers::{refuse_session, send_answer};
+use crate::answers::{answer_admin, refuse_session, send_answer};
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
-use crate::output::Output;
 use crate::relays::state::{Origin, Relay};
 use crate::routing::{send_ephemeral, send_ephemeral_in};
 use crate::tasks::Task;
@@ -115,7 +114,7 @@ fn cancel_copies(cx: &mut Context, refused: &Relay) {
 
 pub(crate) fn admin_answered(cx: &mut Context, number: u64, answer: AdminAnswer) {
     match cx.relays.waiting.remove(&number).map(|relay| relay.origin) {
-        Some(Origin::Admin(id)) => cx.push_output(Output::Admin { id, answer }),
+        Some(Origin::Admin(id)) => answer_admin(cx, id, answer),
         Some(Origin::Command { conversation, number }) => {
             cx.tasks.push_back(Task::RecipientChecked { command: (conversation, number), result: Ok(()) });
         }
@@ -136,7 +135,7 @@ pub(crate) fn home_located(cx: &mut Context, number: u64, home: Option<Home>) {
     }
 }
 
-fn refuse_relay(cx: &mut Context, origin: Origin, refusal: Refusal) {
+pub(crate) fn refuse_relay(cx: &mut Context, origin: Origin, refusal: Refusal) {
     match origin {
         Origin::Location { conversation, number } => {
             cx.tasks.push_back(Task::Located {
@@ -148,7 +147,8 @@ fn refuse_relay(cx: &mut Context, origin: Origin, refusal: Refusal) {
         Origin::Request { session, id, .. } => {
             refuse_session(cx, session, id, refusal, ChunkNumber::default())
         }
-        Origin::Admin(id) => cx.push_output(Output::Admin { id, answer: AdminAnswer::Refused(refusal) }),
+        Origin::Admin(id) => answer_admin(cx, id, AdminAnswer::Refused(refusal)),
+        Origin::Nobody => {}
         Origin::Command { conversation, number } => {
             cx.tasks
                 .push_back(Task::RecipientChecked { command: (conversation, number), result: Err(refusal) });

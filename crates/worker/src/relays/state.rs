@@ -65,6 +65,8 @@ pub(crate) enum Origin {
         home: VnodeId,
     },
     Admin(AdminId),
+    /// The worker itself, which does not need the answer.
+    Nobody,
     /// The queued command with `number`, which waits for the check of a recipient.
     Command {
         conversation: ConversationKey,

@@ -17,8 +17,9 @@ use crate::log::state::CommittedPosition;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::admin::{revoke_device, run_admin};
-use crate::requests::directory::{read_listing, write_row};
+use crate::requests::directory::{read_listing, write_rows};
 use crate::requests::notifications::select_audience;
+use crate::requests::update_listing::update_listing;
 use crate::requests::user_keys::{erase_keys, remove_prekeys};
 use crate::tasks::Effect;
 
@@ -48,24 +49,28 @@ pub(crate) fn run_account_call(
         }
     };
     match call {
+        AccountCall::UpdateListing => update_listing(vnodes, cx, slot, id),
         AccountCall::List { entry } | AccountCall::Relist { entry } => {
-            write_row(vnodes, cx, vnode, id, Event::Listed { user: entry.user, name: entry.name.encode() });
+            write_rows(
+                vnodes,
+                cx,
+                vnode,
+                id,
+                [Event::Listed { user: entry.user, name: entry.name.encode() }],
+            );
         }
         // An empty value removes a row.
         AccountCall::Unlist { user } => {
-            write_row(vnodes, cx, vnode, id, Event::Listed { user, name: bytes::Bytes::new() })
+            write_rows(vnodes, cx, vnode, id, [Event::Listed { user, name: bytes::Bytes::new() }])
         }
         AccountCall::Record { entry } => {
-            write_row(vnodes, cx, vnode, id, Event::Audited { id: entry.id, entry: entry.encode() })
+            write_rows(vnodes, cx, vnode, id, [Event::Audited { id: entry.id, entry: entry.encode() }])
         }
         AccountCall::ChangeSettings { changes } => {
-            // This also holds the answer back if there are no changes.
-            let chunk = prove_ownership(cx);
-            commit_events(vnodes, cx, (vnode, slot), changes.into_iter().map(Event::Setting).collect());
-            after_commit(cx, chunk, Effect::Admin { id, answer: AdminAnswer::Done });
+            write_rows(vnodes, cx, vnode, id, changes.into_iter().map(Event::Setting))
         }
         AccountCall::AddHandleKey { key } => {
-            write_row(vnodes, cx, vnode, id, Event::Setting(key.to_setting()))
+            write_rows(vnodes, cx, vnode, id, [Event::Setting(key.to_setting())])
         }
         AccountCall::ReadSettings => read_listing(vnodes, cx, vnode, id, Listing::Settings),
         AccountCall::ReadDirectory { after } => read_listing(vnodes, cx, vnode, id, Listing::Users { after }),

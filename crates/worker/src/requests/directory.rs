@@ -1,29 +1,51 @@
 //! Writes and reads the user directory and the audit log. Their rows are not kept in memory, because they are seldom read.
 
+use std::ops::Range;
+
+use bytes::Bytes;
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{
-    AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, FILE_SCAN_ROWS_MAX, GROUP_SCAN_ROWS_MAX, SETTINGS_MAX,
+    AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_ANSWER_USERS_MAX, DIRECTORY_PAGE_ENTRIES_MAX, FILE_SCAN_ROWS_MAX,
+    GROUP_SCAN_ROWS_MAX, SETTINGS_MAX,
 };
 use iris_types::{ErrorCode, VnodeId};
-use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry, Setting};
+use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry, Setting, Shard};
 use iris_vnode::page::Row;
 use iris_vnode::{Event, Malformed};
 
 use crate::admin::{AdminAnswer, AdminId};
 use crate::admission::overload::has_room_to_wait;
-use crate::answers::{after_commit, answer_admin};
+use crate::answers::{after_commit, answer_admin, prove_ownership};
 use crate::calls::call::{ReadResult, ReadWhat};
 use crate::context::Context;
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::{Listing, LoadPurpose};
 use crate::log::commit::commit;
 use crate::memory::vnodes::Vnodes;
+use crate::requests::update_listing::replace_listing;
 use crate::tasks::Effect;
 
 impl Listing {
-    const fn rows_max(&self) -> usize {
+    /// Returns the table and the keys of the rows that are read.
+    fn keys(&self) -> (Table, Range<Bytes>) {
+        match self {
+            Self::Users { after } => (Table::Users, DirectoryEntry::keys_after(after.as_ref())),
+            Self::Shard { shard, after } => (Table::UserKeys, shard.entries_after(after.as_ref())),
+            Self::Search { shard, search } => (Table::UserKeys, search.keys(*shard)),
+            Self::Replaced { user, .. } => (Table::UserKeys, Shard::entry_of(user)),
+            Self::Audit { before } => (Table::Users, AuditId::keys_before(*before)),
+            Self::Settings => (Table::Users, Setting::keys()),
+            Self::Groups { from, .. } => (Table::Conversations, from.keys()),
+            Self::Files { from, .. } => (Table::Files, from.keys()),
+        }
+    }
+
+    fn rows_max(&self) -> usize {
         match self {
             Self::Users { .. } => DIRECTORY_PAGE_ENTRIES_MAX,
+            Self::Shard { .. } => DIRECTORY_ANSWER_USERS_MAX,
+            Self::Search { search, .. } => search.rows_max(),
+            Self::Replaced { .. } => 1,
             Self::Audit { .. } => AUDIT_PAGE_ENTRIES_MAX,
             Self::Settings => SETTINGS_MAX,
             Self::Groups { .. } => GROUP_SCAN_ROWS_MAX,
@@ -31,12 +53,14 @@ impl Listing {
         }
     }
 
-    fn answer(&self, rows: &[Row]) -> Result<AccountAnswer, Malformed> {
-        let (all, rows) = (rows, rows.iter().take(self.rows_max()));
+    fn answer(&self, all: &[Row]) -> Result<AccountAnswer, Malformed> {
+        let rows = all.iter().take(self.rows_max());
         Ok(match self {
             Self::Settings => AccountAnswer::Settings(rows.map(Setting::of_row).collect()),
             Self::Groups { from, count } => from.advance(all, *count)?,
             Self::Files { from, count } => from.advance(all, *count)?,
+            Self::Shard { .. } | Self::Replaced { .. } => Shard::list(all)?,
+            Self::Search { search, .. } => search.advance(all)?,
             Self::Users { .. } => AccountAnswer::Directory {
                 entries: rows.map(DirectoryEntry::read).collect::<Result<_, _>>()?,
             },
@@ -47,10 +71,19 @@ impl Listing {
     }
 }
 
-/// Commits an event that adds or replaces a row, and answers the call.
-pub(crate) fn write_row(vnodes: &mut Vnodes, cx: &mut Context, vnode: VnodeId, id: AdminId, event: Event) {
-    let chunk = cx.log.open_chunk(&cx.config.limits);
-    commit(vnodes, cx, vnode, event, None);
+/// Commits events that add, replace or remove rows in one chunk, and answers the call.
+pub(crate) fn write_rows(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    vnode: VnodeId,
+    id: AdminId,
+    events: impl IntoIterator<Item = Event>,
+) {
+    // This also holds the answer back if there are no events.
+    let chunk = prove_ownership(cx);
+    for event in events {
+        commit(vnodes, cx, vnode, event, None);
+    }
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Done { was_known: true }));
     after_commit(cx, chunk, Effect::Admin { id, answer });
 }
@@ -67,18 +100,7 @@ pub(crate) fn read_listing(
         return answer_admin(cx, id, AdminAnswer::Refused(ErrorCode::Busy.into()));
     }
     let Some(hosted) = vnodes.get(vnode) else { return cx.defect("a directory that is not on this worker") };
-    let keys = match &listing {
-        Listing::Settings => Setting::keys(),
-        Listing::Groups { from, .. } => from.keys(),
-        Listing::Files { from, .. } => from.keys(),
-        Listing::Users { after } => DirectoryEntry::keys_after(after.as_ref()),
-        Listing::Audit { before } => AuditId::keys_before(*before),
-    };
-    let table = match &listing {
-        Listing::Groups { .. } => Table::Conversations,
-        Listing::Files { .. } => Table::Files,
-        Listing::Settings | Listing::Users { .. } | Listing::Audit { .. } => Table::Users,
-    };
+    let (table, keys) = listing.keys();
     let rows = listing.rows_max();
     // Each row that was removed since the last flush hides a stored one, and the page has to be full all the same.
     let (page_rows, mut rows) = (rows, rows);
@@ -93,11 +115,12 @@ pub(crate) fn read_listing(
     let limit = Limit { rows, bytes: usize::MAX };
     cx.loading.waiting += 1;
     // Every process reads the settings each second, and most vnodes have no files. Neither must keep a database busy.
-    if matches!(listing, Listing::Settings | Listing::Files { .. })
+    // Nor should many invitations.
+    if matches!(listing, Listing::Settings | Listing::Files { .. } | Listing::Replaced { .. })
         && let Some(stored) =
             hosted.scan_cached(table, &keys.start[..]..&keys.end[..], limit, &cx.block_cache)
     {
-        return directory_read(cx, id, &listing, memory, Ok(ReadResult::Rows(stored)));
+        return directory_read(vnodes, cx, vnode, id, &listing, memory, Ok(ReadResult::Rows(stored)));
     }
     let what = ReadWhat::state(table, keys, limit);
     push_read(
@@ -110,21 +133,24 @@ pub(crate) fn read_listing(
 }
 
 pub(crate) fn directory_read(
+    vnodes: &mut Vnodes,
     cx: &mut Context,
+    vnode: VnodeId,
     id: AdminId,
     listing: &Listing,
     memory: Vec<Row>,
     result: Result<ReadResult, TableError>,
 ) {
     cx.loading.waiting = cx.loading.waiting.saturating_sub(1);
-    let page = match result {
-        Ok(ReadResult::Rows(stored)) => {
-            listing.answer(&newest(memory, stored)).map_err(|_| ErrorCode::DataCorrupt)
-        }
+    let rows = match result {
+        Ok(ReadResult::Rows(stored)) => Ok(newest(memory, stored)),
         Ok(ReadResult::Keys(_)) => Err(ErrorCode::DataCorrupt),
         Err(error) => Err(refusal_of(&error)),
     };
-    let answer = match page {
+    if let Listing::Replaced { user, words } = listing {
+        return replace_listing(vnodes, cx, vnode, id, user, words.as_ref(), rows);
+    }
+    let answer = match rows.and_then(|rows| listing.answer(&rows).map_err(|_| ErrorCode::DataCorrupt)) {
         Ok(page) => AdminAnswer::Account(Box::new(page)),
         Err(code) => AdminAnswer::Refused(code.into()),
     };

@@ -1,5 +1,6 @@
 //! Conversations with members in several cells: queued messages, cut links, and requests that are relayed.
 
+mod directory;
 mod files;
 mod homes;
 mod recipients;

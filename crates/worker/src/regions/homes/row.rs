@@ -12,6 +12,7 @@ use crate::delivery::streams::queue_forward;
 use crate::log::commit::commit;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
+use crate::requests::update_listing::list_arrived;
 
 /// Text of the defect that is reported if a step of a move is taken for a user who is not loaded.
 pub(super) const NOT_LOADED: &str = "a move of a user who is not loaded";
@@ -23,7 +24,8 @@ pub(super) fn home_row(vnodes: &Vnodes, cx: &Context, slot: UserRef) -> Option<(
     Some((user.user.clone(), stored.unwrap_or_else(|| HomeRow::unmoved(cx.config.cells.of_user(&user.user)))))
 }
 
-/// Adds the user's new `row` to the open chunk. If its transfer has changed, begins the job that it calls for.
+/// Adds the user's new `row` to the open chunk. If its transfer has changed, begins the job that it calls for. Lists
+/// a user who has arrived in the user directory.
 pub(super) fn store_home(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, row: HomeRow) {
     let loaded = vnodes
         .users
@@ -32,6 +34,9 @@ pub(super) fn store_home(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, r
     let Some((vnode, user, state)) = loaded else { return cx.defect(NOT_LOADED) };
     state.last_change = cx.log.open_chunk_number();
     let before = state.home.replace(Box::new(row.clone()));
+    if before.as_ref().is_some_and(|before| before.is_arriving()) && row.home.cell == cx.config.cells.own() {
+        list_arrived(cx, &user, state);
+    }
     if before.and_then(|before| before.transfer) != row.transfer {
         cx.regions.home_moves.set_work(&user, MoveWork::of(&row));
     }

@@ -1,0 +1,29 @@
+//! The calls for one cell as bytes.
+
+use bytes::BufMut;
+use iris_types::CellId;
+
+use super::Field;
+use crate::account::cell_call::CellCall;
+use crate::account::shard::{Shard, WordSearch};
+use crate::account::words::Words;
+use crate::codec::{Malformed, Reader};
+
+value!(CellId, |value, into| into.put_u16(value.0), |reader| crate::home::read_cell(reader));
+value!(Shard, |value, into| into.put_u8(value.0), |reader| {
+    let number = reader.u8()?;
+    Self::all().find(|shard| shard.0 == number).ok_or(reader.malformed())
+});
+value!(Words, |value, into| value.0.put(into), |reader| String::read(reader).map(Self));
+
+record!(WordSearch: wanted, word, from, rows, after);
+
+variants!(CellCall:
+    1 ReadSettings,
+    2 CopySettings { changes },
+    3 Record { entry },
+    4 ReadAudit { before },
+    5 List { user, words },
+    6 ReadUsers { shard, after },
+    7 Search { shard, search }
+);
