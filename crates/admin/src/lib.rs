@@ -9,7 +9,9 @@
 
 pub mod addresses;
 pub mod audit;
+pub mod cells;
 pub mod client;
+pub mod directory;
 pub mod invitation;
 pub mod limits;
 pub mod management;
@@ -20,5 +22,6 @@ pub mod organisation;
 pub mod ownerless;
 pub mod problem;
 pub mod secret;
+pub mod settings_copy;
 pub mod socket;
 pub mod table;

@@ -1,27 +1,38 @@
 //! Changes of users that take several calls. `iris admin` and the console share them.
 
-use futures_util::future::join_all;
+use futures_util::future::{join_all, join3};
 use iris_server_files::{random, wall};
 use iris_types::{ErrorCode, MessageId, UserId};
-use iris_vnode::account::{AccountCall, AccountRefusal, DirectoryEntry};
+use iris_vnode::account::{AccountCall, AccountRefusal, CellCall, DirectoryEntry};
 
+use crate::cells;
 use crate::operator::{Memberships, Operator, UNAVAILABLE};
 
-/// Writes the user's display name into the user directory. A link is handed out only after this, so that everybody who
-/// can sign in can be found.
+/// Writes the user's names into the user directory. A link is handed out only after this, so that everybody who can sign in
+/// can be found.
 pub async fn list(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
-    let name = operator.profile(user).await?.name.ok_or(AccountRefusal::NoAccount)?;
-    operator
-        .ask_directory(AccountCall::List { entry: DirectoryEntry { user: user.clone(), name } })
-        .await
-        .map(drop)
+    match operator.ask(user, AccountCall::UpdateListing).await {
+        Err(refusal) if cells::is_before_upgrade(refusal) => {
+            let name = operator.profile(user).await?.name.ok_or(AccountRefusal::NoAccount)?;
+            let entry = DirectoryEntry { user: user.clone(), name };
+            operator.ask_directory(AccountCall::List { entry }).await.map(drop)
+        }
+        answer => answer.map(drop),
+    }
 }
 
-/// Removes the traces of an erased user outside the user's vnode: the entry in the directory, and memberships that a restore
-/// has brought back.
+/// Removes the traces of an erased user outside the user's vnode: the rows in the directories of all cells, and memberships
+/// that a restore has brought back. A step that fails does not stop the others.
 pub async fn finish_erasure(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
-    operator.ask_directory(AccountCall::Unlist { user: user.clone() }).await?;
-    leave_groups(operator, user).await.map(drop)
+    let unlist = |cell| operator.ask_cell(Some(cell), CellCall::List { user: user.clone(), words: None });
+    let (in_cells, unconverted, groups) = join3(
+        join_all(cells::all(operator.cells()).map(unlist)),
+        operator.ask_directory(AccountCall::Unlist { user: user.clone() }),
+        leave_groups(operator, user),
+    )
+    .await;
+    let mut refusals = in_cells.into_iter().chain([unconverted]).filter_map(Result::err);
+    refusals.find(|refusal| !cells::is_before_upgrade(*refusal)).map_or(groups.map(drop), Err)
 }
 
 /// Takes the user out of all groups, and declines all invitations. Returns their number. Also marks the user's direct

@@ -1,9 +1,10 @@
 //! The way from an administrative operation to accounts, with a typed method for each call that reads.
 
-use iris_types::{ConversationId, ErrorCode, Refusal, UserId};
+use iris_types::placement::Cells;
+use iris_types::{CellId, ConversationId, ErrorCode, Refusal, UserId};
 use iris_vnode::account::{
-    AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, DIRECTORY_HOME, DirectoryEntry,
-    DisplayName, GroupCursor, GroupOverview, Recovery, Setting, Summary,
+    AccountAnswer, AccountCall, AccountRefusal, CellCall, DIRECTORY_HOME, DirectoryEntry, DisplayName,
+    GroupCursor, GroupOverview, Recovery, Setting, Summary,
 };
 
 /// The part of an account that all users may see.
@@ -33,7 +34,21 @@ pub trait Operator: Sync {
         call: AccountCall,
     ) -> impl Future<Output = Result<AccountAnswer, AccountRefusal>> + Send;
 
-    /// Makes a call at the vnode of the user directory and the audit log.
+    /// Returns the cells, as the caller's cell sees them.
+    fn cells(&self) -> Cells;
+
+    /// Makes a call in `cell`. With `None` it is the caller's cell, or any other while an edge cannot reach that.
+    fn ask_cell(
+        &self,
+        cell: Option<CellId>,
+        call: CellCall,
+    ) -> impl Future<Output = Result<AccountAnswer, AccountRefusal>> + Send {
+        async move {
+            self.ask(&call.addressee().map_err(|_| UNAVAILABLE)?, AccountCall::InCell { cell, call }).await
+        }
+    }
+
+    /// Makes a call at the vnode that has the original of the settings.
     fn ask_directory(
         &self,
         call: AccountCall,
@@ -85,8 +100,8 @@ pub trait Operator: Sync {
         }
     }
 
-    /// Reads a page of the user directory.
-    fn directory_page(
+    /// Reads a page of the user directory of format 1.
+    fn unconverted_page(
         &self,
         after: Option<UserId>,
     ) -> impl Future<Output = Result<Vec<DirectoryEntry>, AccountRefusal>> + Send {
@@ -98,20 +113,7 @@ pub trait Operator: Sync {
         }
     }
 
-    /// Reads a page of the audit log, the newest entry first.
-    fn audit_page(
-        &self,
-        before: Option<AuditId>,
-    ) -> impl Future<Output = Result<Vec<AuditEntry>, AccountRefusal>> + Send {
-        async move {
-            match self.ask_directory(AccountCall::ReadAudit { before }).await? {
-                AccountAnswer::Audit { entries } => Ok(entries),
-                _ => Err(UNAVAILABLE),
-            }
-        }
-    }
-
-    /// Reads the organisation's settings as they are stored.
+    /// Reads the original of the organisation's settings.
     fn settings(&self) -> impl Future<Output = Result<Vec<Setting>, AccountRefusal>> + Send {
         async move {
             match self.ask_directory(AccountCall::ReadSettings).await? {

@@ -15,6 +15,7 @@ use crate::addresses::Addresses;
 use crate::audit::Action;
 use crate::limits::Limits;
 use crate::operator::Operator;
+use crate::settings_copy;
 
 /// Key of the organisation's name.
 pub const NAME: &str = "name";
@@ -145,18 +146,27 @@ pub struct InvalidChange {
 }
 
 impl Settings {
+    /// Reads the settings in the caller's cell, which may be a second behind the original.
     pub async fn read(operator: &impl Operator) -> Result<Self, AccountRefusal> {
-        let list = operator.settings().await?;
+        Ok(Self::of(&settings_copy::read(operator).await?))
+    }
+
+    /// Reads the original, for a caller that goes on to change it.
+    pub async fn read_original(operator: &impl Operator) -> Result<Self, AccountRefusal> {
+        Ok(Self::of(&operator.settings().await?))
+    }
+
+    fn of(list: &[Setting]) -> Self {
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let mut settings = Self::default();
-        for setting in &list {
+        for setting in list {
             if let Some(key) = HandleKey::of_setting(setting) {
                 settings.handle_keys.push(key);
             } else {
                 settings.texts.insert(text(&setting.name), text(&setting.value));
             }
         }
-        Ok(settings)
+        settings
     }
 
     pub fn name(&self) -> Option<&str> {

@@ -52,9 +52,9 @@ fn capacity(options: &Plan, users: u64, measurements: Option<&Measurements>) -> 
         sections.push(measurements.describe());
         sections.push(sizing.describe());
     }
-    sections.push(exceeded::describe("the formula", formula.deployment(users)));
+    sections.push(exceeded::describe("the formula", formula.deployment()));
     if let Some(sizing) = &sizing {
-        sections.push(exceeded::describe("the measured plan", sizing.deployment(users)));
+        sections.push(exceeded::describe("the measured plan", sizing.deployment()));
     }
     Ok(sections)
 }

@@ -6,9 +6,9 @@ use axum::Json;
 use axum::extract::State;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
-use iris_admin::operator::Operator as _;
+use iris_admin::management;
 use iris_types::DeviceId;
-use iris_vnode::account::{AccountAnswer, AccountCall, Credential, CredentialChange, DirectoryEntry};
+use iris_vnode::account::{AccountAnswer, AccountCall, Credential, CredentialChange};
 use serde::{Deserialize, Serialize};
 
 use crate::passkeys::{Assertion, Registration};
@@ -108,8 +108,7 @@ pub(crate) async fn rename(
     service.calls.call(&user, &call).await.map_err(Problem::or_upgrading)?;
     tracing::info!(%user, "changed the display name");
     let response = Json(Renamed { name: name.as_str().to_owned() });
-    service.ask_directory(AccountCall::Relist { entry: DirectoryEntry { user, name } }).await?;
-    service.directory.lock().await.expire();
+    management::list(&*service, &user).await?;
     Ok(response)
 }
 

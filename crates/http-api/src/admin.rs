@@ -51,5 +51,5 @@ pub(crate) fn router() -> Router<Arc<Service>> {
 async fn read_audit(admin: Admin, Body(filter): Body<Filter>) -> Result<Json<Page>, Problem> {
     let before =
         filter.position().map_err(|_| Problem::field("before", "`before` is the `next` of a page."))?;
-    Ok(Json(filter.search(&admin, before).await?))
+    Ok(Json(filter.search(&admin, &admin.service.cell_names, before).await?))
 }

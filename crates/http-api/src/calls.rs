@@ -37,6 +37,18 @@ pub(crate) struct Calls {
     pub(crate) answers: Arc<Answers>,
 }
 
+/// A call that waits for its answer. It is forgotten when this value is dropped, also if its caller gives up.
+struct Waiting<'a> {
+    answers: &'a Answers,
+    session: ConnectionId,
+}
+
+impl Drop for Waiting<'_> {
+    fn drop(&mut self) {
+        self.answers.waiting().remove(&self.session);
+    }
+}
+
 impl Answers {
     pub fn new(event_loop: u16) -> Self {
         Self {
@@ -105,6 +117,7 @@ impl Calls {
     ) -> Result<AccountAnswer, AccountRefusal> {
         let (session, (sender, receiver)) = (self.answers.new_address(), oneshot::channel());
         self.answers.waiting().insert(session, sender);
+        let _waiting = Waiting { answers: &self.answers, session };
         let mut batch =
             vec![ToCore::Account { session, user: user.clone(), call: AccountBytes(call.encode()) }];
         self.core.submit(&mut batch);
@@ -114,7 +127,6 @@ impl Calls {
         } else {
             Err(Refusal::after(ErrorCode::Busy, BUSY_RETRY_AFTER_MS).into())
         };
-        self.answers.waiting().remove(&session);
         match answer? {
             AccountAnswer::Refused(refusal) => Err(refusal),
             answer => Ok(answer),

@@ -1,117 +1,93 @@
-//! An edge's copy of the user directory, and the search in it.
+//! The search for users, and an edge's copy of the rows of format 1 that are not converted yet.
 
-use std::collections::BTreeSet;
+use std::time::Duration;
 
+use iris_admin::cells;
+use iris_admin::directory::{Found, Search};
+use iris_admin::operator::Operator as _;
+use iris_edge::Clock as _;
 use iris_types::limits::{
-    DIRECTORY_COPY_MS, DIRECTORY_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX, USERS_FOUND_MAX,
+    DIRECTORY_ANSWER_USERS_MAX, DIRECTORY_COPY_MS, DIRECTORY_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX,
+    DOUBTFUL_ACCOUNT_MS_MAX,
 };
 use iris_types::{Monotonic, UserId};
-use iris_vnode::account::{AccountAnswer, AccountCall, DIRECTORY_HOME, DirectoryEntry};
-use unicode_normalization::UnicodeNormalization as _;
-use unicode_normalization::char::is_combining_mark;
+use iris_vnode::account::{AccountRefusal, Words};
 
-use crate::calls::Calls;
 use crate::problem::Problem;
+use crate::service::Service;
 
-/// The users of the directory, as they were a moment ago. They are read when somebody searches.
-#[derive(Default)]
-pub(crate) struct Directory {
-    /// Each user with the words of both names, as [`words`] returns them.
-    users: Vec<(UserId, String)>,
+/// The users in the directory of format 1, as they were a moment ago. They are read when somebody searches. There are none
+/// once the rows are converted.
+pub(crate) struct Unconverted {
+    /// Each user with the words of both names, or the reason why they could not be read.
+    users: Result<Vec<(UserId, Words)>, AccountRefusal>,
     fresh_until: Monotonic,
 }
 
-impl Directory {
-    /// Reads the directory again if the copy is old.
-    pub(crate) async fn refresh(&mut self, calls: &Calls, now: Monotonic) -> Result<(), Problem> {
-        if now < self.fresh_until {
-            return Ok(());
-        }
-        let (home, mut users) = (UserId::new(DIRECTORY_HOME).map_err(Problem::internal)?, Vec::new());
-        while users.len() < DIRECTORY_ENTRIES_MAX {
-            let after = users.last().map(|(user, _): &(UserId, String)| user.clone());
-            let AccountAnswer::Directory { entries } =
-                calls.call(&home, &AccountCall::ReadDirectory { after }).await?
-            else {
-                return Err(Problem::unavailable());
-            };
-            users.extend(entries.iter().map(searchable));
-            if entries.len() < DIRECTORY_PAGE_ENTRIES_MAX {
-                break;
-            }
-        }
-        *self = Self { fresh_until: now.plus_millis(DIRECTORY_COPY_MS + users.len() as u64), users };
-        Ok(())
+impl Default for Unconverted {
+    fn default() -> Self {
+        Self { users: Ok(Vec::new()), fresh_until: Monotonic::default() }
     }
+}
 
-    /// Returns the first users in whose names each word of `text` begins a word.
-    pub(crate) fn search(&self, text: &str) -> Vec<UserId> {
-        self.matching(text).take(USERS_FOUND_MAX).cloned().collect()
-    }
-
-    /// Returns all such users, in ascending order.
-    pub(crate) fn matching(&self, text: &str) -> impl Iterator<Item = &UserId> {
-        // A set, because a text that repeats a common word would multiply the work for each user.
-        let wanted: BTreeSet<String> =
-            words(text).split_whitespace().map(|word| format!(" {word}")).collect();
-        let matches = move |words: &str| !wanted.is_empty() && wanted.iter().all(|word| words.contains(word));
-        self.users.iter().filter(move |(_, words)| matches(words)).map(|(user, _)| user)
-    }
-
-    /// Makes the next search read the directory again.
+impl Unconverted {
+    /// Makes the next search read the rows again.
     pub(crate) fn expire(&mut self) {
         self.fresh_until = Monotonic::default();
     }
-}
 
-fn searchable(DirectoryEntry { user, name }: &DirectoryEntry) -> (UserId, String) {
-    (user.clone(), words(&format!("{user} {}", name.as_str())))
-}
-
-/// Returns a text in small letters and without accents, with a space before each word.
-fn words(text: &str) -> String {
-    let letters = text.nfkd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase);
-    let mut words = String::from(" ");
-    for letter in letters {
-        if is_unspaced(letter) {
-            words.push(' ');
+    /// Returns the first matches, after reading the rows again if the copy is old.
+    async fn search(&mut self, service: &Service, search: &Search) -> Result<Vec<UserId>, AccountRefusal> {
+        if service.clock.now().monotonic >= self.fresh_until {
+            self.users = read_unconverted(service).await;
+            let count = self.users.as_ref().map_or(0, Vec::len) as u64;
+            self.fresh_until = service.clock.now().monotonic.plus_millis(DIRECTORY_COPY_MS + count);
         }
-        words.push(if letter.is_alphanumeric() { letter } else { ' ' });
+        let users = self.users.as_ref().map_err(|refusal| *refusal)?.iter();
+        let matches = users.filter(|(user, words)| {
+            Some(user) > search.after.as_ref() && search.wanted.begin_words_of(words)
+        });
+        Ok(matches.take(DIRECTORY_ANSWER_USERS_MAX).map(|(user, _)| user.clone()).collect())
     }
-    words
 }
 
-/// Returns `true` for a letter that may begin a word anywhere, because Chinese, Japanese and Korean names have no spaces.
-/// A Korean syllable is taken apart, and begins with its first consonant.
-const fn is_unspaced(letter: char) -> bool {
-    matches!(letter, '\u{1100}'..='\u{115e}' | '\u{3040}'..='\u{9fff}' | '\u{20000}'..='\u{3ffff}')
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    #[test]
-    fn search_matches_beginnings_of_words_without_case_and_accents() {
-        let entry = |(user, name): (&str, &str)| DirectoryEntry {
-            user: user.parse().unwrap(),
-            name: name.parse().unwrap(),
-        };
-        let entries = [
-            ("b.weber", "Ben Weber"),
-            ("jm", "José Müller-Benz"),
-            ("ruben", "Ruben"),
-            ("wang", "王小明"),
-            ("kim", "김민준"),
-        ]
-        .map(entry);
-        let directory = Directory { users: entries.iter().map(searchable).collect(), ..Directory::default() };
-        let found = |text| directory.search(text).iter().map(UserId::to_string).collect::<Vec<_>>().join(" ");
-        assert_eq!(
-            ["BEN", "mul jose", "b.web", "eber", " ", "小明", "민준"].map(found),
-            ["b.weber jm", "jm", "b.weber", "", "", "wang", "kim"]
+async fn read_unconverted(service: &Service) -> Result<Vec<(UserId, Words)>, AccountRefusal> {
+    let home = cells::settings_home(service.cells);
+    let mut users: Vec<(UserId, Words)> = Vec::new();
+    while users.len() < DIRECTORY_ENTRIES_MAX {
+        let after = users.last().map(|(user, _)| user.clone());
+        let entries = cells::in_time(service.cells, home, service.unconverted_page(after)).await?;
+        users.extend(
+            entries.iter().map(|entry| (entry.user.clone(), Words::of_user(&entry.user, &entry.name))),
         );
+        if entries.len() < DIRECTORY_PAGE_ENTRIES_MAX {
+            break;
+        }
     }
+    Ok(users)
+}
+
+/// Searches the whole user directory.
+pub(crate) async fn search(service: &Service, search: &Search) -> Found {
+    let unconverted = service.unconverted.lock().await.search(service, search).await;
+    search.run(service, Found::unconverted(service, unconverted)).await
+}
+
+/// Returns `true` if a search for `text`, which has the `wanted` words, finds a user with these names. A former home may have
+/// proposed the user for a former name.
+pub(crate) fn is_match(text: &str, wanted: &Words, user: &str, name: &str) -> bool {
+    user == text || wanted.begin_words_of(&Words::of(&format!("{user} {name}")))
+}
+
+/// Waits for the `read` of a user whom the directory has proposed. If a cell has not answered, the user may be at home there.
+/// Then this waits only briefly, and returns `None` in the place of `unavailable`.
+pub(crate) async fn read_proposed<T>(
+    found: &Found,
+    read: impl Future<Output = Result<T, Problem>>,
+) -> Option<Result<T, Problem>> {
+    if found.unanswered.is_empty() {
+        return Some(read.await);
+    }
+    let result = tokio::time::timeout(Duration::from_millis(DOUBTFUL_ACCOUNT_MS_MAX), read).await.ok()?;
+    Some(result).filter(|result| result.as_ref().err() != Some(&Problem::unavailable()))
 }

@@ -2,7 +2,7 @@
 //! `docs/http-api.md` describes its requests.
 //!
 //! Event loops pass whole requests to one thread, which works on a bounded number at a time. It keeps only rate
-//! limits and a copy of the user directory: the user's vnode decides every sign-in and renewal ([`calls`]). Passwords are derived and hashed on two further threads.
+//! limits and a copy of the user directory of format 1: the user's vnode decides every sign-in and renewal ([`calls`]). Passwords are derived and hashed on two further threads.
 //!
 //! [`start`] starts it. This crate knows no worker and no store: it calls the cores through their link, as an event loop does.
 

@@ -10,6 +10,7 @@ use iris_admin::operator::Operator;
 use iris_admin::organisation::Settings;
 use iris_server_files::wall;
 use iris_types::UserId;
+use iris_types::placement::Cells;
 use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal};
 use serde::Serialize;
 
@@ -50,12 +51,20 @@ impl Operator for Api {
     async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
         self.0.ask(user, call).await
     }
+
+    fn cells(&self) -> Cells {
+        self.0.cells
+    }
 }
 
 /// The calls name no role, so cores accept only those that any edge may make.
 impl Operator for Service {
     async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
         self.calls.ask(user, &call).await
+    }
+
+    fn cells(&self) -> Cells {
+        self.cells
     }
 }
 

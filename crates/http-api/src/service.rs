@@ -6,9 +6,10 @@ use std::sync::atomic::{AtomicBool, AtomicU64};
 use iris_admin::addresses::Addresses;
 use iris_admin::limits::Limits;
 use iris_edge::{ApiLimits, SystemClock};
+use iris_types::placement::Cells;
 
 use crate::calls::Calls;
-use crate::directory::Directory;
+use crate::directory::Unconverted;
 use crate::host::{Overview, TokenSecrets};
 use crate::passwords::Hasher;
 use crate::settings_reader::SettingsReader;
@@ -16,6 +17,9 @@ use crate::user_handle::HandleKeys;
 
 pub(crate) struct Service {
     pub(crate) calls: Calls,
+    pub(crate) cells: Cells,
+    /// Names of the cells. A server without regions has none.
+    pub(crate) cell_names: Vec<String>,
     pub(crate) hasher: Hasher,
     pub(crate) credentials: Arc<dyn TokenSecrets>,
     /// `false` if the operator has switched notifications off.
@@ -32,8 +36,8 @@ pub(crate) struct Service {
     pub(crate) allows_password_recovery: AtomicBool,
     pub(crate) overview: Box<dyn Overview>,
     pub(crate) clock: SystemClock,
-    /// Searches wait at this lock while one of them reads the directory.
-    pub(crate) directory: tokio::sync::Mutex<Directory>,
+    /// Searches wait at this lock while one of them reads these rows.
+    pub(crate) unconverted: tokio::sync::Mutex<Unconverted>,
     pub(crate) handles: HandleKeys,
     /// Number of sign-ins that were refused since the last line in the log.
     pub(crate) refused: AtomicU64,

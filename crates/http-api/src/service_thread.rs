@@ -9,6 +9,7 @@ use iris_admin::limits::Limits;
 use iris_edge::{AddressKey, ApiHandler, ApiLimits, ApiReply, CoreLink, FailureHandler, SystemClock};
 use iris_http::{ApiRequest, ApiResponse};
 use iris_types::limits::{API_REQUESTS_MAX, OVERVIEW_SAMPLE_MS};
+use iris_types::placement::Cells;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
@@ -31,6 +32,9 @@ pub struct ApiConfig {
     pub core: Arc<dyn CoreLink>,
     /// Receiver of the answers that come through `core`.
     pub answers: Arc<Answers>,
+    pub cells: Cells,
+    /// Names of the cells. A server without regions has none.
+    pub cell_names: Vec<String>,
     pub credentials: Arc<dyn TokenSecrets>,
     /// Limits of the configuration file, which apply unless the organisation has set others.
     pub configured: Limits,
@@ -47,6 +51,8 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
     let ApiConfig {
         core,
         answers,
+        cells,
+        cell_names,
         credentials,
         configured,
         settings,
@@ -56,6 +62,8 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
     } = config;
     let service = Arc::new(Service {
         calls: Calls { core, answers },
+        cells,
+        cell_names,
         hasher: Hasher::start()?,
         credentials,
         limits: ApiLimits::new(configured.admission()),
@@ -67,7 +75,7 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
         has_notifications,
         overview,
         clock: SystemClock::new(),
-        directory: Default::default(),
+        unconverted: Default::default(),
         handles: Default::default(),
         refused: 0.into(),
     });

@@ -116,14 +116,18 @@ async fn user_of(service: &Service, handle: &[u8]) -> Result<Option<UserId>, Pro
         return Ok(Some(user));
     }
     // The key may be newer than this edge's copy.
-    Ok(Settings::read(service).await?.handle_keys.iter().find_map(|key| decrypt(key, handle)))
+    Ok(Settings::read_original(service).await?.handle_keys.iter().find_map(|key| decrypt(key, handle)))
 }
 
 /// Returns the key for new handles, and makes it if there is none. It is not taken from the edge's copy, because a restore
 /// may have removed it.
 async fn stored_key(service: &Service) -> Result<HandleKey, Problem> {
     let _making = service.handles.making.lock().await;
+    // The copy in this cell comes first, so that a passkey can be added while the original is out of reach.
     if let Some(key) = Settings::read(service).await?.handle_keys.first() {
+        return Ok(*key);
+    }
+    if let Some(key) = Settings::read_original(service).await?.handle_keys.first() {
         return Ok(*key);
     }
     let key = HandleKey(*random().map_err(Problem::internal)?);

@@ -5,13 +5,13 @@ use std::sync::Arc;
 use axum::Json;
 use axum::extract::State;
 use futures_util::future::join_all;
-use iris_admin::operator::Operator as _;
-use iris_edge::Clock as _;
+use iris_admin::directory::Search;
 use iris_types::UserId;
 use iris_types::limits::{DISPLAY_NAME_BYTES_MAX, PROFILES_MAX, USERS_FOUND_MAX};
-use iris_vnode::account::{AccountAnswer, AccountCall};
+use iris_vnode::account::{AccountAnswer, AccountCall, Words};
 use serde::{Deserialize, Serialize};
 
+use crate::directory;
 use crate::problem::Problem;
 use crate::request::{self, Body, Request};
 use crate::service::Service;
@@ -64,11 +64,11 @@ pub(crate) async fn list(
     let ListBody { user, after } = body;
     sessions::check(&service, &request, &request::user(&user)?).await?;
     let after = after.as_deref().map(|name| request::user_in("after", name)).transpose()?;
-    let entries = service.directory_page(after).await?;
-    let has_more = entries.len() > PROFILES_MAX;
-    let page: Vec<UserId> = entries.into_iter().take(PROFILES_MAX).map(|entry| entry.user).collect();
+    let listed = iris_admin::directory::page(&*service, after.as_ref()).await.complete()?;
+    let has_more = listed.len() > PROFILES_MAX;
+    let page: Vec<UserId> = listed.into_iter().take(PROFILES_MAX).collect();
     let next = page.last().filter(|_| has_more).map(UserId::to_string);
-    let mut users = read(&service, page).await?;
+    let mut users = read(&service, &page).await?;
     users.retain(|profile| !profile.suspended);
     Ok(Json(Page { users, next }))
 }
@@ -85,17 +85,30 @@ pub(crate) async fn search(
         return Err(Problem::field("text", "The text is longer than any name."));
     }
     sessions::check(&service, &request, &request::user(&user)?).await?;
-    let mut found = {
-        let mut directory = service.directory.lock().await;
-        directory.refresh(&service.calls, service.clock.now().monotonic).await?;
-        directory.search(&text)
+    let search = Search { wanted: Words::of(&text), after: None, enough: Some(USERS_FOUND_MAX) };
+    let found = directory::search(&service, &search).await;
+    let exact = UserId::new(&text).ok();
+    let others = found.users.iter().filter(|user| Some(*user) != exact.as_ref());
+    let proposed: Vec<&UserId> = exact.iter().chain(others).collect();
+    let is_shown = |profile: &Profile| {
+        !profile.suspended && directory::is_match(&text, &search.wanted, &profile.user, &profile.name)
     };
-    if let Ok(exact) = UserId::new(&text) {
-        found.retain(|user| *user != exact);
-        found.insert(0, exact);
+    let mut users = Vec::new();
+    // One more than is needed, because most texts could be a user name, but are none.
+    for part in proposed.chunks(USERS_FOUND_MAX + 1) {
+        let reads: Vec<_> =
+            part.iter().map(|user| directory::read_proposed(&found, profile(&service, user))).collect();
+        for profile in join_all(reads).await.into_iter().flatten() {
+            users.extend(profile?.filter(is_shown));
+        }
+        if users.len() >= USERS_FOUND_MAX {
+            break;
+        }
     }
-    let mut users = read(&service, found).await?;
-    users.retain(|profile| !profile.suspended);
+    // An empty answer would say that there is no such colleague.
+    if users.is_empty() {
+        found.unanswered.check()?;
+    }
     users.truncate(USERS_FOUND_MAX);
     Ok(Json(Profiles { users }))
 }
@@ -110,38 +123,28 @@ pub(crate) async fn profiles(
         return Err(Problem::field("users", "A request names at most 50 users."));
     }
     sessions::check(&service, &request, &request::user(&user)?).await?;
-    let users = users.iter().map(|name| request::user_in("users", name)).collect::<Result<_, _>>()?;
-    Ok(Json(Profiles { users: read(&service, users).await? }))
+    let users: Vec<UserId> =
+        users.iter().map(|name| request::user_in("users", name)).collect::<Result<_, _>>()?;
+    Ok(Json(Profiles { users: read(&service, &users).await? }))
 }
 
 /// Returns the profiles of those users who exist.
-async fn read(service: &Service, users: Vec<UserId>) -> Result<Vec<Profile>, Problem> {
-    let mut profiles = Vec::new();
-    let call = AccountCall::ReadProfile;
-    let answers = join_all(users.iter().map(|user| service.calls.call(user, &call))).await;
-    for (user, answer) in users.iter().zip(answers) {
-        match answer {
-            Ok(AccountAnswer::Profile { name: Some(name), is_suspended }) => {
-                profiles.push(Profile {
-                    user: user.to_string(),
-                    name: name.as_str().to_owned(),
-                    suspended: is_suspended,
-                    erased: false,
-                });
-            }
-            Ok(_) => {}
-            Err(Problem::Erased) => {
-                profiles.push(Profile {
-                    user: user.to_string(),
-                    name: "Former colleague".to_owned(),
-                    suspended: true,
-                    erased: true,
-                });
-            }
-            // One user with damaged rows must not stop every search that would find that user.
-            Err(Problem::Refused(refusal)) if !refusal.code.is_retryable() => {}
-            Err(problem) => return Err(problem),
+async fn read(service: &Service, users: &[UserId]) -> Result<Vec<Profile>, Problem> {
+    let profiles = join_all(users.iter().map(|user| profile(service, user))).await;
+    profiles.into_iter().filter_map(Result::transpose).collect()
+}
+
+/// Returns the profile of a user, or `None` if there is no such user.
+async fn profile(service: &Service, user: &UserId) -> Result<Option<Profile>, Problem> {
+    let (name, suspended, erased) = match service.calls.call(user, &AccountCall::ReadProfile).await {
+        Ok(AccountAnswer::Profile { name: Some(name), is_suspended }) => {
+            (name.as_str().to_owned(), is_suspended, false)
         }
-    }
-    Ok(profiles)
+        Ok(_) => return Ok(None),
+        Err(Problem::Erased) => ("Former colleague".to_owned(), true, true),
+        // One user with damaged rows must not stop every search that would find that user.
+        Err(Problem::Refused(refusal)) if !refusal.code.is_retryable() => return Ok(None),
+        Err(problem) => return Err(problem),
+    };
+    Ok(Some(Profile { user: user.to_string(), name, suspended, erased }))
 }

@@ -125,9 +125,7 @@ fn move_that_a_cut_holds_up_is_shown_and_can_be_cancelled_and_an_encrypted_chat_
     server.command(&format!("move {second} us"));
     server.wait_for_line("1 moving with 0 rows copied");
     assert_eq!(home(&[]), (Some(0), format!("{second} in eu, moving to us: 0 rows copied\n")));
-    // The audit log is at home in us.
-    let warning = "warning: this may be missing from the audit log";
-    assert_eq!(home(&["--cancel"]), (Some(0), format!("{second} in eu\n{warning}\n")));
+    assert_eq!(home(&["--cancel"]), (Some(0), format!("{second} in eu\n")));
     server.wait_for_line("1 have not moved there");
     assert_eq!(server.stop(), Some(0));
 }

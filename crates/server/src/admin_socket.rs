@@ -226,7 +226,7 @@ impl AdminSocket {
                 self.change_account(&UserId::new(&user)?, &change).await
             }
             AdminRequest::Audit(filter) => Ok(serde_json::to_string(
-                &filter.search(&CoreOperator(&self.core), filter.position()?).await?,
+                &filter.search(&CoreOperator(&self.core), &self.regions, filter.position()?).await?,
             )?),
             AdminRequest::Organisation(request) => {
                 organisation::act(&self.core, self.configured, &self.settings, request).await

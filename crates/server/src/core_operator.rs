@@ -2,6 +2,7 @@
 
 use iris_admin::operator::Operator;
 use iris_core_runtime::Core;
+use iris_types::placement::Cells;
 use iris_types::{ErrorCode, Refusal, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
 use tokio::sync::oneshot;
@@ -18,5 +19,9 @@ impl Operator for CoreOperator<'_> {
             AccountAnswer::Refused(refusal) => Err(refusal),
             answer => Ok(answer),
         }
+    }
+
+    fn cells(&self) -> Cells {
+        self.0.cells()
     }
 }

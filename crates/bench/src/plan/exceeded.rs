@@ -1,6 +1,6 @@
 //! Compares a planned deployment with the fixed limits of Iris.
 
-use iris_types::limits::{CORES_MAX, DIRECTORY_ENTRIES_MAX, EDGE_SESSIONS_MAX, EDGES_MAX, MEMBERS_MAX};
+use iris_types::limits::{CORES_MAX, EDGE_SESSIONS_MAX, EDGES_MAX, MEMBERS_MAX};
 
 use super::text::whole;
 
@@ -10,7 +10,6 @@ const VNODES_MAX: f64 = 65_536.0;
 /// Size of a planned deployment.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Deployment {
-    pub(super) users: f64,
     pub(super) connections: f64,
     pub(super) edges: f64,
     pub(super) cores: f64,
@@ -19,19 +18,13 @@ pub(super) struct Deployment {
 
 /// Returns a line for each limit that the deployment exceeds. `source` names the estimate.
 pub(super) fn describe(source: &str, deployment: Deployment) -> String {
-    let Deployment { users, connections, edges, cores, vnodes } = deployment;
+    let Deployment { connections, edges, cores, vnodes } = deployment;
     let limits = [
         (edges, "edges", EDGES_MAX as f64, "EDGES_MAX: each edge links to each core of every region"),
         (cores, "cores", CORES_MAX as f64, "CORES_MAX: the cores to which one node can link"),
         (cores, "cores", f64::from(MEMBERS_MAX), "MEMBERS_MAX: the cores of one region"),
         (vnodes, "vnodes", VNODES_MAX, "the greatest value of the setting `vnodes`"),
         (connections / edges, "connections per edge", EDGE_SESSIONS_MAX as f64, "EDGE_SESSIONS_MAX"),
-        (
-            users,
-            "users",
-            DIRECTORY_ENTRIES_MAX as f64,
-            "DIRECTORY_ENTRIES_MAX: further users are found only by their exact name",
-        ),
     ];
     let mut lines = String::new();
     for (planned, things, limit, reason) in limits {

@@ -94,9 +94,8 @@ impl Formula {
         self.edges + self.cores()
     }
 
-    pub(super) fn deployment(&self, users: u64) -> Deployment {
+    pub(super) fn deployment(&self) -> Deployment {
         Deployment {
-            users: users as f64,
             connections: self.connections,
             edges: self.edges,
             cores: self.cores(),

@@ -145,9 +145,8 @@ impl Sizing {
         Estimate { value: power_of_two.max(VNODES_MIN), ..self.machines() }
     }
 
-    pub(super) fn deployment(&self, users: u64) -> Deployment {
+    pub(super) fn deployment(&self) -> Deployment {
         Deployment {
-            users: users as f64,
             connections: self.demand.connections,
             edges: self.machines,
             cores: self.machines,

@@ -71,7 +71,7 @@ fn formula_gives_its_result_and_range_and_the_limits_are_named() {
     assert_eq!(cells(&text, "cost per connection"), ["0.0315"]);
     let limits: Vec<&str> = text.lines().filter(|line| line.starts_with("- ")).collect();
     assert!(limits[0].starts_with("- 7,500 edges are more than 1,024 (EDGES_MAX"), "{text}");
-    assert_eq!(limits.len(), 5, "{text}");
+    assert_eq!(limits.len(), 4, "{text}");
     assert_eq!(cells(&plan("--dau 1000000000", &[]).unwrap(), "edges")[0], "1,500");
 }
 

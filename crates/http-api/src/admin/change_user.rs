@@ -47,7 +47,6 @@ pub(super) async fn rename(
     let change = async { admin.call(&target, operation.into_call()).await.map_err(Problem::or_upgrading) };
     admin.audited(action, change).await?;
     management::list(&admin, &target).await?;
-    admin.service.directory.lock().await.expire();
     Ok(Json(Empty {}))
 }
 

@@ -8,6 +8,7 @@ use iris_admin::audit::{self, Action};
 use iris_admin::operation::Operation;
 use iris_admin::operator::Operator;
 use iris_edge::AddressKey;
+use iris_types::placement::Cells;
 use iris_types::{Timestamp, UserId};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, LinkMaker, Outcome, Role, SecretHash, Summary,
@@ -159,6 +160,10 @@ impl Operator for Admin {
     async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
         let call = AccountCall::OnBehalf { role: self.role, confirmed_after: None, call: Box::new(call) };
         self.service.calls.ask(user, &call).await
+    }
+
+    fn cells(&self) -> Cells {
+        self.service.cells
     }
 }
 

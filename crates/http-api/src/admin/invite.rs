@@ -177,7 +177,7 @@ pub(super) async fn invite(admin: Admin, Body(body): Body<PeopleBody>) -> Result
         .enumerate()
         .map(|(index, person)| async move { person.result(index, create(admin, person, role).await) });
     let people = join_all(results).await;
-    admin.service.directory.lock().await.expire();
+    admin.service.unconverted.lock().await.expire();
     Ok(Json(Invited { people, expires_in_s: INVITATION_LINK_MS / 1_000 }))
 }
 

@@ -3,6 +3,7 @@
 use axum::Json;
 use iris_admin::operator::Operator as _;
 use iris_admin::organisation::{Change, Report, Settings};
+use iris_admin::settings_copy;
 
 use super::guard::Admin;
 use crate::problem::Problem;
@@ -17,6 +18,7 @@ pub(super) async fn change(admin: Admin, Body(change): Body<Change>) -> Result<J
     let work =
         async { admin.ask_directory(call).await.map_err(|refusal| Problem::from(refusal).or_upgrading()) };
     admin.audited(change.action(), work).await?;
+    settings_copy::follow_change(&admin).await;
     admin.service.settings.refresh().await;
     read(admin).await
 }

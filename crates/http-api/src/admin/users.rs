@@ -2,14 +2,14 @@
 
 use axum::Json;
 use futures_util::future::join_all;
-use iris_admin::operator::Operator as _;
-use iris_edge::Clock as _;
+use iris_admin::directory::{Found, Search};
 use iris_types::UserId;
 use iris_types::limits::{CONSOLE_USERS_MAX, DISPLAY_NAME_BYTES_MAX};
-use iris_vnode::account::{DeviceDetails, Summary};
+use iris_vnode::account::{DeviceDetails, Summary, Words};
 use serde::{Deserialize, Serialize};
 
 use super::guard::{Admin, Target};
+use crate::directory;
 use crate::problem::Problem;
 use crate::recovery;
 use crate::request::{self, Body};
@@ -39,6 +39,12 @@ struct User {
 pub(super) struct Page {
     users: Vec<User>,
     next: Option<String>,
+    /// `true` if users may be missing, because a part of the directory does not answer, or the search has given up.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    incomplete: bool,
+    /// Names of the cells that do not answer.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unanswered: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -68,14 +74,16 @@ pub(super) async fn list(
     Body(ListBody { text, after }): Body<ListBody>,
 ) -> Result<Json<Page>, Problem> {
     let after = after.as_deref().map(|name| request::user_in("after", name)).transpose()?;
-    let mut names = match text.as_deref().map(str::trim).filter(|text| !text.is_empty()) {
-        Some(text) => search(&admin, text, after.as_ref()).await?,
-        None => admin.directory_page(after).await?.into_iter().map(|entry| entry.user).collect(),
+    let text = text.as_deref().map(str::trim).filter(|text| !text.is_empty());
+    let found = match text {
+        Some(text) => search(&admin, text, after).await?,
+        None => iris_admin::directory::page(&admin, after.as_ref()).await,
     };
-    let has_more = names.len() > CONSOLE_USERS_MAX;
-    names.truncate(CONSOLE_USERS_MAX);
+    let names: Vec<&UserId> = found.users.iter().take(CONSOLE_USERS_MAX).collect();
+    let reads: Vec<_> =
+        names.iter().map(|user| directory::read_proposed(&found, describe(&admin, user))).collect();
     let mut users = Vec::new();
-    for described in join_all(names.iter().map(|user| describe(&admin, user))).await {
+    for described in join_all(reads).await.into_iter().flatten() {
         match described {
             Ok((body, _)) => users.push(body),
             Err(Problem::NoAccount | Problem::Erased) => {}
@@ -84,7 +92,16 @@ pub(super) async fn list(
             Err(problem) => return Err(problem),
         }
     }
-    Ok(Json(Page { users, next: names.last().filter(|_| has_more).map(UserId::to_string) }))
+    if let Some(text) = text {
+        let wanted = Words::of(text);
+        users.retain(|one| directory::is_match(text, &wanted, &one.user, &one.name));
+    }
+    Ok(Json(Page {
+        users,
+        next: names.last().filter(|_| found.users.len() > CONSOLE_USERS_MAX).map(ToString::to_string),
+        incomplete: found.is_cut_short || !found.unanswered.is_empty(),
+        unanswered: found.unanswered.names(&admin.service.cell_names),
+    }))
 }
 
 pub(super) async fn read(admin: Admin, Target(target): Target) -> Result<Json<UserWithDevices>, Problem> {
@@ -113,22 +130,13 @@ async fn summary(admin: &Admin, user: &UserId) -> Result<Summary, Problem> {
 
 /// Returns more than a page of matching users if there are so many, in ascending order. The user whose name is the text
 /// is among them, because a user without an account is not in the directory.
-async fn search(admin: &Admin, text: &str, after: Option<&UserId>) -> Result<Vec<UserId>, Problem> {
+async fn search(admin: &Admin, text: &str, after: Option<UserId>) -> Result<Found, Problem> {
     if text.len() > DISPLAY_NAME_BYTES_MAX {
         return Err(Problem::field("text", "The text is longer than any name."));
     }
-    let mut directory = admin.service.directory.lock().await;
-    directory.refresh(&admin.service.calls, admin.service.clock.now().monotonic).await?;
-    let is_wanted = |user: &UserId| after.is_none_or(|after| user.as_bytes() > after.as_bytes());
-    let mut found: Vec<UserId> = directory
-        .matching(text)
-        .filter(|user| is_wanted(user))
-        .take(CONSOLE_USERS_MAX + 1)
-        .cloned()
-        .collect();
-    found.extend(UserId::new(text).ok().filter(is_wanted));
-    found.sort_by(|one, other| one.as_bytes().cmp(other.as_bytes()));
-    found.dedup();
+    let search = Search { wanted: Words::of(text), after, enough: None };
+    let mut found = directory::search(&admin.service, &search).await;
+    found.users.extend(UserId::new(text).ok().filter(|exact| Some(exact) > search.after.as_ref()));
     Ok(found)
 }
 

@@ -16,10 +16,10 @@ use crate::support::{DevServer, iris, run};
 const DOCUMENT: &str = include_str!("../../../../docs/http-api.md");
 
 /// The HTTPS listener of a server or an edge, and the configuration for `iris admin`.
-pub(super) struct Site {
-    pub(super) address: SocketAddr,
-    pub(super) authority: PathBuf,
-    pub(super) config: PathBuf,
+pub(crate) struct Site {
+    pub(crate) address: SocketAddr,
+    pub(crate) authority: PathBuf,
+    pub(crate) config: PathBuf,
 }
 
 impl Site {
@@ -32,7 +32,7 @@ impl Site {
     }
 
     /// Sends a request of a session. Returns the body, or the code of the problem.
-    pub(super) fn post(&self, session: &Value, path: &str, mut body: Value) -> Result<Value, String> {
+    pub(crate) fn post(&self, session: &Value, path: &str, mut body: Value) -> Result<Value, String> {
         if let Some(user) = session.get("user") {
             body["user"] = user.clone();
         }
@@ -64,7 +64,7 @@ impl Site {
         self.post(session, &format!("admin/{path}"), body)
     }
 
-    pub(super) fn command(&self, words: &str) -> String {
+    pub(crate) fn command(&self, words: &str) -> String {
         let (code, output, errors) = run(iris().args(words.split(' ')).arg("--config").arg(&self.config));
         assert_eq!(code, Some(0), "{words}: {errors}");
         output
@@ -75,15 +75,21 @@ impl Site {
         self.post(&json!({}), "sign-in/link", json!({"link": link, "device": "phone", "password": PASSWORD}))
     }
 
-    pub(super) fn join(&self, user: &str, role: &str) -> Value {
+    pub(crate) fn join(&self, user: &str, role: &str) -> Value {
         self.use_link(
             &self.command(&format!("admin invite --user {user} --role {role} --url https://a.test")),
         )
         .unwrap()
     }
 
+    /// Returns the user names in the answer to a request for users.
+    pub(crate) fn users(&self, session: &Value, path: &str, body: Value) -> Vec<String> {
+        let page = self.post(session, path, body).unwrap();
+        page["users"].as_array().unwrap().iter().map(|one| one["user"].as_str().unwrap().to_owned()).collect()
+    }
+
     /// Returns the entries that `iris admin audit` prints with these options, the oldest first.
-    pub(super) fn audit(&self, options: &str) -> Vec<String> {
+    pub(crate) fn audit(&self, options: &str) -> Vec<String> {
         let line = |line: &str| {
             let entry: Value = serde_json::from_str(line).unwrap();
             let words = ["actor", "action", "target", "detail", "outcome"]

@@ -1,7 +1,8 @@
 //! Accounts and sessions with the real binary: the commands of `docs/accounts.md`, and the HTTP API.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-mod console;
+pub(crate) mod console;
+mod directory;
 mod fields;
 mod matrix;
 mod months;

@@ -2,7 +2,7 @@
 
 use iris_testkit::postgres::PostgresServer;
 
-use super::{Traffic, documented, previous};
+use super::{Traffic, command, documented, previous};
 use crate::support::cluster::Node;
 use crate::support::regions::{Deployment, user_in};
 use crate::support::this_program;
@@ -40,6 +40,12 @@ fn one_command_finishes_all_regions_once_their_cores_and_standby_cores_are_upgra
     traffic.check();
     let configuration = eu.file("iris.toml");
     let finish = || documented("upgrade --finish", &configuration);
+    let invite = |program: &std::path::Path, user: &str| {
+        command(program, &["admin", "invite", "--user", user, "--url", "https://a.test"], &configuration)
+            .unwrap()
+    };
+    let audit = |node: &Node| command(&this_program(), &["admin", "audit"], &node.file("iris.toml")).unwrap();
+    invite(&previous(), "of.the.release");
     let restart = |node: &mut Node, traffic: &mut Traffic| {
         traffic.send();
         upgrade(node);
@@ -48,6 +54,8 @@ fn one_command_finishes_all_regions_once_their_cores_and_standby_cores_are_upgra
     };
 
     restart(&mut eu, &mut traffic);
+    invite(&this_program(), "beside.the.release");
+    assert!(audit(&eu).contains("of.the.release"));
     let refusal = finish().unwrap_err();
     assert!(refusal.contains("do not know format 2: us-1, us-spare\n"), "{refusal}");
     restart(&mut us, &mut traffic);
@@ -81,4 +89,7 @@ fn one_command_finishes_all_regions_once_their_cores_and_standby_cores_are_upgra
     let report = documented("upgrade", &us.file("iris.toml")).unwrap();
     assert!(report.contains("us-spare") && report.ends_with("Nothing remains to do.\n"), "{report}");
     traffic.check_history();
+    us.wait_for_log("the user directory is converted converted=2 left=0", 1);
+    invite(&this_program(), "after.the.release");
+    assert_eq!([&eu, &us].map(|node| audit(node).matches(".the.release").count()), [3, 3]);
 }

@@ -12,6 +12,7 @@ use iris_types::Format;
 use serde_json::json;
 
 use super::{back_up, command, names, record_earlier_version, send, texts};
+use crate::accounts::console::Site;
 use crate::support::cluster::Cluster;
 use crate::support::configured::Configured;
 use crate::support::{iris, run, this_program};
@@ -114,6 +115,43 @@ fn core_with_edges_keeps_the_format_until_the_command() {
     }
     assert_eq!(reuse_id()["seq"], 2, "the workers write the new format without a restart");
     assert!(!cluster.core.log().contains("has ended"), "the edge keeps its link: {}", cluster.core.log());
+}
+
+#[test]
+fn user_directory_of_the_first_format_is_converted_and_finds_everybody_meanwhile() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut cluster = Cluster::new(folder.path());
+    assert_eq!(cluster.core.stop(), Some(0));
+    lower_format(&cluster.core.file("data"));
+    cluster.core.start();
+    cluster.edges[0].configuration += "[web]\n";
+    cluster.edges[0].start();
+    let site = Site {
+        address: cluster.edges[0].addresses[1],
+        authority: folder.path().join("secrets/ca.pem"),
+        config: cluster.core.file("iris.toml"),
+    };
+    let owner = site.join("owner", "owner");
+    for first in (0..300).step_by(50) {
+        let people: Vec<_> =
+            (first..first + 50).map(|number| json!({"name": format!("Anna {number:03}")})).collect();
+        site.post(&owner, "admin/invite", json!({"people": people})).unwrap();
+    }
+    let check = || {
+        assert_eq!(site.users(&owner, "users/search", json!({"text": "299 an"})), ["anna.299"]);
+        assert_eq!(site.users(&owner, "admin/users", json!({"text": "anna 00"})).len(), 10);
+        assert_eq!(site.users(&owner, "admin/users", json!({"after": "anna.298"})), ["anna.299", "owner"]);
+        assert_eq!(site.audit("--target anna.299"), ["owner invite anna.299 standard done"]);
+    };
+    check();
+    site.command("upgrade --finish");
+    let began = std::time::Instant::now();
+    while !cluster.core.log().contains("the user directory is converted") {
+        assert!(began.elapsed() < crate::support::PATIENCE, "{}", cluster.core.log());
+        check();
+    }
+    assert!(cluster.core.log().contains("converted=301 left=0"), "{}", cluster.core.log());
+    check();
 }
 
 #[test]

@@ -137,7 +137,8 @@ async fn first_owner(
     name: Option<DisplayName>,
     link: SecretHash,
 ) -> Result<AccountCall> {
-    let is_alone = CoreOperator(core).directory_page(None).await?.iter().all(|entry| entry.user == *user);
+    let listed = iris_admin::directory::page(&CoreOperator(core), None).await.complete()?;
+    let is_alone = listed.iter().all(|other| other == user);
     match CoreOperator(core).summary(user).await {
         Err(AccountRefusal::NoAccount) if is_alone => {
             let name = name.unwrap_or_else(|| user.into());

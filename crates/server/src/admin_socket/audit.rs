@@ -13,7 +13,8 @@ use iris_worker::account::{AccountRefusal, Outcome, Role};
 
 /// Time for which an urgent command waits for its entry.
 const URGENT_ENTRY_TIME_LIMIT: Duration = Duration::from_secs(2);
-/// Time after which any other command gives up its entry, and is refused. The audit log may be in a region that is cut off.
+/// Time after which any other command gives up its entry, and is refused. In format 1 the audit log may be in a region
+/// that is cut off.
 const ENTRY_TIME_LIMIT: Duration = Duration::from_secs(8);
 
 /// Error of a command that has certainly changed nothing. After any other error the outcome is unknown.
@@ -156,6 +157,7 @@ fn subject(token: &str) -> Option<String> {
 mod tests {
     use std::sync::atomic::{AtomicUsize, Ordering};
 
+    use iris_types::placement::Cells;
     use iris_types::{ErrorCode, Refusal, UserId};
     use iris_worker::account::{AccountAnswer, AccountCall};
     use tokio::sync::Semaphore;
@@ -169,6 +171,10 @@ mod tests {
         async fn ask(&self, _: &UserId, _: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
             Err(Refusal::new(ErrorCode::DataCorrupt).into())
         }
+
+        fn cells(&self) -> Cells {
+            Cells::SINGLE
+        }
     }
 
     /// A core that answers only after its semaphore is closed, and counts its answers.
@@ -179,6 +185,10 @@ mod tests {
             assert!(self.0.acquire().await.is_err());
             self.1.fetch_add(1, Ordering::Relaxed);
             Ok(AccountAnswer::Done { was_known: true })
+        }
+
+        fn cells(&self) -> Cells {
+            Cells::SINGLE
         }
     }
 

@@ -7,6 +7,7 @@ use iris_admin::messages::organisation::OrganisationRequest;
 use iris_admin::operator::Operator as _;
 use iris_admin::organisation::{InvalidChange, Settings};
 use iris_admin::ownerless::{self, GroupRefusal};
+use iris_admin::settings_copy;
 use iris_core_runtime::Core;
 use iris_http_api::SettingsReader;
 use iris_types::{ConversationId, ErrorCode, UserId};
@@ -38,6 +39,7 @@ pub(super) async fn act(
                 }
                 answer => drop(answer?),
             }
+            settings_copy::follow_change(&CoreOperator(core)).await;
             settings.refresh().await;
             "the settings are changed".to_owned()
         }

@@ -22,16 +22,18 @@ pub(super) async fn search(
     after: Option<UserId>,
 ) -> Result<Stranded, AccountRefusal> {
     let now = wall();
-    let addresses = Settings::read(&CoreOperator(core)).await?.addresses().with(address, now);
+    let addresses = Settings::read_original(&CoreOperator(core)).await?.addresses().with(address, now);
     let former: Vec<String> = addresses.former(now).into_iter().map(str::to_owned).collect();
-    let entries =
-        if former.is_empty() { Vec::new() } else { CoreOperator(core).directory_page(after).await? };
-    let risks = join_all(entries.iter().map(|entry| is_at_risk(core, &addresses, &entry.user))).await;
-    let at_risk = entries.iter().zip(risks).filter(|(_, is_at_risk)| *is_at_risk);
+    if former.is_empty() {
+        return Ok(Stranded { former, users: Vec::new(), next: None });
+    }
+    let users = iris_admin::directory::page(&CoreOperator(core), after.as_ref()).await.complete()?;
+    let risks = join_all(users.iter().map(|user| is_at_risk(core, &addresses, user))).await;
+    let at_risk = users.iter().zip(risks).filter(|(_, is_at_risk)| *is_at_risk);
     Ok(Stranded {
         former,
-        users: at_risk.map(|(entry, _)| entry.user.to_string()).collect(),
-        next: entries.last().map(|entry| entry.user.to_string()),
+        users: at_risk.map(|(user, _)| user.to_string()).collect(),
+        next: users.last().map(UserId::to_string),
     })
 }
 

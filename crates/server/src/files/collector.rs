@@ -137,6 +137,7 @@ fn hash(file: StoredFile) -> u64 {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
+    use iris_types::placement::Cells;
     use iris_types::{CellId, Refusal, UserId};
 
     use super::*;
@@ -176,6 +177,10 @@ mod tests {
                 }
                 _ => Err(Refusal::new(ErrorCode::DataCorrupt).into()),
             }
+        }
+
+        fn cells(&self) -> Cells {
+            Cells::SINGLE
         }
     }
 

@@ -21,7 +21,7 @@ pub(super) async fn remember(config: &Config, credentials: &Credentials, core: &
     // A server without a name does not know its address.
     let Some(present) = address::configured(config) else { return };
     let core = &CoreOperator(core);
-    let stored = until_done(|| Settings::read(core)).await.addresses();
+    let stored = until_done(|| Settings::read_original(core)).await.addresses();
     let now = wall();
     let addresses = stored.with(&present, now);
     for former in addresses.former(now) {

@@ -94,6 +94,8 @@ impl<'a> EdgeNode<'a> {
         let (handler, api) = iris_http_api::start(ApiConfig {
             core: Arc::clone(&core),
             answers: inboxes.api,
+            cells: config.cells(),
+            cell_names: config.regions.iter().map(|cell| cell.name.clone()).collect(),
             credentials: Arc::clone(&credentials) as _,
             configured: config.limits,
             settings,

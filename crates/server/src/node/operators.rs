@@ -1,4 +1,7 @@
-//! Starts the listeners for operators: the HTTP pages, and the socket of `iris admin`.
+//! Starts the listeners for operators: the HTTP pages, and the socket of `iris admin`. Also starts the tasks that go on with
+//! their commands.
+
+mod cell_tasks;
 
 use std::fmt::Debug;
 use std::net::SocketAddr;
@@ -49,6 +52,7 @@ pub(super) async fn serve(
             files: Source::of(storage, true).map(Arc::new),
         };
         start_task("socket of `iris admin`", admin.serve(socket));
+        start_task("work for the whole cell", cell_tasks::run(health.clone()));
     }
     Ok(address)
 }

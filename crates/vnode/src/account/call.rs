@@ -68,8 +68,6 @@ pub enum AccountCall {
     Notifications(NotificationCall),
     /// Adds an entry to the user directory of format 1, or replaces it. The call is for [`super::DIRECTORY_HOME`].
     List { entry: DirectoryEntry },
-    /// Does the same as [`Self::List`] after [`Self::RenameSelf`]. It needs no role, because the directory only proposes names.
-    Relist { entry: DirectoryEntry },
     /// Reads a page of that directory, ascending by user. The call is for [`super::DIRECTORY_HOME`].
     ReadDirectory { after: Option<UserId> },
     /// An operator's `call` that an edge makes for a user whose `role` and fresh session it has just read.
@@ -322,7 +320,7 @@ impl AccountCall {
                 Format::WRAPS
             }
             Self::RetireDevice { .. } => Format::REVOCATION_CAUSES,
-            Self::Rename { .. } | Self::RenameSelf { .. } | Self::Relist { .. } => Format::NAME_CHANGES,
+            Self::Rename { .. } | Self::RenameSelf { .. } => Format::NAME_CHANGES,
             // These only read, and came with the same format.
             Self::CheckSuspension { .. } | Self::Notifications(NotificationCall::Find { .. }) => {
                 Format::NAME_CHANGES
@@ -427,7 +425,6 @@ impl AccountCall {
                 | Self::InviteWithRole { .. }
                 | Self::ChangeCredentials { change: CredentialChange::AddPasskey(_), .. }
                 | Self::List { .. }
-                | Self::Relist { .. }
                 | Self::UpdateListing
                 | Self::Rename { .. }
                 | Self::RenameSelf { .. }

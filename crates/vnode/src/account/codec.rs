@@ -251,7 +251,6 @@ variants!(AccountCall:
     49 ExtendLink { link, maker },
     54 Rename { name },
     55 RenameSelf { secret, name },
-    56 Relist { entry },
     57 CheckSuspension { device },
     58 AddHandleKey { key },
     80 InCell { cell, call },

@@ -50,7 +50,7 @@ pub(crate) fn run_account_call(
     };
     match call {
         AccountCall::UpdateListing => update_listing(vnodes, cx, slot, id),
-        AccountCall::List { entry } | AccountCall::Relist { entry } => {
+        AccountCall::List { entry } => {
             write_rows(
                 vnodes,
                 cx,

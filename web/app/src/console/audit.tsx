@@ -5,7 +5,7 @@ import { t } from '../model/words.js';
 import { Form, useAttempts } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { download } from './csv.js';
-import { Loaded, useList, type Page } from './loading.js';
+import { Loaded, Warning, aboutUnanswered, useList, type Page } from './loading.js';
 import { Heading, WorkButton } from './parts.js';
 import { ask } from './server.js';
 import { dateAndTime } from './words.js';
@@ -46,6 +46,7 @@ const ACTIONS: Record<string, string> = {
   plan: t('console-change-of-cluster'),
   lift: t('console-end-of-isolation'),
   home: t('console-move-to-another-region'),
+  cells: t('console-change-of-cells'),
   salvage: t('console-salvage-from-lost-region'),
   upgrade: t('console-end-of-upgrade'),
   overload: t('console-drill-of-overload'),
@@ -63,8 +64,9 @@ export function Audit({ target }: { target: string }) {
       </Heading>
       <Filters target={target} apply={setFilter} />
       <Loaded answer={list}>
-        {({ items, next }) => (
+        {({ items, next, gap }) => (
           <>
+            <Warning text={gap} reload={list.reload} />
             {items.length === 0 && <p class="card empty" role="status">{next === null ? t('console-no-entry-matches') : t('console-no-recent-entry-matches')}</p>}
             {items.length > 0 && <Entries entries={items} />}
             {next !== null && <WorkButton work={list.more}>{t('console-show-older-entries')}</WorkButton>}
@@ -145,12 +147,16 @@ function Export({ filter }: { filter: Filter }) {
   const start = rest?.filter === filter ? rest.before : undefined;
   const save = async () => {
     const rows = [['time', 'actor', 'from', 'action', 'target', 'detail', 'outcome']];
+    const gaps = new Set<string>();
     let before: string | null | undefined = start;
     for (let pages = 0; before !== null && pages < EXPORT_PAGES_MAX; pages += 1) {
       const page: Page<Entry> = await read(filter, before);
       rows.push(...page.items.map((one) => [new Date(one.at).toISOString(), one.actor ?? '', one.from, one.action, one.target ?? '', one.detail, one.outcome]));
+      if (page.gap !== undefined) gaps.add(page.gap);
       before = page.next;
     }
+    // The file must not pass for the whole log.
+    rows.push(...[...gaps].map((gap) => ['', '', '', 'incomplete', '', gap, '']));
     download('iris-audit-log.csv', rows);
     setRest(before ? { filter, before } : undefined);
   };
@@ -162,6 +168,6 @@ function Export({ filter }: { filter: Filter }) {
 }
 
 async function read(filter: Filter, before: string | undefined): Promise<Page<Entry>> {
-  const { entries, next } = await ask<{ entries: Entry[]; next: string | null }>('audit', { ...filter, before });
-  return { items: entries, next };
+  const { entries, next, unanswered } = await ask<{ entries: Entry[]; next: string | null; unanswered?: string[] }>('audit', { ...filter, before });
+  return { items: entries, next, gap: aboutUnanswered(unanswered) };
 }

@@ -20,6 +20,8 @@ export interface Page<T> {
   items: T[];
   /** The place at which the list goes on. `null` at its end. */
   next: string | null;
+  /** A sentence that says why items may be missing. */
+  gap?: string | undefined;
 }
 
 /** Loads at once, and whenever `key` changes. Of answers that overtake each other, that to the last request counts. */
@@ -51,26 +53,35 @@ export function useList<T>(load: (next: string | undefined) => Promise<Page<T>>,
   const more = async () => {
     const { value } = answer;
     if (!value || value.next === null) return;
-    const { items, next } = await step(value.next);
+    const { items, next, gap } = await step(value.next);
     // Another search may have replaced the list meanwhile.
-    if (shown.current === value) answer.set({ items: [...value.items, ...items], next });
+    if (shown.current === value) answer.set({ items: [...value.items, ...items], next, gap: gap ?? value.gap });
   };
   return { ...answer, more };
 }
 
+/** Returns the sentence about the cells whose part of a list is missing, if there are any. */
+export function aboutUnanswered(cells: string[] | undefined): string | undefined {
+  return cells && t('console-no-answer-from-cells', { cells: cells.join(', ') });
+}
+
+/** Says what is wrong with an answer, if anything is, and offers to load it again. */
+export function Warning({ text, reload }: { text: string | undefined; reload: () => Promise<void> }) {
+  if (text === undefined) return null;
+  return (
+    <div class="card callout is-problem" role="alert">
+      <Icon name="alert" />
+      <p>{text}</p>
+      <button type="button" class="button button-quiet" onClick={() => void reload()}>
+        {t('try-again')}
+      </button>
+    </div>
+  );
+}
+
 /** Shows an answer, or that it is on its way, or why there is none. */
 export function Loaded<T>({ answer, children }: { answer: Answer<T>; children: (value: T) => ComponentChildren }) {
-  if (answer.problem !== '') {
-    return (
-      <div class="card callout is-problem" role="alert">
-        <Icon name="alert" />
-        <p>{answer.problem}</p>
-        <button type="button" class="button button-quiet" onClick={() => void answer.reload()}>
-          {t('try-again')}
-        </button>
-      </div>
-    );
-  }
+  if (answer.problem !== '') return <Warning text={answer.problem} reload={answer.reload} />;
   if (answer.value === undefined) return <span class="skeleton skeleton-block" role="status" aria-label={t('console-loading')} />;
   return <>{children(answer.value)}</>;
 }

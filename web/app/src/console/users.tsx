@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { t } from '../model/words.js';
 import { Icon } from '../ui/icons.js';
 import { Avatar } from '../ui/parts.js';
-import { Loaded, useList } from './loading.js';
+import { Loaded, Warning, aboutUnanswered, useList } from './loading.js';
 import { Heading, WorkButton } from './parts.js';
 import { lacksRecovery } from './recovery.js';
 import { ask, type User } from './server.js';
@@ -15,6 +15,13 @@ const PAUSE_MS = 200;
 
 const STATES: Record<User['state'], string> = { invited: t('invited'), active: t('console-active'), suspended: t('console-suspended') };
 
+interface UserPage {
+  users: User[];
+  next: string | null;
+  incomplete?: boolean;
+  unanswered?: string[];
+}
+
 export function Users() {
   const [typed, setTyped] = useState('');
   const [text, setText] = useState('');
@@ -23,8 +30,8 @@ export function Users() {
     return () => clearTimeout(timer);
   }, [typed]);
   const list = useList(async (after) => {
-    const { users, next } = await ask<{ users: User[]; next: string | null }>('users', { text: text || undefined, after });
-    return { items: users, next };
+    const { users, next, incomplete, unanswered } = await ask<UserPage>('users', { text: text || undefined, after });
+    return { items: users, next, gap: aboutUnanswered(unanswered) ?? (incomplete ? t('console-list-is-incomplete') : undefined) };
   }, text);
   return (
     <>
@@ -38,10 +45,11 @@ export function Users() {
         <input type="search" placeholder={t('console-search')} aria-label={t('console-search-users')} autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />
       </label>
       <Loaded answer={list}>
-        {({ items, next }) => (
+        {({ items, next, gap }) => (
           <>
+            <Warning text={gap} reload={list.reload} />
             {items.length > 0 && <ul class="card rows">{items.map((user) => <UserRow key={user.user} user={user} />)}</ul>}
-            {items.length === 0 && <p class="card empty" role="status">{t('nobody-here-has-such')}</p>}
+            {items.length === 0 && gap === undefined && <p class="card empty" role="status">{t('nobody-here-has-such')}</p>}
             {next !== null && <WorkButton work={list.more}>{t('show-more')}</WorkButton>}
           </>
         )}

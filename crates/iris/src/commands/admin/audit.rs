@@ -1,5 +1,7 @@
 //! `iris admin audit`.
 
+use std::collections::BTreeSet;
+
 use anyhow::Result;
 use clap::Args;
 use iris_admin::audit::{Filter, Line};
@@ -35,8 +37,16 @@ pub(super) fn run(arguments: &Audit) -> Result<()> {
     let mut filter =
         Filter { actor: actor.clone(), target: target.clone(), action: action.clone(), before: None };
     let (socket, mut left) = (server.socket()?, *last);
+    let mut unanswered = BTreeSet::new();
     loop {
         let page = client::audit(&socket, filter.clone())?;
+        for cell in page.unanswered {
+            if unanswered.insert(cell.clone()) {
+                iris_stdio::print_error!(
+                    "warning: {cell} does not answer, so the changes that were made there are missing"
+                );
+            }
+        }
         for line in page.entries.iter().take(left) {
             let text = if *json { serde_json::to_string(line)? } else { text_of(line) };
             iris_stdio::print(format_args!("{text}\n"))?;

@@ -1,0 +1,117 @@
+//! The user directory, the settings and the audit log in several cells, and with many accounts.
+
+use serde_json::{Value, json};
+
+use super::{admin, command, refused};
+use crate::support::api::Api;
+use crate::support::regions::user_in;
+use crate::support::{DevServer, iris, run};
+
+/// Sends a request of the console.
+fn console(api: &Api, session: &Value, path: &str, mut body: Value) -> Value {
+    body["user"] = session["user"].clone();
+    api.post(&format!("admin/{path}"), session, &body).unwrap()
+}
+
+/// Returns one field of each item in a list.
+fn each(list: &Value, field: &str) -> Vec<String> {
+    list.as_array().unwrap().iter().map(|item| item[field].as_str().unwrap().to_owned()).collect()
+}
+
+/// The socket and the edge are in eu, and the original of the settings is in us.
+#[test]
+fn region_that_is_cut_off_searches_invites_and_keeps_its_settings_and_names_the_other() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = DevServer::new(&folder.path().join("dev")).with(&["--regions", "2"]).started();
+    let api = Api::of(&server);
+    let [owner, near, far, late] =
+        [(0, "owner"), (0, "near"), (1, "far"), (0, "late")].map(|(cell, name)| user_in(cell, name));
+    let session = api.join(&admin(&server, &format!("invite --user {owner} --role owner")), "phone");
+    admin(&server, &format!("invite --user {near} --name Weber"));
+    let (code, _, errors) = run(iris()
+        .args(["admin", "invite", "--user", &far, "--name", "Weber", "--url", "https://a.test", "--config"])
+        .arg(server.directory().join("cluster/us/iris.toml")));
+    assert_eq!(code, Some(0), "{errors}");
+    let changed = console(&api, &session, "settings/change", json!({"name": "Example"}));
+    assert_eq!(changed["name"], "Example");
+    assert_eq!(api.search(&session, "web"), [&*far, &*near]);
+    let invitations = || console(&api, &session, "audit", json!({"action": "invite"}));
+    assert_eq!(each(&invitations()["entries"], "target"), [&*far, &*near, &*owner]);
+    assert_eq!(invitations().get("unanswered"), None);
+
+    server.command("cut eu us");
+    server.wait_for_line("eu-us is cut");
+    admin(&server, &format!("invite --user {late} --name Webb"));
+    assert_eq!(api.search(&session, "web"), [&*late, &*near]);
+    let nobody = json!({"user": owner, "text": "no such name"});
+    assert_eq!(api.post("users/search", &session, &nobody), refused("unavailable"));
+    let page = console(&api, &session, "users", json!({}));
+    assert_eq!(each(&page["users"], "user"), [&*late, &*near, &*owner]);
+    assert_eq!((&page["incomplete"], &page["unanswered"]), (&json!(true), &json!(["us"])));
+    let page = invitations();
+    assert_eq!(each(&page["entries"], "target"), [&*late, &*near, &*owner]);
+    assert_eq!(page["unanswered"], json!(["us"]));
+    let (code, entries, warning) = run(iris().args(["admin", "audit", "--dir"]).arg(server.directory()));
+    assert!(
+        code == Some(0) && entries.contains(&late) && warning.contains("us does not answer"),
+        "{warning}"
+    );
+
+    server.command("kill eu");
+    server.wait_for_line("eu is down, us is up, eu-us is cut");
+    server.command("start eu");
+    let core_log = server.directory().join("cluster/eu/log");
+    let began = std::time::Instant::now();
+    while std::fs::read_to_string(&core_log).unwrap().matches(" serves edges and cores").count() < 2 {
+        assert!(began.elapsed() < crate::support::PATIENCE);
+        std::thread::park_timeout(std::time::Duration::from_millis(50));
+    }
+    assert!(command(&server, "admin settings").unwrap().contains("Example"));
+    assert_eq!(server.stop(), Some(0));
+}
+
+mod long {
+    use super::*;
+
+    const ACCOUNTS: usize = 300_000;
+    const GIVEN_NAMES: [&str; 3] = ["Anna", "Ben", "Carla"];
+
+    fn person(number: usize) -> Value {
+        json!({"user": format!("u{number:06}"), "name": format!("{} Weber n{number}", GIVEN_NAMES[number % 3])})
+    }
+
+    #[test]
+    fn search_finds_the_last_of_300_000_accounts_and_the_console_lists_them_all() {
+        let folder = tempfile::tempdir().unwrap();
+        let limits = "[limits]\nconnections_per_minute = 100000\n";
+        let mut server = DevServer::new(&folder.path().join("dev")).overridden(limits).started();
+        let api = Api::of(&server);
+        let session = api.join(&admin(&server, "invite --user owner --role owner"), "phone");
+        for first in (0..ACCOUNTS).step_by(50) {
+            let people: Vec<Value> = (first..first + 50).map(person).collect();
+            let invited = console(&api, &session, "invite", json!({"people": people}));
+            assert_eq!(each(&invited["people"], "link").len(), 50);
+        }
+        server.kill();
+        server.restart();
+        let api = Api::of(&server);
+        for text in ["n299999", "carla weber n299999", "weber u299999"] {
+            assert_eq!(api.search(&session, text), ["u299999"], "{text}");
+        }
+        assert_eq!(api.search(&session, "weber").len(), 20);
+        let page = console(&api, &session, "users", json!({"text": "weber", "after": "u299997"}));
+        assert_eq!(
+            (each(&page["users"], "user").join(" "), page.get("incomplete")),
+            ("u299998 u299999".into(), None)
+        );
+
+        let mut listed = Vec::new();
+        let mut after = json!("owner");
+        while !after.is_null() {
+            let page = console(&api, &session, "users", json!({"after": after}));
+            listed.extend(each(&page["users"], "user"));
+            after = page["next"].clone();
+        }
+        assert!(listed.iter().map(String::as_str).eq((0..ACCOUNTS).map(|number| format!("u{number:06}"))));
+    }
+}
