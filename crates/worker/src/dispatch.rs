@@ -191,21 +191,7 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
         Ephemeral::ReceiptsAnswer { number, answer } => receipts_answered(cx, number, answer),
         // If the vnode has left, the sender passes the command on to the next owner.
         Ephemeral::Admin { command, .. } if !vnodes.accepts(command.home(cx.config.vnodes)) => {}
-        Ephemeral::Admin { reply_to, command: AdminCommand::Groups { user, command } } => {
-            // A worker that drains takes no new requests.
-            if matches!(cx.lifecycle.phase, Phase::Serving) {
-                run_group_command(vnodes, cx, reply_to, user, command);
-            }
-        }
-        Ephemeral::Admin { reply_to, ref command } if let Some((_, call)) = command.cell_call() => {
-            run_cell_call(vnodes, cx, command.home(cx.config.vnodes), reply_to, call.clone());
-        }
-        Ephemeral::Admin { reply_to, command } => {
-            let user = command.user().clone();
-            if let Some(id) = cx.relays.run_for(reply_to) {
-                user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
-            }
-        }
+        Ephemeral::Admin { reply_to, command } => take_admin(vnodes, cx, reply_to, command),
         Ephemeral::AdminAnswer { number, answer } => admin_answered(cx, number, answer),
         Ephemeral::Watch(watch) => {
             let user = watch.user.clone();
@@ -243,6 +229,22 @@ pub(crate) fn take_ephemeral(vnodes: &mut Vnodes, cx: &mut Context, ephemeral: E
             permits_granted(vnodes, cx, &user, granted, retry_after_ms);
         }
         Ephemeral::ShowTyping { to, typing } => show_typing(vnodes, cx, &to, &typing),
+    }
+}
+
+/// Runs an admin command that a worker has relayed to a vnode of this one.
+fn take_admin(vnodes: &mut Vnodes, cx: &mut Context, reply_to: ReplyTo, command: AdminCommand) {
+    if let Some((_, call)) = command.cell_call() {
+        return run_cell_call(vnodes, cx, command.home(cx.config.vnodes), reply_to, call.clone());
+    }
+    if let AdminCommand::Groups { user, command } = command {
+        // A worker that drains takes no new requests.
+        if matches!(cx.lifecycle.phase, Phase::Serving) {
+            run_group_command(vnodes, cx, reply_to, user, command);
+        }
+    } else if let Some(id) = cx.relays.run_for(reply_to) {
+        let user = command.user().clone();
+        user_command(vnodes, cx, &user, UserCommand::Admin { id, command });
     }
 }
 

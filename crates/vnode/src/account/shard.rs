@@ -22,7 +22,6 @@ use iris_types::limits::{
 };
 use iris_types::placement::name_hash;
 
-use super::call::AccountAnswer;
 use super::words::Words;
 use crate::page::Row;
 use crate::{Event, Malformed};
@@ -80,10 +79,9 @@ impl Shard {
     ///
     /// # Errors
     /// [`Malformed`].
-    pub fn list(entries: &[Row]) -> Result<AccountAnswer, Malformed> {
+    pub fn list(entries: &[Row]) -> Result<Vec<UserId>, Malformed> {
         let user = |(key, _): &Row| UserId::from_bytes(key.get(PREFIX.len() + 2..)?).ok();
-        let users = entries.iter().take(DIRECTORY_ANSWER_USERS_MAX).map(user).collect::<Option<_>>();
-        Ok(AccountAnswer::Users { users: users.ok_or(MALFORMED)?, next: None })
+        entries.iter().take(DIRECTORY_ANSWER_USERS_MAX).map(user).collect::<Option<_>>().ok_or(MALFORMED)
     }
 
     /// Reads the words in a row.
@@ -138,7 +136,7 @@ impl WordSearch {
     ///
     /// # Errors
     /// [`Malformed`].
-    pub fn advance(&self, found: &[Row]) -> Result<AccountAnswer, Malformed> {
+    pub fn advance(&self, found: &[Row]) -> Result<(Vec<UserId>, Option<Bytes>), Malformed> {
         let after = self.after.as_ref().map_or(&[][..], UserId::as_bytes);
         let mut names = BTreeSet::new();
         for (key, value) in found.iter().take(self.rows_max()) {
@@ -149,7 +147,7 @@ impl WordSearch {
         }
         let users = names.into_iter().take(DIRECTORY_ANSWER_USERS_MAX).map(UserId::from_bytes);
         let next = found.get(self.rows_max() - 1).map(|(key, _)| [&key[..], &[0]].concat().into());
-        Ok(AccountAnswer::Users { users: users.collect::<Result<_, _>>().map_err(|_| MALFORMED)?, next })
+        Ok((users.collect::<Result<_, _>>().map_err(|_| MALFORMED)?, next))
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use iris_vnode::Event;
-use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, Shard, WordSearch, Words};
+use iris_vnode::account::{AccountCall, CellCall, Shard, WordSearch, Words};
 
 use crate::user;
 
@@ -30,7 +30,7 @@ fn search(rows: &BTreeMap<Bytes, Bytes>, text: &str, word: &str) -> String {
                 WordSearch { wanted: Words::of(text), word: word.to_owned(), from, rows: 2, after: None };
             let page: Vec<_> =
                 rows.range(search.keys(shard)).map(|(key, value)| (key.clone(), value.clone())).collect();
-            let Ok(AccountAnswer::Users { users, next }) = search.advance(&page) else { panic!("no answer") };
+            let (users, next) = search.advance(&page).unwrap();
             found.extend(users.iter().map(ToString::to_string));
             position = next;
         }

@@ -1,6 +1,6 @@
 //! Reads that are under way, and what they are for.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use std::ops::Range;
 
@@ -23,7 +23,6 @@ use crate::files::state::FileRead;
 use crate::memory::key_queues::KeyRead;
 use crate::memory::refs::{ConversationKey, ConversationRef, UserRef};
 use crate::references::state::Asker;
-use crate::requests::update_listing::PendingListings;
 
 /// Reads that are issued at the end of the turn, and the amount of work that waits for reads.
 #[derive(Debug, Default)]
@@ -40,7 +39,9 @@ pub(crate) struct Loading {
     /// An empty queue for the next conversation that gets a command. Most commands are decided at once, so that all
     /// conversations take turns with this one.
     pub(crate) spare_queue: VecDeque<QueuedCommand>,
-    pub(crate) listings: PendingListings,
+    /// Words under which users were listed in the user directory, in chunks that may not be committed yet. Reads do not find
+    /// their rows.
+    pub(crate) listings: BTreeMap<UserId, (ChunkNumber, Words)>,
 }
 
 impl Loading {

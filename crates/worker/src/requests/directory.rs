@@ -55,12 +55,13 @@ impl Listing {
 
     fn answer(&self, all: &[Row]) -> Result<AccountAnswer, Malformed> {
         let rows = all.iter().take(self.rows_max());
+        let users = |(users, next)| AccountAnswer::Users { users, next };
         Ok(match self {
             Self::Settings => AccountAnswer::Settings(rows.map(Setting::of_row).collect()),
             Self::Groups { from, count } => from.advance(all, *count)?,
             Self::Files { from, count } => from.advance(all, *count)?,
-            Self::Shard { .. } | Self::Replaced { .. } => Shard::list(all)?,
-            Self::Search { search, .. } => search.advance(all)?,
+            Self::Shard { .. } | Self::Replaced { .. } => users((Shard::list(all)?, None)),
+            Self::Search { search, .. } => users(search.advance(all)?),
             Self::Users { .. } => AccountAnswer::Directory {
                 entries: rows.map(DirectoryEntry::read).collect::<Result<_, _>>()?,
             },

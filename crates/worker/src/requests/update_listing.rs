@@ -3,13 +3,11 @@
 //! A user is listed in each cell in which the user has been at home, so the colleagues in one cell find each other without
 //! any other cell. The rows of the latest change are complete, because one commit writes them all.
 
-use std::collections::BTreeMap;
-
 use iris_tables::{Direction, Table};
 use iris_types::{ErrorCode, UserId, VnodeId};
 use iris_vnode::account::{AccountAnswer, AccountRefusal, CellCall, Shard, Words};
 use iris_vnode::page::Row;
-use iris_vnode::{ChunkNumber, UserState, recipients};
+use iris_vnode::{UserState, recipients};
 
 use crate::admin::{AdminAnswer, AdminId};
 use crate::answers::answer_admin;
@@ -19,10 +17,6 @@ use crate::memory::vnodes::Vnodes;
 use crate::relays::state::Origin;
 use crate::requests::cell_call::relay_cell_call;
 use crate::requests::directory::write_rows;
-
-/// Words under which users were listed in chunks that may not be committed yet. Reads do not find their rows.
-#[derive(Debug, Default)]
-pub(crate) struct PendingListings(BTreeMap<UserId, (ChunkNumber, Words)>);
 
 /// Lists the user in `slot`, who is at home here, and answers the call `id` when that is durable.
 pub(crate) fn update_listing(vnodes: &Vnodes, cx: &mut Context, slot: UserRef, id: AdminId) {
@@ -90,7 +84,7 @@ pub(crate) fn replace_listing(
         return answer_admin(cx, id, AdminAnswer::Refused(ErrorCode::DataCorrupt.into()));
     };
     let chunk = cx.log.open_chunk(&cx.config.limits);
-    let pending = &mut cx.loading.listings.0;
+    let pending = &mut cx.loading.listings;
     pending.retain(|_, (written_in, _)| *written_in > cx.log.committed);
     earlier.extend(pending.remove(user).map(|(_, words)| words));
     pending.extend(words.map(|words| (user.clone(), (chunk, words.clone()))));
