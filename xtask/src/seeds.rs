@@ -66,7 +66,7 @@ pub(crate) fn determinism(root: &Path, tier: Tier) -> Result<Outcome> {
     )
 }
 
-/// Runs worlds whose devices encrypt: with an honest server, with regions, and with a hostile server.
+/// Runs worlds whose devices encrypt: with an honest server, with regions, with restored regions, and with a hostile server.
 pub(crate) fn encryption(root: &Path, tier: Tier) -> Result<Outcome> {
     simulate_each(
         root,
@@ -74,6 +74,7 @@ pub(crate) fn encryption(root: &Path, tier: Tier) -> Result<Outcome> {
             &["--encryption", "--seeds", tier.choose("12", "120")],
             &["--encryption", "--from", CONTENT_FROM, "--seeds", tier.choose("4", "40")],
             &["--encryption", "--regions", "--seeds", tier.choose("4", "60")],
+            &["--encryption", "--rejoin", "--seeds", tier.choose("6", "100")],
             &["--encryption", "--hostile", "--seeds", tier.choose("4", "40")],
         ],
     )

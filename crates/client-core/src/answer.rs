@@ -104,11 +104,11 @@ impl ClientCore {
                 self.refused(request, refusal, server_time, now)
             }
             ConnectionEvent::Entries { gap, entries }
-                if !self.inbox.confirm_cursor(gap.is_some(), entries.first()) =>
+                if !self.inbox.confirm_cursor(gap.map(|(_, last)| last), entries.first()) =>
             {
                 self.restore_found(self.inbox.cursor(), now)
             }
-            ConnectionEvent::PageEnd { .. } if !self.inbox.confirm_cursor(false, None) => {
+            ConnectionEvent::PageEnd { .. } if !self.inbox.confirm_cursor(None, None) => {
                 self.restore_found(self.inbox.cursor(), now)
             }
             ConnectionEvent::Entries { gap, entries } => self.take_entries(gap, entries, now)?,

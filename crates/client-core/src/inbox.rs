@@ -187,15 +187,16 @@ impl Inbox {
     }
 
     /// Takes the beginning of a page, or its end if it has no entries. Returns `false` if it shows that the server has another
-    /// entry at the device's cursor.
-    pub(crate) fn confirm_cursor(&mut self, has_gap: bool, first: Option<&Entry>) -> bool {
+    /// entry at the device's cursor. `gap_end` is the last offset of the page's gap, if it has one.
+    pub(crate) fn confirm_cursor(&mut self, gap_end: Option<Offset>, first: Option<&Entry>) -> bool {
         let Some(last) = self.unconfirmed_message() else {
             self.is_cursor_confirmed = true;
             return true;
         };
         let cursor = Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint };
-        // An entry that has expired is no sign of a restore.
-        self.is_cursor_confirmed = has_gap || first.is_some_and(|entry| last.is_entry(cursor, entry));
+        // An entry that has expired is no sign of a restore, but a new era is. The server cannot say so if this is the first entry.
+        let has_expired = gap_end.is_some_and(|end| end.era_start() <= cursor.offset);
+        self.is_cursor_confirmed = has_expired || first.is_some_and(|entry| last.is_entry(cursor, entry));
         self.is_cursor_confirmed
     }
 

@@ -269,6 +269,7 @@ impl Driver {
             Event::Retention(days) => Input::Retention(days),
             Event::Format(format) => Input::Format(format),
             Event::SilentCells(cells) => Input::SilentCells(cells),
+            Event::Restores(mark) => Input::Restores(mark),
             Event::Rekey(order) => Input::Rekey(order),
             Event::ReadOnly(on) => Input::ReadOnly(on),
             Event::Drain => Input::Drain,

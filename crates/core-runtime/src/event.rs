@@ -29,6 +29,7 @@ pub(crate) enum Event {
     Retention(Option<u32>),
     Format(iris_types::Format),
     SilentCells(std::collections::BTreeSet<iris_types::CellId>),
+    Restores(iris_worker::rejoin::RestoreMark),
     Rekey(iris_worker::Rekey),
     ReadOnly(bool),
     Drain,

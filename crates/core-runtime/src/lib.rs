@@ -289,6 +289,11 @@ impl Core {
         self.send_to_all_workers(|| Event::SilentCells(cells.clone()));
     }
 
+    /// Tells the workers the mark of restores that the cell's register has. Repeat this for as long as the core runs.
+    pub fn follow_restores(&self, mark: iris_worker::rejoin::RestoreMark) {
+        self.send_to_all_workers(|| Event::Restores(mark));
+    }
+
     /// Tells the workers to stop using the previous data key. Their engine has to write with the new one already.
     pub fn rekey(&self, order: &iris_worker::Rekey) {
         self.send_to_all_workers(|| Event::Rekey(order.clone()));

@@ -44,6 +44,21 @@ counter! {
     /// Place of an entry in a user's inbox. The first is 1, and there are no holes. 0 stands for no entry.
     Offset(u64)
 }
+
+impl Offset {
+    /// Returns the offset with which an era of the inboxes begins. It has no entry.
+    #[must_use]
+    pub const fn of_era(era: u16) -> Self {
+        Self(era as u64 * crate::limits::ERA_OFFSETS)
+    }
+
+    /// Returns the offset with which the era of this one has begun.
+    #[must_use]
+    pub const fn era_start(self) -> Self {
+        Self(self.0 - self.0 % crate::limits::ERA_OFFSETS)
+    }
+}
+
 counter! {
     /// Place of a chunk in a commit log, or of a forward in a stream. The first is 1, and there are no holes.
     Position(u64)

@@ -102,6 +102,16 @@ pub enum Bug {
     ReferenceLeavesCell,
     /// Planted bug: a stream to another cell stays silent after a confirm is overdue.
     CellStreamNotResumed,
+    /// Planted bug: a restored cell gives out seqs again that other cells have seen.
+    SeenSeqsReused,
+    /// Planted bug: a restored cell does not repeat the removals from groups that other cells have seen.
+    SeenRemovalIgnored,
+    /// Planted bug: inboxes go on in their era after the restore of a cell.
+    EraNotBegun,
+    /// Planted bug: a restored cell does not bring the conversation lists of its users up to date.
+    ListsNotRefreshed,
+    /// Planted bug: a restored cell does not learn of the moves of users since its backup.
+    MovesForgotten,
     /// Planted bug: an interactive request overtakes the bulk requests of its own session.
     OwnBulkOvertaken,
     /// Planted bug: bulk requests overtake older interactive ones.

@@ -15,6 +15,9 @@ pub fn note(state: &mut UserState, device: &DeviceId, up_to: Offset) -> Result<b
     if up_to > state.committed || state.may_be_of_lost_entry(up_to, device) {
         return Err(ErrorCode::CursorAhead);
     }
+    if state.is_of_earlier_era(up_to) {
+        return Ok(false); // The next sync tells the device to start over.
+    }
     let newest = state.newest;
     let device = state.devices.as_mut().and_then(|devices| devices.device_mut(device));
     let device = device.ok_or(ErrorCode::WrongState)?;

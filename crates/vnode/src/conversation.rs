@@ -114,6 +114,8 @@ pub struct Conversation {
     pub key_log: Option<Box<KeyLog>>,
     /// `None` if the conversation has had no files since it was loaded.
     pub uploads: Option<Box<crate::uploads::Uploads>>,
+    /// `None` unless a restore of the cell has lost messages that other cells have seen.
+    pub lost: Option<Box<crate::lost_seqs::LostSeqs>>,
 }
 
 /// State of a conversation's key log. The key events themselves are only in the tables.
@@ -217,6 +219,7 @@ impl Conversation {
             last_change: ChunkNumber::default(),
             key_log: None,
             uploads: None,
+            lost: None,
         }
     }
 

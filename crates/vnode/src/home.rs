@@ -2,11 +2,11 @@
 //! (see `docs/design/cluster.md`).
 //!
 //! Layout of a [`Home`]: cell 2, version 2. Of a [`HomeRow`]: home, number of departures, each a home; then the
-//! transfer: 0 for none; 1, cell 2; 2; 3; or 4, cell 2, version 2, attempt 8, ready 1.
+//! transfer: 0 for none; 1, cell 2; 2; 3; 4, cell 2, version 2, attempt 8, ready 1; or 5, version 2, time 8.
 
 use bytes::{BufMut, Bytes};
-use iris_types::CellId;
 use iris_types::limits::CELLS_MAX;
+use iris_types::{CellId, Timestamp};
 
 use crate::codec::{Malformed, Reader, put_varint};
 
@@ -36,6 +36,9 @@ pub enum Transfer {
     Leaving(CellId),
     /// The user has left. The rows are kept until the new home says that it has them.
     Left,
+    /// The new home has the rows. Those of the home with `version` stay here up to the time `until`, for the case that the
+    /// new home is restored from a backup that lacks them.
+    Kept { version: u16, until: Timestamp },
     /// The user is at home elsewhere, and rows are still to be deleted.
     Leftovers,
     /// Rows come from the cell `from`. They are taken once `is_ready` says that older ones are deleted.
@@ -86,6 +89,17 @@ impl HomeRow {
         }
     }
 
+    /// Returns the version of the home whose rows the cell `own` has completely. `None` if it has none, or only some.
+    #[must_use]
+    pub fn version_of_rows(&self, own: CellId) -> Option<u16> {
+        match self.transfer {
+            _ if self.home.cell == own => Some(self.home.version),
+            Some(Transfer::Left) => self.home.version.checked_sub(1),
+            Some(Transfer::Kept { version, .. }) => Some(version),
+            Some(Transfer::Leaving(_) | Transfer::Leftovers | Transfer::Arriving { .. }) | None => None,
+        }
+    }
+
     #[must_use]
     pub fn encode(&self) -> Bytes {
         let mut bytes = Vec::new();
@@ -105,6 +119,11 @@ impl HomeRow {
                 Home { cell: from, version }.put(&mut bytes);
                 bytes.put_u64(attempt);
                 bytes.put_u8(u8::from(is_ready));
+            }
+            Some(Transfer::Kept { version, until }) => {
+                bytes.put_u8(5);
+                bytes.put_u16(version);
+                bytes.put_u64(until.0);
             }
         }
         bytes.into()
@@ -127,6 +146,7 @@ impl HomeRow {
                 let Home { cell: from, version } = Home::read(&mut reader)?;
                 Some(Transfer::Arriving { from, version, attempt: reader.u64()?, is_ready: reader.flag()? })
             }
+            5 => Some(Transfer::Kept { version: reader.u16()?, until: Timestamp(reader.u64()?) }),
             _ => return Err(reader.malformed()),
         };
         reader.tagged().end()?;

@@ -16,7 +16,8 @@ pub struct Plan {
     pub end: Seq,
     pub is_ascending: bool,
     pub limit: usize,
-    /// `true` if the user may read further messages beyond `end`, from another period of membership in the group.
+    /// `true` if the user may read further messages beyond `end`, from another period of membership in the group,
+    /// or behind seqs that are lost.
     pub has_more_periods: bool,
     /// Timer of the conversation, and the seq of its newest message, which tells it. `None` if the timer is off.
     pub timer: Option<(Seq, Timer)>,
@@ -75,7 +76,10 @@ pub fn visible(conversation: &Conversation, user: &UserId) -> Result<Vec<(Seq, S
         Members::NotCreated => return Err(ErrorCode::NotMember),
     };
     visible.retain(|(first, last)| first <= last);
-    Ok(visible)
+    Ok(match &conversation.lost {
+        Some(lost) => lost.take_out_of(&visible),
+        None => visible,
+    })
 }
 
 /// Builds a page of a history from `found`, the rows that were read for `plan`, in the plan's direction. `names` are

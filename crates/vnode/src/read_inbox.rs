@@ -41,7 +41,7 @@ impl Plan {
 /// Checks a device's cursor, `after`, and returns the inbox entries to read for the page that follows it.
 ///
 /// # Errors
-/// [`ErrorCode::CursorInvalid`] if the fingerprint shows that the device has other entries than this inbox.
+/// [`ErrorCode::CursorInvalid`] if the era or the fingerprint shows that the device has other entries than this inbox.
 /// [`ErrorCode::CursorAhead`] if the offset does not exist, or if the device sent no fingerprint and may have other
 /// entries.
 pub fn plan(
@@ -50,6 +50,9 @@ pub fn plan(
     after: Offset,
     check: CursorCheck,
 ) -> Result<Plan, ErrorCode> {
+    if state.is_of_earlier_era(after) {
+        return Err(ErrorCode::CursorInvalid);
+    }
     let last = state.committed;
     let expected = match check {
         CursorCheck::PreviousPage => None,

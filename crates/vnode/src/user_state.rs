@@ -24,6 +24,8 @@ pub struct UserState {
     pub last_when_loaded: Offset,
     /// Offset of the last deleted inbox entry. All entries up to it are deleted.
     pub trimmed: Offset,
+    /// `true` if the inbox had never had an entry when [`Self::begin_era`] moved it.
+    pub was_empty: bool,
     /// The user's registered devices, revoked tokens and recent nonces. `None` if the user never logged in and no token
     /// was revoked.
     pub devices: Option<Box<Devices>>,
@@ -51,6 +53,39 @@ impl UserState {
     pub fn new(last: Offset, trimmed: Offset, devices: Option<Devices>) -> Self {
         let devices = devices.map(Box::new);
         Self { last, committed: last, last_when_loaded: last, trimmed, devices, ..Self::default() }
+    }
+
+    /// Moves the inbox of a user who was just loaded into `era`, unless it is there already. All earlier entries become a
+    /// gap, and all earlier cursors invalid, so that each device starts over. Nothing has to be stored, because every load
+    /// gives the same result.
+    pub fn begin_era(&mut self, era: u16) {
+        // A user who has moved here may bring a later era.
+        let start = Offset::of_era(era).max(self.last.max(self.trimmed).era_start());
+        if self.last < start {
+            self.was_empty = self.last == Offset::ZERO;
+            self.last = start;
+            self.committed = start;
+            self.last_when_loaded = start;
+        }
+        self.trimmed = self.trimmed.max(start);
+        let devices = self.devices.iter_mut().flat_map(|devices| &mut devices.list);
+        for device in devices.filter(|device| device.cursor < start) {
+            device.cursor = Offset::ZERO;
+            device.acknowledged = Offset::ZERO;
+            device.fingerprint = None;
+        }
+    }
+
+    /// Returns `true` if `offset` is that of an entry from before the present era.
+    #[must_use]
+    pub fn is_of_earlier_era(&self, offset: Offset) -> bool {
+        offset > Offset::ZERO && offset < self.committed.era_start()
+    }
+
+    /// Returns `true` if the inbox has ever had an entry.
+    #[must_use]
+    pub fn has_had_entries(&self) -> bool {
+        self.last > if self.was_empty { self.last_when_loaded } else { Offset::ZERO }
     }
 
     /// Returns the version of the user's home. Only entries for this version are appended to the inbox.

@@ -148,6 +148,8 @@ pub struct WorkerLimits {
     /// `false` if the server has no file store, so that it gives out no tickets.
     pub has_files: bool,
     pub file_quota: FileQuota,
+    /// Milliseconds for which the rows of a user who has moved to another cell are kept.
+    pub home_kept_ms: u64,
     /// Function that makes invitations, if the server holds first keys for users who have never logged in.
     pub first_keys: Option<iris_vnode::user_keys::InvitationOf>,
 }
@@ -180,6 +182,7 @@ impl Default for WorkerLimits {
             requires_encryption: false,
             has_files: true,
             file_quota: FileQuota::default(),
+            home_kept_ms: iris_types::limits::HOME_KEPT_MS,
             first_keys: None,
         }
     }

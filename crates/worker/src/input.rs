@@ -11,6 +11,7 @@ use crate::calls::call::{CallId, CallResult};
 use crate::calls::isolation::Isolation;
 use crate::config::WorkerIndex;
 use crate::peer_messages::WorkerMessage;
+use crate::rejoin::RestoreMark;
 use crate::storage::rekey::Rekey;
 
 /// An input for a worker.
@@ -71,6 +72,8 @@ pub enum Input {
     Format(Format),
     /// The complete list of the cells to which this core has had no link for a while.
     SilentCells(BTreeSet<CellId>),
+    /// The mark of restores that the cell's register has. A worker with a vnode that lacks it restarts.
+    Restores(RestoreMark),
     /// The data key is being rotated.
     Rekey(Rekey),
     /// The disk is nearly full (`true`), or has room again (`false`).

@@ -46,6 +46,7 @@ mod presence;
 mod receipts;
 mod references;
 mod regions;
+pub mod rejoin;
 mod relays;
 mod removal;
 pub mod repair;

@@ -150,6 +150,9 @@ pub enum StopReason {
     /// This member of a cluster could not reach the engine for so long that it has stopped serving its vnodes.
     #[error("the store did not answer for a long time")]
     CutOff,
+    /// Another cell was restored from a backup, and needs this worker to begin again from its stored state.
+    #[error("another region rejoins after its restore")]
+    Rejoin,
     /// Another process has joined the cluster under the name of this member, or has taken its register after it had gone.
     #[error(
         "another core has started with the name {name}: give each core its own (cluster.node); if none has, this core \

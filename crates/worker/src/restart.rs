@@ -20,8 +20,8 @@ pub struct Restarted {
 
 impl Worker {
     /// Restarts the worker after [`crate::output::Output::Stop`], from the stored state and on a new log. A worker can
-    /// restart after a defect, unless there were too many in a short time. A member of a cluster can also restart after
-    /// it has lost its vnodes. In all other cases, returns `None`, and the process has to exit.
+    /// restart after a defect, unless there were too many in a short time, and for the rejoin of another cell. A member of a
+    /// cluster can also restart after it has lost its vnodes. In all other cases, returns `None`, and the process has to exit.
     ///
     /// No call of the queues [`crate::calls::call::CallQueue::Log`] and [`crate::calls::call::CallQueue::Write`] may
     /// be under way, because it would compete with the takeover. Results of other calls may still arrive.
@@ -31,6 +31,7 @@ impl Worker {
             StopReason::Sealed | StopReason::Superseded { .. } | StopReason::CutOff => {
                 self.membership.is_some()
             }
+            StopReason::Rejoin => true,
             StopReason::Poisoned(_) | StopReason::StartRefused(_) | StopReason::Replaced { .. } => false,
         };
         if !may_restart {
@@ -51,6 +52,7 @@ impl Worker {
         self.cx.removal = old.cx.removal.restarted();
         self.cx.spans.sampler = old.cx.spans.sampler;
         self.cx.regions.silent = old.cx.regions.silent;
+        self.cx.regions.mark = old.cx.regions.mark;
         self.cx.presence_queries = old.cx.presence_queries.emptied();
         self.cx.referring_pages = old.cx.referring_pages.emptied();
         self.cx.statistics = Statistics {

@@ -400,6 +400,9 @@ impl Worker {
             let checkpoint = Checkpoint { position, log_bytes: 0, stream_ends: stream_ends.clone() };
             let mut hosted = Vnode::new(*vnode, epoch, version, checkpoint, runs.clone());
             hosted.dedup_horizon = takeover.dedup_horizon(*vnode);
+            let stored = takeover.entries.get(vnode).map(|(_, entry)| entry.restores.clone());
+            hosted.restores = stored.unwrap_or_default();
+            hosted.restores.mark.merge(self.cx.regions.mark);
             self.vnodes.insert(hosted);
             sets.push(runs);
         }
@@ -413,7 +416,8 @@ impl Worker {
             let (epoch, _) = takeover.after_claim(*vnode);
             let dedup_horizon = takeover.dedup_horizon(*vnode);
             let Contents { manifest, stream_ends } = contents.clone();
-            let entry = Entry { epoch, owner, dedup_horizon, stream_ends, manifest };
+            let restores = self.vnodes.get(*vnode).map(|hosted| hosted.restores.clone()).unwrap_or_default();
+            let entry = Entry { epoch, owner, dedup_horizon, stream_ends, manifest, restores };
             let expected = takeover.entries.get(vnode).map(|(version, _)| *version);
             Change { key: directory::key(*vnode), expected, bytes: entry.encode() }
         };

@@ -50,6 +50,7 @@ use crate::references::pages::{answer_late_pages, messages_found};
 use crate::references::state::ReferringPages;
 use crate::regions::cells::links::unwrap_message;
 use crate::regions::homes::departure::continue_moves;
+use crate::regions::restores::follow_mark;
 use crate::relays::send::relay_again;
 use crate::relays::state::Relays;
 use crate::requests::attach::detach;
@@ -159,6 +160,7 @@ impl Worker {
             // A stopped worker keeps these inputs for its restart and ignores everything else.
             Input::Isolations(stored) => cx.defects.set_stored(stored),
             Input::SilentCells(cells) => cx.regions.silent = cells,
+            Input::Restores(mark) => follow_mark(vnodes, cx, mark),
             Input::FileQuota(quota) => cx.config.limits.file_quota = quota,
             Input::Format(format) => cx.format = cx.format.max(format),
             Input::Retention(days) => {

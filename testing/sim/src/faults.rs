@@ -53,6 +53,7 @@ impl Fault {
 
 impl World {
     pub(crate) fn plan_faults(&mut self) {
+        self.has_faults = true;
         Fault::ALL.into_iter().for_each(|fault| self.plan(fault));
     }
 
@@ -87,7 +88,7 @@ impl World {
     }
 
     pub(crate) fn begin_fault(&mut self, fault: Fault) {
-        if !self.is_traffic {
+        if !self.is_traffic || !self.has_faults {
             return;
         }
         self.plan(fault);
@@ -149,6 +150,12 @@ impl World {
     /// Ends all faults, so that everything can recover. Lost data is not restored.
     pub(crate) fn heal(&mut self) {
         self.is_traffic = false;
+        self.end_faults();
+    }
+
+    /// Ends all faults. The traffic goes on.
+    pub(crate) fn end_faults(&mut self) {
+        self.has_faults = false;
         self.options.disk_ms_max = self.options.disk_ms_max.min(4);
         self.options.slow_log_ms_max = 0;
         self.options.slow_read_ms_max = 0;

@@ -38,6 +38,9 @@ struct Arguments {
     /// With --encryption: take seeds in which devices and members change several times as often
     #[arg(long, requires = "encryption")]
     harsh: bool,
+    /// With --encryption: take seeds in which cells are restored from backups, and rejoin the others
+    #[arg(long, requires = "encryption", conflicts_with_all = ["regions", "hostile", "harsh"])]
+    rejoin: bool,
     /// Plant a bug, by its name in iris_types::planted::Bug
     #[arg(long)]
     bug: Option<String>,
@@ -81,6 +84,9 @@ fn main() -> anyhow::Result<ExitCode> {
     }
     if arguments.regions {
         arguments.from += iris_sim::CELL_SEEDS_FROM;
+    }
+    if arguments.rejoin {
+        arguments.from += encryption::REJOIN_SEEDS_FROM;
     }
     if arguments.overload {
         arguments.from += iris_sim::OVERLOAD_SEEDS_FROM;

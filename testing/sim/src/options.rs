@@ -43,6 +43,8 @@ pub struct Options {
     pub added_cells: u16,
     /// Average time in milliseconds between two orders to move a user's home, or 0 if there are none.
     pub home_move_every_ms: u64,
+    /// `true` if former homes keep the rows of users for as long as a real server does, and `false` if only briefly.
+    pub keeps_homes: bool,
     /// Milliseconds between two heartbeats if the workers are members of a cluster, each in a process of its own. 0 if they
     /// are one server.
     pub heartbeat_ms: u64,
@@ -156,6 +158,7 @@ impl Options {
             cell_queue_bytes_max: 0,
             added_cells: 0,
             home_move_every_ms: 0,
+            keeps_homes: false,
             heartbeat_ms: 0,
             member_fault_every_ms: 0,
             users: random.u16(2..=6),

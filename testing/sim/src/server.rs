@@ -11,6 +11,7 @@ mod overload;
 mod promises;
 mod recording;
 mod restart;
+mod restored_cells;
 mod routes;
 mod worker_messages;
 mod worker_turn;
@@ -25,6 +26,7 @@ use iris_link::{Routes, ToCore, ToEdge};
 use iris_protocol::server::ServerConfig;
 use iris_protocol::{Capabilities, ServerLimits, Versions};
 use iris_store::Engine;
+use iris_types::limits::HOME_KEPT_MS;
 use iris_types::placement::VnodeCount;
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{CellId, UserId, VnodeId};
@@ -67,6 +69,10 @@ pub(crate) struct Server {
     /// Time until which nothing gets from one cell to another, for each direction that has been cut.
     pub(crate) cut_until: BTreeMap<(CellId, CellId), u64>,
     pub(crate) counters: ServerCounters,
+    /// Cells whose members do not start, because they wait for a restore.
+    lost_cells: BTreeSet<CellId>,
+    /// `true` once a cell has been restored.
+    follows_marks: bool,
 }
 
 /// The state of a running server process.
@@ -146,6 +152,7 @@ impl Server {
                 iris_e2ee::InvitationSecret::from_bytes(secret).invitation(true).encode()
             }),
             pacing: pacing(options),
+            home_kept_ms: if options.keeps_homes { HOME_KEPT_MS } else { 10 * options.cell_delay_ms },
             ..WorkerLimits::default()
         };
         Self {
@@ -158,6 +165,8 @@ impl Server {
             skew_ms: 0,
             cut_until: BTreeMap::new(),
             counters: ServerCounters::default(),
+            lost_cells: BTreeSet::new(),
+            follows_marks: false,
         }
     }
 
@@ -312,7 +321,7 @@ impl World {
         let observed = opened.observed.take();
         process.promises.durable_chunks += observed.len();
         if self.encryption.is_on {
-            observed.iter().for_each(|chunk| self.encryption.observe_chunk(chunk.bytes()));
+            observed.iter().for_each(|chunk| self.encryption.observe_chunk(cell, chunk.bytes()));
         } else {
             observed.into_iter().for_each(|chunk| chunk.record(cell, &mut self.recorder));
         }
@@ -383,6 +392,7 @@ impl World {
             self.recorder.observe(Observation::ReadOnly { on: is_low });
             (0..workers).for_each(|worker| self.tell_worker(life, worker, Input::ReadOnly(is_low)));
         }
+        self.follow_marks(life);
         let pause = self.random.u64(40..120);
         self.schedule(self.now + pause, Event::Maintain { life });
     }

@@ -39,6 +39,8 @@ pub(crate) struct World {
     pub(crate) other_storages: Vec<Storage>,
     /// `true` during the first phase, in which devices send messages and faults happen.
     pub(crate) is_traffic: bool,
+    /// `true` if faults begin during the traffic.
+    pub(crate) has_faults: bool,
     /// `true` while a crowd overloads the server after the first phase.
     pub(crate) is_flooded: bool,
     /// Total time in milliseconds by which the wall clock has jumped forward.
@@ -190,6 +192,7 @@ impl World {
             storage,
             other_storages,
             is_traffic: true,
+            has_faults: false,
             is_flooded: false,
             days_ms: 0,
             in_flight: 0,

@@ -16,7 +16,7 @@ use iris_types::limits::{
     TOKEN_AHEAD_MS_MAX,
 };
 use iris_types::request::TokenInfo;
-use iris_types::{DeviceId, ErrorCode, Offset, Refusal, Timestamp, UserId};
+use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 
 use super::call::{AccountAnswer, AccountCall, AccountRefusal, NewSession};
 use super::state::{Account, Credential, DisplayName, Link, LinkMaker, SecretHash, Session};
@@ -58,7 +58,7 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
 
 fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnswer> {
     let state = &*deciding.state;
-    let was_known = state.account.is_some() || state.devices.is_some() || state.last > Offset::ZERO;
+    let was_known = state.account.is_some() || state.devices.is_some() || state.has_had_entries();
     let is_erased = state.account.as_ref().is_some_and(|account| account.is_erased);
     let done = |()| AccountAnswer::Done { was_known };
     match call {

@@ -5,12 +5,13 @@ use iris_tables::{RowBatch, Table, Window};
 use iris_types::{CellId, ConversationId, ErrorCode, MessageId, Seq, UserId};
 
 use super::{Event, kind};
-use crate::codec::{Malformed, Reader, put_name, put_varint};
+use crate::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 use crate::conversation::Author;
 use crate::home::{Home, HomeRow};
 use crate::message_ids::IdKey;
 use crate::move_step::{MovedRow, put_rows, read_rows};
 use crate::rows::{self, MessageRow, MoveWork, PendingWork};
+use crate::seen::Seen;
 
 /// Tag of the kind of key in the event of a refusal.
 const REFUSED_ID_KEY: u64 = 2;
@@ -37,6 +38,8 @@ pub enum CellEvent {
     UserHome { user: UserId, row: HomeRow },
     /// Rows of `user` that a move has brought, or that are deleted after one.
     UserRows { user: UserId, rows: Vec<MovedRow> },
+    /// Another cell has sent a message, or a change of a group's members.
+    Seen(Seen),
 }
 
 impl CellEvent {
@@ -81,6 +84,7 @@ impl CellEvent {
             Self::UserRows { user, rows } => {
                 rows.iter().for_each(|row| put.put(row.table, row.window, &row.key_of(user), &row.value));
             }
+            Self::Seen(seen) => put.put(Table::Users, none, &seen.key(), &seen.value()),
         }
     }
 
@@ -121,6 +125,11 @@ impl CellEvent {
                 put_rows(bytes, rows);
                 kind::USER_ROWS
             }
+            Self::Seen(seen) => {
+                put_sized(bytes, &seen.key());
+                bytes.put_slice(&seen.value());
+                kind::SEEN
+            }
         }
     }
 
@@ -141,6 +150,7 @@ impl CellEvent {
             },
             kind::USER_HOME => Self::UserHome { user: fields.user()?, row: HomeRow::decode(fields.rest())? },
             kind::USER_ROWS => Self::UserRows { user: fields.user()?, rows: read_rows(&mut fields)? },
+            kind::SEEN => Self::Seen(Seen::decode(fields.sized()?, fields.rest())?),
             _ => return Self::read_refused(fields),
         };
         fields.end().map(|()| event)

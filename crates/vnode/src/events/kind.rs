@@ -41,5 +41,7 @@ pub(super) const USER_HOME: u8 = 37;
 pub(super) const USER_ROWS: u8 = 38;
 // The removal of messages.
 pub(super) const PURGE: u8 = 39;
+// The record of what other cells have sent.
+pub(super) const SEEN: u8 = 47;
 // The event of files.
 pub(super) const FILE: u8 = 48;

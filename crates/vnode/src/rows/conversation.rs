@@ -34,6 +34,7 @@ pub(super) enum Part {
     KeyLog = 6,
     Home = 7,
     MemberHome = 8,
+    LostSeqs = 11,
     Uploads = 12,
 }
 
@@ -194,6 +195,12 @@ pub fn read_message_id(value: Bytes) -> Result<Seq, Malformed> {
 #[must_use]
 pub fn conversation_key(conversation: ConversationId) -> Bytes {
     part_key(conversation, Part::Head, &[])
+}
+
+/// Returns `true` if [`conversation_key`] has made `key`.
+#[must_use]
+pub fn is_head_key(key: &[u8]) -> bool {
+    key.get(16..) == Some(&[Part::Head as u8])
 }
 
 pub fn put_conversation_key(bytes: &mut Vec<u8>, conversation: ConversationId) {
@@ -406,6 +413,7 @@ fn read_roster(found: Vec<Row>) -> Result<Option<Group>, Malformed> {
             | Part::DirectMembers
             | Part::KeyLog
             | Part::Uploads
+            | Part::LostSeqs
             | Part::Home
             | Part::MemberHome => {
                 return Err(Malformed("rows of a group"));

@@ -1,4 +1,5 @@
-//! Rows in which a conversation keeps its own home, and those of its members who have moved.
+//! Rows of conversations that only a deployment with several cells has: their own home, those of members who have moved,
+//! and the seqs that restores have lost.
 
 use std::collections::BTreeMap;
 
@@ -8,6 +9,7 @@ use iris_types::{CellId, ConversationId, UserId};
 use super::conversation::{Part, part_key};
 use crate::codec::{Malformed, Reader};
 use crate::home::{Home, read_cell};
+use crate::lost_seqs::LostSeqs;
 use crate::page::Row;
 
 /// The homes that the rows of a conversation name.
@@ -26,6 +28,20 @@ pub fn conversation_home_key(conversation: ConversationId) -> Bytes {
 #[must_use]
 pub fn member_home_key(conversation: ConversationId, user: &UserId) -> Bytes {
     part_key(conversation, Part::MemberHome, user.as_bytes())
+}
+
+#[must_use]
+pub fn lost_seqs_key(conversation: ConversationId) -> Bytes {
+    part_key(conversation, Part::LostSeqs, &[])
+}
+
+/// Removes the row of the lost seqs from the `rows` of a conversation, if it is the last one, and reads it.
+///
+/// # Errors
+/// [`Malformed`].
+pub fn take_lost_seqs(rows: &mut Vec<Row>) -> Result<Option<LostSeqs>, Malformed> {
+    let row = rows.pop_if(|(key, _)| key.get(16..) == Some(&[Part::LostSeqs as u8]));
+    row.map(|(_, value)| LostSeqs::decode(value)).transpose()
 }
 
 /// Removes the rows about homes from the `rows` of a conversation, which ascend by key, and reads them.

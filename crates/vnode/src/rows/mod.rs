@@ -10,6 +10,7 @@
 //! | Users         | `#`, 0, user                            | [`crate::account::DirectoryEntry`]; in one vnode only |
 //! | Users         | `%`, 0, inverted id 16                  | [`crate::account::AuditEntry`]; in the same vnode only |
 //! | Users         | `#`, 2, name                            | [`crate::account::Setting`]; in one vnode only |
+//! | Users         | `^`, 0, cell 2, and so on               | [`crate::seen::Seen`] |
 //! | Users         | user, 0, 1                              | [`crate::account::Account`]; none if a back-end issues the tokens |
 //! | Users         | user, 0, 2                              | [`crate::Devices`] |
 //! | Users         | user, 0, 3                              | last offset |
@@ -28,6 +29,7 @@
 //! | Conversations | conversation 16, 6                      | end of the key log: last, created; hash 32 of the last key event |
 //! | Conversations | conversation 16, 7                      | cell 2 in which it is at home; only where that does not follow from a name |
 //! | Conversations | conversation 16, 8, user                | [`crate::home::Home`] of a member who has moved |
+//! | Conversations | conversation 16, 11                     | [`crate::lost_seqs::LostSeqs`]; only after the restore of a cell |
 //! | Conversations | conversation 16, 12                     | [`crate::uploads::Uploads`]; only while it has files |
 //! | Files         | conversation 16, file 16, created-at 8  | [`FileRow`] |
 //! | KeyEvents     | conversation 16, 0, key event 8         | kind 1, author's name, seq, at, length, hash 32, length of the head, head |

@@ -2,7 +2,7 @@
 //! takeover. An empty value means that the work is done.
 
 use bytes::{BufMut, Bytes};
-use iris_types::{CellId, ConversationId, Position, UserId, VnodeId};
+use iris_types::{CellId, ConversationId, Position, Timestamp, UserId, VnodeId};
 
 use super::{PurgeRow, build};
 use crate::codec::{Malformed, Reader};
@@ -38,13 +38,15 @@ pub enum PendingWork {
     Purge(PurgeRow),
 }
 
-/// Work that a move leaves to a cell. Layout: 1, cell 2; or 2.
+/// Work that a move leaves to a cell. Layout: 1, cell 2; 2; or 3, time 8.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MoveWork {
     /// The user's rows have to be copied to this cell.
     Copy(CellId),
     /// The user's rows have to be deleted.
     Delete,
+    /// The user's rows have to be deleted at this time.
+    DeleteAt(Timestamp),
 }
 
 impl MoveWork {
@@ -54,6 +56,7 @@ impl MoveWork {
         match row.transfer {
             Some(Transfer::Leaving(to)) => Some(Self::Copy(to)),
             Some(Transfer::Leftovers | Transfer::Arriving { is_ready: false, .. }) => Some(Self::Delete),
+            Some(Transfer::Kept { until, .. }) => Some(Self::DeleteAt(until)),
             Some(Transfer::Left | Transfer::Arriving { is_ready: true, .. }) | None => None,
         }
     }
@@ -63,6 +66,7 @@ impl MoveWork {
         match self {
             Self::Copy(to) => with_kind(1, &to.0.to_be_bytes()),
             Self::Delete => with_kind(2, &[]),
+            Self::DeleteAt(at) => with_kind(3, &at.0.to_be_bytes()),
         }
     }
 
@@ -75,6 +79,7 @@ impl MoveWork {
         let work = match reader.u8()? {
             1 => Self::Copy(read_cell(&mut reader)?),
             2 => Self::Delete,
+            3 => Self::DeleteAt(Timestamp(reader.u64()?)),
             _ => return Err(reader.malformed()),
         };
         reader.end().map(|()| work)

@@ -170,6 +170,13 @@ pub fn home_key(user: &UserId) -> Bytes {
     user_key(user.as_bytes(), UserPart::Home)
 }
 
+/// Returns `true` if [`home_key`] has made `key`, which is one of the table Users.
+#[must_use]
+pub fn is_home_key(key: &[u8]) -> bool {
+    split_user_key(key)
+        .is_some_and(|(name, part)| part == [UserPart::Home as u8] && UserId::from_bytes(name).is_ok())
+}
+
 #[must_use]
 pub fn settings_key(user: &UserId) -> Bytes {
     user_key(user.as_bytes(), UserPart::Settings)

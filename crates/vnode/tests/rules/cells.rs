@@ -160,3 +160,33 @@ fn forwards_of_moves_have_their_layouts_and_are_read_back() {
     let twice = Forward::PassedOn(Box::new(Forward::PassedOn(Box::new(block))));
     assert!(Forward::decode(twice.encode()).is_err());
 }
+
+#[test]
+fn records_for_a_restore_have_their_layouts_and_are_read_back() {
+    let (user, home) = (crate::user("a"), Home { cell: CellId(3), version: 2 });
+    let transfer = Some(Transfer::Kept { version: 1, until: iris_types::Timestamp(9) });
+    let kept =
+        CellEvent::UserHome { user: user.clone(), row: HomeRow { home, departures: Vec::new(), transfer } };
+    let removal = iris_types::Change::Removed(crate::user("b")).to_body();
+    let message = StoredMessage { body: iris_vnode::EntryBody::Copy(removal), ..group_message("hi") };
+    let with = iris_types::ConversationTitle::User(crate::user("b"));
+    let item = InboxItem::Message(StoredMessage { with, ..group_message("hi") });
+    let of_group = Forward::Group { message, recipients: vec![Recipient::member(user.clone())] };
+    let seen = [(of_group, false), (Forward::Entry { to: user, version: 0, item }, true)]
+        .map(|(forward, is_passed_on)| iris_vnode::seen::Seen::in_forward(&forward, CellId(1), is_passed_on));
+    let events =
+        Vec::from_iter(seen.concat().into_iter().map(CellEvent::Seen).chain([kept]).map(Event::from));
+    let mut writer = ChunkWriter::with_capacity(0);
+    events.iter().for_each(|event| writer.push(VnodeId(1), Epoch(2), event));
+    let chunk = writer.finish();
+    let mut reader = ChunkReader::new(chunk.clone()).unwrap();
+    for event in events {
+        assert_eq!(reader.next_event(), Ok(Some((VnodeId(1), Epoch(2), event))));
+    }
+    assert_eq!(
+        hex(&chunk),
+        "02000001022f1e155e00000104040404040404040404040404040404010701a0c4506c0000012f28165e00000104040404\
+         04040404040404040404040403620701a0c4506c00020854656520f09f8db5012f22165e00000104040404040404040404\
+         04040404040402610701a0c4506c0001610162012512016100030002000500010000000000000009"
+    );
+}

@@ -290,9 +290,7 @@ mod tests {
         let entry = Entry {
             epoch: Epoch(epoch),
             owner: Owner { log: LogId([1; 16]), checkpoint: Position(1), is_released: false },
-            dedup_horizon: Timestamp(0),
-            stream_ends: <_>::default(),
-            manifest: <_>::default(),
+            ..Entry::unowned()
         };
         let change = Change { key: directory::key(VnodeId(vnode)), expected: None, bytes: entry.encode() };
         engine.registers.compare_and_set(&[change]).unwrap();

@@ -2,7 +2,8 @@
 //! the vnode's streams at the checkpoint, and the runs. It has no names of users.
 //!
 //! Register `vnode/NNNNN`. Layout: version 2, epoch 8, released 1 (0 or 1), log 16, checkpoint 8, dedup horizon 8,
-//! [`StreamEnds`], length and bytes of the manifest ([`Manifest::encode`], which has its own checksum), tagged fields.
+//! [`StreamEnds`], length and bytes of the manifest ([`Manifest::encode`], which has its own checksum), tagged fields:
+//! 1, [`Restores`].
 
 use std::cmp::Ordering;
 
@@ -12,13 +13,16 @@ use bytes::{BufMut, Bytes, BytesMut};
 use iris_store::{Change, Engine, StoreError};
 use iris_tables::{Manifest, RunMeta};
 use iris_types::{Epoch, LogId, Position, RunName, Timestamp, VnodeId};
-use iris_vnode::codec::{Malformed, Reader, put_sized};
+use iris_vnode::codec::{Malformed, Reader, put_sized, put_tagged};
 use iris_vnode::stream_ends::StreamEnds;
+
+use crate::rejoin::mark::Restores;
 
 /// Prefix of the keys of all registers that hold directory entries.
 pub(crate) const PREFIX: &str = "vnode/";
 /// Version of the layout of directory entries. It is the same in all formats so far.
 const LAYOUT: u16 = 1;
+const RESTORES_TAG: u64 = 1;
 
 /// Reason for which a stored directory entry cannot be used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -50,6 +54,7 @@ pub(crate) struct Entry {
     /// Positions of the vnode's streams at the checkpoint.
     pub(crate) stream_ends: StreamEnds,
     pub(crate) manifest: Manifest,
+    pub(crate) restores: Restores,
 }
 
 /// The current or last owner of a vnode, identified by its log.
@@ -67,8 +72,14 @@ impl Entry {
     /// Returns the entry of a vnode that never had an owner.
     pub(crate) fn unowned() -> Self {
         let owner = Owner { log: LogId([0; 16]), checkpoint: Position::ZERO, is_released: true };
-        let (stream_ends, manifest) = (StreamEnds::default(), Manifest::default());
-        Self { epoch: Epoch(0), owner, dedup_horizon: Timestamp(0), stream_ends, manifest }
+        Self {
+            epoch: Epoch(0),
+            owner,
+            dedup_horizon: Timestamp(0),
+            stream_ends: StreamEnds::default(),
+            manifest: Manifest::default(),
+            restores: Restores::default(),
+        }
     }
 
     /// Returns `true` if the worker with this log has claimed the vnode and not released it.
@@ -86,6 +97,9 @@ impl Entry {
         bytes.put_u64(self.dedup_horizon.0);
         self.stream_ends.put(&mut bytes);
         put_sized(&mut bytes, &self.manifest.encode());
+        if self.restores != Restores::default() {
+            put_tagged(&mut bytes, RESTORES_TAG, &self.restores.encode());
+        }
         bytes.freeze()
     }
 
@@ -102,8 +116,10 @@ impl Entry {
         let owner = Owner { log, checkpoint, is_released };
         let (dedup_horizon, stream_ends) = (Timestamp(reader.u64()?), StreamEnds::read(&mut reader)?);
         let manifest = Manifest::decode(&reader.sized()?).map_err(|_| Malformed("manifest"))?;
-        reader.end()?;
-        Ok(Self { epoch, owner, dedup_horizon, stream_ends, manifest })
+        let mut tagged = reader.tagged();
+        let restores = tagged.take(RESTORES_TAG)?.map(Restores::read).transpose()?.unwrap_or_default();
+        tagged.end()?;
+        Ok(Self { epoch, owner, dedup_horizon, stream_ends, manifest, restores })
     }
 }
 

@@ -16,6 +16,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::regions::cells::arrivals::{missing_for_twin, spread};
 use crate::regions::cells::queued::begin_decision;
 use crate::regions::cells::state::TwinStream;
+use crate::regions::restores::{is_outdated, record_seen};
 
 /// Applies the forwards of a stream in order, up to the first whose state is not loaded.
 pub(crate) fn apply_ready_forwards(
@@ -64,6 +65,9 @@ pub(crate) fn apply_ready_forwards(
             return wait_for(vnodes, cx, missing, (source, destination), &forward);
         }
         let forward = match (forward, twin) {
+            (Forward::Send { send, .. }, Some(stream)) if is_outdated(vnodes, stream, position, &send) => {
+                Applied::Outdated
+            }
             (Forward::Send { user, device, send }, Some(stream)) => {
                 return begin_decision(vnodes, cx, stream, (user, device), *send);
             }
@@ -164,6 +168,8 @@ enum Applied {
     Spread(Forward, TwinStream),
     /// The forward is dropped, because it has stopped the worker too often. `None` means that it cannot be decoded.
     Dropped(Option<Forward>),
+    /// The forward is a queued message that its sender has to encrypt again, because this cell was restored.
+    Outdated,
 }
 
 fn apply_forward(
@@ -182,13 +188,20 @@ fn apply_forward(
     set_watermark(vnodes, cx, source, destination, position, chunk);
     match forward {
         Applied::Delivered(forward) => {
+            if let Some(from) = cx.config.cells.behind(source) {
+                record_seen(vnodes, cx, TwinStream { from, vnode: destination }, &forward, true);
+            }
             if let Some(forward) = park_unreadable(vnodes, cx, forward, (source, position), destination) {
                 act_on_forward(vnodes, cx, forward, destination, Some((source, position)), chunk);
             }
         }
         Applied::Spread(forward, stream) => {
             commit(vnodes, cx, destination, Event::ForwardApplied { source, position }, None);
+            record_seen(vnodes, cx, stream, &forward, false);
             spread(vnodes, cx, forward, stream, chunk);
+        }
+        Applied::Outdated => {
+            commit(vnodes, cx, destination, Event::ForwardApplied { source, position }, None)
         }
         Applied::Dropped(Some(forward)) => drop_forward(vnodes, cx, forward, (source, position), destination),
         Applied::Dropped(None) => {

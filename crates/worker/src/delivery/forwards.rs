@@ -15,6 +15,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::receipts::markers::apply_receipt;
 use crate::regions::homes::arrival::{apply_step, must_wait};
 use crate::regions::homes::entries::{answer_probe, must_wait_to_pass_on, pass_on};
+use crate::regions::restores::{may_be_lost, turn_into_gap};
 use crate::requests::block_user::take_block;
 
 /// Text of the defect that is reported if a forward is applied before its state is loaded.
@@ -137,6 +138,7 @@ pub(crate) fn act_on_forward(
     let Some(forward) = forward else {
         return takes.into_iter().for_each(|event| commit(vnodes, cx, destination, event, None));
     };
+    let may_be_lost = may_be_lost(vnodes, destination, &forward);
     let delivered = match forward {
         Forward::Entry { to, item, .. } => {
             let Some(slot) = vnodes.user_index.get(&to).copied() else { return cx.defect(NOT_LOADED) };
@@ -176,6 +178,10 @@ pub(crate) fn act_on_forward(
         }
     };
     for delivered in delivered {
-        push_entry(cx, delivered, None, chunk);
+        if may_be_lost {
+            turn_into_gap(vnodes, cx, delivered.slot, chunk);
+        } else {
+            push_entry(cx, delivered, None, chunk);
+        }
     }
 }

@@ -4,7 +4,7 @@
 use iris_types::{ConversationId, Position, UserId, VnodeId};
 use iris_vnode::events::{Dropped, ParkedEvent, SkippedEvent, UnparkedEvent};
 use iris_vnode::move_step::MoveStep;
-use iris_vnode::{Event, Forward, Recipient, deliver};
+use iris_vnode::{ChunkNumber, Event, Forward, Recipient, deliver};
 
 use crate::commands::Waiter;
 use crate::context::Context;
@@ -126,9 +126,10 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
         }
         let Some(one) = cx.delivery.parked.unreadable.get(needed) else { return }; // All were delivered before.
         if one.has_dropped {
+            let chunk = cx.log.open_chunk(&cx.config.limits);
             // Only inboxes have offsets.
             if let NeededRows::User(user) = needed
-                && !skip_offset(vnodes, cx, user)
+                && !skip_offset(vnodes, cx, user, chunk)
             {
                 return;
             }
@@ -169,8 +170,7 @@ pub(crate) fn deliver_parked(vnodes: &mut Vnodes, cx: &mut Context, needed: &Nee
 /// Makes a gap in a user's inbox by skipping one offset, after forwards for the user were dropped, or asks the user's home
 /// to do so. Devices that notice the gap read the conversation list again. Returns `false`, and does nothing, if the user
 /// is not loaded.
-pub(crate) fn skip_offset(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId) -> bool {
-    let chunk = cx.log.open_chunk(&cx.config.limits);
+pub(crate) fn skip_offset(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, chunk: ChunkNumber) -> bool {
     let skipped = vnodes.user_index.get(user).copied().and_then(|slot| {
         let home = other_home(cx, vnodes.users.get(slot)?);
         let (vnode, state) = vnodes.loaded_user(slot)?;

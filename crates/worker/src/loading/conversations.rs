@@ -28,12 +28,12 @@ use crate::tasks::Task;
 /// not evicted.
 const NOT_LOADING: &str = "a load of a conversation that is not in memory";
 
-/// Limit for the read that loads a direct conversation, which has at most seven rows: the head row, the state of both
-/// members, the end of the key log, its home, those of its members, and its uploads.
-const DIRECT: Limit = Limit { rows: 7, bytes: usize::MAX };
-/// Limit for the read that loads a group, which has at most three rows for each member and invited user, and five for the
+/// Limit for the read that loads a direct conversation, which has at most eight rows: the head row, the state of both
+/// members, the end of the key log, its home, those of its members, its lost seqs, and its uploads.
+const DIRECT: Limit = Limit { rows: 8, bytes: usize::MAX };
+/// Limit for the read that loads a group, which has at most three rows for each member and invited user, and six for the
 /// group itself.
-const ROSTER: Limit = Limit { rows: 3 * GROUP_ROSTER_MAX + 5, bytes: GROUP_ROSTER_BYTES_MAX };
+const ROSTER: Limit = Limit { rows: 3 * GROUP_ROSTER_MAX + 6, bytes: GROUP_ROSTER_BYTES_MAX };
 
 /// Returns a reference to a direct conversation and starts to load it if necessary. `names` are in ascending order.
 /// `None` means that its vnode is on another worker or being released, or that its rows are damaged.
@@ -117,6 +117,7 @@ fn load_conversation(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRe
             if state.homes.is_some() {
                 let keys = names.iter().map(|member| rows::member_home_key(state.id, member));
                 memory.extend(keys.filter_map(|key| hosted.in_memory(table, &key).map(|home| (key, home))));
+                memory.sort_unstable();
                 memory.dedup();
             }
             (memory, DIRECT)
@@ -159,6 +160,9 @@ fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationR
     let Ok(uploads) = uploads.map(|(_, value)| Uploads::decode(value).map(Box::new)).transpose() else {
         return conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt);
     };
+    let Ok(lost) = rows::take_lost_seqs(&mut found) else {
+        return conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt);
+    };
     if take_homes(vnodes, cx, slot, &mut found).is_err() {
         return conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt);
     }
@@ -176,7 +180,9 @@ fn conversation_found(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationR
     let key_log = key_log.map(|(_, value)| rows::read_key_log(value.clone()).map(Box::new)).transpose();
     match (rows::read_members(found, names), key_log) {
         (Ok((members, last)), Ok(key_log)) => {
-            let conversation = Conversation { key_log, uploads, ..Conversation::of(state.id, members, last) };
+            let lost = lost.map(Box::new);
+            let conversation =
+                Conversation { key_log, uploads, lost, ..Conversation::of(state.id, members, last) };
             conversation_loaded(vnodes, cx, slot, conversation);
         }
         _ => conversation_failed(vnodes, cx, slot, ErrorCode::DataCorrupt),

@@ -89,6 +89,7 @@ pub(crate) fn user_read(
 fn user_found(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, found: Vec<Row>) {
     match rows::read_user(found) {
         Ok(mut state) => {
+            state.begin_era(vnodes.users.get(slot).map_or(0, |user| vnodes.era_of(user.vnode)));
             if state.home.as_ref().is_some_and(|row| row.home.cell != cx.config.cells.own()) {
                 // The other rows are waiting to be deleted.
                 state = UserState { home: state.home, trimmed: state.trimmed, ..UserState::default() };

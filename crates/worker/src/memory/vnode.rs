@@ -20,6 +20,7 @@ use iris_vnode::{ChunkNumber, Map};
 use crate::calls::blocks::SharedCache;
 use crate::memory::refs::UserRef;
 use crate::receipts::owed::OwedReceipts;
+use crate::rejoin::mark::Restores;
 
 /// A vnode that this worker owns: its committed rows in memory tables and runs, its streams, and the state of its
 /// directory entry.
@@ -46,6 +47,8 @@ pub(crate) struct Vnode {
     /// Time from which on the vnode still has the ids of all messages. Older ids were deleted, so a message with an
     /// older id is refused: it could be a retry.
     pub(crate) dedup_horizon: Timestamp,
+    /// The vnode's knowledge of restores of cells. It changes only with a claim.
+    pub(crate) restores: Restores,
     /// Counter that grows with each change of `runs`. If it has grown during a read, the read may have missed rows, and
     /// is repeated.
     pub(crate) runs_version: u64,
@@ -123,6 +126,7 @@ impl Vnode {
             runs,
             index_bytes: 0,
             dedup_horizon: Timestamp(0),
+            restores: Restores::default(),
             runs_version: 1,
             oldest: None,
             outgoing: Map::default(),

@@ -3,4 +3,5 @@
 pub(crate) mod addresses;
 pub(crate) mod cells;
 pub(crate) mod homes;
+pub(crate) mod restores;
 pub(crate) mod state;

@@ -8,6 +8,7 @@ use iris_types::{CellId, VnodeId};
 use crate::config::WorkerLimits;
 use crate::regions::cells::state::CellStreams;
 use crate::regions::homes::state::HomeMoves;
+use crate::rejoin::RestoreMark;
 
 /// Streams to other cells, and moves of users between cells.
 #[derive(Debug, Default)]
@@ -16,6 +17,8 @@ pub(crate) struct Regions {
     pub(crate) home_moves: HomeMoves,
     /// Cells to which this core has no link. Reads that need one of them are refused at once.
     pub(crate) silent: BTreeSet<CellId>,
+    /// The mark of restores that vnodes get when this worker claims them.
+    pub(crate) mark: RestoreMark,
 }
 
 impl Regions {

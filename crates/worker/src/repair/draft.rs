@@ -1,10 +1,11 @@
-//! Working copy of all vnodes for `iris repair --give-up`. It has their runs both before and after the repair.
+//! Working copy of all vnodes, for `iris repair --give-up` and for the rejoin of a restored cell. It has their runs both before
+//! and after the repair.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_store::{Engine, StoreError, Version};
+use iris_store::{Change, Engine, StoreError, Version};
 use iris_tables::{
     Direction, Limit, Manifest, MemTable, RunMeta, RunSet, Table, TableError, Window, salvage,
 };
@@ -53,32 +54,32 @@ pub struct Loss {
 }
 
 /// Working copy of all vnodes during a repair. Its changes take effect only when its directory entries are stored.
-pub(super) struct Draft<'a> {
+pub(crate) struct Draft<'a> {
     engine: &'a Engine,
     blocks: EngineBlocks<'a>,
     lost_blocks: LostBlocks,
     names: IdGenerator,
-    pub(super) count: VnodeCount,
-    pub(super) now: Timestamp,
-    pub(super) vnodes: BTreeMap<VnodeId, DraftVnode>,
-    pub(super) loss: Loss,
+    pub(crate) count: VnodeCount,
+    pub(crate) now: Timestamp,
+    pub(crate) vnodes: BTreeMap<VnodeId, DraftVnode>,
+    pub(crate) loss: Loss,
 }
 
-pub(super) struct DraftVnode {
-    pub(super) version: Version,
+pub(crate) struct DraftVnode {
+    pub(crate) version: Version,
     /// The vnode's directory entry. Its manifest is out of date until the end of the repair, when that of `runs`
     /// replaces it.
-    pub(super) entry: Entry,
-    pub(super) runs: RunSet,
+    pub(crate) entry: Entry,
+    pub(crate) runs: RunSet,
     /// The vnode's runs as they were before the damaged ones were replaced. They are kept to test which key ranges may
     /// have lost rows: a read of such a range fails.
     damaged: RunSet,
     /// Number of lost rows by table and time window.
-    pub(super) lost: BTreeMap<(Table, Window), u64>,
+    pub(crate) lost: BTreeMap<(Table, Window), u64>,
 }
 
 impl<'a> Draft<'a> {
-    pub(super) fn read(
+    pub(crate) fn read(
         engine: &'a Engine,
         cache: &'a SharedCache,
         count: VnodeCount,
@@ -110,7 +111,7 @@ impl<'a> Draft<'a> {
 
     /// Writes the tails of the logs as runs, and moves the checkpoints to the ends of the logs. Otherwise the next
     /// start would replay the tails and overwrite corrected rows.
-    pub(super) fn replay_logs(&mut self) -> Result<(), StoreError> {
+    pub(crate) fn replay_logs(&mut self) -> Result<(), StoreError> {
         let mut logs: BTreeMap<LogId, (Position, Vec<VnodeTail>)> = BTreeMap::new();
         for (vnode, one) in self.vnodes.iter_mut().filter(|(_, one)| !one.entry.owner.is_released) {
             let (epoch, age, owner) = (one.entry.epoch, one.entry.manifest.next_age(), &mut one.entry.owner);
@@ -141,7 +142,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Replaces the runs in `damaged`, and those that the engine does not have, by copies of their readable rows.
-    pub(super) fn salvage(&mut self, damaged: &BTreeSet<RunName>) -> Result<(), StoreError> {
+    pub(crate) fn salvage(&mut self, damaged: &BTreeSet<RunName>) -> Result<(), StoreError> {
         let stored: BTreeSet<RunName> = self.engine.runs.list()?.iter().map(|run| run.name).collect();
         let blocks = self.lost_blocks.recording(&self.blocks);
         for (vnode, one) in &mut self.vnodes {
@@ -170,18 +171,18 @@ impl<'a> Draft<'a> {
     }
 
     /// Returns the vnodes that have lost rows of a table.
-    pub(super) fn with_loss(&self, table: Table) -> BTreeSet<VnodeId> {
+    pub(crate) fn with_loss(&self, table: Table) -> BTreeSet<VnodeId> {
         self.vnodes.iter().filter(|(_, one)| one.lost_rows(table) > 0).map(|(vnode, _)| *vnode).collect()
     }
 
-    pub(super) fn vnode(&self, vnode: VnodeId) -> Result<&DraftVnode, StoreError> {
+    pub(crate) fn vnode(&self, vnode: VnodeId) -> Result<&DraftVnode, StoreError> {
         let what = || format!("{} is missing", directory::key(vnode));
         self.vnodes.get(&vnode).ok_or_else(|| StoreError::Corrupt { what: what() })
     }
 
     /// Returns `true` if a lost row may have had a key in the range `keys`, which means that a read of the range fails
     /// in the damaged runs.
-    pub(super) fn is_concerned(
+    pub(crate) fn is_concerned(
         &self,
         vnode: VnodeId,
         table: Table,
@@ -201,11 +202,11 @@ impl<'a> Draft<'a> {
         }
     }
 
-    pub(super) fn get(&self, vnode: VnodeId, table: Table, key: &[u8]) -> Result<Option<Bytes>, StoreError> {
+    pub(crate) fn get(&self, vnode: VnodeId, table: Table, key: &[u8]) -> Result<Option<Bytes>, StoreError> {
         self.vnode(vnode)?.runs.get(table, key, &self.blocks).map_err(unreadable)
     }
 
-    pub(super) fn scan(
+    pub(crate) fn scan(
         &self,
         vnode: VnodeId,
         table: Table,
@@ -216,14 +217,14 @@ impl<'a> Draft<'a> {
     }
 
     /// Returns all rows of a table, ascending by key.
-    pub(super) fn rows(&self, vnode: VnodeId, table: Table) -> Result<Vec<Row>, StoreError> {
+    pub(crate) fn rows(&self, vnode: VnodeId, table: Table) -> Result<Vec<Row>, StoreError> {
         // No key is as great as this one.
         self.scan(vnode, table, &(Bytes::new()..Bytes::from_static(&[u8::MAX; 18])))
     }
 
     /// Passes the key and value of each row of a table to `visit`, in any order, including old versions of rows. Unlike
     /// `rows`, it does not hold the whole table in memory.
-    pub(super) fn visit(
+    pub(crate) fn visit(
         &self,
         vnode: VnodeId,
         table: Table,
@@ -235,18 +236,38 @@ impl<'a> Draft<'a> {
     }
 
     /// Writes rows as the newest runs of a vnode.
-    pub(super) fn add(&mut self, vnode: VnodeId, rows: &MemTable) -> Result<(), StoreError> {
-        let manifest = self.vnode(vnode)?.runs.manifest().clone();
-        let built = rows.build_runs(&mut || self.names.run(), manifest.next_age());
-        put_runs(built.iter().map(|run| (vnode, run)), self.engine)?;
-        let runs = RunSet::open(manifest.change(&[], built.iter().map(|run| run.meta)));
-        self.vnodes.entry(vnode).and_modify(|one| one.runs = runs);
-        Ok(())
+    pub(crate) fn add(&mut self, vnode: VnodeId, rows: &MemTable) -> Result<(), StoreError> {
+        self.add_to_each([(vnode, rows)])
+    }
+
+    /// Writes rows as the newest runs of several vnodes, with one call of the engine.
+    pub(crate) fn add_to_each<'t>(
+        &mut self,
+        tables: impl IntoIterator<Item = (VnodeId, &'t MemTable)>,
+    ) -> Result<(), StoreError> {
+        let mut all = Vec::new();
+        for (vnode, rows) in tables {
+            let manifest = self.vnode(vnode)?.runs.manifest().clone();
+            let built = rows.build_runs(&mut || self.names.run(), manifest.next_age());
+            let runs = RunSet::open(manifest.change(&[], built.iter().map(|run| run.meta)));
+            self.vnodes.entry(vnode).and_modify(|one| one.runs = runs);
+            all.extend(built.into_iter().map(|run| (vnode, run)));
+        }
+        put_runs(all.iter().map(|(vnode, run)| (*vnode, run)), self.engine)
+    }
+
+    /// Returns the changes of all directory entries by which the draft takes effect.
+    pub(crate) fn changes(&self) -> Vec<Change> {
+        let change = |(vnode, one): (&VnodeId, &DraftVnode)| {
+            let entry = Entry { manifest: one.runs.manifest().clone(), ..one.entry.clone() };
+            Change { key: directory::key(*vnode), expected: Some(one.version), bytes: entry.encode() }
+        };
+        self.vnodes.iter().map(change).collect()
     }
 }
 
 impl DraftVnode {
-    pub(super) fn lost_rows(&self, table: Table) -> u64 {
+    pub(crate) fn lost_rows(&self, table: Table) -> u64 {
         self.lost.iter().filter(|((of, _), _)| *of == table).map(|(_, rows)| rows).sum()
     }
 }
@@ -260,6 +281,6 @@ fn part_after(before: Option<&RunMeta>, run: &RunMeta) -> u16 {
         .map_or(0, |before| before.part.saturating_add(1))
 }
 
-pub(super) fn malformed(error: Malformed) -> StoreError {
+pub(crate) fn malformed(error: Malformed) -> StoreError {
     StoreError::Corrupt { what: error.to_string() }
 }

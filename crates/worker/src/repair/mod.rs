@@ -5,7 +5,7 @@
 //! runs valid, so a crash leaves the data either unchanged or repaired.
 
 mod conversations;
-mod draft;
+pub(crate) mod draft;
 mod key_logs;
 mod lists;
 mod lost_blocks;
@@ -23,7 +23,6 @@ use draft::Draft;
 pub use draft::Loss;
 
 use crate::calls::blocks::SharedCache;
-use crate::calls::directory;
 use crate::ids::IdGenerator;
 
 /// A prepared repair that gives up unreadable rows. Its new runs are written, but take effect only when `commit` stores
@@ -57,11 +56,7 @@ impl GiveUp {
         conversations::restore_message_ids(&mut draft)?;
         key_logs::correct(&mut draft)?;
         lists::correct(&mut draft, &missed)?;
-        let change = |(vnode, one): (_, draft::DraftVnode)| {
-            let entry = directory::Entry { manifest: one.runs.manifest().clone(), ..one.entry };
-            Change { key: directory::key(vnode), expected: Some(one.version), bytes: entry.encode() }
-        };
-        Ok(Self { loss: draft.loss, changes: draft.vnodes.into_iter().map(change).collect() })
+        Ok(Self { changes: draft.changes(), loss: draft.loss })
     }
 
     /// Stores the new directory entries, so that the repair takes effect. It cannot be undone.

@@ -34,8 +34,11 @@ pub(crate) fn run_registration(
     let Some((_, state)) = vnodes.loaded_user(slot) else {
         return cx.defect("a registration of a user who is not loaded");
     };
-    let is_known = state.devices.as_ref().is_some_and(|devices| devices.device(&device).is_some());
-    // A device that was removed to make room for another one has to log in, so that it is registered again.
+    let stored = state.devices.as_ref().and_then(|devices| devices.device(&device));
+    // A device that was removed to make room for another one has to log in, so that it is registered again. So has one
+    // from an earlier era, because it checks what a restore has lost only on a new connection.
+    let is_known =
+        stored.is_some_and(|stored| stored.acknowledged.max(acknowledged) >= state.committed.era_start());
     let known = if is_known { Ok(()) } else { Err(ErrorCode::Unavailable) };
     if let Err(code) = check_revocations(state, &device, &token).and(known) {
         let seen = state.devices_last_change;

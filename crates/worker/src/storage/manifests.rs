@@ -146,7 +146,8 @@ fn propose(hosted: &Vnode, log: iris_types::LogId, changes: Vec<ManifestChange>)
     let is_released = changes.iter().any(|change| change.releases);
     let owner = Owner { log, checkpoint: checkpoint.position, is_released };
     let stream_ends = checkpoint.stream_ends.clone();
-    let entry = Entry { epoch: hosted.epoch, owner, dedup_horizon, stream_ends, manifest };
+    let restores = hosted.restores.clone();
+    let entry = Entry { epoch: hosted.epoch, owner, dedup_horizon, stream_ends, manifest, restores };
     let bytes = entry.encode();
     Proposal { vnode: hosted.id, entry, bytes, checkpoint, changes, garbage }
 }

@@ -5,6 +5,7 @@ mod files;
 mod homes;
 mod recipients;
 mod regions;
+mod rejoins;
 mod removals;
 
 use iris_types::limits::{ID_AHEAD_MS_MAX, WATCH_LEASE_MS};

@@ -46,6 +46,8 @@ pub(super) struct Choices {
     /// Number of times that a user is yet to lose all storage. `None` outside the worlds of G4.
     pub(super) wipes: Option<u8>,
     pub(super) has_restore: bool,
+    /// `true` in the worlds of G6, in which only some cells may be restored.
+    pub(super) has_rejoin: bool,
     /// `true` in the worlds of T1, whose devices keep timelines.
     pub(super) has_content: bool,
     pub(super) attacks: Vec<Attack>,
@@ -73,6 +75,7 @@ impl Choices {
             crashes_per_mille: [0, 0, 10, 40][random.usize(..4)],
             wipes: wipes_of(seed).filter(|_| has_changes && !has_restore(seed)),
             has_restore: !is_hostile && has_restore(seed),
+            has_rejoin: false,
             has_content: false,
             attacks: if is_hostile { Attack::draw(&mut random) } else { Vec::new() },
         };

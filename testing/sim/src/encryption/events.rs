@@ -76,6 +76,7 @@ impl World {
                 self.devices[index].synced = true;
                 device.complete_from.get_or_insert(self.now);
             }
+            ClientEvent::Conversations { items, .. } => _ = self.encryption.cells.lists.insert(index, items),
             ClientEvent::Gap { .. } => device.complete_from = None,
             ClientEvent::ServerRestored { .. } if self.encryption.is_restored => device.last_shown.clear(),
             ClientEvent::ServerRestored { .. } if self.encryption.attacker.is_active => {
@@ -146,7 +147,10 @@ impl World {
         scenario.totals.alarms += 1;
         if scenario.attacker.is_active {
             scenario.attacker.alarmed.insert(index);
-        } else if scenario.is_restored && matches!(alarm, Alarm::DeviceListCut { .. }) {
+        } else if scenario.is_restored
+            && !scenario.choices.has_rejoin
+            && matches!(alarm, Alarm::DeviceListCut { .. })
+        {
             // The alarm is true: the server has lost entries, and the device may have no other sign of the restore.
         } else if let Alarm::NotAdmitted { conversation: group, user } = alarm
             && scenario.messages.dropped_after_restore(*group).contains(user)

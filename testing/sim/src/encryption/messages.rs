@@ -140,15 +140,21 @@ impl Messages {
             .collect()
     }
 
-    /// Removes and returns all messages behind `ends`, as a restore of the server does.
+    /// Removes and returns the messages of some conversations behind their `ends`, as a restore does.
     pub(super) fn cut(&mut self, ends: &BTreeMap<ConversationId, Seq>) -> Vec<Committed> {
         let mut lost = Vec::new();
         for (id, known) in &mut self.conversations {
-            known.cut_after = ends.get(id).copied().unwrap_or_default();
+            let Some(end) = ends.get(id) else { continue }; // Its cell has gone on.
+            known.cut_after = *end;
             lost.extend(known.messages.split_off(&Seq(known.cut_after.0 + 1)).into_values());
         }
         self.conversations.retain(|_, known| !known.messages.is_empty());
         lost
+    }
+
+    /// Undoes [`Self::cut`] for one message of a conversation that is left.
+    pub(super) fn put_back(&mut self, message: Committed) {
+        self.conversations.entry(message.conversation).or_default().messages.insert(message.seq, message);
     }
 
     /// Returns the messages that were committed after [`Self::cut`].

@@ -17,6 +17,7 @@
 //! | G3 | with an honest server there is no question, and only texts of lost devices are marked | `calm.rs` |
 //! | G4 | a user who loses all storage gets the history back by signing in | `wipes.rs` |
 //! | G5 | senders repair a restore of the server | `restores.rs` |
+//! | G6 | cells that are restored rejoin the others, which lose nothing | `rejoins.rs` |
 //! | T1 | all devices show the same replies, edits, reactions and deletions, and deleted texts stay away | `content.rs`, `timelines.rs`, `deletions.rs` |
 //! | calm | with an honest server there is no alarm, and traffic ends | `events.rs`, `phases.rs` |
 //! | alarm | a device notices that the server has withheld a message or a removal | `hostile.rs`, `hostile/forks.rs` |
@@ -39,6 +40,7 @@ mod invitations;
 mod messages;
 mod people;
 mod phases;
+mod rejoins;
 mod restores;
 mod secrecy;
 mod thief;
@@ -54,6 +56,7 @@ use iris_types::{ConversationId, DeviceId, KeyEventNumber, MessageId, UserId};
 
 pub use choices::{HARSH_SEEDS_FROM, Server};
 pub use phases::run;
+pub use rejoins::REJOIN_SEEDS_FROM;
 
 use self::attacker::Attacker;
 use self::choices::Choices;
@@ -78,6 +81,7 @@ pub(crate) struct Scenario {
     messages: Messages,
     contents: Contents,
     wire: Wire,
+    cells: rejoins::Observed,
     agreement: Agreement,
     promises: Promises,
     thefts: Vec<Theft>,
@@ -141,6 +145,7 @@ pub enum Check {
     G3,
     G4,
     G5,
+    G6,
     T1,
     Calm,
     Alarm,

@@ -8,7 +8,7 @@ use iris_types::planted::{Bug, plant};
 
 use super::choices::Choices;
 use super::invitations::Arrival;
-use super::{Check, Report, Scenario, Server};
+use super::{Check, Report, Scenario, Server, rejoins};
 use crate::world::{Event, World};
 
 /// Maximum time in milliseconds until all devices rest after the last fault. It allows for several retries of 60 s.
@@ -26,8 +26,10 @@ const AFTER_ATTACKS_MS: u64 = 15_000;
 #[must_use]
 pub fn run(seed: u64, server: Server, bug: Option<Bug>, lines_max: usize) -> Report {
     plant(bug);
-    let (mut choices, mut options) = Choices::draw(seed, server);
-    let arrival = Arrival::draw(seed, bug, &mut choices, &mut options);
+    let (mut choices, mut options) =
+        rejoins::draw(seed, server).unwrap_or_else(|| Choices::draw(seed, server));
+    let arrival =
+        if choices.has_rejoin { None } else { Arrival::draw(seed, bug, &mut choices, &mut options) };
     if arrival.is_none() {
         choices.add_content(seed, bug, &mut options);
     }
@@ -36,6 +38,7 @@ pub fn run(seed: u64, server: Server, bug: Option<Bug>, lines_max: usize) -> Rep
     world.encryption = Scenario { is_on: true, choices, ..Scenario::default() };
     let phases = || match server {
         _ if let Some(arrival) = arrival => world.run_with_newcomer(arrival),
+        Server::Honest if world.encryption.choices.has_rejoin => world.run_with_rejoin(),
         Server::Honest if world.encryption.choices.has_content => world.run_with_content(),
         Server::Honest if world.encryption.choices.has_restore => world.run_restored(),
         Server::Honest => world.run_honest(),
@@ -100,14 +103,18 @@ impl World {
     }
 
     pub(super) fn run_traffic(&mut self, duration_ms: u64) {
+        self.begin_traffic();
+        self.pass(self.now + duration_ms);
+        self.is_traffic = false;
+    }
+
+    pub(super) fn begin_traffic(&mut self) {
         self.recorder.note(|| "phase: traffic".to_owned());
         self.is_traffic = true;
         for device in 0..self.devices.len() {
             let at = self.now + self.random.u64(..=self.options.pace_ms);
             self.schedule(at, Event::Act { device });
         }
-        self.pass(self.now + duration_ms);
-        self.is_traffic = false;
     }
 
     /// Runs until all devices are approved and have nothing left to do. Returns `false` if this takes too long.

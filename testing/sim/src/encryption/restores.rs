@@ -22,16 +22,19 @@ use crate::world::World;
 const WITHOUT_RESTORES: &[Check] = &[Check::E4, Check::E5, Check::E6];
 
 /// The members of a key epoch, each with the beginning of the identity hash.
-type Readers = BTreeSet<(UserId, Option<[u8; 16]>)>;
+pub(super) type Readers = BTreeSet<(UserId, Option<[u8; 16]>)>;
 
 /// The messages and changes that a restore has lost, each with the readers that it had.
-type Lost = Vec<(Committed, Readers)>;
+pub(super) type Lost = Vec<(Committed, Readers)>;
+
+/// The hash of each key event.
+type KeyLogs = BTreeMap<(ConversationId, KeyEventNumber), [u8; 32]>;
 
 /// The server's disks at one moment, with the ends of its conversations and its key logs.
 pub(super) struct Backup {
     disks: Vec<SimDisk>,
     ends: BTreeMap<ConversationId, Seq>,
-    key_logs: BTreeMap<(ConversationId, KeyEventNumber), [u8; 32]>,
+    key_logs: KeyLogs,
 }
 
 fn readers_of(event: Option<&SentKeyEvent>) -> Readers {
@@ -66,17 +69,7 @@ impl World {
         self.run_traffic(traffic_ms);
         self.heal();
         let lost = self.restore_server(backup);
-        let scenario = &mut self.encryption;
-        let is_acknowledged = |id: &MessageId| {
-            scenario
-                .messages
-                .text(*id)
-                .is_some_and(|text| scenario.devices[text.device].shown.contains_key(id))
-        };
-        let acknowledged =
-            BTreeSet::from_iter(lost.iter().map(|(message, _)| message.id).filter(is_acknowledged));
-        scenario.messages.brought_back = lost.iter().filter_map(|(message, _)| departure(message)).collect();
-        scenario.note_open_additions();
+        let acknowledged = self.encryption.note_loss(&lost);
         self.surprise_senders();
         self.plan_faults();
         self.run_traffic(traffic_ms / 2);
@@ -112,20 +105,13 @@ impl World {
         {
             storage.disk = disk;
         }
-        let scenario = &mut self.encryption;
-        let lost = scenario.messages.cut(&backup.ends).into_iter().map(|message| {
-            let readers = readers_of(scenario.wire.epoch_of(message.conversation, &message.body));
-            (message, readers)
-        });
-        let lost: Lost = lost.collect();
-        scenario.wire.key_logs = backup.key_logs;
-        scenario.problems.1 = WITHOUT_RESTORES;
-        scenario.is_restored = true;
-        lost
+        let mut ends = self.encryption.messages.ends();
+        ends.iter_mut().for_each(|(id, end)| *end = backup.ends.get(id).copied().unwrap_or_default());
+        self.encryption.lose(&ends, backup.key_logs)
     }
 
     /// Keeps some devices away for a while. Meanwhile a user may reset the identity, as a hostile server could pretend.
-    fn surprise_senders(&mut self) {
+    pub(super) fn surprise_senders(&mut self) {
         let resets = self.random.u8(..3) == 0;
         let resetting = self.random.choice(self.encryption.live_devices()).filter(|_| resets);
         for index in self.encryption.live_devices() {
@@ -138,7 +124,7 @@ impl World {
         }
     }
 
-    fn check_messages(&mut self, lost: &Lost) {
+    pub(super) fn check_messages(&mut self, lost: &Lost) {
         let scenario = &mut self.encryption;
         let mut counts = BTreeMap::<MessageId, usize>::new();
         scenario.messages.encrypted().for_each(|message| *counts.entry(message.id).or_default() += 1);
@@ -177,7 +163,7 @@ impl World {
         }
     }
 
-    fn check_departures(&mut self, lost: &Lost) {
+    pub(super) fn check_departures(&mut self, lost: &Lost) {
         let scenario = &mut self.encryption;
         for (at, (message, _)) in lost.iter().enumerate() {
             let Committed { conversation: group, author, .. } = message;
@@ -213,6 +199,29 @@ impl World {
 }
 
 impl Scenario {
+    /// Takes the conversations in `ends` back to those seqs, and the key logs to `key_logs`. Returns what is lost.
+    pub(super) fn lose(&mut self, ends: &BTreeMap<ConversationId, Seq>, key_logs: KeyLogs) -> Lost {
+        let lost = self.messages.cut(ends).into_iter().map(|message| {
+            let readers = readers_of(self.wire.epoch_of(message.conversation, &message.body));
+            (message, readers)
+        });
+        let lost: Lost = lost.collect();
+        self.wire.key_logs = key_logs;
+        self.problems.1 = WITHOUT_RESTORES;
+        self.is_restored = true;
+        lost
+    }
+
+    /// Records the members whom a loss has brought back. Returns the ids of the acknowledged messages in it.
+    pub(super) fn note_loss(&mut self, lost: &Lost) -> BTreeSet<MessageId> {
+        self.messages.brought_back = lost.iter().filter_map(|(message, _)| departure(message)).collect();
+        self.note_open_additions();
+        let is_acknowledged = |id: &MessageId| {
+            self.messages.text(*id).is_some_and(|text| self.devices[text.device].shown.contains_key(id))
+        };
+        lost.iter().map(|(message, _)| message.id).filter(is_acknowledged).collect()
+    }
+
     /// Records the additions that are under way. The restore can lose their admissions, as a removal can cancel them.
     fn note_open_additions(&mut self) {
         for query in self.devices.iter().flat_map(|device| device.asked.1.values()) {
@@ -231,7 +240,7 @@ impl Scenario {
     }
 
     /// Checks the messages that were sent again although they had been `acknowledged`.
-    fn check_readers(&mut self, lost: &Lost, acknowledged: &BTreeSet<MessageId>) {
+    pub(super) fn check_readers(&mut self, lost: &Lost, acknowledged: &BTreeSet<MessageId>) {
         for (first, readers) in lost.iter().filter(|(first, _)| acknowledged.contains(&first.id)) {
             for again in self.messages.encrypted().filter(|again| again.id == first.id) {
                 let present = readers_of(self.wire.epoch_of(again.conversation, &again.body));

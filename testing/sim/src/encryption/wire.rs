@@ -7,7 +7,7 @@ use iris_e2ee::Header;
 use iris_protocol::{ClientFrame, ServerFrame};
 use iris_types::keys::{KeyAnswer, KeyRequest, PutKeyEvent};
 use iris_types::request::{Answer, Request, SendMessage};
-use iris_types::{Body, KeyEventNumber, UserId};
+use iris_types::{Body, CellId, KeyEventNumber, UserId};
 use iris_vnode::{ChunkReader, Event};
 
 use super::traffic::SentKeyEvent;
@@ -158,7 +158,7 @@ impl Scenario {
     }
 
     /// Reads a durable chunk of the server's log, before the storage encrypts it.
-    pub(crate) fn observe_chunk(&mut self, bytes: &[u8]) {
+    pub(crate) fn observe_chunk(&mut self, cell: CellId, bytes: &[u8]) {
         if has_canary(bytes) {
             self.problems.add(Check::E7, "the server stores a text".to_owned());
         }
@@ -166,6 +166,9 @@ impl Scenario {
             unreachable!("a worker wrote the chunk")
         };
         while let Ok(Some((_, _, event))) = events.next_event() {
+            if self.choices.has_rejoin {
+                self.cells.note(cell, &event);
+            }
             if let Event::KeyRow { value, .. } = &event {
                 let records = self.wire.records.iter_mut();
                 records.for_each(|((.., record), is_stored)| *is_stored |= value.ends_with(record));

@@ -97,6 +97,13 @@ impl Server {
         })
     }
 
+    /// Returns `true` if all cells that are not lost have all their members, none of which has a fault or expects a move.
+    pub(crate) fn is_whole(&self) -> bool {
+        let members =
+            self.process.iter().flat_map(|process| &process.cluster).flat_map(|cluster| &cluster.members);
+        self.accepts() && self.is_settled() && members.into_iter().all(|member| member.fault.is_none())
+    }
+
     pub(super) fn cluster(&mut self) -> Option<&mut Cluster> {
         self.process.as_mut()?.cluster.as_mut()
     }
@@ -112,6 +119,9 @@ impl World {
         // The server is down.
         let Some(process) = self.server.process.as_ref().filter(|_| life == self.server.life) else { return };
         let (name, cell) = (format!("core-{number}"), CellId(number / self.options.workers));
+        if self.server.lost_cells.contains(&cell) {
+            return;
+        }
         let index = match member_index(&process.opened[usize::from(cell.0)].engine, &name, self.wall_of(cell))
         {
             Ok(index) if !self.storage.is_power_off() => index,
@@ -192,6 +202,25 @@ impl World {
                 .for_each(|member| member.fault = Some(MemberFault::Killed));
             self.end_member_for(worker, down_ms);
         }
+    }
+
+    /// Ends all members of a cell until [`Self::start_lost_cell`]. None of them may have a fault.
+    pub(crate) fn lose_cell(&mut self, cell: CellId) {
+        self.recorder.note(|| format!("cell {} is lost", cell.0));
+        self.server.lost_cells.insert(cell);
+        for worker in 0..self.server.cluster().map_or(0, |cluster| cluster.members.len()) {
+            if let Some(member) = self.server.member(worker).filter(|it| it.cell == cell && !it.has_ended) {
+                member.has_ended = true;
+                self.unlink_member(worker);
+            }
+        }
+    }
+
+    pub(super) fn start_lost_cell(&mut self, cell: CellId) {
+        self.server.lost_cells.remove(&cell);
+        let life = self.server.life;
+        let first = cell.0 * self.options.workers;
+        (first..first + self.options.workers).for_each(|number| self.start_member(life, number));
     }
 
     fn end_member_for(&mut self, worker: usize, down_ms: u64) {

@@ -92,6 +92,7 @@ impl World {
             StopReason::Defect(_) if campaign::SURVIVED.iter().any(|fault| is_planted(*fault)) => {
                 return self.worker_has_stopped(worker, reason);
             }
+            StopReason::Rejoin => return self.worker_has_stopped(worker, reason),
             // Other members may take the vnodes of a slow one at any time.
             StopReason::Sealed | StopReason::Superseded { .. } | StopReason::CutOff
                 if self.options.is_cluster() =>

@@ -185,6 +185,7 @@ impl Moves {
             for (vnode, (_, entry)) in &mut claim.entries {
                 entry.epoch = Epoch(entry.epoch.0 + 1);
                 entry.owner = Owner { log: cx.log.id, checkpoint: cx.log.position, is_released: false };
+                entry.restores.mark.merge(cx.regions.mark);
                 vnodes.reserve_checkpoint(*vnode, checkpoint);
                 self.reserved.insert(*vnode, checkpoint);
             }
@@ -313,7 +314,8 @@ impl Moves {
             };
             let checkpoint = Checkpoint { position, log_bytes, stream_ends: entry.stream_ends };
             let opened = Vnode::new(vnode, entry.epoch, version, checkpoint, RunSet::open(entry.manifest));
-            vnodes.insert(Vnode { dedup_horizon: entry.dedup_horizon, claimed_at: cx.clocks.mono, ..opened });
+            let Entry { dedup_horizon, restores, .. } = entry;
+            vnodes.insert(Vnode { dedup_horizon, restores, claimed_at: cx.clocks.mono, ..opened });
             let restored = rows
                 .map_err(|error| error.to_string())
                 .and_then(|rows| pending::restore(vnodes, cx, vnode, rows));

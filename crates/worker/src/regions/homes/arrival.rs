@@ -1,7 +1,7 @@
 //! Applies the steps of a move that come from a twin. Most are for the new home.
 
 use iris_tables::{Table, Window};
-use iris_types::{CellId, InboxItem, Offset, UserId};
+use iris_types::{CellId, Format, InboxItem, Offset, UserId};
 use iris_vnode::events::CellEvent;
 use iris_vnode::home::{Home, HomeRow, Transfer};
 use iris_vnode::move_step::{Move, MoveStep, MovedRow};
@@ -67,6 +67,8 @@ pub(crate) fn apply_step(
                 begin_serving(vnodes, cx, (slot, &user), HomeRow { home, transfer: None, ..row }, rows);
                 adopt_prekeys(vnodes, cx, (slot, &user), generation);
             }
+            // The rejoin of this cell has fetched the rows itself.
+            None if vnodes.has_seen_a_restore(cx.config.vnodes.of_user(&user)) => {}
             None => cx.defect("the hand-over of a user whose rows have not been copied"),
         },
         MoveStep::Cancel { version }
@@ -77,7 +79,7 @@ pub(crate) fn apply_step(
         MoveStep::Arrived { version } if version >= row.home.version => {
             note_arrival(vnodes, cx, slot, row, (from, version))
         }
-        MoveStep::Gap => drop(skip_offset(vnodes, cx, &user)),
+        MoveStep::Gap => drop(skip_offset(vnodes, cx, &user, cx.log.open_chunk_number())),
         MoveStep::Begin { .. }
         | MoveStep::Rows { .. }
         | MoveStep::Cancel { .. }
@@ -85,7 +87,7 @@ pub(crate) fn apply_step(
     }
 }
 
-/// Records that the user has arrived in another cell, so that the rows here are no longer needed.
+/// Records that the user has arrived in another cell, so that the rows here are needed only if that is restored.
 fn note_arrival(
     vnodes: &mut Vnodes,
     cx: &mut Context,
@@ -94,6 +96,10 @@ fn note_arrival(
     (cell, version): (CellId, u16),
 ) {
     let transfer = match row.transfer {
+        Some(Transfer::Left) if cx.format >= Format::REJOINS && cx.config.limits.home_kept_ms > 0 => {
+            let until = cx.clocks.now.plus_millis(cx.config.limits.home_kept_ms);
+            Some(Transfer::Kept { version: row.home.version.saturating_sub(1), until })
+        }
         Some(Transfer::Left) => Some(Transfer::Leftovers),
         Some(Transfer::Arriving { version: awaited, .. }) if awaited <= version => Some(Transfer::Leftovers),
         transfer => transfer,
@@ -143,17 +149,19 @@ fn begin_serving(
 ) {
     let found =
         rows.iter().filter(|row| !row.value.is_empty()).map(|row| (row.key_of(name), row.value.clone()));
+    let era = vnodes.era_of(cx.config.vnodes.of_user(name));
     let (Ok(new), Some(user)) = (rows::read_user(found.collect()), vnodes.users.get_mut(slot)) else {
         return cx.defect("the hand-over of a user whose rows are malformed");
     };
     let (vnode, chunk) = (user.vnode, cx.log.open_chunk_number());
     let Some(state) = &mut user.state else { return cx.defect(NOT_LOADED) };
     *state = UserState {
-        trimmed: state.trimmed.min(new.last),
+        trimmed: state.trimmed.min(new.last).max(state.trimmed.era_start()),
         home: state.home.take(),
         devices_last_change: chunk,
         ..new
     };
+    state.begin_era(era);
     // The event also makes a takeover look for receipts that the old home has left unsent.
     let cursors = state.devices.is_some().then(|| attach::cursors_event(state, name, chunk));
     user.conversations.clear();

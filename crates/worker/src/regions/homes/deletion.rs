@@ -8,7 +8,7 @@ use bytes::Bytes;
 use iris_tables::{Table, Window};
 use iris_types::UserId;
 use iris_vnode::events::CellEvent;
-use iris_vnode::home::Transfer;
+use iris_vnode::home::{HomeRow, Transfer};
 use iris_vnode::move_step::{MoveStep, MovedRow};
 use iris_vnode::rows;
 
@@ -23,6 +23,13 @@ use crate::regions::homes::state::Scan;
 
 /// Continues all deletions as far as possible.
 pub(super) fn continue_deletions(vnodes: &mut Vnodes, cx: &mut Context) {
+    let moves = &mut cx.regions.home_moves;
+    while let Some(user) = moves.kept.take_due(cx.clocks.now) {
+        moves.deletions.waiting.insert(user);
+    }
+    if let Some(at) = moves.kept.next_time() {
+        moves.retry(cx.clocks.mono.plus_millis(at.millis_since(cx.clocks.now)));
+    }
     let new = |user: &UserId| Scan::of(user, &[Table::UserKeys, Table::ConversationLists]);
     let mut users = cx.regions.home_moves.deletions.start(new);
     while let Some(user) = users.pop() {
@@ -51,6 +58,12 @@ fn delete_page(vnodes: &mut Vnodes, cx: &mut Context, user: &UserId, scan: &mut 
     let (Some(slot), Some((_, mut row))) = (slot, slot.and_then(|slot| home_row(vnodes, cx, slot))) else {
         return Break(Stop::Waiting);
     };
+    if matches!(row.transfer, Some(Transfer::Kept { .. })) {
+        // A cell that rejoins must not take a part of the rows for all. The new row begins the job again.
+        cx.log.open_chunk(&cx.config.limits);
+        store_home(vnodes, cx, slot, HomeRow { transfer: Some(Transfer::Leftovers), ..row });
+        return Break(Stop::Finished);
+    }
     let Poll::Ready(page) = scan.next_page(vnodes, cx, user) else { return Break(Stop::Waiting) };
     cx.log.open_chunk(&cx.config.limits);
     if let Some(page) = page {

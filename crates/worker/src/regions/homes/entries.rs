@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use iris_types::placement::Cells;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{CellId, UserId, VnodeId};
 use iris_vnode::forward::Probe;
@@ -22,9 +23,10 @@ use crate::tasks::Effect;
 /// Returns `true` if a forward whose users are loaded has to wait before it can be passed on: for room in the queue to the
 /// next home, or for the body of its message, which it starts to read.
 pub(crate) fn must_wait_to_pass_on(vnodes: &Vnodes, cx: &mut Context, forward: &Forward) -> bool {
+    let cells = cx.config.cells;
     let mut moved = forward
         .addressees()
-        .filter_map(|(user, version)| Some((user, vnodes.next_home(user, version)?)))
+        .filter_map(|(user, version)| Some((user, vnodes.route(cells, user, version).next()?)))
         .peekable();
     let Some((user, _)) = moved.peek().copied() else { return false }; // Nothing is passed on.
     if !moved.all(|(user, next)| {
@@ -44,7 +46,8 @@ pub(crate) fn pass_on(
     vnode: VnodeId,
     chunk: ChunkNumber,
 ) -> Option<Forward> {
-    let is_here = |vnodes: &Vnodes, user: &UserId, version| vnodes.home_version(user) == Some(version);
+    let cells = cx.config.cells;
+    let is_here = |vnodes: &Vnodes, user: &UserId, version| vnodes.route(cells, user, version) == Route::Here;
     let moved = forward.addressees().find(|(user, version)| !is_here(vnodes, user, *version));
     let Some(user) = moved.map(|(user, _)| user.clone()) else { return Some(forward) };
     let mut outgoing = forward.clone();
@@ -58,7 +61,7 @@ pub(crate) fn pass_on(
         if is_here(vnodes, &user, version) {
             continue;
         }
-        let Some(next) = vnodes.next_home(&user, version) else {
+        let Some(next) = vnodes.route(cells, &user, version).next() else {
             cx.defect("a forward for a home that its user has not had here");
             return None;
         };
@@ -102,14 +105,39 @@ pub(crate) fn answer_probe(
     after_commit(cx, chunk, Effect::Send { cell, vnode, message: Box::new(answer) });
 }
 
-impl Vnodes {
-    /// Returns the version of a user's home. `None` if the user is not loaded.
-    fn home_version(&self, user: &UserId) -> Option<u16> {
-        Some(self.users.get(*self.user_index.get(user)?)?.state.as_ref()?.home_version())
-    }
+/// The way of a forward that was sent to one of a user's homes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Route {
+    Here,
+    Next(Home),
+    /// The user is not loaded, or has never had that home here.
+    Unknown,
+}
 
-    /// Returns the home to which a loaded user has gone from this cell after the one with `version`.
-    fn next_home(&self, user: &UserId, version: u16) -> Option<Home> {
-        self.users.get(*self.user_index.get(user)?)?.state.as_ref()?.home.as_ref()?.after(version)
+impl Route {
+    const fn next(self) -> Option<Home> {
+        if let Self::Next(home) = self { Some(home) } else { None }
+    }
+}
+
+impl Vnodes {
+    /// Returns the way of a forward for the home of `user` with `version`.
+    fn route(&self, cells: Cells, user: &UserId, version: u16) -> Route {
+        let cached = self.user_index.get(user).and_then(|slot| self.users.get(*slot));
+        let Some((vnode, state)) = cached.and_then(|user| Some((user.vnode, user.state.as_ref()?))) else {
+            return Route::Unknown;
+        };
+        let row = state.home.as_deref();
+        let home = row.map_or_else(|| Home { cell: cells.of_user(user), version: 0 }, |row| row.home);
+        let elsewhere = Some(home).filter(|home| home.cell != cells.own());
+        if elsewhere.is_none() && home.version == version {
+            return Route::Here;
+        }
+        match row.and_then(|row| row.after(version)) {
+            Some(next) => Route::Next(next),
+            // A restore has lost moves. All entries from before it are in a gap, so the shortest way overtakes none.
+            None if self.has_seen_a_restore(vnode) => elsewhere.map_or(Route::Here, Route::Next),
+            None => Route::Unknown,
+        }
     }
 }

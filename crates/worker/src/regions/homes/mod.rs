@@ -14,6 +14,7 @@ pub(crate) mod arrival;
 pub(crate) mod deletion;
 pub(crate) mod departure;
 pub(crate) mod entries;
+pub(crate) mod kept;
 pub(crate) mod orders;
 pub(crate) mod requests;
 pub(crate) mod row;

@@ -14,12 +14,16 @@ use iris_vnode::move_step::{MovedRow, USER_TABLES};
 use iris_vnode::page::Row;
 use iris_vnode::rows::{self, MoveWork};
 
+use crate::regions::homes::kept::KeptRows;
+
 /// The users who are leaving this worker's cell, and those whose old rows it deletes.
 #[derive(Debug, Default)]
 pub(crate) struct HomeMoves {
     /// Each cell has a queue of its own, so that one that is out of reach holds up no others.
     pub(super) departures: BTreeMap<CellId, Jobs<Departure>>,
     pub(super) deletions: Jobs<Scan>,
+    /// Users whose rows are deleted later.
+    pub(super) kept: KeptRows,
     /// For each user whose rows are being copied, by name: the rows that have changed since the copy began.
     pub(super) changes: BTreeMap<Box<[u8]>, Changes>,
     /// Earliest time at which a job repeats a read that has failed.
@@ -131,12 +135,14 @@ impl HomeMoves {
     pub(crate) fn set_work(&mut self, user: &UserId, work: Option<MoveWork>) {
         self.departures.values_mut().for_each(|jobs| jobs.remove(user));
         self.deletions.remove(user);
+        self.kept.remove(user);
         self.changes.remove(user.as_bytes());
         match work {
             Some(MoveWork::Copy(to)) => {
                 _ = self.departures.entry(to).or_default().waiting.insert(user.clone())
             }
             Some(MoveWork::Delete) => _ = self.deletions.waiting.insert(user.clone()),
+            Some(MoveWork::DeleteAt(at)) => self.kept.insert(user, at),
             None => {}
         }
     }
@@ -146,6 +152,7 @@ impl HomeMoves {
         let stays = |user: &UserId| vnodes.of_user(user) != vnode;
         self.departures.values_mut().for_each(|jobs| jobs.retain(stays));
         self.deletions.retain(stays);
+        self.kept.retain(stays);
         self.changes.retain(|name, _| UserId::from_bytes(name).is_ok_and(|user| stays(&user)));
     }
 

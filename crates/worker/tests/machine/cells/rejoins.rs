@@ -1,0 +1,264 @@
+//! A cell that is restored from a backup, and rejoins the others.
+
+use bytes::Bytes;
+use iris_store::memory::MemoryEngine;
+use iris_types::limits::{ERA_OFFSETS, HOME_KEPT_MS, REJOIN_SCAN_ROWS};
+use iris_types::request::{Answer, BlockUser, CursorCheck, Request};
+use iris_types::{CellId, ErrorCode, Flags, MembershipStatus, Offset, Seq, Target, Timestamp};
+use iris_worker::rejoin::{Answerer, Link, Rejoin, RejoinError, Report, RestoreMark, RestoredCell};
+use iris_worker::{Input, SharedCache, StopReason, WorkerLimits, read_run};
+
+use super::regions::{DELAY_MS, Regions};
+use super::{change, group, pair};
+use crate::user_keys::{read_backup, set_up, shown};
+use crate::world::{World, message, refused, sent, session, small, to_group, user};
+
+/// The way from a restored cell to the others. It calls `meanwhile` before each question.
+struct DirectLink<'a> {
+    regions: &'a mut Regions,
+    asker: CellId,
+    meanwhile: &'a mut dyn FnMut(&mut Regions),
+}
+
+impl Link for DirectLink<'_> {
+    fn ask(&mut self, cell: CellId, question: Bytes) -> Result<Bytes, String> {
+        (self.meanwhile)(self.regions);
+        let world = &self.regions.cells[usize::from(cell.0)];
+        let engine = world.engine.engine();
+        let answerer =
+            Answerer { engine, cache: SharedCache::new(0), cells: world.cells, vnodes: world.count() };
+        Ok(answerer.answer(self.asker, question, Timestamp(world.now)).unwrap())
+    }
+
+    fn wait_for(&mut self, cell: CellId) -> Result<(), String> {
+        let world = &mut self.regions.cells[usize::from(cell.0)];
+        let mark = RestoreMark::peek(&world.engine.engine()).unwrap().unwrap();
+        for index in 0..world.workers.len() {
+            world.tell(index, Input::Restores(mark));
+            world.run();
+            assert_eq!(world.stops.pop(), Some(StopReason::Rejoin));
+            let (now, mono) = (Timestamp(world.now), iris_types::Monotonic(world.mono));
+            world.workers[index].restart(&StopReason::Rejoin, now, mono).unwrap();
+            world.run();
+        }
+        Ok(())
+    }
+}
+
+fn back_up(world: &World) -> MemoryEngine {
+    let (engine, copy) = (world.engine.engine(), MemoryEngine::new());
+    world.engine.items().into_iter().for_each(|item| copy.load(item));
+    let stored = engine.runs.list().unwrap();
+    for run in iris_worker::runs(&engine).unwrap() {
+        let vnode = stored.iter().find(|info| info.name == run.name).unwrap().vnode;
+        copy.engine().runs.put(vec![read_run(&engine, vnode, run).unwrap()]).unwrap();
+    }
+    copy
+}
+
+impl Regions {
+    /// Cuts a cell off from all others, and waits until its last packets have arrived.
+    fn isolate(&mut self, cell: usize) {
+        (0..self.cells.len()).for_each(|other| self.cut_both_ways(cell, other));
+        self.pass(2 * DELAY_MS);
+    }
+
+    fn restore(&mut self, cell: usize, backup: MemoryEngine) -> Report {
+        self.isolate(cell);
+        let report = self.try_rejoin(cell, &backup, &mut |_| {}).unwrap();
+        self.cells[cell].engine = backup;
+        self.cells[cell].restart_without_cache();
+        self.heal();
+        report
+    }
+
+    fn try_rejoin(
+        &mut self,
+        cell: usize,
+        backup: &MemoryEngine,
+        meanwhile: &mut dyn FnMut(&mut Self),
+    ) -> Result<Report, RejoinError> {
+        let world = &self.cells[cell];
+        let mut seed = [7; 32];
+        seed[..8].copy_from_slice(&world.mono.to_be_bytes());
+        let restored = RestoredCell {
+            engine: &backup.engine(),
+            cache: &SharedCache::new(0),
+            cells: world.cells,
+            vnodes: world.count(),
+            seed,
+            now: Timestamp(world.now),
+        };
+        restored.prepare()?;
+        let mut link = DirectLink { regions: self, asker: restored.cells.own(), meanwhile };
+        Rejoin::survey(&restored, restored.cells.others().collect(), &mut link)?.finish(1, &mut link)
+    }
+
+    fn say(&mut self, from: &str, to: &str, texts: &[&str]) {
+        texts.iter().for_each(|text| drop(self.send(from, to, text)));
+        self.pass(1_000);
+    }
+
+    /// Returns the gap and the messages of an inbox.
+    fn news(&mut self, name: &str) -> (Option<(u64, u64)>, Vec<String>) {
+        let (gap, entries) = self.home(name).inbox(name, 0);
+        (gap, entries.into_iter().map(|(_, text)| text).filter(|text| !text.starts_with('<')).collect())
+    }
+}
+
+fn numbered(messages: &[(u64, &str)]) -> Vec<(u64, String)> {
+    messages.iter().map(|(seq, text)| (*seq, (*text).to_owned())).collect()
+}
+
+#[test]
+fn conversation_goes_on_behind_what_another_cell_has_seen_and_its_devices_start_over_once() {
+    let (mut regions, anna, bert) = pair(small());
+    regions.say(&anna, &bert, &["kept"]);
+    let backups = [(); 2].map(|()| back_up(&regions.cells[0]));
+    regions.say(&bert, &anna, &["lost", "lost, too"]);
+    regions.isolate(0);
+    regions.say(&bert, &anna, &["queued"]);
+    let [first, second] = backups;
+    assert_eq!(regions.restore(0, first), Report { conversations: 1, ..Report::default() });
+
+    regions.say(&anna, &bert, &["new"]);
+    assert_eq!(
+        regions.cells[0].history(&anna, &bert, 2),
+        numbered(&[(1, "kept"), (4, "queued"), (5, "new")])
+    );
+    for name in [&anna, &bert] {
+        assert_eq!(regions.news(name), (Some((1, ERA_OFFSETS)), vec!["queued".to_owned(), "new".to_owned()]));
+        let sync = |after| Request::ReadInbox { after: Offset(after), check: CursorCheck::Claimed(None) };
+        assert_eq!(refused(regions.ask(name, sync(1))), Some(ErrorCode::CursorInvalid));
+        regions.home(name).restart();
+        assert_eq!(refused(regions.ask(name, sync(ERA_OFFSETS))), None);
+    }
+
+    regions.restore(0, second);
+    regions.say(&anna, &bert, &["last"]);
+    assert_eq!(regions.cells[0].history(&anna, &bert, 2), numbered(&[(1, "kept"), (6, "last")]));
+    assert_eq!(regions.news(&bert), (Some((1, 2 * ERA_OFFSETS)), vec!["last".to_owned()]));
+}
+
+#[test]
+fn removal_that_another_cell_has_seen_holds_and_a_lost_addition_shows_in_the_list() {
+    let (mut regions, anna, bert) = pair(small());
+    let (carl, dora, emil) =
+        (regions.user_in(0, "carl"), regions.user_in(1, "dora"), regions.user_in(0, "emil"));
+    let tea = group(&mut regions, &anna, &[&bert, &carl, &emil]);
+    let backup = back_up(&regions.cells[0]);
+    for (who, what) in
+        [(&anna, format!("remove {carl}")), (&anna, format!("add {dora}")), (&anna, "leave".to_owned())]
+    {
+        sent(change(&mut regions, who, tea, &what)).unwrap();
+    }
+    let lost_group = group(&mut regions, &emil, &[&bert]);
+    assert_eq!(regions.restore(0, backup), Report { conversations: 2, removals: 2, ..Report::default() });
+
+    let standing = |regions: &mut Regions, name: &str, group| {
+        regions
+            .home(name)
+            .list(name, 10)
+            .iter()
+            .find(|item| item.conversation == group)
+            .map(|item| item.standing)
+    };
+    for name in [&anna, &carl, &dora] {
+        let send = Request::SendMessage(to_group(regions.id(), tea, "let me in"));
+        regions.ask(name, send);
+        assert_eq!(standing(&mut regions, name, tea), Some(MembershipStatus::Gone), "{name}");
+    }
+    assert_eq!(standing(&mut regions, &bert, lost_group), Some(MembershipStatus::Gone));
+    assert_eq!(regions.cells[0].say(&emil, tea, "secret").unwrap().seq, Seq(5));
+    regions.pass(1_000);
+    let got = [&anna, &bert, &carl, &dora].map(|name| regions.news(name).1.len());
+    assert_eq!(got, [0, 1, 0, 0]);
+    assert_eq!(regions.cells[0].history_of(&carl, Target::Group(tea), 10).len(), 1);
+    assert!(sent(change(&mut regions, &bert, tea, &format!("remove {emil}"))).is_ok(), "the new owner");
+}
+
+#[test]
+fn lists_of_the_restored_cell_show_what_has_happened_elsewhere_however_much_that_is() {
+    let (mut regions, anna, bert) =
+        pair(WorkerLimits { group_members_max: 2_000, ..WorkerLimits::default() });
+    let backup = back_up(&regions.cells[1]);
+    let crowd =
+        Vec::from_iter((0..2 * REJOIN_SCAN_ROWS).map(|number| regions.user_in(1, &format!("c{number}-"))));
+    let hall = group(&mut regions, &anna, &Vec::from_iter(crowd.iter().map(String::as_str)));
+    regions.say(&anna, &bert, &["one", "two"]);
+    regions.ask(&bert, Request::BlockUser(BlockUser { user: user(&anna), on: true }));
+    regions.pass(1_000);
+    regions.restore(1, backup);
+
+    let list = regions.cells[1].list(&bert, 10);
+    assert_eq!(
+        Vec::from_iter(list.iter().map(|it| (it.last_seq, it.unread, it.flags))),
+        [(Seq(2), 2, Flags::BLOCKED)]
+    );
+    for name in &crowd {
+        assert_eq!(regions.cells[1].list(name, 10)[0].conversation, hall, "{name}");
+    }
+}
+
+#[test]
+fn users_who_have_moved_since_the_backup_keep_their_latest_homes_and_their_keys() {
+    let mut regions = Regions::new(3, small());
+    let (anna, bert, carl) =
+        (regions.user_in(0, "anna"), regions.user_in(1, "bert"), regions.user_in(0, "carl"));
+    set_up(regions.home(&bert), &bert);
+    regions.say(&carl, &bert, &["hello"]);
+    regions.say(&carl, &anna, &["hello"]);
+    let backup = back_up(&regions.cells[0]);
+    regions.move_home(&anna, 1);
+    regions.move_home(&anna, 2);
+    regions.move_home(&bert, 0);
+    assert_eq!(regions.restore(0, backup).fetched_users, 1);
+
+    assert_eq!([&anna, &bert].map(|name| regions.status(name, None).home.cell), [CellId(2), CellId(0)]);
+    assert_eq!(shown(regions.ask(&bert, read_backup())), "root");
+    for name in [&anna, &bert] {
+        regions.say(&carl, name, &["again"]);
+        assert_eq!(regions.news(name).1, ["again"]);
+    }
+    regions.move_home(&anna, 0);
+    assert_eq!(regions.news(&anna).1, ["again"]);
+}
+
+#[test]
+fn user_whose_former_home_has_deleted_the_rows_is_named_and_has_no_valid_token() {
+    let (mut regions, _, bert) = pair(small());
+    set_up(regions.home(&bert), &bert);
+    let backup = back_up(&regions.cells[0]);
+    regions.move_home(&bert, 0);
+    regions.step(HOME_KEPT_MS);
+    regions.pass(1_000);
+    let login = regions.cells[0].login(&bert, "d");
+    assert_eq!(regions.restore(0, backup).lost_users, [user(&bert)]);
+    assert_eq!(refused(regions.cells[0].attach_as(session(&bert), login)), Some(ErrorCode::TokenRevoked));
+}
+
+#[test]
+fn lost_message_that_arrives_after_the_rejoin_becomes_a_gap() {
+    let mut regions = Regions::new(3, small());
+    let (anna, bert) = (regions.user_in(0, "anna"), regions.user_in(1, "bert"));
+    regions.say(&anna, &bert, &["kept"]);
+    let backup = back_up(&regions.cells[0]);
+    regions.move_home(&bert, 2);
+    regions.cut_both_ways(1, 2);
+    regions.say(&anna, &bert, &["lost"]);
+    regions.restore(0, backup);
+    regions.say(&anna, &bert, &["new"]);
+    assert_eq!(regions.news(&bert), (Some((1, ERA_OFFSETS + 2)), vec!["new".to_owned()]));
+}
+
+#[test]
+fn rejoin_ends_if_a_core_with_the_former_data_reaches_another_cell() {
+    let (mut regions, anna, bert) = pair(small());
+    let backup = back_up(&regions.cells[0]);
+    let result = regions.try_rejoin(0, &backup, &mut |regions| {
+        let send = Request::SendMessage(message(regions.id(), &bert, "I am still here"));
+        assert!(matches!(regions.ask(&anna, send), Answer::Sent(_)));
+        regions.pass(1_000);
+    });
+    assert!(matches!(result, Err(RejoinError::FormerCoreRuns(CellId(1)))), "{result:?}");
+}
