@@ -25,3 +25,4 @@ pub mod secret;
 pub mod settings_copy;
 pub mod socket;
 pub mod table;
+pub mod weights;

@@ -1,5 +1,6 @@
 //! The requests and replies on the socket of `iris admin`. Each is one line of JSON.
 
+pub mod cells;
 pub mod cluster;
 pub mod homes;
 pub mod organisation;
@@ -54,6 +55,7 @@ pub enum AdminRequest {
     },
     Organisation(OrganisationRequest),
     Homes(homes::HomesRequest),
+    Cells(cells::CellsRequest),
     Salvage(salvage::SalvageRequest),
     Account {
         user: String,

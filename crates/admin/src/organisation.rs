@@ -173,6 +173,11 @@ impl Settings {
         self.texts.get(NAME).map(String::as_str)
     }
 
+    /// Returns the value of any setting that is text.
+    pub(crate) fn text(&self, key: &str) -> Option<&str> {
+        self.texts.get(key).map(String::as_str)
+    }
+
     pub fn addresses(&self) -> Addresses {
         Addresses::parse(self.texts.get(ADDRESSES).map_or("", String::as_str))
     }

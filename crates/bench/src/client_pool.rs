@@ -62,13 +62,23 @@ impl ClientPool {
     /// Creates the users of `topology` without logging them in. Their names have never been used before on the server.
     /// `body_bytes` is the length of each message that they will send.
     pub(crate) fn new(access: Access, topology: Topology, body_bytes: usize) -> Result<Self> {
+        Self::of_users(access, topology, &new_names(topology.users())?, body_bytes)
+    }
+
+    /// Does the same as [`Self::new`] for users with these `names`.
+    pub(crate) fn of_users(
+        access: Access,
+        topology: Topology,
+        names: &[UserId],
+        body_bytes: usize,
+    ) -> Result<Self> {
         let size = topology.users();
         let clock = Stopwatch::start();
         let seed = seed()?;
         let mut generator = Generator::new(access, clock, seed)?;
-        let names = add_users(&mut generator, size)?;
+        add_devices(&mut generator, names)?;
         let mut random = fastrand::Rng::with_seed(seed);
-        let traffic = Traffic::new(topology, &names, body_bytes, clock, random.u64(..))?;
+        let traffic = Traffic::new(topology, names, body_bytes, clock, random.u64(..))?;
         Ok(Self { clock, generator, traffic, progress: Progress::new(clock), random, size })
     }
 
@@ -278,11 +288,20 @@ impl StallDetector {
 /// Adds `size` users, each with one device, to the load generator, and returns their names. The names have never been
 /// used before on the server. The users are not logged in yet.
 pub(crate) fn add_users(generator: &mut Generator, size: usize) -> Result<Vec<UserId>> {
-    let (run, device) = (run_name()?, DeviceId::new("bench")?);
-    let name = |number| Ok(UserId::new(&format!("bench-{run}-{number}"))?);
-    let names = (0..size).map(name).collect::<Result<Vec<_>>>()?;
-    for name in &names {
+    let names = new_names(size)?;
+    add_devices(generator, &names)?;
+    Ok(names)
+}
+
+fn new_names(size: usize) -> Result<Vec<UserId>> {
+    let run = run_name()?;
+    (0..size).map(|number| Ok(UserId::new(&format!("bench-{run}-{number}"))?)).collect()
+}
+
+fn add_devices(generator: &mut Generator, names: &[UserId]) -> Result<()> {
+    let device = DeviceId::new("bench")?;
+    for name in names {
         generator.add(name.clone(), device.clone());
     }
-    Ok(names)
+    Ok(())
 }

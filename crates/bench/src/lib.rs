@@ -2,7 +2,7 @@
 //!
 //! The load generator runs many client cores in one thread over epoll, with real TLS and real tokens ([`generator`]).
 //! The scenarios are in `comparison` (single, batched, light, mixed), `curve`, [`load`] (throughput, latency),
-//! `connections`, `reconnect`, `group`, `presence`, `overload`, [`crash`] and
+//! `connections`, `reconnect`, `group`, `cells`, `presence`, `overload`, [`crash`] and
 //! [`fill`]. The server is always another process ([`target`]). Its floor is the `relay`.
 //! [`document`] turns results into a page of Markdown.
 //! [`plan`] turns them into a number of machines.
@@ -11,6 +11,7 @@
 
 #![forbid(unsafe_code)]
 
+mod cells;
 pub mod chart;
 mod client_pool;
 pub mod clock;
@@ -86,6 +87,7 @@ pub fn run(scenario: &Scenario) -> Result<()> {
         }
         Scenario::Reconnect(arguments) => publish(arguments, reconnect::reconnect),
         Scenario::Group(arguments) => publish(arguments, group::group),
+        Scenario::Cells(arguments) => publish(arguments, cells::cells),
         Scenario::Presence(arguments) => publish(arguments, presence::presence),
         Scenario::Overload(options) => overload::run(options),
         Scenario::Crash(arguments) => crash::run(&arguments.load, arguments.kills),

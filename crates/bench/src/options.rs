@@ -32,6 +32,8 @@ pub enum Scenario {
     Reconnect(Arguments),
     /// Measure messages to a group whose members are all connected
     Group(Arguments),
+    /// Measure how much more processor time a message takes between two cells than within one. Needs --spawn
+    Cells(Arguments),
     /// Measure how long it takes to learn that a user is online or offline
     Presence(Arguments),
     /// Measure goodput and a person's latency while programs offer up to five times the server's capacity

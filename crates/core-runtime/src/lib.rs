@@ -109,6 +109,7 @@ pub enum CoreEvent {
 /// A running core. Its threads stop when this value is dropped.
 pub struct Core {
     router: Router,
+    cells: Cells,
     clock: CoreClock,
     shared: Arc<CoreState>,
     threads: Mutex<Vec<JoinHandle<()>>>,
@@ -186,13 +187,25 @@ impl Core {
             threads.push(spawn(format!("worker-{index}"), &config.report, move || driver.run())?);
         }
         let router = Router { vnodes: config.vnodes, placement };
-        Ok(Arc::new(Self { router, clock: config.clock, shared, threads: Mutex::new(threads) }))
+        Ok(Arc::new(Self {
+            router,
+            cells: config.cells,
+            clock: config.clock,
+            shared,
+            threads: Mutex::new(threads),
+        }))
     }
 
     /// Returns the number of vnodes in the whole deployment.
     #[must_use]
     pub const fn vnodes(&self) -> VnodeCount {
         self.router.vnodes
+    }
+
+    /// Returns the cells, as this core's cell sees them.
+    #[must_use]
+    pub const fn cells(&self) -> Cells {
+        self.cells
     }
 
     /// Revokes all tokens that were issued to the user until now, and closes the connections that use them. Calls

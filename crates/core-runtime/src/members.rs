@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, Mutex};
 
 use iris_types::limits::WAITING_PACKETS_BYTES_MAX;
-use iris_types::placement::Cells;
 use iris_worker::peer_messages::packet::{PacketWriter, read_packet};
 use iris_worker::{ClusterStatus, MemberConfig, MemberState, MemberStatus, WorkerIndex, WorkerMessage};
 
@@ -32,7 +31,6 @@ pub(crate) struct ClusterState {
     /// Total bytes of the packets from other members that wait in the worker's mailbox. Above a limit, new packets are
     /// dropped.
     waiting_bytes: AtomicUsize,
-    cells: OnceLock<Cells>,
 }
 
 /// The worker thread's view of the other members of the cluster, with the messages that it has collected for them.
@@ -53,7 +51,7 @@ impl ClusterState {
     pub(crate) fn new(is_member: bool) -> Self {
         let status =
             is_member.then(|| Arc::new(ClusterStatus { is_in_doubt: true, ..ClusterStatus::default() }));
-        Self { status: Mutex::new(status), waiting_bytes: AtomicUsize::new(0), cells: OnceLock::new() }
+        Self { status: Mutex::new(status), waiting_bytes: AtomicUsize::new(0) }
     }
 
     pub(crate) fn packet_taken(&self, bytes: usize) {
@@ -67,17 +65,6 @@ impl Core {
     #[must_use]
     pub fn cluster(&self) -> Option<Arc<ClusterStatus>> {
         lock(&self.shared.cluster.status).clone()
-    }
-
-    /// Sets the result of [`Self::cells`], which has to be that of the configuration. Does nothing if it is set already.
-    pub fn set_cells(&self, cells: Cells) {
-        self.shared.cluster.cells.get_or_init(|| cells);
-    }
-
-    /// Returns the cells, as this core's cell sees them.
-    #[must_use]
-    pub fn cells(&self) -> Cells {
-        self.shared.cluster.cells.get().copied().unwrap_or(Cells::SINGLE)
     }
 
     /// Passes the messages in a packet from another member to the worker. The packet is dropped if too many bytes of

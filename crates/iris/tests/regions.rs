@@ -1,6 +1,8 @@
 //! Regions in processes of their own, with delays and cuts between them: `iris dev --regions`, and a region that is added.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
+mod weights;
+
 use std::ops::Range;
 
 use iris_testkit::postgres::PostgresServer;

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod audit;
+mod cells;
 mod cluster;
 mod homes;
 mod keys;
@@ -52,7 +53,7 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
 /// delay of `until_new_tokens`.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
-/// Time limit for `iris upgrade` and `iris admin keys`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
+/// Time limit for `iris upgrade`, `iris admin keys` and `cells`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
 const UPGRADE_TIME_LIMIT: Duration = Duration::from_secs(30);
 /// Number of commits that a request may wait for: each of its steps waits for the one under way, and then for its own.
 const COMMITS_PER_REQUEST: u32 = 8; // layout
@@ -222,9 +223,7 @@ impl AdminSocket {
                 )?;
                 self.lift(Lift::Conversation(conversation)).await
             }
-            AdminRequest::Account { user, change } => {
-                self.change_account(&UserId::new(&user)?, &change).await
-            }
+            AdminRequest::Account { user, change } => self.change_account(&user.parse()?, &change).await,
             AdminRequest::Audit(filter) => Ok(serde_json::to_string(
                 &filter.search(&CoreOperator(&self.core), &self.regions, filter.position()?).await?,
             )?),
@@ -232,6 +231,7 @@ impl AdminSocket {
                 organisation::act(&self.core, self.configured, &self.settings, request).await
             }
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
+            AdminRequest::Cells(request) => cells::act(&self.core, &self.health.config, request).await,
             AdminRequest::Salvage(request) => {
                 salvage::act(&self.core, self.engine.clone(), &self.status, request).await
             }
@@ -324,7 +324,7 @@ impl AdminSocket {
 }
 
 const fn time_limit(request: &AdminRequest) -> Duration {
-    if matches!(request, AdminRequest::Upgrade { .. } | AdminRequest::Keys(_)) {
+    if matches!(request, AdminRequest::Upgrade { .. } | AdminRequest::Keys(_) | AdminRequest::Cells(_)) {
         UPGRADE_TIME_LIMIT
     } else {
         ANSWER_TIME_LIMIT

@@ -166,6 +166,9 @@ impl AdminCommand {
                 Target::User(other) => vnodes.of_direct(user, other),
                 Target::Group(group) => vnodes.of_group(*group),
             },
+            command if let Some(vnode) = command.cell_call().and_then(|(_, call)| call.vnode()) => {
+                VnodeId((vnode % vnodes.get()) as u16)
+            }
             command => vnodes.of_user(command.user()),
         }
     }

@@ -13,16 +13,17 @@ pub(super) struct Deployment {
     pub(super) connections: f64,
     pub(super) edges: f64,
     pub(super) cores: f64,
+    pub(super) cores_of_a_cell: f64,
     pub(super) vnodes: f64,
 }
 
 /// Returns a line for each limit that the deployment exceeds. `source` names the estimate.
 pub(super) fn describe(source: &str, deployment: Deployment) -> String {
-    let Deployment { connections, edges, cores, vnodes } = deployment;
+    let Deployment { connections, edges, cores, cores_of_a_cell, vnodes } = deployment;
     let limits = [
         (edges, "edges", EDGES_MAX as f64, "EDGES_MAX: each edge links to each core of every region"),
         (cores, "cores", CORES_MAX as f64, "CORES_MAX: the cores to which one node can link"),
-        (cores, "cores", f64::from(MEMBERS_MAX), "MEMBERS_MAX: the cores of one region"),
+        (cores_of_a_cell, "cores", f64::from(MEMBERS_MAX), "MEMBERS_MAX: the cores of one cell"),
         (vnodes, "vnodes", VNODES_MAX, "the greatest value of the setting `vnodes`"),
         (connections / edges, "connections per edge", EDGE_SESSIONS_MAX as f64, "EDGE_SESSIONS_MAX"),
     ];

@@ -99,6 +99,7 @@ impl Formula {
             connections: self.connections,
             edges: self.edges,
             cores: self.cores(),
+            cores_of_a_cell: self.cores(),
             vnodes: self.shards,
         }
     }

@@ -22,6 +22,8 @@ pub(super) struct Measurements {
     pub(super) cpu_us_per_connection_second: f64,
     pub(super) cpu_us_per_login: f64,
     pub(super) cpu_us_per_delivery: Option<f64>,
+    /// Processor time that a message takes more if its recipient is at home in another cell.
+    pub(super) extra_cpu_us_between_cells: Option<f64>,
     pub(super) storage: Option<Storage>,
     /// The measured rates of messages, ascending.
     points: Vec<Point>,
@@ -63,6 +65,7 @@ impl Measurements {
             "connections" => self.add_connections(report)?,
             "latency" | "throughput" => self.add_point(report)?,
             "group" => self.cpu_us_per_delivery = Some(number(report, "/server_cpu_us_per_delivery")?),
+            "cells" => self.extra_cpu_us_between_cells = Some(number(report, "/extra_cpu_us_between_cells")?),
             "fill" => {
                 let bytes_per_message = number(report, "/stored_bytes_per_message")?;
                 self.storage = Some(Storage { bytes_per_message, messages: number(report, "/acked")? });
@@ -130,6 +133,7 @@ impl Measurements {
             line("processor µs per second of an idle connection", Some(self.cpu_us_per_connection_second)),
             line("processor µs per login", Some(self.cpu_us_per_login)),
             line("processor µs per further delivery", self.cpu_us_per_delivery),
+            line("processor µs more for a message between cells", self.extra_cpu_us_between_cells),
         ];
         for point in &self.points {
             let name = format!("processor µs per message, at {} a second", decimal(point.rate));

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::Args;
+use iris_types::limits::CELLS_MAX;
 
 /// Options of `iris plan`.
 #[derive(Clone, Debug, Args)]
@@ -25,7 +26,7 @@ pub struct Plan {
     /// Price of one machine for a month
     #[arg(long, requires = "dau", value_parser = positive)]
     pub(super) price: Option<f64>,
-    /// Also plan with these results of `iris bench --json`: of `connections`, `latency` at several rates, `group` and `fill`
+    /// Also plan with these results of `iris bench --json`: of `connections`, `latency` at several rates, `group`, `cells` and `fill`
     #[arg(long, requires = "dau", num_args = 1.., value_name = "FILE")]
     pub(super) measured: Vec<PathBuf>,
     /// Messages that a user sends in a day
@@ -37,6 +38,9 @@ pub struct Plan {
     /// Average number of devices that get a message
     #[arg(long, requires = "measured", default_value_t = 1.0, value_parser = positive)]
     pub(super) deliveries_per_message: f64,
+    /// Number of cells of equal weight. Partners are taken to be in any of them
+    #[arg(long, requires = "measured", default_value_t = 1, value_parser = clap::value_parser!(u16).range(1..=i64::from(CELLS_MAX)))]
+    pub(super) cells: u16,
     /// Ratio of the load at the peak to the average of the day
     #[arg(long, requires = "measured", default_value_t = 3.0, value_parser = positive)]
     pub(super) peak_factor: f64,

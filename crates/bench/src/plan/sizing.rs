@@ -32,6 +32,8 @@ struct Demand {
     messages_per_second: f64,
     /// Deliveries beyond the first one of each message, whose cost is part of that of the message.
     further_deliveries_per_second: f64,
+    /// Messages whose recipient is at home in another cell than their sender.
+    crossings_per_second: f64,
     logins_per_second: f64,
     stored_messages: f64,
 }
@@ -49,6 +51,7 @@ struct Resources<T> {
 pub(super) struct Sizing {
     demand: Demand,
     machines: f64,
+    cells: f64,
     available: Resources<f64>,
     used: Resources<Estimate>,
     /// Seconds until all clients are logged in again after they have lost their connections together.
@@ -65,6 +68,7 @@ impl Demand {
             messages_per_second,
             further_deliveries_per_second: messages_per_second
                 * (options.deliveries_per_message - 1.0).max(0.0),
+            crossings_per_second: messages_per_second * (1.0 - 1.0 / f64::from(options.cells)),
             logins_per_second: per_second(options.logins_per_user),
             stored_messages: users * options.messages_per_user * options.days,
         }
@@ -77,6 +81,7 @@ impl Demand {
         let messages = measured.cpu_us_of_messages(self.messages_per_second / machines);
         let other_cpu_us = self.connections * measured.cpu_us_per_connection_second
             + self.logins_per_second * measured.cpu_us_per_login
+            + self.crossings_per_second * measured.extra_cpu_us_between_cells.unwrap_or(0.0)
             + self.further_deliveries_per_second * measured.cpu_us_per_delivery.unwrap_or(0.0);
         let stored_messages = self.stored_messages / machines;
         Resources {
@@ -111,6 +116,10 @@ impl Sizing {
             options.deliveries_per_message <= 1.0 || measured.cpu_us_per_delivery.is_some(),
             "--deliveries-per-message: add the report of `iris bench group --spawn --json FILE` to --measured"
         );
+        ensure!(
+            options.cells == 1 || measured.extra_cpu_us_between_cells.is_some(),
+            "--cells: add the report of `iris bench cells --spawn --json FILE` to --measured"
+        );
         let demand = Demand::of(options, users, connections);
         let available = Resources {
             processors: options.processors.map_or(measured.processors, f64::from),
@@ -119,6 +128,9 @@ impl Sizing {
         };
         let machines = fewest(|machines| demand.use_of_each(machines, measured).fits(&available))
             .context("no number of such machines is enough for this load")?;
+        // Each cell has a machine of its own, and all have the same number.
+        let cells = f64::from(options.cells);
+        let machines = (machines / cells).ceil() * cells;
         let mut used = demand.use_of_each(machines, measured);
         used.processors.is_extrapolated |= available.processors != measured.processors;
         let login_seconds = connections / machines * measured.cpu_us_per_login / 1e6;
@@ -127,7 +139,7 @@ impl Sizing {
             // The cost of a login is measured at a steady rate, not with all clients at once.
             is_extrapolated: true,
         };
-        Ok(Self { demand, machines, available, used, reconnect_seconds })
+        Ok(Self { demand, machines, cells, available, used, reconnect_seconds })
     }
 
     pub(super) const fn connections(&self) -> Estimate {
@@ -141,7 +153,7 @@ impl Sizing {
     }
 
     pub(super) fn vnodes(&self) -> Estimate {
-        let power_of_two = round_up((self.machines * VNODES_PER_MACHINE).log2()).exp2();
+        let power_of_two = round_up((self.machines / self.cells * VNODES_PER_MACHINE).log2()).exp2();
         Estimate { value: power_of_two.max(VNODES_MIN), ..self.machines() }
     }
 
@@ -150,13 +162,14 @@ impl Sizing {
             connections: self.demand.connections,
             edges: self.machines,
             cores: self.machines,
+            cores_of_a_cell: self.machines / self.cells,
             vnodes: self.vnodes().value,
         }
     }
 
     /// Returns the load and the use of one machine.
     pub(super) fn describe(&self) -> String {
-        let Self { demand, machines, available, used, reconnect_seconds } = *self;
+        let Self { demand, machines, available, used, reconnect_seconds, .. } = *self;
         let load = |name: &str, total: f64| row([name, &decimal(total / machines), "", ""]);
         let resource = |name: &str, used: Estimate, available: f64, unit: f64, share: f64| {
             let used = used.show(|value| decimal(value / unit));

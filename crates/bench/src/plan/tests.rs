@@ -111,6 +111,20 @@ fn scarcest_resource_decides_the_number_of_machines() {
 }
 
 #[test]
+fn messages_between_cells_cost_what_was_measured() {
+    let mut measured = reports();
+    let arguments = "--dau 10000 --logins-per-user 0 --days 1 --rate 100000 --measured x --cells";
+    assert!(plan(&format!("{arguments} 2"), &measured).unwrap_err().to_string().contains("iris bench cells"));
+    measured.push(report("cells", json!({"extra_cpu_us_between_cells": 60})));
+    let machines = |count: u32| {
+        let text = plan(&format!("{arguments} {count}"), &measured).unwrap();
+        cells(&text, "machines")[2].to_owned()
+    };
+    // The messages take 4.98 processors. With two cells half of them cross, which takes 3 more, and with four 4.5.
+    assert_eq!([1, 2, 4].map(machines), ["5*", "8*", "12*"]);
+}
+
+#[test]
 fn missing_measurement_names_the_benchmark() {
     let error = |arguments: &str, reports: &[Value]| plan(arguments, reports).unwrap_err().to_string();
     assert!(error("--dau 9 --measured x", &reports()[..2]).contains("iris bench connections"));

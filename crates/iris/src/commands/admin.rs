@@ -3,6 +3,7 @@
 
 pub(super) mod accounts;
 mod audit;
+mod cells;
 mod certs;
 mod cluster;
 mod export;
@@ -68,6 +69,8 @@ pub(crate) enum Admin {
     },
     /// Show in which regions users are at home, or move them to another one
     Home(Home),
+    /// Show the cells with their weights, set a weight, or rebalance a region
+    Cells(cells::Cells),
     /// Show the nodes and their problems; for a cluster also its cores, their vnodes, and the database
     Status(ClusterStatus),
     /// Move a vnode to another core of the cluster. It stays there while that core is alive and not drained
@@ -193,6 +196,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
             run_request(server, &revocation(user.as_ref(), device.as_ref(), token.as_deref())?)
         }
         Admin::Home(arguments) => homes::run(arguments),
+        Admin::Cells(arguments) => cells::run(arguments),
         Admin::Salvage { from, server } => salvage::run(from, server),
         Admin::Status(status) => cluster::status(status),
         Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),

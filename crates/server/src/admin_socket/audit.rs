@@ -104,6 +104,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         AdminRequest::Organisation(request) => return super::organisation::action(request),
         AdminRequest::Keys(request) => return super::keys::action(*request),
         AdminRequest::Homes(request) => return super::homes::action(request),
+        AdminRequest::Cells(request) => return super::cells::action(request),
         AdminRequest::Salvage(request) => return super::salvage::action(request),
         AdminRequest::RevokeUser { user } => Action::sign_out().about(user),
         AdminRequest::RevokeToken { token } => {

@@ -1,18 +1,16 @@
 //! The server's side of `iris admin home`.
 
-use std::time::Duration;
-
 use anyhow::{Result, bail};
+use futures_util::future::join_all;
 use iris_admin::audit::Action;
 use iris_admin::messages::homes::{HomeChange, HomeReport, HomesRequest};
 use iris_core_runtime::Core;
-use iris_types::limits::{HOME_ANSWER_MS_MAX, HOME_MOVES_MAX, HOME_REQUEST_USERS_MAX};
+use iris_types::limits::{HOME_MOVES_MAX, HOME_REQUEST_USERS_MAX};
 use iris_types::{CellId, ErrorCode, UserId};
-use iris_worker::{AdminAnswer, HomeStatus, MoveOrder};
-use tokio::time::{Instant, timeout_at};
+use iris_worker::{HomeStatus, MoveOrder};
 
 use super::audit::Unchanged;
-use super::reply_channel;
+use crate::core_operator::CoreOperator;
 
 /// Makes the change that `request` asks for, if any. Returns a report for each of its users, as JSON. `regions` are the names of
 /// the cells.
@@ -29,40 +27,18 @@ pub(super) async fn act(core: &Core, regions: &[String], request: HomesRequest) 
         Some(HomeChange::Cancel) | None => None,
     };
     let users = users.iter().map(|user| UserId::new(user)).collect::<Result<Vec<_>, _>>()?;
-    let mut homes = ask(core, users.iter().map(|user| (user, Ok(None)))).await;
-    if change.is_some() {
-        let order = |status: HomeStatus| {
-            Some(MoveOrder { to: to.unwrap_or(status.home.cell), version: status.home.version })
-        };
-        let orders: Vec<_> = homes.iter().map(|home| home.map(order)).collect();
-        homes = ask(core, users.iter().zip(orders)).await;
-    }
-    Ok(serde_json::to_string(&homes.into_iter().map(|home| report(home, regions)).collect::<Vec<_>>())?)
-}
-
-/// Gives all orders at once, and returns their answers. A user who has an error instead of an order keeps it.
-async fn ask(
-    core: &Core,
-    orders: impl Iterator<Item = (&UserId, Result<Option<MoveOrder>, ErrorCode>)>,
-) -> Vec<Result<HomeStatus, ErrorCode>> {
-    let give = |(user, order): (&UserId, Result<_, _>)| {
-        let (reply, answer) = reply_channel();
-        core.call_home(user.clone(), order?, reply);
-        Ok(answer)
+    let core = &CoreOperator(core);
+    let has_change = change.is_some();
+    let ask = |user| async move {
+        let status = core.home(user, None).await?;
+        if !has_change {
+            return Ok(status);
+        }
+        core.home(user, Some(MoveOrder { to: to.unwrap_or(status.home.cell), version: status.home.version }))
+            .await
     };
-    let answers: Vec<Result<_, ErrorCode>> = orders.map(give).collect();
-    let (until, mut homes) = (Instant::now() + Duration::from_millis(HOME_ANSWER_MS_MAX), Vec::new());
-    for answer in answers {
-        homes.push(match answer {
-            Ok(answer) => match timeout_at(until, answer).await {
-                Ok(Ok(AdminAnswer::Home(status))) => Ok(status),
-                Ok(Ok(AdminAnswer::Refused(refusal))) => Err(refusal.code),
-                _ => Err(ErrorCode::Unavailable),
-            },
-            Err(code) => Err(code),
-        });
-    }
-    homes
+    let homes = join_all(users.iter().map(ask)).await;
+    Ok(serde_json::to_string(&homes.into_iter().map(|home| report(home, regions)).collect::<Vec<_>>())?)
 }
 
 fn report(home: Result<HomeStatus, ErrorCode>, regions: &[String]) -> HomeReport {

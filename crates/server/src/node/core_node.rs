@@ -69,7 +69,6 @@ impl CoreNode {
         // In a cluster, the edge reaches the core of its own process like any other.
         let direct = if cluster.is_none() { inboxes } else { &[] };
         let parts = start_core(config, &storage, direct, cluster, reports, tracer)?;
-        parts.all.iter().for_each(|part| part.set_cells(config.cells()));
         let cell = storage.cell(config)?;
         witness::record(config, &cell);
         let collector =

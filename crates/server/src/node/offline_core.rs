@@ -23,7 +23,6 @@ impl OfflineCore {
     async fn start(config: &Config, storage: &Storage, advice: Option<&str>) -> Result<Self> {
         let (reports, events) = mpsc::channel(64);
         let mut core = Self { parts: start_core(config, storage, &[], None, reports, None)?, events };
-        core.parts.first.set_cells(config.cells());
         match core.events.recv().await {
             Some(CoreEvent::Ready) => Ok(core),
             Some(CoreEvent::Stopped(reason)) => match advice {

@@ -2,6 +2,7 @@
 //! their commands.
 
 mod cell_tasks;
+mod rebalancing;
 
 use std::fmt::Debug;
 use std::net::SocketAddr;

@@ -219,6 +219,11 @@ pub enum AccountAnswer {
         users: Vec<UserId>,
         next: Option<Bytes>,
     },
+    /// The value of a [`super::CellRow`].
+    Row(Bytes),
+    Cells {
+        count: u32,
+    },
     /// The user's role, the time for which the session needs no re-authentication, and [`super::Account::access_at`].
     Rights {
         role: Role,

@@ -1,13 +1,18 @@
-//! Calls about the rows that each cell keeps for itself: its user directory, its audit log and its copy of the settings.
+//! Calls about the rows that each cell keeps for itself: its user directory, its audit log, its copy of the settings, and
+//! the state of its weights.
 //!
 //! The rows belong to no user, so such a call loads none, and ignores where the name that it is addressed to is at home.
 
+use std::ops::Range;
+
+use bytes::Bytes;
 use iris_types::{Format, InvalidName, UserId};
 
 use super::audit::{AuditEntry, AuditId};
 use super::directory::DIRECTORY_HOME;
 use super::organisation::Setting;
 use super::shard::{Shard, WordSearch};
+use super::weights::UserCursor;
 use super::words::Words;
 
 /// A call for one cell. It has to be addressed to [`Self::addressee`].
@@ -41,6 +46,43 @@ pub enum CellCall {
         shard: Shard,
         search: WordSearch,
     },
+    /// Reads a row. Its value is empty if there is none.
+    ReadRow {
+        row: CellRow,
+    },
+    WriteRow {
+        row: CellRow,
+        value: Bytes,
+    },
+    /// Orders the first move of a new user of this cell, if the weights place the user in another one.
+    Place {
+        user: UserId,
+    },
+    /// Lists some users whose rows are in one vnode of the cell. A user who has just left may be among them.
+    ScanUsers {
+        from: UserCursor,
+    },
+    /// Asks the owner of `vnode` how many cells its configuration has.
+    CountCells {
+        vnode: u32,
+    },
+}
+
+/// A single row that a cell keeps for itself, in the table UserKeys. Its key is `&`, 1, and its number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CellRow {
+    /// The [`super::Weights`] of the cell's region. They follow from the settings and the configuration, which workers do not know.
+    Weights = 1,
+    /// The progress of a rebalancing, which workers do not interpret.
+    Rebalancing = 2,
+}
+
+impl CellRow {
+    /// Returns a range that begins with the row's key, and has no other.
+    #[must_use]
+    pub fn keys(self) -> Range<Bytes> {
+        Bytes::from(vec![b'&', 1, self as u8])..Bytes::from(vec![b'&', 1, self as u8 + 1])
+    }
 }
 
 impl CellCall {
@@ -56,16 +98,30 @@ impl CellCall {
         match self {
             Self::List { user, .. } => of_shard(Shard::of(user)),
             Self::ReadUsers { shard, .. } | Self::Search { shard, .. } => of_shard(*shard),
-            Self::ReadSettings | Self::CopySettings { .. } | Self::Record { .. } | Self::ReadAudit { .. } => {
-                UserId::new(DIRECTORY_HOME)
-            }
+            _ => UserId::new(DIRECTORY_HOME),
+        }
+    }
+
+    /// Returns the number of the vnode that runs the call, unless that is the vnode of [`Self::addressee`].
+    #[must_use]
+    pub const fn vnode(&self) -> Option<u32> {
+        match self {
+            Self::ScanUsers { from: UserCursor { vnode, .. } } | Self::CountCells { vnode } => Some(*vnode),
+            _ => None,
         }
     }
 
     /// Returns `true` if the call changes nothing.
     #[must_use]
     pub const fn is_read(&self) -> bool {
-        !matches!(self, Self::CopySettings { .. } | Self::Record { .. } | Self::List { .. })
+        !matches!(
+            self,
+            Self::CopySettings { .. }
+                | Self::Record { .. }
+                | Self::List { .. }
+                | Self::WriteRow { .. }
+                | Self::Place { .. }
+        )
     }
 
     /// Returns `false` for the calls that any edge may make.

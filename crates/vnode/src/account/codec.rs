@@ -278,7 +278,9 @@ variants!(AccountAnswer:
     71 Collected { is_released },
     21 Group(overview),
     22 Settings(list),
-    80 Users { users, next }
+    80 Users { users, next },
+    81 Row(value),
+    82 Cells { count }
 );
 variants!(AccountRefusal:
     1 InvalidLink,

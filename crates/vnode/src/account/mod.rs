@@ -9,6 +9,7 @@
 //! - [`Role`], [`permit`]: the rights of administrators and owners. [`Summary`]: what they see of a user.
 //! - [`Recovery`]: the wraps of the recovery key.
 //! - [`CellCall`], [`Shard`], [`AuditEntry`]: the user directory and the audit log of a cell.
+//! - [`Weights`]: the cell of its region in which a user belongs.
 //! - [`Subscription`], [`NotificationCall`], [`Audience`]: notifications, and the devices that get them.
 
 mod audit;
@@ -28,12 +29,13 @@ mod role;
 mod shard;
 mod state;
 mod summary;
+mod weights;
 mod withdraw;
 mod words;
 
 pub use audit::{AuditEntry, AuditId, AuditText, Outcome};
 pub use call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
-pub use cell_call::CellCall;
+pub use cell_call::{CellCall, CellRow};
 pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
@@ -53,6 +55,7 @@ pub use state::{
     PasswordHash, SecretHash, Session, Subscription,
 };
 pub use summary::{DeviceDetails, SessionDates, Summary};
+pub use weights::{UserCursor, Weights};
 pub(crate) use withdraw::account_event;
 pub use withdraw::{Changes, end_sessions};
 pub use words::Words;

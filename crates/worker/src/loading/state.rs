@@ -9,7 +9,7 @@ use iris_tables::{Direction, Table};
 use iris_types::keys::ReadKeyEvent;
 use iris_types::placement::VnodeCount;
 use iris_types::{ConversationId, Offset, RemovedMessage, UserId, VnodeId};
-use iris_vnode::account::{AuditId, FileCursor, GroupCursor, Shard, WordSearch, Words};
+use iris_vnode::account::{AuditId, CellRow, FileCursor, GroupCursor, Shard, UserCursor, WordSearch, Words};
 use iris_vnode::list_conversations::ConversationPageBuilder;
 use iris_vnode::page::{MessageKey, Row, number_of};
 use iris_vnode::removal::RemovalTarget;
@@ -138,6 +138,11 @@ pub(crate) enum Listing {
         shard: Shard,
         search: WordSearch,
     },
+    Row(CellRow),
+    /// The weights, by which a new user is then placed.
+    Place(UserId),
+    /// Rows of users, in which those with an account or a device are looked for.
+    Homes(UserCursor),
     /// The entry of a user, whose rows are then replaced by those for `words`.
     Replaced {
         user: UserId,

@@ -113,6 +113,8 @@ pub(crate) struct Homes {
     pub(crate) is_stored: bool,
     /// Chunk in which this cell has chosen another one as the home.
     pub(crate) chosen_in: ChunkNumber,
+    /// Cells that have been told of this choice since the conversation was loaded, each as the bit with its number.
+    pub(crate) told: u64,
     /// `true` if the conversation had no rows but those about homes when it was loaded.
     pub(crate) had_no_rows: bool,
     /// Homes to which entries are sent, for the members for whom that is not the first one.

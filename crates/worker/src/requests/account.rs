@@ -19,6 +19,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::requests::admin::{revoke_device, run_admin};
 use crate::requests::directory::{read_listing, write_rows};
 use crate::requests::notifications::select_audience;
+use crate::requests::place_user::{is_unplaced, place_user};
 use crate::requests::update_listing::update_listing;
 use crate::requests::user_keys::{erase_keys, remove_prekeys};
 use crate::tasks::Effect;
@@ -106,7 +107,11 @@ fn decide_call(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, id: AdminId
         is_connected: &is_connected,
     };
     let is_erasure = matches!(call, AccountCall::Erase { .. });
+    let was_new = is_unplaced(state) && state.account.is_none();
     let Decision { answer, changes, removed } = account::decide(state, call, situation);
+    if was_new && state.account.is_some() {
+        place_user(cx, &user);
+    }
     // A member that has lost the vnode without noticing must not grant a token, confirm a role or a sign-out, or end a session
     // that it does not know. A full disk would commit no proof, and must not keep users from reading.
     let is_final = matches!(

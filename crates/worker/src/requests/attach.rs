@@ -18,6 +18,7 @@ use crate::presence::watch::notify_watchers;
 use crate::receipts::recent_entries::RecentEntries;
 use crate::receipts::schedule::hurry_acks;
 use crate::requests::account::end_sessions;
+use crate::requests::place_user::{is_unplaced, place_user};
 use crate::requests::user_keys::remove_prekeys;
 use crate::tasks::Effect;
 
@@ -140,6 +141,7 @@ pub(crate) fn run_attach(
         return cx.defect("a login of a user who is not loaded");
     };
     let seen = state.devices_last_change;
+    let is_new = is_unplaced(state);
     if cx.admission.is_disk_full
         && let Some(code) = attach::refusal_when_full(state, &login, cx.clocks.now)
     {
@@ -168,6 +170,9 @@ pub(crate) fn run_attach(
                 vnodes.look_at_cursors(vnode, slot);
                 let (user, added) = (user.clone(), device.clone());
                 cx.push_output(Output::DeviceRemoved { user, removed, added });
+            }
+            if is_new {
+                place_user(cx, &user);
             }
             let cursor = accepted.cursor;
             after_commit(cx, after, Effect::Attach { user, session, device, token, cursor });

@@ -4,9 +4,10 @@
 
 use iris_types::{CellId, ErrorCode, VnodeId};
 use iris_vnode::Event;
-use iris_vnode::account::{AccountCall, CellCall};
+use iris_vnode::account::{AccountAnswer, AccountCall, CellCall};
 
-use crate::admin::AdminCommand;
+use crate::admin::{AdminAnswer, AdminCommand};
+use crate::answers::answer_admin;
 use crate::context::Context;
 use crate::ephemeral::{Ephemeral, ReplyTo};
 use crate::lifecycle::Phase;
@@ -55,6 +56,16 @@ pub(crate) fn run_cell_call(
                 [Event::Audited { id: entry.id, entry: entry.encode() }],
             );
         }
+        CellCall::WriteRow { row, value } => {
+            return write_rows(vnodes, cx, vnode, id, [Event::KeyRow { key: row.keys().start, value }]);
+        }
+        CellCall::CountCells { .. } => {
+            let answer = AccountAnswer::Cells { count: cx.config.cells.count().into() };
+            return answer_admin(cx, id, AdminAnswer::Account(Box::new(answer)));
+        }
+        CellCall::ReadRow { row } => Listing::Row(row),
+        CellCall::Place { user } => Listing::Place(user),
+        CellCall::ScanUsers { from } => Listing::Homes(from),
         CellCall::ReadSettings => Listing::Settings,
         CellCall::ReadAudit { before } => Listing::Audit { before },
         CellCall::List { user, words } => Listing::Replaced { user, words },

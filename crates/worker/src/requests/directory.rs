@@ -6,10 +6,12 @@ use bytes::Bytes;
 use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::limits::{
     AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_ANSWER_USERS_MAX, DIRECTORY_PAGE_ENTRIES_MAX, FILE_SCAN_ROWS_MAX,
-    GROUP_SCAN_ROWS_MAX, SETTINGS_MAX,
+    GROUP_SCAN_ROWS_MAX, SETTINGS_MAX, USER_SCAN_ROWS_MAX,
 };
 use iris_types::{ErrorCode, VnodeId};
-use iris_vnode::account::{AccountAnswer, AuditEntry, AuditId, DirectoryEntry, Setting, Shard};
+use iris_vnode::account::{
+    AccountAnswer, AuditEntry, AuditId, CellRow, DirectoryEntry, Setting, Shard, UserCursor,
+};
 use iris_vnode::page::Row;
 use iris_vnode::{Event, Malformed};
 
@@ -21,8 +23,10 @@ use crate::context::Context;
 use crate::loading::reads::{newest, push_read, refusal_of};
 use crate::loading::state::{Listing, LoadPurpose};
 use crate::log::commit::commit;
+use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
-use crate::requests::update_listing::replace_listing;
+use crate::requests::place_user::order_first_move;
+use crate::requests::update_listing::{entry_in_memory, replace_listing};
 use crate::tasks::Effect;
 
 impl Listing {
@@ -33,6 +37,9 @@ impl Listing {
             Self::Shard { shard, after } => (Table::UserKeys, shard.entries_after(after.as_ref())),
             Self::Search { shard, search } => (Table::UserKeys, search.keys(*shard)),
             Self::Replaced { user, .. } => (Table::UserKeys, Shard::entry_of(user)),
+            Self::Row(row) => (Table::UserKeys, row.keys()),
+            Self::Place(_) => (Table::UserKeys, CellRow::Weights.keys()),
+            Self::Homes(from) => (Table::Users, from.keys()),
             Self::Audit { before } => (Table::Users, AuditId::keys_before(*before)),
             Self::Settings => (Table::Users, Setting::keys()),
             Self::Groups { from, .. } => (Table::Conversations, from.keys()),
@@ -45,7 +52,8 @@ impl Listing {
             Self::Users { .. } => DIRECTORY_PAGE_ENTRIES_MAX,
             Self::Shard { .. } => DIRECTORY_ANSWER_USERS_MAX,
             Self::Search { search, .. } => search.rows_max(),
-            Self::Replaced { .. } => 1,
+            Self::Replaced { .. } | Self::Row(_) | Self::Place(_) => 1,
+            Self::Homes(_) => USER_SCAN_ROWS_MAX,
             Self::Audit { .. } => AUDIT_PAGE_ENTRIES_MAX,
             Self::Settings => SETTINGS_MAX,
             Self::Groups { .. } => GROUP_SCAN_ROWS_MAX,
@@ -62,6 +70,10 @@ impl Listing {
             Self::Files { from, count } => from.advance(all, *count)?,
             Self::Shard { .. } | Self::Replaced { .. } => users((Shard::list(all)?, None)),
             Self::Search { search, .. } => users(search.advance(all)?),
+            Self::Homes(_) => users(UserCursor::advance(all)?),
+            Self::Row(_) | Self::Place(_) => {
+                AccountAnswer::Row(all.first().map(|(_, value)| value.clone()).unwrap_or_default())
+            }
             Self::Users { .. } => AccountAnswer::Directory {
                 entries: rows.map(DirectoryEntry::read).collect::<Result<_, _>>()?,
             },
@@ -102,24 +114,24 @@ pub(crate) fn read_listing(
     }
     let Some(hosted) = vnodes.get(vnode) else { return cx.defect("a directory that is not on this worker") };
     let (table, keys) = listing.keys();
-    let rows = listing.rows_max();
-    // Each row that was removed since the last flush hides a stored one, and the page has to be full all the same.
-    let (page_rows, mut rows) = (rows, rows);
-    let memory = loop {
-        let memory = hosted.rows(table, &keys.start[..]..&keys.end[..], Direction::Forward, rows);
-        let needed = page_rows + memory.iter().filter(|(_, value)| table.is_removed(value)).count();
-        if needed <= rows {
-            break memory;
-        }
-        rows = needed.max(2 * rows);
+    let (memory, rows) = match &listing {
+        // A range would sort the memory table again for each user who is listed.
+        Listing::Replaced { user, .. } => (entry_in_memory(hosted, user).into_iter().collect(), 1),
+        _ => page_in_memory(hosted, table, &keys, listing.rows_max()),
     };
     let limit = Limit { rows, bytes: usize::MAX };
     cx.loading.waiting += 1;
     // Every process reads the settings each second, and most vnodes have no files. Neither must keep a database busy.
-    // Nor should many invitations.
-    if matches!(listing, Listing::Settings | Listing::Files { .. } | Listing::Replaced { .. })
-        && let Some(stored) =
-            hosted.scan_cached(table, &keys.start[..]..&keys.end[..], limit, &cx.block_cache)
+    // Nor should the weights, or many new users.
+    if matches!(
+        listing,
+        Listing::Settings
+            | Listing::Files { .. }
+            | Listing::Replaced { .. }
+            | Listing::Row(_)
+            | Listing::Place(_)
+    ) && let Some(stored) =
+        hosted.scan_cached(table, &keys.start[..]..&keys.end[..], limit, &cx.block_cache)
     {
         return directory_read(vnodes, cx, vnode, id, &listing, memory, Ok(ReadResult::Rows(stored)));
     }
@@ -131,6 +143,20 @@ pub(crate) fn read_listing(
         what,
         LoadPurpose::Directory { id, vnode, listing: Box::new(listing), memory },
     );
+}
+
+/// Returns the first rows with `keys` in the memory tables, and the number of rows to read from runs for a page of `page_rows`.
+/// Each row that was removed since the last flush hides a stored one, and the page has to be full all the same.
+fn page_in_memory(hosted: &Vnode, table: Table, keys: &Range<Bytes>, page_rows: usize) -> (Vec<Row>, usize) {
+    let mut rows = page_rows;
+    loop {
+        let memory = hosted.rows(table, &keys.start[..]..&keys.end[..], Direction::Forward, rows);
+        let needed = page_rows + memory.iter().filter(|(_, value)| table.is_removed(value)).count();
+        if needed <= rows {
+            return (memory, rows);
+        }
+        rows = needed.max(2 * rows);
+    }
 }
 
 pub(crate) fn directory_read(
@@ -150,6 +176,9 @@ pub(crate) fn directory_read(
     };
     if let Listing::Replaced { user, words } = listing {
         return replace_listing(vnodes, cx, vnode, id, user, words.as_ref(), rows);
+    }
+    if let (Listing::Place(user), Ok([(_, weights)])) = (listing, rows.as_deref()) {
+        order_first_move(cx, user, weights);
     }
     let answer = match rows.and_then(|rows| listing.answer(&rows).map_err(|_| ErrorCode::DataCorrupt)) {
         Ok(page) => AdminAnswer::Account(Box::new(page)),

@@ -15,6 +15,7 @@ pub(crate) mod list_devices;
 pub(crate) mod mark_read;
 pub(crate) mod notifications;
 pub(crate) mod page;
+pub(crate) mod place_user;
 pub(crate) mod read_group;
 pub(crate) mod read_history;
 pub(crate) mod read_inbox;

@@ -3,7 +3,7 @@
 //! A user is listed in each cell in which the user has been at home, so the colleagues in one cell find each other without
 //! any other cell. The rows of the latest change are complete, because one commit writes them all.
 
-use iris_tables::{Direction, Table};
+use iris_tables::Table;
 use iris_types::{ErrorCode, UserId, VnodeId};
 use iris_vnode::account::{AccountAnswer, AccountRefusal, CellCall, Shard, Words};
 use iris_vnode::page::Row;
@@ -13,6 +13,7 @@ use crate::admin::{AdminAnswer, AdminId};
 use crate::answers::answer_admin;
 use crate::context::Context;
 use crate::memory::refs::UserRef;
+use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 use crate::relays::state::Origin;
 use crate::requests::cell_call::relay_cell_call;
@@ -54,6 +55,12 @@ fn listing_of(user: &UserId, state: &UserState) -> Result<CellCall, AccountRefus
     Ok(CellCall::List { user: user.clone(), words: Some(words) })
 }
 
+/// Returns the entry of `user` if the memory tables of its shard have one. Its value is empty if it was removed.
+pub(crate) fn entry_in_memory(hosted: &Vnode, user: &UserId) -> Option<Row> {
+    let key = Shard::entry_of(user).start;
+    hosted.in_memory(Table::UserKeys, &key).map(|value| (key, value))
+}
+
 /// Replaces the rows of `user` in the shard at `vnode` by those for `words`. `read` is the result of reading the user's entry.
 pub(crate) fn replace_listing(
     vnodes: &mut Vnodes,
@@ -77,8 +84,7 @@ pub(crate) fn replace_listing(
         Err(code) => return answer_admin(cx, id, AdminAnswer::Refused(code.into())),
     };
     // Another call may have changed the entry during the read.
-    let keys = Shard::entry_of(user);
-    entries.extend(hosted.rows(Table::UserKeys, &keys.start[..]..&keys.end[..], Direction::Forward, 1));
+    entries.extend(entry_in_memory(hosted, user));
     let stored = entries.iter().filter(|(_, value)| !value.is_empty());
     let Ok(mut earlier) = stored.map(Shard::read_words).collect::<Result<Vec<_>, _>>() else {
         return answer_admin(cx, id, AdminAnswer::Refused(ErrorCode::DataCorrupt.into()));

@@ -7,6 +7,7 @@ mod recipients;
 mod regions;
 mod rejoins;
 mod removals;
+mod weights;
 
 use iris_types::limits::{ID_AHEAD_MS_MAX, WATCH_LEASE_MS};
 use iris_types::request::{

@@ -16,6 +16,7 @@ use iris_server_files::{DevFiles, Ready, random};
 use iris_types::UserId;
 use iris_worker::account::{DisplayName, Role};
 
+use super::homes;
 use crate::commands::selection::{ServerSelection, run_request};
 
 #[derive(Debug, Subcommand)]
@@ -29,6 +30,9 @@ pub(crate) enum Accounts {
         /// owner, administrator or standard. Unless given, a new account is a standard user's
         #[arg(long)]
         role: Option<Role>,
+        /// Region in which the user is to be at home. Unless given, it follows from the user name
+        #[arg(long)]
+        region: Option<String>,
         #[command(flatten)]
         link: NewLink,
     },
@@ -98,10 +102,16 @@ pub(crate) struct NewLink {
 
 pub(super) fn run(command: &Accounts) -> Result<()> {
     match command {
-        Accounts::Invite { name, role, link: new } => {
+        Accounts::Invite { name, role, region, link: new } => {
             let name = name.as_ref().map(|name| name.as_str().to_owned());
             let role = role.map(|role| role.name().to_owned());
-            print_link(new, |link| AccountChange::Invite { name, role, link })
+            let cell = region
+                .as_ref()
+                .map(|region| homes::choose_cell(&new.server, region, &new.user))
+                .transpose()?;
+            // The move comes second, so that a refused invitation moves nobody.
+            print_link(new, |link| AccountChange::Invite { name, role, link })?;
+            cell.map_or(Ok(()), |cell| homes::begin_move(&new.server, &new.user, &cell))
         }
         Accounts::Recover(new) => print_link(new, |link| AccountChange::Recover { link }),
         Accounts::Rename { user, name, server } => {

@@ -8,6 +8,7 @@ use anyhow::{Context, Result, bail};
 use clap::Args;
 use iris_admin::client::ask;
 use iris_admin::messages::AdminRequest;
+use iris_admin::messages::cells::CellsRequest;
 use iris_admin::messages::homes::{HomeChange, HomeReport, HomesRequest};
 use iris_server_files::wall;
 use iris_stdio::{print_error, print_line};
@@ -24,7 +25,7 @@ pub(crate) struct Home {
     /// File with further names, one on each line
     #[arg(long)]
     pub(crate) file: Option<PathBuf>,
-    /// Move them to this region, and wait until they are there. They go on chatting, and the moves go on if this command ends
+    /// Move them to this region, or to this cell of a region that has several, and wait until they are there. They go on chatting, and the moves go on if this command ends
     #[arg(long, value_name = "REGION")]
     pub(crate) to: Option<String>,
     /// Cancel their moves that have not ended
@@ -75,6 +76,35 @@ pub(crate) fn ask_about(
         lines.for_each(|warning| print_error!("{warning}"));
     }
     Ok(reports)
+}
+
+/// Returns the name of the cell of `region` in which `user` belongs.
+pub(super) fn choose_cell(server: &ServerSelection, region: &str, user: &UserId) -> Result<String> {
+    let request = CellsRequest::Choose { region: region.to_owned(), user: user.to_string() };
+    ask(&server.socket()?, &AdminRequest::Cells(request))
+}
+
+/// Orders a user who was just invited to `cell`, without waiting for the move.
+pub(super) fn begin_move(server: &ServerSelection, user: &UserId, cell: &str) -> Result<()> {
+    let socket = server.socket()?;
+    let change = HomeChange::MoveTo(cell.to_owned());
+    let began = wall();
+    loop {
+        // The order is ignored if it meets the end of the move by which the user's first home places the user.
+        match ask_about(&socket, &[user.to_string()], Some(&change))?.pop().context("no answer")? {
+            HomeReport::In(to) | HomeReport::Moving { to, .. } if to == cell => {
+                print_error!("{user} gets a home in {cell}");
+                return Ok(());
+            }
+            report
+                if matches!(report, HomeReport::Refused(_))
+                    || wall().millis_since(began) > HOME_PATIENCE_MS =>
+            {
+                bail!("the link works, but the home is {report}\n  use `iris admin home {user} --to {cell}`")
+            }
+            _ => std::thread::park_timeout(PAUSE),
+        }
+    }
 }
 
 /// Moves users to `region`, and prints the progress until all are there, or until nothing has happened for long.

@@ -1,25 +1,28 @@
-//! The work that one core does for its whole cell: it copies the settings, and converts the user directory of format 1.
+//! The work that one core does for its whole cell: it copies the settings, follows those about weights, and converts the user
+//! directory of format 1.
 //!
 //! That core is the one with the vnode of the settings. Each task may run twice for a moment, or stop at any point.
 
 use std::convert::Infallible;
 use std::time::Duration;
 
-use futures_util::future::{join, join_all};
+use futures_util::future::{join_all, join3};
 use iris_admin::operator::Operator;
 use iris_admin::{cells, settings_copy};
 use iris_types::UserId;
 use iris_types::limits::{DIRECTORY_CONVERSION_PAUSE_MS, DIRECTORY_CONVERSION_RETRY_MS, SETTINGS_READ_MS};
-use iris_worker::account::{AccountCall, AccountRefusal, CellCall, DIRECTORY_HOME};
+use iris_worker::account::{AccountCall, AccountRefusal, CellCall, CellRow, DIRECTORY_HOME};
 use tokio::time::MissedTickBehavior;
 
+use super::rebalancing;
+use crate::config::Config;
 use crate::core_operator::CoreOperator;
 use crate::monitoring::health::Health;
 use crate::monitoring::status::Phase;
 
 /// Runs the tasks whenever this process's core has that vnode.
 pub(super) async fn run(health: Health) -> Infallible {
-    join(copy_settings(&health), convert_directory(&health)).await.0
+    join3(copy_settings(&health), follow_weights(&health), convert_directory(&health)).await.0
 }
 
 /// Returns this process's core if it works for the cell now.
@@ -54,6 +57,38 @@ async fn copy_settings(health: &Health) -> Infallible {
         }
         has_failed = failure.is_some();
     }
+}
+
+async fn follow_weights(health: &Health) -> Infallible {
+    let mut ticks = tokio::time::interval(Duration::from_millis(SETTINGS_READ_MS));
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let mut has_failed = false;
+    loop {
+        ticks.tick().await;
+        // Another core does it, or there is only one cell.
+        let Some(core) = in_charge(health).filter(|core| core.cells().count() > 1) else { continue };
+        let failure = apply_weights(&core, &health.config).await.err();
+        let failure = failure.filter(|refusal| !cells::is_before_upgrade(*refusal));
+        if let Some(refusal) = failure.filter(|_| !has_failed) {
+            tracing::warn!("this cell keeps its weights, and any rebalancing waits: {refusal}");
+        }
+        has_failed = failure.is_some();
+    }
+}
+
+/// Gives the workers the weights of this cell's region, and takes a step of its rebalancing.
+async fn apply_weights(core: &CoreOperator<'_>, config: &Config) -> Result<(), AccountRefusal> {
+    let own = core.cells().own();
+    let stored = core.row(own, CellRow::Weights).await?;
+    let layout = core.layout(config).await?;
+    let region = layout.cells.iter().find(|cell| cell.id == own).map_or("", |cell| &cell.region);
+    let weights = layout.weights(region);
+    // Without weights there is no row.
+    let value = if weights.cells.is_empty() { Default::default() } else { weights.encode() };
+    if value != stored {
+        core.ask_cell(None, CellCall::WriteRow { row: CellRow::Weights, value }).await?;
+    }
+    rebalancing::step(core, layout.rebalancing(region), &weights).await
 }
 
 /// Converts again and again, because a cell whose upgrade is finished last may still add rows.

@@ -1,11 +1,12 @@
 //! The calls for one cell as bytes.
 
-use bytes::BufMut;
+use bytes::{BufMut, Bytes};
 use iris_types::CellId;
 
 use super::Field;
-use crate::account::cell_call::CellCall;
+use crate::account::cell_call::{CellCall, CellRow};
 use crate::account::shard::{Shard, WordSearch};
+use crate::account::weights::{UserCursor, Weights};
 use crate::account::words::Words;
 use crate::codec::{Malformed, Reader};
 
@@ -17,7 +18,12 @@ value!(Shard, |value, into| into.put_u8(value.0), |reader| {
 value!(Words, |value, into| value.0.put(into), |reader| String::read(reader).map(Self));
 
 record!(WordSearch: wanted, word, from, rows, after);
+record!(UserCursor: vnode, after);
+record!(Weights: cells);
 
+whole!(Weights, "weights of cells");
+
+variants!(CellRow: 1 Weights, 2 Rebalancing);
 variants!(CellCall:
     1 ReadSettings,
     2 CopySettings { changes },
@@ -25,5 +31,10 @@ variants!(CellCall:
     4 ReadAudit { before },
     5 List { user, words },
     6 ReadUsers { shard, after },
-    7 Search { shard, search }
+    7 Search { shard, search },
+    8 ReadRow { row },
+    9 WriteRow { row, value },
+    10 Place { user },
+    11 ScanUsers { from },
+    12 CountCells { vnode }
 );

@@ -3,6 +3,7 @@
 //! - A new conversation gets its home from one cell: that of the hash of the lower name, or of the group's creator. It chooses
 //!   that user's present home, stores the choice, and passes commands on. Only this choice makes anybody send a command to
 //!   another cell, so a cell that gets one knows that it was chosen.
+//! - It tells only the chosen cell and those of the members. Any other cell asks it, and is told with its first command.
 //! - A user may have moved here without the homes of the user's groups. So a cell asks all others for a group that it does not
 //!   know.
 //! - A conversation asks the vnodes of new members for their homes, so that even its first entries take the shortest way.
@@ -10,11 +11,11 @@
 use iris_types::limits::{CELL_RELAYS_MAX, CELLS_MAX, RECIPIENT_CHECKS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{
-    CellId, ChangeGroup, ConversationId, ErrorCode, GroupChange, Refusal, Target, UserId, VnodeId,
+    CellId, ChangeGroup, ConversationId, ErrorCode, GroupChange, Offset, Refusal, Target, UserId, VnodeId,
 };
 use iris_vnode::events::CellEvent;
-use iris_vnode::home::Home;
-use iris_vnode::{ChunkNumber, Forward, Members};
+use iris_vnode::home::{Home, Transfer};
+use iris_vnode::{ChunkNumber, Forward, Members, UserState};
 
 use crate::admission::overload::has_room_to_wait;
 use crate::answers::{after_commit, prove_ownership};
@@ -27,6 +28,7 @@ use crate::log::commit::commit;
 use crate::memory::conversations::{CachedConversation, Participants};
 use crate::memory::refs::{ConversationKey, ConversationRef};
 use crate::memory::vnodes::Vnodes;
+use crate::regions::addresses::address_of;
 use crate::regions::cells::members::set_member_home;
 use crate::relays::send::{relay_in, relay_to_vnode};
 use crate::relays::state::Origin;
@@ -191,27 +193,63 @@ pub(crate) fn location_answered(
     match (user, answer.ok().flatten()) {
         (_, None) => {}
         (None, Some(home)) => store_home(vnodes, cx, slot, home.cell),
-        (Some(_), Some(_)) if is_remote => {}
-        (Some(_), Some(home)) if is_lower && !is_stored && cx.config.cells.other(home.cell).is_some() => {
-            choose_home(vnodes, cx, slot, home.cell);
+        (Some(_), Some(home)) if is_remote => {
+            cx.log.open_chunk(&cx.config.limits);
+            tell_home(vnodes, cx, slot, home.cell);
+        }
+        (Some(user), Some(home))
+            if is_lower
+                && !is_stored
+                && let Some(cell) = other_cell_of(vnodes, cx, &user, home) =>
+        {
+            choose_home(vnodes, cx, slot, cell);
         }
         (Some(user), Some(home)) => set_member_home(vnodes, cx, slot, &user, home),
     }
     cx.tasks.push_back(Task::RunCommands(slot));
 }
 
-/// Makes another `cell` the home of a new conversation. Tells all cells if it is a direct one, which they would look for here.
+/// Returns the cell in which the new direct conversations of `user` begin, if that is another one. It is the user's `home`, or the
+/// destination of a new user who is being placed, because the conversation would stay here for ever.
+fn other_cell_of(vnodes: &Vnodes, cx: &Context, user: &UserId, home: Home) -> Option<CellId> {
+    let state = vnodes.user_index.get(user).and_then(|slot| vnodes.users.get(*slot)?.state.as_ref());
+    let is_new = |state: &&UserState| home.version == 0 && state.last == Offset::ZERO;
+    match state.filter(is_new).and_then(|state| state.home.as_ref()?.transfer) {
+        Some(Transfer::Leaving(to)) if !cx.regions.silent.contains(&to) => Some(to),
+        _ => cx.config.cells.other(home.cell),
+    }
+}
+
+/// Makes another `cell` the home of a new conversation. If it is a direct one, tells that cell and the one of the other member.
 fn choose_home(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, cell: CellId) {
     store_home(vnodes, cx, slot, cell);
     let chunk = cx.log.open_chunk_number();
     let Some(state) = vnodes.conversations.get_mut(slot) else { return }; // A defect was reported.
     state.homes.iter_mut().for_each(|homes| homes.chosen_in = chunk);
     after_commit(cx, chunk, Effect::ResumeCommands(state.key));
-    if let (vnode, Participants::Direct { names: [lower, higher], .. }) = (state.vnode, &state.participants) {
-        let forward = Forward::ConversationHome { user: lower.clone(), target: higher.into(), cell };
-        for twin in cx.config.cells.others() {
-            queue_forward(vnodes, cx, vnode, twin.twin(), forward.clone(), chunk);
+    if let Participants::Direct { names: [_, higher], .. } = &state.participants {
+        let of_member = cx.config.cells.behind(address_of(cx, state.homes.as_deref(), higher).vnode);
+        for told in [cell].into_iter().chain(of_member) {
+            tell_home(vnodes, cx, slot, told);
         }
+    }
+}
+
+/// Tells the cell `to` which home this cell has chosen for the direct conversation in `slot`, so that it sends its commands
+/// straight there. Does nothing for any other conversation, or if it has just done so.
+pub(crate) fn tell_home(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, to: CellId) {
+    let Some(state) = vnodes.conversations.get_mut(slot) else { return }; // A defect was reported.
+    let cells = cx.config.cells;
+    if let (Participants::Direct { names: [lower, higher], .. }, Some(cell), Some(homes)) =
+        (&state.participants, state.remote_home, &mut state.homes)
+        && cells.other_of_user(lower).is_none()
+        && cells.is_other(to)
+        && homes.told & (1 << to.0) == 0
+    {
+        homes.told |= 1 << to.0;
+        let forward = Forward::ConversationHome { user: lower.clone(), target: higher.into(), cell };
+        let vnode = state.vnode;
+        queue_forward(vnodes, cx, vnode, to.twin(), forward, cx.log.open_chunk_number());
     }
 }
 

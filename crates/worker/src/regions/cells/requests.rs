@@ -11,7 +11,7 @@ use iris_vnode::ChunkNumber;
 use iris_vnode::send_message::{DedupLookup, check_id};
 
 use crate::admin::{AdminCommand, GroupCommand};
-use crate::admission::overload::BUSY_RETRY_MS;
+use crate::admission::overload::{BUSY_RETRY_MS, change_refusal};
 use crate::admission::send_quota::consume_quota;
 use crate::answers::refuse;
 use crate::commands::{Caller, ConversationCommand, QueuedCommand};
@@ -20,7 +20,7 @@ use crate::ephemeral::{Ephemeral, RemoteCaller, ReplyTo};
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 use crate::regions::cells::arrivals::target_of;
-use crate::regions::cells::locations::send_to_home;
+use crate::regions::cells::locations::{send_to_home, tell_home};
 use crate::regions::cells::queued::{queue_again, queue_message};
 use crate::regions::cells::state::TwinStream;
 use crate::relays::send::{relay_in, relay_to_user};
@@ -44,6 +44,13 @@ pub(crate) fn pass_to_home(
     pending: QueuedCommand,
 ) {
     let QueuedCommand { caller, command, .. } = pending;
+    let of_relay = ReplyTo::behind(caller.session).map(|reply_to| reply_to.cell);
+    let sender = of_relay.or(TwinStream::behind(caller.session).map(|stream| stream.from));
+    // A read must not write to a full disk or log. The next command tells the cell then.
+    if let Some(cell) = sender.filter(|_| change_refusal(cx).is_none()) {
+        cx.log.open_chunk(&cx.config.limits);
+        tell_home(vnodes, cx, slot, cell);
+    }
     let Some(state) = vnodes.conversations.get(slot) else {
         return cx.defect("a command without its conversation");
     };

@@ -39,6 +39,9 @@ pub(crate) fn keep_if_at_home(
         UserCommand::PassOn { hops, message } if hops < HOME_REDIRECTS_MAX => {
             send_ephemeral_in(cx, Some(cell), vnode, Ephemeral::ForUser { user, hops: hops + 1, message });
         }
+        // Both cells name each other during a hand-over, which follows many invitations at once. The sender repeats the call.
+        UserCommand::PassOn { message, .. }
+            if matches!(*message, Ephemeral::Admin { command: AdminCommand::Account { .. }, .. }) => {}
         UserCommand::Attach { session, .. } => {
             if vnodes.attaching.remove(&session) == Some(true) {
                 cx.push_output(Output::Redirect { session, cell });

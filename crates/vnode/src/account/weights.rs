@@ -1,0 +1,72 @@
+//! The weights of the cells of one region, and the search for the users whom they place elsewhere.
+
+use std::ops::Range;
+
+use bytes::Bytes;
+use iris_types::limits::{DIRECTORY_PAGE_ENTRIES_MAX, USER_SCAN_ROWS_MAX};
+use iris_types::placement::name_hash;
+use iris_types::{CellId, UserId};
+
+use crate::page::Row;
+use crate::{Malformed, rows};
+
+/// The cells of a region, each with its weight. It is empty if the operator has given none of them a weight.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Weights {
+    pub cells: Vec<(CellId, u32)>,
+}
+
+/// Position in the search through the users of one vnode.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct UserCursor {
+    pub vnode: u32,
+    /// Last user who has been looked at.
+    pub after: Option<UserId>,
+}
+
+impl Weights {
+    /// Returns the cell in which a user belongs, by weighted rendezvous hashing. So a change of one weight moves users only to
+    /// that cell or from it. `None` if no cell has a weight.
+    #[must_use]
+    pub fn cell_of(&self, user: &UserId) -> Option<CellId> {
+        let score = |(cell, weight): &(CellId, u32)| {
+            let hash = name_hash(&[user.as_bytes(), &[0], &cell.0.to_be_bytes()].concat());
+            let fraction = (f64::from((hash >> 32) as u32) + 0.5) / (f64::from(u32::MAX) + 1.0);
+            (*cell, f64::from(*weight) / -fraction.ln())
+        };
+        let scores = self.cells.iter().filter(|(_, weight)| *weight > 0).map(score);
+        scores.max_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(cell, _)| cell)
+    }
+}
+
+impl UserCursor {
+    /// Returns the keys in the table Users that have not been looked at. The rows that belong to no user come before `+`.
+    #[must_use]
+    pub fn keys(&self) -> Range<Bytes> {
+        let start = self.after.as_ref().map_or(Bytes::from_static(b"+"), |user| rows::all_rows_of(user).end);
+        start..Bytes::from_static(&[u8::MAX])
+    }
+
+    /// Returns the users with an account or a device among `found`, the first rows with [`Self::keys`]. Also returns the name of
+    /// the last user in these rows, unless they are the last ones.
+    ///
+    /// # Errors
+    /// [`Malformed`].
+    pub fn advance(found: &[Row]) -> Result<(Vec<UserId>, Option<Bytes>), Malformed> {
+        let mut users: Vec<UserId> = Vec::new();
+        for (count, (key, _)) in (1..).zip(found) {
+            let user = rows::split_user_key(key).and_then(|(name, _)| UserId::from_bytes(name).ok());
+            let user = user.ok_or(Malformed("key of a user"))?;
+            let name = key.slice(..user.as_bytes().len());
+            // These are the first rows of a user, so the others of the last one can be skipped.
+            let is_known = *key == rows::account_key(&user) || *key == rows::devices_key(&user);
+            if is_known && users.last() != Some(&user) {
+                users.push(user);
+            }
+            if count == USER_SCAN_ROWS_MAX || users.len() == DIRECTORY_PAGE_ENTRIES_MAX {
+                return Ok((users, Some(name)));
+            }
+        }
+        Ok((users, None))
+    }
+}
