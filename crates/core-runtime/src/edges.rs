@@ -43,6 +43,7 @@ pub(crate) struct Outbox {
     /// Value of `Edges::changes` when `batches` was last updated. If the two differ, an edge was added or removed
     /// since.
     changes: u64,
+    /// The messages for each edge, in the order of the edges' numbers.
     batches: Vec<Batches>,
 }
 
@@ -151,10 +152,10 @@ impl Outbox {
             return;
         }
         self.changes = changes;
-        let mut before = std::mem::take(&mut self.batches);
+        let before = std::mem::take(&mut self.batches).into_iter();
+        let mut before: BTreeMap<u32, Batches> = before.map(|batches| (batches.edge, batches)).collect();
         for (edge, links) in lock(&self.edges.links).iter() {
-            let known = before.iter().position(|batches| batches.edge == *edge);
-            self.batches.push(known.map(|at| before.swap_remove(at)).unwrap_or_else(|| Batches {
+            self.batches.push(before.remove(edge).unwrap_or_else(|| Batches {
                 edge: *edge,
                 links: Arc::clone(links),
                 messages: links.iter().map(|_| Vec::new()).collect(),
@@ -165,8 +166,8 @@ impl Outbox {
     /// Queues a message for the edge of `session`, to be sent by `deliver`. Drops the message if that edge is no longer
     /// linked to the core.
     pub(crate) fn push(&mut self, session: ConnectionId, message: ToEdge) {
-        let batches = self.batches.iter_mut().find(|batches| batches.edge == session.edge);
-        if let Some(Batches { messages, .. }) = batches {
+        let place = self.batches.binary_search_by_key(&session.edge, |batches| batches.edge);
+        if let Some(Batches { messages, .. }) = place.ok().and_then(|place| self.batches.get_mut(place)) {
             let link = usize::from(session.event_loop).min(messages.len().saturating_sub(1));
             if let Some(batch) = messages.get_mut(link) {
                 batch.push(message);

@@ -187,7 +187,8 @@ mod long {
 
         eu.signal(Signal::STOP);
         assert_eq!(wait_for_readiness(in_us, |text| text.contains("the region eu does not answer")), 200);
-        assert_eq!(metric(in_us, &gauge("region", "critical")), Some(1.0));
+        // The standby core may have found that first, and reported it.
+        wait_for_metric(in_us, &gauge("region", "critical"), |count| count == 1.0);
         eu.signal(Signal::CONT);
         us.wait_for_log("no longer true: the region eu does not answer", 1);
     }

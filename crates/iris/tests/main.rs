@@ -24,6 +24,7 @@ mod edges_apart;
 mod encryption;
 mod exit_codes;
 mod files;
+mod gateways;
 mod groups;
 mod health;
 mod interface;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use iris_link::LinkError;
+use iris_link::gateways::LinkKind;
 use iris_types::Monotonic;
 use iris_types::limits::{
     LINK_CONNECT_MS_MAX, LINK_GREETING_MS_MAX, LINK_READ_BYTES, LINK_REFUSED_RETRY_MS, LINK_RETRY_MS_MAX,
@@ -18,9 +19,7 @@ use tokio::sync::Notify;
 use tokio::time::{sleep, timeout};
 use tokio_rustls::{LazyConfigAcceptor, TlsConnector, TlsStream};
 
-use crate::identity::{
-    ALPN_OF_CORES, ALPN_OF_EDGES, ALPN_OF_JOINS, ALPN_OF_QUESTIONS, ALPN_OF_REPORTS, Identity,
-};
+use crate::identity::{ALPN_OF_JOINS, ALPN_OF_LINKS, ALPN_OF_QUESTIONS, ALPN_OF_REPORTS, Identity};
 use crate::names::{NodeNames, NodeRole};
 use crate::node::Node;
 use crate::write_pace::WritePace;
@@ -164,14 +163,20 @@ pub(crate) async fn shake_hands(identity: &Identity, socket: TcpStream) -> Resul
 /// Returns an incoming connection with the role and node name that the other end's certificate proves.
 pub(crate) fn accept(node: &Node, stream: Stream) -> Result<(Stream, NodeRole, String), PeerError> {
     let role = match stream.get_ref().1.alpn_protocol() {
-        Some(ALPN_OF_EDGES) => NodeRole::Edge,
-        Some(ALPN_OF_CORES | ALPN_OF_QUESTIONS) => NodeRole::Core,
+        Some(ALPN_OF_QUESTIONS) => NodeRole::Core,
         Some(ALPN_OF_REPORTS) if name_of(node, &stream, NodeRole::Core).is_ok() => NodeRole::Core,
         Some(ALPN_OF_REPORTS) => NodeRole::Edge,
-        _ => return Err(PeerError::Protocol),
+        _ if kind_of(&stream).ok_or(PeerError::Protocol)?.is_from_edge() => NodeRole::Edge,
+        _ => NodeRole::Core,
     };
     let name = name_of(node, &stream, role)?;
     Ok((stream, role, name))
+}
+
+/// Returns the kind of link that a connection carries, or `None` if it has another purpose.
+pub(crate) fn kind_of(stream: &Stream) -> Option<LinkKind> {
+    let chosen = stream.get_ref().1.alpn_protocol()?;
+    ALPN_OF_LINKS.iter().find(|(_, protocol)| *protocol == chosen).map(|(kind, _)| *kind)
 }
 
 /// Returns the node name in the certificate of the other end, which has to allow `role` in this node's cluster.

@@ -7,9 +7,8 @@ use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use iris_link::frame::hello::Hello;
-use iris_link::{
-    BetweenCores, CoreEnd, EdgeLink, EdgeQueue, LinkError, LinkedCore, Routed, SharedWindows, ToEdge,
-};
+use iris_link::gateways::LinkKind;
+use iris_link::{BetweenCores, CoreEnd, LinkError, LinkedCore, Routed, SharedWindows, ToEdge};
 use iris_types::Monotonic;
 use iris_types::limits::{
     ACCEPT_PAUSE_MS, EDGES_MAX, HEALTH_NODES_MAX, INCOMING_CORES_MAX, LINK_HANDSHAKES_MAX,
@@ -22,9 +21,11 @@ use tokio::task::AbortHandle;
 use tokio::time::sleep;
 
 use crate::connection::{self, End, PeerError, Stream};
+use crate::gateways::{Gateway, serve_gateway};
 use crate::handshakes::to_evict;
 use crate::identity::{ALPN_OF_QUESTIONS, ALPN_OF_REPORTS};
 use crate::join::{self, JoinHandler};
+use crate::link_queue::LinkQueue;
 use crate::names::NodeRole;
 use crate::node::{Node, Tasks, Thread, lock};
 use crate::question::{self, QuestionHandler, ReportHandler};
@@ -46,6 +47,7 @@ pub struct CoreListenerConfig {
 pub struct CoreListener {
     _thread: Thread,
     on_join: Arc<OnceLock<JoinHandler>>,
+    gateway: Arc<OnceLock<Arc<Gateway>>>,
 }
 
 struct Shared {
@@ -54,6 +56,9 @@ struct Shared {
     /// Semaphore that limits the connections from edges to `EDGES_MAX`. `cores` does the same for those from cores.
     edges: Semaphore,
     cores: Semaphore,
+    /// The same for the edges that use this core as their gateway, which have a second connection.
+    gateway_edges: Semaphore,
+    gateway: Arc<OnceLock<Arc<Gateway>>>,
     windows: SharedWindows,
     /// Semaphore that limits the exchanges of health reports, so that they never take the place of a link.
     reports: Semaphore,
@@ -88,18 +93,26 @@ impl CoreListener {
         let reports = Semaphore::new(HEALTH_NODES_MAX);
         let windows = SharedWindows::default();
         let on_join = Arc::default();
+        let gateway = Arc::default();
         let shared = Shared {
             config,
             tasks: tasks.clone(),
             edges,
             cores,
+            gateway_edges: Semaphore::new(EDGES_MAX),
+            gateway: Arc::clone(&gateway),
             windows,
             reports,
             refusals: Mutex::default(),
             on_join: Arc::clone(&on_join),
         };
         tasks.spawn(Arc::new(shared).listen(listener));
-        Ok(Self { _thread: thread, on_join })
+        Ok(Self { _thread: thread, on_join, gateway })
+    }
+
+    /// Gives `gateway` the connections of nodes that use this core as one. They are refused before the first call.
+    pub fn serve_as(&self, gateway: Arc<Gateway>) {
+        self.gateway.get_or_init(|| gateway);
     }
 
     /// Gives requests for certificates to `handler`. They are refused before the first call. A further one has no effect.
@@ -151,8 +164,10 @@ impl Shared {
 
     async fn serve(self: Arc<Self>, stream: Stream, address: SocketAddr, role: NodeRole, name: String) {
         let is_report = stream.get_ref().1.alpn_protocol() == Some(ALPN_OF_REPORTS);
+        let kind = connection::kind_of(&stream);
         let (room, most) = match role {
             _ if is_report => (&self.reports, HEALTH_NODES_MAX),
+            _ if kind == Some(LinkKind::EdgeToGateway) => (&self.gateway_edges, EDGES_MAX),
             NodeRole::Edge => (&self.edges, EDGES_MAX),
             NodeRole::Core => (&self.cores, INCOMING_CORES_MAX),
         };
@@ -173,11 +188,20 @@ impl Shared {
         }
         let versions = &self.config.node.versions;
         let origin = Origin { versions, name: name.clone(), role, address, listing: None };
-        let name = format!("the {role} {name} at {address}");
+        let purpose = match kind {
+            Some(LinkKind::EdgeToGateway | LinkKind::CoreToGateway) => ", for other regions,",
+            Some(LinkKind::BetweenGateways | LinkKind::GatewayToOwner) => ", as a gateway,",
+            Some(LinkKind::EdgeToCore | LinkKind::BetweenCores) | None => "",
+        };
+        let name = format!("the {role} {name}{purpose} at {address}");
         tracing::info!("{name} has connected");
-        let (error, mut ended) = match role {
-            NodeRole::Edge => self.serve_edge(stream, &name, origin).await,
-            NodeRole::Core => (self.serve_core(stream, origin).await, Vec::new()),
+        let CoreListenerConfig { node, vnodes, core, .. } = &self.config;
+        let (error, mut ended) = match (kind, self.gateway.get()) {
+            (Some(LinkKind::EdgeToCore), _) => self.serve_edge(stream, &name, origin).await,
+            (Some(LinkKind::BetweenCores), _) => (self.serve_core(stream, origin).await, Vec::new()),
+            (Some(LinkKind::GatewayToOwner), _) => serve_gateway(node, &**core, *vnodes, stream).await,
+            (Some(kind), Some(gateway)) => (gateway.serve(node, kind, stream).await, Vec::new()),
+            _ => (PeerError::Protocol, Vec::new()),
         };
         drop(place);
         tracing::info!("the connection of {name} has ended: {error}");
@@ -190,7 +214,7 @@ impl Shared {
     /// which the caller has to submit to the core.
     async fn serve_edge(&self, stream: Stream, name: &str, origin: Origin<'_>) -> (PeerError, Vec<Routed>) {
         let CoreListenerConfig { node, vnodes, core, .. } = &self.config;
-        let queue = Arc::new(Queue::default());
+        let queue = Arc::new(LinkQueue::default());
         let edge = ConnectedEdge { core: &**core, number: core.connect_edge(Arc::clone(&queue) as _) };
         let (clock, now) = (node.clock)();
         let end = CoreEnd::with_window(node.greeter(), edge.number, *vnodes, self.windows.open(), clock, now);
@@ -260,27 +284,13 @@ impl Drop for ConnectedEdge<'_> {
     }
 }
 
-/// Queue of the workers' messages for one edge. Adding messages wakes the task of the edge's connection.
-#[derive(Default)]
-struct Queue {
-    messages: Mutex<EdgeQueue>,
-    wake: Notify,
-}
-
-impl EdgeLink for Queue {
-    fn deliver(&self, batch: &mut Vec<ToEdge>) {
-        lock(&self.messages).add(batch);
-        self.wake.notify_one();
-    }
-}
-
 /// The core's end of a connection from an edge.
 struct FromEdge<'a> {
     config: &'a CoreListenerConfig,
     name: &'a str,
     origin: Origin<'a>,
     end: CoreEnd,
-    queue: &'a Queue,
+    queue: &'a LinkQueue,
     /// Scratch buffers for messages to the core (`to_core`) and to the edge (`to_edge`). They are empty between method
     /// calls, and kept only to reuse their memory.
     to_core: Vec<Routed>,
@@ -316,7 +326,7 @@ impl End for FromEdge<'_> {
     fn transmit(&mut self, out: &mut Vec<u8>, now: Monotonic) {
         // Otherwise the messages stay in the queue, whose length is limited.
         if self.end.wants_messages() {
-            lock(&self.queue.messages).take(&mut self.to_edge);
+            self.queue.take(&mut self.to_edge);
             self.end.send(&mut self.to_edge);
             self.submit(now);
         }

@@ -33,12 +33,32 @@ struct Shared {
 
 /// Messages that wait to be sent to one other core.
 #[derive(Default)]
-struct Queue {
+pub(crate) struct Queue {
     messages: VecDeque<Vec<u8>>,
     bytes: usize,
-    wake: Arc<Notify>,
+    pub(crate) wake: Arc<Notify>,
     /// `true` from the greeting of the other core until the connection ends.
     is_open: bool,
+}
+
+impl Queue {
+    /// Adds a message and wakes the connection. Drops the message if the queue is full.
+    pub(crate) fn push(&mut self, message: Vec<u8>) {
+        if self.bytes < CORE_QUEUE_BYTES_MAX {
+            self.bytes += memory_of(&message);
+            self.messages.push_back(message);
+            self.wake.notify_one();
+        }
+    }
+
+    pub(crate) fn pop(&mut self) -> Option<Vec<u8>> {
+        self.messages.pop_front().inspect(|message| self.bytes -= memory_of(message))
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.messages.clear();
+        self.bytes = 0;
+    }
 }
 
 impl CoreSender {
@@ -63,27 +83,8 @@ impl CoreSender {
         }
         let mut queues = lock(&self.shared.queues);
         self.connect(&mut queues, address);
-        if let Some(queue) = queues.get_mut(address).filter(|queue| queue.bytes < CORE_QUEUE_BYTES_MAX) {
-            queue.bytes += memory_of(&message);
-            queue.messages.push_back(message);
-            queue.wake.notify_one();
-        }
-    }
-
-    /// Sends a message to one of the cores at `addresses`, as [`Self::send`] does. It is the same core as long as its
-    /// connection stays open, so that messages keep their order. If no connection is open, tries to open all.
-    pub fn send_to_any(&self, addresses: &[String], message: Vec<u8>) {
-        // Each process prefers another core, so that they share the work.
-        let first = usize::from(self.shared.node.process[0]) % addresses.len().max(1);
-        let mut preferred = addresses.iter().cycle().skip(first).take(addresses.len());
-        let mut queues = lock(&self.shared.queues);
-        let open = preferred.clone().find(|address| queues.get(*address).is_some_and(|queue| queue.is_open));
-        if open.is_none() {
-            addresses.iter().for_each(|address| self.connect(&mut queues, address));
-        }
-        drop(queues);
-        if let Some(address) = open.or_else(|| preferred.next()) {
-            self.send(address, message);
+        if let Some(queue) = queues.get_mut(address) {
+            queue.push(message);
         }
     }
 
@@ -145,11 +146,7 @@ impl Shared {
     }
 
     fn next(&self, address: &str) -> Option<Vec<u8>> {
-        let mut queues = lock(&self.queues);
-        let queue = queues.get_mut(address)?;
-        let message = queue.messages.pop_front()?;
-        queue.bytes -= memory_of(&message);
-        Some(message)
+        lock(&self.queues).get_mut(address)?.pop()
     }
 }
 

@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::sync::atomic::{AtomicU16, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::atomic::{AtomicBool, AtomicU16, Ordering};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use iris_link::frame::hello::Hello;
@@ -39,9 +39,10 @@ struct Shared {
     node: Node,
     cells: Cells,
     tasks: Tasks,
-    /// Addresses of the cores that the configuration lists. The edge keeps connecting to them even if no core reports
-    /// them.
-    configured: Vec<String>,
+    /// Function that tells the links to gateways that the routes have messages to send. Only a cell of another region has one.
+    on_next: OnceLock<Box<dyn Fn() + Send + Sync>>,
+    /// `true` once gateways have replaced the links to the cores.
+    has_hung_up: AtomicBool,
     /// Queue to each event loop of this edge, indexed by the event loop's number.
     inboxes: Vec<Arc<dyn EdgeLink>>,
     /// Flag that becomes `true` when the first greeting of a core arrives.
@@ -56,7 +57,9 @@ struct State {
     /// Routes to the owners of the vnodes. `None` until a core's greeting has said how many vnodes there are.
     routes: Option<Routes>,
     links: BTreeMap<LinkId, Link>,
-    last_link: u32,
+    /// Addresses of the cores that the configuration lists. The edge keeps connecting to them even if no core reports
+    /// them.
+    configured: Vec<String>,
     /// Addresses of the cores of the cluster, as the linked cores have reported them.
     members: BTreeSet<String>,
     /// Addresses of cores to which a task is connected, or tries to connect.
@@ -91,7 +94,7 @@ impl EdgeLinks {
     ///
     /// # Errors
     /// The system's error if the thread cannot be started.
-    pub fn to_cell(
+    pub(crate) fn to_cell(
         node: Node,
         cells: Cells,
         cores: Vec<String>,
@@ -101,11 +104,50 @@ impl EdgeLinks {
         let state = Mutex::new(State { batches: vec![Vec::new(); inboxes.len()], ..State::default() });
         let (tasks, has_greeted) = (thread.tasks(), watch::Sender::new(false));
         let format = AtomicU16::new(Format::FIRST.0);
-        let shared =
-            Arc::new(Shared { node, cells, tasks, configured: cores, inboxes, has_greeted, format, state });
-        shared.dial_new(&mut lock(&shared.state));
+        let on_next = OnceLock::new();
+        let has_hung_up = AtomicBool::new(false);
+        let shared = Arc::new(Shared {
+            node,
+            cells,
+            tasks,
+            on_next,
+            has_hung_up,
+            inboxes,
+            has_greeted,
+            format,
+            state,
+        });
         shared.tasks.spawn(Arc::clone(&shared).keep_deadlines());
-        Ok(Self { shared, _thread: thread })
+        let links = Self { shared, _thread: thread };
+        links.dial(cores);
+        Ok(links)
+    }
+
+    /// Begins to connect to the cores at these addresses, and to those that they report.
+    pub(crate) fn dial(&self, cores: Vec<String>) {
+        let mut state = lock(&self.shared.state);
+        state.configured = cores;
+        self.shared.dial_new(&mut state);
+    }
+
+    /// Ends all links to cores for good, each within a heartbeat. The routes stay.
+    pub(crate) fn hang_up(&self) {
+        self.shared.has_hung_up.store(true, Ordering::SeqCst);
+    }
+
+    /// Creates the routes with as many vnodes as those of `other` have. `on_next` is called whenever they have messages to send.
+    pub(crate) fn prepare_like(&self, other: &Self, on_next: Box<dyn Fn() + Send + Sync>) {
+        self.shared.on_next.get_or_init(|| on_next);
+        if let Some(vnodes) = other.read_routes(Routes::vnodes) {
+            lock(&self.shared.state).routes.get_or_insert_with(|| self.shared.new_routes(vnodes));
+        }
+    }
+
+    /// Runs `work`, which only takes messages to send, and so has to wake nobody.
+    pub(crate) fn take_from_routes(&self, work: WithRoutes<'_>, now: Monotonic) {
+        if let Some(routes) = &mut lock(&self.shared.state).routes {
+            work(routes, now);
+        }
     }
 
     /// Waits until the first greeting of any core has arrived. Until then the edge cannot route messages, because it
@@ -169,6 +211,14 @@ impl CoreLink for EdgeLinks {
 }
 
 impl Shared {
+    fn new_routes(&self, vnodes: VnodeCount) -> Routes {
+        Routes::new(vnodes, self.inboxes.len() as u16).of_cell(self.cells)
+    }
+
+    fn has_hung_up(&self) -> bool {
+        self.has_hung_up.load(Ordering::SeqCst)
+    }
+
     /// Applies `change` to the routes, wakes the links that have messages to send, and delivers messages to the event
     /// loops. The lock is held throughout, so that messages are delivered in order. Does nothing before the first
     /// greeting of a core.
@@ -177,6 +227,9 @@ impl Shared {
         let Some(routes) = routes else { return }; // No core has greeted yet.
         change(routes, self.node.now());
         links.iter().filter(|(id, _)| routes.has_next(**id)).for_each(|(_, link)| link.wake.notify_one());
+        if let Some(on_next) = self.on_next.get().filter(|_| routes.has_any_next()) {
+            on_next();
+        }
         routes.take_messages(messages);
         for message in messages.drain(..) {
             match message.session() {
@@ -208,7 +261,7 @@ impl Shared {
 
     /// Starts a task that connects to each configured or reported address of a core, unless there is one already.
     fn dial_new(self: &Arc<Self>, state: &mut State) {
-        for address in self.configured.iter().chain(&state.members) {
+        for address in state.configured.iter().chain(&state.members) {
             if state.dialled.len() < CORES_MAX && state.dialled.insert(address.clone()) {
                 self.tasks.spawn(Arc::clone(self).dial(address.clone()));
             }
@@ -224,9 +277,12 @@ impl Shared {
                 Ok(stream) => self.run_link(stream, &address, &mut retries).await,
                 Err(error) => error,
             };
+            if self.has_hung_up() {
+                return;
+            }
             retries.pause(&address, &error).await;
             let mut state = lock(&self.state);
-            if !self.configured.contains(&address) && !state.members.contains(&address) {
+            if !state.configured.contains(&address) && !state.members.contains(&address) {
                 state.dialled.remove(&address);
                 return self.dial_new(&mut state);
             }
@@ -282,16 +338,11 @@ impl Shared {
         if state.links.values().any(|link| link.process == process) {
             return Err(LinkError::Duplicate);
         }
-        if state
-            .routes
-            .get_or_insert_with(|| Routes::new(vnodes, self.inboxes.len() as u16).of_cell(self.cells))
-            .vnodes()
-            != vnodes
-        {
+        let routes = state.routes.get_or_insert_with(|| self.new_routes(vnodes));
+        if routes.vnodes() != vnodes {
             return Err(LinkError::Placement);
         }
-        state.last_link = state.last_link.wrapping_add(1);
-        let id = LinkId(state.last_link);
+        let id = routes.new_link();
         state.links.insert(id, Link { wake, members: Arc::new([]), process, open: watch::Sender::new(()) });
         // The first clients come before the first message of the core.
         self.format.fetch_max(required.into(), Ordering::SeqCst);
@@ -345,6 +396,9 @@ impl End for OpenLink<'_> {
     }
 
     fn handle_deadline(&mut self, now: Monotonic) -> Result<(), LinkError> {
+        if self.shared.has_hung_up() {
+            return Err(LinkError::Superseded);
+        }
         self.end.handle_deadline(now)
     }
 

@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError, RwLock};
 
+use iris_link::gateways::LinkKind;
 use rustls::client::Resumption;
 use rustls::server::{NoServerSessionStorage, WebPkiClientVerifier};
 use rustls::version::TLS13;
@@ -24,6 +25,15 @@ pub(crate) const ALPN_OF_QUESTIONS: &[u8] = b"iris-question/1";
 pub(crate) const ALPN_OF_REPORTS: &[u8] = b"iris-health/1";
 /// Protocol name (ALPN) in the TLS handshake of a connection on which any machine asks a core for a certificate.
 pub(crate) const ALPN_OF_JOINS: &[u8] = b"iris-join/1";
+/// Protocol name (ALPN) in the TLS handshake of each kind of link.
+pub(crate) const ALPN_OF_LINKS: [(LinkKind, &[u8]); 6] = [
+    (LinkKind::EdgeToCore, ALPN_OF_EDGES),
+    (LinkKind::BetweenCores, ALPN_OF_CORES),
+    (LinkKind::EdgeToGateway, b"iris-gateway/1"),
+    (LinkKind::BetweenGateways, b"iris-transit/1"),
+    (LinkKind::GatewayToOwner, b"iris-owner/1"),
+    (LinkKind::CoreToGateway, b"iris-packets/1"),
+];
 
 /// Certificate and key of this node, and the authorities that it trusts. Clones share them, so [`Self::replace`] applies to
 /// all clones.
@@ -106,8 +116,9 @@ impl Identity {
         for_joins.alpn_protocols = vec![ALPN_OF_JOINS.to_vec()];
         let mut server = server_with(verifier, chain)?;
         // The first of these that the other end offers is chosen.
+        let links = ALPN_OF_LINKS.map(|(_, protocol)| protocol);
         server.alpn_protocols =
-            [ALPN_OF_REPORTS, ALPN_OF_QUESTIONS, ALPN_OF_EDGES, ALPN_OF_CORES].map(<[u8]>::to_vec).into();
+            [ALPN_OF_REPORTS, ALPN_OF_QUESTIONS].into_iter().chain(links).map(<[u8]>::to_vec).collect();
         let settings =
             Settings { names, server: Arc::new(server), server_for_joins: Arc::new(for_joins), edge, core };
         Ok(Self { settings: Arc::new(RwLock::new(Arc::new(settings))), removed: Arc::default() })
@@ -148,6 +159,14 @@ impl Settings {
     pub(crate) fn client_for_questions(&self, role: NodeRole, protocol: &[u8]) -> Arc<ClientConfig> {
         let mut client = ClientConfig::clone(&self.client(role));
         client.alpn_protocols.insert(0, protocol.to_vec());
+        Arc::new(client)
+    }
+
+    /// Returns the TLS settings with which this node opens a link of this `kind`.
+    pub(crate) fn client_of(&self, kind: LinkKind) -> Arc<ClientConfig> {
+        let mut client = ClientConfig::clone(&self.core);
+        let protocols = ALPN_OF_LINKS.iter().filter(|(of, _)| *of == kind);
+        client.alpn_protocols = protocols.map(|(_, protocol)| protocol.to_vec()).collect();
         Arc::new(client)
     }
 

@@ -8,6 +8,7 @@
 //! - [`Routes`]: the owner of each vnode as an edge knows it, and the requests that have no answer yet.
 //! - [`submit_to_cells`]: the choice among the routes to several cells.
 //! - [`EdgeEnd`], [`CoreEnd`]: the two ends of a link between processes.
+//! - [`gateways`]: the links between regions, and the choice among them.
 //! - [`SharedWindows`]: the credit that all edges of a core share.
 //! - [`BetweenCores`]: a connection between two cores.
 //! - [`HeldPackets`], [`Generations`]: the rules for packets between cells, with which a cell can go on with a copy.
@@ -23,7 +24,9 @@ mod cells;
 mod core_end;
 mod edge_end;
 mod edge_queue;
+mod edge_sessions;
 pub mod frame;
+pub mod gateways;
 mod generations;
 mod held_packets;
 pub mod link;

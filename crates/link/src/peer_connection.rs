@@ -49,6 +49,14 @@ pub enum LinkError {
     Credit,
     #[error("another link leads to the same process")]
     Duplicate,
+    #[error("a gateway carries the messages from now on")]
+    Superseded,
+    #[error("the other end takes messages too slowly, and too many wait for it")]
+    Backlog,
+    #[error("the other end names more edges or cores than one link may carry")]
+    Crowded,
+    #[error("a core of another region cannot read the messages of this edge: do they have the same version?")]
+    Rejected,
 }
 
 /// State of a connection between two processes.

@@ -206,6 +206,7 @@ fn health_of(
         status: Arc::clone(status),
         credentials: Arc::clone(credentials),
         links: links.edge.clone(),
+        gateway: links.gateway.clone(),
         cores: core.map(|core| core.parts.all.clone()).unwrap_or_default(),
         edge: Arc::default(),
         notifications: core.map(|core| Arc::clone(&core.notifications)),

@@ -35,6 +35,8 @@ impl Format {
     pub const ATTRIBUTES: Self = Self(2);
     /// Cells record what they get from each other, so that one can be restored from a backup.
     pub const REJOINS: Self = Self(2);
+    /// Nodes reach other regions through gateways.
+    pub const GATEWAYS: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self::AUTHOR_IDS;
     /// The newest format that a release has written. It and all earlier ones never change.

@@ -102,6 +102,22 @@ pub enum Bug {
     ReferenceLeavesCell,
     /// Planted bug: a stream to another cell stays silent after a confirm is overdue.
     CellStreamNotResumed,
+    /// Planted bug: a gateway does not withdraw the routes of a link that has ended.
+    RouteNotWithdrawn,
+    /// Planted bug: an edge takes the late answer of a former owner for that of the present one.
+    FormerOwnerHeard,
+    /// Planted bug: an edge trusts an owner behind gateways as soon as one that it reaches directly.
+    ProbationOfOneHop,
+    /// Planted bug: an owner demands the certificate of an edge from a gateway.
+    OwnerRefusesGateway,
+    /// Planted bug: a node keeps its links to all gateways that it has ever tried.
+    TriedGatewaysKept,
+    /// Planted bug: every core announces the generations to the gateways of all cells.
+    EveryCoreAnnounces,
+    /// Planted bug: a gateway does not tell the owners that the link of an edge has ended.
+    EndedEdgeKept,
+    /// Planted bug: the first heartbeat of a process overwrites the record of another name.
+    FirstHeartbeatOverwrites,
     /// Planted bug: a restored cell gives out seqs again that other cells have seen.
     SeenSeqsReused,
     /// Planted bug: a restored cell does not repeat the removals from groups that other cells have seen.

@@ -21,7 +21,7 @@ pub(super) struct Deployment {
 pub(super) fn describe(source: &str, deployment: Deployment) -> String {
     let Deployment { connections, edges, cores, cores_of_a_cell, vnodes } = deployment;
     let limits = [
-        (edges, "edges", EDGES_MAX as f64, "EDGES_MAX: each edge links to each core of every region"),
+        (edges, "edges", EDGES_MAX as f64, "EDGES_MAX: each edge links to each core of its region"),
         (cores, "cores", CORES_MAX as f64, "CORES_MAX: the cores to which one node can link"),
         (cores_of_a_cell, "cores", f64::from(MEMBERS_MAX), "MEMBERS_MAX: the cores of one cell"),
         (vnodes, "vnodes", VNODES_MAX, "the greatest value of the setting `vnodes`"),

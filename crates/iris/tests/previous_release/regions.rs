@@ -83,7 +83,9 @@ fn one_command_finishes_all_regions_once_their_cores_and_standby_cores_are_upgra
     us_data.query("ALTER TABLE iris.register DROP CONSTRAINT fault");
 
     traffic.send();
+    assert!(!us.log().contains("linked to the gateway"), "its data still have the first format");
     finish().unwrap();
+    [&eu, &us].into_iter().for_each(|node| node.wait_for_log("linked to the gateway", 1));
     traffic.check();
     assert_eq!([eu_data.query(VERSION), us_data.query(VERSION)], ["2", "2"]);
     let report = documented("upgrade", &us.file("iris.toml")).unwrap();

@@ -204,6 +204,10 @@ impl Node {
             .unwrap()
     }
 
+    pub fn pid(&self) -> u32 {
+        self.child.as_ref().unwrap().0.id()
+    }
+
     pub fn signal(&self, signal: Signal) {
         kill_process(Pid::from_child(&self.child.as_ref().unwrap().0), signal).unwrap();
     }

@@ -52,8 +52,13 @@ impl Deployment {
 
     /// Prepares a node with both roles, and gives it its certificate and the secrets.
     pub fn node(&self, name: &str, text: String) -> Node {
-        let (node, certs) = (Node::new(self.directory.join(name), "all", text), self.directory.join("certs"));
-        let issue = ["admin", "certs", "issue", "--role", "all", "--node", name, "--dir"];
+        self.node_as(name, "all", text)
+    }
+
+    /// Does the same as [`Self::node`] for any role.
+    pub fn node_as(&self, name: &str, role: &'static str, text: String) -> Node {
+        let (node, certs) = (Node::new(self.directory.join(name), role, text), self.directory.join("certs"));
+        let issue = ["admin", "certs", "issue", "--role", role, "--node", name, "--dir"];
         assert_eq!(run(iris().args(issue).arg(&certs)).0, Some(0));
         let secrets = ["tokens.secret", "master.key", "server.pem", "server.key"];
         let files = [

@@ -10,6 +10,7 @@
 //! unknown kind. So later versions can add both optional and required kinds.
 
 pub mod hello;
+pub(crate) mod relayed;
 pub mod to_core;
 pub mod to_edge;
 
@@ -53,6 +54,13 @@ pub mod kind {
 
     /// A part of a message from one core to another. See [`crate::BetweenCores`].
     pub const MESSAGE_PART: u8 = 18;
+
+    // To and from gateways, see `relayed.rs`.
+    pub const OFFER: u8 = 32;
+    pub const WITHDRAWAL: u8 = 33;
+    pub const CARRIED: u8 = 34;
+    pub const BUSY: u8 = 35;
+    pub const EDGE_ENDED: u8 = 36;
 
     /// Grant of credit. The payload (4 bytes) is a number of bytes of messages that the frame's sender has processed.
     /// The receiver may send that many more.

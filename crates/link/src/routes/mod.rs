@@ -11,6 +11,7 @@ mod breaker;
 mod loads;
 mod outgoing;
 mod owners;
+mod relayed;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -23,7 +24,8 @@ use iris_types::shedding::Class;
 use iris_types::{ErrorCode, Monotonic, Timestamp, VnodeId};
 
 use self::loads::Reported;
-use self::outgoing::{Outgoing, Place, answer_id};
+pub(crate) use self::outgoing::answer_id;
+use self::outgoing::{Outgoing, Place};
 pub use self::owners::LinkId;
 use self::owners::Owners;
 use crate::{ACCOUNT_REQUEST, RestartedVnodes, Routed, ToCore, ToEdge};
@@ -36,6 +38,8 @@ pub struct Routes {
     cells: Cells,
     event_loops: u16,
     owners: Owners,
+    /// Number of the last link that [`Self::new_link`] has returned.
+    last_link: u32,
     sessions: BTreeMap<ConnectionId, Session>,
     has_closed_outdated: bool,
     /// Vnodes with a new owner, for which the event loops were not yet asked to register their sessions.
@@ -83,6 +87,7 @@ impl Routes {
             cells: Cells::SINGLE,
             event_loops,
             owners: Owners::default(),
+            last_link: 0,
             sessions: BTreeMap::new(),
             has_closed_outdated: false,
             unregistered: BTreeSet::new(),
@@ -103,6 +108,12 @@ impl Routes {
     #[must_use]
     pub const fn vnodes(&self) -> VnodeCount {
         self.vnodes
+    }
+
+    /// Returns the id for a new link.
+    pub const fn new_link(&mut self) -> LinkId {
+        self.last_link = self.last_link.wrapping_add(1);
+        LinkId(self.last_link)
     }
 
     /// Returns the number of vnodes that have an owner.

@@ -9,6 +9,7 @@ use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST};
 use iris_types::limits::{
     HELD_REQUEST_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX, LINK_PROBES_MAX, LINK_WINDOW_BYTES,
 };
+use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, AnswerKind, ConnectionId, Request, RequestId};
 use iris_types::{Monotonic, VnodeId};
 
@@ -128,6 +129,10 @@ impl Outgoing {
         self.queued_bytes.contains_key(&link)
     }
 
+    pub(super) fn has_any_queued(&self) -> bool {
+        !self.queued.is_empty()
+    }
+
     /// Takes the next queued message for `link`, and returns it with its vnode. If it expects an answer, a copy is kept
     /// until the answer arrives.
     pub(super) fn next(&mut self, link: LinkId) -> Option<(VnodeId, ToCore)> {
@@ -154,7 +159,8 @@ impl Outgoing {
         let mut candidates = self.unanswered.range((session, id, 0)..=(session, id, u64::MAX));
         let answered = candidates.find(|(.., number)| {
             self.messages.get(number).is_some_and(|message| {
-                message.place.sent_to() == Some(link) && fits(&message.content, answer)
+                let is_asked = message.place.sent_to() == Some(link) || is_planted(Bug::FormerOwnerHeard);
+                is_asked && fits(&message.content, answer)
             })
         });
         let (.., number) = *answered?;
@@ -342,7 +348,7 @@ impl Outgoing {
 
 /// Returns the request id that the answer to a message will have. `None` if the message is never answered, or only if
 /// it is refused.
-pub(super) fn answer_id(message: &ToCore) -> Option<RequestId> {
+pub(crate) fn answer_id(message: &ToCore) -> Option<RequestId> {
     match message {
         ToCore::Attach { .. } => Some(ACKNOWLEDGE_REQUEST),
         ToCore::Account { .. } => Some(ACCOUNT_REQUEST),

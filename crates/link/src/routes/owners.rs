@@ -3,12 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use iris_types::limits::{LINK_HEARTBEAT_MS, LINK_LOSS_MS_MAX, LINK_SILENCE_MS_MAX};
+use iris_types::limits::{LINK_HEARTBEAT_MS, LINK_LOSS_MS_MAX, LINK_SILENCE_MS_MAX, RELAY_HOPS};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Epoch, Monotonic, VnodeId};
 
 /// Milliseconds for which a vnode's new owner has to stay before the edge assumes that its messages arrive there. If
 /// they did not, the owner would have closed the silent link within this time, and the edge would have noticed.
 const PROBATION_MS: u64 = 2 * LINK_SILENCE_MS_MAX + LINK_HEARTBEAT_MS;
+/// The same for an owner behind gateways. The messages may be held up on each link, and so may the news of their loss.
+const RELAYED_PROBATION_MS: u64 = 2 * RELAY_HOPS * LINK_SILENCE_MS_MAX + LINK_HEARTBEAT_MS;
 
 /// Id of an edge's link to a core. The caller of [`super::Routes`] chooses it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,6 +55,8 @@ pub(super) struct Owners {
     highest: BTreeMap<VnodeId, Epoch>,
     /// Vnodes that have lost their owner, and whose sessions may not have reached a new one.
     leases: BTreeMap<VnodeId, Lease>,
+    /// `true` once an owner was offered by a gateway.
+    pub(super) is_relayed: bool,
 }
 
 impl Owners {
@@ -103,14 +108,19 @@ impl Owners {
     /// Records a change of the vnode's owner. Starts the `PROBATION_MS` of the new owner, or a lease if there is no
     /// owner. A running lease is not extended, so that a link that keeps breaking cannot keep users connected for ever.
     fn note_change(&mut self, vnode: VnodeId, now: Monotonic) -> OwnerChange {
-        let was_stable = self.stable_at.remove(&vnode).is_some_and(|at| at <= now);
+        let stable_at = self.stable_at.remove(&vnode);
+        let was_stable = stable_at.is_some_and(|at| at <= now);
         let has_owner = self.owners.contains_key(&vnode);
         if has_owner {
-            self.stable_at.insert(vnode, now.plus_millis(PROBATION_MS));
+            let is_far = self.is_relayed && !is_planted(Bug::ProbationOfOneHop);
+            let probation_ms = if is_far { RELAYED_PROBATION_MS } else { PROBATION_MS };
+            self.stable_at.insert(vnode, now.plus_millis(probation_ms));
         }
+        // Another gateway may take over at once, although its route is broken, too.
+        let is_rerouted = self.is_relayed && stable_at.is_some();
         if let Some(lease) = self.leases.get_mut(&vnode) {
             lease.renewed_at = None;
-        } else if !has_owner {
+        } else if !has_owner || is_rerouted {
             self.leases.insert(vnode, Lease { ends_at: now.plus_millis(LINK_LOSS_MS_MAX), renewed_at: None });
         }
         OwnerChange { has_owner, was_stable }

@@ -20,7 +20,7 @@ use axum::routing::get;
 use iris_admin::problem::{Problem, Severity};
 use iris_core_runtime::Core;
 use iris_edge::Edge;
-use iris_link_tls::{EdgeLinks, Node};
+use iris_link_tls::{EdgeLinks, Gateway, Node};
 use iris_server_files::wall;
 use iris_store_local::LocalEngine;
 
@@ -46,6 +46,8 @@ pub(crate) struct Health {
     pub(crate) credentials: Arc<Credentials>,
     /// Links of this process's edge to the cores of a cluster. `None` without an edge or outside a cluster.
     pub(crate) links: Option<Arc<EdgeLinks>>,
+    /// Links of this process's core to the other cells. `None` without a core or without regions.
+    pub(crate) gateway: Option<Arc<Gateway>>,
     /// The parts of this process's core. An edge has none.
     pub(crate) cores: Vec<Arc<Core>>,
     /// The edge of this process, once it has started.

@@ -1,6 +1,7 @@
 //! The reports in which the nodes of a deployment tell each other their problems.
 //!
-//! A report has only what its own node has found, so no problem travels in a circle or outlives its cause.
+//! A report has what its own node has found. That of a gateway also has what the nodes of other regions have told it about
+//! themselves, which nobody passes on again. So no problem travels in a circle or outlives its cause.
 
 use std::collections::BTreeMap;
 
@@ -24,6 +25,8 @@ pub(crate) struct NodeReport {
     pub(crate) is_whole_edge: bool,
     /// Names of up to two whole edges that have reported to this node. Two are enough for each edge to find another.
     pub(crate) whole_edges: Vec<String>,
+    /// Nodes of other regions that have reported problems to this gateway, with these problems.
+    pub(crate) distant: Vec<(NodeSummary, Vec<Problem>)>,
 }
 
 /// The latest report of this node, and the recent ones of others.
@@ -41,6 +44,10 @@ impl PeerReports {
         if has_room && name != self.own.node.name {
             name.clone_into(&mut report.node.name);
             report.problems.truncate(HEALTH_PROBLEMS_MAX);
+            if report.node.region != self.own.node.region {
+                report.distant.clear();
+            }
+            report.distant = limited(report.distant.into_iter());
             self.others.insert(name.to_owned(), (now, report));
         }
     }
@@ -52,6 +59,12 @@ impl PeerReports {
     /// Returns the other nodes that have reported.
     pub(crate) fn nodes(&self) -> impl Iterator<Item = &NodeSummary> {
         self.others.values().map(|(_, report)| &report.node)
+    }
+
+    /// Returns the value for [`NodeReport::distant`] of this node.
+    pub(crate) fn of_other_regions(&self) -> Vec<(NodeSummary, Vec<Problem>)> {
+        let distant = self.others.values().filter(|(_, report)| report.node.region != self.own.node.region);
+        limited(distant.map(|(_, report)| (report.node.clone(), report.problems.clone())))
     }
 
     /// Returns the value for [`NodeReport::whole_edges`] of this node.
@@ -77,13 +90,15 @@ impl PeerReports {
     /// region report is listed once.
     pub(crate) fn merged_with(&self, own: Vec<Problem>) -> Vec<Problem> {
         let mut all: Vec<_> = own.into_iter().map(|problem| (&self.own.node.region, problem)).collect();
-        for (_, NodeReport { node, problems, .. }) in self.others.values() {
+        let reports = || self.others.values().map(|(_, report)| report);
+        let distant = reports().flat_map(|report| &report.distant).map(|(node, problems)| (node, problems));
+        for (node, problems) in reports().map(|report| (&report.node, &report.problems)).chain(distant) {
             for problem in problems {
                 let same = all
                     .iter_mut()
                     .find(|(region, known)| **region == node.region && known.text == problem.text);
                 match same {
-                    Some((_, known)) if known.nodes.is_empty() => {}
+                    Some((_, known)) if known.nodes.is_empty() || known.nodes.contains(&node.name) => {}
                     Some((_, known)) => known.nodes.push(node.name.clone()),
                     None => all
                         .push((&node.region, Problem { nodes: vec![node.name.clone()], ..problem.clone() })),
@@ -94,6 +109,19 @@ impl PeerReports {
         }
         all.into_iter().map(|(_, problem)| problem).collect()
     }
+}
+
+/// Returns the nodes that have problems, those with the most severe first, with at most [`HEALTH_PROBLEMS_MAX`] problems in all.
+fn limited(nodes: impl Iterator<Item = (NodeSummary, Vec<Problem>)>) -> Vec<(NodeSummary, Vec<Problem>)> {
+    let mut nodes: Vec<_> = nodes.collect();
+    nodes.sort_by_key(|(_, problems)| problems.iter().map(|problem| problem.severity).min());
+    let mut room = HEALTH_PROBLEMS_MAX;
+    nodes.retain_mut(|(_, problems)| {
+        problems.truncate(room);
+        room -= problems.len();
+        !problems.is_empty()
+    });
+    nodes
 }
 
 #[cfg(test)]
@@ -119,6 +147,25 @@ mod tests {
         assert_eq!(listed(&reports), ["on eu-2, eu-3: b", "a", "on us-1: a"]);
         reports.remove_old(Monotonic(HEALTH_REPORT_MS_MAX));
         assert_eq!(listed(&reports), ["a", "on us-1: a"]);
+    }
+
+    #[test]
+    fn gateways_pass_on_the_problems_of_other_regions_once_and_only_to_their_own() {
+        let full = [Problem::critical(Subject::Disk, "full", "")];
+        let start = Monotonic(0);
+        let mut gateway = PeerReports { own: report("eu", &[]), ..PeerReports::default() };
+        gateway.add("us-1", report("us", &full), start);
+        gateway.add("us-2", report("us", &[]), start);
+        gateway.add("eu-2", report("eu", &full), start);
+        let passed_on = NodeReport { distant: gateway.of_other_regions(), ..report("eu", &[]) };
+        assert_eq!(passed_on.distant.len(), 1);
+        for (region, listed) in [("eu", vec!["on us-1: full"]), ("asia", vec![])] {
+            let mut node = PeerReports { own: report(region, &[]), ..PeerReports::default() };
+            node.add("eu-1", passed_on.clone(), start);
+            node.add("eu-3", passed_on.clone(), start);
+            assert_eq!(node.merged_with(Vec::new()).iter().map(Problem::located).collect::<Vec<_>>(), listed);
+            assert_eq!(node.of_other_regions(), []);
+        }
     }
 
     #[test]

@@ -3,14 +3,17 @@
 //! Each worker of a core on PostgreSQL is a member of the cluster, with a name, a listener and links of its own. So a
 //! vnode moves between two workers of one process exactly as between two machines.
 
-use std::net::{SocketAddr, TcpListener};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener};
 use std::sync::{Arc, OnceLock, Weak};
 
 use anyhow::{Context, Result};
 use iris_core_runtime::{Core, Member};
 use iris_edge::{CoreLink, EdgeLink, FailureHandler};
 use iris_link::Generations;
-use iris_link_tls::{CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Node, Versions};
+use iris_link::gateways::{ListedCell, Topology};
+use iris_link_tls::{
+    CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Gateway, Node, RegionalNode, Versions,
+};
 use iris_server_files::{random, wall};
 use iris_types::CellId;
 use iris_types::limits::HEARTBEAT_MS;
@@ -63,6 +66,8 @@ pub(super) struct Links {
     pub(super) edge: Option<Arc<EdgeLinks>>,
     /// Way from that edge to the cores of all regions.
     pub(super) to_cores: Option<Arc<dyn CoreLink>>,
+    /// Links of this process's core to the other cells.
+    pub(super) gateway: Option<Arc<Gateway>>,
 }
 
 impl ClusterNode {
@@ -117,9 +122,35 @@ impl ClusterNode {
         self.node.cluster.get_or_init(|| cell.region.unwrap_or(cell.cluster).0);
         self.node.versions.require(cell.format);
         let regions = (cell.cells > 1)
-            .then(|| Regions::enter(config, &self.node, &self.status, cell, storage, self.reporter))
+            .then(|| Regions::enter(self.among_cells(config)?, &self.status, cell, storage, self.reporter))
             .transpose()?;
         Ok(regions.inspect(|regions| _ = self.generations.set(Arc::clone(&regions.generations))))
+    }
+
+    /// Returns this process as a node among the cells of `config`.
+    fn among_cells(&self, config: &Config) -> Result<RegionalNode> {
+        let own = config.cells().own();
+        let mut addresses: Vec<String> =
+            self.endpoints.iter().map(|endpoint| endpoint.advertised.clone()).collect();
+        // A core on files is the only one of its cell, and so its gateway, under whatever address the others know it.
+        let sole = self.endpoints.first().filter(|_| !config.is_member());
+        if let Some(endpoint) = sole {
+            addresses = vec![endpoint.local_address()?.to_string()];
+        }
+        let listed = config.all_cells().map(|(cells, region)| ListedCell {
+            region: region.region_name().to_owned(),
+            gateways: if sole.is_some() && cells.own() == own {
+                addresses.clone()
+            } else {
+                region.cores.clone()
+            },
+        });
+        let listed = listed.collect();
+        Ok(RegionalNode {
+            node: self.node.clone(),
+            topology: Topology::new(listed, own, &self.node.identity.names().node, addresses),
+            cell_ids: config.all_cells().map(|(cells, _)| config.id_of_cell(cells.own()).0).collect(),
+        })
     }
 
     /// Returns the settings with which each worker of this process joins the cluster. Returns none if the process has no
@@ -142,8 +173,11 @@ impl ClusterNode {
         parts: Option<&Parts>,
         inboxes: Vec<Arc<dyn EdgeLink>>,
     ) -> Result<Links> {
+        let regional = self.among_cells(config)?;
         let Self { node, status, endpoints, mut cores, generations, .. } = self;
-        let mut links = Links { node: Some(node.clone()), ..Links::default() };
+        let gateway =
+            parts.and_then(|parts| parts.regions.as_ref()).map(|regions| Arc::clone(&regions.gateway));
+        let mut links = Links { node: Some(node.clone()), gateway, ..Links::default() };
         let gated = parts.into_iter().flat_map(|parts| parts.all.iter().map(|core| (core, &parts.gate)));
         for (endpoint, (core, gate)) in endpoints.into_iter().zip(gated) {
             endpoint.core.get_or_init(|| Arc::downgrade(core));
@@ -164,7 +198,11 @@ impl ClusterNode {
                 on_report: report_handler(Arc::clone(&status), node.clone()),
             };
             cores.push(endpoint.advertised.clone());
-            links.listeners.push((CoreListener::start(endpoint.socket, listener)?, endpoint.advertised));
+            let listener = CoreListener::start(endpoint.socket, listener)?;
+            if let Some(gateway) = &links.gateway {
+                listener.serve_as(Arc::clone(gateway));
+            }
+            links.listeners.push((listener, endpoint.advertised));
         }
         if inboxes.is_empty() {
             return Ok(links);
@@ -173,20 +211,9 @@ impl ClusterNode {
             let edge = Arc::new(EdgeLinks::start(node, cores, inboxes)?);
             return Ok(Links { edge: Some(Arc::clone(&edge)), to_cores: Some(edge), ..links });
         }
-        let mut all = CellLinks { cells: config.cells(), links: Vec::new() };
-        for (cells, region) in config.all_cells() {
-            let is_own = cells == all.cells;
-            let cores = region.cores.iter().chain(cores.iter().filter(|_| is_own)).cloned().collect();
-            let edge = Arc::new(EdgeLinks::to_cell(
-                node_in(&node, config, cells.own()),
-                cells,
-                cores,
-                inboxes.clone(),
-            )?);
-            links.edge = links.edge.or(is_own.then(|| Arc::clone(&edge)));
-            all.links.push(edge);
-        }
-        Ok(Links { to_cores: Some(Arc::new(all)), ..links })
+        let views: Vec<_> = config.all_cells().map(|(cells, _)| cells).collect();
+        let all = CellLinks::start(regional, &views, &cores, &inboxes)?;
+        Ok(Links { edge: all.own(), to_cores: Some(Arc::new(all)), ..links })
     }
 }
 
@@ -209,6 +236,17 @@ impl Endpoint {
             if worker == 0 { cluster.node.clone() } else { format!("{}/{}", cluster.node, worker + 1) };
         let node = Node { process: *random::<16>()?, ..node.clone() };
         Ok(Self { node, name, socket, advertised, core: Arc::default() })
+    }
+
+    /// Returns the address at which this process reaches its own socket.
+    fn local_address(&self) -> Result<SocketAddr> {
+        let mut address = self.socket.local_addr()?;
+        match address.ip() {
+            IpAddr::V4(ip) if ip.is_unspecified() => address.set_ip(Ipv4Addr::LOCALHOST.into()),
+            IpAddr::V6(ip) if ip.is_unspecified() => address.set_ip(Ipv6Addr::LOCALHOST.into()),
+            _ => {}
+        }
+        Ok(address)
     }
 
     fn member(&self, weight: u8, storage: &Storage, generations: Option<Arc<Generations>>) -> Result<Member> {

@@ -75,7 +75,7 @@ pub(super) fn start_core(
         parts.add(start(Some(member))?);
     }
     if let Some(regions) = &mut regions {
-        regions.watch_links(config.cells(), parts.all.clone())?;
+        regions.watch_links(parts.all.clone())?;
     }
     parts.regions = regions;
     parts.watch = parts.gate.start()?;

@@ -1,7 +1,6 @@
 //! The connections of a core to the cores of other regions, and its end when its region has gone on elsewhere
 //! (see `docs/design/cluster.md`).
 
-use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -10,19 +9,16 @@ use anyhow::Result;
 use iris_admin::problem::{Problem, Subject};
 use iris_core_runtime::{CellSender, Core, CoreClock};
 use iris_link::{CopyProgress, Generations, HeldPackets};
-use iris_link_tls::{CoreSender, Node};
+use iris_link_tls::{Gateway, RegionalNode};
 use iris_store::Engine;
 use iris_store_postgres::RecoveryCopy;
 use iris_types::limits::{COPY_POLL_MS, GENERATIONS_INTERVAL_MS, HELD_PACKET_MS_MAX};
-use iris_types::placement::Cells;
 use iris_types::{CellId, Monotonic};
 use iris_worker::{Cell, Generation};
 
-use super::cluster::node_in;
 use super::process::Reporter;
 use super::region_links;
 use super::region_recovery::{self, Replaced};
-use crate::config::Config;
 use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage};
 
@@ -30,12 +26,9 @@ use crate::storage::{Maintenance, Storage};
 pub(super) struct Regions {
     pub(super) generations: Arc<Generations>,
     pub(super) to_cells: CellSender,
-    senders: Arc<Senders>,
+    pub(super) gateway: Arc<Gateway>,
     threads: Maintenance,
 }
-
-/// For each region, the own one included: a sender, and the configured addresses of the region's cores.
-struct Senders(BTreeMap<CellId, (CoreSender, Vec<String>)>);
 
 /// Packets that wait for the recovery copy, shared by the workers and the thread that releases them.
 #[derive(Default)]
@@ -48,7 +41,7 @@ struct Waiting {
 struct Releaser {
     copy: RecoveryCopy,
     waiting: Arc<Waiting>,
-    senders: Arc<Senders>,
+    gateway: Arc<Gateway>,
     clock: CoreClock,
     status: Arc<Status>,
     /// Last time at which a packet has left or none has waited.
@@ -58,13 +51,12 @@ struct Releaser {
 }
 
 impl Regions {
-    /// Connects the core with the data `cell` to the other regions. `node` is this process.
+    /// Connects the core with the data `cell` to the other regions. `own` is this process.
     ///
     /// # Errors
     /// The data must not be served, because they are restored from a backup or were replaced.
     pub(super) fn enter(
-        config: &Config,
-        node: &Node,
+        own: RegionalNode,
         status: &Arc<Status>,
         cell: &Cell,
         storage: &Storage,
@@ -73,62 +65,45 @@ impl Regions {
         let (engine, copy) = (storage.engine(), storage.recovery_copy());
         let has_copy = copy.is_some();
         region_recovery::begin_serving(&engine, cell, has_copy, iris_server_files::wall())?;
-        let mut senders = BTreeMap::new();
-        for (cells, region) in config.all_cells() {
-            let sender = CoreSender::start(node_in(node, config, cells.own()), Arc::new(|_| {}))?;
-            senders.insert(cells.own(), (sender, region.cores.clone()));
-        }
-        let senders = Arc::new(Senders(senders));
+        let clock = Arc::clone(&own.node.clock);
+        let gateway = Arc::new(Gateway::start(own, cell.vnodes)?);
         let generations = Arc::new(Generations::new(CellId(cell.number), cell.generation.0));
         let (mut threads, known, to) =
-            (Maintenance::default(), Arc::clone(&generations), Arc::clone(&senders));
+            (Maintenance::default(), Arc::clone(&generations), Arc::clone(&gateway));
         threads.start("generations", move |stop| announce(&known, &to, &engine, has_copy, reporter, stop))?;
         let send: CellSender = match copy {
-            Some(copy) => Releaser::start(
-                copy,
-                Arc::clone(&senders),
-                Arc::clone(&node.clock),
-                Arc::clone(status),
-                &mut threads,
-            )?,
+            Some(copy) => {
+                Releaser::start(copy, Arc::clone(&gateway), clock, Arc::clone(status), &mut threads)?
+            }
             None => {
-                let senders = Arc::clone(&senders);
-                Arc::new(move |to, packet| senders.send(to, packet))
+                let gateway = Arc::clone(&gateway);
+                Arc::new(move |to, packet| gateway.send(to, packet))
             }
         };
         let own = Arc::clone(&generations);
         Ok(Self {
             generations,
             to_cells: Arc::new(move |to, packet| send(to, own.mark(packet))),
-            senders,
+            gateway,
             threads,
         })
     }
 
-    /// Begins to tell the parts of this process's core, which belongs to `cells`, about silent regions.
-    pub(super) fn watch_links(&mut self, cells: Cells, parts: Vec<Arc<Core>>) -> Result<()> {
-        let senders = Arc::clone(&self.senders);
-        let unlinked = move || cells.others().filter(|cell| !senders.reaches(*cell)).collect();
+    /// Begins to tell the parts of this process's core about silent regions, and the gateway about the members of their cell.
+    pub(super) fn watch_links(&mut self, parts: Vec<Arc<Core>>) -> Result<()> {
+        let gateway = Arc::clone(&self.gateway);
+        if let Some(first) = parts.first() {
+            gateway.follow_members(&**first);
+        }
+        let unlinked = move || gateway.unlinked();
         self.threads.start("region links", move |stop| region_links::watch(unlinked, &parts, stop))
     }
 }
 
-impl Senders {
-    fn reaches(&self, cell: CellId) -> bool {
-        self.0.get(&cell).is_some_and(|(sender, cores)| sender.reaches_any(cores))
-    }
-
-    fn send(&self, to: CellId, message: Vec<u8>) {
-        if let Some((sender, cores)) = self.0.get(&to) {
-            sender.send_to_any(cores, message);
-        }
-    }
-}
-
-/// Tells all configured cores the newest generations, again and again. Ends the process if its own was replaced.
+/// Tells other cores the newest generations, again and again. Ends the process if its own was replaced.
 fn announce(
     generations: &Generations,
-    senders: &Senders,
+    gateway: &Gateway,
     engine: &Engine,
     has_copy: bool,
     reporter: Reporter,
@@ -139,9 +114,7 @@ fn announce(
             end_replaced(engine, Replaced(Generation(successor)), reporter);
         }
         if let Some(message) = generations.announcement() {
-            for (sender, cores) in senders.0.values() {
-                cores.iter().for_each(|address| sender.send(address, message.clone()));
-            }
+            gateway.announce(&message);
         }
         // Announcements do not reach a core that no configuration lists. Errors of the engine are logged by its watch.
         if let Ok(Some(replaced)) = region_recovery::look_again(engine, has_copy, iris_server_files::wall()) {
@@ -173,7 +146,7 @@ impl Releaser {
     /// Starts the thread, and returns the function that hands it a packet.
     fn start(
         copy: RecoveryCopy,
-        senders: Arc<Senders>,
+        gateway: Arc<Gateway>,
         clock: CoreClock,
         status: Arc<Status>,
         threads: &mut Maintenance,
@@ -182,7 +155,7 @@ impl Releaser {
         let releaser = Self {
             copy,
             waiting: Arc::clone(&waiting),
-            senders,
+            gateway,
             clock: Arc::clone(&clock),
             status,
             moved,
@@ -211,7 +184,7 @@ impl Releaser {
             });
             self.report_stall(released.as_ref().map(Vec::len));
             let pause = if released.is_ok() { Duration::from_millis(COPY_POLL_MS) } else { rest };
-            released.into_iter().flatten().for_each(|(to, packet)| self.senders.send(to, packet));
+            released.into_iter().flatten().for_each(|(to, packet)| self.gateway.send(to, packet));
             std::thread::park_timeout(pause);
         }
     }

@@ -103,6 +103,7 @@ impl Standby {
             status: Arc::new(Status::new()),
             credentials,
             links: None,
+            gateway: None,
             cores: Vec::new(),
             edge: Arc::default(),
             notifications: None,

@@ -87,6 +87,20 @@ pub const LINK_REFUSED_RETRY_MS: u64 = 1_000;
 /// Minimum time in milliseconds between two warnings that a core logs about refused connections at its listener for
 /// other nodes.
 pub const LINK_REFUSAL_LOG_MS: u64 = 10_000;
+/// Number of links between an edge and an owner in another region. Each may be silent for [`LINK_SILENCE_MS_MAX`] before it
+/// counts as lost, and with [`LINK_LOSS_MS_MAX`] that has to stay below the 30 s within which a revocation takes effect.
+pub const RELAY_HOPS: u64 = 3;
+/// Bytes that wait at a gateway for one link, from which on the gateway refuses the requests that need this link with `busy`.
+pub const RELAY_QUEUE_BYTES: usize = 4 * 1_024 * 1_024;
+/// Bytes that may wait at a gateway for all links that lead in one direction and back. Beyond that it ends the link with the
+/// longest queue.
+pub const RELAY_QUEUES_BYTES_MAX: usize = 256 * 1_024 * 1_024;
+/// Maximum number of edges of other regions that reach a cell through one of its gateways.
+pub const RELAYED_EDGES_MAX: usize = 4_096;
+/// Milliseconds for which a node's gateway may lack a cell before the node also links to the other gateways.
+pub const GATEWAY_PATIENCE_MS: u64 = 2_000;
+/// Milliseconds for which a node's preferred gateway has to work again before the node returns to it.
+pub const GATEWAY_RETURN_MS: u64 = 5_000;
 /// Days for which the certificate of a node is valid, unless the operator asks for another time.
 pub const NODE_CERTIFICATE_DAYS: u16 = 90;
 /// Days for which the certificate authority of a cluster is valid.

@@ -14,6 +14,7 @@ use std::sync::Arc;
 
 use bytes::{BufMut, Bytes};
 use iris_store::{Change, Compared, Engine, StoreError, Value, Version};
+use iris_types::planted::{Bug, is_planted};
 use iris_types::{Epoch, Format, LogId, Timestamp, VnodeId};
 use iris_vnode::codec::{Malformed, Reader, put_sized, put_varint};
 
@@ -255,7 +256,8 @@ pub(crate) fn heartbeat(work: &Heartbeat, engine: &Engine) -> Result<HeartbeatRe
     let is_own = |found: &MemberRecord| {
         if work.is_first { found.name == work.record.name } else { found.process == work.record.process }
     };
-    if registers.records.get(&work.index).is_some_and(|(_, found)| !is_own(found)) {
+    let overwrites = work.is_first && is_planted(Bug::FirstHeartbeatOverwrites);
+    if registers.records.get(&work.index).is_some_and(|(_, found)| !is_own(found)) && !overwrites {
         return Ok(HeartbeatResult::Replaced);
     }
     let change = registers.replace(work.index, &work.record, work.at);

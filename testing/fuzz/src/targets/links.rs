@@ -5,10 +5,11 @@ use iris_link::frame::hello::{Build, Hello, VERSIONS};
 use iris_link::frame::to_core::{FromEdge, put_message, read_message};
 use iris_link::frame::to_edge::{MessageReader, Writer};
 use iris_link::frame::{Envelope, kind, put_frame, split};
+use iris_link::gateways::{CellSet, EdgeNumbers, GatewayEnd, OwnerEnd, PacketEnd, Relay, RelayEnd};
 use iris_link::{BetweenCores, CoreEnd, EdgeEnd, LinkId, Routed, Routes, ToCore, ToEdge};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId, TokenInfo};
-use iris_types::{DeviceId, Epoch, ErrorCode, Monotonic, Offset, Timestamp, UserId, VnodeId};
+use iris_types::{CellId, DeviceId, Epoch, ErrorCode, Monotonic, Offset, Timestamp, UserId, VnodeId};
 
 const NOW: Monotonic = Monotonic(1_000);
 const EDGE: u32 = 1;
@@ -52,6 +53,48 @@ pub(crate) fn run(input: &[u8]) {
     core.refuse(messages, NOW);
     core.transmit(&mut out, NOW);
     drop(core.end());
+    through_gateway(input, &greeting, vnodes);
+}
+
+/// Gives each new edge the next number.
+struct Numbers(u32);
+
+impl EdgeNumbers for Numbers {
+    fn connect(&mut self) -> u32 {
+        self.0 += 1;
+        self.0
+    }
+
+    fn disconnect(&mut self, _edge: u32) {}
+}
+
+/// Gives the input to both sides of a gateway, and to the edge and the owner at its other ends.
+fn through_gateway(input: &[u8], greeting: &[u8], vnodes: VnodeCount) {
+    let input = [greeting, input].concat();
+    let mut out = Vec::new();
+    let mut relay = Relay::inward(vnodes);
+    let mut ends =
+        [Some(CellId(1)), None].map(|cell| RelayEnd::new(&relay, cell, [5; 16], Timestamp(5), NOW));
+    for end in &mut ends {
+        let _ = end.receive(&mut relay, &input, NOW);
+    }
+    for end in &mut ends {
+        end.transmit(&mut relay, &mut out, NOW);
+        end.close(&mut relay);
+    }
+    let mut routes = Routes::new(vnodes, 1);
+    let mut edge = GatewayEnd::new([6; 16], CellSet(u64::MAX), Timestamp(5), NOW);
+    let _ = edge.receive(&input, NOW);
+    edge.deliver(|_, work| work(&mut routes, NOW));
+    edge.close(|_, work| work(&mut routes, NOW));
+    let mut owner = OwnerEnd::new([7; 16], vnodes, Timestamp(5), NOW);
+    let mut numbers = Numbers(0);
+    owner.send(&mut vec![serving()]);
+    let _ = owner.receive(&input, NOW, &mut numbers);
+    owner.transmit(&mut out, NOW);
+    drop(owner.end(&mut numbers));
+    let _ = PacketEnd::new([8; 16], Timestamp(5), NOW).receive_packets(&input, NOW, |_, _| ());
+    let _ = PacketEnd::new([8; 16], Timestamp(5), NOW).receive_reach(&input, NOW);
 }
 
 fn read_to_core(input: &[u8]) {
@@ -136,8 +179,17 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
         put_frame(&mut out, kind::MESSAGE_PART, |out| out.extend([is_last, 0, 0, 0, 2, 7, 7]));
     }
     seeds.push(out);
+    // The frames so far as a gateway carries them, and an offer of vnodes. All routes and edges have the number 0.
+    let mut list = Vec::new();
+    Writer::default().put(&mut list, &serving());
+    for frames in seeds.clone() {
+        let mut out = Vec::new();
+        put_frame(&mut out, kind::OFFER, |out| out.extend([0; 10].iter().chain(&list)));
+        put_frame(&mut out, kind::CARRIED, |out| out.extend([0; 16].iter().chain(&frames)));
+        seeds.push(out);
+    }
     // A frame of each kind whose payload consists of ascending bytes.
-    seeds.extend((0..=32).map(|kind| {
+    seeds.extend((0..=40).map(|kind| {
         let mut out = Vec::new();
         put_frame(&mut out, kind, |out| out.extend(1..=96));
         out

@@ -100,7 +100,9 @@ impl DevRegions {
             }
         }
         become_edge(config, files, Vec::new(), names.first().cloned());
-        config.regions = regions(&cores);
+        // To this edge all cells are one region, so it needs no gateway, which a cut would part from the others.
+        let join = |region| Region { part_of: names.first().cloned(), ..region };
+        config.regions = regions(&cores).into_iter().map(join).collect();
         let supervisor = Supervisor { socket: files.socket(), names, cores: Vec::new(), pages, links };
         arguments.delay.iter().try_for_each(|delay| supervisor.set_delay(delay))?;
         start_network(proxies)?;

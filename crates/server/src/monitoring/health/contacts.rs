@@ -21,6 +21,7 @@ struct Contact {
     last: Option<Outcome>,
     /// Beginning of the first of the exchanges that have failed in a row.
     failing_since: Option<Monotonic>,
+    has_answered: bool,
 }
 
 /// Result of an exchange.
@@ -68,6 +69,7 @@ impl Contacts {
         if let Some(contact) = self.0.get_mut(address) {
             let has_failed = matches!(outcome, Outcome::Failed(_));
             contact.failing_since = contact.failing_since.or(contact.asked_at).filter(|_| has_failed);
+            contact.has_answered |= !has_failed;
             contact.is_being_asked = false;
             contact.last = Some(outcome);
         }
@@ -75,20 +77,46 @@ impl Contacts {
 
     /// Returns a problem if none of the `cores` of a region answers. One is enough, because standby cores do not listen.
     pub(super) fn silence(&self, region: &str, cores: &[String], now: Monotonic) -> Option<Problem> {
+        let reasons = self.failures(cores, now)?;
+        let text = format!("the region {region} does not answer, so messages from and to its users wait");
+        let remedy = format!(
+            "start its cores, or repair the network to them ({reasons}). If it is lost, see docs/regions.md"
+        );
+        Some(Problem::critical(Subject::Region, &text, &remedy))
+    }
+
+    /// Returns a problem if none of the `gateways` of this node's own region answers.
+    pub(super) fn lack_of_gateways(
+        &self,
+        region: &str,
+        gateways: &[String],
+        now: Monotonic,
+    ) -> Option<Problem> {
+        let reasons = self.failures(gateways, now)?;
+        let text = format!("no gateway of {region} answers, so messages from and to other regions wait");
+        let remedy = format!(
+            "start a core that `cores` in [[regions]] lists for {region}, or let all its nodes reach that address ({reasons})"
+        );
+        Some(Problem::critical(Subject::Region, &text, &remedy))
+    }
+
+    /// Returns the reasons for which the exchanges with all `cores` have failed for long. `None` if that is not so.
+    fn failures(&self, cores: &[String], now: Monotonic) -> Option<String> {
         let mut reasons = Vec::new();
+        let mut has_lasted = false;
         for address in cores {
             let contact = self.0.get(address)?;
-            contact.failing_since.filter(|since| now.millis_since(*since) >= HEALTH_REPORT_MS_MAX)?;
+            let is_long = now.millis_since(contact.failing_since?) >= HEALTH_REPORT_MS_MAX;
+            // A gateway begins to ask the other cores of a cell only when its partner fails.
+            if contact.has_answered && !is_long {
+                return None;
+            }
+            has_lasted |= is_long;
             if let Some(Outcome::Failed(reason)) = &contact.last {
                 reasons.push(format!("{address}: {reason}"));
             }
         }
-        let text = format!("the region {region} does not answer, so messages from and to its users wait");
-        let remedy = format!(
-            "start its cores, or repair the network to them ({}). If it is lost, see docs/regions.md",
-            reasons.join("; ")
-        );
-        Some(Problem::critical(Subject::Region, &text, &remedy))
+        has_lasted.then(|| reasons.join("; "))
     }
 
     /// Returns a problem about the core whose clock differs most from that of this node, which is called `own`.

@@ -5,12 +5,14 @@ use std::sync::Arc;
 
 use anyhow::{Context, Result, ensure};
 use iris_admin::messages::cluster::NodeSummary;
+use iris_link::CoreLink as _;
 use iris_link_tls::{Node, NodeRole, ReportHandler};
-use iris_types::Timestamp;
+use iris_types::{Format, Timestamp};
 use iris_worker::MemberState;
 
 use super::Health;
 use super::contacts::{Outcome, ahead_ms};
+use crate::config::Region;
 use crate::monitoring::peer_reports::NodeReport;
 use crate::monitoring::status::{Phase, Status};
 use crate::version::THIS_BUILD;
@@ -65,17 +67,35 @@ impl Health {
         nodes
     }
 
-    /// Returns the addresses of the cores of this node's cluster, and of the configured ones of all regions.
+    /// Returns the addresses of the cores of this node's cluster, and of the gateways with which it works.
     pub(super) fn addresses_of_cores(&self) -> Vec<String> {
         let mut addresses: Vec<String> = self.links.iter().flat_map(|links| links.addresses()).collect();
         if let Some(view) = self.cores.first().and_then(|core| core.cluster()) {
             let present = view.members.iter().filter(|member| member.record.state != MemberState::Left);
             addresses.extend(present.map(|member| member.record.address.clone()));
         }
-        addresses.extend(self.config.regions.iter().flat_map(|region| region.cores.iter().cloned()));
+        let partners = self.partners();
+        let own = self.config.regions.get(usize::from(self.config.cells().own().0)).map(Region::region_name);
+        let listed =
+            self.config.regions.iter().filter(|cell| partners.is_none() || Some(cell.region_name()) == own);
+        addresses.extend(listed.flat_map(|cell| cell.cores.iter().cloned()));
+        addresses.extend(partners.into_iter().flatten());
         addresses.sort_unstable();
         addresses.dedup();
         addresses
+    }
+
+    /// Returns the addresses of the only cores in other regions that this node may contact. `None` if it contacts all listed ones,
+    /// as a standby core does, and every node while the data have a format without gateways.
+    pub(super) fn partners(&self) -> Option<Vec<String>> {
+        match (&self.gateway, &self.links) {
+            (Some(gateway), _) => gateway.partners(),
+            // An edge learns the format from its first link.
+            (None, Some(links)) => {
+                (links.status().vnodes == 0 || links.format() >= Format::GATEWAYS).then(Vec::new)
+            }
+            (None, None) => None,
+        }
     }
 
     /// Gives the core at `address` the report of this node, and keeps the core's report.

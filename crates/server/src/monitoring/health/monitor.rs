@@ -15,6 +15,7 @@ use tokio::time::MissedTickBehavior;
 use super::Health;
 use super::contacts::{Contacts, Outcome, ahead_ms};
 use super::reach::ReachWatch;
+use crate::config::Region;
 use crate::monitoring::peer_reports::NodeReport;
 
 /// Subjects whose problems this task logs. All others are logged where they arise.
@@ -76,8 +77,15 @@ impl Monitor {
     /// Renews the report of this node. Returns `true` if it has changed.
     fn look(&mut self, health: &Health, now: Monotonic) -> bool {
         let node = health.summary();
-        let others = health.config.regions.iter().filter(|region| Some(&region.name) != node.region.as_ref());
-        let silent = others.filter_map(|region| self.contacts.silence(&region.name, &region.cores, now));
+        let is_gateway = health.gateway.as_ref().is_some_and(|gateway| gateway.is_active());
+        let needs_gateway = !is_gateway && health.partners().is_some();
+        let silent = health.config.regions.iter().filter_map(|Region { name, cores, .. }| {
+            if Some(name) == node.region.as_ref() {
+                self.contacts.lack_of_gateways(name, cores, now).filter(|_| needs_gateway)
+            } else {
+                self.contacts.silence(name, cores, now)
+            }
+        });
         health.status.post(Subject::Region, silent);
         health.status.post(Subject::Clock, self.contacts.wrong_clock(&node.name));
         let workers = health.cores.iter().flat_map(|core| core.statistics());
@@ -93,7 +101,10 @@ impl Monitor {
         let mut reports = health.status.reports();
         reports.remove_old(now);
         let whole_edges = reports.whole_edges(now);
-        let report = NodeReport { node, cluster, clock_ms: 0, problems, is_whole_edge, whole_edges };
+        let distant = if is_gateway { reports.of_other_regions() } else { Vec::new() };
+        // Problems of other regions are no news, or each would make all gateways call each other.
+        reports.own.distant.clone_from(&distant);
+        let report = NodeReport { node, cluster, clock_ms: 0, problems, is_whole_edge, whole_edges, distant };
         let has_changed = reports.own != report;
         reports.own = report;
         has_changed
