@@ -49,6 +49,7 @@ pub(crate) fn planted_bugs(root: &Path) -> Result<Outcome> {
             &["--planted"],
             &["--encryption", "--planted"],
             &["--regions", "--planted"],
+            &["--gateways", "--planted"],
             &["--overload", "--planted"],
             &["--removals", "--planted"],
         ],
@@ -80,9 +81,14 @@ pub(crate) fn encryption(root: &Path, tier: Tier) -> Result<Outcome> {
     )
 }
 
-/// Runs worlds with several cells.
+/// Runs worlds with several cells, and worlds with gateways. The full tier also counts the links of 20 regions.
 pub(crate) fn regions(root: &Path, tier: Tier) -> Result<Outcome> {
-    simulate(root, &["--regions", "--seeds", tier.choose("20", "100")])
+    let runs: [&[&str]; 3] = [
+        &["--regions", "--seeds", tier.choose("20", "100")],
+        &["--gateways", "--seeds", tier.choose("7", "140")],
+        &["--gateways", "--counts", "20"],
+    ];
+    simulate_each(root, &runs[..tier.choose(2, 3)])
 }
 
 /// Runs worlds whose server is overloaded.

@@ -15,6 +15,7 @@
 //! - [`run()`] runs one seed. [`Options`] contains the choices that depend on the seed, and [`Report`] the result.
 //! - [`campaign`] runs many seeds, searches for planted bugs, and checks that a seed always gives the same trace.
 //! - [`encryption`] runs worlds whose devices encrypt, also against a hostile server.
+//! - [`gateways`] runs worlds with many edges, and counts their links.
 //! - [`steady_overload`] runs the queues and levels of one worker for ten minutes.
 //! - `world.rs` contains the event loop, `server.rs`, `device.rs` and `network.rs` its parts, `faults.rs` the faults,
 //!   and `inventory.rs` the last phase. `removals/` adds deletions, quiet messages and timers.
@@ -25,6 +26,7 @@ mod device;
 pub mod encryption;
 mod faults;
 mod frame_recorder;
+pub mod gateways;
 mod inventory;
 mod network;
 mod observed_logs;

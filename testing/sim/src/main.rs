@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use iris_sim::encryption::{self, Server};
-use iris_sim::{Report, campaign, run};
+use iris_sim::{Report, campaign, gateways, run};
 
 /// Runs the production crates in a simulated world, seed by seed, and checks what the clients saw
 #[derive(Parser)]
@@ -29,6 +29,12 @@ struct Arguments {
     /// Run worlds with deletions, quiet messages and timers. They have seeds of their own
     #[arg(long, conflicts_with_all = ["overload", "encryption"])]
     removals: bool,
+    /// Run worlds with many edges, whose regions are linked by gateways
+    #[arg(long, conflicts_with_all = ["regions", "overload", "removals", "encryption", "replay", "determinism", "traces"])]
+    gateways: bool,
+    /// With --gateways: compare the links, calls and bytes of 2 regions of 50 nodes with those of this many
+    #[arg(long, requires = "gateways", value_parser = clap::value_parser!(u16).range(2..=32))]
+    counts: Option<u16>,
     /// Run worlds whose devices encrypt
     #[arg(long)]
     encryption: bool,
@@ -102,6 +108,12 @@ fn main() -> anyhow::Result<ExitCode> {
     };
     let passed = if arguments.encryption {
         encrypted(&arguments, bug)
+    } else if let Some(regions) = arguments.counts {
+        gateways::command::counts(regions).map_err(anyhow::Error::msg)?
+    } else if arguments.gateways && arguments.planted {
+        gateways::command::planted(PLANTED_SEEDS_MAX)
+    } else if arguments.gateways {
+        gateways::command::seeds(arguments.from..arguments.from + arguments.seeds, bug)
     } else if let Some(seed) = arguments.replay {
         replay(&run(seed, bug, arguments.lines), &arguments)?
     } else if arguments.planted {

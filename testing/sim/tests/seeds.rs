@@ -2,7 +2,7 @@
 //! The command `iris-sim` runs many more seeds.
 
 use iris_sim::steady_overload::Overload;
-use iris_sim::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, REMOVAL_SEEDS_FROM, campaign, run};
+use iris_sim::{CELL_SEEDS_FROM, OVERLOAD_SEEDS_FROM, REMOVAL_SEEDS_FROM, campaign, gateways, run};
 use iris_types::planted::{Bug, plant};
 use iris_types::shedding::Class;
 
@@ -18,6 +18,13 @@ fn seeds_with_several_cells_pass() {
     let summary = campaign::seeds(CELL_SEEDS_FROM + 1, 4, None, 2, false);
     assert_eq!(summary.failures, Vec::new());
     assert!(summary.counters.queued > 20, "{summary:?}");
+}
+
+#[test]
+fn seed_with_gateways_passes_and_always_gives_the_same_result() {
+    let report = gateways::run(4, None);
+    assert!(report.problem.is_none() && report.acknowledged > 20, "{report:?}");
+    assert_eq!(gateways::run(4, None), report);
 }
 
 #[test]
