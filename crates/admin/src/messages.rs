@@ -3,6 +3,7 @@
 pub mod cells;
 pub mod cluster;
 pub mod homes;
+pub mod nodes;
 pub mod organisation;
 pub mod salvage;
 
@@ -48,6 +49,7 @@ pub enum AdminRequest {
     },
     LiftAll,
     Keys(KeysRequest),
+    Node(nodes::NodeRequest),
     /// Request for a drill: the node stays at this level of overload or above. Level 0 ends a drill.
     Overload {
         level: u8,

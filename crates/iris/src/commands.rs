@@ -51,7 +51,7 @@ pub(crate) struct Cli {
 pub(crate) enum Command {
     /// Start a server for development, with its own certificates, token secret and data in one directory
     Dev(Dev),
-    /// Make this machine a server: write its configuration and secrets, start it, and wait for its certificate
+    /// Make this machine a server, or a node of a cluster: write its configuration and secrets, start it, and wait for its certificate
     Setup(Setup),
     /// Start a server from a configuration file
     Serve(Serve),

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod advice;
+mod cluster;
 
 use std::fs::{self, File};
 use std::path::Path;

@@ -61,15 +61,14 @@ mod long {
         old.start();
         let mut chats = pair(&guide, &old);
 
-        // The new machine has only its configuration. The other files are where the guide has left them.
-        let mut new = Node::new(folder.join("core-4"), "all", old.configuration.replace("core-1", "core-4"));
-        let keep = "cp -r certs iris-certs; mkdir iris-files; cd /etc/iris; cp -p server.pem server.key master.key \
-                    tokens.secret cluster-ca.pem database.password database-ca.pem ../iris-files";
-        follow(keep, folder, &old);
-        let copy = block(runbook, 0).replace("ssh root@10.0.0.4 ", "").replace("root@10.0.0.4:", "");
-        follow(&copy.replace("scp ", "cp "), folder, &new);
+        follow("iris admin certs delegate --config /etc/iris/iris.toml < certs/ca.key", folder, &old);
+        let token = follow(block(runbook, 0), folder, &old);
+        let mut new = Node::new(folder.join("core-4"), "all", String::new());
+        let join = block(runbook, 1).lines().last().unwrap().replace("TOKEN", token.trim());
+        follow(&format!("{join} --config /etc/iris/iris.toml"), folder, &new);
+        new.configuration = std::fs::read_to_string(new.file("iris.toml")).unwrap();
         new.start();
-        let status = follow(block(runbook, 1), folder, &new);
+        let status = follow(block(runbook, 2), folder, &new);
         assert!(row(&status, "core-4").contains("active"), "{status}");
         let vnodes = || follow("iris admin status --vnodes --config /etc/iris/iris.toml", folder, &old);
         let has_vnodes = || {
@@ -80,9 +79,14 @@ mod long {
         assert!(has_vnodes());
         check_delivery(&mut chats, "with two cores");
 
-        follow(block(runbook, 2), folder, &old);
+        follow(block(runbook, 3), folder, &old);
         assert!(!has_vnodes());
         assert_eq!(new.stop(), Some(0));
+        crate::support::pages::wait_until(|| {
+            row(&follow("iris admin status --config /etc/iris/iris.toml", folder, &old), "core-4")
+                .contains("stopped")
+        });
+        assert!(follow(block(runbook, 4), folder, &old).contains("core-4 is removed"));
         check_delivery(&mut chats, "with one core");
     }
 

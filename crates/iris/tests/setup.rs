@@ -1,6 +1,8 @@
 //! `iris setup`, and a server that has only its name: one port, an own authority, and messages to systemd.
 #![allow(clippy::unwrap_used)]
 
+mod cluster;
+
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::os::unix::net::UnixDatagram;

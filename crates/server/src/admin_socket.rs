@@ -6,6 +6,7 @@ mod cells;
 mod cluster;
 mod homes;
 mod keys;
+mod nodes;
 mod organisation;
 mod overload;
 mod repair;
@@ -37,6 +38,7 @@ use crate::backup::source::{Source, yield_to_clients};
 use crate::backup::writing::BackupSource;
 use crate::config::IN_A_DATABASE;
 use crate::core_operator::CoreOperator;
+use crate::enrolment::service::JoinService;
 use crate::key_rotation::KeyRotation;
 use crate::monitoring::health::Health;
 use crate::monitoring::status::Status;
@@ -78,6 +80,8 @@ pub(crate) struct AdminSocket {
     pub(crate) regions: Vec<String>,
     pub(crate) deployment: Deployment,
     pub(crate) keys: Arc<KeyRotation>,
+    /// `None` outside a cluster.
+    pub(crate) joins: Option<Arc<JoinService>>,
 }
 
 impl AdminSocket {
@@ -237,6 +241,9 @@ impl AdminSocket {
             }
             AdminRequest::Overload { level, seconds } => overload::drill(&self.health.cores, level, seconds),
             AdminRequest::Keys(request) => keys::act(&self.keys, &self.deployment, request).await,
+            AdminRequest::Node(request) => {
+                nodes::act(self.joins.as_deref(), &self.health, self.engine.clone(), request).await
+            }
             AdminRequest::LiftAll => self.lift(Lift::All).await,
             AdminRequest::Upgrade { .. } => Ok(self.deployment.survey().await?.to_string()),
         }

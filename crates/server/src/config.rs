@@ -20,7 +20,7 @@ use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
 pub use self::backup::{Backup, interval};
-pub(crate) use self::cluster::NODE_NAME_RULE;
+pub(crate) use self::cluster::{AUTHORITY_KEY, NODE_NAME_RULE};
 pub use self::cluster::{Cluster, Role};
 pub(crate) use self::files::{FILES_FOLDER, FilePlace};
 pub use self::files::{Files, S3};
@@ -392,6 +392,7 @@ impl Config {
         {
             *path = folder.join(&*path);
         }
+        self.place_renewed_certificate();
     }
 }
 

@@ -15,6 +15,7 @@ pub mod backup;
 pub mod config;
 mod core_operator;
 pub mod doctor;
+pub mod enrolment;
 mod files;
 mod key_rotation;
 mod monitoring;

@@ -5,6 +5,7 @@ mod cluster;
 mod core_node;
 mod descriptors;
 mod edge_node;
+mod enrolment;
 mod first_keys;
 pub(crate) mod offline_core;
 mod operators;
@@ -41,6 +42,7 @@ use self::plain_web::PlainWeb;
 use self::process::{HOW_TO_START, Reporter};
 use self::signals::{Signal, Signals};
 use crate::config::Config;
+use crate::enrolment::node_renewal::ensure_certificate;
 use crate::monitoring::health::Health;
 use crate::monitoring::status::{Phase, Status};
 use crate::monitoring::traces;
@@ -94,6 +96,7 @@ pub fn run(
     reporter: Reporter,
     serving: impl AsyncFnOnce(&Serving) -> Result<()>,
 ) -> Result<()> {
+    ensure_certificate(config)?;
     standby::wait_for_loss(config, reporter)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(serve(config, plain, reporter, serving))
@@ -116,7 +119,7 @@ async fn serve(
     let on_failure = failure_handler(reports.clone());
     let cluster = ClusterNode::open(config, &credentials, &status, Arc::clone(&on_failure), reporter)?;
     let inboxes = edge_node::inboxes(config)?;
-    let storage = config.role.has_core().then(|| CoreNode::open_storage(config)).transpose()?;
+    let storage = config.role.has_core().then(|| CoreNode::open_storage(config, &credentials)).transpose()?;
     let renewal = Renewal::prepare(config, &credentials)?;
 
     let core = match storage {
@@ -132,7 +135,8 @@ async fn serve(
     };
     let health = health_of(config, &status, &credentials, &links, core.as_ref());
     let (settings, requests) = SettingsReader::channel();
-    let admin_address = operators::serve(config, &health, core.as_ref(), &settings).await?;
+    let joins = enrolment::start(&health, core.as_ref(), &links, reporter)?;
+    let admin_address = operators::serve(config, &health, core.as_ref(), &settings, joins).await?;
     drop(lock);
     if !is_ready(core.is_some(), &links, &mut reported, &mut signals, &credentials).await? {
         return Ok(());

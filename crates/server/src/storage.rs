@@ -1,5 +1,6 @@
 //! The store of a server, on files or in a database, with its encryption and the threads that maintain it.
 
+pub(crate) mod certificate_registers;
 mod conversion;
 pub(crate) mod data_key;
 pub(crate) mod database;

@@ -3,4 +3,5 @@
 pub mod certificate;
 pub mod cluster_authority;
 pub mod credentials;
+pub(crate) mod node_certificate;
 pub(crate) mod renewal;

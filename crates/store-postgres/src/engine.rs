@@ -130,6 +130,17 @@ impl PostgresEngine {
         Ok(usize::try_from(free).unwrap_or(0))
     }
 
+    /// Does the same as [`Self::free_connections`] without opening the database. Creates nothing.
+    ///
+    /// # Errors
+    /// Any [`OpenError`].
+    pub fn free_connections_of(config: Config) -> Result<usize, OpenError> {
+        let pool = Pool::new(Arc::new(Servers::new(config)?), 1);
+        let free: i64 =
+            pool.until_answered(|session, _| get(&session.query(FREE_CONNECTIONS, &[], 0)?, 0))?;
+        Ok(usize::try_from(free).unwrap_or(0))
+    }
+
     /// Commits a dummy write, which shows that the database is safe and that its standbys follow it.
     ///
     /// # Errors

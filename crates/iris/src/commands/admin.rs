@@ -10,6 +10,7 @@ mod export;
 pub(super) mod homes;
 mod import;
 mod keys;
+mod node;
 mod organisation;
 mod quarantine;
 pub(super) mod report;
@@ -162,6 +163,9 @@ pub(crate) enum Admin {
     },
     /// Show the keys that encrypt the stored data, and how far their rotation is, or rotate one while the server runs
     Keys(keys::Keys),
+    /// Let a machine join the cluster, or remove a node from it
+    #[command(subcommand)]
+    Node(node::Node),
     /// Make and renew the certificates with which the nodes of a cluster know each other
     #[command(subcommand)]
     Certs(Certs),
@@ -218,6 +222,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
             import::run(from, master_key_file.as_deref(), server)
         }
         Admin::Keys(arguments) => keys::run(arguments),
+        Admin::Node(command) => node::run(command),
         Admin::Certs(command) => certs::run(command),
         Admin::Schema => Ok(iris_stdio::print(format_args!("{}", iris_store_postgres::whole_schema()))?),
         Admin::Quarantine { file, accept_loss, server } => quarantine::run(server, file, *accept_loss),

@@ -17,7 +17,7 @@ pub(crate) struct Serve {
     /// Configuration file
     #[arg(long, required_unless_present = "print_config")]
     pub(crate) config: Option<PathBuf>,
-    /// Parts of the server that this process runs. `edge` and `core` need the section [cluster]
+    /// Parts of the server that this process runs. `edge` and `core` need the section [cluster], whose `role` can narrow `all`
     #[arg(long, value_enum, default_value_t)]
     pub(crate) role: Role,
     /// Form of the log, which goes to standard error

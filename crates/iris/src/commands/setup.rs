@@ -1,16 +1,18 @@
 //! `iris setup`: writes the configuration and the secrets of a named server, starts it as a service, and invites its
-//! first owner.
+//! first owner. With `--cluster` and `--join` it does the same for the machines of a cluster.
 //!
 //! It never replaces a configuration or a secret, so it can be repeated after any failure.
 
+mod cluster;
 mod owner;
 
-use std::net::{IpAddr, ToSocketAddrs as _, UdpSocket};
+use std::net::{IpAddr, ToSocketAddrs as _};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use anyhow::{Result, bail};
 use clap::Args;
-use iris_server::config::{Config, NAME_RULE, is_server_name};
+use iris_server::config::{Config, NAME_RULE, interval, is_server_name};
 use iris_server::setup::files::{self, CertificateSource};
 use iris_server::setup::service;
 use iris_server::tls::credentials::read_certificate;
@@ -23,7 +25,25 @@ use iris_types::UserId;
 pub(crate) struct Setup {
     /// Name under which people reach the server, like chat.example.org. Without further options the certificate comes from
     /// Let's Encrypt, to whose terms you thereby agree
-    pub(crate) name: String,
+    #[arg(required_unless_present = "join")]
+    pub(crate) name: Option<String>,
+    /// Make a cluster of the machines with these IP addresses, this one included. Without --database they are three, and also
+    /// run PostgreSQL. The command prints a token for the others, and waits for them
+    #[arg(long, value_name = "ADDRESSES", value_delimiter = ',', value_parser = address)]
+    pub(crate) cluster: Vec<IpAddr>,
+    /// Keep the cluster's data in this database: postgresql://USER:PASSWORD@HOST1,HOST2/DATABASE?sslrootcert=FILE. The password
+    /// may be in PGPASSWORD instead
+    #[arg(long, requires = "cluster", value_name = "URL")]
+    pub(crate) database: Option<String>,
+    /// Lifetime of the certificates with which the nodes know each other, like 7d. Unless given, it is 90 days
+    #[arg(long, requires = "cluster", value_name = "TIME", value_parser = interval)]
+    pub(crate) node_certificate_lifetime: Option<Duration>,
+    /// Make this machine a node of the cluster that has made this token
+    #[arg(long, value_name = "TOKEN", conflicts_with_all = ["name", "cluster", "source", "owner", "owner_name"])]
+    pub(crate) join: Option<String>,
+    /// IP address at which the other nodes reach this one. Unless given, it is the one from which it reaches them
+    #[arg(long, requires = "join", conflicts_with = "name", value_parser = address)]
+    pub(crate) address: Option<IpAddr>,
     /// Sign the certificates with an own authority, which every device has to trust. This needs no Internet
     #[arg(long, group = "source")]
     pub(crate) own_authority: bool,
@@ -64,15 +84,24 @@ impl Setup {
 }
 
 pub(crate) fn run(arguments: &Setup) -> Result<()> {
-    let (name, file) = (&arguments.name, std::path::absolute(&arguments.config)?);
+    let file = std::path::absolute(&arguments.config)?;
+    if let Some(token) = &arguments.join {
+        return cluster::join(token, arguments.address, &file);
+    }
+    let name = arguments.name.as_deref().unwrap_or_default();
     if !is_server_name(name) {
         bail!("`{name}` is not {NAME_RULE}");
     }
-    let config = files::write(name, arguments.certificate_source(), &file)?;
+    let config = if arguments.cluster.is_empty() {
+        let config = files::write(name, arguments.certificate_source(), &file)?;
+        print_files(&file);
+        print_name(name);
+        config
+    } else {
+        cluster::begin(arguments, name, &file)?
+    };
     let directory = file.parent().unwrap_or(&file).display();
-    print_line!("ok       files        configuration and secrets are in {directory}");
-    print_name(name);
-    if file == Path::new(Setup::CONFIG) && service::is_installed() {
+    if is_service(&file) {
         service::start(&config)?;
         print_line!("ok       running      now and after every boot");
         print_certificate(&config)?;
@@ -83,7 +112,8 @@ pub(crate) fn run(arguments: &Setup) -> Result<()> {
         "\nCopy {directory} to a safe place now. No backup can be read without the master key in it."
     );
     if config.backup.is_none() {
-        print_line!("There are no backups yet: add the section [backup] to {}.", file.display());
+        let place = if config.cluster.is_some() { " on each machine" } else { "" };
+        print_line!("There are no backups yet: add the section [backup] to {}{place}.", file.display());
     }
     if let Some(authority) = &config.own_authority {
         print_line!("Every device has to trust {}.", authority.certificate_file.display());
@@ -91,11 +121,27 @@ pub(crate) fn run(arguments: &Setup) -> Result<()> {
     owner::print_link(arguments, &file)
 }
 
+fn address(text: &str) -> Result<IpAddr, &'static str> {
+    text.trim().parse().map_err(|_| "give an IP address like 10.0.0.1, without a port")
+}
+
+/// Returns `true` if systemd runs the server with the configuration `file`.
+fn is_service(file: &Path) -> bool {
+    file == Path::new(Setup::CONFIG) && service::is_installed()
+}
+
+fn print_files(file: &Path) {
+    print_line!(
+        "ok       files        configuration and secrets are in {}",
+        file.parent().unwrap_or(file).display()
+    );
+}
+
 /// Prints where the name leads. Another address is no error, because a router may forward it to this machine.
 fn print_name(name: &str) {
     let addresses: Vec<IpAddr> =
         (name, 443).to_socket_addrs().into_iter().flatten().map(|address| address.ip()).collect();
-    let foreign = addresses.iter().find(|address| UdpSocket::bind((**address, 0)).is_err());
+    let foreign = addresses.iter().find(|address| !files::is_own_address(**address));
     match (foreign, addresses.first()) {
         (Some(address), _) => print_line!(
             "warning  name         leads to {address}, which has to forward port 443 to this machine"

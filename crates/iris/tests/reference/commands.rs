@@ -10,7 +10,7 @@ const NOTES: &[(&str, &str)] = &[
          in its directory. It also keeps a recovery key for each user, so that further browsers and terminals need no \
          approval, as they would on a real server. See also [cluster](cluster.md) and [regions](regions.md).",
     ),
-    ("iris setup", "See [operations](operations.md#install)."),
+    ("iris setup", "See [operations](operations.md#install), and [cluster](cluster.md#set-it-up)."),
     (
         "iris serve",
         "See [configuration](configuration.md), and [edges apart](how-to/run-edges-apart.md) for `--role`.",
@@ -23,6 +23,7 @@ const NOTES: &[(&str, &str)] = &[
     ("iris admin", "[Accounts](accounts.md) and [the console](console.md) explain how to manage people."),
     ("iris admin overload", "See [the runbook for incidents](runbooks/incident.md)."),
     ("iris admin keys", "See [rotate keys](how-to/rotate-keys.md)."),
+    ("iris admin node", "See [add a machine](runbooks/scale-out.md)."),
     ("iris admin import", "See [use PostgreSQL](how-to/use-postgresql.md)."),
     ("iris probe", "See [service levels](service-levels.md#probe)."),
     ("iris backup", "See [back up](how-to/back-up.md)."),

@@ -31,3 +31,13 @@ pub fn wait_for_metric(address: SocketAddr, name: &str, test: impl Fn(f64) -> bo
         std::thread::sleep(Duration::from_millis(20)); // poll
     }
 }
+
+/// Waits until `is_done`, which looks at another process, returns `true`.
+#[track_caller]
+pub fn wait_until(is_done: impl Fn() -> bool) {
+    let deadline = Instant::now() + PATIENCE;
+    while !is_done() {
+        assert!(Instant::now() < deadline, "not in time");
+        std::thread::sleep(Duration::from_millis(100)); // poll
+    }
+}

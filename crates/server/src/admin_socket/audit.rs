@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use iris_admin::audit::{self, Action};
 use iris_admin::messages::cluster::PlanChange;
+use iris_admin::messages::nodes::NodeRequest;
 use iris_admin::messages::{AccountChange, AdminRequest};
 use iris_admin::operator::Operator;
 use iris_types::keys::RevocationCause;
@@ -78,6 +79,7 @@ fn is_urgent(request: &AdminRequest) -> bool {
         | AdminRequest::LiftUser { .. }
         | AdminRequest::LiftConversation { .. }
         | AdminRequest::LiftAll
+        | AdminRequest::Node(NodeRequest::Remove { undo: false, .. })
         | AdminRequest::RevokeUser { .. }
         | AdminRequest::RevokeToken { .. }
         | AdminRequest::RevokeDevice { .. }
@@ -102,6 +104,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         | AdminRequest::Audit(_) => return None,
         AdminRequest::Upgrade { finish: true } => Action::new("upgrade"),
         AdminRequest::Organisation(request) => return super::organisation::action(request),
+        AdminRequest::Node(request) => super::nodes::action(request),
         AdminRequest::Keys(request) => return super::keys::action(*request),
         AdminRequest::Homes(request) => return super::homes::action(request),
         AdminRequest::Cells(request) => return super::cells::action(request),

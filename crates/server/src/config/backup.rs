@@ -50,7 +50,7 @@ const fn hours_of_a_week() -> u32 {
     7 * 24
 }
 
-fn duration<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Duration, D::Error> {
+pub(super) fn duration<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Duration, D::Error> {
     interval(&String::deserialize(deserializer)?).map_err(D::Error::custom)
 }
 

@@ -2,20 +2,28 @@
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use anyhow::{Result, bail};
 use iris_link_tls::{NodeNames, NodeRole};
 use iris_store_postgres::Lease;
-use iris_types::limits::{CORES_MAX, DATABASE_WORKERS_MAX, MEMBER_WEIGHT_MAX};
-use serde::Deserialize;
+use iris_types::limits::{
+    CORES_MAX, DATABASE_WORKERS_MAX, MEMBER_WEIGHT_MAX, NODE_CERTIFICATE_DAYS, NODE_CERTIFICATE_MS_MIN,
+};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use super::Config;
 
 /// Rule for the name of a node, for error messages.
 pub(crate) const NODE_NAME_RULE: &str = "up to 63 small letters, digits and hyphens, like core-1";
+/// Name of the file with the key of the cluster's authority. It lies beside `ca_file`.
+pub(crate) const AUTHORITY_KEY: &str = "delegated-ca.key";
+/// Name of the file with the secret for which edges get certificates. It lies there, too.
+const EDGE_SECRET: &str = "edges.secret";
 
 /// The parts of a server that one process runs.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Role {
     /// Serves clients, and has no data.
     Edge,
@@ -31,6 +39,9 @@ pub enum Role {
 pub struct Cluster {
     /// Name of this node, as in its certificate.
     pub node: String,
+    /// Parts that this node runs, unless `--role` names a single one.
+    #[serde(default)]
+    pub role: Role,
     /// Name of the region to which this node belongs. `None` if the deployment has no regions.
     pub region: Option<String>,
     /// Address at which a core listens for edges and other cores.
@@ -46,6 +57,16 @@ pub struct Cluster {
     pub ca_file: PathBuf,
     pub certificate_file: PathBuf,
     pub key_file: PathBuf,
+    /// Lifetime of the certificates that this core signs for nodes. `None` selects the usual one.
+    #[serde(default, deserialize_with = "lifetime")]
+    pub certificate_lifetime: Option<Duration>,
+    /// File in which this node keeps the certificate and key that it has renewed by itself. `None` for `iris dev`.
+    #[serde(skip)]
+    pub renewed_file: Option<PathBuf>,
+}
+
+fn lifetime<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Duration>, D::Error> {
+    super::backup::duration(deserializer).map(Some)
 }
 
 const fn default_weight() -> u8 {
@@ -72,6 +93,17 @@ impl Role {
 }
 
 impl Cluster {
+    /// Returns the file with which this core signs the certificates of nodes, if it exists. It has no key in the
+    /// configuration, so that a cluster can begin to use it without a restart.
+    pub(crate) fn authority_key_file(&self) -> PathBuf {
+        self.ca_file.with_file_name(AUTHORITY_KEY)
+    }
+
+    /// Returns the file with the secret for which the cores give any edge a certificate, if it exists.
+    pub(crate) fn edge_secret_file(&self) -> PathBuf {
+        self.ca_file.with_file_name(EDGE_SECRET)
+    }
+
     /// Returns the paths of this section, so that the caller can resolve them against the configuration file's
     /// directory.
     pub(super) fn paths(&mut self) -> [&mut PathBuf; 3] {
@@ -92,6 +124,14 @@ impl Cluster {
         if !(1..=MEMBER_WEIGHT_MAX).contains(&self.weight) {
             return Err(("weight", format!("1 to {MEMBER_WEIGHT_MAX}")));
         }
+        let shortest = Duration::from_millis(NODE_CERTIFICATE_MS_MIN);
+        let longest = Duration::from_hours(24 * u64::from(NODE_CERTIFICATE_DAYS));
+        if self.certificate_lifetime.is_some_and(|lifetime| !(shortest..=longest).contains(&lifetime)) {
+            return Err((
+                "certificate_lifetime",
+                format!("{}s to {NODE_CERTIFICATE_DAYS}d", shortest.as_secs()),
+            ));
+        }
         if self.cores.len() >= CORES_MAX {
             return Err(("cores", format!("fewer than {CORES_MAX} addresses")));
         }
@@ -106,11 +146,13 @@ impl Cluster {
 }
 
 impl Config {
-    /// Returns the configuration for a process with this role.
+    /// Returns the configuration for a process with this role. [`Role::All`] stands for the one in `[cluster]`.
     ///
     /// # Errors
     /// A section or key is missing that the role needs.
     pub fn with_role(mut self, role: Role) -> Result<Self> {
+        let configured = self.cluster.as_ref().map(|cluster| cluster.role);
+        let role = configured.filter(|_| role == Role::All).unwrap_or(role);
         match &self.cluster {
             None if role == Role::All => {}
             None => {
@@ -140,6 +182,16 @@ impl Config {
             Some(_) => self.storage.postgres.iter_mut().for_each(|postgres| postgres.lease = Lease::Shared),
         }
         Ok(Self { role, ..self })
+    }
+
+    /// Chooses the file for the renewed certificate of this node. Without a state directory it lies beside the socket of
+    /// `iris admin`, where every server can write. Call this when all paths are absolute.
+    pub(super) fn place_renewed_certificate(&mut self) {
+        if let Some(cluster) = &mut self.cluster {
+            let name = format!("renewed-{}.pem", cluster.node);
+            let in_state = self.state_directory.as_ref().map(|directory| directory.join(&name));
+            cluster.renewed_file = in_state.or_else(|| Some(self.admin.socket.with_file_name(name)));
+        }
     }
 
     /// Returns `true` if this process runs a core that is a member of a cluster, which means that it shares a

@@ -8,7 +8,7 @@ use iris_server_files::hexadecimal;
 use serde::Deserialize;
 use toml::de::{DeTable, DeValue, Deserializer, Error};
 
-use super::{Config, Tls, release_0_1};
+use super::{Config, Role, Tls, release_0_1};
 
 /// Directory of everything that a named server writes, unless `state_directory` is given.
 const STATE_DIRECTORY: &str = "/var/lib/iris";
@@ -83,7 +83,8 @@ fn defaults(given: &toml::Table) -> String {
     ];
     // In a cluster, a node without a certificate for clients is a core alone, and one without storage an edge.
     let has_part = |section: &str| !given.contains_key("cluster") || given.contains_key(section);
-    if has_part("tls") {
+    let role = given.get("cluster").and_then(|cluster| cluster.get("role")?.as_str());
+    if ["tls", "acme", "own_authority"].into_iter().any(has_part) && role != Some("core") {
         lines.push("web = {}".to_owned());
     }
     if has_part("storage") && !has("postgres") {
@@ -112,6 +113,21 @@ impl Config {
         self.state_directory.as_deref().unwrap_or(Path::new(STATE_DIRECTORY)).join("certificates")
     }
 
+    /// Returns the name of the server with a short form of its authority, or `None` if an operator renews its certificate.
+    pub(crate) fn certificate_id(&self) -> Option<String> {
+        let of_url =
+            |acme: &Acme| hexadecimal(&digest(&SHA256, acme.directory.as_bytes()).as_ref()[..4]).to_string();
+        let issuer =
+            self.acme.as_ref().map(of_url).or(self.own_authority.as_ref().map(|_| "own".to_owned()))?;
+        Some(format!("{}-{issuer}", self.name.as_ref()?))
+    }
+
+    /// Returns the file of the certificate that the server gets by itself. It also has the key, so that both are replaced at
+    /// once. Another name or authority has another file.
+    pub(crate) fn renewed_certificate_file(&self) -> Option<PathBuf> {
+        Some(self.certificates_directory().join(format!("{}.pem", self.certificate_id()?)))
+    }
+
     /// Checks `name` and the keys that belong to it. If no files of a certificate are given, sets `tls` to the file in
     /// which the server keeps its own. An error is the name of the offending key and an explanation.
     pub(super) fn apply_name(&mut self) -> Result<(), (&'static str, String)> {
@@ -127,31 +143,32 @@ impl Config {
         if !is_server_name(name) {
             return Err(("name", NAME_RULE.to_owned()));
         }
-        if self.cluster.is_some() {
-            // The challenge of an order could reach another edge, and each node would make an authority of its own.
-            let why =
-                "is for a single server: give the edges of a cluster their certificate in [tls]".to_owned();
-            return match (&self.acme, &self.own_authority) {
-                (Some(_), _) => Err(("[acme]", why)),
-                (_, Some(_)) => Err(("[own_authority]", why)),
-                (None, None) => Ok(()),
-            };
+        // A node of a cluster has to ask for an authority, because a core alone has no [tls] either.
+        if self.cluster.is_some() && !self.renews_certificate() {
+            return Ok(());
         }
-        let issuer = match (&self.tls, &self.acme, &self.own_authority) {
+        if !self.regions.is_empty() && self.renews_certificate() {
+            // The challenge of an order could reach an edge of another region.
+            let section = if self.acme.is_some() { "[acme]" } else { "[own_authority]" };
+            return Err((
+                section,
+                "is not for regions: give their edges their certificate in [tls]".to_owned(),
+            ));
+        }
+        match (&self.tls, &self.acme, &self.own_authority) {
             (Some(_), None, None) => return Ok(()),
-            (None, None, Some(_)) => "own".to_owned(),
+            (None, None, Some(_)) => {}
             (None, _, None) => {
                 let url = &self.acme.get_or_insert_default().directory;
                 if !url.parse::<hyper::Uri>().is_ok_and(|url| url.scheme_str() == Some("https")) {
                     return Err(("[acme]", format!("`{url}` is not https://HOST/PATH")));
                 }
-                hexadecimal(digest(&SHA256, url.as_bytes()).as_ref()).chars().take(8).collect()
             }
             _ => return Err(("name", "give only one of [tls], [acme] and [own_authority]".to_owned())),
-        };
-        // One file has certificate and key, so that both are replaced at once. Another name or authority has another file.
-        let file = self.certificates_directory().join(format!("{name}-{issuer}.pem"));
-        self.tls = Some(Tls { certificate_file: file.clone(), key_file: file });
+        }
+        let serves_clients = self.cluster.as_ref().is_none_or(|cluster| cluster.role != Role::Core);
+        let file = self.renewed_certificate_file().filter(|_| serves_clients);
+        self.tls = file.map(|file| Tls { certificate_file: file.clone(), key_file: file });
         Ok(())
     }
 }
@@ -199,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn node_of_a_cluster_gets_the_defaults_of_its_parts_and_orders_no_certificate() {
+    fn node_of_a_cluster_gets_the_defaults_of_its_parts_and_a_certificate_only_if_it_asks() {
         let cluster = "[cluster]\nnode = 'a'\nca_file = 'a'\ncertificate_file = 'a'\nkey_file = 'a'\n";
         let edge = parse(&format!("{cluster}[tls]\ncertificate_file = 'a'\nkey_file = 'b'")).unwrap();
         assert!(edge.has_one_port() && edge.storage.is_absent());
@@ -207,9 +224,12 @@ mod tests {
         assert!(core.encryption.required && core.users.refuse_unknown && core.storage.directory.is_some());
         assert!(core.web.is_none() && core.tls.is_none() && !core.renews_certificate());
         for section in ["[acme]", "[own_authority]"] {
-            assert!(
-                parse(&format!("{cluster}{section}")).unwrap_err().contains("their certificate in [tls]")
-            );
+            let edge = parse(&format!("{cluster}{section}")).unwrap();
+            assert!(edge.has_one_port() && edge.tls.is_some() && edge.renews_certificate());
+            let core = parse(&format!("{cluster}role = 'core'\n{section}")).unwrap();
+            assert!(core.web.is_none() && core.tls.is_none() && core.renews_certificate());
+            let region = parse(&format!("{cluster}{section}\n[[regions]]\nname = 'eu'\ncores = ['a:1']"));
+            assert!(region.unwrap_err().contains("their certificate in [tls]"));
         }
     }
 

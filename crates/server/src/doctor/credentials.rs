@@ -13,7 +13,8 @@ use super::served;
 use crate::config::{Cluster, Tls};
 use crate::storage::check_master_key;
 use crate::tls::certificate::{Chain, GivenCertificate, Validity};
-use crate::tls::credentials::{read_chain, read_identity};
+use crate::tls::credentials::read_chain;
+use crate::tls::node_certificate::read_identity;
 
 /// `database` is the engine of a server on PostgreSQL, if the database is usable.
 pub(super) fn check(places: &Places, database: Option<&Engine>) -> Vec<Finding> {
@@ -60,6 +61,11 @@ fn token_secret(places: &Places) -> Finding {
 fn node_certificate(cluster: &Cluster) -> Finding {
     const WHAT: &str = "node";
     match read_identity(cluster, &[]) {
+        Ok((_, Some(validity)))
+            if cluster.certificate_lifetime.is_some() && wall() < validity.warning_at() =>
+        {
+            Finding::good(WHAT, format!("its certificate is valid until {}", date(validity.ends_at)))
+        }
         Ok((_, validity)) => {
             let file = cluster.certificate_file.display().to_string();
             judge(

@@ -17,11 +17,13 @@ use crate::backup::recorder::Recorder;
 use crate::backup::schedule::start_schedule;
 use crate::config::Config;
 use crate::core_operator::CoreOperator;
+use crate::enrolment::removed;
 use crate::files;
 use crate::files::collector::Collector;
 use crate::key_rotation::KeyRotation;
 use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage, witness};
+use crate::tls::credentials::Credentials;
 use crate::upgrade;
 use crate::web_push::{self, Outcomes};
 
@@ -45,10 +47,14 @@ pub(super) struct Outlets<'a> {
 }
 
 impl CoreNode {
-    /// Opens the store, and prepares it for this version of Iris, which may take a backup.
-    pub(super) fn open_storage(config: &Config) -> Result<Storage> {
+    /// Opens the store, and prepares it for this version of Iris, which may take a backup. Fails if this node was removed
+    /// from its cluster.
+    pub(super) fn open_storage(config: &Config, credentials: &Credentials) -> Result<Storage> {
         let storage = Storage::open_to_serve(config)?;
         upgrade::prepare(config, &storage).inspect_err(|_| storage.close())?;
+        if let Some(identity) = credentials.identity() {
+            removed::load(&storage.engine(), &identity).inspect_err(|_| storage.close())?;
+        }
         Ok(storage)
     }
 

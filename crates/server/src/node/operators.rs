@@ -5,8 +5,9 @@ mod cell_tasks;
 mod rebalancing;
 
 use std::fmt::Debug;
+use std::fs::DirBuilder;
 use std::net::SocketAddr;
-use std::path::Path;
+use std::os::unix::fs::DirBuilderExt as _;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -18,6 +19,8 @@ use crate::admin_socket::AdminSocket;
 use crate::backup::source::Source;
 use crate::backup::writing::source_of;
 use crate::config::Config;
+use crate::enrolment::node_renewal;
+use crate::enrolment::service::JoinService;
 use crate::monitoring::health::{self, Health};
 use crate::storage::losses;
 use crate::upgrade::Deployment;
@@ -29,6 +32,7 @@ pub(super) async fn serve(
     health: &Health,
     core: Option<&CoreNode>,
     settings: &SettingsReader,
+    joins: Option<Arc<JoinService>>,
 ) -> Result<SocketAddr> {
     // This precedes the first page, because Prometheus would take a later rise for a new loss.
     if let Some(core) = core {
@@ -36,7 +40,7 @@ pub(super) async fn serve(
     }
     let address = serve_pages(health).await?;
     if let Some(CoreNode { parts, storage, recorder, keys, .. }) = core {
-        let socket = bind_admin_socket(&config.admin.socket)?;
+        let socket = bind_admin_socket(config)?;
         let admin = AdminSocket {
             health: health.clone(),
             credentials: Arc::clone(&health.credentials),
@@ -48,6 +52,7 @@ pub(super) async fn serve(
             regions: config.regions.iter().map(|region| region.name.clone()).collect(),
             deployment: Deployment::new(config, Arc::clone(&parts.gate)),
             keys: Arc::clone(keys),
+            joins,
             core: Arc::clone(&parts.first),
             backup: source_of(config, storage).context("the store has no backups")?,
             files: Source::of(storage, true).map(Arc::new),
@@ -58,8 +63,10 @@ pub(super) async fn serve(
     Ok(address)
 }
 
-/// Starts the HTTP pages for operators, and the task that watches for problems. Returns the address of the pages.
+/// Starts the HTTP pages for operators, and the tasks that watch for problems and renew the node's certificate. Returns the
+/// address of the pages.
 pub(super) async fn serve_pages(health: &Health) -> Result<SocketAddr> {
+    start_task("renewal of the node certificate", node_renewal::run(health.clone()));
     let listen = health.config.admin.listen;
     let listener = tokio::net::TcpListener::bind(listen)
         .await
@@ -73,14 +80,23 @@ pub(super) async fn serve_pages(health: &Health) -> Result<SocketAddr> {
 
 /// Starts a task that must run as long as the server. If it ends earlier, an error is logged.
 #[allow(clippy::disallowed_methods, reason = "the composition root starts its tasks")]
-fn start_task<T: Debug + Send + 'static>(name: &'static str, task: impl Future<Output = T> + Send + 'static) {
+pub(super) fn start_task<T: Debug + Send + 'static>(
+    name: &'static str,
+    task: impl Future<Output = T> + Send + 'static,
+) {
     tokio::spawn(async move {
         let ended = tokio::spawn(task).await;
         tracing::error!(?ended, "the {name} ended; it works again after a restart");
     });
 }
 
-fn bind_admin_socket(path: &Path) -> Result<tokio::net::UnixListener> {
+fn bind_admin_socket(config: &Config) -> Result<tokio::net::UnixListener> {
+    let path = &config.admin.socket;
+    // A named server on a database may have written nothing to its state directory yet.
+    if let Some(directory) = path.parent().filter(|_| config.name.is_some()) {
+        let created = DirBuilder::new().recursive(true).mode(0o700).create(directory);
+        created.with_context(|| format!("cannot create {}", directory.display()))?;
+    }
     let listener = iris_admin::socket::bind(path)
         .with_context(|| format!("cannot listen at {} (admin.socket)", path.display()))?;
     listener.set_nonblocking(true)?;

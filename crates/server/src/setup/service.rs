@@ -1,32 +1,81 @@
-//! Starts the systemd unit of the package, and waits until the server can serve clients.
+//! Starts the systemd units of the packages, and waits until the server can serve clients.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use iris_edge::{Clock, SystemClock};
-use iris_types::limits::{ACME_ORDER_MS_MAX, ACME_REQUEST_MS_MAX};
+use iris_types::limits::{ACME_ORDER_MS_MAX, ACME_REQUEST_MS_MAX, NEW_DATABASE_MS_MAX};
 
 use crate::config::Config;
 use crate::monitoring::health::read_page;
-use crate::tls::credentials::NO_NEW_CERTIFICATE;
+use crate::storage::check_database;
+use crate::tls::credentials::{NO_CERTIFICATE_YET, NO_NEW_CERTIFICATE};
 
 /// Interval at which the server is asked if it is ready.
 const PAUSE: Duration = Duration::from_millis(200);
-const SEE_LOG: &str = "`journalctl --unit iris` says why; afterwards repeat this command";
+/// The units of the package `iris-database`.
+const DATABASE_UNITS: [&str; 2] = ["iris-etcd.service", "iris-patroni.service"];
+/// Advice for an operator whose new database does not start.
+pub(super) const SEE_DATABASE: &str = "the three machines have to reach each other at the ports 2379, 2380, 5432 and 8008. \
+    `journalctl --unit 'iris*'` on each says more; afterwards repeat this command";
+pub(super) const SEE_LOG: &str = "`journalctl --unit iris` says why; afterwards repeat this command";
 
 /// Returns `true` if systemd runs on this machine and has the unit.
 pub fn is_installed() -> bool {
     Path::new("/run/systemd/system").is_dir() && systemctl(&["cat", "iris.service"]).is_ok()
 }
 
-/// Starts the server now and at every boot. Returns when it is ready and has a certificate.
-pub fn start(config: &Config) -> Result<()> {
+/// Fails unless this machine can run a server of the database.
+pub fn check_database_installed() -> Result<()> {
+    ensure!(
+        DATABASE_UNITS.iter().all(|unit| systemctl(&["cat", unit]).is_ok()),
+        "this machine has to run a server of the database, but lacks the package iris-database\n  install it, and repeat this \
+         command. A cluster that begins with --database does not need it"
+    );
+    Ok(())
+}
+
+/// Starts etcd and Patroni now and at every boot.
+pub fn start_database() -> Result<()> {
+    DATABASE_UNITS.iter().try_for_each(|unit| systemctl(&["enable", "--now", unit]))
+}
+
+/// Starts the server now and at every boot, without waiting for it. It tries again and again until its database works.
+pub fn start_in_background() -> Result<()> {
+    systemctl(&["enable", "--now", "--no-block", "iris.service"])
+}
+
+/// Returns when a core could start on the database. One that `is_own` gets some time to choose a primary and a standby.
+pub fn wait_for_database(config: &Config, is_own: bool) -> Result<()> {
+    let postgres = config.storage.postgres.as_ref().context("the configuration names no database")?;
+    let clock = SystemClock::new();
+    let deadline = clock.now().monotonic.plus_millis(NEW_DATABASE_MS_MAX);
+    loop {
+        match check_database(postgres) {
+            Ok(_) => return Ok(()),
+            Err(_) if is_own && clock.now().monotonic < deadline => std::thread::park_timeout(5 * PAUSE),
+            Err(error) if is_own => bail!("the database does not start: {error:#}\n  {SEE_DATABASE}"),
+            Err(error) => {
+                bail!("{error:#}\n  let this machine log in to the database, and repeat this command")
+            }
+        }
+    }
+}
+
+/// Starts the server now and at every boot. Returns when it serves, perhaps still without a certificate.
+pub fn start_node() -> Result<()> {
     systemctl(&["enable", "iris.service"])?;
     if systemctl(&["restart", "iris.service"]).is_err() {
         bail!("the server does not start\n  {SEE_LOG}");
     }
+    Ok(())
+}
+
+/// Does the same as [`start_node`], and returns when the server is ready and has a certificate.
+pub fn start(config: &Config) -> Result<()> {
+    start_node()?;
     let clock = SystemClock::new();
     // The server gives up an order before this, and then says why.
     let deadline = clock.now().monotonic.plus_millis(ACME_ORDER_MS_MAX + ACME_REQUEST_MS_MAX);
@@ -40,7 +89,7 @@ pub fn start(config: &Config) -> Result<()> {
                  `--own-authority` is the way"
             );
         }
-        if code == 200 {
+        if code == 200 && !answer.lines().any(|line| line.starts_with(NO_CERTIFICATE_YET)) {
             return Ok(());
         }
         std::thread::park_timeout(PAUSE);

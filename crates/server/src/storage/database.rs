@@ -1,5 +1,7 @@
 //! The store in a PostgreSQL database: opens it, and starts its watch.
 
+pub(crate) mod fit;
+
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;

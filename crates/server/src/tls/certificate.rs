@@ -44,6 +44,11 @@ impl Validity {
         self.begins_at.plus_millis(self.ends_at.millis_since(self.begins_at) / 3 * 2)
     }
 
+    /// Returns the time at which a sixth of the period is left, so that a renewal is overdue.
+    pub(crate) fn warning_at(self) -> Timestamp {
+        self.begins_at.plus_millis(self.ends_at.millis_since(self.begins_at) / 6 * 5)
+    }
+
     /// Returns the problem that [`Self::problem`] describes. `what` names the certificate.
     pub(crate) fn as_problem(self, what: &str, remedy: &str, now: Timestamp) -> Option<Problem> {
         Some(Problem::new(

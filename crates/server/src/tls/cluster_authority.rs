@@ -2,10 +2,12 @@
 //!
 //! ```text
 //! DIR/ca.pem            certificate of the authority, which every node needs
-//! DIR/ca.key            its key, which no node needs
+//! DIR/ca.key            its key, which only a core may get: see `signer`
 //! DIR/nodes/NAME.pem    certificate of a node
 //! DIR/nodes/NAME.key    its key
 //! ```
+
+pub mod signer;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -21,6 +23,7 @@ use rcgen::{
     KeyUsagePurpose,
 };
 use x509_parser::pem::Pem;
+use zeroize::Zeroizing;
 
 use crate::config::{NODE_NAME_RULE, Role};
 
@@ -78,11 +81,18 @@ pub fn init(directory: &Path) -> Result<NewAuthority> {
     }
     fs::create_dir_all(directory.join("nodes"))
         .with_context(|| format!("cannot create {}", directory.display()))?;
-    let (mut params, key) = (authority_params(&hexadecimal(&*random::<8>()?))?, KeyPair::generate()?);
-    let ends_at = set_validity(&mut params, AUTHORITY_DAYS);
-    write_private(&key_file, key.serialize_pem().as_bytes())?;
-    write_new(&certificate, params.self_signed(&key)?.pem().as_bytes(), 0o644)?;
+    let (pem, key, ends_at) = new_authority()?;
+    write_private(&key_file, key.as_bytes())?;
+    write_new(&certificate, pem.as_bytes(), 0o644)?;
     Ok(NewAuthority { certificate_file: certificate, key_file, ends_at })
+}
+
+/// Returns the certificate and the key of a new authority in PEM form, and the time at which it ends.
+pub(crate) fn new_authority() -> Result<(String, Zeroizing<String>, Timestamp)> {
+    let mut params = authority_params(&hexadecimal(&*random::<8>()?))?;
+    let key = KeyPair::generate()?;
+    let ends_at = set_validity(&mut params, AUTHORITY_DAYS);
+    Ok((params.self_signed(&key)?.pem(), Zeroizing::new(key.serialize_pem()), ends_at))
 }
 
 /// The certificate authority of a cluster, read from the files that `iris admin certs init` has written.
@@ -99,11 +109,7 @@ impl Authority {
         let directory = std::path::absolute(directory)?;
         let (key, file) = (read_key(&directory.join("ca.key"), HOW)?, directory.join("ca.pem"));
         let pem = read_certificate(&file, HOW)?;
-        let cluster = pem.parse_x509().ok().and_then(|certificate| {
-            let name = certificate.subject().iter_common_name().next()?.as_str().ok()?;
-            name.strip_prefix(AUTHORITY).map(str::to_owned)
-        });
-        let cluster = cluster
+        let cluster = cluster_of(&pem)
             .with_context(|| format!("{} is not the authority of a cluster\n  {HOW}", file.display()))?;
         let issuer = Issuer::new(authority_params(&cluster)?, key);
         Ok(Self { nodes: directory.join("nodes"), cluster, issuer })
@@ -155,15 +161,7 @@ impl Authority {
     ) -> Result<()> {
         let file = self.certificate_of(node)?;
         let names = NodeNames { cluster: self.cluster.clone(), node: node.to_owned(), roles };
-        let mut params = CertificateParams::new(names.dns_names())?;
-        params.distinguished_name.push(DnType::CommonName, node);
-        params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
-        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
-        if names.roles.contains(&NodeRole::Core) {
-            params.extended_key_usages.push(ExtendedKeyUsagePurpose::ServerAuth);
-        }
-        // Otherwise it would be derived from the key, which a renewal keeps.
-        params.serial_number = Some(random::<16>()?.to_vec().into());
+        let mut params = node_params(&names)?;
         let ends_at = set_validity(&mut params, days);
         let key = match key {
             Some(key) => key,
@@ -180,6 +178,27 @@ impl Authority {
     }
 }
 
+/// Returns the id of the cluster whose authority has this certificate, or `None` if it is any other.
+fn cluster_of(authority: &Pem) -> Option<String> {
+    let certificate = authority.parse_x509().ok()?;
+    let name = certificate.subject().iter_common_name().next()?.as_str().ok()?;
+    name.strip_prefix(AUTHORITY).map(str::to_owned)
+}
+
+/// Returns the description of a node's certificate, without its dates.
+fn node_params(names: &NodeNames) -> Result<CertificateParams> {
+    let mut params = CertificateParams::new(names.dns_names())?;
+    params.distinguished_name.push(DnType::CommonName, &names.node);
+    params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
+    params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
+    if names.roles.contains(&NodeRole::Core) {
+        params.extended_key_usages.push(ExtendedKeyUsagePurpose::ServerAuth);
+    }
+    // Otherwise it would be derived from the key, which a renewal by hand keeps.
+    params.serial_number = Some(random::<16>()?.to_vec().into());
+    Ok(params)
+}
+
 fn authority_params(cluster: &str) -> Result<CertificateParams> {
     let mut params = CertificateParams::new(Vec::new())?;
     params.distinguished_name.push(DnType::CommonName, format!("{AUTHORITY}{cluster}"));
@@ -190,7 +209,7 @@ fn authority_params(cluster: &str) -> Result<CertificateParams> {
 
 /// Makes a certificate valid for `days` from now on, and returns the time at which it expires. Its validity begins a
 /// day ago, because clocks differ.
-fn set_validity(params: &mut CertificateParams, days: u16) -> Timestamp {
+pub(crate) fn set_validity(params: &mut CertificateParams, days: u16) -> Timestamp {
     let now = wall().0;
     let at = |ms| (UNIX_EPOCH + Duration::from_millis(ms)).into();
     let ends_at = now + u64::from(days) * DAY_MS;

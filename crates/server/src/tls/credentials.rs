@@ -1,14 +1,14 @@
 //! The server's certificates, their private keys and the token secret. They are read from files when the server starts,
 //! and again when it receives SIGHUP. A certificate that the server renews by itself comes from `renewal.rs` instead.
 
-use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use anyhow::{Context, Result, anyhow, bail};
 use iris_admin::problem::{Problem, Subject};
 use iris_edge::{TlsConfig, TlsMaterialError, TokenError, TokenSecret};
 use iris_http_api::TokenSecrets;
-use iris_link_tls::{Identity, NodeRole};
+use iris_link_tls::Identity;
 use iris_server_files::{
     date, read_pem, read_private_pem, read_token_secret, read_untrimmed_token_secret, wall,
 };
@@ -17,6 +17,7 @@ use iris_types::limits::CERTIFICATE_NOTICE_MS;
 use tokio::sync::Notify;
 
 use super::certificate::{Chain, GivenCertificate, RENEW, Validity, expected_name};
+use super::node_certificate::read_identity;
 use crate::config::{Cluster, Config, Role, Tls, Tokens};
 
 /// The credentials that the server uses at present. A reload changes this value, which all parts of the server share.
@@ -25,6 +26,8 @@ pub(crate) struct Credentials {
     clients: Option<InUse<Tls, TlsConfig>>,
     /// TLS certificate that this node presents to other nodes. `None` outside a cluster.
     nodes: Option<InUse<Cluster, Identity>>,
+    /// Reason for which the last renewal of that certificate has failed, if it has.
+    node_failure: RwLock<Option<String>>,
     /// `None` if an operator renews the certificate for clients.
     renewal: Option<RenewalState>,
     /// The certificate for clients, if an operator renews it.
@@ -89,8 +92,12 @@ pub(crate) struct RenewalState {
     /// Ends the pause after a failed attempt.
     pub(crate) try_now: Notify,
     has_own_authority: bool,
+    /// `true` if the cluster of this node is known to wait for its first certificate.
+    cluster_has_none: AtomicBool,
 }
 
+/// Line with which `/readyz` reports that the first certificate has not come.
+pub(crate) const NO_CERTIFICATE_YET: &str = "there is no certificate yet";
 /// Beginning of the line with which `/readyz` and the log report a failed renewal.
 pub(crate) const NO_NEW_CERTIFICATE: &str = "the server gets no new certificate";
 
@@ -101,6 +108,10 @@ impl RenewalState {
 
     pub(crate) fn set_failure(&self, failure: Option<String>) {
         *self.failure.write().unwrap_or_else(PoisonError::into_inner) = failure;
+    }
+
+    pub(crate) fn set_cluster_has_none(&self, has_none: bool) {
+        self.cluster_has_none.store(has_none, Ordering::Relaxed);
     }
 
     /// Returns a warning about the dates of the certificate in use, unless its next renewal will mend them.
@@ -175,6 +186,7 @@ impl Credentials {
         Ok(Self {
             clients,
             nodes: config.cluster.as_ref().map(nodes).transpose()?,
+            node_failure: RwLock::default(),
             renewal: config.renews_certificate().then(|| RenewalState {
                 has_own_authority: config.own_authority.is_some(),
                 ..RenewalState::default()
@@ -215,6 +227,23 @@ impl Credentials {
             clients.settings.replace(renewed);
             *clients.validity.write().unwrap_or_else(PoisonError::into_inner) = Some(validity);
         }
+    }
+
+    /// Returns the validity period of the certificate for other nodes, `None` outside a cluster.
+    pub(crate) fn node_validity(&self) -> Option<Validity> {
+        self.nodes.as_ref()?.validity()
+    }
+
+    /// Presents a renewed certificate to new connections of other nodes.
+    pub(crate) fn present_to_nodes(&self, renewed: &Identity, validity: Option<Validity>) {
+        if let Some(nodes) = &self.nodes {
+            nodes.settings.replace(renewed);
+            *nodes.validity.write().unwrap_or_else(PoisonError::into_inner) = validity;
+        }
+    }
+
+    pub(crate) fn set_node_failure(&self, failure: Option<String>) {
+        *self.node_failure.write().unwrap_or_else(PoisonError::into_inner) = failure;
     }
 
     /// Returns the result of `check` for the secret with which a token is signed.
@@ -295,11 +324,19 @@ impl Credentials {
             .map(|given| given.read().unwrap_or_else(PoisonError::into_inner).problems(now));
         let mut problems = given.unwrap_or_default();
         problems.extend(self.renewal.as_ref().and_then(|renewal| renewal.problem(self.validity()?, now)));
-        problems.extend(
-            self.nodes
-                .as_ref()
-                .and_then(|nodes| nodes.validity()?.as_problem("the node certificate", RENEW, now)),
-        );
+        if let Some((nodes, validity)) = self.nodes.as_ref().zip(self.node_validity()) {
+            // A certificate that is short on purpose always ends soon.
+            let is_due = nodes.files.certificate_lifetime.is_none() || now >= validity.warning_at();
+            problems.extend(validity.as_problem("the node certificate", RENEW, now).filter(|_| is_due));
+        }
+        if let Some(failure) = &*self.node_failure.read().unwrap_or_else(PoisonError::into_inner) {
+            let text = format!("the node certificate is not renewed: {failure}");
+            problems.push(Problem::warning(
+                Subject::Certificate,
+                &text,
+                "remove the cause; the node keeps trying",
+            ));
+        }
         problems
     }
 
@@ -310,8 +347,13 @@ impl Credentials {
         if let Some(renewal) = &self.renewal {
             let remedy = "the authority has to reach port 443 of the server. Once you have removed the cause, \
                           `systemctl reload iris` tries again at once";
-            if self.validity().is_none() {
-                problems.push(Problem::blocking(Subject::Certificate, "there is no certificate yet", remedy));
+            if self.clients.is_some() && self.validity().is_none() {
+                // A load balancer has to let the authority through to the edges of a cluster that has none at all.
+                let blocks_node = !renewal.cluster_has_none.load(Ordering::Relaxed);
+                problems.push(Problem {
+                    blocks_node,
+                    ..Problem::critical(Subject::Certificate, NO_CERTIFICATE_YET, remedy)
+                });
             }
             let failure = renewal.failure().map(|failure| format!("{NO_NEW_CERTIFICATE}: {failure}"));
             problems.extend(failure.map(|text| Problem::warning(Subject::Certificate, &text, remedy)));
@@ -363,36 +405,6 @@ fn read_renewed_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>)> 
         }
         Ok((TlsConfig::without_certificate()?, None))
     })
-}
-
-/// Reads the certificate of a node, its private key and the cluster's authority. Checks that they belong together, and that
-/// the certificate has the node's name and allows these roles.
-pub(crate) fn read_identity(cluster: &Cluster, roles: &[NodeRole]) -> Result<(Identity, Option<Validity>)> {
-    const HOW: &str = "copy the files that `iris admin certs` has made for this node";
-    let read = |file: &Path| {
-        read_pem(file).with_context(|| format!("cannot read the certificate {}\n  {HOW}", file.display()))
-    };
-    let (authorities, chain) = (read(&cluster.ca_file)?, read(&cluster.certificate_file)?);
-    let key = read_private_pem(&cluster.key_file, "private key", HOW)?;
-    let file = cluster.certificate_file.display();
-    let identity = match Identity::from_pem(authorities.as_bytes(), chain.as_bytes(), key.as_bytes()) {
-        Ok(identity) => identity,
-        Err(error) => bail!(
-            "cannot use {file} with {} and {}: {error}\n  {HOW}",
-            cluster.key_file.display(),
-            cluster.ca_file.display()
-        ),
-    };
-    let names = identity.names();
-    if names.node != cluster.node {
-        bail!("{file} is the certificate of {}, but cluster.node is {}\n  {HOW}", names.node, cluster.node);
-    }
-    if let Some(role) = roles.iter().find(|role| !names.roles.contains(role)) {
-        bail!(
-            "{file} does not allow the role {role}\n  give another --role, or issue a certificate for this one"
-        );
-    }
-    Ok((identity, Validity::of_pem(chain.as_bytes())))
 }
 
 #[cfg(test)]

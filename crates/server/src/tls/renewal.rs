@@ -1,12 +1,15 @@
 //! Gets and renews the certificate of a named server, from an ACME authority or from its own.
 //!
 //! A certificate is renewed when a third of its time is left, or earlier if its ACME authority asks for that. The one in
-//! use stays until a new one works, and open connections are not affected.
+//! use stays until a new one works, and open connections are not affected. In a cluster a core renews it for all edges.
 
 mod acme;
 mod advice;
+pub(crate) mod follower;
 mod https;
+mod in_cluster;
 pub(crate) mod own_authority;
+pub(crate) mod shared;
 
 use std::fs::DirBuilder;
 use std::os::unix::fs::DirBuilderExt as _;
@@ -18,18 +21,25 @@ use anyhow::{Context, Result, bail};
 use instant_acme::CertificateIdentifier;
 use iris_edge::{Clock as _, SystemClock, TlsConfig};
 use iris_server_files::{date, random, wall, write_private};
+use iris_store::Engine;
 use iris_types::Monotonic;
 use iris_types::limits::{RENEWAL_INFO_MS_MAX, RENEWAL_PAUSE_MS_MAX, RENEWAL_RETRY_MS, RENEWAL_RETRY_MS_MAX};
+use rustls_pki_types::PrivatePkcs8KeyDer;
 use zeroize::Zeroizing;
 
 use self::advice::Window;
 use self::https::Https;
+use self::in_cluster::Register;
+use self::shared::{Challenge, SharedCertificate};
 use super::certificate::Validity;
 use super::credentials::{Credentials, NO_NEW_CERTIFICATE};
 use crate::config::{Acme, Config, OwnAuthority};
 
 /// A chain of certificates followed by its private key, in PEM form.
 type Pem = Zeroizing<String>;
+
+/// Error without which a server would order one certificate after the other.
+const ALREADY_DUE: &str = "the new one is already due for renewal: is the clock of this machine right?";
 
 /// The renewal of one server's certificate.
 pub(crate) struct Renewal {
@@ -38,6 +48,10 @@ pub(crate) struct Renewal {
     /// File in which the certificate and its key outlast a restart.
     file: PathBuf,
     credentials: Arc<Credentials>,
+    /// The place of the certificate in a cluster. `None` for a single server.
+    register: Option<Register>,
+    /// The certificate in that place, as last seen.
+    shared: Option<Pem>,
     /// The certificate in use, while it could not be written. It is kept, because authorities limit the number of orders.
     unsaved: Option<Pem>,
     clock: SystemClock,
@@ -57,28 +71,14 @@ enum Issuer {
 }
 
 impl Renewal {
-    /// Returns the renewal of this server, or `None` if an operator renews its certificate. An own authority signs a
-    /// certificate at once, so that a server never starts with that of a former authority.
+    /// Returns the renewal of a single server, or `None` if an operator or a cluster renews its certificate. An own authority
+    /// signs a certificate at once, so that a server never starts with that of a former authority.
     ///
     /// # Errors
     /// The own authority cannot be used.
     pub(crate) fn prepare(config: &Config, credentials: &Arc<Credentials>) -> Result<Option<Self>> {
-        let issuer = config.acme.clone().map(Issuer::Acme).or(config.own_authority.clone().map(Issuer::Own));
-        let (Some(issuer), Some(name), Some(tls)) = (issuer, config.name.clone(), &config.tls) else {
+        let Some(mut renewal) = Self::new(config, credentials)?.filter(|_| config.cluster.is_none()) else {
             return Ok(None);
-        };
-        let file = tls.certificate_file.clone();
-        let mut renewal = Self {
-            name,
-            issuer,
-            file,
-            credentials: Arc::clone(credentials),
-            unsaved: None,
-            clock: SystemClock::new(),
-            window: None,
-            position: random::<1>()?[0],
-            advice_due_at: Monotonic(0),
-            asked_pause_ms: 0,
         };
         if let Issuer::Own(authority) = &renewal.issuer {
             renewal.adopt(own_authority::issue(authority, &renewal.name)?)?;
@@ -86,8 +86,41 @@ impl Renewal {
         Ok(Some(renewal))
     }
 
-    /// Starts the thread that renews the certificate until the process ends. The edge has to listen already, because an
-    /// ACME authority connects to it.
+    /// Returns the renewal at a core of a cluster, or `None` if an operator renews the certificate.
+    pub(crate) fn of_core(
+        config: &Config,
+        credentials: &Arc<Credentials>,
+        engine: Engine,
+    ) -> Result<Option<Self>> {
+        let register = SharedCertificate::register(config)?.map(|key| Register { engine, key: key.into() });
+        Ok(Self::new(config, credentials)?.map(|renewal| Self { register, ..renewal }))
+    }
+
+    fn new(config: &Config, credentials: &Arc<Credentials>) -> Result<Option<Self>> {
+        let issuer = config.acme.clone().map(Issuer::Acme).or(config.own_authority.clone().map(Issuer::Own));
+        let (Some(issuer), Some(name), Some(file)) =
+            (issuer, config.name.clone(), config.renewed_certificate_file())
+        else {
+            return Ok(None);
+        };
+        Ok(Some(Self {
+            name,
+            issuer,
+            file,
+            credentials: Arc::clone(credentials),
+            register: None,
+            shared: None,
+            unsaved: None,
+            clock: SystemClock::new(),
+            window: None,
+            position: random::<1>()?[0],
+            advice_due_at: Monotonic(0),
+            asked_pause_ms: 0,
+        }))
+    }
+
+    /// Starts the thread that renews the certificate until the process ends. The edge of a single server has to listen
+    /// already, because an ACME authority connects to it.
     pub(crate) fn start(self) -> Result<()> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         #[allow(clippy::disallowed_methods, reason = "the server starts its threads")]
@@ -100,6 +133,9 @@ impl Renewal {
     async fn run(mut self) {
         let credentials = Arc::clone(&self.credentials);
         let Some(state) = credentials.renewal() else { return }; // Nothing is renewed.
+        if let Some(register) = self.register.clone() {
+            return self.run_in_cluster(register, state).await;
+        }
         let mut failures = 0;
         loop {
             let pause_ms = match self.renew_if_due().await {
@@ -132,11 +168,19 @@ impl Renewal {
         let now = wall();
         let advised_ms =
             self.window.map_or(u64::MAX, |window| window.time_at(self.position).millis_since(now));
-        match (self.credentials.validity(), &self.issuer) {
+        match (self.validity(), &self.issuer) {
             // The clock was wrong when the server signed it.
             (Some(validity), Issuer::Own(_)) if now < validity.begins_at => 0,
             (Some(validity), _) => validity.renewal_at().millis_since(now).min(advised_ms),
             (None, _) => 0,
+        }
+    }
+
+    /// Returns the validity period of the certificate in use, `None` if there is none.
+    fn validity(&self) -> Option<Validity> {
+        match self.register {
+            Some(_) => Validity::of_pem(self.shared.as_ref()?.as_bytes()),
+            None => self.credentials.validity(),
         }
     }
 
@@ -149,7 +193,7 @@ impl Renewal {
 
     /// Returns the pause after a failed attempt that has followed `failures` others.
     fn retry_in_ms(&self, failures: u32) -> u64 {
-        let left_ms = self.credentials.validity().map_or(0, |validity| validity.ends_at.millis_since(wall()));
+        let left_ms = self.validity().map_or(0, |validity| validity.ends_at.millis_since(wall()));
         let pause_ms = back_off_ms(failures, left_ms, self.asked_pause_ms);
         // Failures that are the server's own do not load an authority.
         let is_own = matches!(self.issuer, Issuer::Own(_)) || self.due_in_ms() > 0;
@@ -161,32 +205,31 @@ impl Renewal {
         if self.due_in_ms() > 0 {
             return self.save();
         }
-        let pem = match &self.issuer {
-            Issuer::Own(authority) => own_authority::issue(authority, &self.name)?,
-            Issuer::Acme(acme) => {
-                let tls = self.credentials.tls().context("this process serves no clients")?;
-                let https = Https::new(acme.ca_file.as_deref())?;
-                let ordered = Box::pin(acme::order(
-                    &https,
-                    acme,
-                    &self.name,
-                    self.identifier(),
-                    self.directory()?,
-                    &tls,
-                ))
-                .await;
-                self.asked_pause_ms = https.asked_pause_ms();
-                ordered?
-            }
-        };
-        self.adopt(pem)?;
+        let tls = self.credentials.tls().context("this process serves no clients")?;
+        let issued = self.issue(async |challenge| show_challenge(&tls, challenge)).await;
+        tls.end_challenge();
+        self.adopt(issued?)?;
         self.save()?;
         self.follow_advice().await;
-        // Without this error the server would order one certificate after the other.
         if self.due_in_ms() == 0 {
-            bail!("the new one is already due for renewal: is the clock of this machine right?");
+            bail!(ALREADY_DUE);
         }
         Ok(())
+    }
+
+    /// Returns a new certificate. `show` has to make every edge answer the challenge of an ACME authority.
+    async fn issue(&mut self, show: impl AsyncFnOnce(Challenge) -> Result<()>) -> Result<Pem> {
+        match &self.issuer {
+            Issuer::Own(authority) => own_authority::issue(authority, &self.name),
+            Issuer::Acme(acme) => {
+                let https = Https::new(acme.ca_file.as_deref())?;
+                let directory = directory_of(&self.file)?;
+                let ordered =
+                    Box::pin(acme::order(&https, acme, &self.name, self.identifier(), directory, show)).await;
+                self.asked_pause_ms = https.asked_pause_ms();
+                ordered
+            }
+        }
     }
 
     /// Asks an ACME authority when to renew, unless its last answer still holds. A failure does not hold up the usual renewal.
@@ -219,7 +262,7 @@ impl Renewal {
 
     /// Returns the name by which its authority knows the certificate in use, `None` if there is none.
     fn identifier(&self) -> Option<CertificateIdentifier<'static>> {
-        match &self.unsaved {
+        match self.unsaved.as_ref().or(self.shared.as_ref()) {
             Some(pem) => advice::identifier(pem.as_bytes()),
             None => advice::identifier(&Zeroizing::new(std::fs::read(&self.file).ok()?)),
         }
@@ -228,9 +271,7 @@ impl Renewal {
     /// Stores a new certificate and presents it to clients. If it cannot be stored, it is presented all the same, and the
     /// next [`Self::save`] returns the error.
     fn adopt(&mut self, pem: Pem) -> Result<()> {
-        let tls =
-            TlsConfig::from_pem(pem.as_bytes(), pem.as_bytes()).context("the new certificate is refused")?;
-        let validity = Validity::of_pem(pem.as_bytes()).context("the new certificate cannot be read")?;
+        let (tls, validity) = usable(&pem)?;
         self.unsaved = Some(pem);
         self.window = None;
         self.advice_due_at = Monotonic(0);
@@ -248,23 +289,34 @@ impl Renewal {
     /// Writes the certificate in use to its file, unless that is done.
     fn save(&mut self) -> Result<()> {
         if let Some(pem) = &self.unsaved {
-            self.directory()?;
+            directory_of(&self.file)?;
             write_private(&self.file, pem.as_bytes())?;
         }
         self.unsaved = None;
         Ok(())
     }
+}
 
-    /// Returns the directory of the certificate, and creates it if necessary.
-    fn directory(&self) -> Result<&Path> {
-        let directory = self.file.parent().context("the certificate has no directory")?;
-        DirBuilder::new()
-            .recursive(true)
-            .mode(0o700)
-            .create(directory)
-            .with_context(|| format!("cannot create {}", directory.display()))?;
-        Ok(directory)
-    }
+/// Returns the directory of the certificate in `file`, and creates it if necessary.
+fn directory_of(file: &Path) -> Result<&Path> {
+    let directory = file.parent().context("the certificate has no directory")?;
+    DirBuilder::new()
+        .recursive(true)
+        .mode(0o700)
+        .create(directory)
+        .with_context(|| format!("cannot create {}", directory.display()))?;
+    Ok(directory)
+}
+
+/// Returns the TLS settings and the validity period of a new certificate with its key.
+fn usable(pem: &str) -> Result<(TlsConfig, Validity)> {
+    let tls =
+        TlsConfig::from_pem(pem.as_bytes(), pem.as_bytes()).context("the new certificate is refused")?;
+    Ok((tls, Validity::of_pem(pem.as_bytes()).context("the new certificate cannot be read")?))
+}
+
+fn show_challenge(tls: &TlsConfig, Challenge { certificate, key }: Challenge) -> Result<()> {
+    Ok(tls.show_challenge(certificate.into(), PrivatePkcs8KeyDer::from(key).into())?)
 }
 
 /// Returns the pause after a failed attempt that has followed `failures` others. It doubles up to a day, but is at most a quarter

@@ -1,13 +1,15 @@
 //! `iris admin certs`: makes and renews the certificates with which the nodes of a cluster know each other.
 
-use std::path::PathBuf;
+use std::io::{IsTerminal as _, Read as _};
+use std::path::{Path, PathBuf};
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::{Args, Subcommand};
-use iris_server::tls::cluster_authority::{NewAuthority, NodeFile, init, issue, renew};
+use iris_server::config::Config;
+use iris_server::tls::cluster_authority::{NewAuthority, NodeFile, init, issue, renew, signer};
 use iris_server_files::date;
 use iris_stdio::print_line;
-use iris_types::limits::NODE_CERTIFICATE_DAYS;
+use iris_types::limits::{KEY_FILE_BYTES_MAX, NODE_CERTIFICATE_DAYS};
 
 use crate::commands::role::Role;
 
@@ -43,6 +45,12 @@ pub(crate) enum Certs {
         #[command(flatten)]
         authority: AuthoritySelection,
     },
+    /// Give this core the authority's key from standard input. Then nodes renew their certificates, and machines can join
+    Delegate {
+        /// Configuration file of the core
+        #[arg(long)]
+        config: PathBuf,
+    },
 }
 
 /// Selects the certificate authority that a command is about.
@@ -58,7 +66,7 @@ pub(super) fn run(command: &Certs) -> Result<()> {
         Certs::Init { authority } => {
             let NewAuthority { certificate_file, key_file, ends_at } = init(&authority.dir)?;
             print_line!(
-                "{}: valid until {}; every node needs it\n{}: keep it off the nodes; whoever has it can join the cluster",
+                "{}: valid until {}; every node needs it\n{}: keep it secret; whoever has it can join the cluster",
                 certificate_file.display(),
                 date(ends_at),
                 key_file.display()
@@ -69,7 +77,22 @@ pub(super) fn run(command: &Certs) -> Result<()> {
             issue(&authority.dir, node, (*role).into(), *days, &print_file)
         }
         Certs::Renew { node, days, authority } => renew(&authority.dir, node.as_deref(), *days, &print_file),
+        Certs::Delegate { config } => delegate(config),
     }
+}
+
+fn delegate(config: &Path) -> Result<()> {
+    let config = Config::read(config)?;
+    let input = std::io::stdin();
+    ensure!(
+        !input.is_terminal(),
+        "the key comes from standard input\n  add `< iris-certs/ca.key` to the command"
+    );
+    let mut key = Vec::new();
+    input.take(KEY_FILE_BYTES_MAX as u64 + 1).read_to_end(&mut key)?;
+    let file = signer::delegate(&config, &key)?;
+    print_line!("{}: this core signs the certificates of nodes from now on", file.display());
+    Ok(())
 }
 
 fn print_file(written: NodeFile<'_>) {

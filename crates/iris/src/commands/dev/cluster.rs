@@ -197,6 +197,7 @@ pub(super) fn node_section(files: &DevFiles, node: &str) -> config::Cluster {
     let [ca_file, certificate_file, key_file] = node_files(files, node);
     config::Cluster {
         node: node.to_owned(),
+        role: Role::All,
         region: None,
         listen: None,
         advertise: None,
@@ -205,6 +206,8 @@ pub(super) fn node_section(files: &DevFiles, node: &str) -> config::Cluster {
         ca_file,
         certificate_file,
         key_file,
+        certificate_lifetime: None,
+        renewed_file: None,
     }
 }
 

@@ -9,7 +9,6 @@ use instant_acme::{
     Account, AuthorizationStatus, CertificateIdentifier, ChallengeType, Identifier, Key, NewOrder, Order,
     OrderStatus, RetryPolicy,
 };
-use iris_edge::TlsConfig;
 use iris_server_files::{read_private_pem, write_private};
 use iris_types::limits::ACME_ORDER_MS_MAX;
 use rcgen::{CertificateParams, CustomExtension, KeyPair};
@@ -19,6 +18,7 @@ use zeroize::Zeroizing;
 
 use super::Pem;
 use super::https::Https;
+use super::shared::Challenge;
 use crate::config::Acme;
 
 /// Name of the file with the key by which authorities recognise this server.
@@ -28,25 +28,24 @@ const TIME_LIMIT: Duration = Duration::from_millis(ACME_ORDER_MS_MAX);
 const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(TIME_LIMIT);
 
 /// Returns a new certificate for `name`, in place of the one that `replaced` names. `directory` keeps the key of the account.
-/// `tls` belongs to the listener to which the authority connects.
+/// `show` gives the challenge to the listeners to which the authority may connect.
 pub(super) async fn order(
     https: &Https,
     acme: &Acme,
     name: &str,
     replaced: Option<CertificateIdentifier<'static>>,
     directory: &Path,
-    tls: &TlsConfig,
+    show: impl AsyncFnOnce(Challenge) -> Result<()>,
 ) -> Result<Pem> {
     let work = async {
         let account = account(https, acme, directory).await?;
         let mut order = begin_order(https, &account, name, replaced).await?;
-        prove_name(&mut order, name, tls).await?;
+        prove_name(&mut order, name, show).await?;
         let key = Zeroizing::new(order.finalize().await?);
         let chain = order.poll_certificate(&POLLING).await?;
         Ok(Zeroizing::new([chain.trim_end(), key.as_str()].join("\n")))
     };
     let ordered = tokio::time::timeout(TIME_LIMIT, work).await;
-    tls.end_challenge();
     ordered
         .unwrap_or_else(|_| Err(anyhow!("no certificate within {TIME_LIMIT:?}")))
         .context(acme.directory.clone())
@@ -87,7 +86,11 @@ async fn account(https: &Https, acme: &Acme, directory: &Path) -> Result<Account
 }
 
 /// Answers the challenge of the order, and waits until the authority has accepted the answer.
-async fn prove_name(order: &mut Order, name: &str, tls: &TlsConfig) -> Result<()> {
+async fn prove_name(
+    order: &mut Order,
+    name: &str,
+    show: impl AsyncFnOnce(Challenge) -> Result<()>,
+) -> Result<()> {
     let mut authorizations = order.authorizations();
     let mut authorization = authorizations.next().await.context("the order has no authorization")??;
     // An authority remembers a proof for some time.
@@ -99,10 +102,8 @@ async fn prove_name(order: &mut Order, name: &str, tls: &TlsConfig) -> Result<()
             .custom_extensions
             .push(CustomExtension::new_acme_identifier(challenge.key_authorization().digest().as_ref()));
         let key = KeyPair::generate()?;
-        tls.show_challenge(
-            params.self_signed(&key)?.into(),
-            PrivatePkcs8KeyDer::from(key.serialize_der()).into(),
-        )?;
+        show(Challenge { certificate: params.self_signed(&key)?.der().to_vec(), key: key.serialize_der() })
+            .await?;
         challenge.set_ready().await?;
     }
     let polled = order.poll_ready(&POLLING).await;
