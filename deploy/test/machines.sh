@@ -1,12 +1,14 @@
-# Functions for operations.sh: fresh Debian systems with systemd as their first process, and a stand-in for Let's Encrypt.
+# Functions for operations.sh and cluster.sh: fresh Debian systems with systemd as their first process, and a stand-in for Let's Encrypt.
 # The caller runs in namespaces of its own for mounts, network and processes, in an empty directory.
 
 NAME=chat.example.org
 AUTHORITY=acme-v02.api.letsencrypt.org
+# The caller may change these: the machine's address and the size of its disk, and times in seconds.
+address=192.0.2.10 disk=1G patience=60 certificate_life=7776000
 
-# Repeats a command until it succeeds, for at most a minute.
+# Repeats a command until it succeeds, for at most `patience` seconds.
 eventually() {
-    local end=$((SECONDS + 60))
+    local end=$((SECONDS + patience))
     until "$@" >attempt.log 2>&1; do
         ((SECONDS < end)) || { cat attempt.log; echo "not in time: $*"; return 1; }
         sleep 0.1
@@ -35,26 +37,26 @@ start_authority() {
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=authority -out ca.pem -keyout ca.key 2>/dev/null
     certificate acme "DNS:$AUTHORITY,IP:192.0.2.1"
     echo '{"pebble": {"listenAddress": ":14000", "managementListenAddress": ":15000", "tlsPort": 443,
-        "certificate": "acme.pem", "privateKey": "acme.key", "certificateValidityPeriod": 7776000}}' >pebble.json
+        "certificate": "acme.pem", "privateKey": "acme.key", "certificateValidityPeriod": '$certificate_life'}}' >pebble.json
     PEBBLE_VA_NOSLEEP=1 PEBBLE_WFE_NONCEREJECT=0 pebble -strict -config pebble.json >pebble.log 2>&1 &
     echo "daemon off; master_process off; pid nginx.pid; events {} http { access_log off; server {
-        listen 443 ssl; ssl_protocols TLSv1.3; ssl_certificate acme.pem; ssl_certificate_key acme.key;
+        listen 192.0.2.1:443 ssl; ssl_protocols TLSv1.3; ssl_certificate acme.pem; ssl_certificate_key acme.key;
         location = /directory { proxy_pass https://192.0.2.1:14000/dir; } } }" >nginx.conf
     nginx -p "$PWD" -c nginx.conf -e nginx.log &
     eventually curl --fail --noproxy '*' --cacert ca.pem https://$AUTHORITY/directory
     eventually curl --fail --noproxy '*' --cacert ca.pem --output pebble.pem https://$AUTHORITY:15000/roots/0
 }
 
-# Replaces the machine by a fresh one, with the package in /srv. Its disk has 1 GiB.
+# Replaces the machine by a fresh one, with the `package` in /srv if there is one.
 new_machine() {
     if [[ -d machine ]]; then power_off; umount machine; fi
     mkdir -p machine
-    mount -t tmpfs -o size=1G,mode=755 disk machine
+    mount -t tmpfs -o size=$disk,mode=755 disk machine
     tar --extract --file "$system" --directory machine --exclude './dev/*'
     cp hosts machine/etc/hosts
     cp ca.pem machine/usr/local/share/ca-certificates/test.crt
     cp pebble.pem machine/usr/local/share/ca-certificates/pebble.crt
-    cp "$package" machine/srv
+    [[ -z ${package-} ]] || cp "$package" machine/srv
     boot
     inside 'update-ca-certificates >/dev/null 2>&1'
 }
@@ -81,7 +83,7 @@ boot() {
     eventually pgrep --parent $machine --exact systemd
     init=$(<attempt.log)
     ip link add "to$init" master lan up type veth peer eth0 netns "$init"
-    nsenter --target "$init" --net sh -ec 'ip address add 192.0.2.10/24 dev eth0; ip link set eth0 up'
+    nsenter --target "$init" --net sh -ec "ip address add $address/24 dev eth0; ip link set eth0 up; ip route add default dev eth0"
     ip neighbour flush dev lan
     eventually inside 'systemctl is-active multi-user.target'
 }

@@ -78,7 +78,7 @@ fn succeeds_in_namespaces(script: &str) -> bool {
 }
 
 /// Installs Patroni for the system's Python into the target directory. Returns its directory, or `None` if pip fails.
-fn install_patroni(root: &Path) -> Result<Option<PathBuf>> {
+pub(crate) fn install_patroni(root: &Path) -> Result<Option<PathBuf>> {
     let directory = process::target_directory(root).join(format!("patroni-{PATRONI}"));
     if !directory.exists() {
         let (unfinished, mut pip) =

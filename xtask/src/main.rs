@@ -10,6 +10,7 @@
 mod build;
 mod chaos;
 mod dependencies;
+mod deployments;
 mod differential;
 mod figures;
 mod fuzz;
@@ -108,7 +109,13 @@ enum Task {
     /// Make the pictures of the web client in the README, with a release build.
     Screenshots,
     /// Build the Debian package, with a release build.
-    Package(Binary),
+    Package {
+        #[command(flatten)]
+        given: Binary,
+        /// Also build the package iris-database, with Patroni from PyPI.
+        #[arg(long)]
+        with_database: bool,
+    },
     /// As root: install the package on fresh Debian systems under systemd, follow the README to a first chat, and run
     /// every command of `docs/operations.md`.
     Operations(Binary),
@@ -165,7 +172,7 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
         Task::Python => python::run(root),
         Task::Web { check } => web::build(root, *check),
         Task::Screenshots => web::screenshots(root),
-        Task::Package(given) => package::run(root, given.binary.as_deref()),
+        Task::Package { given, with_database } => package::run(root, given.binary.as_deref(), *with_database),
         Task::Operations(given) => package::operations(root, given.binary.as_deref()),
     }
 }

@@ -1,4 +1,4 @@
-//! Builds the Debian package from the files in `deploy/`, and tries it on fresh Debian systems.
+//! Builds the Debian packages from the files in `deploy/`, and tries that of the server on fresh Debian systems.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 
 use crate::outcome::Outcome;
-use crate::{build, prerequisites, process, web};
+use crate::{build, chaos, prerequisites, process, web};
 
 /// Programs that build the package, each with an argument that shows if it is installed, and its Debian package.
 const BUILDING: &[(&str, &str, &str)] =
@@ -42,26 +42,42 @@ const CONTENTS: &[(&str, &str)] = &[
     ("LICENSE-MIT", "usr/share/doc/iris/copyright"),
     ("LICENSE-APACHE", "usr/share/doc/iris/LICENSE-APACHE"),
 ];
+/// The same for the package `iris-database`, which also gets Patroni.
+const DATABASE_CONTENTS: &[(&str, &str)] = &[
+    ("deploy/database/postinst", "DEBIAN/postinst"),
+    ("deploy/database/prerm", "DEBIAN/prerm"),
+    ("deploy/database/iris-etcdctl", "usr/bin/iris-etcdctl"),
+    ("deploy/database/iris-patronictl", "usr/bin/iris-patronictl"),
+    ("deploy/systemd/iris-etcd.service", "lib/systemd/system/iris-etcd.service"),
+    ("deploy/systemd/iris-patroni.service", "lib/systemd/system/iris-patroni.service"),
+];
+/// The cause for which that package is not built.
+pub(crate) const NO_PATRONI: &str = "Patroni from PyPI, which pip could not install";
 /// Succeeds if this user can create the namespaces and the control group in which systemd runs.
 const PROBE: &str = "unshare --mount --net --pid --cgroup --fork true \
                      && test -w \"$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)\"";
 /// Level of gzip for the package.
 const COMPRESSION: &str = "-z6";
 /// The same for the package of the test, whose program is large and which is used once.
-const TEST_COMPRESSION: &str = "-z1";
+pub(crate) const TEST_COMPRESSION: &str = "-z1";
 const LIMIT: Duration = Duration::from_secs(900);
 
-/// Builds the package with `binary`, or else with a release build, and prints its path.
-pub(crate) fn run(root: &Path, binary: Option<&Path>) -> Result<Outcome> {
+/// Builds the package with `binary`, or else with a release build, and prints its path. Does the same for the package
+/// `iris-database` if it is asked for.
+pub(crate) fn run(root: &Path, binary: Option<&Path>, with_database: bool) -> Result<Outcome> {
     if let skipped @ Outcome::Skipped(_) = prerequisites::install_programs(BUILDING) {
         return Ok(skipped);
     }
     let binary =
         binary.map_or_else(|| build::shipped_program(root, "iris"), |binary| Ok(binary.to_owned()))?;
-    println!(
-        "{}",
-        write(root, &binary, &process::target_directory(root).join("package"), COMPRESSION)?.display()
-    );
+    let package = write(root, &binary, &process::target_directory(root).join("package"), COMPRESSION)?;
+    println!("{}", package.display());
+    if with_database {
+        let Some(database) = write_database(root, &package)? else {
+            return Ok(Outcome::Skipped(NO_PATRONI.to_owned()));
+        };
+        println!("{}", database.display());
+    }
     Ok(Outcome::PASSED)
 }
 
@@ -73,15 +89,10 @@ pub(crate) fn try_out(root: &Path) -> Result<Outcome> {
 /// Follows the README to a first chat, and runs the commands of `docs/operations.md`. Uses a package of `binary`, or else of
 /// a build without optimisation.
 pub(crate) fn operations(root: &Path, binary: Option<&Path>) -> Result<Outcome> {
-    if !Command::new("sh").args(["-c", PROBE]).stderr(Stdio::null()).status()?.success() {
-        let missing =
-            "root, with the right to create namespaces and control groups (in Docker: --privileged)";
-        return Ok(Outcome::Skipped(missing.to_owned()));
-    }
-    if let skipped @ Outcome::Skipped(_) = prerequisites::install_programs(&[BUILDING, TRYING].concat()) {
+    if let skipped @ Outcome::Skipped(_) = prepare_test(TRYING)? {
         return Ok(skipped);
     }
-    let Some(system) = debian_system(root)? else {
+    let Some(system) = debian_system(root, "debian-12.tar", "")? else {
         return Ok(Outcome::Skipped("a minimal Debian 12, which mmdebstrap could not download".to_owned()));
     };
     let binary = binary.map_or_else(|| build::program(root, "iris"), |binary| Ok(binary.to_owned()))?;
@@ -95,13 +106,25 @@ pub(crate) fn operations(root: &Path, binary: Option<&Path>) -> Result<Outcome> 
     process::run(script, LIMIT)
 }
 
-/// Returns a tar file with a minimal Debian system, which is downloaded once. Returns `None` if that fails.
-fn debian_system(root: &Path) -> Result<Option<PathBuf>> {
-    let file = process::target_directory(root).join("debian-12.tar");
+/// Checks that this user can start machines in namespaces, and installs the missing `programs` of a test that does so.
+pub(crate) fn prepare_test(programs: &[(&str, &str, &str)]) -> Result<Outcome> {
+    if !Command::new("sh").args(["-c", PROBE]).stderr(Stdio::null()).status()?.success() {
+        let missing =
+            "root, with the right to create namespaces and control groups (in Docker: --privileged)";
+        return Ok(Outcome::Skipped(missing.to_owned()));
+    }
+    Ok(prerequisites::install_programs(&[BUILDING, programs].concat()))
+}
+
+/// Returns the tar file `name` with a minimal Debian system and further `packages`, which is downloaded once. Returns `None`
+/// if that fails.
+pub(crate) fn debian_system(root: &Path, name: &str, packages: &str) -> Result<Option<PathBuf>> {
+    let file = process::target_directory(root).join(name);
     if !file.exists() {
         let (unfinished, mut command) =
             (file.with_file_name("debian-unfinished.tar"), Command::new("mmdebstrap"));
-        command.args(["--quiet", "--variant=minbase", "--include=systemd,ca-certificates,curl", "bookworm"]);
+        command.args(["--quiet", "--variant=minbase"]);
+        command.arg(format!("--include=systemd,ca-certificates,curl,{packages}")).arg("bookworm");
         command.arg(&unfinished).arg("http://deb.debian.org/debian");
         if process::run(command, LIMIT)?.is_failed() {
             return Ok(None);
@@ -112,16 +135,12 @@ fn debian_system(root: &Path) -> Result<Option<PathBuf>> {
 }
 
 /// Writes the package as the only file of `directory`, and returns its path.
-fn write(root: &Path, binary: &Path, directory: &Path, compression: &str) -> Result<PathBuf> {
+pub(crate) fn write(root: &Path, binary: &Path, directory: &Path, compression: &str) -> Result<PathBuf> {
     if directory.exists() {
         fs::remove_dir_all(directory)?;
     }
     let tree = directory.join("tree");
-    for (from, to) in CONTENTS {
-        let to = tree.join(to);
-        fs::create_dir_all(to.parent().context("a file has no directory")?)?;
-        output(Command::new("cp").arg("-r").arg(root.join(from)).arg(to))?;
-    }
+    CONTENTS.iter().try_for_each(|(from, to)| copy(&root.join(from), &tree.join(to)))?;
     for folder in ["usr/bin", "etc/iris"] {
         fs::create_dir_all(tree.join(folder))?;
     }
@@ -131,20 +150,59 @@ fn write(root: &Path, binary: &Path, directory: &Path, compression: &str) -> Res
     let version = output(Command::new(&program).arg("--version"))?;
     // In Debian, `~` makes a version such as 1.0.0-rc1 older than 1.0.0.
     let version = version.strip_prefix("iris ").context("the binary is not iris")?.replace('-', "~");
+    let control = fs::read_to_string(root.join("deploy/debian/control"))?;
+    let control = control.replace("@LIBRARIES@", &libraries(&program, directory)?);
+    pack(&tree, "iris", &control, &version, compression)
+}
+
+/// Writes the package `iris-database` beside `package`, with the same version, and returns its path. Returns `None` if
+/// Patroni cannot be installed.
+pub(crate) fn write_database(root: &Path, package: &Path) -> Result<Option<PathBuf>> {
+    if let Outcome::Skipped(_) =
+        prerequisites::install_programs(&[("ls", "/usr/lib/python3/dist-packages/pip", "python3-pip")])
+    {
+        return Ok(None);
+    }
+    let Some(patroni) = chaos::install_patroni(root)? else { return Ok(None) };
+    let tree = package.with_file_name("tree");
+    DATABASE_CONTENTS.iter().try_for_each(|(from, to)| copy(&root.join(from), &tree.join(to)))?;
+    copy(&patroni, &tree.join("usr/lib/iris-database"))?;
+    // Compiled files name the directory of this build.
+    output(Command::new("find").arg(&tree).args([
+        "-name",
+        "__pycache__",
+        "-prune",
+        "-exec",
+        "rm",
+        "-r",
+        "{}",
+        "+",
+    ]))?;
+    let version = output(Command::new("dpkg-deb").arg("--field").arg(package).arg("Version"))?;
+    let control = fs::read_to_string(root.join("deploy/database/control"))?;
+    pack(&tree, "iris-database", &control, &version, COMPRESSION).map(Some)
+}
+
+fn copy(from: &Path, to: &Path) -> Result<()> {
+    fs::create_dir_all(to.parent().context("a file has no directory")?)?;
+    output(Command::new("cp").arg("-r").arg(from).arg(to)).map(drop)
+}
+
+/// Replaces the directory `tree` by the package `name` with its files, and returns the path of that.
+fn pack(tree: &Path, name: &str, control: &str, version: &str, compression: &str) -> Result<PathBuf> {
     let architecture = output(Command::new("dpkg").arg("--print-architecture"))?;
-    let size = output(Command::new("du").args(["-sk", "."]).current_dir(&tree))?;
-    let control = fs::read_to_string(root.join("deploy/debian/control"))?
-        .replace("@VERSION@", &version)
+    let size = output(Command::new("du").args(["-sk", "."]).current_dir(tree))?;
+    let control = control
+        .replace("@VERSION@", version)
         .replace("@ARCHITECTURE@", &architecture)
-        .replace("@SIZE@", size.trim_end_matches(['\t', '.']))
-        .replace("@LIBRARIES@", &libraries(&program, directory)?);
+        .replace("@SIZE@", size.trim_end_matches(['\t', '.']));
     fs::write(tree.join("DEBIAN/control"), control)?;
-    output(Command::new("chmod").args(["-R", "u=rwX,go=rX"]).arg(&tree))?;
-    let package = directory.join(format!("iris_{version}_{architecture}.deb"));
+    output(Command::new("chmod").args(["-R", "u=rwX,go=rX"]).arg(tree))?;
+    let package = tree.with_file_name(format!("{name}_{version}_{architecture}.deb"));
     output(
         Command::new("dpkg-deb")
             .args(["--build", "--root-owner-group", "-Zgzip", compression])
-            .arg(&tree)
+            .arg(tree)
             .arg(&package),
     )?;
     fs::remove_dir_all(tree)?;

@@ -9,8 +9,8 @@ use crate::outcome::Outcome;
 use crate::report::{self, Finished};
 use crate::tier::Tier::{self, Full, Quick, Standard};
 use crate::{
-    build, chaos, dependencies, fuzz, instructions, interface, lints, outsiders, package, prerequisites,
-    process, processor_time, python, rust_tests, seeds, soak, tidy, web, web_tests,
+    build, chaos, dependencies, deployments, fuzz, instructions, interface, lints, outsiders, package,
+    prerequisites, process, processor_time, python, rust_tests, seeds, soak, tidy, web, web_tests,
 };
 
 /// Work that a step does. It limits the time of each command that it runs.
@@ -75,6 +75,8 @@ const PHASES: &[Phase] = &[
             Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak) },
             Step { name: "faults in a cluster", from: Full, work: Fixed(chaos::briefly) },
             Step { name: "package on a fresh system", from: Full, work: Fixed(package::try_out) },
+            Step { name: "cluster from its guide", from: Full, work: Fixed(deployments::cluster) },
+            Step { name: "helm chart", from: Full, work: Fixed(deployments::chart) },
             Step { name: "upgrade of the latest release", from: Full, work: Fixed(rust_tests::previous_release) },
         ],
         computing: &[

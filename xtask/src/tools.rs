@@ -52,12 +52,20 @@ pub(crate) fn install_seaweedfs(root: &Path) -> Result<Outcome> {
     install_package("seaweedfs=4.18", &seaweedfs_directory(root), || has_seaweedfs(root))
 }
 
-/// Installs a package of conda-forge into `directory`, unless its program `is_there`.
+/// Installs Helm and the servers of Kubernetes, unless they are there. Debian has neither.
+pub(crate) fn install_kubernetes(root: &Path) -> Result<Outcome> {
+    let directory = kubernetes_directory(root);
+    let is_there =
+        || ["helm", "kubectl", "kube-apiserver"].iter().all(|name| directory.join("bin").join(name).exists());
+    install_package("kubernetes-server=1.34 kubernetes-client kubernetes-helm=4", &directory, is_there)
+}
+
+/// Installs packages of conda-forge, separated by spaces, into `directory`, unless their program `is_there`.
 fn install_package(package: &str, directory: &Path, is_there: impl Fn() -> bool) -> Result<Outcome> {
     if !is_there() && process::is_present("micromamba", "--version") {
         let mut command = Command::new("micromamba");
         command.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
-        command.arg(directory).arg(package);
+        command.arg(directory).args(package.split(' '));
         // The next look tells if it has worked.
         let _ = process::run(command, INSTALL_LIMIT)?;
     }
@@ -95,6 +103,10 @@ fn directory(root: &Path) -> PathBuf {
 
 pub(crate) fn promtool_directory(root: &Path) -> PathBuf {
     process::target_directory(root).join("promtool")
+}
+
+pub(crate) fn kubernetes_directory(root: &Path) -> PathBuf {
+    process::target_directory(root).join("kubernetes")
 }
 
 fn collector_directory(root: &Path) -> PathBuf {
