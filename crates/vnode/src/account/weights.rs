@@ -8,7 +8,7 @@ use iris_types::placement::name_hash;
 use iris_types::{CellId, UserId};
 
 use crate::page::Row;
-use crate::{Malformed, rows};
+use crate::{Malformed, rows, seen};
 
 /// The cells of a region, each with its weight. It is empty if the operator has given none of them a weight.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -20,8 +20,8 @@ pub struct Weights {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UserCursor {
     pub vnode: u32,
-    /// Last user who has been looked at.
-    pub after: Option<UserId>,
+    /// Last name whose rows have been looked at. It need not be that of a user.
+    pub after: Option<String>,
 }
 
 impl Weights {
@@ -40,21 +40,27 @@ impl Weights {
 }
 
 impl UserCursor {
-    /// Returns the keys in the table Users that have not been looked at. The rows that belong to no user come before `+`.
+    /// Returns the keys in the table Users that have not been looked at. The rows that belong to no user come before `+`,
+    /// except those with [`seen::KEYS`].
     #[must_use]
     pub fn keys(&self) -> Range<Bytes> {
-        let start = self.after.as_ref().map_or(Bytes::from_static(b"+"), |user| rows::all_rows_of(user).end);
-        start..Bytes::from_static(&[u8::MAX])
+        // Each key has a zero behind its name.
+        let start = self.after.as_ref().map_or(b"+".to_vec(), |name| [name.as_bytes(), &[1]].concat());
+        Bytes::from(start)..Bytes::from_static(&[u8::MAX])
     }
 
-    /// Returns the users with an account or a device among `found`, the first rows with [`Self::keys`]. Also returns the name of
-    /// the last user in these rows, unless they are the last ones.
+    /// Returns the users with an account or a device among `found`, the first rows with [`Self::keys`]. Also returns the name
+    /// behind which the search goes on, unless these rows are the last ones.
     ///
     /// # Errors
     /// [`Malformed`].
     pub fn advance(found: &[Row]) -> Result<(Vec<UserId>, Option<Bytes>), Malformed> {
         let mut users: Vec<UserId> = Vec::new();
         for (count, (key, _)) in (1..).zip(found) {
+            // There is such a row for each conversation of another cell, so the next read begins behind them all.
+            if key.starts_with(seen::KEYS.start) {
+                return Ok((users, Some(key.slice(..seen::KEYS.start.len() - 1))));
+            }
             let user = rows::split_user_key(key).and_then(|(name, _)| UserId::from_bytes(name).ok());
             let user = user.ok_or(Malformed("key of a user"))?;
             let name = key.slice(..user.as_bytes().len());

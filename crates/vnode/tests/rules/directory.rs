@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use iris_vnode::Event;
-use iris_vnode::account::{AccountCall, CellCall, Shard, WordSearch, Words};
+use iris_vnode::account::{AccountCall, CellCall, Shard, UserCursor, WordSearch, Words};
+use iris_vnode::{Event, rows, seen};
 
 use crate::user;
 
@@ -95,4 +95,23 @@ fn calls_for_a_cell_survive_their_encoding_and_only_reads_of_users_and_settings_
         assert_eq!(call.is_for_operators(), is_for_operators, "{call:?}");
         assert_eq!(AccountCall::decode(&call.encode()), Ok(call));
     }
+}
+
+#[test]
+fn scan_for_users_passes_the_rows_about_messages_of_other_cells() {
+    let names = ["Zoe", "_", "anna"];
+    let accounts = names.map(|name| rows::account_key(&user(name)));
+    let of_messages = [1, 2].map(|cell| Bytes::from([seen::KEYS.start, &[0, cell]].concat()));
+    let table: BTreeMap<Bytes, Bytes> =
+        accounts.into_iter().chain(of_messages).map(|key| (key, Bytes::from_static(b"value"))).collect();
+    let read = |after: Option<String>| {
+        let keys = UserCursor { vnode: 0, after }.keys();
+        let page: Vec<_> = table.range(keys).map(|(key, value)| (key.clone(), value.clone())).collect();
+        UserCursor::advance(&page).unwrap()
+    };
+    let (first, next) = read(None);
+    assert_eq!(first, [user("Zoe")]);
+    let (others, next) = read(Some(String::from_utf8(next.unwrap().to_vec()).unwrap()));
+    assert_eq!(others, [user("_"), user("anna")]);
+    assert_eq!(next, None);
 }

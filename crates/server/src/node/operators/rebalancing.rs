@@ -109,7 +109,7 @@ async fn find_leavers(
     let until = Instant::now() + Duration::from_millis(SETTINGS_READ_MS / 2);
     let mut leavers = Vec::new();
     while leavers.len() < room && progress.vnodes_done < core.0.vnodes().get() && Instant::now() < until {
-        let after = progress.after.as_deref().and_then(|name| name.parse().ok());
+        let after = progress.after.clone();
         let call = CellCall::ScanUsers { from: UserCursor { vnode: progress.vnodes_done, after } };
         let AccountAnswer::Users { users, next } = core.ask_cell(None, call).await? else {
             return Err(UNAVAILABLE);

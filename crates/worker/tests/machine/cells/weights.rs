@@ -139,7 +139,7 @@ fn user_of_an_earlier_login_stays_and_the_scan_finds_each_user_once() {
         };
         found.extend(users.iter().map(ToString::to_string));
         let Some(name) = next else { break };
-        from = UserCursor { vnode: 0, after: iris_types::UserId::from_bytes(&name).ok() };
+        from = UserCursor { vnode: 0, after: String::from_utf8(name.to_vec()).ok() };
     }
     names.sort();
     assert_eq!(found, names);
