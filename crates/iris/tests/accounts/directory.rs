@@ -72,12 +72,40 @@ fn region_that_is_cut_off_searches_invites_and_keeps_its_settings_and_names_the_
 
 mod long {
     use super::*;
+    use crate::support::api::PASSWORD;
 
     const ACCOUNTS: usize = 300_000;
+    /// Number of the people in one invitation, and on one page of the console.
+    const PAGE: usize = 50;
+    /// Number of requests at a time, so that they share commits, and the server never waits for the test.
+    const CLIENTS: usize = 8;
+    /// Number of the accounts after which the owner gives the password again, because a session is fresh only for a while.
+    const ROUND: usize = 10_000;
     const GIVEN_NAMES: [&str; 3] = ["Anna", "Ben", "Carla"];
 
+    fn user_name(number: usize) -> String {
+        format!("u{number:06}")
+    }
+
     fn person(number: usize) -> Value {
-        json!({"user": format!("u{number:06}"), "name": format!("{} Weber n{number}", GIVEN_NAMES[number % 3])})
+        json!({"user": user_name(number), "name": format!("{} Weber n{number}", GIVEN_NAMES[number % 3])})
+    }
+
+    fn reauthenticate(api: &Api, session: &Value) {
+        api.post("reauthenticate", session, &json!({"user": session["user"], "password": PASSWORD})).unwrap();
+    }
+
+    /// Calls `request` with the number of the first account of each page.
+    fn for_each_page(api: &Api, session: &Value, request: &(impl Fn(usize) + Sync)) {
+        for round in (0..ACCOUNTS).step_by(ROUND) {
+            reauthenticate(api, session);
+            std::thread::scope(|scope| {
+                for client in 0..CLIENTS {
+                    let firsts = (round + client * PAGE..round + ROUND).step_by(CLIENTS * PAGE);
+                    scope.spawn(move || firsts.for_each(request));
+                }
+            });
+        }
     }
 
     #[test]
@@ -87,11 +115,11 @@ mod long {
         let mut server = DevServer::new(&folder.path().join("dev")).overridden(limits).started();
         let api = Api::of(&server);
         let session = api.join(&admin(&server, "invite --user owner --role owner"), "phone");
-        for first in (0..ACCOUNTS).step_by(50) {
-            let people: Vec<Value> = (first..first + 50).map(person).collect();
+        for_each_page(&api, &session, &|first: usize| {
+            let people: Vec<Value> = (first..first + PAGE).map(person).collect();
             let invited = console(&api, &session, "invite", json!({"people": people}));
-            assert_eq!(each(&invited["people"], "link").len(), 50);
-        }
+            assert_eq!(each(&invited["people"], "link").len(), PAGE);
+        });
         server.kill();
         server.restart();
         let api = Api::of(&server);
@@ -99,19 +127,21 @@ mod long {
             assert_eq!(api.search(&session, text), ["u299999"], "{text}");
         }
         assert_eq!(api.search(&session, "weber").len(), 20);
+        reauthenticate(&api, &session);
         let page = console(&api, &session, "users", json!({"text": "weber", "after": "u299997"}));
         assert_eq!(
             (each(&page["users"], "user").join(" "), page.get("incomplete")),
             ("u299998 u299999".into(), None)
         );
 
-        let mut listed = Vec::new();
-        let mut after = json!("owner");
-        while !after.is_null() {
+        // Each page is asked for with the `next` that the one before must have.
+        for_each_page(&api, &session, &|first: usize| {
+            let after = first.checked_sub(1).map_or("owner".to_owned(), user_name);
             let page = console(&api, &session, "users", json!({"after": after}));
-            listed.extend(each(&page["users"], "user"));
-            after = page["next"].clone();
-        }
-        assert!(listed.iter().map(String::as_str).eq((0..ACCOUNTS).map(|number| format!("u{number:06}"))));
+            let expected: Vec<String> = (first..first + PAGE).map(user_name).collect();
+            assert_eq!(each(&page["users"], "user"), expected);
+            let next = expected.last().filter(|_| first + PAGE < ACCOUNTS);
+            assert_eq!(page["next"].as_str(), next.map(String::as_str));
+        });
     }
 }
