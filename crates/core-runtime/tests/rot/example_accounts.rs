@@ -3,10 +3,12 @@
 use std::fmt::Write as _;
 
 use bytes::Bytes;
+use iris_types::CellId;
 use iris_worker::account::{
-    AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, Credential, DIRECTORY_HOME,
-    DirectoryEntry, NewSession, NotificationCall, Outcome, Passkey, PasskeyAlgorithm, PasswordHash,
-    RecoveryChange, Role, SecretHash, Setting, Subscription, Wrap,
+    AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, CellCall, CellRow,
+    Credential, DIRECTORY_HOME, DirectoryEntry, NewSession, NotificationCall, Outcome, Passkey,
+    PasskeyAlgorithm, PasswordHash, RecoveryChange, Role, SecretHash, Setting, Shard, Subscription, Weights,
+    WordSearch, Words, Wrap,
 };
 
 use crate::server::{NOON, Server, device, user};
@@ -91,12 +93,50 @@ pub(crate) fn write_before_flush(server: &mut Server) {
     change(server, "karl", AccountCall::Erase { is_urgent: true });
     change(server, DIRECTORY_HOME, AccountCall::Unlist { user: user("karl") });
     change_setting(server, 1, "name", "Example Org");
+    change(server, "erin", AccountCall::UpdateListing);
+    change(server, "grace", AccountCall::UpdateListing);
+    let value = Weights { cells: vec![(CellId(0), 1), (CellId(1), 3)] }.encode();
+    change(server, DIRECTORY_HOME, in_cell(CellCall::WriteRow { row: CellRow::Weights, value }));
 }
 
 /// Writes an account that is in the log only.
 pub(crate) fn write_after_flush(server: &mut Server) {
     invite(server, "ivan", "Ivan Late", Some(PASSWORD));
     change_setting(server, 2, "group_members", "800");
+    change(server, "ivan", AccountCall::UpdateListing);
+    change(server, DIRECTORY_HOME, in_cell(CellCall::List { user: user("grace"), words: None }));
+}
+
+fn in_cell(call: CellCall) -> AccountCall {
+    AccountCall::InCell { cell: None, call }
+}
+
+/// Describes the shards of the user directory, and the weights. Format 1 has neither.
+fn describe_cell(server: &mut Server, seen: &mut String) {
+    for shard in Shard::all() {
+        let mut reads = vec![("anything", CellCall::ReadUsers { shard, after: None })];
+        for word in ["mul", "grace", "late"] {
+            let wanted = Words::of(word);
+            let search = WordSearch { wanted, word: word.into(), from: Bytes::new(), rows: 9, after: None };
+            reads.push((word, CellCall::Search { shard, search }));
+        }
+        for (word, read) in reads {
+            let AccountAnswer::Users { users, .. } = server.call_account(DIRECTORY_HOME, in_cell(read))
+            else {
+                panic!("no answer of {shard:?}")
+            };
+            for found in users {
+                writeln!(seen, "listed under {word}: {found}").unwrap();
+            }
+        }
+    }
+    let read = in_cell(CellCall::ReadRow { row: CellRow::Weights });
+    let AccountAnswer::Row(row) = server.call_account(DIRECTORY_HOME, read) else { panic!("no weights") };
+    if !row.is_empty() {
+        for (cell, weight) in Weights::decode(&row).unwrap().cells {
+            writeln!(seen, "cell {} has the weight {weight}", cell.0).unwrap();
+        }
+    }
 }
 
 /// Changes a setting of the organisation, with the entry `number` in the audit log.
@@ -135,6 +175,7 @@ fn describe_organisation(server: &mut Server, seen: &mut String) {
 /// Describes the accounts of all users in the directory, in words that do not change with the code.
 pub(crate) fn describe(server: &mut Server, seen: &mut String) {
     describe_organisation(server, seen);
+    describe_cell(server, seen);
     let read = AccountCall::ReadDirectory { after: None };
     let AccountAnswer::Directory { entries } = server.call_account(DIRECTORY_HOME, read) else {
         panic!("no directory")
