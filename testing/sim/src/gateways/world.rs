@@ -331,7 +331,7 @@ impl World {
         self.schedule_for(index, down_ms, NodeEvent::Start);
     }
 
-    /// Carries out all work that a node has for now.
+    /// Carries out all work of a node that is due.
     pub(super) fn settle(&mut self, index: usize) {
         loop {
             self.settle_core(index);
