@@ -107,6 +107,8 @@ impl JoinService {
         match request {
             Request::Hello => Ok(Answer::Hello),
             Request::Join { secret, attempt, machine, public_key } => {
+                // A repetition has to be for the same key, or one token would give certificates to many machines.
+                let attempt = [sha256(&attempt), sha256(&public_key)].concat();
                 let claim = Claim { secret: &secret, attempt: &attempt, machine };
                 lock(&self.tokens).redeem(claim, wall(), |grant| self.admit(grant, machine, &public_key))
             }

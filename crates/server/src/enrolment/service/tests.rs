@@ -120,15 +120,15 @@ fn token_gives_its_own_role_unless_its_node_is_removed_meanwhile() {
     delegate(&core, &folder).unwrap();
     assert!(add(Role::All).unwrap_err().contains("no further core can share"));
     add(Role::Edge).unwrap();
-    let join = || {
+    let join = |public_key: Vec<u8>| {
         let machine = [10, 0, 0, 2].into();
-        outcome(
-            &core,
-            None,
-            Request::Join { secret: b"secret".into(), attempt: vec![1], machine, public_key: key() },
-        )
+        let request = Request::Join { secret: b"secret".into(), attempt: vec![1], machine, public_key };
+        outcome(&core, None, request)
     };
-    assert_eq!(join(), "edge-1 [Edge]");
+    let own = key();
+    assert_eq!(join(own.clone()), "edge-1 [Edge]");
+    assert_eq!(join(own.clone()), "edge-1 [Edge]", "its answer was lost");
+    assert!(join(key()).contains("was used already"));
     core.identity.set_removed(["edge-1".to_owned()].into());
-    assert!(join().contains("was removed"));
+    assert!(join(own).contains("was removed"));
 }
