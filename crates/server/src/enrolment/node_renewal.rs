@@ -71,8 +71,10 @@ pub(crate) async fn run(health: Health) -> Infallible {
         let Some(validity) = credentials.node_validity() else {
             return std::future::pending().await; // This is no node of a cluster.
         };
-        let mut pause_ms = validity.renewal_at().millis_since(wall());
-        if pause_ms == 0 || failure.is_some() {
+        let now = wall();
+        let mut pause_ms = validity.renewal_at().millis_since(now);
+        // Other nodes refuse a certificate that this core has signed while its clock was ahead.
+        if pause_ms == 0 || now < validity.begins_at || failure.is_some() {
             let failed = renew(&health).await.err().map(|error| format!("{error:#}"));
             if let Some(text) = failed.as_ref().filter(|_| failed != failure) {
                 tracing::error!("the node certificate is not renewed: {text}");
@@ -113,6 +115,10 @@ impl Applicant<'_> {
     }
 
     async fn ask_cores(&self, public_key: &[u8]) -> Result<Option<String>> {
+        // A core with its data in a directory may be the only one.
+        if self.cores.is_empty() && self.roles.contains(&NodeRole::Core) {
+            return Ok(None);
+        }
         let mut outcome = Err(anyhow!("no core is known"));
         for address in &self.cores {
             match self.ask(address, public_key.to_vec()).await {
