@@ -122,7 +122,8 @@ pub(crate) fn run(arguments: &Setup) -> Result<()> {
 }
 
 fn address(text: &str) -> Result<IpAddr, &'static str> {
-    text.trim().parse().map_err(|_| "give an IP address like 10.0.0.1, without a port")
+    let bare = text.trim().trim_start_matches('[').trim_end_matches(']');
+    bare.parse().map_err(|_| "give an IP address like 10.0.0.1, without a port")
 }
 
 /// Returns `true` if systemd runs the server with the configuration `file`.

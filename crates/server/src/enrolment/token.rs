@@ -63,6 +63,7 @@ impl FromStr for JoinToken {
     /// Reads a token as people paste it. The error does not quote it.
     fn from_str(text: &str) -> Result<Self> {
         let word = pasted::word(text.as_bytes())?;
+        let word = word.trim_matches(['"', '\'', '`', '\u{2018}', '\u{2019}', '\u{201c}', '\u{201d}']);
         ensure!(
             word.starts_with(PREFIX),
             "this is no join token, because it does not begin with `{PREFIX}`\n  `iris setup --cluster` prints one, and \
@@ -106,6 +107,14 @@ mod tests {
         let text = example();
         let wrapped = format!("{}\r\n  {}", &text[..70], &text[70..]);
         for pasted in [text.clone(), format!("\u{feff} {text}\r\n"), wrapped, text.replace('-', "\u{2013}")] {
+            assert_eq!(pasted.parse::<JoinToken>().unwrap().to_string(), text);
+        }
+    }
+
+    #[test]
+    fn quotes_around_a_token_do_not_count() {
+        let text = example();
+        for pasted in [format!("'{text}'"), format!("\u{201c}{text}\u{201d}\n")] {
             assert_eq!(pasted.parse::<JoinToken>().unwrap().to_string(), text);
         }
     }

@@ -31,10 +31,11 @@ impl FromStr for DatabaseUrl {
 }
 
 impl DatabaseUrl {
-    /// Takes this password if the URL has none.
+    /// Takes this password if the URL has none. As in a file, a line break at its end does not count.
     #[must_use]
     pub fn or_password(self, password: Option<String>) -> Self {
-        Self { password: self.password.or(password.map(Zeroizing::new)), ..self }
+        let password = password.map(|text| Zeroizing::new(text.trim_end_matches(['\r', '\n']).to_owned()));
+        Self { password: self.password.or(password.filter(|text| !text.is_empty())), ..self }
     }
 
     fn parse(text: &str) -> Result<Self> {
@@ -44,6 +45,11 @@ impl DatabaseUrl {
         let rest = rest.context("the URL does not begin with postgresql://")?;
         // People leave signs like `/` and `?` in passwords as they are, so the last `@` comes first.
         let (login, rest) = rest.rsplit_once('@').context("the URL names no user")?;
+        // Otherwise the end of that password would be taken for a server, and errors would quote it.
+        ensure!(
+            !login.contains("?password=") && !login.contains("&password="),
+            "an @ in an option has to be written %40"
+        );
         let (user, password) = login.split_once(':').map_or((login, None), |(user, rest)| (user, Some(rest)));
         let (rest, options) = rest.split_once('?').unwrap_or((rest, ""));
         let (hosts, database) = rest.split_once('/').unwrap_or((rest, ""));
@@ -133,6 +139,13 @@ mod tests {
     }
 
     #[test]
+    fn password_from_the_environment_may_be_empty_or_end_with_a_line_break() {
+        let password = |text: &str| DatabaseUrl::default().or_password(Some(text.to_owned())).password;
+        assert_eq!(password("hunter2\r").unwrap().as_str(), "hunter2");
+        assert!(password("").is_none());
+    }
+
+    #[test]
     fn mistakes_are_named_without_the_password() {
         for (text, told) in [
             ("host=db password=hunter2", "does not begin with"),
@@ -143,6 +156,7 @@ mod tests {
             ("postgresql://iris:hunter2@db/iris", "needs sslrootcert"),
             ("postgresql://iris:hunter2@localhost/iris?sslmode=disable", "without TLS"),
             ("postgresql://iris@localhost/iris?password=a&hunter2", "the only options"),
+            ("postgresql://iris@localhost/iris?password=a@hunter2!", "%40"),
         ] {
             let error = text.parse::<DatabaseUrl>().err().unwrap().to_string();
             assert!(error.contains(told) && !error.contains("hunter2"), "{error}");
