@@ -16,7 +16,7 @@ spec:
       owner: {{ quote .Values.database.user }}
       dataChecksums: true
       postInitApplicationSQL:
-        - {{ printf "GRANT pg_monitor TO %q" .Values.database.user | quote }}
+        - {{ printf `GRANT pg_monitor TO "%s"` (replace `"` `""` .Values.database.user) | quote }}
   postgresql:
     # Commits wait for a standby, also while there is none.
     synchronous: {method: any, number: 1, dataDurability: required}

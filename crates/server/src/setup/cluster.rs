@@ -143,6 +143,7 @@ impl NewCluster<'_> {
             cluster.ca_file.display()
         );
         let Some(url) = &self.database else {
+            patroni::check_path(file)?;
             ensure!(
                 patroni::read(file)?.is_none_or(|secrets| secrets.machines == self.machines),
                 "{} is that of a database on other machines\n  give the same addresses as before. To begin anew, move it and \

@@ -45,6 +45,9 @@ pub fn write(token: &JoinToken, address: Option<IpAddr>, file: &Path) -> Result<
     }
     let key_file = file.with_file_name(NODE_KEY);
     check_machine(address, file, former.is_some() || key_file.exists())?;
+    if token.has_database || patroni::is_configured(file) {
+        patroni::check_path(file)?;
+    }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let connection = runtime.block_on(connect(token))?;
     let machine = address.map_or_else(|| connection.local_address(), Ok)?;

@@ -7,7 +7,7 @@ use std::net::IpAddr;
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use iris_server_files::{hexadecimal, random, read_private, write_private};
 use iris_types::limits::DATABASE_CERTIFICATE_DAYS;
 use rcgen::{
@@ -40,6 +40,18 @@ pub fn directory(file: &Path) -> PathBuf {
 /// Returns `true` if the node with the configuration `file` runs a server of the database.
 pub fn is_configured(file: &Path) -> bool {
     directory(file).join(SECRETS).exists()
+}
+
+/// Fails if the path of the database's files would not stay text in the configurations of etcd and Patroni.
+pub(super) fn check_path(file: &Path) -> Result<()> {
+    let directory = directory(file);
+    let is_special = |letter: char| letter.is_control() || ['"', '\\', '#', ':'].contains(&letter);
+    ensure!(
+        directory.to_str().is_some_and(|text| !text.contains(is_special)),
+        "the configuration of the database cannot name {}\n  give --config a path without quotes, backslashes, # and :",
+        directory.display()
+    );
+    Ok(())
 }
 
 /// Returns the secrets that this machine has, if any.
@@ -162,4 +174,16 @@ fn values(
         ("@STANDBY_PASSWORD@", secrets.standby_password.clone()),
         ("@DIRECTORY@", directory.to_str().context("a path is not UTF-8")?.to_owned()),
     ])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn path_that_would_not_stay_text_is_refused() {
+        let fits = |name: &str| check_path(&Path::new("/etc").join(name).join("iris.toml")).is_ok();
+        assert!(fits("iris") && fits("our chat"));
+        assert!(!["a\"b", "a\\b", "a #b", "a: b", "a\nb"].into_iter().any(fits));
+    }
 }
