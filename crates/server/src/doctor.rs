@@ -4,6 +4,7 @@ mod address;
 mod advice;
 mod backups;
 mod checks;
+mod cluster;
 mod connections;
 mod credentials;
 mod data;

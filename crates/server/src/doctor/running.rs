@@ -3,8 +3,10 @@
 use anyhow::{Context, Result};
 use iris_admin::client;
 use iris_admin::problem::{Problem, Severity, Subject};
+use iris_server_files::wall;
 
 use super::advice::Advice;
+use super::cluster;
 use super::finding::{Finding, Verdict};
 use crate::config::Config;
 use crate::monitoring::health::{of_configuration, read_page};
@@ -17,6 +19,7 @@ pub(super) fn add_problems(findings: &mut Vec<Finding>, config: &Config, is_runn
         Ok(None) => of_configuration(config),
         Err(error) => return findings.push(Finding::bad("server", format!("{error:#}"), Advice::SeeProcess)),
     };
+    problems.extend(cluster::database_certificate(config, wall()));
     // A development server, which has no configuration file, needs no backups.
     problems.retain(|problem| config.file.is_some() || problem.severity != Severity::Notice);
     let new: Vec<Finding> = problems.iter().filter_map(|problem| unless_found(problem, findings)).collect();
@@ -28,7 +31,10 @@ fn ask(config: &Config, is_running: bool) -> Result<Option<Vec<Problem>>> {
     const SILENT: &str = "it runs, but does not answer";
     if is_running && !config.storage.is_absent() {
         return match client::status(&config.admin.socket) {
-            Ok(report) => Ok(Some(report.problems)),
+            Ok(report) => {
+                let size = cluster::size(&report);
+                Ok(Some(report.problems.into_iter().chain(size).collect()))
+            }
             Err(error) if error.is::<std::io::Error>() => Err(error.context(SILENT)),
             Err(_) => Ok(None),
         };

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use iris_admin::messages::cluster::{CoreReport, NodeSummary, Report, VnodeReport};
-use iris_admin::problem::Severity;
+use iris_admin::problem::{Severity, Subject};
 use iris_admin::table::table;
 
 /// Returns a table of the cores, and a line each about the vnodes and the database.
@@ -41,7 +41,9 @@ pub(crate) fn summary(report: &Report) -> String {
         (_, 0, moving) => format!("All {all} vnodes are served; {moving} are going to move."),
         (_, unowned, _) => format!("{unowned} of {all} vnodes have no owner; their requests wait."),
     };
+    let has_problem = report.problems.iter().any(|problem| problem.subject == Subject::Database);
     let database = match (&report.primary, report.standbys.join(", ")) {
+        (None, _) if !has_problem => "The state of the database is not known yet.".to_owned(),
         (None, _) => "The database does not answer.".to_owned(),
         (Some(primary), standbys) if standbys.is_empty() => {
             format!("Database: {primary}, without a standby.")
