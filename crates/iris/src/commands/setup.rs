@@ -38,7 +38,8 @@ pub(crate) struct Setup {
     /// Lifetime of the certificates with which the nodes know each other, like 7d. Unless given, it is 90 days
     #[arg(long, requires = "cluster", value_name = "TIME", value_parser = interval)]
     pub(crate) node_certificate_lifetime: Option<Duration>,
-    /// Make this machine a node of the cluster that has made this token
+    /// Make this machine a node of the cluster that has made this token. With `-`, the token comes from standard input,
+    /// where other users of the machine cannot see it
     #[arg(long, value_name = "TOKEN", conflicts_with_all = ["name", "cluster", "source", "owner", "owner_name"])]
     pub(crate) join: Option<String>,
     /// IP address at which the other nodes reach this one. Unless given, it is the one from which it reaches them

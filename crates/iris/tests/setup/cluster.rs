@@ -214,7 +214,14 @@ fn existing_cluster_delegates_admits_an_edge_and_removes_it() {
     check_refused(admin(core, "node token core-2 --role core"), &spare, &["no further core can share"]);
 
     let token = succeeds(make_token());
-    succeeds(setup(&directory, &["--join", &token]));
+    let from_input = |directory: &Path, text: &str| {
+        let file = folder.path().join("token.txt");
+        fs::write(&file, text).unwrap();
+        let mut command = setup(directory, &["--join", "-"]);
+        wait(command.stdin(fs::File::open(file).unwrap()).spawn().unwrap())
+    };
+    assert_eq!(from_input(&spare, ""), Some(1));
+    assert_eq!(from_input(&directory, &format!("\u{feff} {token}\r\n")), Some(0));
     let mut files: Vec<_> =
         fs::read_dir(&directory).unwrap().map(|entry| entry.unwrap().file_name()).collect();
     files.sort();

@@ -1,9 +1,10 @@
 //! `iris setup --cluster` and `--join`: the steps on the machines of a cluster, and what they print.
 
+use std::io::{BufRead as _, IsTerminal as _, Read as _};
 use std::net::IpAddr;
 use std::path::Path;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use iris_server::config::Config;
 use iris_server::enrolment::token::JoinToken;
 use iris_server::setup::cluster::NewCluster;
@@ -12,6 +13,8 @@ use iris_server::setup::first_joins::{Goal, Step};
 use iris_server::setup::join::{self, Joined};
 use iris_server::setup::{patroni, service};
 use iris_stdio::print_line;
+use iris_types::limits::KEY_FILE_BYTES_MAX;
+use iris_types::pasted;
 
 use super::{Setup, is_service};
 
@@ -47,7 +50,7 @@ pub(super) fn begin(arguments: &Setup, name: &str, file: &Path) -> Result<Config
 
 /// Makes this machine a node of the cluster that has made `token`.
 pub(super) fn join(token: &str, address: Option<IpAddr>, file: &Path) -> Result<()> {
-    let token: JoinToken = token.parse()?;
+    let token: JoinToken = if token == "-" { read_token()? } else { token.parse()? };
     if (token.has_database || patroni::is_configured(file)) && is_service(file) {
         service::check_database_installed()?;
     }
@@ -71,6 +74,22 @@ pub(super) fn join(token: &str, address: Option<IpAddr>, file: &Path) -> Result<
         print_line!("ok       running      now and after every boot");
     }
     Ok(())
+}
+
+/// Reads a token from standard input: one line of a terminal, or all of a file or pipe.
+fn read_token() -> Result<JoinToken> {
+    const CANNOT: &str = "cannot read the token from standard input";
+    let is_terminal = std::io::stdin().is_terminal();
+    let mut input = std::io::stdin().lock().take(KEY_FILE_BYTES_MAX as u64 + 1);
+    let mut bytes = Vec::new();
+    if is_terminal {
+        print_line!("Paste the token, and press Enter:");
+        input.read_until(b'\n', &mut bytes).context(CANNOT)?;
+    } else {
+        input.read_to_end(&mut bytes).context(CANNOT)?;
+    }
+    let word = pasted::word(&bytes).context(CANNOT)?;
+    word.parse()
 }
 
 fn start_database(file: &Path) -> Result<()> {
