@@ -7,6 +7,7 @@ use std::net::IpAddr;
 
 use serde::{Deserialize, Serialize};
 
+use crate::config::Role;
 use crate::tls::renewal::shared::SharedCertificate;
 
 /// A request to a core. Each `public_key` is a point on the curve P-256, in uncompressed form.
@@ -20,21 +21,16 @@ pub(crate) enum Request {
         attempt: Vec<u8>,
         machine: IpAddr,
         public_key: Vec<u8>,
+        /// Name and role of the node that the machine is already, if any. The token has to be for the same.
+        #[serde(default)]
+        former: Option<(String, Role)>,
     },
     /// Asks for a new certificate in place of the one that the sender shows.
-    Renew {
-        public_key: Vec<u8>,
-    },
+    Renew { public_key: Vec<u8> },
     /// Asks for the certificate of an edge, with the secret that all edges share.
-    Edge {
-        secret: Vec<u8>,
-        node: String,
-        public_key: Vec<u8>,
-    },
+    Edge { secret: Vec<u8>, node: String, public_key: Vec<u8> },
     /// Asks for the certificate that edges show to the clients of the server `name`.
-    ForClients {
-        name: String,
-    },
+    ForClients { name: String },
 }
 
 #[derive(Serialize, Deserialize)]

@@ -106,11 +106,19 @@ impl JoinService {
         let sender = sender.context("this request needs the certificate of a node");
         match request {
             Request::Hello => Ok(Answer::Hello),
-            Request::Join { secret, attempt, machine, public_key } => {
+            Request::Join { secret, attempt, machine, public_key, former } => {
                 // A repetition has to be for the same key, or one token would give certificates to many machines.
                 let attempt = [sha256(&attempt), sha256(&public_key)].concat();
                 let claim = Claim { secret: &secret, attempt: &attempt, machine };
-                lock(&self.tokens).redeem(claim, wall(), |grant| self.admit(grant, machine, &public_key))
+                lock(&self.tokens).redeem(claim, wall(), |grant| {
+                    ensure!(
+                        former.is_none_or(|(node, role)| node == grant.node && role == grant.role),
+                        "the token is for {}, but this machine is configured with another name or role\n  make a token with \
+                         the node's name and role, or move its configuration away",
+                        grant.node
+                    );
+                    self.admit(grant, machine, &public_key)
+                })
             }
             Request::Renew { public_key } => {
                 let sender = sender?;

@@ -16,7 +16,7 @@ use rcgen::{KeyPair, PublicKeyData as _};
 
 use super::files::{self, GROUP, is_own_address, write_public, write_secret};
 use super::patroni::{self, Entry};
-use crate::config::{AUTHORITY_KEY, Config, Role};
+use crate::config::{AUTHORITY_KEY, Cluster, Config, Role};
 use crate::enrolment::client::{self, Refused};
 use crate::enrolment::messages::{Admission, Answer, Request};
 use crate::enrolment::node_files::{NODE_CERTIFICATE, NODE_KEY};
@@ -43,6 +43,8 @@ pub fn write(token: &JoinToken, address: Option<IpAddr>, file: &Path) -> Result<
     if let Some(config) = former.as_ref().filter(|config| can_start(config)) {
         return Ok((config.clone(), Joined::Before));
     }
+    let own = former.as_ref().and_then(|config| config.cluster.as_ref());
+    own.into_iter().try_for_each(|cluster| check_file_names(cluster, file))?;
     let key_file = file.with_file_name(NODE_KEY);
     check_machine(address, file, former.is_some() || key_file.exists())?;
     if token.has_database || patroni::is_configured(file) {
@@ -58,7 +60,7 @@ pub fn write(token: &JoinToken, address: Option<IpAddr>, file: &Path) -> Result<
     let _lock = files::lock_directory(file)?;
     let has_new_key = !key_file.exists();
     write_secret(&key_file, KeyPair::generate()?.serialize_pem().as_bytes(), GROUP)?;
-    let admission = match runtime.block_on(ask(connection, token, machine, &key_file)) {
+    let admission = match runtime.block_on(ask(connection, token, machine, &key_file, own)) {
         Err(error) if error.is::<Refused>() => {
             if has_new_key {
                 fs::remove_file(&key_file)?;
@@ -70,7 +72,8 @@ pub fn write(token: &JoinToken, address: Option<IpAddr>, file: &Path) -> Result<
             .map_err(|error| anyhow!("the core has not answered: {error:#}\n  repeat this command"))?,
     };
     match &former {
-        Some(config) => replace_certificate(config, &admission, file)?,
+        // The certificate of this node has ended. Its configuration and its secrets stay.
+        Some(_) => write_public(&file.with_file_name(NODE_CERTIFICATE), &admission.certificate)?,
         None => {
             let new = admission.database.as_ref().map(|secrets| (secrets, Entry::WithTheOthers));
             if let Some((secrets, entry)) =
@@ -138,6 +141,7 @@ async fn ask(
     token: &JoinToken,
     machine: IpAddr,
     key_file: &Path,
+    former: Option<&Cluster>,
 ) -> Result<Admission> {
     let key = KeyPair::from_pem(&read_private_pem(key_file, "private key", "remove the file")?)?;
     let request = Request::Join {
@@ -145,6 +149,7 @@ async fn ask(
         attempt: sha256(&[b"iris join attempt", key.serialized_der()].concat()).to_vec(),
         machine,
         public_key: key.der_bytes().to_vec(),
+        former: former.map(|cluster| (cluster.node.clone(), cluster.role)),
     };
     match client::ask(connection, &request).await? {
         Answer::Joined(admission) => Ok(*admission),
@@ -174,16 +179,14 @@ fn install(admission: &Admission, file: &Path) -> Result<()> {
     write_public(file, &admission.configuration)
 }
 
-/// Gives a node whose certificate has ended a new one. Its configuration and its secrets stay.
-fn replace_certificate(config: &Config, admission: &Admission, file: &Path) -> Result<()> {
-    let own = |config: &Config| {
-        config.cluster.clone().map(|one| (one.node, one.role, one.certificate_file, one.key_file))
-    };
+/// Fails if a node would not read the certificate that a join writes, or has its key elsewhere.
+fn check_file_names(cluster: &Cluster, file: &Path) -> Result<()> {
     ensure!(
-        own(config) == own(&Config::of_text(&admission.configuration, file)?),
-        "{} names another node, role or certificate than this token is for\n  make a token with the node's name and role, or \
+        cluster.certificate_file == file.with_file_name(NODE_CERTIFICATE)
+            && cluster.key_file == file.with_file_name(NODE_KEY),
+        "{} names other files than {NODE_CERTIFICATE} and {NODE_KEY}, which a join writes\n  name these in [cluster], or \
          move that file away",
         file.display()
     );
-    write_public(&file.with_file_name(NODE_CERTIFICATE), &admission.certificate)
+    Ok(())
 }

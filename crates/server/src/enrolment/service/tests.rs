@@ -122,9 +122,21 @@ fn token_gives_its_own_role_unless_its_node_is_removed_meanwhile() {
     add(Role::Edge).unwrap();
     let join = |public_key: Vec<u8>| {
         let machine = [10, 0, 0, 2].into();
-        let request = Request::Join { secret: b"secret".into(), attempt: vec![1], machine, public_key };
+        let request =
+            Request::Join { secret: b"secret".into(), attempt: vec![1], machine, public_key, former: None };
         outcome(&core, None, request)
     };
+    for (name, role) in [("edge-2", Role::Edge), ("edge-1", Role::All)] {
+        let request = Request::Join {
+            secret: b"secret".into(),
+            attempt: vec![2],
+            machine: [10, 0, 0, 2].into(),
+            public_key: key(),
+            former: Some((name.to_owned(), role)),
+        };
+        assert!(outcome(&core, None, request).contains("another name or role"));
+        assert!(!core.has_joined("edge-1"));
+    }
     let own = key();
     assert_eq!(join(own.clone()), "edge-1 [Edge]");
     assert_eq!(join(own.clone()), "edge-1 [Edge]", "its answer was lost");
