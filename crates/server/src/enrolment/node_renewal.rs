@@ -1,6 +1,7 @@
 //! Renews the certificate of this node when a third of its time is left, each time with a new key.
 //!
-//! A core that has the authority's key signs for itself. Any other node asks the cores.
+//! A core that has the authority's key signs for itself. Any other node asks the cores, as does a core whose key
+//! is of no use.
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -107,9 +108,20 @@ impl Applicant<'_> {
     /// Returns a new certificate followed by its key, or `None` if the cores cannot sign.
     async fn apply(&self) -> Result<Option<Zeroizing<String>>> {
         let key = KeyPair::generate()?;
-        let certificate = match Signer::read(self.cluster)? {
-            Some(signer) => Some(signer.sign(&self.cluster.node, self.roles, key.der_bytes())?),
-            None => self.ask_cores(key.der_bytes()).await?,
+        let certificate = match Signer::read(self.cluster) {
+            Ok(Some(signer)) => Some(signer.sign(&self.cluster.node, self.roles, key.der_bytes())?),
+            Ok(None) => self.ask_cores(key.der_bytes()).await?,
+            // Other cores renew only a valid certificate.
+            Err(unusable) if self.identity.is_none() => return Err(unusable),
+            // The key may be that of a former authority.
+            Err(unusable) => match self.ask_cores(key.der_bytes()).await {
+                Ok(Some(certificate)) => {
+                    tracing::warn!("another core has signed the node certificate: {unusable:#}");
+                    Some(certificate)
+                }
+                Ok(None) => return Err(unusable),
+                Err(error) => bail!("{unusable:#}\n  no other core has signed either: {error:#}"),
+            },
         };
         Ok(certificate.map(|certificate| Zeroizing::new(certificate + &Zeroizing::new(key.serialize_pem()))))
     }
