@@ -5,7 +5,7 @@ use std::net::{IpAddr, Ipv6Addr};
 
 /// Returns the index of the TLS handshake to abort: the oldest one from the source with the most handshakes.
 /// `addresses` has the remote address of each handshake, oldest first. `None` if it is empty.
-pub(crate) fn to_evict(mut addresses: impl Iterator<Item = IpAddr> + Clone) -> Option<usize> {
+pub fn to_evict(mut addresses: impl Iterator<Item = IpAddr> + Clone) -> Option<usize> {
     let mut counts: BTreeMap<IpAddr, usize> = BTreeMap::new();
     addresses.clone().for_each(|address| *counts.entry(source(address)).or_default() += 1);
     let most = counts.values().max();

@@ -35,6 +35,7 @@ pub use core_listener::{CoreListener, CoreListenerConfig};
 pub use core_sender::CoreSender;
 pub use edge_links::{EdgeLinks, LinkStatus};
 pub use gateways::{Gateway, RegionalNode};
+pub use handshakes::to_evict;
 pub use identity::{ALPN_OF_CORES, ALPN_OF_EDGES, Identity, IdentityError};
 pub use iris_link::gateways::{ListedCell, Peer, Topology};
 pub use join::{AuthorityCheck, JoinConnection, JoinError, JoinHandler, answer_join};

@@ -8,12 +8,13 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use futures_util::StreamExt as _;
-use futures_util::future::join_all;
+use futures_util::future::{AbortHandle, Abortable, abortable, join_all};
 use futures_util::stream::FuturesUnordered;
-use iris_link_tls::{Identity, NodeRole, answer_join};
+use iris_link_tls::{Identity, NodeRole, answer_join, to_evict};
 use iris_server_files::wall;
 use iris_types::limits::{
-    CERTIFICATES_READ_MS, JOIN_TOKEN_MS, LINK_CONNECT_MS_MAX, LINK_HANDSHAKES_MAX, NEW_DATABASE_MS_MAX,
+    ACCEPT_PAUSE_MS, CERTIFICATES_READ_MS, JOIN_TOKEN_MS, LINK_CONNECT_MS_MAX, LINK_HANDSHAKES_MAX,
+    NEW_DATABASE_MS_MAX,
 };
 use rcgen::{KeyPair, PublicKeyData as _};
 use tokio::time::timeout;
@@ -96,9 +97,10 @@ impl FirstJoins {
             }
             let mut exchanges = FuturesUnordered::new();
             let listener = tokio::net::TcpListener::from_std(self.listener.try_clone()?)?;
+            let exchange = |socket, address| self.exchange(socket, address);
             let waited = tokio::select! {
                 waited = self.wait(missing, goal, &token, &report) => waited,
-                failed = self.accept(&listener, &mut exchanges, |socket| self.exchange(socket)) => failed.map(drop),
+                never = self.accept(&listener, &mut exchanges, exchange) => match never {},
             };
             // The last answer may still be on its way.
             while exchanges.next().await.is_some() {}
@@ -163,28 +165,62 @@ impl FirstJoins {
             .collect()
     }
 
-    /// Adds an exchange for each new connection, and drives them all.
-    async fn accept<F: Future<Output = ()>>(
+    /// Adds an exchange for each new connection, and drives them all. Makes room as a running core does, so that idle
+    /// connections cannot lock a machine out.
+    async fn accept<F: Future<Output = SocketAddr>>(
         &self,
         listener: &tokio::net::TcpListener,
-        exchanges: &mut FuturesUnordered<F>,
-        exchange: impl Fn(tokio::net::TcpStream) -> F,
-    ) -> Result<Infallible> {
+        exchanges: &mut FuturesUnordered<Abortable<F>>,
+        exchange: impl Fn(tokio::net::TcpStream, SocketAddr) -> F,
+    ) -> Infallible {
+        let mut open: Vec<(SocketAddr, AbortHandle)> = Vec::new();
+        let mut signed_at_ms: u64 = 0;
         loop {
-            tokio::select! {
-                Some(()) = exchanges.next() => {}
-                accepted = listener.accept(), if exchanges.len() < LINK_HANDSHAKES_MAX => {
-                    // The wait may outlast a short certificate.
-                    self.service.identity.replace(&new_identity(&self.cluster)?);
-                    exchanges.push(exchange(accepted.context("cannot accept a connection")?.0));
+            let accepted = tokio::select! {
+                // An aborted exchange closes its connection only when it is polled.
+                biased;
+                Some(ended) = exchanges.next() => {
+                    open.retain(|(from, _)| ended != Ok(*from));
+                    continue;
                 }
+                accepted = listener.accept() => accepted,
+            };
+            let Ok((socket, address)) = accepted else {
+                // The process has no descriptor left at the moment, or the other end has given up.
+                tokio::time::sleep(Duration::from_millis(ACCEPT_PAUSE_MS)).await;
+                continue;
+            };
+            if open.len() >= LINK_HANDSHAKES_MAX
+                && let Some(position) = to_evict(open.iter().map(|(from, _)| from.ip()))
+            {
+                open.remove(position).1.abort();
             }
+            // The wait may outlast a short certificate, but strangers must not cause a new key with each connection.
+            if wall().0.abs_diff(signed_at_ms) >= CERTIFICATES_READ_MS {
+                signed_at_ms = wall().0;
+                self.renew_identity();
+            }
+            let (started, handle) = abortable(exchange(socket, address));
+            exchanges.push(started);
+            open.push((address, handle));
         }
     }
 
-    async fn exchange(&self, socket: tokio::net::TcpStream) {
+    /// Replaces the certificate that this command shows. After a failure the former one stays in use.
+    fn renew_identity(&self) {
+        match new_identity(&self.cluster) {
+            Ok(identity) => {
+                self.service.identity.replace(&identity);
+            }
+            Err(error) => tracing::warn!("the certificate for the joins is not renewed: {error:#}"),
+        }
+    }
+
+    /// Answers the connection from `address`, and returns that address.
+    async fn exchange(&self, socket: tokio::net::TcpStream, address: SocketAddr) -> SocketAddr {
         // The other machine tells its operator why it has got no answer.
         let _ = Box::pin(answer_join(&self.service.identity, socket, self.service.handler())).await;
+        address
     }
 }
 
