@@ -4,16 +4,12 @@ use iris_admin::messages::cluster::Report;
 use iris_admin::problem::{Problem, Subject};
 use iris_server_files::read_pem;
 use iris_types::Timestamp;
+use iris_types::limits::{ADVISED_MEMBERS_MAX, DATABASE_CERTIFICATE_NOTICE_MS};
 use x509_parser::pem::parse_x509_pem;
 
 use crate::config::Config;
 use crate::setup::patroni;
 use crate::tls::certificate::Validity;
-
-/// Number of members above which a cell is too large, because each of them reads the heartbeats of all.
-const ADVISED_MEMBERS_MAX: usize = 64;
-/// Milliseconds before the end of the database's certificate from which it is reported (180 days). Nothing renews it.
-const DATABASE_NOTICE_MS: u64 = 180 * 86_400_000;
 
 /// Returns a warning if the cell has too many running members.
 pub(super) fn size(report: &Report) -> Option<Problem> {
@@ -33,7 +29,10 @@ pub(super) fn database_certificate(config: &Config, now: Timestamp) -> Option<Pr
     let text = read_pem(authority).ok()?;
     let (_, pem) = parse_x509_pem(text.as_bytes()).ok()?;
     let validity = Validity::of_der(&pem.contents)?;
-    let text = format!("the database's certificate {}", validity.problem_within(DATABASE_NOTICE_MS, now)?);
+    let text = format!(
+        "the database's certificate {}",
+        validity.problem_within(DATABASE_CERTIFICATE_NOTICE_MS, now)?
+    );
     let remedy = format!(
         "replace ca.pem, server.pem and server.key in {} on all three machines, and {} on every core",
         directory.display(),

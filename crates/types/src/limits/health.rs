@@ -16,6 +16,10 @@ pub const HEALTH_PROBLEMS_MAX: usize = 64;
 pub const REGION_QUEUE_STILL_MS_MAX: u64 = 30_000;
 /// Milliseconds from which on a commit of the database is reported as slow.
 pub const SLOW_COMMIT_MS: u64 = 1_000;
+/// Number of members above which a cell is reported as too large, because each of them reads the heartbeats of all.
+pub const ADVISED_MEMBERS_MAX: usize = 64;
+/// Milliseconds before the end of the database's certificate from which it is reported (180 days). Nothing renews it.
+pub const DATABASE_CERTIFICATE_NOTICE_MS: u64 = 180 * 86_400_000;
 
 /// Maximum size in bytes of a file with a key, a token or certificates. All public authorities together take 250 KiB.
 pub const KEY_FILE_BYTES_MAX: usize = 4 * 1_024 * 1_024;
