@@ -249,9 +249,49 @@ fn existing_cluster_delegates_admits_an_edge_and_removes_it() {
 }
 
 mod long {
+    use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+    use iris_link_tls::{NodeNames, NodeRole};
+    use iris_server_files::wall;
+    use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, Issuer, KeyPair};
+    use x509_parser::pem::parse_x509_pem;
+
     use super::*;
 
     const RENEWED: &str = "this node has renewed its certificate";
+
+    fn now() -> SystemTime {
+        UNIX_EPOCH + Duration::from_millis(wall().0)
+    }
+
+    /// Replaces the certificate of `node` with one that is due already, so that its renewal has all the time until `end`.
+    fn make_due(node: &Node, core: &Node, end: SystemTime) {
+        let key = |file: std::path::PathBuf| KeyPair::from_pem(&fs::read_to_string(file).unwrap()).unwrap();
+        let text = fs::read(node.file("node.pem")).unwrap();
+        let (_, pem) = parse_x509_pem(&text).unwrap();
+        let former = pem.parse_x509().unwrap();
+        let issuer_name = former.issuer().iter_common_name().next().unwrap().as_str().unwrap();
+        let mut authority = CertificateParams::new(Vec::new()).unwrap();
+        authority.distinguished_name.push(DnType::CommonName, issuer_name);
+        let issuer = Issuer::new(authority, key(core.file("delegated-ca.key")));
+
+        let names = NodeNames::of_certificate(&pem.contents).unwrap();
+        let mut params = CertificateParams::new(names.dns_names()).unwrap();
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
+        if names.roles.contains(&NodeRole::Core) {
+            params.extended_key_usages.push(ExtendedKeyUsagePurpose::ServerAuth);
+        }
+        params.not_before = (end - 4 * PATIENCE).into();
+        params.not_after = end.into();
+        let certificate = params.signed_by(&key(node.file("node.key")), &issuer).unwrap();
+        fs::write(node.file("node.pem"), certificate.pem()).unwrap();
+    }
+
+    /// Waits until a certificate with this end is refused. It is valid during all of its last second.
+    #[allow(clippy::disallowed_methods, reason = "the event is a time of the clock")]
+    fn wait_beyond(end: SystemTime) {
+        std::thread::sleep((end + Duration::from_secs(1)).duration_since(now()).unwrap_or_default());
+    }
 
     /// SEC-4.
     #[test]
@@ -261,8 +301,9 @@ mod long {
         let [address, second_address, ..] = addresses(folder.path());
         let [one, two, of_edge] = ["one", "two", "edge"].map(|name| folder.path().join(name));
         let url = url(&database, "&single_database=true");
-        succeeds(first(&one, &address, &["--database", &url, "--node-certificate-lifetime", "24s"]));
+        succeeds(first(&one, &address, &["--database", &url, "--node-certificate-lifetime", "1h"]));
         let mut core = node(one, LOCAL);
+        make_due(&core, &core, now() + PATIENCE);
         start_with_certificate(&mut core);
         let join = |directory: &Path, words: &str| {
             let token = succeeds(admin(&core, &format!("node token {words}")));
@@ -271,16 +312,17 @@ mod long {
         join(&two, "core-2 --role core");
         join(&of_edge, "edge-1 --role edge");
         let mut edge = node(&of_edge, "");
+        let end = now() + PATIENCE;
+        make_due(&edge, &core, end);
         start_with_certificate(&mut edge);
         assert!(
             ["master.key", "authority.key", "delegated-ca.key"].iter().all(|name| !edge.file(name).exists())
         );
         let mut alice = chat(&core, &edge, "alice");
 
-        // After two renewals the first certificates have ended.
-        for times in [1, 2] {
-            [&core, &edge].iter().for_each(|node| node.wait_for_log(RENEWED, times));
-        }
+        core.wait_for_log(RENEWED, 1);
+        edge.wait_for_log(RENEWED, 1);
+        wait_beyond(end);
         assert_eq!(edge.log().matches("linked to the core").count(), 1);
         assert_eq!(edge.page("/readyz"), (200, "ready\n".to_owned()));
         let mut bob = chat(&core, &core, "bob");
@@ -292,6 +334,7 @@ mod long {
 
         // A core signs a new certificate for itself, and an edge needs a new token.
         let mut second = node(two, "");
+        make_due(&second, &core, now() - PATIENCE);
         second.start();
         assert_eq!([second.stop(), edge.stop()], [Some(0); 2]);
         fs::remove_file(edge.file("state/renewed-edge-1.pem")).unwrap();
