@@ -104,11 +104,11 @@ impl ClientCore {
                 self.refused(request, refusal, server_time, now)
             }
             ConnectionEvent::Entries { gap, entries }
-                if !self.inbox.confirm_cursor(gap.map(|(_, last)| last), entries.first()) =>
+                if !self.inbox.confirm_cursor(gap.is_some(), entries.first()) =>
             {
                 self.restore_found(self.inbox.cursor(), now)
             }
-            ConnectionEvent::PageEnd { .. } if !self.inbox.confirm_cursor(None, None) => {
+            ConnectionEvent::PageEnd { .. } if !self.inbox.confirm_cursor(false, None) => {
                 self.restore_found(self.inbox.cursor(), now)
             }
             ConnectionEvent::Entries { gap, entries } => self.take_entries(gap, entries, now)?,
@@ -155,6 +155,13 @@ impl ClientCore {
         self.journal_logged_in();
         self.outputs.event(ClientEvent::Ready);
         self.encryption_logged_in(attached, now);
+        // A region was restored. Answers about keys may come before the refusal of the sync, and would look like an attack.
+        let cursor = self.inbox.cursor();
+        if self.inbox.has_missed_an_era(attached.last)
+            && self.start_over(ErrorCode::CursorInvalid.into(), now)
+        {
+            self.repair_all(cursor, now);
+        }
     }
 
     fn refused_login(&mut self, refusal: Refusal, server_time: Timestamp, now: Now) {

@@ -187,16 +187,15 @@ impl Inbox {
     }
 
     /// Takes the beginning of a page, or its end if it has no entries. Returns `false` if it shows that the server has another
-    /// entry at the device's cursor. `gap_end` is the last offset of the page's gap, if it has one.
-    pub(crate) fn confirm_cursor(&mut self, gap_end: Option<Offset>, first: Option<&Entry>) -> bool {
+    /// entry at the device's cursor.
+    pub(crate) fn confirm_cursor(&mut self, has_gap: bool, first: Option<&Entry>) -> bool {
         let Some(last) = self.unconfirmed_message() else {
             self.is_cursor_confirmed = true;
             return true;
         };
         let cursor = Cursor { offset: self.remote(self.received), fingerprint: self.fingerprint };
-        // An entry that has expired is no sign of a restore, but a new era is. The server cannot say so if this is the first entry.
-        let has_expired = gap_end.is_some_and(|end| end.era_start() <= cursor.offset);
-        self.is_cursor_confirmed = has_expired || first.is_some_and(|entry| last.is_entry(cursor, entry));
+        // An entry that has expired is no sign of a restore.
+        self.is_cursor_confirmed = has_gap || first.is_some_and(|entry| last.is_entry(cursor, entry));
         self.is_cursor_confirmed
     }
 
@@ -210,6 +209,11 @@ impl Inbox {
     pub(crate) fn is_being_checked(&self) -> bool {
         !self.is_accepted
             && (matches!(self.sync, Sync::Requested(_)) || self.sync == Sync::Needed && self.has_room())
+    }
+
+    /// Returns `true` if the inbox, which ends at the server's offset `last`, has begun an era since the device's last entry.
+    pub(crate) fn has_missed_an_era(&self, last: Offset) -> bool {
+        self.remote(self.received) < last.era_start()
     }
 
     /// Returns `true` if the device has received less than `acknowledged`, which is an offset of the server.

@@ -35,6 +35,8 @@ impl Format {
     pub const ATTRIBUTES: Self = Self(2);
     /// Cells record what they get from each other, so that one can be restored from a backup.
     pub const REJOINS: Self = Self(2);
+    /// Each cell has a user directory, an audit log and a copy of the settings, and weights place new users.
+    pub const CELL_DIRECTORIES: Self = Self(2);
     /// Nodes reach other regions through gateways.
     pub const GATEWAYS: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.

@@ -11,17 +11,20 @@
 use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
+use iris_types::limits::CELLS_MAX;
 use iris_types::{
     CellId, Change, ConversationId, ConversationTitle, GroupTitle, InboxItem, MembershipStatus, Seq,
     Timestamp, UserId,
 };
 
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
-use crate::home::read_cell;
 use crate::{EntryBody, Forward, Recipient, StoredMessage};
 
 /// The keys of all such rows. No name of a user begins with their first byte.
 pub const KEYS: Range<&[u8]> = b"^\0"..b"^\x01";
+
+/// Stands for the sending cell in the rows about messages that former homes have passed on. Any cell may be their home.
+pub const ANY_CELL: CellId = CellId(CELLS_MAX);
 
 /// The last message, or the last change of a membership, that the cell `from` has sent of one conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +40,7 @@ pub struct Seen {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// A message. `names` are the users of a direct conversation in sorted order. `passed_on_to` is `None` if the sending cell
-    /// is the conversation's home. Otherwise that cell is a former home of this user.
+    /// is the conversation's home. Otherwise a former home of this user has sent it.
     Message { names: Option<[UserId; 2]>, passed_on_to: Option<UserId> },
     /// A change by which `user` has got this `standing` in a group.
     Member { user: UserId, standing: MembershipStatus, title: GroupTitle },
@@ -56,6 +59,7 @@ impl Seen {
         };
         let pair = first.zip(message.with.user());
         let names = pair.map(|(one, other)| [one.min(other).clone(), one.max(other).clone()]);
+        let from = if is_passed_on { ANY_CELL } else { from };
         let passed_on_to = first.filter(|_| is_passed_on).cloned();
         let subjects = std::iter::once(Subject::Message { names, passed_on_to });
         let StoredMessage { conversation, seq, sent_at, .. } = *message;
@@ -108,7 +112,7 @@ impl Seen {
         if key.bytes(KEYS.start.len())? != KEYS.start {
             return Err(key.malformed());
         }
-        let from = read_cell(&mut key)?;
+        let from = Some(CellId(key.u16()?)).filter(|cell| *cell <= ANY_CELL).ok_or(key.malformed())?;
         let conversation = key.conversation()?;
         let kind = key.u8()?;
         let user = if key.is_empty() { None } else { Some(UserId::from_bytes(&key.rest())) };

@@ -15,6 +15,8 @@ pub const KEPT_EPOCHS_MAX: usize = 16;
 pub const EPOCH_KEPT_MS: u64 = 7 * 24 * 3_600_000;
 /// Number of the newest messages of a key epoch at which a transcript mark can be compared.
 pub const TRANSCRIPT_MARKS_MAX: usize = 32;
+/// Milliseconds after a gap in the inbox within which a key epoch counts as begun before it, because regions' clocks differ.
+pub const GAP_MARGIN_MS: u64 = 10_000;
 /// Maximum number of committed messages of this device in one conversation whose hashes wait for their inbox entries.
 pub const OWN_HASHES_MAX: usize = 1_024;
 /// Milliseconds by which the time in a device list may be ahead of the time of a key event.

@@ -38,7 +38,7 @@ pub const REJOIN_READ_WORK: usize = 40;
 pub const REJOIN_ANSWER_BYTES: usize = 256 * 1_024;
 /// Bytes of the cache of blocks from which a core answers.
 pub const REJOIN_CACHE_BYTES: usize = 32 * 1_024 * 1_024;
-/// Number of users for whose rows a cell that rejoins asks at a time.
+/// Number of users or groups for whose rows a cell that rejoins asks at a time.
 pub const REJOIN_USERS_MAX: usize = 64;
 /// Number of quiet messages at the end of a conversation behind which it looks for the last other one.
 pub const REJOIN_QUIET_MESSAGES_MAX: u64 = 64;

@@ -331,7 +331,7 @@ impl AccountCall {
                 Format::NAME_CHANGES
             }
             Self::AddHandleKey { .. } => Format::PASSKEY_HANDLES,
-            Self::UpdateListing | Self::InCell { .. } => CellCall::FORMAT,
+            Self::UpdateListing | Self::InCell { .. } => Format::CELL_DIRECTORIES,
             Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
             Self::ChangeSettings { changes } if changes.iter().any(Setting::is_retention) => {
                 Format::ATTRIBUTES

@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_types::{Format, InvalidName, UserId};
+use iris_types::{InvalidName, UserId};
 
 use super::audit::{AuditEntry, AuditId};
 use super::directory::DIRECTORY_HOME;
@@ -86,9 +86,6 @@ impl CellRow {
 }
 
 impl CellCall {
-    /// The first format in which these calls exist.
-    pub const FORMAT: Format = Format(2);
-
     /// Returns the name whose vnode has the rows. That user need not exist.
     ///
     /// # Errors

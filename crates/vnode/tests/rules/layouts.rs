@@ -46,7 +46,7 @@ fn stored_layouts_are_unchanged() {
         (Format::ATTRIBUTES, "attributes_", crate::attributes::sample_events()),
         (Format::ATTRIBUTES, "purge_", purge_events()),
         (Format::FILES, "files_", file_events()),
-        (iris_vnode::account::CellCall::FORMAT, "directory_", crate::directory::sample_events()),
+        (iris_types::Format::CELL_DIRECTORIES, "directory_", crate::directory::sample_events()),
     ];
     for (format, prefix, events) in cases {
         let mut rows = Vec::new();

@@ -57,14 +57,14 @@ pub(crate) fn is_outdated(
 /// Returns `true` if a forward for users of `vnode` tells of a message that a restored cell may have lost.
 #[inline]
 pub(crate) fn may_be_lost(vnodes: &Vnodes, vnode: VnodeId, forward: &Forward) -> bool {
-    let sent_at = match forward {
+    vnodes.get(vnode).map(|hosted| hosted.restores.mark).is_some_and(|mark| match forward {
+        // A later result answers a repeated request. After a gap in its place, the device would ask again for ever.
         Forward::Entry {
-            item: InboxItem::Queued(QueuedResult { outcome: QueuedOutcome::Sent { sent_at, .. }, .. }),
+            item: InboxItem::Queued(QueuedResult { outcome: QueuedOutcome::Sent { sent_at, .. }, at, .. }),
             ..
-        } => Some(*sent_at),
-        forward => forward.message().map(|message| message.sent_at),
-    };
-    sent_at.zip(vnodes.get(vnode)).is_some_and(|(sent_at, hosted)| sent_at < hosted.restores.mark.lost_before)
+        } => *sent_at < mark.lost_before && *at <= mark.marked_at,
+        forward => forward.message().is_some_and(|message| message.sent_at < mark.lost_before),
+    })
 }
 
 /// Hides the newest entry of the user in `slot` in a gap. Devices then read the history, which has the message unless it is

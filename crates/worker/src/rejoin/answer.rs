@@ -16,7 +16,7 @@ use iris_vnode::rows;
 use iris_vnode::seen::{self, Seen};
 
 use self::page::Page;
-use super::mark::{RestoreMark, Stored};
+use super::mark::{RestoreMark, Stored, latest};
 use super::question::{Answer, Cursor, Question, Status, Subject};
 use crate::calls::blocks::SharedCache;
 use crate::calls::directory::{self, Entry};
@@ -48,7 +48,7 @@ impl Answerer {
     pub fn answer(&self, asker: CellId, question: Bytes, now: Timestamp) -> Result<Bytes, StoreError> {
         let answer = match Question::decode(question).map_err(malformed)? {
             Question::Restart { era, lost_before } => {
-                Answer::Round(self.begin_round(era, lost_before.min(super::latest(now)))?)
+                Answer::Round(self.begin_round(era, lost_before.min(latest(now)), now)?)
             }
             Question::Status => Answer::Status(self.status(asker)?),
             Question::Rows { subject, from } => self.rows(asker, &subject, from)?,
@@ -56,12 +56,12 @@ impl Answerer {
         Ok(answer.encode())
     }
 
-    fn begin_round(&self, era: u16, lost_before: Timestamp) -> Result<u32, StoreError> {
+    fn begin_round(&self, era: u16, lost_before: Timestamp, now: Timestamp) -> Result<u32, StoreError> {
         // A conflict means that another question has begun a round, so the loop ends.
         loop {
             let (version, mut stored) = Stored::read(&self.engine)?;
             let round = stored.mark.round.saturating_add(1);
-            stored.mark.merge(RestoreMark { round, era, lost_before });
+            stored.mark.merge(RestoreMark { round, era, lost_before, marked_at: now });
             if self.engine.registers.compare_and_set(&[stored.change(version)])? == Compared::Set {
                 return Ok(round);
             }
@@ -87,6 +87,8 @@ impl Answerer {
 
     fn rows(&self, asker: CellId, subject: &Subject, mut from: Cursor) -> Result<Answer, StoreError> {
         let mut page = Page::new(self);
+        // A cell that is restored itself does not know who is at home with the asker by now.
+        let of_users_in = (!Stored::read(&self.engine)?.1.is_rejoining).then_some(asker);
         while let Some(KeyRange { vnode, table, keys }) = self.range(asker, subject, from.range) {
             if page.is_full() {
                 return Ok(Answer::Rows { rows: page.rows, next: Some(from) });
@@ -94,9 +96,11 @@ impl Answerer {
             let keys = keys.start.max(from.key)..keys.end;
             let found = page.scan(vnode, table, &keys, REJOIN_SCAN_ROWS)?;
             let next = match subject {
-                Subject::Conversations => lists::add(&mut page, asker, vnode, found, &keys.start)?,
+                Subject::Conversations => lists::add(&mut page, of_users_in, vnode, found, &keys.start)?,
                 Subject::Homes => page.add_rows(vnode, table, found, rows::is_home_key),
-                Subject::Seen | Subject::Users(_) => page.add_rows(vnode, table, found, |_| true),
+                Subject::Seen | Subject::Users(_) | Subject::Lists(_) | Subject::Groups(_) => {
+                    page.add_rows(vnode, table, found, |_| true)
+                }
             };
             from = match next {
                 Some(key) => Cursor { key, ..from },
@@ -119,12 +123,26 @@ impl Answerer {
             }
             Subject::Homes => of_vnode(number / 2, Table::Users, between(seen::KEYS.end, END)),
             Subject::Conversations => of_vnode(number, Table::Conversations, between(&[], END)),
-            Subject::Seen => of_vnode(number, Table::Users, Seen::keys_of(asker)),
+            Subject::Seen => {
+                let sender = if number.is_multiple_of(2) { asker } else { seen::ANY_CELL };
+                of_vnode(number / 2, Table::Users, Seen::keys_of(sender))
+            }
             Subject::Users(users) => {
                 let tables = super::homes::TABLES;
                 let user = users.get(number as usize / tables.len())?;
                 let table = *tables.get(number as usize % tables.len())?;
                 Some(KeyRange { vnode: self.vnodes.of_user(user), table, keys: rows::all_rows_of(user) })
+            }
+            Subject::Lists(users) => {
+                let user = users.get(number as usize)?;
+                let table = Table::ConversationLists;
+                Some(KeyRange { vnode: self.vnodes.of_user(user), table, keys: rows::all_rows_of(user) })
+            }
+            Subject::Groups(groups) => {
+                let group = *groups.get(number as usize)?;
+                let head = rows::conversation_key(group);
+                let keys = head.clone()..[&head[..], &[0]].concat().into();
+                Some(KeyRange { vnode: self.vnodes.of_group(group), table: Table::Conversations, keys })
             }
         }
     }

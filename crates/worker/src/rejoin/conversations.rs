@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use iris_store::StoreError;
 use iris_tables::Table;
+use iris_types::limits::REJOIN_USERS_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{
     Change, ConversationId, ConversationTitle, GroupTitle, MembershipStatus, MessageId, Role, Seq, Timestamp,
@@ -19,9 +20,10 @@ use iris_vnode::seen::{self, Seen};
 use iris_vnode::{BodyReference, EntryBody, Forward, Group, Malformed, Members, Recipient, StoredMessage};
 
 use super::corrections::Corrections;
+use super::moved_lists::{self, MovedUsers};
 use super::others::Others;
+use super::outcome::{RejoinError, Report};
 use super::question::Subject;
-use super::{RejoinError, Report};
 use crate::repair::draft::malformed;
 
 /// All that the table Conversations has of one conversation, except its uploads.
@@ -41,36 +43,30 @@ struct Loss {
     sent_at: Timestamp,
     /// The users of a direct conversation.
     names: Option<[UserId; 2]>,
-    /// `true` if this cell has sent a message as the conversation's home, and not only passed some on.
+    /// `true` if this cell has been the conversation's home, and has not only passed some of its messages on.
     is_own: bool,
     /// The last change of each user's membership.
     changes: BTreeMap<UserId, (Seq, MembershipStatus, GroupTitle)>,
 }
 
+type Losses = BTreeMap<(VnodeId, ConversationId), Loss>;
+
 /// Returns the time before which all lost messages were sent that other cells have seen.
 pub(super) fn correct(
     corrections: &mut Corrections<'_>,
     others: &mut Others<'_>,
+    moved: &MovedUsers,
     report: &mut Report,
 ) -> Result<Timestamp, RejoinError> {
-    let mut losses: BTreeMap<(VnodeId, ConversationId), Loss> = BTreeMap::new();
+    let mut losses = Losses::new();
     for &cell in others.cells {
         others.visit(cell, &Subject::Seen, |row| {
             let seen = Seen::decode(row.key, row.value).map_err(|_| RejoinError::Nonsense(cell))?;
-            let vnode = match &seen.subject {
-                seen::Subject::Message { names: Some([lower, higher]), .. } => {
-                    corrections.cell.vnodes.of_direct(lower, higher)
-                }
-                _ => corrections.cell.vnodes.of_group(seen.conversation),
-            };
-            let key = rows::conversation_key(seen.conversation);
-            let head = corrections.get(vnode, Table::Conversations, &key, rows::read_conversation)?;
-            if head.is_none_or(|(last, _)| last < seen.seq) {
-                losses.entry((vnode, seen.conversation)).or_default().add(seen);
-            }
-            Ok(())
+            Ok(note(corrections, &mut losses, seen)?)
         })?;
     }
+    moved_lists::visit(others, moved, |seen| Ok(note(corrections, &mut losses, seen)?))?;
+    find_lost_groups(corrections, others, &mut losses)?;
     let mut lost_before = Timestamp(0);
     for ((vnode, id), loss) in losses {
         let found = corrections.draft.scan(vnode, Table::Conversations, &rows::conversation_range(id))?;
@@ -83,6 +79,51 @@ pub(super) fn correct(
         }
     }
     Ok(lost_before)
+}
+
+/// Adds `seen` to `losses` unless the backup has its message.
+fn note(corrections: &Corrections<'_>, losses: &mut Losses, seen: Seen) -> Result<(), StoreError> {
+    let vnode = match &seen.subject {
+        seen::Subject::Message { names: Some([lower, higher]), .. } => {
+            corrections.cell.vnodes.of_direct(lower, higher)
+        }
+        _ => corrections.cell.vnodes.of_group(seen.conversation),
+    };
+    let key = rows::conversation_key(seen.conversation);
+    let head = corrections.get(vnode, Table::Conversations, &key, rows::read_conversation)?;
+    if head.is_none_or(|(last, _)| last < seen.seq) {
+        losses.entry((vnode, seen.conversation)).or_default().add(seen);
+    }
+    Ok(())
+}
+
+/// Takes those groups as this cell's own whose homes it does not know, and which no other cell has.
+fn find_lost_groups(
+    corrections: &Corrections<'_>,
+    others: &mut Others<'_>,
+    losses: &mut Losses,
+) -> Result<(), RejoinError> {
+    let mut unknown = BTreeMap::new();
+    for (&(vnode, id), loss) in losses.iter_mut().filter(|(_, loss)| loss.names.is_none() && !loss.is_own) {
+        let row = |key: &[u8]| corrections.get(vnode, Table::Conversations, key, Ok);
+        if row(&rows::conversation_key(id))?.or(row(&rows::conversation_home_key(id))?).is_none() {
+            unknown.insert(id, loss);
+        }
+    }
+    if !unknown.is_empty() {
+        // Afterwards the runs of each cell have every group that a list in the runs of another one has named.
+        others.restart(0, Timestamp(0))?;
+    }
+    for &cell in others.cells {
+        for groups in Vec::from_iter(unknown.keys().copied()).chunks(REJOIN_USERS_MAX) {
+            others.visit(cell, &Subject::Groups(groups.to_vec()), |row| {
+                unknown.remove(&ConversationId(*row.key.first_chunk().ok_or(RejoinError::Nonsense(cell))?));
+                Ok(())
+            })?;
+        }
+    }
+    unknown.into_values().for_each(|loss| loss.is_own = true);
+    Ok(())
 }
 
 impl StoredConversation {
@@ -177,7 +218,8 @@ fn skip_seqs(
     Ok(())
 }
 
-/// Removes the members whose removal is lost, and returns their number. Tells all users with a lost change who are outside now.
+/// Removes the members whose removal is lost, and returns their number. Tells all users with a lost change who are no members
+/// now.
 fn correct_members(
     corrections: &mut Corrections<'_>,
     (vnode, id): (VnodeId, ConversationId),
@@ -189,9 +231,14 @@ fn correct_members(
     let mut removals = 0;
     for (user, (seq, standing, title)) in &loss.changes {
         let membership = group.as_ref().map_or(Membership::Gone, |group| group.membership(user));
-        match &mut group {
-            _ if membership == Membership::Gone => {}
-            Some(group) if *standing == MembershipStatus::Gone && !is_planted(Bug::SeenRemovalIgnored) => {
+        // A member who has been invited since was removed before that.
+        let is_removed = match membership {
+            Membership::Joined(_) => *standing != MembershipStatus::Member,
+            Membership::Invited => *standing == MembershipStatus::Gone,
+            Membership::Gone => false,
+        };
+        let listed = match &mut group {
+            Some(group) if is_removed && !is_planted(Bug::SeenRemovalIgnored) => {
                 for changed in remove(group, user, *seq, (last, key_log_end)) {
                     let value = group.roster.get(&changed).map(|member| member.encode()).unwrap_or_default();
                     corrections.put(
@@ -202,10 +249,13 @@ fn correct_members(
                     )?;
                 }
                 removals += 1;
+                MembershipStatus::Gone
             }
+            _ if membership == Membership::Gone => MembershipStatus::Gone,
+            _ if membership == Membership::Invited => MembershipStatus::Invited,
             _ => continue,
-        }
-        list_as_gone(corrections, user, id, title, loss)?;
+        };
+        list_as(listed, corrections, user, id, title, loss)?;
     }
     Ok(removals)
 }
@@ -229,15 +279,19 @@ fn remove(group: &mut Group, user: &UserId, seq: Seq, ends: (Seq, KeyLogEnd)) ->
     successor.into_iter().chain([user.clone()]).collect()
 }
 
-/// Shows in the conversation list of `user` that the user is not in the group.
-fn list_as_gone(
+/// Shows in the conversation list of `user` that the user has this `standing` in the group.
+fn list_as(
+    standing: MembershipStatus,
     corrections: &mut Corrections<'_>,
     user: &UserId,
     id: ConversationId,
     title: &GroupTitle,
     loss: &Loss,
 ) -> Result<(), StoreError> {
-    let standing = MembershipStatus::Gone;
+    let change = match standing {
+        MembershipStatus::Invited => Change::Invited(user.clone()),
+        MembershipStatus::Gone | MembershipStatus::Member => Change::Left(None),
+    };
     let message = StoredMessage {
         conversation: id,
         seq: loss.last,
@@ -246,7 +300,7 @@ fn list_as_gone(
         with: ConversationTitle::Group(title.clone()),
         origin: None,
         sent_at: loss.sent_at,
-        body: EntryBody::Reference(BodyReference::to(&Change::Left(None).to_body())),
+        body: EntryBody::Reference(BodyReference::to(&change.to_body())),
     };
     let home = corrections.home(user)?.home;
     if home.cell == corrections.cell.cells.own() {

@@ -11,7 +11,7 @@ use iris_vnode::home::HomeRow;
 use iris_vnode::rows::{self, ConversationListRow, ListRowKind};
 use iris_vnode::{Forward, Malformed, UserConversation};
 
-use super::RestoredCell;
+use super::restored_cell::RestoredCell;
 use crate::repair::draft::{Draft, malformed};
 
 pub(super) struct Corrections<'a> {

@@ -1,23 +1,25 @@
 //! Brings the restored cell up to date about the homes of users. It stops serving those who have left since the backup, and
 //! fetches those who have come from their former homes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use iris_store::StoreError;
 use iris_tables::Table;
 use iris_types::limits::{HOME_KEPT_MS, REJOIN_USERS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{CellId, UserId};
+use iris_vnode::account::{Account, CellCall, Shard, Words};
 use iris_vnode::home::{Home, HomeRow, Transfer};
 use iris_vnode::move_step::{Move, MoveStep};
 use iris_vnode::rows::{self, MoveWork, PendingWork};
 use iris_vnode::user_keys::UserKeys;
-use iris_vnode::{Devices, Forward};
+use iris_vnode::{Devices, Event, Forward};
 
 use super::corrections::Corrections;
+use super::moved_lists::MovedUsers;
 use super::others::Others;
+use super::outcome::{RejoinError, Report};
 use super::question::{FoundRow, Subject};
-use super::{RejoinError, Report};
 
 /// The tables with the rows of a user that are fetched. The home row is in the last one, and shows if the others were complete.
 pub(super) const TABLES: [Table; 3] = [Table::UserKeys, Table::ConversationLists, Table::Users];
@@ -29,11 +31,12 @@ struct News {
     holders: Vec<Home>,
 }
 
+/// Returns the users whose newest rows are in other cells or come from there, and those who have come here.
 pub(super) fn correct(
     corrections: &mut Corrections<'_>,
     others: &mut Others<'_>,
     report: &mut Report,
-) -> Result<(), RejoinError> {
+) -> Result<(MovedUsers, BTreeSet<UserId>), RejoinError> {
     let own = corrections.cell.cells.own();
     let mut news = BTreeMap::new();
     let mut awaited = Vec::new();
@@ -49,10 +52,13 @@ pub(super) fn correct(
             Ok(note(corrections, &mut news, user, cell, &row)?)
         })?;
     }
+    let mut moved = MovedUsers::new();
     for (user, left) in news.extract_if(.., |_, news| news.home.cell != own) {
         record_departure(corrections, &user, left.home)?;
+        moved.entry(left.home.cell).or_default().push(user);
     }
-    fetch(corrections, others, news, report)?;
+    let arrived = news.keys().cloned().collect();
+    fetch(corrections, others, news, &mut moved, report)?;
     for (user, to) in awaited {
         let row = corrections.home(&user)?;
         let goes_on = matches!(row.transfer, Some(Transfer::Left)) && row.home == to
@@ -61,7 +67,7 @@ pub(super) fn correct(
             send(corrections, &user, to.cell, MoveStep::Cancel { version: to.version });
         }
     }
-    Ok(())
+    Ok((moved, arrived))
 }
 
 /// Adds to `news` what the home row of a user in `cell` has beyond this cell's.
@@ -106,11 +112,13 @@ fn record_departure(corrections: &mut Corrections<'_>, user: &UserId, home: Home
     put_home(corrections, user, &HomeRow { home, transfer, ..row })
 }
 
-/// Makes this cell the home of the users in `news`, each with the newest rows that any cell has.
+/// Makes this cell the home of the users in `news`, each with the newest rows that any cell has. Adds those to `moved`
+/// whose rows come from another cell.
 fn fetch(
     corrections: &mut Corrections<'_>,
     others: &mut Others<'_>,
     mut news: BTreeMap<UserId, News>,
+    moved: &mut MovedUsers,
     report: &mut Report,
 ) -> Result<(), RejoinError> {
     let own = corrections.cell.cells.own();
@@ -136,6 +144,7 @@ fn fetch(
                     let home = news.remove(&user).ok_or(RejoinError::Nonsense(cell))?.home;
                     replace_rows(corrections, &user, rows, cell)?;
                     record_arrival(corrections, &user, home)?;
+                    moved.entry(cell).or_default().push(user);
                     report.fetched_users += 1;
                 }
             }
@@ -190,7 +199,27 @@ fn replace_rows(
             keys.withdraw_prekeys();
             value = keys.encode();
         }
+        if table == Table::Users && key == rows::account_key(user) {
+            let account = Account::decode(&value).map_err(|_| RejoinError::Nonsense(cell))?;
+            list(corrections, user, (!account.is_erased).then(|| Words::of_user(user, &account.name)))?;
+        }
         corrections.put(vnode, table, &key, &value)?;
+    }
+    Ok(())
+}
+
+/// Lists a user under these `words` in the cell's user directory, or not at all.
+fn list(corrections: &mut Corrections<'_>, user: &UserId, words: Option<Words>) -> Result<(), StoreError> {
+    let addressee = CellCall::List { user: user.clone(), words: None }.addressee();
+    let vnode =
+        corrections.cell.vnodes.of_user(&addressee.map_err(|error| StoreError::Io(error.to_string()))?);
+    let entry = Shard::entry_of(user).start;
+    let read = |value| Shard::read_words(&(entry.clone(), value));
+    let earlier = corrections.get(vnode, Table::UserKeys, &entry, read)?;
+    for event in Shard::replace(user, earlier.as_slice(), words.as_ref()) {
+        if let Event::KeyRow { key, value } = event {
+            corrections.put(vnode, Table::UserKeys, &key, &value)?;
+        }
     }
     Ok(())
 }

@@ -1,46 +1,77 @@
 //! Brings the restored cell up to date about the conversations of the others: where they are at home, and what its users
 //! have to read in them. The inbox entries since the backup are lost, so devices learn that from their conversation lists.
 
+use std::collections::BTreeSet;
+
 use iris_store::StoreError;
 use iris_tables::Table;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{ConversationId, Flags, Seq, UserId};
-use iris_vnode::UserConversation;
+use iris_types::{CellId, ConversationId, Flags, InboxItem, Seq, UserId};
+use iris_vnode::move_step::{Move, MoveStep};
 use iris_vnode::rows::{self, ConversationListRow, ListRowKind};
+use iris_vnode::{Forward, StoredMessage, UserConversation};
 
-use super::RejoinError;
+use super::answer::Answerer;
 use super::corrections::Corrections;
 use super::others::Others;
+use super::outcome::RejoinError;
 use super::question::{FoundRow, Subject};
+use super::restored_cell::RestoredCell;
+use crate::repair::draft::malformed;
 
-pub(super) fn correct(corrections: &mut Corrections<'_>, others: &mut Others<'_>) -> Result<(), RejoinError> {
+/// `arrived` are the users who have come since the backup. Their rows may be from an even earlier backup of another cell, so
+/// they also learn of this cell's own conversations.
+pub(super) fn correct(
+    corrections: &mut Corrections<'_>,
+    others: &mut Others<'_>,
+    arrived: &BTreeSet<UserId>,
+) -> Result<(), RejoinError> {
     for &cell in others.cells {
-        // The row about the last message comes just before the user's state of the conversation.
-        let mut newest = None;
-        others.visit(cell, &Subject::Conversations, |FoundRow { vnode, table, key, value }| {
-            let nonsense = || RejoinError::Nonsense(cell);
-            match (table, rows::split_list_key(&key)) {
-                (Table::Conversations, _) => {
-                    let id = ConversationId(*key.first_chunk().ok_or_else(nonsense)?);
-                    let key = rows::conversation_home_key(id);
-                    if corrections.get(vnode, table, &key, Ok)?.is_none() {
-                        corrections.put(vnode, table, &key, &value)?;
-                    }
-                }
-                (Table::ConversationLists, Some((_, _, ListRowKind::LastMessage))) => {
-                    newest = Some(ConversationListRow::decode(value).map_err(|_| nonsense())?);
-                }
-                (Table::ConversationLists, Some((user, id, ListRowKind::UserConversation))) => {
-                    let user = UserId::from_bytes(user).map_err(|_| nonsense())?;
-                    let state = UserConversation::decode(value).map_err(|_| nonsense())?;
-                    refresh(corrections, &user, id, newest.take().ok_or_else(nonsense)?, &state)?;
-                }
-                _ => return Err(nonsense()),
-            }
-            Ok(())
-        })?;
+        learn(corrections, others, cell, |_| true)?;
     }
-    Ok(())
+    if arrived.is_empty() {
+        return Ok(());
+    }
+    let RestoredCell { engine, cache, cells, vnodes, .. } = *corrections.cell;
+    let mut link = Answerer { engine: engine.clone(), cache: cache.clone(), cells, vnodes };
+    let mut itself = Others { cells: &[], vnodes, link: &mut link };
+    learn(corrections, &mut itself, cells.own(), |user| arrived.contains(user))
+}
+
+/// Takes the homes of the conversations of `cell`, and their newest messages for the users who are `wanted`.
+fn learn(
+    corrections: &mut Corrections<'_>,
+    others: &mut Others<'_>,
+    cell: CellId,
+    wanted: impl Fn(&UserId) -> bool,
+) -> Result<(), RejoinError> {
+    // The row about the last message comes just before the user's state of the conversation.
+    let mut newest = None;
+    others.visit(cell, &Subject::Conversations, |FoundRow { vnode, table, key, value }| {
+        let nonsense = || RejoinError::Nonsense(cell);
+        match (table, rows::split_list_key(&key)) {
+            (Table::Conversations, _) => {
+                let id = ConversationId(*key.first_chunk().ok_or_else(nonsense)?);
+                let key = rows::conversation_home_key(id);
+                if corrections.get(vnode, table, &key, Ok)?.is_none() {
+                    corrections.put(vnode, table, &key, &value)?;
+                }
+            }
+            (Table::ConversationLists, Some((_, _, ListRowKind::LastMessage))) => {
+                newest = Some(ConversationListRow::decode(value).map_err(|_| nonsense())?);
+            }
+            (Table::ConversationLists, Some((user, id, ListRowKind::UserConversation))) => {
+                let user = UserId::from_bytes(user).map_err(|_| nonsense())?;
+                let state = UserConversation::decode(value).map_err(|_| nonsense())?;
+                let newest = newest.take().ok_or_else(nonsense)?;
+                if wanted(&user) {
+                    refresh(corrections, &user, id, newest, &state)?;
+                }
+            }
+            _ => return Err(nonsense()),
+        }
+        Ok(())
+    })
 }
 
 /// Takes into the list of a user what the conversation's home knows better.
@@ -68,4 +99,54 @@ fn refresh(
             *row = Some(newest);
         }
     })
+}
+
+/// Takes the users whose lists have newer messages by now out of the entries that are on their way within the backup. Those
+/// would put the lists back, and become gaps in the inboxes anyway.
+pub(super) fn drop_outdated_entries(corrections: &mut Corrections<'_>) -> Result<(), StoreError> {
+    let cells = corrections.cell.cells;
+    for vnode in Vec::from_iter(corrections.draft.vnodes.keys().copied()) {
+        for (key, value) in corrections.draft.rows(vnode, Table::Pending)? {
+            if rows::split_forward_key(&key)
+                .is_some_and(|(destination, _)| cells.behind(destination).is_none())
+                && let Some(rest) = without_outdated(corrections, Forward::decode(value).map_err(malformed)?)?
+            {
+                corrections.put(vnode, Table::Pending, &key, &rest.encode())?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Returns what takes the place of `forward` in its stream, or `None` if it stays as it is.
+fn without_outdated(corrections: &Corrections<'_>, forward: Forward) -> Result<Option<Forward>, StoreError> {
+    let is_outdated = |user: &UserId, message: &StoredMessage| {
+        let key = rows::list_key(user, message.conversation, ListRowKind::LastMessage);
+        let vnode = corrections.cell.vnodes.of_user(user);
+        let row = corrections.get(vnode, Table::ConversationLists, &key, ConversationListRow::decode)?;
+        Ok::<_, StoreError>(corrections.is_at_home(user)? && row.is_some_and(|row| row.last > message.seq))
+    };
+    let gap = |user| {
+        Forward::Move(Box::new(Move { user, from: corrections.cell.cells.own(), step: MoveStep::Gap }))
+    };
+    match forward {
+        Forward::Entry { to, item: InboxItem::Message(message), .. } => {
+            Ok(is_outdated(&to, &message)?.then(|| gap(to)))
+        }
+        Forward::Group { message, recipients } => {
+            let mut kept = Vec::new();
+            let mut outdated = None;
+            for recipient in recipients {
+                if is_outdated(&recipient.user, &message)? {
+                    outdated = Some(recipient.user);
+                } else {
+                    kept.push(recipient);
+                }
+            }
+            let rest =
+                |user| if kept.is_empty() { gap(user) } else { Forward::Group { message, recipients: kept } };
+            Ok(outdated.map(rest))
+        }
+        _ => Ok(None),
+    }
 }

@@ -1,6 +1,6 @@
 //! The record of restores: in the register `restores` of each cell, and in the directory entries of its vnodes.
 //!
-//! Layout of a [`RestoreMark`]: round 4, era 2, time 8. Of the register: mark, rejoining 1, tagged fields. Of [`Restores`]:
+//! Layout of a [`RestoreMark`]: round 4, era 2, two times 8 each. Of the register: mark, rejoining 1, tagged fields. Of [`Restores`]:
 //! mark, number of cells, each: cell 2, position.
 
 use std::collections::BTreeMap;
@@ -10,8 +10,6 @@ use iris_store::{Change, Engine, StoreError, Value, Version};
 use iris_types::{CellId, Position, Timestamp};
 use iris_vnode::codec::{Malformed, Reader, put_varint};
 use iris_vnode::home::read_cell;
-
-use crate::repair::draft::malformed;
 
 pub(super) const KEY: &str = "restores";
 
@@ -25,6 +23,8 @@ pub struct RestoreMark {
     /// Time before which all messages were sent that restores have lost. The entry of an earlier one that is still on its
     /// way becomes a gap.
     pub(crate) lost_before: Timestamp,
+    /// Time at which the cell has learnt that, by its own clock.
+    pub(crate) marked_at: Timestamp,
 }
 
 /// A vnode's knowledge of restores.
@@ -52,7 +52,7 @@ impl RestoreMark {
     /// Any [`StoreError`].
     pub fn peek(engine: &Engine) -> Result<Option<Self>, StoreError> {
         let found = engine.registers.peek(KEY)?.into_iter().find(|(key, _)| key == KEY);
-        found.map(|(_, value)| Ok(Stored::decode(value).map_err(malformed)?.mark)).transpose()
+        found.map(|(_, value)| Ok(Stored::decode(value)?.mark)).transpose()
     }
 
     /// Raises each field to that of `other`.
@@ -60,16 +60,23 @@ impl RestoreMark {
         self.round = self.round.max(other.round);
         self.era = self.era.max(other.era);
         self.lost_before = self.lost_before.max(other.lost_before);
+        self.marked_at = self.marked_at.max(other.marked_at);
     }
 
     fn put(self, bytes: &mut Vec<u8>) {
         bytes.put_u32(self.round);
         bytes.put_u16(self.era);
         bytes.put_u64(self.lost_before.0);
+        bytes.put_u64(self.marked_at.0);
     }
 
     fn read(reader: &mut Reader) -> Result<Self, Malformed> {
-        Ok(Self { round: reader.u32()?, era: reader.u16()?, lost_before: Timestamp(reader.u64()?) })
+        Ok(Self {
+            round: reader.u32()?,
+            era: reader.u16()?,
+            lost_before: Timestamp(reader.u64()?),
+            marked_at: Timestamp(reader.u64()?),
+        })
     }
 }
 
@@ -100,7 +107,7 @@ impl Stored {
     /// Reads the register. The version is `None` if it does not exist.
     pub(super) fn read(engine: &Engine) -> Result<(Option<Version>, Self), StoreError> {
         match engine.registers.read(KEY)? {
-            Some(value) => Ok((Some(value.version), Self::decode(value).map_err(malformed)?)),
+            Some(value) => Ok((Some(value.version), Self::decode(value)?)),
             None => Ok((None, Self::default())),
         }
     }
@@ -113,10 +120,20 @@ impl Stored {
         Change { key: KEY.to_owned(), expected, bytes: bytes.into() }
     }
 
-    fn decode(value: Value) -> Result<Self, Malformed> {
-        let mut reader = Reader::new(value.bytes, "register restores");
+    fn decode(value: Value) -> Result<Self, StoreError> {
+        let reader = Reader::new(value.bytes, "register restores");
+        Self::read_from(reader).map_err(|error| StoreError::Corrupt { what: error.to_string() })
+    }
+
+    fn read_from(mut reader: Reader) -> Result<Self, Malformed> {
         let stored = Self { mark: RestoreMark::read(&mut reader)?, is_rejoining: reader.flag()? };
         reader.tagged().end()?;
         Ok(stored)
     }
+}
+
+/// Returns the latest time that a lost message is believed to have. A clock that was far ahead must not turn all entries up
+/// to its time into gaps.
+pub(super) const fn latest(now: Timestamp) -> Timestamp {
+    now.plus_millis(iris_types::limits::ID_AHEAD_MS_MAX)
 }

@@ -6,7 +6,8 @@ use bytes::Bytes;
 use iris_types::placement::VnodeCount;
 use iris_types::{CellId, Timestamp};
 
-use super::RejoinError;
+use super::answer::Answerer;
+use super::outcome::RejoinError;
 use super::question::{Answer, Cursor, FoundRow, Question, Status, Subject};
 
 /// The way from a cell that rejoins to the others. An error of either method is a text for the operator, and ends the rejoin.
@@ -22,6 +23,17 @@ pub trait Link {
     /// # Errors
     /// The link has given up.
     fn wait_for(&mut self, cell: CellId) -> Result<(), String>;
+}
+
+/// The restored cell asks its own data in the same way. They have no workers to wait for.
+impl Link for Answerer {
+    fn ask(&mut self, cell: CellId, question: Bytes) -> Result<Bytes, String> {
+        self.answer(cell, question, Timestamp(0)).map_err(|error| error.to_string())
+    }
+
+    fn wait_for(&mut self, _: CellId) -> Result<(), String> {
+        Ok(())
+    }
 }
 
 pub(super) type Statuses = BTreeMap<CellId, Status>;

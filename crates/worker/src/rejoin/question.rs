@@ -4,7 +4,7 @@
 //!
 //! 1. restart: era 2, time 8
 //! 2. status
-//! 3. rows: cursor, subject 1, and for the subject 4 the number of users and their names
+//! 3. rows: cursor, subject 1, and for the subjects 4 to 6 the number of users or groups, and their names or ids
 //!
 //! Answers:
 //!
@@ -17,7 +17,7 @@
 use bytes::{BufMut, Bytes};
 use iris_tables::Table;
 use iris_types::limits::{ERAS_MAX, REJOIN_USERS_MAX};
-use iris_types::{Timestamp, UserId, VnodeId};
+use iris_types::{ConversationId, Timestamp, UserId, VnodeId};
 use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 use iris_vnode::stream_ends::StreamEnd;
 
@@ -42,10 +42,14 @@ pub(super) enum Subject {
     Homes,
     /// The rows with the homes of conversations, and those that the conversation lists in the asking cell should have.
     Conversations,
-    /// The rows of [`iris_vnode::seen`] about the asking cell.
+    /// The rows of [`iris_vnode::seen`] that may be about the asking cell.
     Seen,
     /// All rows of these users except their inboxes. Those of the table Users come last for each.
     Users(Vec<UserId>),
+    /// The conversation lists of these users.
+    Lists(Vec<UserId>),
+    /// The head rows of those of these groups that are at home in the cell.
+    Groups(Vec<ConversationId>),
 }
 
 /// A place among the rows of a subject, which are in several ranges of keys.
@@ -125,10 +129,15 @@ impl Subject {
             Self::Homes => bytes.put_u8(1),
             Self::Conversations => bytes.put_u8(2),
             Self::Seen => bytes.put_u8(3),
-            Self::Users(users) => {
-                bytes.put_u8(4);
+            Self::Users(users) | Self::Lists(users) => {
+                bytes.put_u8(if matches!(self, Self::Users(_)) { 4 } else { 5 });
                 put_varint(bytes, users.len() as u64);
                 users.iter().for_each(|user| put_name(bytes, user.as_bytes()));
+            }
+            Self::Groups(groups) => {
+                bytes.put_u8(6);
+                put_varint(bytes, groups.len() as u64);
+                groups.iter().for_each(|group| bytes.put_slice(&group.0));
             }
         }
     }
@@ -138,14 +147,21 @@ impl Subject {
             1 => Self::Homes,
             2 => Self::Conversations,
             3 => Self::Seen,
-            4 => {
-                let count = Some(reader.count()?).filter(|count| *count as usize <= REJOIN_USERS_MAX);
-                let count = count.ok_or(reader.malformed())?;
-                Self::Users((0..count).map(|_| reader.user()).collect::<Result<_, _>>()?)
-            }
+            4 => Self::Users(read_several(reader, Reader::user)?),
+            5 => Self::Lists(read_several(reader, Reader::user)?),
+            6 => Self::Groups(read_several(reader, Reader::conversation)?),
             _ => return Err(reader.malformed()),
         })
     }
+}
+
+/// Reads the users or groups of a subject.
+fn read_several<T>(
+    reader: &mut Reader,
+    read: impl Fn(&mut Reader) -> Result<T, Malformed>,
+) -> Result<Vec<T>, Malformed> {
+    let count = Some(reader.count()?).filter(|count| *count as usize <= REJOIN_USERS_MAX);
+    (0..count.ok_or(reader.malformed())?).map(|_| read(reader)).collect()
 }
 
 impl Cursor {
@@ -249,8 +265,15 @@ mod tests {
     #[test]
     fn questions_and_answers_are_read_as_written() {
         let from = Cursor { range: 7, key: Bytes::from_static(b"key") };
-        let users = Subject::Users(vec![UserId::new("alice").unwrap()]);
-        let subjects = [Subject::Homes, Subject::Conversations, Subject::Seen, users];
+        let users = vec![UserId::new("alice").unwrap()];
+        let subjects = [
+            Subject::Homes,
+            Subject::Conversations,
+            Subject::Seen,
+            Subject::Users(users.clone()),
+            Subject::Lists(users),
+            Subject::Groups(vec![ConversationId([7; 16])]),
+        ];
         let of_rows = subjects.map(|subject| Question::Rows { subject, from: from.clone() });
         let restart = Question::Restart { era: 2, lost_before: Timestamp(9) };
         for question in of_rows.into_iter().chain([restart, Question::Status]) {

@@ -6,9 +6,9 @@ use iris_types::{Position, Timestamp};
 use iris_vnode::stream_ends::StreamProgress;
 use iris_vnode::{Forward, rows};
 
-use super::RejoinError;
 use super::corrections::Corrections;
 use super::others::Statuses;
+use super::outcome::RejoinError;
 use crate::repair::draft::malformed;
 
 /// Lets each stream go on behind what its other end has, and appends the forwards of the corrections. `before` and `after`

@@ -2,7 +2,7 @@
 //!
 //! They are relayed even within one worker, because a relay is repeated if its vnode moves.
 
-use iris_types::{CellId, ErrorCode, VnodeId};
+use iris_types::{CellId, ErrorCode, Format, VnodeId};
 use iris_vnode::Event;
 use iris_vnode::account::{AccountAnswer, AccountCall, CellCall};
 
@@ -39,7 +39,7 @@ pub(crate) fn run_cell_call(
     call: CellCall,
 ) {
     // The sender repeats the call, for the next owner, or until this worker has learnt of the new format, too.
-    if cx.lifecycle.phase != Phase::Serving || cx.format < CellCall::FORMAT {
+    if cx.lifecycle.phase != Phase::Serving || cx.format < Format::CELL_DIRECTORIES {
         return;
     }
     let Some(id) = cx.relays.run_for(reply_to) else { return }; // The call is running already.

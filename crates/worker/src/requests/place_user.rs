@@ -2,7 +2,7 @@
 //!
 //! Nothing waits for it, and nothing repeats it after a crash. A user whose order is lost stays until a rebalancing.
 
-use iris_types::UserId;
+use iris_types::{Format, UserId};
 use iris_vnode::UserState;
 use iris_vnode::account::{CellCall, Weights};
 
@@ -21,7 +21,7 @@ pub(crate) const fn is_unplaced(state: &UserState) -> bool {
 /// Asks the vnode with this cell's weights to place a user who has just got an account or a first device.
 #[cold]
 pub(crate) fn place_user(cx: &mut Context, user: &UserId) {
-    if cx.config.cells.count() > 1 && cx.format >= CellCall::FORMAT {
+    if cx.config.cells.count() > 1 && cx.format >= Format::CELL_DIRECTORIES {
         relay_cell_call(cx, Origin::Nobody, None, CellCall::Place { user: user.clone() });
     }
 }

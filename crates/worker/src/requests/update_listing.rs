@@ -4,7 +4,7 @@
 //! any other cell. The rows of the latest change are complete, because one commit writes them all.
 
 use iris_tables::Table;
-use iris_types::{ErrorCode, UserId, VnodeId};
+use iris_types::{ErrorCode, Format, UserId, VnodeId};
 use iris_vnode::account::{AccountAnswer, AccountRefusal, CellCall, Shard, Words};
 use iris_vnode::page::Row;
 use iris_vnode::{UserState, recipients};
@@ -37,7 +37,7 @@ pub(crate) fn update_listing(vnodes: &Vnodes, cx: &mut Context, slot: UserRef, i
 
 /// Lists a user with an account who has moved here. If that is lost, the former home still lists the user.
 pub(crate) fn list_arrived(cx: &mut Context, user: &UserId, state: &UserState) {
-    if cx.format >= CellCall::FORMAT
+    if cx.format >= Format::CELL_DIRECTORIES
         && state.account.is_some()
         && let Ok(call) = listing_of(user, state)
     {

@@ -38,6 +38,7 @@ mod holdings;
 mod hostile;
 mod invitations;
 mod messages;
+mod observed_cells;
 mod people;
 mod phases;
 mod rejoins;
@@ -81,7 +82,7 @@ pub(crate) struct Scenario {
     messages: Messages,
     contents: Contents,
     wire: Wire,
-    cells: rejoins::Observed,
+    cells: observed_cells::Observed,
     agreement: Agreement,
     promises: Promises,
     thefts: Vec<Theft>,

@@ -4,6 +4,7 @@
 //! - No seq is given out again that has reached an inbox in a cell which has gone on.
 //! - A removal that has reached such an inbox holds at once, whoever is online. Only members get messages.
 //! - The conversation lists have the newest messages, before anybody writes again.
+//! - No account is lost, unless a move back has overwritten the rows that the former home had kept.
 //! - Afterwards everybody can write and read, also the whole history.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,12 +14,8 @@ use iris_store_local::SimDisk;
 use iris_types::limits::JOURNAL_ENTRY_WAIT_MS;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{
-    BodyKind, CellId, ConversationId, ConversationSummary, InboxItem, KeyEventNumber, MembershipStatus,
-    MessageId, Seq, UserId,
+    BodyKind, CellId, ConversationId, KeyEventNumber, MembershipStatus, MessageId, Seq, UserId,
 };
-use iris_vnode::Event;
-use iris_vnode::events::{CellEvent, KeyLogEvent};
-use iris_vnode::seen::Subject;
 use iris_worker::rejoin::RejoinError;
 
 use super::choices::{Choices, Server};
@@ -42,19 +39,6 @@ pub(super) const BUGS: [Bug; 5] = [
 
 /// Number of times that a rejoin is tried while the faults go on.
 const ATTEMPTS_WITH_FAULTS: usize = 3;
-
-/// The facts about cells that the chunks of their logs have shown.
-#[derive(Default)]
-pub(super) struct Observed {
-    homes: BTreeMap<ConversationId, CellId>,
-    key_log_ends: BTreeMap<ConversationId, KeyEventNumber>,
-    /// The messages that have entered inboxes, each with the cell and the owner, and `true` if that was a member.
-    entries: BTreeSet<(CellId, ConversationId, Seq, MessageId, UserId, bool)>,
-    /// The changes of memberships that each cell has recorded.
-    changes: BTreeSet<(CellId, ConversationId, UserId, Seq, bool)>,
-    /// The last conversation list that each device has got.
-    pub(super) lists: BTreeMap<usize, Vec<ConversationSummary>>,
-}
 
 /// The disk of a cell at one moment, with the ends of all conversations and key logs.
 struct Backup {
@@ -89,36 +73,6 @@ pub(super) fn draw(seed: u64, server: Server) -> Option<(Choices, Options)> {
         ..options
     };
     Some((choices, options))
-}
-
-impl Observed {
-    pub(super) fn note(&mut self, cell: CellId, event: &Event) {
-        match event {
-            Event::Message(message) => _ = self.homes.insert(message.conversation, cell),
-            Event::KeyLog(event) if let KeyLogEvent::Appended { conversation, event, .. } = &**event => {
-                self.homes.insert(*conversation, cell);
-                self.key_log_ends.insert(*conversation, event.number);
-            }
-            Event::Entry(entry) if let InboxItem::Message(it) = &entry.item => {
-                self.entries.insert((cell, it.conversation, it.seq, it.id, entry.user.clone(), true));
-            }
-            Event::GroupEntries(event) => {
-                let it = &event.message;
-                for one in event.entries.iter().map(|entry| &entry.recipient) {
-                    let is_member = one.standing == MembershipStatus::Member;
-                    self.entries.insert((cell, it.conversation, it.seq, it.id, one.user.clone(), is_member));
-                }
-            }
-            Event::Cell(event)
-                if let CellEvent::Seen(seen) = &**event
-                    && let Subject::Member { user, standing, .. } = &seen.subject =>
-            {
-                let is_out = *standing == MembershipStatus::Gone;
-                self.changes.insert((cell, seen.conversation, user.clone(), seen.seq, is_out));
-            }
-            _ => {}
-        }
-    }
 }
 
 impl World {
@@ -221,19 +175,23 @@ impl World {
         (lost, acknowledged)
     }
 
-    /// Lets the restored cells rejoin one after the other. Returns `false` if one cannot.
+    /// Lets the restored cells rejoin one after the other. Returns `false` if one cannot, or if `iris restore` would
+    /// refuse because an account is lost.
     fn rejoin_all(&mut self, cells: &[CellId]) -> bool {
         cells.iter().all(|cell| self.repeat(|world, _| world.prepare_rejoin(*cell)))
             && cells.iter().all(|cell| {
-                self.repeat(|world, has_faults| {
+                let mut lost_users = Vec::new();
+                let has_rejoined = self.repeat(|world, has_faults| {
                     let lasts_ms =
                         (has_faults && world.random.u8(..4) == 0).then(|| world.random.u64(..3_000));
-                    let report = world.rejoin(*cell, lasts_ms)?;
-                    for user in report.lost_users {
-                        world.encryption.problems.add(Check::G6, format!("the rejoin has lost {user}"));
-                    }
+                    lost_users = world.rejoin(*cell, lasts_ms)?.lost_users;
                     Ok(())
-                })
+                });
+                let scenario = &mut self.encryption;
+                for user in lost_users.iter().filter(|user| !scenario.cells.overwritten.contains(*user)) {
+                    scenario.problems.add(Check::G6, format!("the rejoin has lost {user}"));
+                }
+                has_rejoined && lost_users.is_empty()
             })
     }
 

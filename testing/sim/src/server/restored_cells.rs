@@ -37,6 +37,7 @@ impl World {
         let seed = self.random.u64(..);
         let storage = self.storage_of(cell);
         storage.disk = disk;
+        storage.set_capacity(None);
         storage.restart(false);
         match (storage.open(seed), &mut self.server.process) {
             (Ok(opened), Some(process)) => process.opened[usize::from(cell.0)] = opened,
@@ -120,6 +121,7 @@ impl SimulatedLink<'_> {
     fn pass(&mut self, ms: u64) -> Result<(), String> {
         self.world.pass(self.world.now + ms);
         match self.world.server.life == self.life {
+            _ if !self.world.can_continue() => Err("the run has failed".to_owned()),
             true if self.world.now < self.until => Ok(()),
             true => Err("the time is over".to_owned()),
             false => Err("the server has crashed".to_owned()),

@@ -3,7 +3,7 @@
 
 use iris_e2ee::Transcript;
 use iris_protocol::client::Entry;
-use iris_types::limits::{HELD_BYTES_MAX, HELD_ENTRIES_MAX, TRANSCRIPT_MARKS_MAX};
+use iris_types::limits::{GAP_MARGIN_MS, HELD_BYTES_MAX, HELD_ENTRIES_MAX, TRANSCRIPT_MARKS_MAX};
 use iris_types::{
     BodyKind, Change, ConversationId, ConversationTitle, InboxEntry, InboxItem, InboxMessage, KeyEventNumber,
     MessageId, Seq, Target, Timestamp,
@@ -308,9 +308,10 @@ impl ClientCore {
     /// Gives up the transcripts of all key epochs that have begun, because the inbox lacks some of their messages.
     pub(super) fn end_transcripts(&mut self, now: Now) {
         let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
-        // The server's clock may have been set back since a key epoch began.
+        // The server's clock may have been set back since a key epoch began, and that of another region may be ahead.
+        let latest = self.clock.read(now).plus_millis(GAP_MARGIN_MS);
         let epochs = encryption.conversations.all.values().flat_map(|it| it.epochs.values());
-        let at = epochs.map(|epoch| epoch.began_at).fold(self.clock.read(now), Timestamp::max);
+        let at = epochs.map(|epoch| epoch.began_at).fold(latest, Timestamp::max);
         encryption.conversations.gap_at = at;
         let bytes = Some(encode(|writer| _ = put(writer, &at)));
         self.outputs.store(StoreOperation::PutKeys { name: GAP.to_owned(), bytes });

@@ -29,10 +29,11 @@ struct Listing {
 }
 
 /// Adds the rows for the conversations in `found`, a scan of the table Conversations from the key `start` on, until the page
-/// is full. Returns the key at which the scan goes on, or `None` at the end of the table.
+/// is full. Returns the key at which the scan goes on, or `None` at the end of the table. The rows of lists are those
+/// `of_users_in` one cell, or of all users.
 pub(super) fn add(
     page: &mut Page<'_>,
-    asker: CellId,
+    of_users_in: Option<CellId>,
     vnode: VnodeId,
     found: Vec<Row>,
     start: &Bytes,
@@ -48,7 +49,7 @@ pub(super) fn add(
         let rows =
             if is_whole { rows.to_vec() } else { page.scan(vnode, Table::Conversations, &keys, usize::MAX)? };
         let conversation = StoredConversation::read(rows, None).map_err(malformed)?;
-        if let Some(next) = add_conversation(page, asker, (vnode, id), conversation, start)? {
+        if let Some(next) = add_conversation(page, of_users_in, (vnode, id), conversation, start)? {
             return Ok(Some(next));
         }
         if page.is_full() {
@@ -62,7 +63,7 @@ pub(super) fn add(
 /// the next member if the page gets full.
 fn add_conversation(
     page: &mut Page<'_>,
-    asker: CellId,
+    of_users_in: Option<CellId>,
     (vnode, id): (VnodeId, ConversationId),
     conversation: StoredConversation,
     start: &Bytes,
@@ -78,7 +79,10 @@ fn add_conversation(
             return Ok(Some(rows::member_key(id, listing.user.as_bytes())));
         }
         let addressed = conversation.homes.members.get(&listing.user).map(|home| home.cell);
-        if addressed == Some(asker) || home_of(page, &listing.user)? == asker {
+        if of_users_in.is_none()
+            || addressed == of_users_in
+            || Some(home_of(page, &listing.user)?) == of_users_in
+        {
             add_listing(page, (vnode, id), listing)?;
         }
     }
@@ -157,6 +161,7 @@ fn last_shown(
 ) -> Result<Option<(Seq, Timestamp)>, StoreError> {
     let mut found = None;
     for seq in (last.0.saturating_sub(REJOIN_QUIET_MESSAGES_MAX) + 1..=last.0).rev().map(Seq) {
+        // The message has expired, or a restore has lost it.
         let Some(value) = page.get(vnode, Table::Messages, &rows::message_key(id, seq))? else { continue };
         let message = MessageRow::decode(value).map_err(malformed)?;
         found = Some((seq, message.sent_at));

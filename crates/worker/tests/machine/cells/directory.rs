@@ -24,7 +24,7 @@ impl Regions {
     }
 
     /// Returns the users whom the directory of `cell` proposes for a word, when it is asked from the first cell.
-    fn proposed(&mut self, cell: u16, word: &str) -> Vec<String> {
+    pub(super) fn proposed(&mut self, cell: u16, word: &str) -> Vec<String> {
         let mut found = Vec::new();
         for shard in Shard::all() {
             let call = AccountCall::InCell { cell: Some(CellId(cell)), call: search(shard, word) };

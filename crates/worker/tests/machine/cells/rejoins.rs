@@ -4,10 +4,13 @@ use bytes::Bytes;
 use iris_store::memory::MemoryEngine;
 use iris_types::limits::{ERA_OFFSETS, HOME_KEPT_MS, REJOIN_SCAN_ROWS};
 use iris_types::request::{Answer, BlockUser, CursorCheck, Request};
-use iris_types::{CellId, ErrorCode, Flags, MembershipStatus, Offset, Seq, Target, Timestamp};
+use iris_types::{
+    CellId, ConversationId, ErrorCode, Flags, MembershipStatus, Offset, Seq, Target, Timestamp,
+};
 use iris_worker::rejoin::{Answerer, Link, Rejoin, RejoinError, Report, RestoreMark, RestoredCell};
 use iris_worker::{Input, SharedCache, StopReason, WorkerLimits, read_run};
 
+use super::directory::invitation;
 use super::regions::{DELAY_MS, Regions};
 use super::{change, group, pair};
 use crate::user_keys::{read_backup, set_up, shown};
@@ -140,6 +143,45 @@ fn conversation_goes_on_behind_what_another_cell_has_seen_and_its_devices_start_
     assert_eq!(regions.news(&bert), (Some((1, 2 * ERA_OFFSETS)), vec!["last".to_owned()]));
 }
 
+fn standing(regions: &mut Regions, name: &str, group: ConversationId) -> Option<MembershipStatus> {
+    let list = regions.home(name).list(name, 10);
+    list.iter().find(|item| item.conversation == group).map(|item| item.standing)
+}
+
+#[test]
+fn lost_acceptance_leaves_an_invitation_and_a_lost_invitation_no_membership() {
+    let (mut regions, anna, bert) = pair(small());
+    let carl = regions.user_in(1, "carl");
+    let tea = group(&mut regions, &anna, &[&carl]);
+    sent(change(&mut regions, &anna, tea, &format!("invite {bert}"))).unwrap();
+    let backup = back_up(&regions.cells[0]);
+    sent(change(&mut regions, &bert, tea, "accept")).unwrap();
+    for what in ["remove", "invite"] {
+        sent(change(&mut regions, &anna, tea, &format!("{what} {carl}"))).unwrap();
+    }
+    regions.pass(1_000);
+    assert_eq!(regions.restore(0, backup).removals, 1);
+    let listed = [&bert, &carl].map(|name| standing(&mut regions, name, tea));
+    assert_eq!(listed, [MembershipStatus::Invited, MembershipStatus::Gone].map(Some));
+    assert!(sent(change(&mut regions, &bert, tea, "accept")).is_ok());
+}
+
+#[test]
+fn list_that_a_user_has_taken_away_tells_of_lost_seqs_and_groups() {
+    let (mut regions, anna, bert) = pair(small());
+    let carl = regions.user_in(0, "carl");
+    let backup = back_up(&regions.cells[0]);
+    let lost_group = group(&mut regions, &anna, &[&carl]);
+    let other_group = group(&mut regions, &bert, &[&anna]);
+    regions.say(&anna, &carl, &["one", "two"]);
+    regions.move_home(&anna, 1);
+    assert_eq!(regions.restore(0, backup).conversations, 2);
+    let listed = [lost_group, other_group].map(|group| standing(&mut regions, &anna, group));
+    assert_eq!(listed, [MembershipStatus::Gone, MembershipStatus::Member].map(Some));
+    regions.say(&carl, &anna, &["new"]);
+    assert_eq!(regions.cells[0].history(&carl, &anna, 10), numbered(&[(3, "new")]));
+}
+
 #[test]
 fn removal_that_another_cell_has_seen_holds_and_a_lost_addition_shows_in_the_list() {
     let (mut regions, anna, bert) = pair(small());
@@ -155,14 +197,6 @@ fn removal_that_another_cell_has_seen_holds_and_a_lost_addition_shows_in_the_lis
     let lost_group = group(&mut regions, &emil, &[&bert]);
     assert_eq!(regions.restore(0, backup), Report { conversations: 2, removals: 2, ..Report::default() });
 
-    let standing = |regions: &mut Regions, name: &str, group| {
-        regions
-            .home(name)
-            .list(name, 10)
-            .iter()
-            .find(|item| item.conversation == group)
-            .map(|item| item.standing)
-    };
     for name in [&anna, &carl, &dora] {
         let send = Request::SendMessage(to_group(regions.id(), tea, "let me in"));
         regions.ask(name, send);
@@ -205,6 +239,7 @@ fn users_who_have_moved_since_the_backup_keep_their_latest_homes_and_their_keys(
     let mut regions = Regions::new(3, small());
     let (anna, bert, carl) =
         (regions.user_in(0, "anna"), regions.user_in(1, "bert"), regions.user_in(0, "carl"));
+    regions.call(0, &bert, invitation("Bert Brown"));
     set_up(regions.home(&bert), &bert);
     regions.say(&carl, &bert, &["hello"]);
     regions.say(&carl, &anna, &["hello"]);
@@ -216,6 +251,7 @@ fn users_who_have_moved_since_the_backup_keep_their_latest_homes_and_their_keys(
 
     assert_eq!([&anna, &bert].map(|name| regions.status(name, None).home.cell), [CellId(2), CellId(0)]);
     assert_eq!(shown(regions.ask(&bert, read_backup())), "root");
+    assert_eq!(regions.proposed(0, "bro"), [bert.as_str()]);
     for name in [&anna, &bert] {
         regions.say(&carl, name, &["again"]);
         assert_eq!(regions.news(name).1, ["again"]);
@@ -249,6 +285,21 @@ fn lost_message_that_arrives_after_the_rejoin_becomes_a_gap() {
     regions.restore(0, backup);
     regions.say(&anna, &bert, &["new"]);
     assert_eq!(regions.news(&bert), (Some((1, ERA_OFFSETS + 2)), vec!["new".to_owned()]));
+}
+
+#[test]
+fn repeated_request_gets_the_result_of_a_message_that_is_older_than_the_lost_ones() {
+    let (mut regions, anna, bert) = pair(small());
+    let send = message(regions.id(), &anna, "kept");
+    regions.queue(&bert, send.clone());
+    regions.pass(1_000);
+    let backup = back_up(&regions.cells[0]);
+    regions.say(&anna, &bert, &["lost"]);
+    regions.restore(0, backup);
+    regions.queue(&bert, send);
+    regions.pass(1_000);
+    let (gap, entries) = regions.home(&bert).inbox(&bert, 0);
+    assert_eq!((gap, entries.len()), (Some((1, ERA_OFFSETS)), 1));
 }
 
 #[test]
