@@ -207,7 +207,7 @@ groups:
         for: 1d
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }}: the region has no recovery copy, so its loss would be final"
+          summary: "{{ $labels.instance }}: the region has no recovery copy and no backups, so its loss would be final"
       - alert: IrisTakeoverNotReady
         expr: iris_problems{subject="takeover"} > 0
         for: 10m

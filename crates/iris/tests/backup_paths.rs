@@ -1,11 +1,11 @@
-//! The paths that people give to `iris backup`, `iris restore` and `iris repair`, and what these promise to a region.
+//! The paths that people give to `iris backup`, `iris restore` and `iris repair`.
 #![allow(clippy::unwrap_used)]
 
 use std::fs;
 use std::path::Path;
 
 use crate::support::configured::Configured;
-use crate::support::{DevServer, iris, run};
+use crate::support::{iris, run};
 
 /// Runs a command in `directory`, which is also the home directory. Returns `true` if it has succeeded, and all its output.
 fn command(directory: &Path, words: &str, configuration: &Path) -> (bool, String) {
@@ -60,24 +60,4 @@ fn backup_is_found_by_any_path_that_means_it_and_other_paths_say_what_to_give() 
     fs::rename(server.file(&format!("disk/backups/{older}")), server.file(&older)).unwrap();
     check(&format!("backup --check {older}"), false, "copied alone");
     server.start();
-}
-
-#[test]
-fn no_command_promises_that_a_region_can_be_restored() {
-    let folder = tempfile::tempdir().unwrap();
-    let server = DevServer::new(&folder.path().join("dev")).with(&["--regions", "2"]).started();
-    let configuration = server.directory().join("cluster/eu/iris.toml");
-    for (words, succeeds) in [
-        ("backup --to backups", true),
-        ("backup --check backups", true),
-        ("admin status", true),
-        ("restore backups", false),
-    ] {
-        let (has_succeeded, said) = command(folder.path(), words, &configuration);
-        assert!(
-            has_succeeded == succeeds && said.contains("cannot be restored from a backup"),
-            "{words}: {said}"
-        );
-        assert!(!said.contains("a server starts"), "{said}");
-    }
 }

@@ -194,6 +194,7 @@ mod long {
             ("latency", "--connections 20 --rate 50 --seconds 1"),
             ("group", "--members 3 --seconds 1"),
             ("fill", "--senders 2 --recipients 5 --messages 20"),
+            ("cells", "--spawn --connections 20 --rate 50 --seconds 1"),
         ] {
             let (output, report) = bench(directory.path(), &format!("{name} {options}"));
             assert!(output.status.success(), "{name}");

@@ -48,6 +48,7 @@ mod reference;
 mod regions;
 mod released_terminals;
 mod repeats;
+mod restored_regions;
 mod rust_page;
 mod scheduled_backups;
 mod screen;

@@ -27,6 +27,7 @@ mod link_queue;
 mod names;
 mod node;
 mod question;
+mod question_listener;
 mod versions;
 mod write_pace;
 
@@ -42,4 +43,5 @@ pub use join::{AuthorityCheck, JoinConnection, JoinError, JoinHandler, answer_jo
 pub use names::{NodeNames, NodeRole};
 pub use node::Node;
 pub use question::{QuestionHandler, Reply, ReportHandler, ask, exchange_reports};
+pub use question_listener::QuestionListener;
 pub use versions::{LinkedNode, Versions};

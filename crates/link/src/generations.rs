@@ -1,5 +1,5 @@
 //! The generations of all cells, as one core knows them. A cell gets the next generation when it goes on with its recovery
-//! copy. Its former cores may still run, so packets say from which generation they come, and cores tell each other the newest.
+//! copy or a backup. Its former cores may still run, so packets say from which generation they come, and cores tell each other the newest.
 //!
 //! In a deployment with several cells, each message between cores ends with one of these. Numbers are big-endian.
 //!
@@ -73,12 +73,18 @@ impl Generations {
     /// Returns the generation that has replaced the one of this core, if any.
     #[must_use]
     pub fn successor(&self) -> Option<u16> {
-        let newest = self.newest.get(usize::from(self.cell.0))?.load(Ordering::SeqCst);
+        let newest = self.newest(self.cell);
         (newest > self.own).then_some(newest)
     }
 
+    /// Returns the newest generation of `cell` of which this core has heard.
+    #[must_use]
+    pub fn newest(&self, cell: CellId) -> u16 {
+        self.newest.get(usize::from(cell.0)).map_or(0, |newest| newest.load(Ordering::SeqCst))
+    }
+
     /// Records that `cell` has had `generation`. Returns `true` if no newer one is known.
-    fn learn(&self, cell: CellId, generation: u16) -> bool {
+    pub fn learn(&self, cell: CellId, generation: u16) -> bool {
         let newest = self.newest.get(usize::from(cell.0));
         newest.is_some_and(|newest| newest.fetch_max(generation, Ordering::SeqCst) <= generation)
     }

@@ -12,6 +12,7 @@ pub mod import;
 pub mod location;
 mod parts;
 pub(crate) mod recorder;
+pub mod rejoin;
 pub(crate) mod requests;
 pub mod restore;
 pub(crate) mod revocations;

@@ -9,7 +9,6 @@ use iris_admin::client::give_job;
 use iris_admin::messages::Job;
 use iris_edge::{Clock, SystemClock};
 use iris_server::backup::check::check_path;
-use iris_server::backup::source::NOT_FOR_REGIONS;
 use iris_server::backup::{location, without_server};
 use iris_server::config::interval;
 use iris_stdio::{print_error, print_line};
@@ -45,9 +44,6 @@ pub(crate) fn run(arguments: &Backup) -> Result<()> {
         return Ok(());
     }
     let to = location::target(arguments.to.as_deref().context("give --to DIRECTORY")?)?;
-    if !config.regions.is_empty() {
-        print_error!("iris: warning: {NOT_FOR_REGIONS}");
-    }
     let job = Job::BackUp { to, keep: arguments.keep };
     match arguments.every {
         None => run_job(&arguments.server, &job),

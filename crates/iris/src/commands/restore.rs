@@ -1,10 +1,12 @@
 //! `iris restore`: writes a backup into an empty data directory or database, or finishes a restore by PostgreSQL's tools.
+//! A region then rejoins the others.
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use iris_server::backup::chosen::RestoredFiles;
+use iris_server::backup::rejoin::{self, Choices};
 use iris_server::backup::restore::{DatabaseOrigin, RestoredDatabase, finish_database, restore_files};
 use iris_server::backup::source::listed;
 use iris_server::config::Config;
@@ -12,13 +14,14 @@ use iris_server::storage::REPAIR;
 use iris_server_files::date;
 use iris_stdio::{print_error, print_line};
 use iris_worker::Generation;
+use iris_worker::rejoin::Report;
 
 use super::selection::ServerSelection;
 
 #[derive(Debug, Args)]
 pub(crate) struct Restore {
     /// Directory of all backups, or the folder of one
-    #[arg(required_unless_present_any = ["database", "recovery_copy"])]
+    #[arg(required_unless_present_any = ["database", "recovery_copy", "rejoin"])]
     pub(crate) from: Option<PathBuf>,
     /// Name of the backup [default: the newest]
     #[arg(long)]
@@ -29,6 +32,15 @@ pub(crate) struct Restore {
     /// Let a lost region go on with its recovery copy, which has been promoted, before any server starts with it
     #[arg(long, conflicts_with_all = ["from", "at", "database"])]
     pub(crate) recovery_copy: bool,
+    /// Go on with the restore of a region that has stopped before it had rejoined the other regions
+    #[arg(long, conflicts_with_all = ["from", "at", "database", "recovery_copy", "after_generation"])]
+    pub(crate) rejoin: bool,
+    /// Rejoin without asking this region, because it is lost for ever. Can be given several times
+    #[arg(long, value_name = "REGION", value_delimiter = ',', conflicts_with = "recovery_copy")]
+    pub(crate) without: Vec<String>,
+    /// Rejoin although users who have moved to this region after its backup lose their accounts
+    #[arg(long, conflicts_with = "recovery_copy")]
+    pub(crate) accept_loss: bool,
     /// Greatest generation that a server has had, if neither the backup nor the files beside it know that. Each start logs
     /// its generation
     #[arg(long, value_name = "NUMBER", default_value_t = 0, hide_default_value = true)]
@@ -37,11 +49,60 @@ pub(crate) struct Restore {
     pub(crate) server: ServerSelection,
 }
 
+impl Restore {
+    fn choices(&self) -> Choices<'_> {
+        Choices { without: &self.without, accepts_loss: self.accept_loss }
+    }
+}
+
 pub(crate) fn run(arguments: &Restore) -> Result<()> {
     let config = arguments.server.configuration()?;
+    let needs_regions = arguments.rejoin || arguments.accept_loss || !arguments.without.is_empty();
+    ensure!(
+        !needs_regions || !config.regions.is_empty(),
+        "--rejoin, --without and --accept-loss are for regions, and this server has no [[regions]]: leave them out"
+    );
+    // A wrong name is refused before anything is written.
+    arguments.choices().regions_to_ask(&config)?;
     match &arguments.from {
         Some(from) => files(&config, from, arguments),
-        None => database(config, arguments),
+        None if arguments.rejoin => finish(&config, arguments, "backup"),
+        None => database(&config, arguments),
+    }
+}
+
+/// Lets the backup of a region rejoin the others, and tells the operator to start. `source` names the end of the restored data.
+fn finish(config: &Config, arguments: &Restore, source: &str) -> Result<()> {
+    if !config.regions.is_empty() && !arguments.recovery_copy {
+        print_line!(
+            "The region rejoins the others. If that is interrupted, go on with `iris restore --rejoin`."
+        );
+        let on_wait = |reason: &str| print_error!("iris: {reason}");
+        let report =
+            rejoin::rejoin(config, arguments.choices(), &on_wait).context("the region has not rejoined")?;
+        print_report(&report);
+        if rejoin::has_original_of_settings(config) {
+            print_line!(
+                "The settings of all regions go back to those of the backup. Check them within an hour of the start: by then \
+                 an earlier `retention_days` deletes messages."
+            );
+        }
+    }
+    print_line!("Start the server. Clients notice by themselves that messages since the {source} are gone.");
+    Ok(())
+}
+
+fn print_report(report: &Report) {
+    let Report { conversations, removals, fetched_users, lost_users } = report;
+    print_line!(
+        "The region has rejoined.\n  \
+         conversations that have lost messages which other regions have seen: {conversations}\n  \
+         removals from groups that are repeated: {removals}\n  \
+         users who are fetched again from their former homes: {fetched_users}"
+    );
+    if !lost_users.is_empty() {
+        let names = Vec::from_iter(lost_users.iter().map(ToString::to_string));
+        print_line!("These users have lost their accounts, so invite them again:{}", listed(&names));
     }
 }
 
@@ -54,7 +115,6 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
         restore_files(config, from, arguments.at.as_deref(), used, warn)?;
     print_line!(
         "restored the backup {name} to {}: {files} files, generation {generation}\n\
-         Start the server. Clients notice by themselves that messages since then are gone.\n\
          Revocations that are recorded beside the backups stay in force: {revocations}.\n\
          They are known only as far as they were recorded in {}: repeat `iris admin revoke` for any other.",
         config.storage.place(),
@@ -65,6 +125,12 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
             "iris: others may be lost, so repeat `iris admin revoke` for what was revoked after the backup:{}",
             listed(&unreadable)
         );
+    }
+    if config.regions.is_empty() || (lost.is_empty() && lost_parts.is_empty()) {
+        finish(config, arguments, "backup")?;
+    } else {
+        // The operator may prefer another backup, and each rejoin disturbs all regions.
+        print_line!("To go on with this backup, run `iris restore --rejoin`.");
     }
     if !lost.is_empty() {
         let advice = match config.storage.postgres {
@@ -87,17 +153,16 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
     Ok(())
 }
 
-fn database(config: Config, arguments: &Restore) -> Result<()> {
+fn database(config: &Config, arguments: &Restore) -> Result<()> {
     let origin = if arguments.recovery_copy { DatabaseOrigin::RecoveryCopy } else { DatabaseOrigin::Backup };
     let used = Generation(arguments.after_generation);
     let announce = |generation| print_line!("the data are now generation {generation}");
-    let RestoredDatabase { copy_ended_at, revocations } = finish_database(config, origin, used, announce)?;
+    let RestoredDatabase { copy_ended_at, revocations } =
+        finish_database(config.clone(), origin, used, announce)?;
     let source = match copy_ended_at {
         Some(end) => format!("last commit of the copy, at about {},", date(end)),
         None => "backup".to_owned(),
     };
-    print_line!(
-        "Start the server. Clients notice by themselves that messages since the {source} are gone.\n{revocations}"
-    );
-    Ok(())
+    print_line!("{revocations}");
+    finish(config, arguments, &source)
 }

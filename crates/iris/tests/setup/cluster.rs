@@ -290,7 +290,9 @@ mod long {
     /// Waits until a certificate with this end is refused. It is valid during all of its last second.
     #[allow(clippy::disallowed_methods, reason = "the event is a time of the clock")]
     fn wait_beyond(end: SystemTime) {
-        std::thread::sleep((end + Duration::from_secs(1)).duration_since(now()).unwrap_or_default());
+        while now() < end + Duration::from_secs(1) {
+            std::thread::sleep(Duration::from_millis(100)); // poll: other processes compare with the real clock
+        }
     }
 
     /// SEC-4.

@@ -15,7 +15,7 @@ use super::chosen::check_engine;
 use super::database::opened::{OpenedBackup, damaged_runs};
 use super::directory::{BackupDirectory, time_of};
 use super::location::Location;
-use super::source::NOT_FOR_REGIONS;
+use super::rejoin::check_format;
 use super::state::Check;
 use crate::config::{Config, OF_AN_EDGE};
 use crate::node::offline_core;
@@ -99,16 +99,17 @@ fn read_and_start(
             .and_then(|()| data_key::write(&copy, &wrapped))
             .and_then(|()| Storage::open(&config.storage).with_context(no_start))
     };
-    let started =
-        opened.and_then(|storage| offline_core::try_start(&config, &storage).with_context(no_start));
+    let started = opened.and_then(|storage| {
+        offline_core::try_start(&config, &storage).with_context(no_start)?;
+        storage.cell(&config)
+    });
     // A copy that is left after an error could fill the disk.
     remove(&copy)?;
-    started?;
+    let cell = started?;
     let read = format!("the backup {name} is whole: {} files were read", files.len());
-    if config.regions.is_empty() {
-        Ok(format!("{read}, and a server starts with it"))
-    } else {
-        Ok(format!("{read}\nwarning: {NOT_FOR_REGIONS}"))
+    match check_format(&cell) {
+        Err(error) if !config.regions.is_empty() => Ok(format!("{read}\nwarning: {error}")),
+        _ => Ok(format!("{read}, and a server starts with it")),
     }
 }
 

@@ -15,7 +15,7 @@ use super::database;
 use super::location::Location;
 use super::revocations;
 use super::since::{Found, Since};
-use super::source::{NOT_FOR_REGIONS, listed};
+use super::source::listed;
 use crate::config::{self, FILES_FOLDER};
 use crate::node::region_recovery;
 use crate::storage::directory_owner::{self, LOST_AND_FOUND};
@@ -63,18 +63,17 @@ pub fn finish_database(
     let engine = storage.engine();
     let witnessed = Cell::read(&engine)?.map(|cell| witness::last_generation(&config, &cell));
     let used = used.max(witnessed.unwrap_or_default());
-    let (generation, copy_ended_at) = if is_copy {
+    if is_copy {
         let (generation, end) = region_recovery::continue_with_copy(&engine, used, storage.timeline())?;
-        (generation, Some(end))
-    } else {
-        region_recovery::note_restore(&engine)?;
-        (Cell::take_next_generation(&engine, used)?, None)
-    };
-    on_generation(generation);
-    if !config.regions.is_empty() && !is_copy {
-        bail!("no core will serve these data: {NOT_FOR_REGIONS}");
+        on_generation(generation);
+        let revocations = repeat_in_database(&config, &storage, store_recorded(&config, &storage)?)?;
+        return Ok(RestoredDatabase { copy_ended_at: Some(end), revocations });
     }
-    Ok(RestoredDatabase { copy_ended_at, revocations: repeat_in_database(&config, &storage)? })
+    // `iris restore --rejoin` may follow as soon as the generation is taken, and repeats only what is stored.
+    let found = store_recorded(&config, &storage)?;
+    region_recovery::note_restore(&engine)?;
+    on_generation(Cell::take_next_generation(&engine, used)?);
+    Ok(RestoredDatabase { copy_ended_at: None, revocations: repeat_in_database(&config, &storage, found)? })
 }
 
 /// Does the same as `iris restore --recovery-copy` for a standby core whose copy is promoted, unless that was done and the
@@ -94,7 +93,7 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
     let storage = Storage::open(&config.storage)?;
     let (generation, end) =
         region_recovery::continue_with_copy(&storage.engine(), Generation(0), storage.timeline())?;
-    let revoked = repeat_in_database(&config, &storage)?;
+    let revoked = repeat_in_database(&config, &storage, store_recorded(&config, &storage)?)?;
     storage.close();
     tracing::warn!(
         "the region goes on with its copy, which ends at about {}, as generation {generation}. {revoked}",
@@ -103,26 +102,24 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
     Ok(())
 }
 
-/// Repeats all revocations that are recorded for a database, because the date of its backup is not known. Those that the
-/// backup contains change nothing. Returns a sentence for the operator.
-fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<String> {
-    let directory = storage.revocations_directory();
-    let ring = storage.encrypted().keys().ring().ring;
-    let found = match &directory {
-        Some(directory) => Since::of(directory).after(Timestamp(0), &ring, &master_keys(&config.storage)?),
-        None => Found::default(),
+/// Stores all revocations that are recorded for a database, because the date of its backup is not known. Those that the
+/// backup contains change nothing.
+fn store_recorded(config: &config::Config, storage: &Storage) -> Result<Found> {
+    let Some(directory) = storage.revocations_directory() else {
+        return Ok(Found::default());
     };
+    let ring = storage.encrypted().keys().ring().ring;
+    let found = Since::of(&directory).after(Timestamp(0), &ring, &master_keys(&config.storage)?);
     if !found.revocations.is_empty() {
         revocations::store(&storage.engine(), &found.revocations)?;
     }
-    if revocations::has_revocations_to_repeat(&storage.engine())? {
-        crate::node::offline_core::flush(config, storage)
-            .context("cannot repeat the revocations: run this command again")?;
-    }
-    if revocations::has_revocations_to_repeat(&storage.engine())? {
-        bail!(
-            "the data of some users are damaged or isolated; they are refused until this command can repeat their revocations"
-        );
+    Ok(found)
+}
+
+/// Repeats the stored revocations, unless the rejoin of a region will. Returns a sentence for the operator about those `found`.
+fn repeat_in_database(config: &config::Config, storage: &Storage, found: Found) -> Result<String> {
+    if config.regions.is_empty() || !region_recovery::awaits_rejoin(&storage.engine())? {
+        repeat_stored(config, storage)?;
     }
     if !found.unreadable.is_empty() {
         bail!(
@@ -130,7 +127,7 @@ fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<Stri
             listed(&found.unreadable)
         );
     }
-    let Some(directory) = directory else {
+    let Some(directory) = storage.revocations_directory() else {
         return Ok(
             "What was revoked since then is valid again: repeat `iris admin revoke` for it.".to_owned()
         );
@@ -140,6 +137,19 @@ fn repeat_in_database(config: &config::Config, storage: &Storage) -> Result<Stri
         directory.display(),
         found.revocations.len()
     ))
+}
+
+/// Repeats the revocations that are stored in a database. A core on files does that at its start.
+fn repeat_stored(config: &config::Config, storage: &Storage) -> Result<()> {
+    if revocations::has_revocations_to_repeat(&storage.engine())? {
+        crate::node::offline_core::flush(config, storage)
+            .context("cannot repeat the revocations: run this command again")?;
+    }
+    ensure!(
+        !revocations::has_revocations_to_repeat(&storage.engine())?,
+        "the data of some users are damaged or isolated; they are refused until this command can repeat their revocations"
+    );
+    Ok(())
 }
 
 /// Restores a backup into the empty data directory or database. `path` is its folder, or the directory of all backups, of which
@@ -153,9 +163,6 @@ pub fn restore_files(
     on_unreserved: impl FnOnce(&anyhow::Error),
 ) -> Result<RestoredFiles> {
     ensure!(!config.storage.is_absent(), config::OF_AN_EDGE);
-    if !config.regions.is_empty() {
-        bail!("nothing was restored: {NOT_FOR_REGIONS}");
-    }
     let backup = Chosen::open(Location::of(path)?.at(at)?, &config.storage)?;
     if let Some(postgres) = &config.storage.postgres {
         return database::restore::restore(config, postgres, &backup, used, on_unreserved);

@@ -22,10 +22,6 @@ use crate::storage::Storage;
 /// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
 const LINES_MAX: usize = 20; // layout
 
-/// The limit of a region's backups, which every command names that could be taken to promise a restore.
-pub const NOT_FOR_REGIONS: &str = "a region cannot be restored from a backup, because the other regions have seen newer data. \
-    Its backups serve `iris repair`; only a recovery copy outlasts its loss: see docs/regions.md";
-
 /// Niceness of a thread that makes a backup. It gets about a tenth of the processor time of a thread that serves
 /// clients. With much less, it would hold the store's locks for too long on a busy machine.
 const NICENESS: i32 = 10; // layout

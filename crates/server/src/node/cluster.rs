@@ -122,7 +122,9 @@ impl ClusterNode {
         self.node.cluster.get_or_init(|| cell.region.unwrap_or(cell.cluster).0);
         self.node.versions.require(cell.format);
         let regions = (cell.cells > 1)
-            .then(|| Regions::enter(self.among_cells(config)?, &self.status, cell, storage, self.reporter))
+            .then(|| {
+                Regions::enter(config, self.among_cells(config)?, &self.status, cell, storage, self.reporter)
+            })
             .transpose()?;
         Ok(regions.inspect(|regions| _ = self.generations.set(Arc::clone(&regions.generations))))
     }
@@ -178,8 +180,8 @@ impl ClusterNode {
         let gateway =
             parts.and_then(|parts| parts.regions.as_ref()).map(|regions| Arc::clone(&regions.gateway));
         let mut links = Links { node: Some(node.clone()), gateway, ..Links::default() };
-        let gated = parts.into_iter().flat_map(|parts| parts.all.iter().map(|core| (core, &parts.gate)));
-        for (endpoint, (core, gate)) in endpoints.into_iter().zip(gated) {
+        let each = parts.into_iter().flat_map(|parts| parts.all.iter().map(move |core| (core, parts)));
+        for (endpoint, (core, parts)) in endpoints.into_iter().zip(each) {
             endpoint.core.get_or_init(|| Arc::downgrade(core));
             let (receiver, generations) = (Arc::clone(core), generations.get().cloned());
             let on_message = move |message| {
@@ -194,7 +196,7 @@ impl ClusterNode {
                 vnodes: core.vnodes(),
                 core: Arc::clone(core) as _,
                 on_message: Arc::new(on_message),
-                on_question: gate.handler(),
+                on_question: parts.question_handler(),
                 on_report: report_handler(Arc::clone(&status), node.clone()),
             };
             cores.push(endpoint.advertised.clone());

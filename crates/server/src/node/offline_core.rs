@@ -8,6 +8,7 @@ use tokio::sync::mpsc;
 
 use super::parts::{Parts, start_core};
 use super::process::HOW_TO_START;
+use super::region_recovery;
 use crate::backup::revocations::{has_revocations_to_repeat, repeat_revocations};
 use crate::config::Config;
 use crate::storage::Storage;
@@ -73,8 +74,21 @@ pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
 }
 
 /// Applies again the revocations that a restore has undone, if there are any. No revoked token is accepted meanwhile,
-/// because no edge can reach the core.
+/// because no edge can reach the core. A region keeps them until its rejoin, which may fetch the revoked users first.
 pub(super) async fn finish_restore(config: &Config, storage: &Storage) -> Result<()> {
+    if !config.regions.is_empty() && region_recovery::awaits_rejoin(&storage.engine())? {
+        return Ok(());
+    }
+    repeat_stored(config, storage).await
+}
+
+/// Applies the revocations again as the last step of a rejoin, and flushes.
+pub(crate) fn finish_rejoin(config: &Config, storage: &Storage) -> Result<()> {
+    runtime()?.block_on(repeat_stored(config, storage))?;
+    flush(config, storage)
+}
+
+async fn repeat_stored(config: &Config, storage: &Storage) -> Result<()> {
     if !has_revocations_to_repeat(&storage.engine())? {
         return Ok(());
     }

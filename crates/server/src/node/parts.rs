@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use anyhow::Result;
 use iris_core_runtime::{Core, CoreConfig, CoreEvent, EventHandler};
 use iris_edge::EdgeLink;
+use iris_link_tls::QuestionHandler;
 use iris_server_files::random;
 use iris_types::limits::{APPEND_STALL_MS, MEMBER_LOG_TAIL_BYTES_MAX};
 use iris_types::traces::Tracer;
@@ -75,7 +76,7 @@ pub(super) fn start_core(
         parts.add(start(Some(member))?);
     }
     if let Some(regions) = &mut regions {
-        regions.watch_links(parts.all.clone())?;
+        regions.watch(parts.all.clone(), storage.engine())?;
     }
     parts.regions = regions;
     parts.watch = parts.gate.start()?;
@@ -108,6 +109,13 @@ fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) ->
 /// Logs the restart of a worker: as an error if a defect caused it, otherwise as a warning that the core has lost its
 /// vnodes and rejoins the cluster. `member` is the worker's name in its cluster, if it is in one.
 fn log_restart(member: Option<&str>, worker: u16, reason: &StopReason, restarted: iris_worker::Restarted) {
+    if *reason == StopReason::Rejoin {
+        return tracing::info!(
+            member,
+            worker,
+            "a worker begins anew, because another region rejoins after its restore"
+        );
+    }
     if !matches!(reason, StopReason::Defect(_)) {
         return tracing::warn!(member, %reason, "this core has lost its vnodes, and joins the cluster again");
     }
@@ -143,6 +151,14 @@ impl Parts {
     fn add(&mut self, part: Arc<Core>) {
         self.gate.add(&part);
         self.all.push(part);
+    }
+
+    /// Returns the function that answers the questions of other cores: those about an upgrade, and those of a rejoin.
+    pub(super) fn question_handler(&self) -> QuestionHandler {
+        match &self.regions {
+            Some(regions) => Arc::clone(&regions.answers).handler(self.gate.handler()),
+            None => self.gate.handler(),
+        }
     }
 }
 

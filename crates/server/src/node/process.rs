@@ -34,7 +34,7 @@ impl Reporter {
     }
 }
 
-pub(super) fn clock_of_the_core() -> iris_core_runtime::CoreClock {
+pub(crate) fn clock_of_the_core() -> iris_core_runtime::CoreClock {
     let clock = SystemClock::new();
     Arc::new(move || {
         let now = clock.now();

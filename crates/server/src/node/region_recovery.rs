@@ -1,5 +1,5 @@
 //! The register `recovery`, which says if the data of a region may be served. Other regions rely on what they have seen of
-//! them, so only the recovery copy can take their place, and a backup cannot.
+//! them, so only the recovery copy can take their place at once. A backup has to rejoin them first.
 //!
 //! Layout: 1 if the cores wait for a recovery copy, generation 2 that may be served, generation 2 that has replaced it or 0,
 //! time 8 of the last record. After a takeover follow the lost generation 2, the end 8 of its copy, and the timeline 4.
@@ -17,7 +17,7 @@ const KEY: &str = "recovery";
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Recovery {
     has_copy: bool,
-    /// The first generation, or one that has begun with a recovery copy. A restore from a backup leaves it behind.
+    /// The first generation, or one that has begun with a recovery copy or a rejoin. A restore leaves it behind.
     served: Generation,
     /// Generation that has replaced these data, or 0.
     successor: Generation,
@@ -56,8 +56,8 @@ pub(crate) fn begin_serving(engine: &Engine, cell: &Cell, has_copy: bool, now: T
         stored.check_successor()?;
         if stored.served != cell.generation {
             bail!(
-                "these data are restored, and the other regions have seen newer ones: a region can go on only with its \
-                 recovery copy, after `iris restore --recovery-copy`; see docs/regions.md"
+                "these data are restored, and the other regions have seen newer ones: run `iris restore --rejoin`; see \
+                 docs/regions.md"
             );
         }
         Ok(Recovery { has_copy, recorded_at: now, ..stored })
@@ -79,6 +79,18 @@ pub(crate) fn look_again(engine: &Engine, has_copy: bool, now: Timestamp) -> Res
 /// Records that the data in `engine` come from a backup, so that they cannot be taken for a recovery copy.
 pub(crate) fn note_restore(engine: &Engine) -> Result<()> {
     update(engine, |stored| Ok(Recovery { has_copy: false, ..stored })).map(drop)
+}
+
+/// Returns `true` if the data of a region come from a backup, and have not rejoined the other regions yet.
+pub(crate) fn awaits_rejoin(engine: &Engine) -> Result<bool> {
+    let stored = update(engine, Ok)?;
+    let is_restored = Cell::read(engine)?.is_some_and(|cell| cell.generation != stored.served);
+    Ok(is_restored && stored.check_successor().is_ok())
+}
+
+/// Allows cores to serve the restored data of this `generation`, which have rejoined the other regions.
+pub(crate) fn note_rejoin(engine: &Engine, generation: Generation) -> Result<()> {
+    update(engine, |_| Ok(Recovery { served: generation, ..Recovery::default() })).map(drop)
 }
 
 /// Gives a promoted recovery copy its next generation, which is greater than `used`, and allows cores to serve it. If it is
@@ -234,6 +246,19 @@ mod tests {
                 .all(|has_copy| look_again(&engine, *has_copy, Timestamp(1)).unwrap().is_none())
         );
         assert!(go_on(&engine).is_err());
+    }
+
+    #[test]
+    fn restored_data_are_served_after_their_rejoin() {
+        let engine = MemoryEngine::new().engine();
+        let is_restored = || awaits_rejoin(&engine).unwrap();
+        serve(&engine, true).unwrap();
+        assert!(!is_restored());
+        let generation = Cell::take_next_generation(&engine, Generation(0)).unwrap();
+        assert!(is_restored());
+        note_rejoin(&engine, generation).unwrap();
+        assert!(!is_restored() && go_on(&engine).is_err());
+        assert_eq!(serve(&engine, false), Ok(()));
     }
 
     #[test]

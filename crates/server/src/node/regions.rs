@@ -19,6 +19,8 @@ use iris_worker::{Cell, Generation};
 use super::process::Reporter;
 use super::region_links;
 use super::region_recovery::{self, Replaced};
+use crate::backup::rejoin::{Answers, follow_mark};
+use crate::config::Config;
 use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage};
 
@@ -27,6 +29,8 @@ pub(super) struct Regions {
     pub(super) generations: Arc<Generations>,
     pub(super) to_cells: CellSender,
     pub(super) gateway: Arc<Gateway>,
+    /// This core's part in the rejoin of a restored region.
+    pub(super) answers: Arc<Answers>,
     threads: Maintenance,
 }
 
@@ -56,6 +60,7 @@ impl Regions {
     /// # Errors
     /// The data must not be served, because they are restored from a backup or were replaced.
     pub(super) fn enter(
+        config: &Config,
         own: RegionalNode,
         status: &Arc<Status>,
         cell: &Cell,
@@ -80,17 +85,24 @@ impl Regions {
                 Arc::new(move |to, packet| gateway.send(to, packet))
             }
         };
+        let links = Arc::clone(&gateway);
+        let is_linked = Box::new(move |other| !links.unlinked().contains(&other));
+        let answers = Answers::new(config, storage.engine(), cell, Arc::clone(&generations), is_linked);
         let own = Arc::clone(&generations);
         Ok(Self {
             generations,
             to_cells: Arc::new(move |to, packet| send(to, own.mark(packet))),
             gateway,
+            answers,
             threads,
         })
     }
 
-    /// Begins to tell the parts of this process's core about silent regions, and the gateway about the members of their cell.
-    pub(super) fn watch_links(&mut self, parts: Vec<Arc<Core>>) -> Result<()> {
+    /// Begins to tell the parts of this process's core about silent and restored regions, and the gateway about the members
+    /// of their cell.
+    pub(super) fn watch(&mut self, parts: Vec<Arc<Core>>, engine: Engine) -> Result<()> {
+        let followers = parts.clone();
+        self.threads.start("restores", move |stop| follow_mark(&engine, &followers, stop))?;
         let gateway = Arc::clone(&self.gateway);
         if let Some(first) = parts.first() {
             gateway.follow_members(&**first);

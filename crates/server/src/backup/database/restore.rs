@@ -1,7 +1,8 @@
 //! Writes the backup of a database into an empty one.
 //!
 //! The next generation and the revocations since the backup are first applied in memory. So the database gets data that are
-//! ready to be served, and an interruption cannot leave it with revoked rights.
+//! ready to be served, and an interruption cannot leave it with revoked rights. A region is served only after its rejoin, which
+//! repeats the revocations, so that the other regions hear of them.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,7 @@ use iris_worker::Generation;
 
 use super::opened::{OpenedBackup, damaged_runs};
 use crate::backup::chosen::{Chosen, RestoredFiles, take_over};
-use crate::backup::revocations::has_revocations_to_repeat;
+use crate::backup::revocations::{self, has_revocations_to_repeat};
 use crate::backup::since::Since;
 use crate::config::{Config, Postgres};
 use crate::node::{offline_core, region_recovery};
@@ -51,7 +52,10 @@ pub(in crate::backup) fn restore(
         }
     }
     region_recovery::note_restore(&storage.engine())?;
-    let generation = take_over(config, &storage, directory, used, &since.revocations, on_unreserved)?;
+    let all = since.revocations.as_slice();
+    let (repeated_now, after_rejoin) =
+        if config.regions.is_empty() { (all, &[][..]) } else { (&[][..], all) };
+    let generation = take_over(config, &storage, directory, used, repeated_now, on_unreserved)?;
     // This also shows that a server starts with the backup, before the database is changed.
     offline_core::flush(config, &storage).with_context(|| backup.others())?;
     if has_revocations_to_repeat(&storage.engine())? {
@@ -60,6 +64,7 @@ pub(in crate::backup) fn restore(
              and run `iris restore --database`"
         );
     }
+    revocations::store(&storage.engine(), after_rejoin)?;
 
     target.begin_restore()?;
     write_runs(&opened, &target)?;

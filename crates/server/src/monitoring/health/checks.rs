@@ -127,13 +127,12 @@ pub(crate) fn of_configuration(config: &Config) -> Vec<Problem> {
         add(Subject::Backups, "the server makes no backups", remedy);
     }
     let has_copy = postgres.is_some_and(|postgres| postgres.recovery_standby.is_some());
-    if !config.regions.is_empty() && !config.storage.is_absent() && !has_copy {
-        let text =
-            "this region has no recovery copy, and cannot be restored from a backup: its loss would be final";
+    let has_backups = config.backup.is_some() || postgres.is_some_and(|postgres| postgres.backed_up);
+    if !config.regions.is_empty() && !config.storage.is_absent() && !has_copy && !has_backups {
         add(
             Subject::RecoveryCopy,
-            text,
-            "keep its data in PostgreSQL with a `recovery_standby`: see docs/regions.md",
+            "this region has no recovery copy and no backups, so its loss would be final",
+            "add the section `[backup]`, or keep its data in PostgreSQL with a `recovery_standby`: see docs/regions.md",
         );
     }
     found
