@@ -15,7 +15,7 @@ use crate::memory::vnodes::Vnodes;
 use crate::receipts::markers::apply_receipt;
 use crate::regions::homes::arrival::{apply_step, must_wait};
 use crate::regions::homes::entries::{answer_probe, must_wait_to_pass_on, pass_on};
-use crate::regions::restores::{may_be_lost, turn_into_gap};
+use crate::regions::restores::{may_be_lost, turn_into_gap, without_overtaken};
 use crate::requests::block_user::take_block;
 
 /// Text of the defect that is reported if a forward is applied before its state is loaded.
@@ -52,6 +52,12 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
             None => drop(rows_failed(cx, &NeededRows::User(user.clone()), ErrorCode::DataCorrupt)),
         }
     }
+    // The lists then decide whether the forward was overtaken.
+    let needs_lists = cx.config.cells.count() > 1
+        && forward
+            .addressees()
+            .next()
+            .is_some_and(|(user, _)| may_be_lost(vnodes, cx.config.vnodes.of_user(user), forward));
     let mut need = |user: &UserId, conversation: ConversationId| {
         if let Some(slot) = vnodes.user_index.get(user).copied()
             && vnodes.is_user_loaded(slot)
@@ -63,13 +69,14 @@ pub(crate) fn missing(vnodes: &mut Vnodes, cx: &mut Context, forward: &Forward) 
     };
     match forward {
         Forward::Entry { to, item: InboxItem::Message(message), .. }
-            if changes_user_conversation(message, to) =>
+            if needs_lists || changes_user_conversation(message, to) =>
         {
             need(to, message.conversation);
         }
         Forward::Group { message, recipients } => {
             for recipient in recipients {
-                if changes_user_conversation(message, &recipient.user) && !recipient.is_joining {
+                if needs_lists || changes_user_conversation(message, &recipient.user) && !recipient.is_joining
+                {
                     need(&recipient.user, message.conversation);
                 }
             }
@@ -135,10 +142,14 @@ pub(crate) fn act_on_forward(
     } else {
         Some(forward)
     };
+    let may_be_lost = forward.as_ref().is_some_and(|forward| may_be_lost(vnodes, destination, forward));
+    let forward = match forward {
+        Some(forward) if may_be_lost => without_overtaken(vnodes, cx, forward, chunk),
+        forward => forward,
+    };
     let Some(forward) = forward else {
         return takes.into_iter().for_each(|event| commit(vnodes, cx, destination, event, None));
     };
-    let may_be_lost = may_be_lost(vnodes, destination, &forward);
     let delivered = match forward {
         Forward::Entry { to, item, .. } => {
             let Some(slot) = vnodes.user_index.get(&to).copied() else { return cx.defect(NOT_LOADED) };

@@ -2,11 +2,13 @@
 
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::SendMessage;
-use iris_types::{BodyKind, Format, InboxItem, Position, QueuedOutcome, QueuedResult, VnodeId};
+use iris_types::{
+    BodyKind, Format, InboxItem, MembershipStatus, Position, QueuedOutcome, QueuedResult, UserId, VnodeId,
+};
 use iris_vnode::deliver::NewEntry;
 use iris_vnode::events::CellEvent;
 use iris_vnode::seen::Seen;
-use iris_vnode::{ChunkNumber, Forward};
+use iris_vnode::{ChunkNumber, Forward, StoredMessage};
 
 use crate::context::Context;
 use crate::delivery::inbox::{DeliveredEntry, push_entry};
@@ -67,6 +69,33 @@ pub(crate) fn may_be_lost(vnodes: &Vnodes, vnode: VnodeId, forward: &Forward) ->
     })
 }
 
+/// Takes those users out of a forward that may be lost whose conversation lists are ahead of it, and gives them a gap
+/// instead. A rejoin's corrections take the shortest way to a user, so they can overtake entries, which would put the lists
+/// back. Returns `None` if no user is left.
+#[cold]
+pub(crate) fn without_overtaken(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    mut forward: Forward,
+    chunk: ChunkNumber,
+) -> Option<Forward> {
+    let mut skip_if_overtaken = |user: &UserId, message: &StoredMessage, standing| {
+        let overtaken = vnodes.slot_if_list_is_ahead(user, message, standing);
+        overtaken.inspect(|slot| turn_into_gap(vnodes, cx, *slot, chunk)).is_some()
+    };
+    let is_empty = match &mut forward {
+        Forward::Entry { to, item: InboxItem::Message(message), .. } => {
+            skip_if_overtaken(to, message, MembershipStatus::Member)
+        }
+        Forward::Group { message, recipients } => {
+            recipients.retain(|one| !skip_if_overtaken(&one.user, message, one.standing));
+            recipients.is_empty()
+        }
+        _ => false,
+    };
+    (!is_empty).then_some(forward)
+}
+
 /// Hides the newest entry of the user in `slot` in a gap. Devices then read the history, which has the message unless it is
 /// lost.
 #[cold]
@@ -80,6 +109,19 @@ pub(crate) fn turn_into_gap(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef
 }
 
 impl Vnodes {
+    /// Returns the slot of `user` if the list has a later message than `message`, which brings this `standing`. A correction
+    /// has the seq of the last lost message, and only ever takes a membership away, so it is later than that message.
+    fn slot_if_list_is_ahead(
+        &self,
+        user: &UserId,
+        message: &StoredMessage,
+        standing: MembershipStatus,
+    ) -> Option<UserRef> {
+        let slot = *self.user_index.get(user)?;
+        let listed = self.users.get(slot)?.conversations.get(&message.conversation)?.listed?;
+        ((listed.last, listed.standing.number()) > (message.seq, standing.number())).then_some(slot)
+    }
+
     /// Returns the era of the inboxes in `vnode`. It is 0 unless a cell was ever restored.
     pub(crate) fn era_of(&self, vnode: VnodeId) -> u16 {
         let hosted = self.get(vnode).filter(|_| !is_planted(Bug::EraNotBegun));

@@ -6,10 +6,9 @@ use std::collections::BTreeSet;
 use iris_store::StoreError;
 use iris_tables::Table;
 use iris_types::planted::{Bug, is_planted};
-use iris_types::{CellId, ConversationId, Flags, InboxItem, Seq, UserId};
-use iris_vnode::move_step::{Move, MoveStep};
+use iris_types::{CellId, ConversationId, Flags, Seq, UserId};
+use iris_vnode::UserConversation;
 use iris_vnode::rows::{self, ConversationListRow, ListRowKind};
-use iris_vnode::{Forward, StoredMessage, UserConversation};
 
 use super::answer::Answerer;
 use super::corrections::Corrections;
@@ -17,7 +16,6 @@ use super::others::Others;
 use super::outcome::RejoinError;
 use super::question::{FoundRow, Subject};
 use super::restored_cell::RestoredCell;
-use crate::repair::draft::malformed;
 
 /// `arrived` are the users who have come since the backup. Their rows may be from an even earlier backup of another cell, so
 /// they also learn of this cell's own conversations.
@@ -99,54 +97,4 @@ fn refresh(
             *row = Some(newest);
         }
     })
-}
-
-/// Takes the users whose lists have newer messages by now out of the entries that are on their way within the backup. Those
-/// would put the lists back, and become gaps in the inboxes anyway.
-pub(super) fn drop_outdated_entries(corrections: &mut Corrections<'_>) -> Result<(), StoreError> {
-    let cells = corrections.cell.cells;
-    for vnode in Vec::from_iter(corrections.draft.vnodes.keys().copied()) {
-        for (key, value) in corrections.draft.rows(vnode, Table::Pending)? {
-            if rows::split_forward_key(&key)
-                .is_some_and(|(destination, _)| cells.behind(destination).is_none())
-                && let Some(rest) = without_outdated(corrections, Forward::decode(value).map_err(malformed)?)?
-            {
-                corrections.put(vnode, Table::Pending, &key, &rest.encode())?;
-            }
-        }
-    }
-    Ok(())
-}
-
-/// Returns what takes the place of `forward` in its stream, or `None` if it stays as it is.
-fn without_outdated(corrections: &Corrections<'_>, forward: Forward) -> Result<Option<Forward>, StoreError> {
-    let is_outdated = |user: &UserId, message: &StoredMessage| {
-        let key = rows::list_key(user, message.conversation, ListRowKind::LastMessage);
-        let vnode = corrections.cell.vnodes.of_user(user);
-        let row = corrections.get(vnode, Table::ConversationLists, &key, ConversationListRow::decode)?;
-        Ok::<_, StoreError>(corrections.is_at_home(user)? && row.is_some_and(|row| row.last > message.seq))
-    };
-    let gap = |user| {
-        Forward::Move(Box::new(Move { user, from: corrections.cell.cells.own(), step: MoveStep::Gap }))
-    };
-    match forward {
-        Forward::Entry { to, item: InboxItem::Message(message), .. } => {
-            Ok(is_outdated(&to, &message)?.then(|| gap(to)))
-        }
-        Forward::Group { message, recipients } => {
-            let mut kept = Vec::new();
-            let mut outdated = None;
-            for recipient in recipients {
-                if is_outdated(&recipient.user, &message)? {
-                    outdated = Some(recipient.user);
-                } else {
-                    kept.push(recipient);
-                }
-            }
-            let rest =
-                |user| if kept.is_empty() { gap(user) } else { Forward::Group { message, recipients: kept } };
-            Ok(outdated.map(rest))
-        }
-        _ => Ok(None),
-    }
 }

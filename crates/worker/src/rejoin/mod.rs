@@ -70,7 +70,6 @@ impl<'a> Rejoin<'a> {
         lists::correct(&mut corrections, &mut others, &arrived)?;
         let lost_before = conversations::correct(&mut corrections, &mut others, &moved, &mut report)?;
         let lost_before = lost_before.max(streams::end_of_repeats(&corrections)?);
-        lists::drop_outdated_entries(&mut corrections)?;
         Ok(Self { report, corrections, asked, before, lost_before })
     }
 
