@@ -65,6 +65,10 @@ pub(super) struct Signed<'a> {
 
 impl Conversation {
     pub(super) fn apply(&mut self, w: &mut Work<'_>, event: &KeyEvent) -> Step {
+        // The key backup outlasts the restore of another region, and still has the root key of the lost key epoch.
+        if !begins_epoch(event) && self.known_roots.hashes.remove(&event.number).is_some() {
+            self.unsaved.admissions = true;
+        }
         let applied = match event.kind {
             KeyEventKind::MEMBERSHIP_CHANGED => {
                 self.entry_logged(event);

@@ -25,6 +25,7 @@ pub(super) struct KnownRoots {
 impl KnownRoots {
     pub(super) fn add(&mut self, root: &RootKey) {
         self.hashes.insert(root.key_event(), hash(root));
+        self.headers.remove(&root.key_event());
         if self.hashes.len() > KNOWN_ROOT_KEYS_MAX {
             self.hashes.pop_first();
         }
@@ -70,9 +71,12 @@ impl KnownRoots {
         })
     }
 
-    /// Returns `true` if the device was in the key epoch, and so has followed the admissions from there.
+    /// Returns `true` if the device was in the key epoch, and so has followed the admissions from there. A key epoch
+    /// that a restore has lost does not count once another has its number.
     pub(super) fn is_from_mls(&self, root: &RootKey) -> bool {
-        self.hashes.get(&root.key_event()) == Some(&hash(root))
+        let number = root.key_event();
+        self.hashes.get(&number) == Some(&hash(root))
+            && (!self.headers.contains_key(&number) || self.has_proof(root))
     }
 }
 
