@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use iris_e2ee::CollectTree;
 use iris_types::limits::JOURNAL_DEPARTURES_MAX;
-use iris_types::{Change, ConversationId, Target, Timestamp, UserId};
+use iris_types::{Change, ConversationId, MessageId, Seq, Target, Timestamp, UserId};
 
 use super::place::{OwnEntry, Place};
 use super::{Journal, stored};
 use crate::encryption::StoredKeys;
 use crate::turn_outputs::{AfterStored, TurnOutputs};
-use crate::{ClientCore, Notice};
+use crate::{ClientCore, Notice, Now};
 
 const DEPARTURES: &str = "j/departure/";
 const NEWEST_JOIN: &str = "j/joined";
@@ -235,6 +235,18 @@ impl ClientCore {
                 self.outputs.then(AfterStored::Notice(Notice::loss_ended(Target::Group(group))));
             }
         }
+    }
+
+    /// Records and reports that a restore has brought back a user whose departure the inbox has not shown before it.
+    pub(crate) fn record_return(&mut self, group: ConversationId, user: UserId, now: Now) {
+        if self.journal.departures.get(group, &user).is_none() {
+            // The true place is unknown. Every change that the inbox shows comes after this one.
+            let sent_at = self.clock.read(now);
+            let id = MessageId::from_parts(sent_at, [0; 10]);
+            let place = Place { id, seq: Seq::ZERO, sent_at, after_entry: self.inbox.cursor() };
+            self.record_departure(group, user.clone(), user.clone(), place);
+        }
+        self.report_brought_back(group, &user);
     }
 
     /// Forgets the departure of a user who was brought back, because a member has admitted the user anew.

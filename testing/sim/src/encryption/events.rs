@@ -153,6 +153,7 @@ impl World {
         {
             // The alarm is true: the server has lost entries, and the device may have no other sign of the restore.
         } else if let Alarm::NotAdmitted { conversation: group, user } = alarm
+            && !scenario.choices.has_rejoin
             && scenario.messages.dropped_after_restore(*group).contains(user)
         {
             // The alarm is true, and ends with a repeated departure or a new admission.

@@ -66,7 +66,9 @@ impl Conversation {
             if user == w.me {
                 return Err(Halt::Waits(WaitReason::NotAdmitted));
             }
-            if self.roster.reported.insert(user.clone()) {
+            if self.is_back_by_a_restore(user) {
+                self.journaled.returned.push(user.clone());
+            } else if self.roster.reported.insert(user.clone()) {
                 w.alarm(Alarm::NotAdmitted { conversation: self.id, user: user.clone() });
             }
         }

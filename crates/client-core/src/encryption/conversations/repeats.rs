@@ -9,7 +9,7 @@ use super::state::Conversation;
 use super::state::readers::Removal;
 use crate::encryption::users::Users;
 use crate::journal::{Protection, Reader, Readers};
-use crate::{ClientCore, LossCause, MessageNumber, UnsentMessage, WaitReason};
+use crate::{ClientCore, LossCause, MessageNumber, Now, UnsentMessage, WaitReason};
 
 impl Conversation {
     /// Returns all who get the root key of the current key epoch.
@@ -140,9 +140,13 @@ impl ClientCore {
         keys.due.insert(group);
     }
 
-    /// Tells a group whom a restore has brought back, and the journal whom a member has admitted anew.
-    pub(super) fn exchange_brought_back(&mut self, to: &Target) {
+    /// Tells a group whom a restore has brought back, and the journal who else is back and whom a member has admitted anew.
+    pub(super) fn exchange_brought_back(&mut self, to: &Target, now: Now) {
         let Target::Group(group) = to else { return }; // Nobody leaves a direct conversation.
+        let conversation = self.conversation_keys().and_then(|keys| keys.all.get_mut(group));
+        for user in conversation.map(|it| std::mem::take(&mut it.journaled.returned)).unwrap_or_default() {
+            self.record_return(*group, user, now);
+        }
         let brought_back = self.journal.brought_back(to);
         let Some(conversation) = self.conversation_keys().and_then(|keys| keys.all.get_mut(group)) else {
             return; // The client does not encrypt.

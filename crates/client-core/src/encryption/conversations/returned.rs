@@ -47,6 +47,12 @@ impl Conversation {
         self.known_users.users.values_mut().for_each(|known| known.may_be_back = true);
     }
 
+    /// Returns `true` if a restore explains that the roster has a user whose admission this device has seen end.
+    pub(super) fn is_back_by_a_restore(&self, user: &UserId) -> bool {
+        self.known_users.users.get(user).is_some_and(|known| known.may_be_back)
+            && self.readers.may_have_left(user)
+    }
+
     /// Updates the known users for a key event of `signer` that replaces the admissions by `next`.
     pub(super) fn carry_known_users(&mut self, w: &Work<'_>, signer: &Member, next: &Admissions) {
         self.note_members();

@@ -88,7 +88,7 @@ impl ClientCore {
     /// Takes the step of a conversation, and acts on its result. Returns `true` if messages no longer wait for the key log.
     fn step(&mut self, target: &Target, now: Now) -> bool {
         let Some(version) = self.conversation_keys().map(|keys| keys.version) else { return false }; // The client does not encrypt.
-        self.exchange_brought_back(target);
+        self.exchange_brought_back(target, now);
         let stepped = self.with_conversation(target, now, |conversation, w| {
             let was_following = conversation.is_following();
             let (progress, is_refused) = conversation.step_and_conclude(w, version);
@@ -96,7 +96,7 @@ impl ClientCore {
         });
         let Some((Progress { write, rest }, has_progressed)) = stepped else { return false }; // Likewise.
         self.end_log_check(target);
-        self.exchange_brought_back(target);
+        self.exchange_brought_back(target, now);
         let id = target.conversation(&self.config.user);
         let Some(keys) = self.conversation_keys() else { return false }; // Likewise.
         let halts = || write.iter().chain(&rest).filter_map(|step| step.as_ref().err());

@@ -97,4 +97,6 @@ pub(crate) struct Journaled {
     pub(crate) readers: Option<((KeyEventNumber, [u8; 32]), u64)>,
     /// Users who are in the roster without an admission because of a restore. They raise no alarm.
     pub(crate) brought_back: BTreeSet<UserId>,
+    /// Those of them whose departure only the key log had shown, so that the journal has yet to learn of them.
+    pub(crate) returned: Vec<UserId>,
 }
