@@ -25,10 +25,6 @@ pub(super) struct Observed {
     pub(super) changes: BTreeSet<(CellId, ConversationId, UserId, Seq, bool)>,
     /// The memberships in the conversation list of each user who is on the way to a cell: group, seq, and `true` if gone.
     arriving: BTreeMap<(CellId, UserId), BTreeMap<ConversationId, (Seq, bool)>>,
-    /// The former homes that keep the rows of a user.
-    keepers: BTreeSet<(CellId, UserId)>,
-    /// The users whose kept rows have made room for a move back.
-    pub(super) overwritten: BTreeSet<UserId>,
     /// The last conversation list that each device has got.
     pub(super) lists: BTreeMap<usize, Vec<ConversationSummary>>,
 }
@@ -62,20 +58,13 @@ impl Observed {
                 let memberships = rows.iter().filter_map(|row| membership_in(user, row));
                 self.arriving.entry((cell, user.clone())).or_default().extend(memberships);
             }
-            Event::Cell(event) if let CellEvent::UserHome { user, row } = &**event => {
-                let keeper = (cell, user.clone());
-                if !matches!(row.transfer, Some(Transfer::Arriving { .. })) {
-                    let listed = self.arriving.remove(&keeper).filter(|_| row.home.cell == cell);
-                    for (group, (seq, is_out)) in listed.unwrap_or_default() {
-                        self.changes.insert((cell, group, user.clone(), seq, is_out));
-                    }
-                }
-                if matches!(row.transfer, Some(Transfer::Left | Transfer::Kept { .. })) {
-                    self.keepers.insert(keeper);
-                } else if self.keepers.remove(&keeper)
-                    && matches!(row.transfer, Some(Transfer::Arriving { .. }))
-                {
-                    self.overwritten.insert(user.clone());
+            Event::Cell(event)
+                if let CellEvent::UserHome { user, row } = &**event
+                    && !matches!(row.transfer, Some(Transfer::Arriving { .. })) =>
+            {
+                let listed = self.arriving.remove(&(cell, user.clone())).filter(|_| row.home.cell == cell);
+                for (group, (seq, is_out)) in listed.unwrap_or_default() {
+                    self.changes.insert((cell, group, user.clone(), seq, is_out));
                 }
             }
             _ => {}

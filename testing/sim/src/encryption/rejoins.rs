@@ -4,7 +4,7 @@
 //! - No seq is given out again that has reached an inbox in a cell which has gone on.
 //! - A removal that has reached such an inbox holds at once, whoever is online. Only members get messages.
 //! - The conversation lists have the newest messages, before anybody writes again.
-//! - No account is lost, unless a move back has overwritten the rows that the former home had kept.
+//! - No account is lost.
 //! - Afterwards everybody can write and read, also the whole history.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -187,9 +187,8 @@ impl World {
                     lost_users = world.rejoin(*cell, lasts_ms)?.lost_users;
                     Ok(())
                 });
-                let scenario = &mut self.encryption;
-                for user in lost_users.iter().filter(|user| !scenario.cells.overwritten.contains(*user)) {
-                    scenario.problems.add(Check::G6, format!("the rejoin has lost {user}"));
+                for user in &lost_users {
+                    self.encryption.problems.add(Check::G6, format!("the rejoin has lost {user}"));
                 }
                 has_rejoined && lost_users.is_empty()
             })
