@@ -2,13 +2,17 @@
 //! (see `docs/design/cluster.md`).
 //!
 //! Layout of a [`Home`]: cell 2, version 2. Of a [`HomeRow`]: home, number of departures, each a home; then the
-//! transfer: 0 for none; 1, cell 2; 2; 3; 4, cell 2, version 2, attempt 8, ready 1; or 5, version 2, time 8.
+//! transfer: 0 for none; 1, cell 2; 2; 3; 4, cell 2, version 2, attempt 8, ready 1; or 5, version 2, time 8. Tagged field 1:
+//! [`Spare`].
 
 use bytes::{BufMut, Bytes};
 use iris_types::limits::CELLS_MAX;
 use iris_types::{CellId, Timestamp};
 
-use crate::codec::{Malformed, Reader, put_varint};
+use crate::codec::{Malformed, Reader, put_tagged, put_varint};
+use crate::spare::Spare;
+
+const SPARE_TAG: u64 = 1;
 
 /// The cell in which a user is at home after a number of moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,6 +31,7 @@ pub struct HomeRow {
     /// passed on to it, even if the user is back, so that none overtakes another.
     pub departures: Vec<Home>,
     pub transfer: Option<Transfer>,
+    pub spare: Option<Spare>,
 }
 
 /// The part of this cell in a move that has not ended.
@@ -64,7 +69,7 @@ impl HomeRow {
     /// Returns the row of a user who has never moved from `cell`.
     #[must_use]
     pub const fn unmoved(cell: CellId) -> Self {
-        Self { home: Home { cell, version: 0 }, departures: Vec::new(), transfer: None }
+        Self { home: Home { cell, version: 0 }, departures: Vec::new(), transfer: None, spare: None }
     }
 
     /// Returns `true` while the user's rows are being copied to this cell.
@@ -100,6 +105,27 @@ impl HomeRow {
         }
     }
 
+    /// Returns the version of the newest home whose rows the cell `own` has completely, in their places or as a spare copy.
+    #[must_use]
+    pub fn version_held(&self, own: CellId) -> Option<u16> {
+        self.version_of_rows(own).or(match self.spare {
+            Some(Spare::Copying { version, .. } | Spare::Whole { version, .. }) => Some(version),
+            Some(Spare::Obsolete) | None => None,
+        })
+    }
+
+    /// Returns `true` if only the spare copy has the rows of [`Self::version_held`].
+    #[must_use]
+    pub fn holds_only_spare(&self, own: CellId) -> bool {
+        self.version_of_rows(own).is_none() && matches!(self.spare, Some(Spare::Whole { .. }))
+    }
+
+    /// Returns the row with which this cell begins to be the user's `home`.
+    #[must_use]
+    pub fn after_arrival(self, home: Home) -> Self {
+        Self { home, transfer: None, spare: self.spare.map(|_| Spare::Obsolete), ..self }
+    }
+
     #[must_use]
     pub fn encode(&self) -> Bytes {
         let mut bytes = Vec::new();
@@ -126,6 +152,9 @@ impl HomeRow {
                 bytes.put_u64(until.0);
             }
         }
+        if let Some(spare) = self.spare {
+            put_tagged(&mut bytes, SPARE_TAG, &spare.encode());
+        }
         bytes.into()
     }
 
@@ -149,8 +178,10 @@ impl HomeRow {
             5 => Some(Transfer::Kept { version: reader.u16()?, until: Timestamp(reader.u64()?) }),
             _ => return Err(reader.malformed()),
         };
-        reader.tagged().end()?;
-        Ok(Self { home, departures, transfer })
+        let mut tagged = reader.tagged();
+        let spare = tagged.take(SPARE_TAG)?.map(Spare::read).transpose()?;
+        tagged.end()?;
+        Ok(Self { home, departures, transfer, spare })
     }
 }
 

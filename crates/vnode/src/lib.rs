@@ -61,6 +61,7 @@ pub mod rows;
 pub mod seen;
 pub mod send_message;
 pub mod settings;
+pub mod spare;
 pub mod stream_ends;
 pub mod streams;
 pub mod times;

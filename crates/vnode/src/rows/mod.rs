@@ -21,6 +21,7 @@
 //! | Users         | user, 0, 10                             | [`crate::user_keys::UserKeys`]; none before the user stores keys |
 //! | Users         | user, 0, 11                             | [`crate::home::HomeRow`]; only of users who have moved or are moving |
 //! | UserKeys      | user, 0, part 1, and so on              | see `user_keys/rows.rs` |
+//! | UserKeys      | user, 0, 255, and so on                 | see [`crate::spare`] |
 //! | UserKeys      | `&`, 0, shard 1, and so on              | [`crate::account::Shard`]; in four vnodes only |
 //! | UserKeys      | `&`, 1, number 1                        | [`crate::account::CellRow`]; in one vnode only |
 //! | Conversations | conversation 16, 1                      | last seq, lower name, higher name; of a group: last seq, 0 |

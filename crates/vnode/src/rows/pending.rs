@@ -7,6 +7,7 @@ use iris_types::{CellId, ConversationId, Position, Timestamp, UserId, VnodeId};
 use super::{PurgeRow, build};
 use crate::codec::{Malformed, Reader};
 use crate::home::{HomeRow, Transfer, read_cell};
+use crate::spare::Spare;
 
 const FORWARD: u8 = 1;
 const OWED_IN_GROUP: u8 = 2;
@@ -53,11 +54,14 @@ impl MoveWork {
     /// Returns the work that a user's row calls for, if any.
     #[must_use]
     pub const fn of(row: &HomeRow) -> Option<Self> {
-        match row.transfer {
-            Some(Transfer::Leaving(to)) => Some(Self::Copy(to)),
-            Some(Transfer::Leftovers | Transfer::Arriving { is_ready: false, .. }) => Some(Self::Delete),
-            Some(Transfer::Kept { until, .. }) => Some(Self::DeleteAt(until)),
-            Some(Transfer::Left | Transfer::Arriving { is_ready: true, .. }) | None => None,
+        match (row.transfer, row.spare) {
+            (Some(Transfer::Leaving(to)), _) => Some(Self::Copy(to)),
+            (Some(Transfer::Leftovers | Transfer::Arriving { is_ready: false, .. }), _)
+            | (_, Some(Spare::Copying { .. } | Spare::Obsolete)) => Some(Self::Delete),
+            (Some(Transfer::Kept { until, .. }), _) | (_, Some(Spare::Whole { until, .. })) => {
+                Some(Self::DeleteAt(until))
+            }
+            (Some(Transfer::Left | Transfer::Arriving { is_ready: true, .. }) | None, None) => None,
         }
     }
 

@@ -12,6 +12,7 @@ use iris_vnode::home::{Home, HomeRow, Transfer};
 use iris_vnode::message_ids::IdKey;
 use iris_vnode::move_step::{Move, MoveStep, MovedRow};
 use iris_vnode::rows::MessageRow;
+use iris_vnode::spare::Spare;
 use iris_vnode::{Author, ChunkReader, ChunkWriter, Event, Forward, Recipient, StoredMessage};
 
 use crate::examples::{direct_events, group_message};
@@ -92,7 +93,7 @@ fn events_of_moves_have_their_layouts_and_are_read_back() {
     ];
     let homes = transfers.map(|transfer| CellEvent::UserHome {
         user: user.clone(),
-        row: HomeRow { home, departures: vec![home], transfer },
+        row: HomeRow { home, departures: vec![home], transfer, spare: None },
     });
     let others = [
         CellEvent::MemberHome { conversation: group_message("hi").conversation, user: user.clone(), home },
@@ -165,8 +166,10 @@ fn forwards_of_moves_have_their_layouts_and_are_read_back() {
 fn records_for_a_restore_have_their_layouts_and_are_read_back() {
     let (user, home) = (crate::user("a"), Home { cell: CellId(3), version: 2 });
     let transfer = Some(Transfer::Kept { version: 1, until: iris_types::Timestamp(9) });
-    let kept =
-        CellEvent::UserHome { user: user.clone(), row: HomeRow { home, departures: Vec::new(), transfer } };
+    let kept = CellEvent::UserHome {
+        user: user.clone(),
+        row: HomeRow { home, departures: Vec::new(), transfer, spare: None },
+    };
     let removal = iris_types::Change::Removed(crate::user("b")).to_body();
     let message = StoredMessage { body: iris_vnode::EntryBody::Copy(removal), ..group_message("hi") };
     let with = iris_types::ConversationTitle::User(crate::user("b"));
@@ -189,4 +192,18 @@ fn records_for_a_restore_have_their_layouts_and_are_read_back() {
          04040404040404040404040403620701a0c4506c00020854656520f09f8db5012f22165e00004004040404040404040404\
          04040404040402610701a0c4506c0001610162012512016100030002000500010000000000000009"
     );
+}
+
+#[test]
+fn state_of_a_spare_copy_has_its_layout_and_is_read_back() {
+    let until = iris_types::Timestamp(9);
+    for (spare, layout) in [
+        (Spare::Copying { version: 1, until }, "000300000000010b0100010000000000000009"),
+        (Spare::Whole { version: 1, until }, "000300000000010b0200010000000000000009"),
+        (Spare::Obsolete, "000300000000010103"),
+    ] {
+        let row = HomeRow { spare: Some(spare), ..HomeRow::unmoved(CellId(3)) };
+        assert_eq!(hex(&row.encode()), layout);
+        assert_eq!(HomeRow::decode(row.encode()), Ok(row));
+    }
 }

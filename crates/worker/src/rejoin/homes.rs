@@ -13,7 +13,7 @@ use iris_vnode::home::{Home, HomeRow, Transfer};
 use iris_vnode::move_step::{Move, MoveStep};
 use iris_vnode::rows::{self, MoveWork, PendingWork};
 use iris_vnode::user_keys::UserKeys;
-use iris_vnode::{Devices, Event, Forward};
+use iris_vnode::{Devices, Event, Forward, spare};
 
 use super::corrections::Corrections;
 use super::moved_lists::MovedUsers;
@@ -86,14 +86,14 @@ fn note(
         return Ok(());
     }
     let news = news.entry(user).or_insert_with(|| {
-        let kept = known.version_of_rows(own).map(|version| Home { cell: own, version });
+        let kept = known.version_held(own).map(|version| Home { cell: own, version });
         // The home that the backup knows may be restored, too, and then have no newer row.
         News { home, holders: std::iter::once(known.home).chain(kept).collect() }
     });
     if home.version > news.home.version {
         news.home = home;
     }
-    news.holders.extend(theirs.version_of_rows(cell).map(|version| Home { cell, version }));
+    news.holders.extend(theirs.version_held(cell).map(|version| Home { cell, version }));
     news.holders.sort_by_key(|holder| (holder.version, holder.cell == own));
     Ok(())
 }
@@ -126,7 +126,10 @@ fn fetch(
         let mut by_holder: BTreeMap<CellId, Vec<(UserId, u16)>> = BTreeMap::new();
         for (user, mut one) in std::mem::take(&mut news) {
             match one.holders.pop() {
-                Some(holder) if holder.cell == own => record_arrival(corrections, &user, one.home)?,
+                Some(holder) if holder.cell == own => {
+                    take_own_spare(corrections, &user)?;
+                    record_arrival(corrections, &user, one.home)?;
+                }
                 Some(holder) => {
                     by_holder.entry(holder.cell).or_default().push((user.clone(), holder.version));
                     news.insert(user, one);
@@ -160,24 +163,76 @@ fn complete_rows(
     cell: CellId,
     users: &[(UserId, u16)],
 ) -> Result<BTreeMap<UserId, Vec<FoundRow>>, RejoinError> {
-    let mut found: BTreeMap<_, _> = users.iter().map(|(user, _)| (user.clone(), Vec::new())).collect();
-    others.visit(cell, &Subject::Users(found.keys().cloned().collect()), |row| {
-        let rows =
-            user_of(&row).filter(|_| TABLES.contains(&row.table)).and_then(|user| found.get_mut(&user));
-        rows.ok_or(RejoinError::Nonsense(cell))?.push(row);
-        Ok(())
-    })?;
-    for (user, version) in users {
-        let is_home = |row: &&FoundRow| row.table == Table::Users && rows::is_home_key(&row.key);
-        let row = match found.get(user).and_then(|rows| rows.iter().find(is_home)) {
-            Some(row) => HomeRow::decode(row.value.clone()).map_err(|_| RejoinError::Nonsense(cell))?,
-            None => HomeRow::unmoved(corrections.cell.cells.of_user(user)),
-        };
-        if row.version_of_rows(cell).is_none_or(|held| held < *version) {
-            found.remove(user);
+    let mut found = ask_for_rows(others, cell, users.iter().map(|(user, _)| user.clone()).collect())?;
+    let mut with_spare = Vec::new();
+    for (user, rows) in &found {
+        if home_among(corrections, cell, user, rows)?.holds_only_spare(cell) {
+            with_spare.push(user.clone());
         }
     }
+    // A spare copy is read before the home row, so it may have become whole only after it was read.
+    found.extend(ask_for_rows(others, cell, with_spare)?);
+    let mut complete = BTreeMap::new();
+    for (user, version) in users {
+        let rows = found.remove(user).unwrap_or_default();
+        let row = home_among(corrections, cell, user, &rows)?;
+        if row.version_held(cell).is_some_and(|held| held >= *version) {
+            complete.insert(user.clone(), whole_copy(rows, row.holds_only_spare(cell)));
+        }
+    }
+    Ok(complete)
+}
+
+/// Returns all rows that `cell` has of each of `users`.
+fn ask_for_rows(
+    others: &mut Others<'_>,
+    cell: CellId,
+    users: Vec<UserId>,
+) -> Result<BTreeMap<UserId, Vec<FoundRow>>, RejoinError> {
+    let mut found: BTreeMap<_, _> = users.iter().map(|user| (user.clone(), Vec::new())).collect();
+    if !users.is_empty() {
+        others.visit(cell, &Subject::Users(users), |row| {
+            let rows =
+                user_of(&row).filter(|_| TABLES.contains(&row.table)).and_then(|user| found.get_mut(&user));
+            rows.ok_or(RejoinError::Nonsense(cell))?.push(row);
+            Ok(())
+        })?;
+    }
     Ok(found)
+}
+
+/// Returns the home row among the `rows` that `cell` has of a user.
+fn home_among(
+    corrections: &Corrections<'_>,
+    cell: CellId,
+    user: &UserId,
+    rows: &[FoundRow],
+) -> Result<HomeRow, RejoinError> {
+    match rows.iter().find(|row| row.table == Table::Users && rows::is_home_key(&row.key)) {
+        Some(row) => HomeRow::decode(row.value.clone()).map_err(|_| RejoinError::Nonsense(cell)),
+        None => Ok(HomeRow::unmoved(corrections.cell.cells.of_user(user))),
+    }
+}
+
+/// Returns either the rows that the spare copy among `rows` holds, or all others.
+fn whole_copy(rows: Vec<FoundRow>, is_spare: bool) -> Vec<FoundRow> {
+    let choose = |row: FoundRow| match spare::original_of(row.table, &row.key) {
+        Some((table, key)) => (is_spare && TABLES.contains(&table)).then(|| FoundRow { table, key, ..row }),
+        None => (!is_spare).then_some(row),
+    };
+    rows.into_iter().filter(|row| !row.table.is_removed(&row.value)).filter_map(choose).collect()
+}
+
+/// Puts the rows of a user back into their places, if the backup has them only as a spare copy.
+fn take_own_spare(corrections: &mut Corrections<'_>, user: &UserId) -> Result<(), RejoinError> {
+    let own = corrections.cell.cells.own();
+    if !corrections.home(user)?.holds_only_spare(own) {
+        return Ok(());
+    }
+    let vnode = corrections.cell.vnodes.of_user(user);
+    let copy = corrections.draft.scan(vnode, Table::UserKeys, &spare::keys_of(user))?;
+    let rows = copy.into_iter().map(|(key, value)| FoundRow { vnode, table: Table::UserKeys, key, value });
+    replace_rows(corrections, user, whole_copy(rows.collect(), true), own)
 }
 
 /// Replaces the rows of a user by those from `cell`.
@@ -247,7 +302,7 @@ fn remove_rows(corrections: &mut Corrections<'_>, user: &UserId) -> Result<(), S
 
 /// Records that a user is at home here, and tells all cells.
 fn record_arrival(corrections: &mut Corrections<'_>, user: &UserId, home: Home) -> Result<(), StoreError> {
-    let row = HomeRow { home, transfer: None, ..corrections.home(user)? };
+    let row = corrections.home(user)?.after_arrival(home);
     for cell in corrections.cell.cells.others() {
         send(corrections, user, cell, MoveStep::Arrived { version: home.version });
     }

@@ -1,10 +1,11 @@
 //! Applies the steps of a move that come from a twin. Most are for the new home.
 
 use iris_tables::{Table, Window};
-use iris_types::{CellId, Format, InboxItem, Offset, UserId};
+use iris_types::{CellId, Format, InboxItem, Offset, Timestamp, UserId};
 use iris_vnode::events::CellEvent;
 use iris_vnode::home::{Home, HomeRow, Transfer};
 use iris_vnode::move_step::{Move, MoveStep, MovedRow};
+use iris_vnode::spare::Spare;
 use iris_vnode::{UserState, attach, item, rows};
 
 use crate::admission::overload::is_overloaded;
@@ -54,6 +55,9 @@ pub(crate) fn apply_step(
         MoveStep::Begin { version, attempt }
             if version > row.home.version && arriving.is_none_or(|(_, other, _)| version >= other) =>
         {
+            if let Some((version, until)) = kept_rows(cx, &row) {
+                row.spare = Some(Spare::Copying { version, until });
+            }
             row.transfer = Some(Transfer::Arriving { from, version, attempt, is_ready: false });
             store_home(vnodes, cx, slot, row);
         }
@@ -64,7 +68,7 @@ pub(crate) fn apply_step(
         MoveStep::HandOver { attempt, generation, rows } => match version_of(attempt) {
             Some(version) => {
                 let home = Home { cell: cx.config.cells.own(), version };
-                begin_serving(vnodes, cx, (slot, &user), HomeRow { home, transfer: None, ..row }, rows);
+                begin_serving(vnodes, cx, (slot, &user), row.after_arrival(home), rows);
                 adopt_prekeys(vnodes, cx, (slot, &user), generation);
             }
             // The rejoin of this cell has fetched the rows itself.
@@ -96,15 +100,26 @@ fn note_arrival(
     (cell, version): (CellId, u16),
 ) {
     let transfer = match row.transfer {
-        Some(Transfer::Left) if cx.format >= Format::REJOINS && cx.config.limits.home_kept_ms > 0 => {
-            let until = cx.clocks.now.plus_millis(cx.config.limits.home_kept_ms);
-            Some(Transfer::Kept { version: row.home.version.saturating_sub(1), until })
+        Some(Transfer::Left) if let Some((version, until)) = kept_rows(cx, &row) => {
+            Some(Transfer::Kept { version, until })
         }
         Some(Transfer::Left) => Some(Transfer::Leftovers),
         Some(Transfer::Arriving { version: awaited, .. }) if awaited <= version => Some(Transfer::Leftovers),
         transfer => transfer,
     };
     store_home(vnodes, cx, slot, HomeRow { home: Home { cell, version }, transfer, ..row });
+}
+
+/// Returns the version of the rows that this cell keeps as a former home, and the time up to which it does.
+fn kept_rows(cx: &Context, row: &HomeRow) -> Option<(u16, Timestamp)> {
+    let kept_ms = cx.config.limits.home_kept_ms;
+    match row.transfer {
+        Some(Transfer::Left) if cx.format >= Format::REJOINS && kept_ms > 0 => {
+            Some((row.home.version.saturating_sub(1), cx.clocks.now.plus_millis(kept_ms)))
+        }
+        Some(Transfer::Kept { version, until }) => Some((version, until)),
+        _ => None,
+    }
 }
 
 fn store_rows(

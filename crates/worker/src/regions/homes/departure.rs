@@ -70,7 +70,8 @@ pub(super) fn begin_copy(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, (
     let job = cx.regions.home_moves.departures.get_mut(&to).and_then(|jobs| jobs.running.get_mut(user));
     // The move was cancelled, or has begun again.
     let Some(job) = job.filter(|job| job.attempt == Some(attempt) && !job.is_copying) else { return };
-    let mut scan = Scan::of(user, &[Table::Users, Table::UserKeys, Table::ConversationLists]);
+    let mut scan = Scan::default();
+    scan.add_tables(user, &[Table::Users, Table::UserKeys, Table::ConversationLists]);
     let key = |offset: Offset| rows::inbox_key(user, Offset(offset.0.saturating_add(1)));
     scan.ranges.push_back((Table::Inbox, key(state.trimmed.min(state.last))..key(state.last)));
     *job = Departure {

@@ -7,6 +7,7 @@
 //!
 //! - At most one cell serves a user: the old home stops in the chunk that has the hand-over.
 //! - The new home begins with exactly the rows that the old one had at that moment.
+//! - A former home has a whole copy of the rows until its time is over or the user is back, also during the move back.
 //! - No entry of a conversation overtakes another: an entry follows the user through every home after the one to which it
 //!   was sent, and a conversation takes the shorter way only when none is under way (`regions/cells/members.rs`).
 

@@ -24,7 +24,7 @@ pub(super) fn home_row(vnodes: &Vnodes, cx: &Context, slot: UserRef) -> Option<(
     Some((user.user.clone(), stored.unwrap_or_else(|| HomeRow::unmoved(cx.config.cells.of_user(&user.user)))))
 }
 
-/// Adds the user's new `row` to the open chunk. If its transfer has changed, begins the job that it calls for. Lists
+/// Adds the user's new `row` to the open chunk. If its transfer or spare copy has changed, begins the job that it calls for. Lists
 /// a user who has arrived in the user directory.
 pub(super) fn store_home(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, row: HomeRow) {
     let loaded = vnodes
@@ -37,7 +37,7 @@ pub(super) fn store_home(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, r
     if before.as_ref().is_some_and(|before| before.is_arriving()) && row.home.cell == cx.config.cells.own() {
         list_arrived(cx, &user, state);
     }
-    if before.and_then(|before| before.transfer) != row.transfer {
+    if before.map_or((None, None), |before| (before.transfer, before.spare)) != (row.transfer, row.spare) {
         cx.regions.home_moves.set_work(&user, MoveWork::of(&row));
     }
     commit(vnodes, cx, vnode, CellEvent::UserHome { user, row }.into(), None);

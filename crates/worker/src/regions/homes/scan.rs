@@ -8,7 +8,7 @@ use iris_types::UserId;
 use iris_types::limits::{HOME_MOVE_PAGE_ROWS, HOME_MOVE_RETRY_MS};
 use iris_vnode::move_step::MovedRow;
 use iris_vnode::page::Row;
-use iris_vnode::rows;
+use iris_vnode::{rows, spare};
 
 use crate::calls::call::ReadWhat;
 use crate::context::Context;
@@ -23,12 +23,20 @@ use crate::regions::homes::state::{PageRead, Scan};
 const PAGE: Limit = Limit { rows: HOME_MOVE_PAGE_ROWS, bytes: usize::MAX };
 
 impl Scan {
-    /// Returns a scan of all rows that `user` has in `tables`.
-    pub(super) fn of(user: &UserId, tables: &[Table]) -> Self {
-        Self {
-            ranges: tables.iter().map(|table| (*table, rows::all_rows_of(user))).collect(),
-            ..Self::default()
+    /// Adds all rows that `user` has in `tables` to the scan, except those of the spare copy.
+    pub(super) fn add_tables(&mut self, user: &UserId, tables: &[Table]) {
+        for table in tables {
+            let mut keys = rows::all_rows_of(user);
+            if *table == Table::UserKeys {
+                keys.end = spare::keys_of(user).start;
+            }
+            self.ranges.push_back((*table, keys));
         }
+    }
+
+    /// Adds the rows of the spare copy of `user` to the scan.
+    pub(super) fn add_spare(&mut self, user: &UserId) {
+        self.ranges.push_back((Table::UserKeys, spare::keys_of(user)));
     }
 
     /// Returns the next rows, which may be none, or `None` at the end. A read that fails is repeated after a pause.

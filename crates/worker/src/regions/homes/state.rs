@@ -21,7 +21,7 @@ use crate::regions::homes::kept::KeptRows;
 pub(crate) struct HomeMoves {
     /// Each cell has a queue of its own, so that one that is out of reach holds up no others.
     pub(super) departures: BTreeMap<CellId, Jobs<Departure>>,
-    pub(super) deletions: Jobs<Scan>,
+    pub(super) deletions: Jobs<Deletion>,
     /// Users whose rows are deleted later.
     pub(super) kept: KeptRows,
     /// For each user whose rows are being copied, by name: the rows that have changed since the copy began.
@@ -56,6 +56,14 @@ pub(super) struct Departure {
     /// Offset up to which the inbox has no entries, if the other cell has not been told yet. Otherwise 0.
     pub(super) trimmed: Offset,
     pub(super) rows_sent: u64,
+}
+
+/// The deletion of one user's old rows, or the spare copy that is made before it.
+#[derive(Debug, Default)]
+pub(super) struct Deletion {
+    pub(super) scan: Scan,
+    /// `true` once the home row has told which rows `scan` reads.
+    pub(super) has_begun: bool,
 }
 
 /// A read of all rows of one user in some tables, page by page.
@@ -197,8 +205,8 @@ impl HomeMoves {
     pub(crate) fn page_read(&mut self, user: &UserId, number: u64, result: Result<Vec<Row>, TableError>) {
         let copies =
             self.departures.values_mut().filter_map(|jobs| Some(&mut jobs.running.get_mut(user)?.scan));
-        let mut reads =
-            copies.chain(self.deletions.running.get_mut(user)).filter_map(|scan| scan.read.as_mut());
+        let deletion = self.deletions.running.get_mut(user).map(|job| &mut job.scan);
+        let mut reads = copies.chain(deletion).filter_map(|scan| scan.read.as_mut());
         if let Some(read) = reads.find(|read| read.number == number) {
             read.result = Some(result);
         }

@@ -24,7 +24,7 @@ fn messages(regions: &mut Regions, name: &str) -> Vec<String> {
 }
 
 /// Returns the number of a user's rows in a cell, without inbox entries, which stay until they expire.
-fn rows_of(world: &mut World, name: &str) -> usize {
+pub(super) fn rows_of(world: &mut World, name: &str) -> usize {
     struct Stored(iris_store::Engine);
     impl Blocks for Stored {
         fn read(&self, blocks: &[BlockRef], _: BlockKind) -> Vec<Result<Bytes, BlockError>> {

@@ -11,6 +11,7 @@ use iris_worker::rejoin::{Answerer, Link, Rejoin, RejoinError, Report, RestoreMa
 use iris_worker::{Input, SharedCache, StopReason, WorkerLimits, read_run};
 
 use super::directory::invitation;
+use super::homes::rows_of;
 use super::regions::{DELAY_MS, Regions};
 use super::{change, group, pair};
 use crate::user_keys::{read_backup, set_up, shown};
@@ -258,6 +259,78 @@ fn users_who_have_moved_since_the_backup_keep_their_latest_homes_and_their_keys(
     }
     regions.move_home(&anna, 0);
     assert_eq!(regions.news(&anna).1, ["again"]);
+}
+
+/// Returns two cells, and a user with keys and a chat who has moved from cell 1 to cell 0. The backup of cell 0 is older.
+fn after_a_move() -> (Regions, String, MemoryEngine) {
+    let (mut regions, anna, bert) = pair(small());
+    set_up(regions.home(&bert), &bert);
+    regions.say(&anna, &bert, &["hello"]);
+    let backup = back_up(&regions.cells[0]);
+    regions.move_home(&bert, 0);
+    (regions, bert, backup)
+}
+
+fn assert_has_keys_and_chat(regions: &mut Regions, name: &str) {
+    assert_eq!(shown(regions.ask(name, read_backup())), "root");
+    assert_eq!(regions.home(name).list(name, 10).len(), 1);
+}
+
+#[test]
+fn user_outlasts_the_loss_of_the_home_at_every_moment_of_a_move_back() {
+    let mut homes = Vec::new();
+    for steps in 0..4 {
+        let (mut regions, bert, backup) = after_a_move();
+        regions.order_move(&bert, 1);
+        regions.pass(steps * DELAY_MS);
+        regions.isolate(0);
+        regions.cells[1].restart_without_cache();
+        assert_eq!(regions.restore(0, backup).lost_users, [], "after {steps} steps");
+        let home = usize::from(regions.status(&bert, None).home.cell.0);
+        regions.await_move(&bert, home);
+        assert_has_keys_and_chat(&mut regions, &bert);
+        homes.push(home);
+
+        regions.move_home(&bert, 1);
+        assert_has_keys_and_chat(&mut regions, &bert);
+        regions.step(HOME_KEPT_MS);
+        regions.move_home(&bert, 0);
+        regions.step(HOME_KEPT_MS);
+        regions.pass(1_000);
+        assert_eq!(rows_of(&mut regions.cells[1], &bert), 1, "only the home row stays");
+    }
+    assert_eq!([homes.first(), homes.last()], [Some(&0), Some(&1)], "the moments span the whole move");
+}
+
+#[test]
+fn spare_copy_outlasts_a_cancelled_move_back_and_is_deleted_at_its_time() {
+    for is_late in [false, true] {
+        let (mut regions, bert, backup) = after_a_move();
+        regions.order_move(&bert, 1);
+        regions.order_move(&bert, 0);
+        regions.await_move(&bert, 0);
+        if is_late {
+            regions.step(HOME_KEPT_MS);
+            regions.pass(1_000);
+            assert_eq!(rows_of(&mut regions.cells[1], &bert), 1, "only the home row stays");
+        } else {
+            assert_eq!(regions.restore(0, backup).fetched_users, 1);
+            assert_has_keys_and_chat(&mut regions, &bert);
+        }
+    }
+}
+
+#[test]
+fn backup_from_the_middle_of_a_move_back_has_the_user_in_its_spare_copy() {
+    let (mut regions, bert, _) = after_a_move();
+    regions.order_move(&bert, 1);
+    regions.pass(2 * DELAY_MS);
+    let backup = back_up(&regions.cells[1]);
+    regions.await_move(&bert, 1);
+    regions.step(HOME_KEPT_MS);
+    regions.pass(1_000);
+    assert_eq!(regions.restore(1, backup).lost_users, []);
+    assert_has_keys_and_chat(&mut regions, &bert);
 }
 
 #[test]

@@ -1,0 +1,77 @@
+//! The spare copy of the rows that a former home has kept. A move back replaces those rows, but until it has ended they may
+//! be all that is left after a restore of the user's present home.
+//!
+//! The copy is in the table UserKeys. Layout of a key: user, 0, 255, table 1, the key of the row behind the user's name.
+//! Layout of a [`Spare`]: 1 or 2, version 2, time 8; or 3.
+
+use std::ops::Range;
+
+use bytes::{BufMut, Bytes};
+use iris_tables::{Table, Window};
+use iris_types::{Timestamp, UserId};
+
+use crate::codec::{Malformed, Reader};
+use crate::move_step::MovedRow;
+use crate::rows;
+
+/// First byte behind the user's name in the keys of the copy. It is greater than that of any other row.
+const PART: u8 = u8::MAX;
+
+/// State of the spare copy. `version` is that of the home whose rows it has, and `until` the time at which it is deleted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Spare {
+    /// The rows are being copied. They are still whole in their own places.
+    Copying { version: u16, until: Timestamp },
+    /// The copy has all rows.
+    Whole { version: u16, until: Timestamp },
+    /// The copy is not needed any more, and is being deleted.
+    Obsolete,
+}
+
+impl Spare {
+    pub(crate) fn encode(self) -> Vec<u8> {
+        let (kind, version, until) = match self {
+            Self::Copying { version, until } => (1, version, until),
+            Self::Whole { version, until } => (2, version, until),
+            Self::Obsolete => return vec![3],
+        };
+        let mut bytes = vec![kind];
+        bytes.put_u16(version);
+        bytes.put_u64(until.0);
+        bytes
+    }
+
+    pub(crate) fn read(mut reader: Reader) -> Result<Self, Malformed> {
+        let spare = match reader.u8()? {
+            1 => Self::Copying { version: reader.u16()?, until: Timestamp(reader.u64()?) },
+            2 => Self::Whole { version: reader.u16()?, until: Timestamp(reader.u64()?) },
+            3 => Self::Obsolete,
+            _ => return Err(reader.malformed()),
+        };
+        reader.end()?;
+        Ok(spare)
+    }
+}
+
+/// Returns the range of the copy's keys in the table UserKeys.
+#[must_use]
+pub fn keys_of(user: &UserId) -> Range<Bytes> {
+    Bytes::from([user.as_bytes(), &[0, PART]].concat())..rows::all_rows_of(user).end
+}
+
+/// Returns the row of the copy that holds `row`.
+#[must_use]
+pub fn copy_of(row: MovedRow) -> MovedRow {
+    let key = [&[PART, row.table.number()], &row.key[..]].concat().into();
+    MovedRow { table: Table::UserKeys, window: Window::default(), key, value: row.value }
+}
+
+/// Returns the table and the key of the row that the copy holds under `key` of `table`. `None` if that key is not the copy's.
+#[must_use]
+pub fn original_of(table: Table, key: &[u8]) -> Option<(Table, Bytes)> {
+    let (Table::UserKeys, Some((name, [PART, number, rest @ ..]))) = (table, rows::split_user_key(key))
+    else {
+        return None;
+    };
+    Some((Table::from_number(*number)?, [name, &[0], rest].concat().into()))
+}
