@@ -16,7 +16,7 @@ use crate::processor_time;
 
 /// Maximum number of output lines that wait to be printed.
 const LINES_WAITING_MAX: usize = 1_024;
-/// Number of a failed command's last lines that are kept.
+/// Number of a failed command's lines that are kept.
 const FAILURE_LINES_MAX: usize = 30;
 
 /// Time at which all commands have to be finished. The test command sets it once.
@@ -82,11 +82,17 @@ pub(crate) fn run(mut command: Command, limit: Duration) -> Result<Outcome> {
         }
     };
     if outcome.is_failed() {
-        let lines: Vec<&str> = output.lines().collect();
-        let end = lines[lines.len().saturating_sub(FAILURE_LINES_MAX)..].join("\n");
-        FAILURE.set(Some(format!("$ {shown}\n{end}")));
+        FAILURE.set(Some(format!("$ {shown}\n{}", about_failure(&output))));
     }
     Ok(outcome)
+}
+
+/// Returns the lines that tell why a command has failed. Node reports a failed test in its place, and others do at the end.
+fn about_failure(output: &str) -> String {
+    let lines: Vec<&str> = output.lines().collect();
+    let failed_test = lines.iter().position(|line| line.trim_start().starts_with("not ok "));
+    let first = failed_test.unwrap_or(lines.len().saturating_sub(FAILURE_LINES_MAX));
+    Vec::from_iter(lines.into_iter().skip(first).take(FAILURE_LINES_MAX)).join("\n")
 }
 
 /// Removes the environment variables that describe this package. `cargo run` has set them (The Cargo Book, "Environment
@@ -209,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn end_of_the_output_is_kept_only_after_a_failure() -> Result<()> {
+    fn part_of_the_output_is_kept_only_after_a_failure() -> Result<()> {
         let failure = |script| {
             let mut command = Command::new("sh");
             command.args(["-c", script]);
@@ -217,6 +223,8 @@ mod tests {
         };
         let kept = failure("seq 40; false")?.context("no failure")?;
         assert!(kept.starts_with("$ sh -c seq 40; false\n11\n") && kept.ends_with("\n40"), "{kept}");
+        let kept = failure("seq 5; echo not ok 1; seq 40; false")?.context("no failure")?;
+        assert!(kept.contains("false\nnot ok 1\n1\n") && kept.ends_with("\n29"), "{kept}");
         assert_eq!(failure("seq 40")?, None);
         Ok(())
     }
