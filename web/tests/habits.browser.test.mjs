@@ -24,10 +24,21 @@ test('a chat follows the keyboard, the own message and the clock', LIMIT, async 
   await page.waitForSelector('[data-seq]');
 
   await page.fill(FIELD, 'Thanks ');
+  // The list of emoji arrives only after Enter, as on a slow network.
+  await page.evaluate(() => {
+    const ask = window.fetch;
+    const released = new Promise((resolve) => {
+      window.releaseEmoji = resolve;
+    });
+    window.fetch = (url, options) => (String(url).includes('emoji-') ? released.then(() => ask(url, options)) : ask(url, options));
+  });
   await enter(page, 'button[aria-label="Emoji"]');
   await page.waitForSelector('[aria-label="Search emoji"]:focus');
   await page.keyboard.type('heart');
-  for (const key of ['Enter', 'ArrowRight']) await page.keyboard.press(key);
+  await page.keyboard.press('Enter');
+  await page.evaluate(() => window.releaseEmoji());
+  await page.waitForSelector('.emoji:first-child:focus');
+  await page.keyboard.press('ArrowRight');
   const emoji = await page.textContent('.emoji:focus');
   await page.keyboard.press('Enter');
   await page.waitForSelector(`${FIELD}:focus`);

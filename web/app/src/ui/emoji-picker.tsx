@@ -18,6 +18,8 @@ export function EmojiPicker({ app, pick }: { app: App; pick: (emoji: string) => 
   const [chosen, setChosen] = useState(0);
   const grid = useRef<HTMLDivElement>(null);
   const search = useRef<HTMLInputElement>(null);
+  // The list is loaded at the first opening, and quick fingers press Enter before it is there.
+  const isLeavingSearch = useRef(false);
   useEffect(() => void loadEmoji().then(setGroups, () => setGroups('failed')), []);
   useLayoutEffect(() => {
     // On a phone the keyboard would cover the emoji.
@@ -32,7 +34,17 @@ export function EmojiPicker({ app, pick }: { app: App; pick: (emoji: string) => 
   const leaveSearch = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== 'ArrowDown') return;
     event.preventDefault();
+    isLeavingSearch.current = groups === undefined;
     buttons()[0]?.focus();
+  };
+  useLayoutEffect(() => {
+    if (groups === undefined || !isLeavingSearch.current) return;
+    isLeavingSearch.current = false;
+    if (document.activeElement === search.current) buttons()[0]?.focus();
+  });
+  const find = (text: string): void => {
+    isLeavingSearch.current = false;
+    setTyped(text);
   };
   const move = (event: KeyboardEvent, from: number): void => {
     const step = STEPS[event.key];
@@ -56,7 +68,7 @@ export function EmojiPicker({ app, pick }: { app: App; pick: (emoji: string) => 
           placeholder={t('emoji-search')}
           aria-label={t('emoji-search')}
           value={typed}
-          onInput={(event) => setTyped(event.currentTarget.value)}
+          onInput={(event) => find(event.currentTarget.value)}
           onKeyDown={leaveSearch}
         />
         <select aria-label={t('emoji-tone')} title={t('emoji-tone')} value={tone} onChange={(event) => void app.prefer({ skinTone: Number(event.currentTarget.value) })}>
