@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { IDBFactory } from 'fake-indexeddb';
-import { Database } from '../sdk/dist/database.js';
+import { BrowserDatabase } from '../sdk/dist/browser-database.js';
+import { newProfile, ONLY_INDEXED_DB } from './profiles.mjs';
 import { closeAll, connect, giveKeys, live, next, reach } from './sdkclient.mjs';
 import { recoveryKey, Server } from './server.mjs';
 
@@ -15,7 +16,7 @@ const putKeys = (name, bytes) => ({ type: 'put_keys', name, bytes });
 const setCursor = (offset) => ({ type: 'set_cursor', offset, fingerprint: null });
 const waiting = (iris) => reach(iris, ({ encryption }) => encryption?.status === 'waiting_for_approval');
 
-test('a database of the former layout keeps its rows, and takes keys, which it encrypts', async () => {
+test('a database of the former layout keeps its rows, and takes keys, which it encrypts', ONLY_INDEXED_DB, async () => {
   const factory = new IDBFactory();
   const opening = factory.open('iris:alice:web', 3);
   opening.onupgradeneeded = () => {
@@ -23,21 +24,21 @@ test('a database of the former layout keeps its rows, and takes keys, which it e
     opening.result.createObjectStore('counters').put(41, 'cursor');
   };
   (await result(opening)).close();
-  const database = await Database.open(factory, 'alice', 'web');
+  const database = await BrowserDatabase.open(factory, 'alice', 'web');
   assert.equal((await database.restore()).cursor, 41);
   const secret = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
   await database.apply([putKeys('a', '00'), putKeys('gone', '01'), putKeys('a', secret.toString('hex'))]);
   await database.apply([putKeys('gone', null)]);
-  assert.deepEqual((await (await Database.open(factory, 'alice', 'web')).restore()).keys, [['a', secret.toString('hex')]]);
+  assert.deepEqual((await (await BrowserDatabase.open(factory, 'alice', 'web')).restore()).keys, [['a', secret.toString('hex')]]);
 
   const transaction = (await result(factory.open('iris:alice:web'))).transaction(['keys', 'counters']);
   const [row, key] = await Promise.all([result(transaction.objectStore('keys').get('a')), result(transaction.objectStore('counters').get('storageKey'))]);
   assert.deepEqual([row.ciphertext.byteLength, Buffer.from(row.ciphertext).includes(secret.subarray(0, 8)), key.extractable], [256 + 16, false, false]);
 });
 
-test('a former leader stores nothing', async () => {
+test('a former leader stores nothing', ONLY_INDEXED_DB, async () => {
   const factory = new IDBFactory();
-  const [former, leader] = [await Database.open(factory, 'alice', 'web'), await Database.open(factory, 'alice', 'web')];
+  const [former, leader] = [await BrowserDatabase.open(factory, 'alice', 'web'), await BrowserDatabase.open(factory, 'alice', 'web')];
   await former.restore();
   await former.apply([putKeys('sender', '01'), setCursor(1)]);
   await leader.restore();
@@ -58,11 +59,11 @@ test('the list of conversations has the start of an encrypted text on both sides
   await Promise.all([alice.close(), bob.close()]);
 });
 
-test('a tab that wakes after another has taken over stops, and sends nothing', LIMIT, async () => {
+test('a tab that wakes after another has taken over stops, and sends nothing', { ...LIMIT, ...ONLY_INDEXED_DB }, async () => {
   const indexedDB = new IDBFactory();
   const [alice, bob] = [await connect(server, 'a1', 'web', { indexedDB }), await connect(server, 'b1', 'web')];
   await (await alice.send({ to: 'b1', text: 'one' })).done;
-  await (await Database.open(indexedDB, 'a1', 'web')).restore();
+  await (await BrowserDatabase.open(indexedDB, 'a1', 'web')).restore();
   await assert.rejects(alice.send({ to: 'b1', text: 'late' }));
   assert.equal((await reach(alice, ({ status }) => status === 'stopped')).reason.code, 'replaced');
   assert.deepEqual((await bob.page({ with: 'a1' })).entries.map(({ text }) => text), ['one']);
@@ -111,13 +112,13 @@ test('a new device reads a message while neither its author nor another device i
 });
 
 test('a message that waits for its keys is replaced, also in the local database', LIMIT, async () => {
-  const indexedDB = new IDBFactory();
+  const profile = newProfile();
   // A user without the key backup gets no box.
   const encryption = { recoveryKey: recoveryKey('b4'), keyBackup: false };
   const first = await connect(server, 'b4', 'offline', { encryption });
   await live(first);
   await first.close(30_000);
-  let alice = await connect(server, 'a4', 'web', { indexedDB });
+  let alice = await connect(server, 'a4', 'web', profile);
   await (await alice.send({ to: 'b4', text: 'for the other device' })).done;
   await alice.close();
   // No device that has the keys is online.
@@ -125,7 +126,7 @@ test('a message that waits for its keys is replaced, also in the local database'
   const message = await next(bob, 'message');
   assert.deepEqual([message.unreadable, (await bob.encryption.summary()).undecrypted], ['waiting', 1]);
   const decrypted = next(bob, 'decrypted');
-  alice = await connect(server, 'a4', 'web', { indexedDB });
+  alice = await connect(server, 'a4', 'web', profile);
   assert.deepEqual([(await decrypted).seq, (await decrypted).text], [1, 'for the other device']);
   assert.deepEqual((await bob.stored(message.conversation)).map(({ text }) => text), ['for the other device']);
   await Promise.all([alice.close(), bob.close()]);

@@ -1,6 +1,6 @@
 // A developer outside this repository, who installs the SDK from a git URL.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -10,8 +10,9 @@ export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /**
  * Commits the working tree to a new repository, and makes an empty folder for an app. Returns that folder, and a function that
  * runs shell commands there with the repository's URL in `REPOSITORY`. Both are removed after the test.
+ * `environment` has further variables for the commands.
  */
-export function emptyApp(t) {
+export function emptyApp(t, environment = {}) {
   const base = mkdtempSync(join(tmpdir(), 'iris-outsider-'));
   t.after(() => rmSync(base, { recursive: true, force: true }));
   const repository = join(base, 'iris.git');
@@ -26,7 +27,15 @@ export function emptyApp(t) {
 
   const folder = join(base, 'app');
   mkdirSync(folder);
-  const env = { ...process.env, REPOSITORY: pathToFileURL(repository).href, npm_config_audit: 'false' };
+  const env = { ...process.env, REPOSITORY: pathToFileURL(repository).href, npm_config_audit: 'false', ...environment };
   const shell = (commands) => execFileSync('sh', ['-ec', commands], { cwd: folder, env, encoding: 'utf8', stdio: 'pipe' });
   return { folder, shell };
+}
+
+/** Returns the block of code in a page of the manual that has these words. */
+export function codeOf(page, words) {
+  const blocks = readFileSync(join(ROOT, 'docs/develop', page), 'utf8').matchAll(/^```\w+\n(.*?)^```$/gms);
+  const found = [...blocks].map((match) => match[1]).find((code) => code.includes(words));
+  if (!found) throw new Error(`${page} has no code with ${words}`);
+  return found;
 }

@@ -2,10 +2,9 @@
 import assert from 'node:assert/strict';
 import { on, once } from 'node:events';
 import { test } from 'node:test';
-import 'fake-indexeddb/auto';
-import { IDBFactory } from 'fake-indexeddb';
-import { WebSocket, WebSocketServer } from 'ws';
+import { WebSocketServer } from 'ws';
 import { Iris } from '../sdk/dist/index.js';
+import { newProfile } from './profiles.mjs';
 
 const LIMIT = { timeout: 60_000 };
 const [SYNC, SEND_MESSAGE] = [0x03, 0x05];
@@ -29,7 +28,7 @@ async function* framesOf(messages) {
 }
 
 /** Starts a client, and answers its login and its sync in version 1 with an empty inbox. */
-async function connect(context, factory) {
+async function connect(context, profile) {
   const server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
   await once(server, 'listening');
   context.after(() => {
@@ -37,9 +36,9 @@ async function connect(context, factory) {
     server.close();
   });
   const accepted = new Promise((resolve) => server.on('connection', (socket) => resolve([socket, on(socket, 'message')])));
-  const [url, openSocket] = [`ws://127.0.0.1:${server.address().port}/ws`, (address) => new WebSocket(address)];
+  const url = `ws://127.0.0.1:${server.address().port}/ws`;
   // The scripted server knows nothing of keys.
-  const iris = await Iris.connect({ url, user: 'alice', device: 'phone', token: () => 't', encryption: false, indexedDB: factory, locks: null, openSocket });
+  const iris = await Iris.connect({ url, user: 'alice', device: 'phone', token: () => 't', encryption: false, ...profile });
   const [socket, messages] = await accepted;
   const frames = framesOf(messages);
   /** Returns the payload of the next frame with this opcode. A message must not come unexpectedly. */
@@ -60,7 +59,7 @@ async function connect(context, factory) {
 const next = (iris, name) => new Promise((resolve) => iris.on(name, resolve));
 
 test('queued messages stay in the outbox over a restart, until their entries settle them', LIMIT, async (context) => {
-  const profile = new IDBFactory();
+  const profile = newProfile();
   const first = await connect(context, profile);
   const ids = [];
   for (const text of ['one', 'two']) {
@@ -93,7 +92,7 @@ test('queued messages stay in the outbox over a restart, until their entries set
 });
 
 test('a best-effort message ends as accepted, and a guaranteed one names its durability', LIMIT, async (context) => {
-  const { iris, expect, say } = await connect(context, new IDBFactory());
+  const { iris, expect, say } = await connect(context, newProfile());
   const sent = [];
   iris.on('sent', (event) => void sent.push(event.number));
   const loose = await iris.send({ to: 'bob', text: 'maybe', durability: 'best_effort', ref: 5 });

@@ -3,7 +3,7 @@ import 'fake-indexeddb/auto';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
-import { Database } from '../sdk/dist/database.js';
+import { BrowserDatabase } from '../sdk/dist/browser-database.js';
 import { Iris } from '../sdk/dist/index.js';
 import { CONVERSION_ROWS_MAX } from '../sdk/dist/limits.js';
 import { deviceOf, fixture, releases, rowsOf } from './fixtures.mjs';
@@ -43,7 +43,7 @@ for (const release of releases) {
   test(`${release}: outbox, messages, cursor and keys are kept`, LIMIT, async (t) => {
     const dump = fixture(release);
     const profile = await profileOf(dump, 'alice');
-    const database = await Database.open(profile.indexedDB, 'alice', profile.device);
+    const database = await BrowserDatabase.open(profile.indexedDB, 'alice', profile.device);
     const { unsent, cursor, targets, keys } = await database.restore();
     const { stores } = deviceOf(dump, 'alice').database;
     const before = rowsOf(dump, 'alice', 'unsent');
@@ -76,7 +76,7 @@ for (const release of releases) {
 
   test(`${release}: a failed send and a read mark are kept`, LIMIT, async (t) => {
     const profile = await profileOf(fixture(release), 'bob');
-    const database = await Database.open(profile.indexedDB, 'bob', profile.device);
+    const database = await BrowserDatabase.open(profile.indexedDB, 'bob', profile.device);
     assert.deepEqual((await database.restore()).read_marks, [[{ with: 'alice' }, 1]]);
     database.close();
     const iris = await open(t, profile);
@@ -141,8 +141,8 @@ test('a conversion that ends at any write changes nothing, and the next start co
   let ends = 0;
   for (; ; ends += 1) {
     writesLeft = ends;
-    const opened = await Database.open(profile.indexedDB, 'carol', profile.device).catch((error) => error);
-    if (opened instanceof Database) {
+    const opened = await BrowserDatabase.open(profile.indexedDB, 'carol', profile.device).catch((error) => error);
+    if (opened instanceof BrowserDatabase) {
       opened.close();
       break;
     }

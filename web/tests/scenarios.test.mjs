@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import 'fake-indexeddb/auto';
 import { RustDevice } from './rustdevice.mjs';
 import { Server } from './server.mjs';
 import { TypeScriptDevice } from './typescriptdevice.mjs';

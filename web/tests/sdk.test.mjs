@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { IDBFactory } from 'fake-indexeddb';
+import { newProfile } from './profiles.mjs';
 import { closeAll, connect, giveKeys, live, next } from './sdkclient.mjs';
 import { Server } from './server.mjs';
 
@@ -19,9 +19,8 @@ after(async () => {
   await server.stop();
 });
 
-/** One device. `factory`: its browser profile. */
-function device(user, name, factory = new IDBFactory(), more = {}) {
-  return connect(server, user, name, { indexedDB: factory, ...more });
+function device(user, name, profile = newProfile(), more = {}) {
+  return connect(server, user, name, { ...profile, ...more });
 }
 
 test('a message travels, is sent once, and reaches the other devices of both', LIMIT, async () => {
@@ -43,7 +42,7 @@ test('a message travels, is sent once, and reaches the other devices of both', L
 });
 
 test('sends and messages survive a restart of the device and of the server', LIMIT, async () => {
-  const [aliceProfile, bobProfile] = [new IDBFactory(), new IDBFactory()];
+  const [aliceProfile, bobProfile] = [newProfile(), newProfile()];
   let bob = await device('b2', 'phone', bobProfile);
   await live(bob);
   await bob.close();
@@ -73,7 +72,7 @@ test('sends and messages survive a restart of the device and of the server', LIM
 });
 
 test('a message that no handler was done with comes again', LIMIT, async () => {
-  const profile = new IDBFactory();
+  const profile = newProfile();
   const alice = await device('a3', 'phone');
   let bob = await device('b3', 'phone', profile);
   const stuck = new Promise((resolve) => bob.on('message', () => (resolve(), new Promise(() => undefined))));
@@ -83,6 +82,32 @@ test('a message that no handler was done with comes again', LIMIT, async () => {
   bob = await device('b3', 'phone', profile);
   assert.equal((await next(bob, 'message')).text, 'again');
   await Promise.all([alice.close(), bob.close()]);
+});
+
+test('a message is answered once, also if it comes again or another device answers it too', LIMIT, async () => {
+  const profile = newProfile();
+  const alice = await device('a9', 'phone');
+  let bot = await device('b9', 'one', profile);
+  await live(bot);
+  const stuck = new Promise((resolve) => bot.on('message', async (message) => {
+    resolve([message, await bot.answer(message, 'first')]);
+    await new Promise(() => undefined);
+  }));
+  await alice.send({ to: 'b9', text: 'question' });
+  const [question, first] = await stuck;
+  await bot.close(0);
+  bot = await device('b9', 'one', profile);
+  const again = await next(bot, 'message');
+  const repeated = [await bot.answer(again, 'another text'), await bot.answer(again, 'a third')];
+  assert.deepEqual(repeated.map(({ number }) => number), [first.number, first.number]);
+  const outcomes = await Promise.all(repeated.map(({ done }) => done));
+  assert.deepEqual(outcomes.map(({ sent }) => sent.seq), [2, 2]);
+
+  const other = await device('b9', 'two');
+  assert.equal((await (await other.answer(question, 'first')).done).sent.seq, 2);
+  await (await bot.answer(again, 'second part', 1)).done;
+  assert.deepEqual((await alice.page({ with: 'b9' })).entries.map(({ text }) => text), ['question', 'first', 'second part']);
+  await Promise.all([alice, bot, other].map((iris) => iris.close()));
 });
 
 test('history pages in both directions and ends', LIMIT, async () => {
@@ -130,7 +155,7 @@ test('what breaks a rule is refused and changes nothing', LIMIT, async () => {
 });
 
 test('a token that is refused stops the client and says why', LIMIT, async () => {
-  const alice = await device('a7', 'phone', new IDBFactory(), { token: () => 'nonsense' });
+  const alice = await device('a7', 'phone', newProfile(), { token: () => 'nonsense' });
   const { reason } = await next(alice, 'state', ({ status }) => status === 'stopped');
   assert.equal(reason.code, 'bad_token');
   assert.match(reason.message, /name its device/);
@@ -139,7 +164,7 @@ test('a token that is refused stops the client and says why', LIMIT, async () =>
 
 test('a client goes on, and says so once, when the server is put back to an earlier state', LIMIT, async () => {
   const [data, copy] = ['data', 'copy'].map((name) => join(server.directory, name));
-  const profile = new IDBFactory();
+  const profile = newProfile();
   const alice = await device('a8', 'phone');
   let bob = await device('b8', 'phone', profile);
   const told = [];

@@ -1,8 +1,6 @@
 // Clients of the TypeScript SDK in Node.
-import 'fake-indexeddb/auto';
-import { IDBFactory } from 'fake-indexeddb';
-import { WebSocket } from 'ws';
 import { Iris } from '../sdk/dist/index.js';
+import { newProfile } from './profiles.mjs';
 import { recoveryKey } from './server.mjs';
 
 const clients = [];
@@ -15,9 +13,7 @@ export async function connect(server, user, device, more = {}) {
     device,
     token: () => server.deviceToken(user, device),
     encryption: { recoveryKey: recoveryKey(user) },
-    indexedDB: new IDBFactory(),
-    locks: null,
-    openSocket: (url) => new WebSocket(url),
+    ...(more.state ? {} : newProfile()),
     ...more,
   });
   clients.push(iris);

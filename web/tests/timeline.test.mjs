@@ -1,7 +1,8 @@
 // Timelines, changes of messages and search, with the SDK in Node against the real server.
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { IDBFactory } from 'fake-indexeddb';
+import { isStored, newProfile } from './profiles.mjs';
 import { closeAll, connect, itemsWhen, itemWhen, live, next } from './sdkclient.mjs';
 import { Server } from './server.mjs';
 import { dumpStorage } from './storage.mjs';
@@ -15,13 +16,13 @@ after(async () => {
   await server.stop();
 });
 
-/** Connects two users. Returns each client with its browser profile, and with the place of their chat. */
+/** Connects two users. Returns each client with its profile, and with the place of their chat. */
 async function pair(one, other) {
   const join = async (user, partner) => {
-    const indexedDB = new IDBFactory();
-    const iris = await connect(server, user, 'phone', { indexedDB });
+    const profile = newProfile();
+    const iris = await connect(server, user, 'phone', profile);
     await live(iris);
-    return { iris, indexedDB, place: { with: partner } };
+    return { iris, profile, place: { with: partner } };
   };
   return Promise.all([join(one, other), join(other, one)]);
 }
@@ -36,18 +37,6 @@ async function hitsOf(iris, text, options) {
   const found = [];
   for await (const { hits } of iris.search(text, options)) found.push(...hits.map(({ item }) => item.text));
   return found;
-}
-
-/** Returns true if a text is in the rows of messages or of the timeline, as characters or as bytes. */
-async function isStored(indexedDB, text) {
-  const [{ name }] = await indexedDB.databases();
-  const result = (request) => new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
-  const database = await result(indexedDB.open(name));
-  const stores = [...database.objectStoreNames];
-  const rows = (await Promise.all(stores.map((store) => result(database.transaction(store).objectStore(store).getAll())))).flat();
-  database.close();
-  const has = (row) => [text, Buffer.from(text).toString('hex')].some((form) => row.includes(form));
-  return rows.some((row) => has(ArrayBuffer.isView(row) ? Buffer.from(row).toString('latin1') : JSON.stringify(row)));
 }
 
 test('replies, reactions, edits and deletions reach both timelines, and released events see only messages', LIMIT, async () => {
@@ -72,19 +61,19 @@ test('replies, reactions, edits and deletions reach both timelines, and released
   const stored = await bob.iris.stored(first.conversation);
   assert.deepEqual(stored.map(({ text, edited, mentions }) => [text, edited, mentions]), [['it is hunter3', true, undefined], ['wrong chat', undefined, undefined]]);
   assert.equal((await bob.iris.conversations())[0].last.text, 'wrong chat');
-  assert.ok(await isStored(bob.indexedDB, 'hunter3'));
+  assert.ok(await isStored(bob.profile, 'hunter3'));
 
   // The notice comes before the device has erased the message.
   const storedAtNotice = new Promise((resolve) => bob.iris.onNotice('deleted', () => resolve(bob.iris.stored(first.conversation, first.seq + 1))));
   await sent(ann.iris.delete(ann.place, first));
   assert.deepEqual(await storedAtNotice, []);
   await sent(ann.iris.send({ to: 'b1', text: 'sorry' }));
-  for (const { iris, place, indexedDB } of [ann, bob]) {
+  for (const { iris, place, profile } of [ann, bob]) {
     const [gone, reply] = await itemsWhen(iris, place, (items) => items.length === 3 && items[0].type === 'deleted');
     assert.deepEqual([gone.by, reply.reply_to.state, reply.reply_to.text], ['a1', 'deleted', undefined]);
     assert.deepEqual((await iris.page(place)).entries.map(({ text }) => text), ['wrong chat', 'sorry']);
     await iris.close();
-    assert.equal(await isStored(indexedDB, 'hunter'), false);
+    assert.equal(await isStored(profile, 'hunter'), false);
   }
   assert.deepEqual(events, [first.text, 'edited', 'deleted', 'sorry']);
 });
@@ -126,7 +115,7 @@ test('without a connection chats are read, searched and written, and the changes
   await itemsWhen(ann.iris, ann.place, (items) => items.length === 2);
   await ann.iris.close();
 
-  let iris = await connect(server, 'a3', 'phone', { indexedDB: ann.indexedDB, ...OFFLINE });
+  let iris = await connect(server, 'a3', 'phone', { ...ann.profile, ...OFFLINE });
   assert.deepEqual((await iris.chats()).map((chat) => [chat.with, chat.last.text]), [['b3', '東京で会いましょう']]);
   assert.deepEqual([await hitsOf(iris, 'CREME'), await hitsOf(iris, '東京', { place: ann.place })], [['Crème brûlée'], ['東京で会いましょう']]);
   await iris.send({ to: 'b3', text: 'tpyo' });
@@ -137,7 +126,7 @@ test('without a connection chats are read, searched and written, and the changes
   assert.deepEqual((await iris.outbox()).map(({ command, text }) => [command, text]), [[undefined, 'tpyo'], ['edit', 'typo'], [undefined, 'see above']]);
   await iris.close(0);
 
-  iris = await connect(server, 'a3', 'phone', { indexedDB: ann.indexedDB });
+  iris = await connect(server, 'a3', 'phone', { ...ann.profile });
   const reply = await itemWhen(bob.iris, bob.place, ({ text }) => text === 'see above');
   assert.equal(reply.reply_to.text, 'typo');
   assert.equal((await itemWhen(iris, ann.place, ({ seq }) => seq === 3)).key, unsent.key);
@@ -152,7 +141,9 @@ test('a window moves through a history that a new device fetches', LIMIT, async 
   const iris = await connect(server, 'a4', 'laptop', { fetchHistory: true });
   const timeline = iris.timeline(ann.place, { limit: 10 });
   const seqs = () => timeline.state.items.map(({ seq }) => seq);
-  await new Promise((resolve) => timeline.subscribe(({ items }) => items.length === 10 && items.every(({ text }) => text) && resolve()));
+  // The inbox arrives in parts, and the window follows the end of each.
+  const isComplete = (items) => items.length === 10 && items.at(-1).seq === 30 && items.every(({ text }) => text);
+  await new Promise((resolve) => timeline.subscribe(({ items }) => isComplete(items) && resolve()));
   assert.deepEqual([seqs()[0], timeline.state.has_older, timeline.state.has_newer], [21, true, false]);
   const kept = timeline.state.items[0];
   await timeline.older();
@@ -169,13 +160,14 @@ test('a client in the background takes no event from the application, and create
   const [ann, bob] = await pair('a5', 'b5');
   await ann.iris.close();
   await sent(bob.iris.send({ to: 'a5', text: 'while closed' }));
-  const background = await connect(server, 'a5', 'phone', { indexedDB: ann.indexedDB, background: true });
+  const background = await connect(server, 'a5', 'phone', { ...ann.profile, background: true });
   assert.equal((await next(background, 'message')).text, 'while closed');
   await background.close();
-  const iris = await connect(server, 'a5', 'phone', { indexedDB: ann.indexedDB, ...OFFLINE });
+  const iris = await connect(server, 'a5', 'phone', { ...ann.profile, ...OFFLINE });
   assert.equal((await next(iris, 'message')).text, 'while closed');
 
-  const indexedDB = new IDBFactory();
-  await assert.rejects(connect(server, 'a5', 'phone', { indexedDB, background: true }), { code: 'unsupported' });
-  assert.deepEqual((await dumpStorage(indexedDB)).databases, {});
+  const profile = newProfile();
+  await assert.rejects(connect(server, 'a5', 'phone', { ...profile, background: true }), { code: 'unsupported' });
+  if (profile.state) assert.equal(existsSync(profile.state), false);
+  else assert.deepEqual((await dumpStorage(profile.indexedDB)).databases, {});
 });

@@ -1,12 +1,11 @@
 // Uploads and downloads, with the SDK in Node against the real server.
 import assert from 'node:assert/strict';
 import { createCipheriv } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { IDBFactory } from 'fake-indexeddb';
-import { Database } from '../sdk/dist/database.js';
 import { COPIES_BYTES_MAX } from '../sdk/dist/limits.js';
+import { newProfile, openDatabase } from './profiles.mjs';
 import { closeAll, connect, itemWhen, live, next } from './sdkclient.mjs';
 import { Server } from './server.mjs';
 
@@ -46,16 +45,22 @@ const transfer = (iris, state) => new Promise((resolve) => iris.onNotice('transf
 const fileOf = (iris, user, name) => itemWhen(iris, { with: user }, ({ file, seq }) => seq && file?.name === name);
 const bytesOf = async (blob) => Buffer.from(await blob.arrayBuffer());
 
-async function hasCopy(indexedDB, user, id) {
-  const database = await Database.open(indexedDB, user, 'phone');
+/** Reads a copy of a state directory, because its client holds the lock. */
+async function hasCopy(profile, user, id) {
+  const seen = profile.state ? newProfile() : profile;
+  if (profile.state) {
+    mkdirSync(seen.state, { mode: 0o700 });
+    cpSync(profile.state, seen.state, { recursive: true });
+  }
+  const database = await openDatabase(seen, user, 'phone');
   const part = await database.files.part(id, 0);
   database.close();
   return part !== undefined;
 }
 
 test('only pictures and sounds get their type, and the copies go with the message', LIMIT, async () => {
-  const profiles = [new IDBFactory(), new IDBFactory()];
-  const [ann, bob] = await Promise.all(['a1', 'b1'].map((user, at) => device(user, { indexedDB: profiles[at] })));
+  const profiles = [newProfile(), newProfile()];
+  const [ann, bob] = await Promise.all(['a1', 'b1'].map((user, at) => device(user, profiles[at])));
   const cases = [
     ['../a.png', PNG, 'text/html', 'a.png', 'image/png'],
     ['b.svg', '<svg onload="alert(1)"/>', 'image/svg+xml', 'b.svg', 'application/octet-stream'],
@@ -83,15 +88,15 @@ test('only pictures and sounds get their type, and the copies go with the messag
 });
 
 test('an upload goes on after its client and the server were killed, and holds up no text', LIMIT, async () => {
-  const indexedDB = new IDBFactory();
+  const profile = newProfile();
   const [first, second] = [holding(1), holding(2)];
-  let [ann, bob] = await Promise.all([device('a2', { indexedDB, fetch: first.fetch }), device('b2')]);
+  let [ann, bob] = await Promise.all([device('a2', { ...profile, fetch: first.fetch }), device('b2')]);
   await ann.files.upload({ to: 'b2', name: 'large', text: 'the plan', blob: new Blob([BYTES]) });
   await first.reached;
   assert.equal((await (await ann.send({ to: 'b2', text: 'a text' })).done).sent.seq, 1);
   await ann.close(0);
 
-  ann = await device('a2', { indexedDB, fetch: second.fetch });
+  ann = await device('a2', { ...profile, fetch: second.fetch });
   await second.reached;
   assert.deepEqual((await ann.files.uploads()).map(({ name, state }) => [name, state]), [['large', 'running']]);
   await server.kill();
@@ -149,14 +154,14 @@ test('uploads that a restore has dropped are sent again from the local copy', { 
 });
 
 test('a cancelled upload leaves nothing, and one that is too large or has too long a caption never begins', LIMIT, async () => {
-  const [indexedDB, gate] = [new IDBFactory(), holding(1)];
-  const [ann, bob] = await Promise.all([device('a3', { indexedDB, fetch: gate.fetch }), device('b3')]);
+  const [profile, gate] = [newProfile(), holding(1)];
+  const [ann, bob] = await Promise.all([device('a3', { ...profile, fetch: gate.fetch }), device('b3')]);
   const { id } = await ann.files.upload({ to: 'b3', name: 'unwanted', blob: new Blob([BYTES]) });
   await ann.files.upload({ to: 'b3', name: 'wanted', blob: new Blob(['x']) });
   await gate.reached;
   await ann.files.cancel(id);
   assert.equal((await fileOf(bob, 'a3', 'wanted')).seq, 1);
-  assert.equal(await hasCopy(indexedDB, 'a3', id), false);
+  assert.equal(await hasCopy(profile, 'a3', id), false);
   await assert.rejects(ann.files.upload({ to: 'b3', blob: { size: 100 * 2 ** 20 + 1 } }), { code: 'file_too_large', message: /100 MiB/ });
   await assert.rejects(ann.files.upload({ to: 'b3', blob: new Blob(['x']), text: 'x'.repeat(40_000) }), { code: 'invalid_body' });
   assert.deepEqual(await ann.files.uploads(), []);
@@ -188,12 +193,13 @@ test('a refused upload stays until it is resumed, and swapped or cut parts are n
 });
 
 test('the copies that were used longest ago make room, but an unfinished upload does not', LIMIT, async (t) => {
-  const database = await Database.open(new IDBFactory(), 'a5', 'phone');
+  const database = await openDatabase(newProfile(), 'a5', 'phone');
   const { files } = database;
   let now = 0;
   t.mock.method(Date, 'now', () => ++now);
   const ids = ['upload', 'used', 'old', 'new'];
-  for (const id of ids) await files.putPart(id, 0, { length: COPIES_BYTES_MAX / 2 }, 'relaxed');
+  const large = Object.defineProperty(new Uint8Array(1), 'length', { value: COPIES_BYTES_MAX / 2 });
+  for (const id of ids) await files.putPart(id, 0, large, 'relaxed');
   await files.putUpload({ file: { id: 'upload' }, order: 1 });
   await files.use('used');
   const parts = await Promise.all(ids.map((id) => files.part(id, 0)));

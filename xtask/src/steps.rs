@@ -66,6 +66,7 @@ const PHASES: &[Phase] = &[
             Step { name: "python client", from: Standard, work: Fixed(python::run) },
             Step { name: "kills under load", from: Standard, work: Scaled(soak::kills) },
             Step { name: "typescript client", from: Standard, work: Fixed(web_tests::sdk) },
+            Step { name: "sdk under node", from: Standard, work: Scaled(web_tests::node) },
             Step { name: "browser", from: Standard, work: Scaled(web_tests::browser) },
             Step { name: "long tests", from: Full, work: Fixed(rust_tests::long) },
             Step { name: "a week in browsers", from: Full, work: Fixed(web_tests::week) },

@@ -52,6 +52,26 @@ pub(crate) fn install_seaweedfs(root: &Path) -> Result<Outcome> {
     install_package("seaweedfs=4.18", &seaweedfs_directory(root), || has_seaweedfs(root))
 }
 
+/// Installs the oldest Node that the SDK supports with SQLite, unless the system's has that module. That of Debian 12 lacks it.
+pub(crate) fn install_node(root: &Path) -> Result<Outcome> {
+    let has_sqlite = || {
+        let mut command = node(root);
+        command.args(["--eval", "require('node:sqlite')"]).stdout(Stdio::null()).stderr(Stdio::null());
+        command.status().is_ok_and(|status| status.success())
+    };
+    install_package("nodejs=22.13", &node_directory(root), has_sqlite)
+}
+
+/// Returns the command `node` of [`install_node`]. The programs that it starts find the same one.
+pub(crate) fn node(root: &Path) -> Command {
+    let mut path = node_directory(root).join("bin").into_os_string();
+    path.push(":");
+    path.push(env::var_os("PATH").unwrap_or_default());
+    let mut command = Command::new("node");
+    command.current_dir(root).env("PATH", path).env("NODE_NO_WARNINGS", "1");
+    command
+}
+
 /// Installs Helm and the servers of Kubernetes, unless they are there. Debian has neither.
 pub(crate) fn install_kubernetes(root: &Path) -> Result<Outcome> {
     let directory = kubernetes_directory(root);
@@ -107,6 +127,10 @@ pub(crate) fn promtool_directory(root: &Path) -> PathBuf {
 
 pub(crate) fn kubernetes_directory(root: &Path) -> PathBuf {
     process::target_directory(root).join("kubernetes")
+}
+
+fn node_directory(root: &Path) -> PathBuf {
+    process::target_directory(root).join("node")
 }
 
 fn collector_directory(root: &Path) -> PathBuf {

@@ -10,7 +10,7 @@ use anyhow::Result;
 
 use crate::outcome::Outcome;
 use crate::tier::Tier;
-use crate::{build, process, web};
+use crate::{build, process, tools, web};
 
 const FOLDER: &str = "web/tests";
 const TEST: &str = ".test.mjs";
@@ -34,6 +34,19 @@ const STANDARD: &[(&str, &str)] = &[
     ("accounts.browser.test.mjs", "an invited person chooses a password"),
     ("encryption.browser.test.mjs", "two browsers, a terminal and a bot talk"),
 ];
+/// Tests of the state directory. They need a Node with SQLite.
+const NODE: &[&str] = &["node/stores.test.mjs", "node/state-directory.test.mjs"];
+/// Test of the manual's bot for Node, outside the checkout. Only a full run has it.
+const NODE_BOT: &str = "node/bot.test.mjs";
+/// Tests of the SDK that a full run repeats with SQLite in place of `IndexedDB`.
+const BOTH_STORES: &[&str] = &[
+    "encryption.test.mjs",
+    "queued.test.mjs",
+    "scenarios.test.mjs",
+    "sdk.test.mjs",
+    "timeline.test.mjs",
+    "transfers.test.mjs",
+];
 const LIMIT: Duration = Duration::from_secs(900);
 const WEEK_LIMIT: Duration = Duration::from_secs(1_200);
 
@@ -45,6 +58,26 @@ pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
     let mut files = files_ending(root, TEST)?;
     files.retain(|file| !file.ends_with(BROWSER_TEST) && file != VECTORS && file != FIREFOX);
     Ok(web::packages(root)?.and(run(root, Tier::Standard, &files, ".")?))
+}
+
+/// Tests the SDK with its keys in SQLite.
+pub(crate) fn node(root: &Path, tier: Tier) -> Result<Outcome> {
+    let full = [NODE, BOTH_STORES, &[NODE_BOT]].concat();
+    with_sqlite(root, tier, tier.choose(NODE, &full))
+}
+
+/// Runs tests whose clients have state directories, under a Node that has SQLite.
+fn with_sqlite(root: &Path, tier: Tier, files: &[&str]) -> Result<Outcome> {
+    if let Some(missing) = web::missing() {
+        return Ok(missing);
+    }
+    if let skipped @ Outcome::Skipped(_) = tools::install_node(root)? {
+        return Ok(skipped);
+    }
+    let files: Vec<String> = files.iter().map(|file| (*file).to_owned()).collect();
+    let mut command = with_tests(tools::node(root), root, tier, &files, ".")?;
+    command.env("IRIS_STORE", "sqlite");
+    Ok(web::packages(root)?.and(process::run(command, LIMIT)?))
 }
 
 /// Tests the SDK and the web client in Chromium.
@@ -104,7 +137,18 @@ fn run(root: &Path, tier: Tier, files: &[String], pattern: &str) -> Result<Outco
 }
 
 fn test_command(root: &Path, tier: Tier, files: &[String], pattern: &str) -> Result<Command> {
-    let mut command = web::node_command(root, &["--test", "--test-reporter=tap", "--test-concurrency=1"]);
+    with_tests(web::node_command(root, &[]), root, tier, files, pattern)
+}
+
+/// Makes a command `node` run those tests of the files whose names match `pattern`.
+fn with_tests(
+    mut command: Command,
+    root: &Path,
+    tier: Tier,
+    files: &[String],
+    pattern: &str,
+) -> Result<Command> {
+    command.args(["--test", "--test-reporter=tap", "--test-concurrency=1"]);
     command.arg(format!("--test-name-pattern={pattern}"));
     command.args(files.iter().map(|file| format!("{FOLDER}/{file}")));
     command.env("IRIS_BINARY", build::program(root, "iris")?);

@@ -33,7 +33,7 @@ function nameDatabase(user: string): string {
   return `iris-device:${user}`;
 }
 
-function randomName(): string {
+export function randomName(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(RANDOM_BYTES));
   return `app-${Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')}`;
 }

@@ -1,6 +1,5 @@
 /** Connects the machine with socket, clock and database, and carries out its outputs. */
 
-import type { Database } from './database.js';
 import { asIrisError, IrisError } from './error.js';
 import {
   ATTEMPT_MS_MIN,
@@ -13,6 +12,7 @@ import {
 } from './limits.js';
 import type { Losses } from './losses.js';
 import type { Command, Machine, Mark, Now, Output, Report, StoreOperation } from './machine.js';
+import type { Database } from './storage.js';
 import { makeTicker, type Ticker } from './ticker.js';
 import { Transport, type OpenSocket } from './transport.js';
 

@@ -1,6 +1,6 @@
 /** Takes over from former devices of a user in this browser, which a sign-in with another device name leaves behind. */
 
-import { Database, deleteDatabase, devicesOf } from './database.js';
+import { BrowserDatabase, deleteDatabase, devicesOf } from './browser-database.js';
 import type { Calls } from './host.js';
 import type { Unsent } from './machine.js';
 import { messageOf } from './types.js';
@@ -8,7 +8,7 @@ import { messageOf } from './types.js';
 type Send = (given: Calls['send']['arguments']) => Promise<unknown>;
 
 export interface FormerOptions {
-  factory: IDBFactory;
+  factory: IDBFactory | undefined;
   locks: LockManager | undefined;
   user: string;
   /** The device that takes over. */
@@ -18,10 +18,10 @@ export interface FormerOptions {
 
 /** Sends what former devices had not sent, with the same ids, so that nothing is sent twice. Then deletes their data. */
 export async function takeOver({ factory, locks, user, device, send }: FormerOptions): Promise<void> {
-  if (!locks) return;
+  if (!factory || !locks) return;
   const former = (await devicesOf(factory, user)).filter((name) => name !== device);
   for (const name of former) {
-    const database = await Database.open(factory, user, name, locks);
+    const database = await BrowserDatabase.open(factory, user, name, locks);
     // A tab that still runs as that device sends for itself.
     const handOver = locks.request(database.heritage.tabs, { ifAvailable: true }, async (lock) => {
       if (!lock) return;

@@ -1,7 +1,6 @@
 /** Conversations as entries: the server's history and list, and the messages that this device has stored. */
 
 import { type Commands, fieldsOf } from './commands.js';
-import type { Database } from './database.js';
 import * as old from './deprecated.js';
 import { withOf } from './entries.js';
 import type { Entry } from './events.js';
@@ -9,6 +8,7 @@ import type { Item } from './items.js';
 import { PAGE_ITEMS_MAX } from './limits.js';
 import type { MachineEvent } from './machine.js';
 import { lastStored, withPreview } from './previews.js';
+import type { Database } from './storage.js';
 import type { HistoryQuestion, Page, Summary, With } from './types.js';
 
 export class History {

@@ -1,6 +1,5 @@
 /** The tab that holds the connection: carries out the calls of all tabs, and sends them all events in order. */
 
-import type { Database } from './database.js';
 import { Driver, type DriverOptions } from './driver.js';
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import { IrisError } from './error.js';
@@ -25,6 +24,7 @@ import {
   type Report,
 } from './machine.js';
 import { Searches } from './searches.js';
+import type { Database } from './storage.js';
 import { plain, type FailedSend } from './stores.js';
 import type { Transfer } from './transfers.js';
 import { messageOf, outcomeEvent, type NamedEvent, type NewMessage, type State } from './types.js';

@@ -26,6 +26,7 @@
  *   also when the tab that holds the connection is closed.
  */
 
+export type { Answered } from './answers.js';
 export { machineCommands, outgoing, type Body, type Peer, type Reader } from './deprecated.js';
 export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';

@@ -1,8 +1,8 @@
 /** Previews of encrypted messages for the list of conversations. The server cannot make them. */
 
-import type { Database } from './database.js';
 import type { Entry, Summary } from './events.js';
 import { PREVIEW_BYTES_MAX } from './limits.js';
+import type { Database } from './storage.js';
 
 const ENCRYPTED_KIND = 2;
 

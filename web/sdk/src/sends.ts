@@ -1,6 +1,6 @@
 /** The sends of one tab: it passes them to the outbox, and waits for their outcomes. */
 
-import type { Database } from './database.js';
+import { type Answered, answerId } from './answers.js';
 import * as old from './deprecated.js';
 import type { Emitter } from './emitter.js';
 import { IrisError } from './error.js';
@@ -8,6 +8,7 @@ import type { Call } from './host.js';
 import { REFERENCE_BYTES_MAX } from './limits.js';
 import type { Given } from './machine.js';
 import { pointerOf } from './pointer.js';
+import type { Database } from './storage.js';
 import { wellFormed } from './text.js';
 import { messageOf, outcomeEvent } from './types.js';
 import type { NewMessage, Outcome, Outgoing, With } from './types.js';
@@ -54,6 +55,16 @@ export class Sends {
     return { number, done: this.#done(number, key) };
   }
 
+  /** Sends an answer. The local database recognises a repetition by its key, and the server that of another device by its id. */
+  async answer(answered: Answered, text: string, part: number): Promise<Sending> {
+    const id = await answerId(answered, part);
+    const key = `answer:${id}`;
+    const target = answered.group === undefined ? { to: answered.to ?? answered.from } : { group: answered.group };
+    this.#askForPersistence();
+    const number = await this.#call('send', { key, message: { ...target, text: wellFormed(text) }, id });
+    return { number, done: this.#done(number, key) };
+  }
+
   async outbox(): Promise<Outgoing[]> {
     const [unsent, failed] = await Promise.all([this.#database.unsent(), this.#database.failed()]);
     const all = [
@@ -81,7 +92,13 @@ export class Sends {
 
   #done(number: number, key: string): Promise<Outcome> {
     return new Promise((resolve) => {
-      this.#waiting.set(number, { key, resolve });
+      // A repeated answer has the number of the first.
+      const earlier = this.#waiting.get(number);
+      const resolveAll = (outcome: Outcome): void => {
+        earlier?.resolve(outcome);
+        resolve(outcome);
+      };
+      this.#waiting.set(number, { key, resolve: resolveAll });
       // The send may have been settled before this tab knew its number.
       void this.#lookUpOne(number, key);
     });

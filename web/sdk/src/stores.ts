@@ -1,7 +1,7 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
 
 import { withOf } from './entries.js';
-import type { Entry, Failed, With } from './events.js';
+import type { Entry, Failed, Message, With } from './events.js';
 import { dropCopy } from './files/store.js';
 import { SETTLED_KEYS_MAX } from './limits.js';
 import type { Erased, KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
@@ -145,11 +145,13 @@ async function erase(transaction: IDBTransaction, erased: readonly Erased[]): Pr
     former.delete(keptKey(message));
     if (message.file !== null) dropCopy(transaction, message.file);
   }
+  for (const { offset } of (await answer<Waiting[]>(waiting.getAll())).filter(waitsForErased(names, dropped))) waiting.delete(offset);
+}
+
+/** Returns a test for the waiting entries of erased messages. `names` are their {@link formerKey}s, and `dropped` their rows. */
+export function waitsForErased(names: ReadonlySet<string>, dropped: readonly Entry[]): (row: Waiting) => boolean {
   const places = new Set(dropped.map(({ conversation, seq }) => `${conversation} ${seq}`));
-  for (const row of await answer<Waiting[]>(waiting.getAll())) {
-    const isErased = 'event' in row ? 'message' in row.event && names.has(formerKey(row.event.message)) : places.has(`${row.conversation} ${row.seq}`);
-    if (isErased) waiting.delete(row.offset);
-  }
+  return (row) => ('event' in row ? 'message' in row.event && names.has(formerKey(row.event.message)) : places.has(`${row.conversation} ${row.seq}`));
 }
 
 /**
@@ -176,11 +178,15 @@ async function dropMessages(transaction: IDBTransaction): Promise<void> {
   for (let cursor = await answer(request); cursor; cursor = await answer(request)) {
     const { offset: _, ...entry } = cursor.value as StoredEntry;
     former.put(true, formerKey(entry));
-    const isKept = !('change' in entry) && !entry.unreadable && entry.kind !== STUB_KIND && (entry.encrypted || entry.text === undefined);
-    if (isKept) former.put(entry, keptKey(entry));
+    if (isKept(entry)) former.put(entry, keptKey(entry));
     cursor.continue();
   }
   messages.clear();
+}
+
+/** Returns true if a message is kept when the server is restored, because it can be a decrypted one. */
+export function isKept(entry: Entry): entry is Message {
+  return !('change' in entry) && !entry.unreadable && entry.kind !== STUB_KIND && (entry.encrypted === true || entry.text === undefined);
 }
 
 /** Returns the key of a decrypted message in `former`. */
@@ -189,7 +195,7 @@ export function keptKey({ conversation, id, from }: MessageName): string[] {
 }
 
 /** Returns the key in `former` that says that a message was received. Versions up to 0.2 used the id alone. */
-function formerKey(entry: Entry): string {
+export function formerKey(entry: Entry): string {
   return `${entry.conversation} ${entry.id} ${'change' in entry ? entry.by : entry.from}`;
 }
 
@@ -222,10 +228,15 @@ function settle(transaction: IDBTransaction, settled: Settled): void {
     unsent.delete(number);
   }
   transaction.objectStore('settled').put(settled);
-  const key = ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
+  const key = keyOfSettled(settled);
   const sends = transaction.objectStore('sends');
   if (key !== undefined) sends.put({ number, key, outcome: event } satisfies KnownSend);
   if (number > SETTLED_KEYS_MAX) forgetSends(sends, number - SETTLED_KEYS_MAX);
+}
+
+/** Returns the key that a settled send has got from its tab. */
+export function keyOfSettled({ event }: Settled): string | undefined {
+  return ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
 }
 
 /** Removes the settled sends up to a number. */
@@ -246,7 +257,7 @@ function raise(counters: IDBObjectStore, name: string, value: number): void {
   };
 }
 
-function keyOf(target: With): string {
+export function keyOf(target: With): string {
   return 'with' in target ? `u:${target.with}` : `g:${target.group}`;
 }
 
@@ -266,7 +277,7 @@ export function isShown(stored: StoredEntry): boolean {
   return !stored.hidden && ('change' in stored || stored.expires_at === undefined || stored.expires_at > Date.now());
 }
 
-function entryOf(event: MachineEvent): Entry | undefined {
+export function entryOf(event: MachineEvent): Entry | undefined {
   if ('message' in event) return event.message;
   return 'member' in event ? event.member : undefined;
 }

@@ -26,13 +26,33 @@ export interface Upload extends Sealed {
   error?: PlainError;
 }
 
-interface Copy {
+export interface Copy {
   id: string;
   bytes: number;
   usedAt: number;
 }
 
-export class FileStore {
+/** The files of a local database. */
+export interface FileStore {
+  part(id: string, part: number): Promise<Uint8Array | undefined>;
+  /** Returns the copy of a file as an upload needs it, or undefined unless it has all of its `parts`. */
+  whole(file: FileInfo, parts: number): Promise<Sealed | undefined>;
+  /** Stores a part. Parts come in ascending order. Only those of an upload have to survive a power cut. */
+  putPart(id: string, part: number, bytes: Uint8Array, durability: 'strict' | 'relaxed'): Promise<void>;
+  /** Marks a copy as used, and deletes those that were used longest ago until the others are within the bounds. */
+  use(id: string): Promise<void>;
+  /** Deletes the parts of a file, and its upload if it has one. */
+  drop(id: string): Promise<void>;
+  /** Returns the unfinished uploads, the oldest first. */
+  uploads(): Promise<Upload[]>;
+  /** Returns the number for the next upload, or throws `busy` if there are too many. */
+  nextOrder(): Promise<number>;
+  putUpload(upload: Upload): Promise<void>;
+  /** Ends an upload. Its parts stay as a copy, so that the sender need not download them. */
+  finishUpload(id: string): Promise<void>;
+}
+
+export class BrowserFileStore implements FileStore {
   readonly #begin: (mode: IDBTransactionMode, durability?: IDBTransactionDurability) => IDBTransaction;
 
   /** `begin` starts a transaction over {@link FILE_STORES}. */
@@ -44,7 +64,6 @@ export class FileStore {
     return answer<Uint8Array | undefined>(this.#begin('readonly').objectStore('parts').get([id, part]));
   }
 
-  /** Returns the copy of a file as an upload needs it, or undefined unless it has all of its `parts`. */
   async whole(file: FileInfo, parts: number): Promise<Sealed | undefined> {
     const transaction = this.#begin('readonly');
     const [count, copy] = await Promise.all([
@@ -54,7 +73,6 @@ export class FileStore {
     return copy && count === parts ? { file, parts, sealedSize: copy.bytes } : undefined;
   }
 
-  /** Stores a part. Parts come in ascending order. Only those of an upload have to survive a power cut. */
   async putPart(id: string, part: number, bytes: Uint8Array, durability: IDBTransactionDurability): Promise<void> {
     const transaction = this.#begin('readwrite', durability);
     const copies = transaction.objectStore('copies');
@@ -68,7 +86,6 @@ export class FileStore {
     await completion(transaction);
   }
 
-  /** Marks a copy as used, and deletes those that were used longest ago until the others are within the bounds. */
   async use(id: string): Promise<void> {
     const transaction = this.#begin('readwrite', 'relaxed');
     const done = completion(transaction);
@@ -77,17 +94,11 @@ export class FileStore {
     all.onsuccess = (): void => {
       const used = all.result.find((copy) => copy.id === id);
       if (used) transaction.objectStore('copies').put({ ...used, usedAt: Date.now() } satisfies Copy, id);
-      const others = all.result.filter((copy) => copy !== used && !uploads.result.includes(copy.id));
-      let bytes = used?.bytes ?? 0;
-      for (const [at, copy] of others.sort((one, other) => other.usedAt - one.usedAt).entries()) {
-        bytes += copy.bytes;
-        if (bytes > COPIES_BYTES_MAX || at + 1 >= COPIES_MAX) dropCopy(transaction, copy.id);
-      }
+      for (const surplus of surplusCopies(all.result, id, uploads.result)) dropCopy(transaction, surplus);
     };
     await done;
   }
 
-  /** Deletes the parts of a file, and its upload if it has one. */
   async drop(id: string): Promise<void> {
     const transaction = this.#begin('readwrite');
     dropCopy(transaction, id);
@@ -95,17 +106,13 @@ export class FileStore {
     await completion(transaction);
   }
 
-  /** Returns the unfinished uploads, the oldest first. */
   async uploads(): Promise<Upload[]> {
     const all = await answer<Upload[]>(this.#begin('readonly').objectStore('uploads').getAll());
     return all.sort((one, other) => one.order - other.order);
   }
 
-  /** Returns the number for the next upload, or throws `busy` if there are too many. */
   async nextOrder(): Promise<number> {
-    const all = await this.uploads();
-    if (all.length >= UPLOADS_MAX) throw new IrisError('busy', `${UPLOADS_MAX} files wait to be sent: wait for them, or cancel some`, true);
-    return (all.at(-1)?.order ?? 0) + 1;
+    return orderAfter(await this.uploads());
   }
 
   async putUpload(upload: Upload): Promise<void> {
@@ -114,13 +121,30 @@ export class FileStore {
     await completion(transaction);
   }
 
-  /** Ends an upload. Its parts stay as a copy, so that the sender need not download them. */
   async finishUpload(id: string): Promise<void> {
     const transaction = this.#begin('readwrite');
     transaction.objectStore('uploads').delete(id);
     await completion(transaction);
     await this.use(id);
   }
+}
+
+/** Returns the ids of the copies that are beyond the bounds. The one that is `used` now stays, and so do those of `uploads`. */
+export function surplusCopies(copies: readonly Copy[], used: string, uploads: readonly unknown[]): string[] {
+  const others = copies.filter(({ id }) => id !== used && !uploads.includes(id)).sort((one, other) => other.usedAt - one.usedAt);
+  const surplus: string[] = [];
+  let bytes = copies.find(({ id }) => id === used)?.bytes ?? 0;
+  for (const [at, copy] of others.entries()) {
+    bytes += copy.bytes;
+    if (bytes > COPIES_BYTES_MAX || at + 1 >= COPIES_MAX) surplus.push(copy.id);
+  }
+  return surplus;
+}
+
+/** Returns the number for an upload that follows these, or throws `busy` if there are too many. */
+export function orderAfter(uploads: readonly Upload[]): number {
+  if (uploads.length >= UPLOADS_MAX) throw new IrisError('busy', `${UPLOADS_MAX} files wait to be sent: wait for them, or cancel some`, true);
+  return (uploads.at(-1)?.order ?? 0) + 1;
 }
 
 /** Deletes the parts of a file in a transaction that includes {@link FILE_STORES}. */

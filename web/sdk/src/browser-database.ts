@@ -1,6 +1,5 @@
 /**
- * The local database of one device, in IndexedDB: outbox, cursor, messages, keys, and entries that the application has not
- * processed.
+ * The local database of one device, in IndexedDB.
  *
  * Each list of operations is one transaction with durability `strict`, so it is on the disk when `apply` resolves. All
  * tabs of a browser profile share the database. Only the tab that holds the connection writes, and only it reads the keys.
@@ -8,12 +7,13 @@
 
 import { IrisError } from './error.js';
 import type { Entry, With } from './events.js';
-import { FILE_STORES, FileStore } from './files/store.js';
+import { BrowserFileStore, FILE_STORES } from './files/store.js';
 import { decryptKey, encryptKey, makeStorageKey, type StoredKey } from './keys.js';
 import { openEngine, readHeritage, type Heritage } from './layouts.js';
 import { PASSING_EVENTS_MAX } from './limits.js';
 import type { Recognised, Restored, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
 import { abort, answer, completion } from './requests.js';
+import type { Database } from './storage.js';
 import { applyOne, eventOf, isRead, isShown, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
 import type { FailedSend, KnownSend, Read, StoredEntry, Waiting } from './stores.js';
 import { scan } from './table.js';
@@ -28,8 +28,8 @@ interface Leadership {
 /** Values of keys by their names. Null stands for a deletion. */
 type EncryptedKeys = (readonly [string, StoredKey | null])[];
 
-export class Database {
-  readonly files = new FileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
+export class BrowserDatabase implements Database {
+  readonly files = new BrowserFileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
   readonly #engine: IDBDatabase;
   /** `former` may have ids. */
   #hasFormer = true;
@@ -43,12 +43,11 @@ export class Database {
   }
 
   /** Opens the database of a device. Creates it, or converts one of an earlier release. */
-  static async open(factory: IDBFactory, user: string, device: string, locks?: LockManager, mayUpgrade = true): Promise<Database> {
+  static async open(factory: IDBFactory, user: string, device: string, locks?: LockManager, mayUpgrade = true): Promise<BrowserDatabase> {
     const engine = await openEngine(factory, databaseName(user, device), user, locks, mayUpgrade);
-    return new Database(engine, await readHeritage(engine));
+    return new BrowserDatabase(engine, await readHeritage(engine));
   }
 
-  /** Records that a device from before encryption encrypts from now on. Any tab may do so. */
   async endPlain(): Promise<void> {
     if (!this.heritage.isPlain) return;
     this.heritage.isPlain = false;
@@ -57,7 +56,6 @@ export class Database {
     await completion(transaction);
   }
 
-  /** Makes this tab the only one that can write, and returns the contents for its machine. */
   async restore(): Promise<Restored> {
     const { storageKey } = await this.#lead();
     const transaction = this.#transaction(STORES, 'readonly');
@@ -115,7 +113,6 @@ export class Database {
     return leadership;
   }
 
-  /** Applies all operations in order and durably, or none. */
   async apply(operations: readonly StoreOperation[]): Promise<Recognised> {
     const found: Recognised = { repeated: [], kept: [], scans: [], messages: [] };
     if (operations.every(isRead)) {
@@ -151,12 +148,10 @@ export class Database {
     return Promise.all([...last].map(async ([name, bytes]) => [name, bytes === null ? null : await encryptKey(storageKey, name, bytes)] as const));
   }
 
-  /** Returns the offset at which the server was last restored to an earlier state. 0: never. */
   async restoredAt(): Promise<number> {
     return (await answer<number | undefined>(this.#store('counters').get('base'))) ?? 0;
   }
 
-  /** Returns the newest stored entries of a conversation before a `seq`, ascending. */
   async messages(conversation: string, before: number, limit: number): Promise<Entry[]> {
     const range = IDBKeyRange.bound([conversation, 0], [conversation, before], false, true);
     const store = this.#store('messages');
@@ -168,29 +163,24 @@ export class Database {
     return found.reverse();
   }
 
-  /** Returns the entries with an offset greater than `after` and up to `upTo`, ascending. */
   async receivedBetween(after: number, upTo: number): Promise<StoredEntry[]> {
     if (upTo <= after) return [];
     const index = this.#store('messages').index('offset');
     return (await answer<StoredEntry[]>(index.getAll(IDBKeyRange.bound(after, upTo, true, false)))).filter(isShown);
   }
 
-  /** Returns the sends that wait for the server, in the order of acceptance. */
   async unsent(): Promise<Unsent[]> {
     return answer<Unsent[]>(this.#store('unsent').getAll());
   }
 
-  /** Returns the sends that have failed, in the order of acceptance. */
   async failed(): Promise<FailedSend[]> {
     return answer<FailedSend[]>(this.#store('failed').getAll());
   }
 
-  /** Returns a send that has failed. */
   async failedSend(number: number): Promise<FailedSend | undefined> {
     return answer<FailedSend | undefined>(this.#store('failed').get(number));
   }
 
-  /** Removes a send that has failed, and returns it. */
   async takeFailed(number: number): Promise<FailedSend | undefined> {
     let found: FailedSend | undefined;
     await this.#write((transaction) => {
@@ -204,13 +194,11 @@ export class Database {
     return found;
   }
 
-  /** Returns a send by the key that its tab gave it. */
   async sendOf(key: string): Promise<KnownSend | undefined> {
     const store = this.#store('sends');
     return answer<KnownSend | undefined>(store.index('key').get(key));
   }
 
-  /** Stores an event of the moment that no application has seen. The oldest make room. */
   async keepUnseen(event: NamedEvent): Promise<void> {
     await this.#write((transaction) => {
       const counters = transaction.objectStore('counters');
@@ -219,7 +207,6 @@ export class Database {
     });
   }
 
-  /** Removes the events of {@link keepUnseen}, and returns them. */
   async takeUnseen(): Promise<NamedEvent[]> {
     const unseen = await answer<NamedEvent[] | undefined>(this.#store('counters').get('unseen'));
     if (unseen) await this.#write((transaction) => transaction.objectStore('counters').delete('unseen'));
