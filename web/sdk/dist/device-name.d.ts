@@ -6,3 +6,4 @@
 export declare function ownDeviceName(factory: IDBFactory, user: string): Promise<string>;
 /** Deletes the name, so that the next start is a new device. */
 export declare function forgetDeviceName(factory: IDBFactory, user: string): Promise<void>;
+export declare function randomName(): string;

@@ -28,7 +28,7 @@ export async function forgetDeviceName(factory, user) {
 function nameDatabase(user) {
     return `iris-device:${user}`;
 }
-function randomName() {
+export function randomName() {
     const bytes = crypto.getRandomValues(new Uint8Array(RANDOM_BYTES));
     return `app-${Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')}`;
 }

@@ -1,8 +1,8 @@
 /** Connects the machine with socket, clock and database, and carries out its outputs. */
-import type { Database } from './database.js';
 import { IrisError } from './error.js';
 import type { Losses } from './losses.js';
 import type { Command, Machine, Mark, Now, Report } from './machine.js';
+import type { Database } from './storage.js';
 import { type OpenSocket } from './transport.js';
 export interface DriverOptions {
     machine: Machine;

@@ -2,7 +2,7 @@
 import type { Calls } from './host.js';
 type Send = (given: Calls['send']['arguments']) => Promise<unknown>;
 export interface FormerOptions {
-    factory: IDBFactory;
+    factory: IDBFactory | undefined;
     locks: LockManager | undefined;
     user: string;
     /** The device that takes over. */

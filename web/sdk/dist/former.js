@@ -1,13 +1,13 @@
 /** Takes over from former devices of a user in this browser, which a sign-in with another device name leaves behind. */
-import { Database, deleteDatabase, devicesOf } from './database.js';
+import { BrowserDatabase, deleteDatabase, devicesOf } from './browser-database.js';
 import { messageOf } from './types.js';
 /** Sends what former devices had not sent, with the same ids, so that nothing is sent twice. Then deletes their data. */
 export async function takeOver({ factory, locks, user, device, send }) {
-    if (!locks)
+    if (!factory || !locks)
         return;
     const former = (await devicesOf(factory, user)).filter((name) => name !== device);
     for (const name of former) {
-        const database = await Database.open(factory, user, name, locks);
+        const database = await BrowserDatabase.open(factory, user, name, locks);
         // A tab that still runs as that device sends for itself.
         const handOver = locks.request(database.heritage.tabs, { ifAvailable: true }, async (lock) => {
             if (!lock)

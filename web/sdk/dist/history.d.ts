@@ -1,7 +1,7 @@
 /** Conversations as entries: the server's history and list, and the messages that this device has stored. */
 import { type Commands } from './commands.js';
-import type { Database } from './database.js';
 import type { Entry } from './events.js';
+import type { Database } from './storage.js';
 import type { HistoryQuestion, Page, Summary, With } from './types.js';
 export declare class History {
     #private;

@@ -1,5 +1,4 @@
 /** The tab that holds the connection: carries out the calls of all tabs, and sends them all events in order. */
-import type { Database } from './database.js';
 import { type DriverOptions } from './driver.js';
 import type { EncryptionOptions, SendWaits } from './encryption.js';
 import type { With } from './events.js';
@@ -7,6 +6,7 @@ import type { Remote } from './files/remote.js';
 import type { SearchBatch } from './items.js';
 import type { Losses } from './losses.js';
 import { type Given, type MachineEvent } from './machine.js';
+import type { Database } from './storage.js';
 import type { Transfer } from './transfers.js';
 import { type NamedEvent, type NewMessage, type State } from './types.js';
 /** Events that a tab has received already. A new leader continues from there. */

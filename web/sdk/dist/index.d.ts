@@ -25,6 +25,7 @@
  * - Tabs of one browser profile with the same user and device share one connection. Each of them gets every event once,
  *   also when the tab that holds the connection is closed.
  */
+export type { Answered } from './answers.js';
 export { machineCommands, outgoing, type Body, type Peer, type Reader } from './deprecated.js';
 export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';

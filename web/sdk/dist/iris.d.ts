@@ -1,4 +1,5 @@
 /** The client of an application. */
+import type { Answered } from './answers.js';
 import { type Handler } from './emitter.js';
 import { Encryption } from './encryption.js';
 import { Groups, Presence } from './features.js';
@@ -38,13 +39,13 @@ export declare class Iris {
      */
     static connect(options: Options): Promise<Iris>;
     /**
-     * Connects like {@link Iris.connect}, but the SDK names the device. It makes one name for each user and browser profile, keeps
-     * it until {@link Iris.forget}, and passes it to `token`.
+     * Connects like {@link Iris.connect}, but the SDK names the device. It makes one name for each user and browser profile, or for
+     * a state directory, keeps it until {@link Iris.forget}, and passes it to `token`.
      */
     static connectUnnamed(options: UnnamedOptions): Promise<Iris>;
     /**
      * Deletes everything that this browser has stored of a user's devices. Open clients lose their database and stop, so
-     * close them before.
+     * close them before. Under Node, delete the state directory instead.
      */
     static forget(user: string, device: string, factory?: IDBFactory): Promise<void>;
     /**
@@ -67,6 +68,13 @@ export declare class Iris {
     events(): AsyncIterableIterator<NamedEvent>;
     /** Sends a message, connected or not. When it resolves the message is in the local database. */
     send(given: NewMessage): Promise<Sending>;
+    /**
+     * Sends a text to the conversation of a message, once: a further call for the same message and `part` sends nothing new, also
+     * after a crash. Await it in the handler, but not its `done`, which is a later event. Number several answers with `part`.
+     *
+     * The answer to a message that is older than 7 days fails, because the server could not tell whether it is a repetition.
+     */
+    answer(message: Answered, text: string, part?: number): Promise<Sending>;
     /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
     edit(place: With, message: MessagePointer, text: string): Promise<Sending>;
     /** Sets all of this user's reactions to a message: at most 8, or none. */

@@ -1,8 +1,9 @@
 /** The client of an application. */
+import { deleteDatabase, devicesOf } from './browser-database.js';
+import { chooseStorage } from './choose-storage.js';
 import { Commands, placeOf, withTarget } from './commands.js';
-import { Database, deleteDatabase, devicesOf } from './database.js';
 import * as old from './deprecated.js';
-import { forgetDeviceName, ownDeviceName } from './device-name.js';
+import { forgetDeviceName } from './device-name.js';
 import { Emitter } from './emitter.js';
 import { Encryption } from './encryption.js';
 import { Groups, Presence } from './features.js';
@@ -51,9 +52,8 @@ export class Iris {
     #history;
     #closed = new AbortController();
     #leave;
-    #factory;
-    #locks;
-    constructor(user, device, options, database) {
+    #storage;
+    constructor(user, device, options, storage, database) {
         this.user = user;
         this.device = device;
         this.#database = database;
@@ -63,9 +63,8 @@ export class Iris {
         this.encryption = new Encryption((event, command, fields) => this.#commands.ask(event, command, fields), () => this.#tab.call('waits', {}), encryption !== false);
         this.#sends = new Sends(this.#call, database, this.#emitter, encryption !== false);
         this.#history = new History(this.#commands, database, () => this.state.status === 'stopped');
-        const locks = locksOf(options);
-        this.#factory = options.indexedDB ?? indexedDB;
-        this.#locks = locks;
+        this.#storage = storage;
+        const { locks } = storage;
         const remote = new Remote(options.url, options.fetch ?? ((url, request) => fetch(url, request)));
         this.#tab = new Tab({
             ...options,
@@ -94,23 +93,24 @@ export class Iris {
         // Only JavaScript can leave the name out: `Options` requires it, because released programs read it from there.
         if (options.device === undefined)
             return Iris.connectUnnamed(options);
+        const storage = chooseStorage(options);
         await loadMachine(options.wasm);
-        const database = await Database.open(options.indexedDB ?? indexedDB, options.user, options.device, locksOf(options), options.background !== true);
+        const database = await storage.open(options.user, options.device, options.background !== true);
         if (options.encryption)
             await database.endPlain();
-        return new Iris(options.user, options.device, options, database);
+        return new Iris(options.user, options.device, options, storage, database);
     }
     /**
-     * Connects like {@link Iris.connect}, but the SDK names the device. It makes one name for each user and browser profile, keeps
-     * it until {@link Iris.forget}, and passes it to `token`.
+     * Connects like {@link Iris.connect}, but the SDK names the device. It makes one name for each user and browser profile, or for
+     * a state directory, keeps it until {@link Iris.forget}, and passes it to `token`.
      */
     static async connectUnnamed(options) {
-        const device = await ownDeviceName(options.indexedDB ?? indexedDB, options.user);
+        const device = await chooseStorage(options).deviceName(options.user);
         return Iris.connect({ ...options, device, token: () => options.token(device) });
     }
     /**
      * Deletes everything that this browser has stored of a user's devices. Open clients lose their database and stop, so
-     * close them before.
+     * close them before. Under Node, delete the state directory instead.
      */
     static async forget(user, device, factory = indexedDB) {
         const devices = new Set([device, ...(await devicesOf(factory, user))]);
@@ -135,7 +135,7 @@ export class Iris {
         });
         const { user, device } = this;
         const send = (given) => this.#tab.call('send', given);
-        await takeOver({ factory: this.#factory, locks: this.#locks, user, device, send });
+        await takeOver({ factory: this.#storage.factory, locks: this.#storage.locks, user, device, send });
     }
     /** Returns true if this client knows a command of `docs/chat-json.md`, for example `group_create`. */
     can(command) {
@@ -164,6 +164,15 @@ export class Iris {
     /** Sends a message, connected or not. When it resolves the message is in the local database. */
     async send(given) {
         return this.#sends.message(given);
+    }
+    /**
+     * Sends a text to the conversation of a message, once: a further call for the same message and `part` sends nothing new, also
+     * after a crash. Await it in the handler, but not its `done`, which is a later event. Number several answers with `part`.
+     *
+     * The answer to a message that is older than 7 days fails, because the server could not tell whether it is a repetition.
+     */
+    async answer(message, text, part = 0) {
+        return this.#sends.answer(message, text, part);
     }
     /** Replaces the text of an own message, at most 30 times. Like the next three, it goes through the outbox and shows at once. */
     async edit(place, message, text) {
@@ -316,7 +325,4 @@ export class Iris {
         const events = await this.#commands.events('presence', { users, group });
         return events.flatMap((event) => ('presence' in event ? old.addToPresence(event.presence) : []));
     }
-}
-function locksOf({ locks }) {
-    return locks === undefined ? globalThis.navigator?.locks : (locks ?? undefined);
 }

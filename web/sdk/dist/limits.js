@@ -33,7 +33,7 @@ export const TOLD_OUTCOMES_MAX = 4_096;
 export const ITERATOR_EVENTS_MAX = 4_096;
 /** Calls of one tab that wait for their answers. */
 export const CALLS_MAX = 1_024;
-/** Rows that the conversion of an earlier layout has in memory at once. */
+/** Rows that the conversion of an earlier layout, or another pass over all messages, has in memory at once. */
 export const CONVERSION_ROWS_MAX = 512;
 /** Milliseconds for which a tab of an earlier release is expected to answer after the conversion. */
 export const OLD_TAB_MS_MAX = 10_000;

@@ -35,6 +35,11 @@ export interface Options {
      * the application gets them all at its next start. It fails with `unsupported` instead of creating or converting a database.
      */
     background?: boolean;
+    /**
+     * Under Node 22.13 or later: the directory for the device's keys and messages, which one client uses at a time. It is created
+     * with the mode 0700, and refused if other users have access to it.
+     */
+    state?: string;
     /** Address of the WebAssembly module, or its bytes. The default is the file beside this one. */
     wasm?: BufferSource | URL | string;
     /** Address of `ticker.js`. The default is the file beside this one. */

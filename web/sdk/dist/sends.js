@@ -1,4 +1,5 @@
 /** The sends of one tab: it passes them to the outbox, and waits for their outcomes. */
+import { answerId } from './answers.js';
 import * as old from './deprecated.js';
 import { IrisError } from './error.js';
 import { REFERENCE_BYTES_MAX } from './limits.js';
@@ -31,6 +32,15 @@ export class Sends {
         const number = await this.#call('send', { key, message: whole });
         return { number, done: this.#done(number, key) };
     }
+    /** Sends an answer. The local database recognises a repetition by its key, and the server that of another device by its id. */
+    async answer(answered, text, part) {
+        const id = await answerId(answered, part);
+        const key = `answer:${id}`;
+        const target = answered.group === undefined ? { to: answered.to ?? answered.from } : { group: answered.group };
+        this.#askForPersistence();
+        const number = await this.#call('send', { key, message: { ...target, text: wellFormed(text) }, id });
+        return { number, done: this.#done(number, key) };
+    }
     async outbox() {
         const [unsent, failed] = await Promise.all([this.#database.unsent(), this.#database.failed()]);
         const all = [
@@ -56,7 +66,13 @@ export class Sends {
     }
     #done(number, key) {
         return new Promise((resolve) => {
-            this.#waiting.set(number, { key, resolve });
+            // A repeated answer has the number of the first.
+            const earlier = this.#waiting.get(number);
+            const resolveAll = (outcome) => {
+                earlier?.resolve(outcome);
+                resolve(outcome);
+            };
+            this.#waiting.set(number, { key, resolve: resolveAll });
             // The send may have been settled before this tab knew its number.
             void this.#lookUpOne(number, key);
         });

@@ -1,6 +1,6 @@
 /** The stores of the local database, their rows, and how the machine's operations change them. */
-import type { Entry, Failed, With } from './events.js';
-import type { KeyOperation, MachineEvent, MessageName, Outcome, StoreOperation, Undelivered, Unsent } from './machine.js';
+import type { Entry, Failed, Message, With } from './events.js';
+import type { KeyOperation, MachineEvent, MessageName, Outcome, Settled, StoreOperation, Undelivered, Unsent } from './machine.js';
 /**
  * A message or a change of a group, as it is kept. Only those that came by the inbox have an `offset`. `raw` is for the machine,
  * and applications get no entry that is `hidden`, such as an edit.
@@ -41,13 +41,23 @@ export type Read = Extract<StoreOperation, {
 export declare function isRead(operation: StoreOperation): operation is Read;
 /** Applies an operation. If it returns a promise, the next operation has to wait for that. */
 export declare function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOperation, KeyOperation | Read>): Promise<void> | undefined;
+/** Returns a test for the waiting entries of erased messages. `names` are their {@link formerKey}s, and `dropped` their rows. */
+export declare function waitsForErased(names: ReadonlySet<string>, dropped: readonly Entry[]): (row: Waiting) => boolean;
+/** Returns true if a message is kept when the server is restored, because it can be a decrypted one. */
+export declare function isKept(entry: Entry): entry is Message;
 /** Returns the key of a decrypted message in `former`. */
 export declare function keptKey({ conversation, id, from }: MessageName): string[];
+/** Returns the key in `former` that says that a message was received. Versions up to 0.2 used the id alone. */
+export declare function formerKey(entry: Entry): string;
 /** Removes a message from those that wait for the application if it was received before the server was restored. */
 export declare function skipFormer(transaction: IDBTransaction, { offset, event }: Undelivered, repeated: number[]): Promise<void>;
+/** Returns the key that a settled send has got from its tab. */
+export declare function keyOfSettled({ event }: Settled): string | undefined;
+export declare function keyOf(target: With): string;
 export declare function withFrom(key: string): With;
 /** Returns an entry as applications get it. */
 export declare function plain(stored: StoredEntry): Entry;
 /** Returns false for an entry that applications do not get. The time is checked here, because timers stop while a device sleeps. */
 export declare function isShown(stored: StoredEntry): boolean;
+export declare function entryOf(event: MachineEvent): Entry | undefined;
 export declare function eventOf(stored: StoredEntry): MachineEvent;

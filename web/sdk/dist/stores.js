@@ -114,12 +114,13 @@ async function erase(transaction, erased) {
         if (message.file !== null)
             dropCopy(transaction, message.file);
     }
+    for (const { offset } of (await answer(waiting.getAll())).filter(waitsForErased(names, dropped)))
+        waiting.delete(offset);
+}
+/** Returns a test for the waiting entries of erased messages. `names` are their {@link formerKey}s, and `dropped` their rows. */
+export function waitsForErased(names, dropped) {
     const places = new Set(dropped.map(({ conversation, seq }) => `${conversation} ${seq}`));
-    for (const row of await answer(waiting.getAll())) {
-        const isErased = 'event' in row ? 'message' in row.event && names.has(formerKey(row.event.message)) : places.has(`${row.conversation} ${row.seq}`);
-        if (isErased)
-            waiting.delete(row.offset);
-    }
+    return (row) => ('event' in row ? 'message' in row.event && names.has(formerKey(row.event.message)) : places.has(`${row.conversation} ${row.seq}`));
 }
 /**
  * Drops what the server may have lost. Entries that the application has not processed stay whole. Nothing is received
@@ -146,19 +147,22 @@ async function dropMessages(transaction) {
     for (let cursor = await answer(request); cursor; cursor = await answer(request)) {
         const { offset: _, ...entry } = cursor.value;
         former.put(true, formerKey(entry));
-        const isKept = !('change' in entry) && !entry.unreadable && entry.kind !== STUB_KIND && (entry.encrypted || entry.text === undefined);
-        if (isKept)
+        if (isKept(entry))
             former.put(entry, keptKey(entry));
         cursor.continue();
     }
     messages.clear();
+}
+/** Returns true if a message is kept when the server is restored, because it can be a decrypted one. */
+export function isKept(entry) {
+    return !('change' in entry) && !entry.unreadable && entry.kind !== STUB_KIND && (entry.encrypted === true || entry.text === undefined);
 }
 /** Returns the key of a decrypted message in `former`. */
 export function keptKey({ conversation, id, from }) {
     return [conversation, id, from];
 }
 /** Returns the key in `former` that says that a message was received. Versions up to 0.2 used the id alone. */
-function formerKey(entry) {
+export function formerKey(entry) {
     return `${entry.conversation} ${entry.id} ${'change' in entry ? entry.by : entry.from}`;
 }
 /** Removes a message from those that wait for the application if it was received before the server was restored. */
@@ -192,12 +196,16 @@ function settle(transaction, settled) {
         unsent.delete(number);
     }
     transaction.objectStore('settled').put(settled);
-    const key = ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
+    const key = keyOfSettled(settled);
     const sends = transaction.objectStore('sends');
     if (key !== undefined)
         sends.put({ number, key, outcome: event });
     if (number > SETTLED_KEYS_MAX)
         forgetSends(sends, number - SETTLED_KEYS_MAX);
+}
+/** Returns the key that a settled send has got from its tab. */
+export function keyOfSettled({ event }) {
+    return ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
 }
 /** Removes the settled sends up to a number. */
 function forgetSends(sends, upTo) {
@@ -218,7 +226,7 @@ function raise(counters, name, value) {
             counters.put(value, name);
     };
 }
-function keyOf(target) {
+export function keyOf(target) {
     return 'with' in target ? `u:${target.with}` : `g:${target.group}`;
 }
 export function withFrom(key) {
@@ -234,7 +242,7 @@ export function plain(stored) {
 export function isShown(stored) {
     return !stored.hidden && ('change' in stored || stored.expires_at === undefined || stored.expires_at > Date.now());
 }
-function entryOf(event) {
+export function entryOf(event) {
     if ('message' in event)
         return event.message;
     return 'member' in event ? event.member : undefined;

@@ -24,15 +24,18 @@ export interface Upload extends Sealed {
     /** The reason why it has failed. It is not continued then. */
     error?: PlainError;
 }
-export declare class FileStore {
-    #private;
-    /** `begin` starts a transaction over {@link FILE_STORES}. */
-    constructor(begin: (mode: IDBTransactionMode, durability?: IDBTransactionDurability) => IDBTransaction);
+export interface Copy {
+    id: string;
+    bytes: number;
+    usedAt: number;
+}
+/** The files of a local database. */
+export interface FileStore {
     part(id: string, part: number): Promise<Uint8Array | undefined>;
     /** Returns the copy of a file as an upload needs it, or undefined unless it has all of its `parts`. */
     whole(file: FileInfo, parts: number): Promise<Sealed | undefined>;
     /** Stores a part. Parts come in ascending order. Only those of an upload have to survive a power cut. */
-    putPart(id: string, part: number, bytes: Uint8Array, durability: IDBTransactionDurability): Promise<void>;
+    putPart(id: string, part: number, bytes: Uint8Array, durability: 'strict' | 'relaxed'): Promise<void>;
     /** Marks a copy as used, and deletes those that were used longest ago until the others are within the bounds. */
     use(id: string): Promise<void>;
     /** Deletes the parts of a file, and its upload if it has one. */
@@ -45,5 +48,23 @@ export declare class FileStore {
     /** Ends an upload. Its parts stay as a copy, so that the sender need not download them. */
     finishUpload(id: string): Promise<void>;
 }
+export declare class BrowserFileStore implements FileStore {
+    #private;
+    /** `begin` starts a transaction over {@link FILE_STORES}. */
+    constructor(begin: (mode: IDBTransactionMode, durability?: IDBTransactionDurability) => IDBTransaction);
+    part(id: string, part: number): Promise<Uint8Array | undefined>;
+    whole(file: FileInfo, parts: number): Promise<Sealed | undefined>;
+    putPart(id: string, part: number, bytes: Uint8Array, durability: IDBTransactionDurability): Promise<void>;
+    use(id: string): Promise<void>;
+    drop(id: string): Promise<void>;
+    uploads(): Promise<Upload[]>;
+    nextOrder(): Promise<number>;
+    putUpload(upload: Upload): Promise<void>;
+    finishUpload(id: string): Promise<void>;
+}
+/** Returns the ids of the copies that are beyond the bounds. The one that is `used` now stays, and so do those of `uploads`. */
+export declare function surplusCopies(copies: readonly Copy[], used: string, uploads: readonly unknown[]): string[];
+/** Returns the number for an upload that follows these, or throws `busy` if there are too many. */
+export declare function orderAfter(uploads: readonly Upload[]): number;
 /** Deletes the parts of a file in a transaction that includes {@link FILE_STORES}. */
 export declare function dropCopy(transaction: IDBTransaction, id: string): void;

@@ -1,21 +1,20 @@
 /**
- * The local database of one device, in IndexedDB: outbox, cursor, messages, keys, and entries that the application has not
- * processed.
+ * The local database of one device, in IndexedDB.
  *
  * Each list of operations is one transaction with durability `strict`, so it is on the disk when `apply` resolves. All
  * tabs of a browser profile share the database. Only the tab that holds the connection writes, and only it reads the keys.
  */
 import { IrisError } from './error.js';
-import { FILE_STORES, FileStore } from './files/store.js';
+import { BrowserFileStore, FILE_STORES } from './files/store.js';
 import { decryptKey, encryptKey, makeStorageKey } from './keys.js';
 import { openEngine, readHeritage } from './layouts.js';
 import { PASSING_EVENTS_MAX } from './limits.js';
 import { abort, answer, completion } from './requests.js';
 import { applyOne, eventOf, isRead, isShown, keptKey, plain, skipFormer, STORES, withFrom } from './stores.js';
 import { scan } from './table.js';
-export class Database {
+export class BrowserDatabase {
     heritage;
-    files = new FileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
+    files = new BrowserFileStore((mode, durability) => this.#transaction(FILE_STORES, mode, durability));
     #engine;
     /** `former` may have ids. */
     #hasFormer = true;
@@ -27,9 +26,8 @@ export class Database {
     /** Opens the database of a device. Creates it, or converts one of an earlier release. */
     static async open(factory, user, device, locks, mayUpgrade = true) {
         const engine = await openEngine(factory, databaseName(user, device), user, locks, mayUpgrade);
-        return new Database(engine, await readHeritage(engine));
+        return new BrowserDatabase(engine, await readHeritage(engine));
     }
-    /** Records that a device from before encryption encrypts from now on. Any tab may do so. */
     async endPlain() {
         if (!this.heritage.isPlain)
             return;
@@ -38,7 +36,6 @@ export class Database {
         transaction.objectStore('counters').put(this.heritage, 'heritage');
         await completion(transaction);
     }
-    /** Makes this tab the only one that can write, and returns the contents for its machine. */
     async restore() {
         const { storageKey } = await this.#lead();
         const transaction = this.#transaction(STORES, 'readonly');
@@ -96,7 +93,6 @@ export class Database {
         this.#leadership = leadership;
         return leadership;
     }
-    /** Applies all operations in order and durably, or none. */
     async apply(operations) {
         const found = { repeated: [], kept: [], scans: [], messages: [] };
         if (operations.every(isRead)) {
@@ -135,11 +131,9 @@ export class Database {
         const last = new Map(operations.flatMap((operation) => (operation.type === 'put_keys' ? [[operation.name, operation.bytes]] : [])));
         return Promise.all([...last].map(async ([name, bytes]) => [name, bytes === null ? null : await encryptKey(storageKey, name, bytes)]));
     }
-    /** Returns the offset at which the server was last restored to an earlier state. 0: never. */
     async restoredAt() {
         return (await answer(this.#store('counters').get('base'))) ?? 0;
     }
-    /** Returns the newest stored entries of a conversation before a `seq`, ascending. */
     async messages(conversation, before, limit) {
         const range = IDBKeyRange.bound([conversation, 0], [conversation, before], false, true);
         const store = this.#store('messages');
@@ -151,26 +145,21 @@ export class Database {
         });
         return found.reverse();
     }
-    /** Returns the entries with an offset greater than `after` and up to `upTo`, ascending. */
     async receivedBetween(after, upTo) {
         if (upTo <= after)
             return [];
         const index = this.#store('messages').index('offset');
         return (await answer(index.getAll(IDBKeyRange.bound(after, upTo, true, false)))).filter(isShown);
     }
-    /** Returns the sends that wait for the server, in the order of acceptance. */
     async unsent() {
         return answer(this.#store('unsent').getAll());
     }
-    /** Returns the sends that have failed, in the order of acceptance. */
     async failed() {
         return answer(this.#store('failed').getAll());
     }
-    /** Returns a send that has failed. */
     async failedSend(number) {
         return answer(this.#store('failed').get(number));
     }
-    /** Removes a send that has failed, and returns it. */
     async takeFailed(number) {
         let found;
         await this.#write((transaction) => {
@@ -183,12 +172,10 @@ export class Database {
         });
         return found;
     }
-    /** Returns a send by the key that its tab gave it. */
     async sendOf(key) {
         const store = this.#store('sends');
         return answer(store.index('key').get(key));
     }
-    /** Stores an event of the moment that no application has seen. The oldest make room. */
     async keepUnseen(event) {
         await this.#write((transaction) => {
             const counters = transaction.objectStore('counters');
@@ -196,7 +183,6 @@ export class Database {
             request.onsuccess = () => counters.put([...(request.result ?? []), event].slice(-PASSING_EVENTS_MAX), 'unseen');
         });
     }
-    /** Removes the events of {@link keepUnseen}, and returns them. */
     async takeUnseen() {
         const unseen = await answer(this.#store('counters').get('unseen'));
         if (unseen)
