@@ -25,6 +25,7 @@ pub struct ApiLimits(Mutex<Counts>);
 struct Counts {
     requests: TokenBuckets<AddressKey>,
     requests_of_user: TokenBuckets<UserId>,
+    requests_of_key: TokenBuckets<Vec<u8>>,
     passwords_of_pair: TokenBuckets<(UserId, AddressKey)>,
     /// Each account has one bucket for known addresses, and one for all others.
     passwords_of_account: TokenBuckets<(UserId, CountedPassword)>,
@@ -48,6 +49,7 @@ impl ApiLimits {
             known_addresses: TokenBuckets::new(Rate::new(1, KNOWN_ADDRESS_MS)),
             requests: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
             requests_of_user: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
+            requests_of_key: TokenBuckets::new(Rate::new(requests, MINUTE_MS)),
             passwords_of_pair: TokenBuckets::new(of_pair),
             passwords_of_account: TokenBuckets::new(wider),
             passwords_of_address: TokenBuckets::new(wider),
@@ -80,6 +82,18 @@ impl ApiLimits {
         counts.requests.give_back(&from, 1);
         counts.known_addresses.count(&(user.clone(), from), now);
         Ok(())
+    }
+
+    /// Counts a request for the key that has authenticated it instead of its address, because many programs may share an
+    /// address. `key` identifies the key among all keys, and is not its secret.
+    ///
+    /// # Errors
+    /// `rate_limited`, with the time to wait. The request does not count for the address then either, so that one busy key
+    /// does not lock out the others.
+    pub fn move_request_to_key(&self, from: AddressKey, key: &[u8], now: Monotonic) -> Result<(), Refusal> {
+        let mut counts = self.lock();
+        counts.requests.give_back(&from, 1);
+        counts.requests_of_key.take(&key.to_vec(), now).map_err(rate_limited)
     }
 
     /// Counts a password as wrong before it is checked, so that concurrent attempts cannot exceed the limits.
@@ -152,6 +166,19 @@ mod tests {
         let limits = limits();
         assert_eq!(checked(&limits, |_| (0, 0)), 10);
         assert_eq!(checked(&limits, |_| (0, 1)), 10, "one address does not lock the user out");
+    }
+
+    #[test]
+    fn busy_key_does_not_use_up_the_requests_of_its_address() {
+        let limits = ApiLimits::new(AdmissionLimits { connections_per_minute: 1, ..Default::default() });
+        let from = AddressKey::of(([10, 0, 0, 1], 1).into());
+        for key in [b"a", b"b"] {
+            let is_allowed = |_: &u32| {
+                limits.count_request(from, Monotonic(0)).unwrap();
+                limits.move_request_to_key(from, key, Monotonic(0)).is_ok()
+            };
+            assert_eq!((0..1_000).filter(is_allowed).count(), RATE_VISITS_FACTOR as usize);
+        }
     }
 
     #[test]

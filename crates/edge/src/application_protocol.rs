@@ -49,14 +49,14 @@ impl ApplicationProtocol {
         Self::Http { connection: Box::new(connection), site }
     }
 
-    /// Begins HTTP on the listener for Iris frames, so that its clients need no second address for their files. The
+    /// Begins HTTP on the listener for Iris frames, so that its clients need no second address for files and `/api/v2/`. The
     /// connection never logs in, so it is counted as a browser's visit. It is closed if its address has too many.
-    pub(crate) fn files_on_frames_listener(reservation: &mut Reservation, context: &mut LoopContext) -> Self {
+    pub(crate) fn http_on_frames_listener(reservation: &mut Reservation, context: &mut LoopContext) -> Self {
         let allowed_origins = AllowedOrigins::secure(Vec::new());
         let site = Site { assets: Arc::default(), allowed_origins, proxies: Arc::clone(&context.proxies) };
         let mut protocol = Self::http(Arc::new(site), None, context);
         if let Self::Http { connection, .. } = &mut protocol {
-            connection.serve_only_files();
+            connection.serve_only_programs();
         }
         match context.admission.downgrade(reservation, context.now.monotonic) {
             Some(visit) => *reservation = visit,

@@ -310,7 +310,7 @@ impl Connection {
         };
         context.totals.handshakes_in_flight -= 1;
         let (wants_frames, is_challenge) = (tls.is_for(iris_protocol::ALPN), tls.is_for(ALPN_OF_CHALLENGES));
-        let wants_files = site.is_none() && context.files.is_some() && tls.is_for(b"http/1.1");
+        let wants_http = tls.is_for(b"http/1.1");
         let Ok(records) = tls.into_records(&mut context.ciphers) else {
             context.totals.handshakes_failed += 1;
             return; // The connection ends.
@@ -322,8 +322,8 @@ impl Connection {
             (Some(_), Some(reservation)) => {
                 ApplicationProtocol::frames_on_web_listener(session, reservation, None, context)
             }
-            (None, Some(reservation)) if wants_files => {
-                ApplicationProtocol::files_on_frames_listener(reservation, context)
+            (None, Some(reservation)) if wants_http => {
+                ApplicationProtocol::http_on_frames_listener(reservation, context)
             }
             _ => ApplicationProtocol::frames(session, context),
         };

@@ -57,7 +57,7 @@ fn expected_type(message: &str) -> Option<&'static str> {
 }
 
 /// Returns a path like `people[2].name`. It ends before a key that does not look like the name of a field.
-fn spell(path: &Path) -> String {
+pub(crate) fn spell(path: &Path) -> String {
     let is_name = |key: &str| key.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'));
     let mut field = String::new();
     for segment in path {

@@ -34,6 +34,7 @@ mod settings_reader;
 mod sign_in;
 mod user_handle;
 mod users;
+mod v2;
 
 pub use calls::Answers;
 pub use host::{Overview, TokenSecrets};

@@ -7,6 +7,7 @@ use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 use iris_vnode::account::AccountRefusal;
 use serde::Serialize;
+use utoipa::ToSchema;
 
 /// Reason why a request is refused. The texts never repeat a value of the request.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -15,6 +16,12 @@ pub(crate) enum Problem {
     NotFound,
     #[error("All requests are POST.")]
     Method,
+    #[error("This path does not have this method. The header `Allow` names its methods.")]
+    OtherMethod,
+    /// A request to version 2 lacks a valid key. The value says what is wrong.
+    #[error("{0}")]
+    #[allow(dead_code, reason = "no route needs a key yet")]
+    Unauthenticated(&'static str),
     #[error("The Content-Type has to be application/json.")]
     MediaType,
     #[error("{0}")]
@@ -90,19 +97,25 @@ pub(crate) enum Problem {
 }
 
 /// The body of a refusal.
-#[derive(Default, Serialize)]
-struct Details {
+#[derive(Default, Serialize, ToSchema)]
+pub(crate) struct Details {
+    /// The reason phrase of the status.
     title: &'static str,
     status: u16,
+    /// The stable name of the problem, for programs.
     code: &'static str,
+    /// The cause and the way out, for people.
     detail: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     retry_after_ms: Option<u32>,
+    /// The field or parameter that is wrong.
     #[serde(skip_serializing_if = "Option::is_none")]
     field: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
     old_hash_proof: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(ignore)]
     erasable_at: Option<u64>,
 }
 
@@ -150,13 +163,16 @@ impl Problem {
     /// Returns the status of the response, and the stable name of the problem.
     const fn status_and_code(&self) -> ((u16, &'static str), &'static str) {
         const BAD_REQUEST: (u16, &str) = (400, "Bad Request");
-        // 401 would require a scheme of HTTP authentication.
+        const UNAUTHORIZED: (u16, &str) = (401, "Unauthorized");
+        // Version 1 has no 401, which requires a scheme of HTTP authentication.
         const FORBIDDEN: (u16, &str) = (403, "Forbidden");
         const CONFLICT: (u16, &str) = (409, "Conflict");
         const UNAVAILABLE: (u16, &str) = (503, "Service Unavailable");
         match self {
             Self::NotFound => (NOT_FOUND, "not_found"),
             Self::Method => ((405, "Method Not Allowed"), "bad_request"),
+            Self::OtherMethod => ((405, "Method Not Allowed"), "bad_request"),
+            Self::Unauthenticated(_) => (UNAUTHORIZED, "unauthenticated"),
             Self::MediaType => ((415, "Unsupported Media Type"), "bad_request"),
             Self::BadRequest(_) | Self::WrongField { .. } => (BAD_REQUEST, "bad_request"),
             Self::WeakPassword(_) => (BAD_REQUEST, "weak_password"),

@@ -17,7 +17,7 @@ use crate::problem::Problem;
 
 const JSON: &str = "application/json";
 
-/// A POST request with a JSON body.
+/// A request to version 2, or a POST request with a JSON body to version 1.
 ///
 /// Three things keep other sites from sending one with a user's cookie: the listener has refused foreign origins, no
 /// page may send JSON to another origin without a preflight request, which only listed origins pass, and cookies are `SameSite=Strict`.
@@ -37,11 +37,16 @@ impl Request {
         parts.extensions.get().ok_or_else(|| Problem::internal("a request has reached the router unchecked"))
     }
 
+    pub(crate) fn new(inner: ApiRequest, from: AddressKey) -> Self {
+        Self { inner: Arc::new(inner), from }
+    }
+
+    /// Checks the method and the content type, for version 1.
     pub(crate) fn checked(inner: ApiRequest, from: AddressKey) -> Result<Self, Problem> {
         if inner.head.method() != "POST" {
             return Err(Problem::Method);
         }
-        let request = Self { inner: Arc::new(inner), from };
+        let request = Self::new(inner, from);
         let media_type = request.headers("content-type").next().and_then(|value| value.split(';').next());
         if media_type.is_some_and(|given| given.trim().eq_ignore_ascii_case(JSON)) {
             Ok(request)
@@ -69,8 +74,12 @@ impl Request {
         cookies.filter_map(|cookie| str::from_utf8(cookie).ok()?.trim().split_once('='))
     }
 
+    pub(crate) fn bytes(&self) -> &[u8] {
+        &self.inner.body
+    }
+
     pub(crate) fn body<'a, T: Deserialize<'a>>(&'a self) -> Result<T, Problem> {
-        body::parse(&self.inner.body)
+        body::parse(self.bytes())
     }
 }
 

@@ -18,9 +18,9 @@ use crate::host::{Overview, TokenSecrets};
 use crate::organisation::Api;
 use crate::passwords::Hasher;
 use crate::problem::Problem;
-use crate::routes::{self, respond};
 use crate::service::Service;
 use crate::settings_reader::SettingsReader;
+use crate::{routes, v2};
 
 /// Interval at which the number of refused sign-ins is logged.
 const SUMMARY: Duration = Duration::from_secs(60);
@@ -99,7 +99,8 @@ async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_fai
     let mut working = JoinSet::new();
     let mut summaries = tokio::time::interval(SUMMARY);
     let mut samples = tokio::time::interval(Duration::from_millis(OVERVIEW_SAMPLE_MS));
-    let router = routes::router(&service);
+    let version_1 = routes::router(&service);
+    let version_2 = v2::router(&service);
     loop {
         tokio::select! {
             biased;
@@ -116,6 +117,7 @@ async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_fai
             }
             next = queued.recv(), if working.len() < API_REQUESTS_MAX => {
                 let Some(next) = next else { return }; // The edge has stopped.
+                let router = if next.0.head.is_for_api_v2() { &version_2 } else { &version_1 };
                 working.spawn(answer(Arc::clone(&service), router.clone(), next));
             }
         }
@@ -124,5 +126,9 @@ async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_fai
 
 async fn answer(service: Arc<Service>, router: axum::Router, queued: Queued) {
     let (request, from, reply) = queued;
-    reply.send(respond(&service, router, request, from).await.unwrap_or_else(ApiResponse::from));
+    reply.send(if request.head.is_for_api_v2() {
+        v2::respond(&service, router, request, from).await.unwrap_or_else(v2::of_problem)
+    } else {
+        routes::respond(&service, router, request, from).await.unwrap_or_else(ApiResponse::from)
+    });
 }

@@ -7,7 +7,7 @@
 //! Extensions and trailers are checked and dropped. Every line has to end with CR LF, because a proxy that finds the end of
 //! a body elsewhere than this server would let requests be smuggled.
 
-use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX};
+use iris_types::limits::HTTP_CHUNK_METADATA_BYTES_MAX;
 
 use crate::head::is_header;
 
@@ -25,8 +25,8 @@ pub(crate) enum Framing {
 /// Reason why a chunked body is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BodyError {
-    #[error("the body is longer than {API_BODY_BYTES_MAX} bytes")]
-    TooLong,
+    #[error("the body is longer than {0} bytes")]
+    TooLong(usize),
     #[error("chunk extensions and trailers are longer than {HTTP_CHUNK_METADATA_BYTES_MAX} bytes")]
     MetadataTooLong,
     #[error("a line of the chunked body has a control character, or does not end with CR LF")]
@@ -39,11 +39,13 @@ pub enum BodyError {
     Trailer,
 }
 
-/// Incremental parser for a body. It buffers the announced length or at most [`API_BODY_BYTES_MAX`] bytes, and one line.
+/// Incremental parser for a body. It buffers the announced length or at most `bytes_max` bytes, and one line.
 pub(crate) struct BodyReader {
     data: Vec<u8>,
     next: Part,
     is_chunked: bool,
+    /// Maximum length of the data of a chunked body.
+    bytes_max: usize,
     /// The incomplete line, without its line break.
     line: Vec<u8>,
     is_behind_return: bool,
@@ -63,7 +65,7 @@ enum Part {
 
 impl BodyReader {
     /// Creates a reader. The caller has checked that a length is within the limit.
-    pub(crate) fn new(framing: Framing) -> Self {
+    pub(crate) fn new(framing: Framing, bytes_max: usize) -> Self {
         let next = match framing {
             Framing::Length(0) => Part::End,
             Framing::Length(missing) => Part::Data { missing },
@@ -73,6 +75,7 @@ impl BodyReader {
             data: Vec::new(),
             next,
             is_chunked: framing == Framing::Chunked,
+            bytes_max,
             line: Vec::new(),
             is_behind_return: false,
             metadata_bytes: 0,
@@ -80,8 +83,8 @@ impl BodyReader {
     }
 
     /// Creates a reader that allocates the memory for the announced length at once, so that the data is never moved.
-    pub(crate) fn preallocated(framing: Framing) -> Self {
-        let mut reader = Self::new(framing);
+    pub(crate) fn preallocated(framing: Framing, bytes_max: usize) -> Self {
+        let mut reader = Self::new(framing, bytes_max);
         if let Framing::Length(bytes) = framing {
             reader.data.reserve_exact(bytes);
         }
@@ -160,7 +163,9 @@ impl BodyReader {
         self.next = match self.next {
             Part::Size => match chunk_size(&self.line)? {
                 0 => Part::Trailer,
-                size if size > API_BODY_BYTES_MAX - self.data.len() => return Err(BodyError::TooLong),
+                size if size > self.bytes_max - self.data.len() => {
+                    return Err(BodyError::TooLong(self.bytes_max));
+                }
                 missing => Part::Data { missing },
             },
             Part::ChunkEnd => Part::Size,

@@ -57,6 +57,16 @@ struct ApiExchange {
     host: String,
     /// `true` if the connection closes after the response.
     is_last: bool,
+    style: Style,
+}
+
+/// The properties of a request that decide on the form of its response.
+#[derive(Clone, Copy)]
+struct Style {
+    /// `true` if the response must not have a body.
+    is_head: bool,
+    /// `true` if a refusal has problem details instead of plain text.
+    has_problems: bool,
 }
 
 /// Result of [`HttpConnection::receive`].
@@ -113,7 +123,7 @@ impl HttpConnection {
             if let Some(exchange) = &mut self.api {
                 match exchange.receive(rest) {
                     Ok(behind) => rest = behind,
-                    Err(error) => self.refuse(error.into(), false),
+                    Err(error) => self.refuse(error.into(), self.style()),
                 }
                 continue; // The bytes were for the body, or are dropped.
             }
@@ -121,17 +131,17 @@ impl HttpConnection {
                 Ok(progress) => {
                     rest = rest.get(progress.consumed..).unwrap_or_default();
                     let Some(head) = progress.head else { continue }; // The head needs more bytes.
-                    let is_head = head.method() == "HEAD";
+                    let style = Style::of(&head);
                     match self.respond(head, site, wall) {
                         Ok(Answer::WebSocket { client }) => {
                             let consumed = bytes.len() - rest.len();
                             return HttpProgress { consumed, is_upgraded: true, client, refused: None };
                         }
                         Ok(Answer::Response) => {}
-                        Err(error) => self.refuse(error, is_head),
+                        Err(error) => self.refuse(error, style),
                     }
                 }
-                Err(error) => self.refuse(error.into(), false),
+                Err(error) => self.refuse(error.into(), self.style()),
             }
         }
         let refused = self.refused.take();
@@ -159,13 +169,12 @@ impl HttpConnection {
         let Some(exchange) = self.api.take_if(|exchange| exchange.request.is_none()) else { return };
         self.is_last |= exchange.is_last;
         let origin = exchange.origin.as_deref();
-        self.queue(Response::of_api(
-            response,
-            origin,
-            (&site.allowed_origins, &exchange.host),
-            wall,
-            self.is_last,
-        ));
+        let mut response =
+            Response::of_api(response, origin, (&site.allowed_origins, &exchange.host), wall, self.is_last);
+        if exchange.style.is_head {
+            response.body.clear();
+        }
+        self.queue(response);
     }
 
     /// Moves at most `room` bytes of responses to `out`. Returns `true` if there were any. When all responses are sent,
@@ -229,11 +238,12 @@ impl HttpConnection {
             let has_begun =
                 self.head.has_begun() || self.api.as_ref().is_some_and(|api| api.request.is_some());
             let is_request_late = has_begun && !self.is_last && self.waiting.is_empty();
+            let style = self.style();
             self.is_last = true;
             self.waiting = VecDeque::new();
             self.api = None;
             if is_request_late {
-                self.waiting.push_back(UpgradeError::Late.response(false).into());
+                self.waiting.push_back(style.refusal(UpgradeError::Late));
             }
         }
     }
@@ -262,13 +272,16 @@ impl HttpConnection {
         let is_last = is_full || head.is_old() || head.lists("connection", "close");
         if head.is_for_files() {
             self.begin_file_request(&head, host, site, wall, is_last)?;
-        } else if head.is_for_api() && !self.files.is_only_service {
+        } else if head.is_for_api_v2() || (head.is_for_api() && !self.files.is_only_service) {
             let origin =
                 head.single("origin")?.map(str::from_utf8).transpose().map_err(|_| UpgradeError::Origin)?;
+            if origin.is_some() && head.is_for_api_v2() {
+                return Err(UpgradeError::FromPage);
+            }
             if !site.allowed_origins.allows_api(host, origin) {
                 return Err(UpgradeError::Forbidden);
             }
-            let body = BodyReader::new(head.framing());
+            let body = BodyReader::new(head.framing(), head.body_bytes_max());
             if let Some(origin) = origin.filter(|_| head.method() == "OPTIONS" && body.is_complete()) {
                 self.is_last = is_last;
                 self.queue(Response::of_preflight(
@@ -284,12 +297,13 @@ impl HttpConnection {
             if head.expects_continue() {
                 self.waiting.push_back(Bytes::from_static(CONTINUE));
             }
+            let style = Style::of(&head);
             let host = host.to_owned();
             let origin = origin.map(str::to_owned);
             let client = forwarded.map(|forwarded| forwarded.client);
             let request =
                 Some(Pending::Api(ApiRequest { head, body: Vec::new(), origin: origin.clone(), client }));
-            self.api = Some(Box::new(ApiExchange { request, body, origin, host, is_last }));
+            self.api = Some(Box::new(ApiExchange { request, body, origin, host, is_last, style }));
         } else {
             // A body would be taken for the next request.
             self.is_last = is_last || self.files.is_only_service;
@@ -317,11 +331,27 @@ impl HttpConnection {
         Ok(())
     }
 
-    fn refuse(&mut self, error: UpgradeError, is_head: bool) {
-        self.waiting.push_back(error.response(is_head).into());
+    /// Returns the style of the request that is being read.
+    fn style(&self) -> Style {
+        let of_head = Style { is_head: false, has_problems: self.head.is_for_api_v2() };
+        self.api.as_ref().map_or(of_head, |exchange| exchange.style)
+    }
+
+    fn refuse(&mut self, error: UpgradeError, style: Style) {
+        self.waiting.push_back(style.refusal(error));
         self.api = None;
         self.is_last = true;
         self.refused = Some(error);
+    }
+}
+
+impl Style {
+    fn of(head: &RequestHead) -> Self {
+        Self { is_head: head.method() == "HEAD", has_problems: head.is_for_api_v2() }
+    }
+
+    fn refusal(self, error: UpgradeError) -> Bytes {
+        if self.has_problems { error.problem(self.is_head) } else { error.response(self.is_head) }.into()
     }
 }
 

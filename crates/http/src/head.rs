@@ -5,10 +5,12 @@ use std::fmt;
 use std::ops::Range;
 
 use iris_types::Monotonic;
-use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
+use iris_types::limits::{
+    API_BODY_BYTES_MAX, API_V2_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX,
+};
 
 use crate::body::Framing;
-use crate::{API_PATH, FILES_PATH};
+use crate::{API_PATH, API_V2_PATH, FILES_PATH};
 
 /// Incremental parser for the head of an HTTP request: its request line and headers. It buffers at most
 /// [`HTTP_HEAD_BYTES_MAX`] bytes, and is ready for the next request once a head is complete.
@@ -18,6 +20,8 @@ pub struct HeadReader {
     lines: usize,
     /// `true` if an empty line has come before the request line, which is ignored once (RFC 9112 section 2.2).
     has_skipped_line: bool,
+    /// `true` if the request line is complete, and its path is under [`API_V2_PATH`].
+    is_for_api_v2: bool,
     opened_at: Monotonic,
 }
 
@@ -82,15 +86,22 @@ pub enum HeadError {
     TransferCoding,
     #[error("`100-continue` is the only expectation that this server knows")]
     Expectation,
-    #[error("the body is longer than {API_BODY_BYTES_MAX} bytes")]
-    BodyTooLong,
+    #[error("the body is longer than {0} bytes")]
+    BodyTooLong(usize),
 }
 
 impl HeadReader {
     /// Creates a reader. The client has to send the head within a limited time from now on.
     #[must_use]
     pub fn new(now: Monotonic) -> Self {
-        Self { bytes: Vec::new(), line_begins: 0, lines: 0, has_skipped_line: false, opened_at: now }
+        Self {
+            bytes: Vec::new(),
+            line_begins: 0,
+            lines: 0,
+            has_skipped_line: false,
+            is_for_api_v2: false,
+            opened_at: now,
+        }
     }
 
     /// Restarts the time limit within which the client has to send the head. Called when the server has sent its
@@ -127,6 +138,11 @@ impl HeadReader {
         !self.bytes.is_empty()
     }
 
+    /// Returns `true` if the incomplete or refused head is known to be for version 2 of the API.
+    pub(crate) fn is_for_api_v2(&self) -> bool {
+        self.is_for_api_v2
+    }
+
     #[must_use]
     pub fn heap_bytes(&self) -> usize {
         self.bytes.capacity()
@@ -160,6 +176,10 @@ impl HeadReader {
             }
             (true, _) => return Ok(true),
             (false, lines) if lines > HTTP_HEADERS_MAX => return Err(HeadError::TooManyHeaders),
+            (false, 0) => {
+                let target = RequestLine::parse(&self.bytes).and_then(|line| self.bytes.get(line.target));
+                self.is_for_api_v2 = target.is_some_and(|target| target.starts_with(API_V2_PATH.as_bytes()));
+            }
             (false, _) => {}
         }
         self.lines += 1;
@@ -202,7 +222,9 @@ impl RequestHead {
             // The ticket says how long the body has to be.
             _ if self.is_for_files() => Ok(framing),
             _ if !self.is_for_api() => Err(HeadError::Body),
-            Framing::Length(bytes) if bytes > API_BODY_BYTES_MAX => Err(HeadError::BodyTooLong),
+            Framing::Length(bytes) if bytes > self.body_bytes_max() => {
+                Err(HeadError::BodyTooLong(self.body_bytes_max()))
+            }
             _ => Ok(framing),
         }
     }
@@ -216,13 +238,24 @@ impl RequestHead {
         }
     }
 
-    /// Returns `true` if the HTTP API answers the request. It answers no `HEAD`, whose response must not have a body.
+    /// Returns `true` if the HTTP API answers the request. Only version 2 answers `HEAD`.
     #[must_use]
     pub fn is_for_api(&self) -> bool {
-        self.path().starts_with(API_PATH) && self.method() != "HEAD"
+        self.is_for_api_v2() || (self.path().starts_with(API_PATH) && self.method() != "HEAD")
     }
 
-    /// Returns `true` if the request is about a file that a user has sent. As for the API, `HEAD` is not.
+    /// Returns `true` if version 2 of the HTTP API answers the request.
+    #[must_use]
+    pub fn is_for_api_v2(&self) -> bool {
+        self.path().starts_with(API_V2_PATH)
+    }
+
+    /// Returns the maximum length of a body for the API, or of any chunked body.
+    pub(crate) fn body_bytes_max(&self) -> usize {
+        if self.is_for_api_v2() { API_V2_BODY_BYTES_MAX } else { API_BODY_BYTES_MAX }
+    }
+
+    /// Returns `true` if the request is about a file that a user has sent. `HEAD` is not.
     #[must_use]
     pub fn is_for_files(&self) -> bool {
         self.path().starts_with(FILES_PATH) && self.method() != "HEAD"

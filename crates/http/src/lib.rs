@@ -11,6 +11,7 @@
 //! - [`Assets`]: the files of the web client, in memory, and the responses to requests for them.
 //! - [`Site`]: the assets and the [`AllowedOrigins`] of a listener.
 //! - [`websocket`]: carries the frames of `iris-protocol` to and from browsers.
+//! - [`slack`]: the text of a post to an incoming webhook.
 //! - [`proxy`]: reads the client's address from proxies in between.
 
 #![forbid(unsafe_code)]
@@ -24,6 +25,7 @@ mod encodings;
 mod files;
 mod head;
 pub mod proxy;
+pub mod slack;
 pub mod websocket;
 
 pub use self::allowed_origins::AllowedOrigins;
@@ -38,6 +40,8 @@ pub use self::head::{HeadError, HeadProgress, HeadReader, RequestHead};
 pub const WEBSOCKET_PATH: &str = "/ws";
 /// Beginning of all paths of the HTTP API.
 pub const API_PATH: &str = "/api/";
+/// Beginning of the paths of version 2 of the HTTP API, which is for programs.
+pub const API_V2_PATH: &str = "/api/v2/";
 /// Beginning of the paths of the files that users send.
 pub const FILES_PATH: &str = "/files/";
 /// Status code and reason phrase of the response to a request for a file that does not exist.

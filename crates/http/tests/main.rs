@@ -2,4 +2,5 @@
 
 mod document;
 mod http;
+mod slack;
 mod websocket;

@@ -3,6 +3,7 @@
 mod accounts;
 mod acme;
 mod address;
+mod api_v2;
 mod backup;
 mod backup_paths;
 mod bench;

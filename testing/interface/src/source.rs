@@ -40,6 +40,22 @@ pub(crate) fn routes(source: &Path) -> Result<Facts> {
         );
     }
     facts.extend(file_routes(source)?);
+    facts.extend(described_routes(source)?);
+    Ok(facts)
+}
+
+/// Lists the requests under `/api/v2/`, from their description. A test keeps that equal to the code.
+fn described_routes(source: &Path) -> Result<Facts> {
+    let text = read_if_present(&source.join("docs/openapi.json"))?;
+    let mut facts = Facts::new();
+    if text.is_empty() {
+        return Ok(facts); // Releases up to 0.2 have none.
+    }
+    let description: serde_json::Value = serde_json::from_str(&text)?;
+    for (path, operations) in description["paths"].as_object().into_iter().flatten() {
+        let methods = operations.as_object().into_iter().flat_map(serde_json::Map::keys);
+        facts.extend(methods.map(|method| format!("{} {path}", method.to_uppercase())));
+    }
     Ok(facts)
 }
 

@@ -47,6 +47,7 @@ const LIBRARIES: &[&str] = &[
     "crc32c",
     "foldhash",
     "fastrand",
+    "form_urlencoded",
     "httpdate",
     "lz4_flex",
     "sha1",

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use iris_types::limits::{FILE_PROGRESS_BYTES, FILE_STALL_MS_MAX};
 use iris_types::{Monotonic, Timestamp};
 
-use super::{ApiExchange, CONTINUE, HttpConnection, Pending};
+use super::{ApiExchange, CONTINUE, HttpConnection, Pending, Style};
 use crate::assets::Response;
 use crate::body::{BodyReader, Framing};
 use crate::websocket::UpgradeError;
@@ -18,7 +18,7 @@ use crate::{FileGate, FileProblem, FileRequest, RequestHead, Site};
 pub(super) struct Files {
     /// `None` if the server has no files.
     gate: Option<Arc<dyn FileGate>>,
-    /// `true` if the connection serves neither the API nor WebSockets.
+    /// `true` if the connection serves neither version 1 of the API nor WebSockets.
     pub(super) is_only_service: bool,
     transfer: Transfer,
 }
@@ -45,8 +45,8 @@ impl HttpConnection {
         self.files.gate = Some(gate);
     }
 
-    /// Turns the API and WebSockets off, for a listener that is not meant for browsers.
-    pub fn serve_only_files(&mut self) {
+    /// Turns version 1 of the API and WebSockets off, for a listener that is not meant for browsers.
+    pub fn serve_only_programs(&mut self) {
         self.files.is_only_service = true;
     }
 
@@ -101,10 +101,11 @@ impl HttpConnection {
                 self.files.transfer = Transfer::Receiving { next_step: 0 };
                 self.api = Some(Box::new(ApiExchange {
                     request: Some(Pending::File(request)),
-                    body: BodyReader::preallocated(head.framing()),
+                    body: BodyReader::preallocated(head.framing(), head.body_bytes_max()),
                     origin: origin.map(str::to_owned),
                     host: host.to_owned(),
                     is_last,
+                    style: Style::of(head),
                 }));
             }
             Err(problem) => {

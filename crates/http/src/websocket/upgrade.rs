@@ -3,6 +3,7 @@
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use iris_types::limits::HTTP_HEAD_MS_MAX;
+use serde_json::json;
 use sha1::{Digest as _, Sha1};
 
 use crate::proxy::ForwardedError;
@@ -47,6 +48,8 @@ pub enum UpgradeError {
         "its `Host` is not this server's, or its `Origin` is not among the `origins` in [web] of the configuration"
     )]
     Forbidden,
+    #[error("it has an `Origin`, but this path is for programs, and not for web pages")]
+    FromPage,
     /// The client asked for a WebSocket while responses to its earlier requests on this connection were still unsent.
     #[error("answers to earlier requests are still to be sent")]
     Pipelined,
@@ -106,8 +109,8 @@ impl UpgradeError {
             Self::Head(HeadError::TooLong | HeadError::TooManyHeaders) => {
                 (431, "Request Header Fields Too Large")
             }
-            Self::Head(HeadError::BodyTooLong)
-            | Self::Body(BodyError::TooLong | BodyError::MetadataTooLong) => (413, "Content Too Large"),
+            Self::Head(HeadError::BodyTooLong(_))
+            | Self::Body(BodyError::TooLong(_) | BodyError::MetadataTooLong) => (413, "Content Too Large"),
             Self::Head(HeadError::Expectation) => (417, "Expectation Failed"),
             Self::Head(HeadError::TransferCoding) => (501, "Not Implemented"),
             Self::Late => (408, "Request Timeout"),
@@ -117,7 +120,7 @@ impl UpgradeError {
             | Self::Origin
             | Self::Key
             | Self::Pipelined => (400, "Bad Request"),
-            Self::Forbidden => (403, "Forbidden"),
+            Self::Forbidden | Self::FromPage => (403, "Forbidden"),
             Self::Method => (405, "Method Not Allowed"),
             Self::NotAnUpgrade | Self::Version => (426, "Upgrade Required"),
         }
@@ -127,6 +130,27 @@ impl UpgradeError {
     /// has to be closed after it.
     #[must_use]
     pub fn response(self, is_head: bool) -> String {
+        self.response_with(
+            "text/plain; charset=utf-8",
+            &format!("The request is refused: {self}.\n"),
+            is_head,
+        )
+    }
+
+    /// Does the same as [`Self::response`], with problem details (RFC 9457) like those of the API.
+    pub(crate) fn problem(self, is_head: bool) -> String {
+        let (status, title) = self.status();
+        let code = match status {
+            403 => "not_allowed",
+            413 | 431 => "too_large",
+            _ => "bad_request",
+        };
+        let detail = format!("The request is refused: {self}.");
+        let body = json!({"title": title, "status": status, "code": code, "detail": detail});
+        self.response_with("application/problem+json", &body.to_string(), is_head)
+    }
+
+    fn response_with(self, content_type: &str, body: &str, is_head: bool) -> String {
         let (number, phrase) = self.status();
         // Headers that the standards require for some status codes (RFC 9110 sections 15.5.6 and 15.5.22, RFC 6455
         // section 4.4).
@@ -135,12 +159,11 @@ impl UpgradeError {
             426 => ("close, Upgrade", "Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"),
             _ => ("close", ""),
         };
-        let reason = format!("The request is refused: {self}.\n");
         format!(
             "HTTP/1.1 {number} {phrase}\r\nConnection: {connection}\r\n{more}\
-             Content-Type: text/plain; charset=utf-8\r\nContent-Length: {}\r\n\r\n{}",
-            reason.len(),
-            if is_head { "" } else { &reason }
+             Content-Type: {content_type}\r\nContent-Length: {}\r\n\r\n{}",
+            body.len(),
+            if is_head { "" } else { body }
         )
     }
 }

@@ -82,7 +82,7 @@ fn chunked_body_is_refused_as_soon_as_it_exceeds_a_limit() {
     assert_eq!(outcome(format!("{full}0\r\n\r\n")), Ok(Some(API_BODY_BYTES_MAX)));
     for sent in [format!("{full}1\r\n"), format!("{:x}\r\n", API_BODY_BYTES_MAX + 1), "f".repeat(40) + "\r\n"]
     {
-        assert_eq!(outcome(sent), Err(BodyError::TooLong.into()));
+        assert_eq!(outcome(sent), Err(BodyError::TooLong(API_BODY_BYTES_MAX).into()));
     }
     let trailer = format!("0\r\nX:{}", "x".repeat(HTTP_CHUNK_METADATA_BYTES_MAX - 2));
     assert_eq!(outcome(format!("{trailer}\r\n\r\n")), Ok(Some(0)));

@@ -145,10 +145,10 @@ fn only_a_page_that_may_open_a_websocket_passes_the_preflight() {
 }
 
 #[test]
-fn listener_for_frames_serves_neither_the_api_nor_websockets() {
+fn listener_for_frames_serves_neither_version_1_of_the_api_nor_websockets() {
     for sent in [WEBSOCKET, "POST /api/v1/token HTTP/1.1\r\nHost: iris.test\r\nContent-Length: 2\r\n\r\n{}"] {
         let mut connection = HttpConnection::new(NOW);
-        connection.serve_only_files();
+        connection.serve_only_programs();
         assert!(!connection.receive(sent.as_bytes(), &site(), WALL).is_upgraded);
         assert!(connection.take_api_request(NOW).is_none() && connection.is_closing());
         assert!(output(&mut connection).starts_with("HTTP/1.1 40"));

@@ -5,6 +5,7 @@ pub mod api;
 pub mod canary;
 pub mod cluster;
 pub mod configured;
+pub mod curl;
 pub mod findings;
 pub mod fixture;
 pub mod guide;

@@ -57,6 +57,8 @@ pub const PASSKEY_FIELD_BYTES_MAX: usize = 1_023;
 
 /// Maximum size in bytes of the body of a request to the HTTP API. The largest one registers a passkey.
 pub const API_BODY_BYTES_MAX: usize = 16 * 1_024;
+/// Maximum size in bytes of the body of a request under `/api/v2/`. Posts in Slack's format are much larger than their text.
+pub const API_V2_BODY_BYTES_MAX: usize = 64 * 1_024;
 /// Maximum number of requests that the HTTP API of one process works on, and of those that wait. Further ones get `busy`.
 pub const API_REQUESTS_MAX: usize = 256;
 /// Milliseconds for which the HTTP API waits for an answer from a core. It is longer than a fail-over.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use iris_http::{AllowedOrigins, ApiResponse, Asset, Assets, HttpConnection, Site};
 use iris_types::limits::{
-    API_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX,
+    API_V2_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX,
 };
 use iris_types::{Monotonic, Timestamp};
 
@@ -44,7 +44,7 @@ fn outcome(bytes: &[u8], piece: usize) -> Outcome {
     for piece in bytes.chunks(piece) {
         let progress = connection.receive(piece, &site, Timestamp(0));
         let responses = 4 * HTTP_RESPONSES_MAX * size_of::<Bytes>();
-        let body = 2 * (API_BODY_BYTES_MAX + HTTP_CHUNK_METADATA_BYTES_MAX);
+        let body = 2 * (API_V2_BODY_BYTES_MAX + HTTP_CHUNK_METADATA_BYTES_MAX);
         assert!(connection.heap_bytes() <= HTTP_HEAD_BYTES_MAX + body + responses);
         taken += progress.consumed;
         if progress.is_upgraded {
@@ -54,7 +54,7 @@ fn outcome(bytes: &[u8], piece: usize) -> Outcome {
         assert_eq!(progress.consumed, piece.len(), "something is left over");
     }
     if let Some(request) = connection.take_api_request(NOW) {
-        assert!(request.body.len() <= API_BODY_BYTES_MAX);
+        assert!(request.body.len() <= API_V2_BODY_BYTES_MAX);
         let body = format!("{:?}", request.body).into();
         connection.respond_to_api(
             ApiResponse { status: (202, "Accepted"), headers: Vec::new(), body },
@@ -90,6 +90,9 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
         get("/api/v1/token", "Transfer-Encoding: chunked\r\nExpect: 100-continue\r\n").replace("GET", "POST")
             + "1;a=b\r\n{\r\n01\r\n}\r\n0\r\nTrailer: c\r\n\r\n",
         get("/api/v1/token", "Origin: https://example.org\r\n").replace("GET", "OPTIONS"),
+        get("/api/v2/a?b", "Transfer-Encoding: chunked\r\n").replace("GET", "PUT") + "2\r\n{}\r\n0\r\n\r\n",
+        get("/api/v2/a", "Origin: https://example.org\r\n"),
+        get("/api/v2/a", "").replace("GET", "HEAD"),
         get("https://example.org/?a", "Accept-Encoding: gzip;q=0.5, *;q=0\r\n"),
         get("/", "").repeat(12),
         get("/", "") + &websocket,

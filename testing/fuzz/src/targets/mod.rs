@@ -15,6 +15,7 @@ mod proxy;
 mod rows;
 mod runs;
 mod server_session;
+mod slack;
 mod token;
 mod upgrade;
 mod vectors;
@@ -31,6 +32,7 @@ pub const ALL: &[Target] = &[
     Target { name: "links", run: links::run, seeds: links::seeds },
     Target { name: "packets", run: packets::run, seeds: packets::seeds },
     Target { name: "http", run: http::run, seeds: http::seeds },
+    Target { name: "slack", run: slack::run, seeds: slack::seeds },
     Target { name: "upgrade", run: upgrade::run, seeds: upgrade::seeds },
     Target { name: "proxy", run: proxy::run, seeds: proxy::seeds },
     Target { name: "websocket", run: websocket::run, seeds: websocket::seeds },
