@@ -25,8 +25,8 @@ use crate::typing::TypingUsers;
 use crate::watch::Watch;
 use crate::{
     ClientEvent, Config, ConversationsQuery, EncryptionQuery, HandledUpTo, HistoryQuery, MessageNumber,
-    NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Recognised, Restored,
-    SendError, StoreOperation, StoreToken,
+    NewGroup, NewMessage, Now, Outcome, Output, OwnMessage, Query, QueryError, QueryNumber, Recognised,
+    Restored, SendError, StoreOperation, StoreToken,
 };
 
 /// State machine of a client: one device of one user. It manages the connection, the sync, the outbox, queries and
@@ -225,6 +225,21 @@ impl ClientCore {
             }
             query => self.queries.ask(query)?,
         };
+        Ok(number)
+    }
+
+    /// Creates a group like [`Query::CreateGroup`], with `id` as the id of the request. The group's id follows from it, so that a
+    /// repetition makes no second group, also after a restart.
+    ///
+    /// # Errors
+    /// [`QueryError`] if the query was not accepted.
+    pub fn create_group_with_id(
+        &mut self,
+        id: MessageId,
+        group: NewGroup,
+    ) -> Result<QueryNumber, QueryError> {
+        let number = self.ask(Query::CreateGroup(group))?;
+        self.queries.give_id(number, id);
         Ok(number)
     }
 

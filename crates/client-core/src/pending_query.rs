@@ -36,6 +36,8 @@ struct PendingQuery {
     kind: QueryKind,
     state: State,
     refusals: u32,
+    /// `true` if the application has chosen the id of a group's creation, which then never changes.
+    is_id_given: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -175,6 +177,16 @@ impl PendingQueries {
         self.queries.entry(number).and_modify(|query| query.state = State::Held);
     }
 
+    /// Gives the creation of a group, which has not been sent yet, the id that the application has chosen.
+    pub(crate) fn give_id(&mut self, number: QueryNumber, given: MessageId) {
+        if let Some(query) = self.queries.get_mut(&number)
+            && let QueryKind::IdempotentChange { id, .. } = &mut query.kind
+        {
+            *id = Some(given);
+            query.is_id_given = true;
+        }
+    }
+
     /// Removes a query, without an event. No request for it may be on its way.
     pub(crate) fn cancel(&mut self, number: QueryNumber) {
         self.queries.remove(&number);
@@ -236,6 +248,7 @@ impl PendingQueries {
         // The id is dated in the future, so the server has committed nothing. The next attempt gets a new id.
         if let QueryKind::IdempotentChange { id, .. } = &mut query.kind
             && code == ErrorCode::IdInFuture
+            && !query.is_id_given
         {
             *id = None;
         }
@@ -290,7 +303,8 @@ impl PendingQueries {
 
     fn insert(&mut self, kind: QueryKind) -> QueryNumber {
         let number = self.number();
-        self.queries.insert(number, PendingQuery { kind, state: State::Due, refusals: 0 });
+        self.queries
+            .insert(number, PendingQuery { kind, state: State::Due, refusals: 0, is_id_given: false });
         number
     }
 }

@@ -56,6 +56,12 @@ impl EventCodec {
         }
     }
 
+    /// Returns the device for which the events are converted.
+    #[must_use]
+    pub const fn device(&self) -> &DeviceId {
+        &self.device
+    }
+
     /// Makes the user's own messages name the device that sent them, which the TypeScript SDK has promised.
     #[must_use]
     pub const fn with_origins(mut self) -> Self {

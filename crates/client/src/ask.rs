@@ -4,10 +4,11 @@
 use iris_client_core::{ConversationsQuery, HistoryQuery, NewGroup, Query, QueryNumber, RosterQuery};
 use iris_types::request::{BlockUser, MarkRead, RenameDevice, Request, RevokeDevice, SetFlags};
 use iris_types::{
-    ConversationId, DeviceId, DeviceLabel, Flags, GroupChange, PresenceTarget, Seq, SettingsChange, Target,
-    UserId,
+    ConversationId, DeviceId, DeviceLabel, Flags, GroupChange, MessageId, PresenceTarget, Seq,
+    SettingsChange, Target, UserId,
 };
 
+use crate::command::Command;
 use crate::{Client, ClientError};
 
 /// Each method returns [`ClientError::Query`] if the query was not accepted, as [`Client::ask`] explains.
@@ -52,6 +53,17 @@ impl Client {
     /// group.
     pub async fn create_group(&self, group: NewGroup) -> Result<QueryNumber, ClientError> {
         self.ask(Query::CreateGroup(group)).await
+    }
+
+    /// Creates a group like [`Self::create_group`], and is safe to repeat, also after a restart: the same `id` and the same
+    /// fields give the same group, and other fields `id_conflict`. `id` has to be recent, like that of a message. Repeat
+    /// the call only until you have its answer.
+    pub async fn create_group_with_id(
+        &self,
+        id: MessageId,
+        group: NewGroup,
+    ) -> Result<QueryNumber, ClientError> {
+        Ok(self.call(|reply| Command::CreateGroup { id, group: Box::new(group), reply }).await??)
     }
 
     /// Changes a group: its members, invitations and roles, its title, description or policy. Answered by

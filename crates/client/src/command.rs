@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use iris_client_core::{
-    FileInfo, MessageNumber, NewMessage, Notice, Query, QueryError, QueryNumber, RecoveryKey, SendError,
-    TimelinePage, TimelineQuery,
+    FileInfo, MessageNumber, NewGroup, NewMessage, Notice, Query, QueryError, QueryNumber, RecoveryKey,
+    SendError, TimelinePage, TimelineQuery,
 };
-use iris_types::{ConversationId, Target};
+use iris_types::{ConversationId, MessageId, Target};
 use tokio::sync::{broadcast, oneshot};
 
 use crate::{Closed, NewFile, TransferNumber};
@@ -42,6 +42,11 @@ pub(crate) enum Command {
     },
     Ask {
         query: Box<Query>,
+        reply: QueryReply,
+    },
+    CreateGroup {
+        id: MessageId,
+        group: Box<NewGroup>,
         reply: QueryReply,
     },
     Page {

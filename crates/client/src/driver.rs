@@ -238,6 +238,9 @@ impl Driver {
                 let _ = reply.send(self.transfers.cancel(number));
             }
             Some(Command::Ask { query, reply }) => drop(reply.send(self.core.ask(*query))),
+            Some(Command::CreateGroup { id, group, reply }) => {
+                let _ = reply.send(self.core.create_group_with_id(id, *group));
+            }
             Some(Command::Page { query, reply }) => {
                 drop(reply.send(self.core.ask_timeline(query).map(|query| self.readers.await_page(query))));
             }

@@ -5,8 +5,9 @@ use std::process::ExitCode;
 
 use anyhow::Result;
 use iris_client::{Client, EncryptionMode, Options};
+use iris_client_commands::Ended;
 
-use crate::ending::{Ended, conclude};
+use crate::ending::conclude;
 use crate::settings::{Mode, Settings};
 use crate::{invitation_file, json, lines, sign_out};
 

@@ -2,34 +2,19 @@
 
 use std::io::IsTerminal;
 use std::process::ExitCode;
-use std::time::Duration;
 
 use anyhow::Result;
-use iris_client::{Client, Closed, Events, TransferState, Update};
+use iris_client::{Client, Closed, Events, Update};
+use iris_client_commands::{Ended, QUIT_TIME_LIMIT};
 use iris_stdio::print_error;
 use iris_types::ErrorCode;
 
 use crate::encryption;
 use crate::settings::Settings;
-use crate::tally::Tally;
-
-/// Maximum time that `iris chat` waits for the acknowledgement of unsent messages before it ends.
-pub(crate) const QUIT_TIME_LIMIT: Duration = Duration::from_secs(10);
-
-/// Error text if the client has stopped because of a defect. The panic message is on standard error.
-pub(crate) const CLIENT_PANICKED: &str =
-    "the client stopped because of a defect; what it had stored is there at the next start";
 
 /// Advice after `bad_token`. The protocol does not say which rule a token breaks.
 const TOKEN_RULES: &str = "a token has to be signed with this server's secret, and to name its device (claim `dev`) unless the \
      server has `accept_unbound`: make one with `iris token --user USER --device DEVICE`. The server's log names a wrong claim";
-
-/// State of the client when a chat ends.
-pub(crate) struct Ended {
-    /// Messages that are still in the outbox. They are sent after the next start.
-    pub(crate) closed: Closed,
-    pub(crate) tally: Tally,
-}
 
 /// Says on standard error what the chat has not done, and returns the exit code.
 pub(crate) fn conclude(settings: &Settings, Ended { closed, tally }: &Ended) -> ExitCode {
@@ -67,11 +52,6 @@ pub(crate) fn conclude(settings: &Settings, Ended { closed, tally }: &Ended) -> 
         );
     }
     if is_unfinished || fails { ExitCode::FAILURE } else { ExitCode::SUCCESS }
-}
-
-/// Returns `true` if a transfer has advanced. The end of a chat waits for transfers as long as they do.
-pub(crate) const fn is_progress(update: &Update) -> bool {
-    matches!(update, Update::Transfer(transfer) if !matches!(transfer.state, TransferState::Interrupted(_)))
 }
 
 /// Closes the client and passes the events that still arrive to `show`.

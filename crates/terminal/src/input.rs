@@ -27,13 +27,20 @@ pub(crate) enum Line {
 
 /// Starts a task that reads standard input. It is a separate task because a read that is cancelled may lose bytes. The
 /// channel is closed at the end of the input.
-#[allow(clippy::disallowed_methods, reason = "ends with the input or with the process")]
 pub(crate) fn lines() -> mpsc::Receiver<Line> {
+    converted_lines(Some)
+}
+
+/// Does the same as [`lines`], and converts each line. Those for which `convert` returns `None` are left out.
+#[allow(clippy::disallowed_methods, reason = "ends with the input or with the process")]
+pub(crate) fn converted_lines<T: Send + 'static>(convert: fn(Line) -> Option<T>) -> mpsc::Receiver<T> {
     let (sender, receiver) = mpsc::channel(LINES_AHEAD);
     tokio::spawn(async move {
         let mut input = BufReader::new(tokio::io::stdin());
         while let Some(line) = read_line(&mut input).await {
-            if sender.send(line).await.is_err() {
+            if let Some(line) = convert(line)
+                && sender.send(line).await.is_err()
+            {
                 return;
             }
         }

@@ -24,7 +24,6 @@ mod refusal;
 pub mod session;
 pub mod settings;
 mod sign_out;
-mod tally;
 pub mod trust;
 mod words;
 

@@ -15,18 +15,17 @@ use iris_client::{
     EncryptionEvent, EncryptionQuery, EncryptionStatus, Event, Events, HistoryFrom, HistoryQuery,
     InboxMessage, Notice, QueryNumber, Reference, Target, TimelineNotice, Update, UserId,
 };
+use iris_client_commands::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT, Tally, is_progress};
 use iris_stdio::print_line;
 use iris_types::Timestamp;
 use tokio::time::{Instant, timeout_at};
 
 use self::commands::Commands;
 pub(crate) use self::text::{indented, printable};
-use crate::ending::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT, is_progress};
 use crate::local_time::LocalTime;
 use crate::names::similar_user;
 use crate::refusal::{SERVER_BUSY, reason};
 use crate::settings::Settings;
-use crate::tally::Tally;
 use crate::{encryption, input, losses};
 
 const HELP: &str = concat!(

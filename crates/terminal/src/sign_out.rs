@@ -5,11 +5,10 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_client::{Client, ClientEvent, Closed, DeviceId, EncryptionEvent, ErrorCode, Event, Events};
+use iris_client_commands::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT, Tally};
 use iris_stdio::{print_error, print_line};
 
-use crate::ending::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT};
 use crate::session::Session;
-use crate::tally::Tally;
 
 /// Deletes nothing unless the server has revoked the device.
 pub(crate) async fn run(

@@ -26,6 +26,7 @@ use anyhow::{Result, bail};
 use iris_client::{
     Client, ClientError, ClientEvent, Event, Events, NewFile, NewMessage, Refusal, TimelineQuery, Update,
 };
+use iris_client_commands::{CLIENT_PANICKED, Ended, Tally};
 use iris_server_files::wall;
 use iris_stdio::print_line;
 use iris_types::limits::{SCREEN_DRAW_MS, SCREEN_HITS_MAX};
@@ -41,10 +42,8 @@ use self::app::App;
 use self::calendar::Calendar;
 use self::effect::Effect;
 use self::files::Forwarding;
-use crate::ending::{CLIENT_PANICKED, Ended};
 use crate::lines::printable;
 use crate::settings::Settings;
-use crate::tally::Tally;
 use crate::words::{choose_language, t};
 
 #[cfg(test)]

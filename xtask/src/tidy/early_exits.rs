@@ -10,6 +10,7 @@ use super::tree::{Tree, rust_lines};
 /// Folders in which early exits are checked.
 const CHECKED: &[&str] = &[
     "crates/admin/",
+    "crates/client-commands/",
     "crates/client-core/",
     "crates/client-json/",
     "crates/client-web/",

@@ -5,11 +5,11 @@ use std::fmt::Display;
 
 use anyhow::{Context as _, Result};
 use iris_client::{Anchor, Client, Item, NewFile, Reference, Target, TimelineQuery, UserId};
+use iris_client_commands::Tally;
 use iris_stdio::print_line;
 use iris_types::limits::PAGE_ITEMS_MAX;
 
 use super::content::summary;
-use crate::tally::Tally;
 
 /// Name, arguments and description of each command.
 pub(super) const COMMANDS: [(&str, &str, &str); 10] = [

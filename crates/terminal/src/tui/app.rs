@@ -20,6 +20,7 @@ use iris_client::{
     MessageNumber, PresenceState, PresenceTarget, Query, QueryNumber, Reference, RosterQuery, Seq, Settings,
     Target, Timestamp, Transfer, TransferNumber, Typing, UserId,
 };
+use iris_client_commands::CLIENT_PANICKED;
 use iris_types::request::{MarkRead, Request};
 
 use self::encryption::EncryptionState;
@@ -30,7 +31,6 @@ use super::panel::Panel;
 use super::search::Search;
 use super::thread::Thread;
 use super::view::{Position, View};
-use crate::ending::CLIENT_PANICKED;
 use crate::words::t;
 
 /// State of the full-screen mode.

@@ -1,4 +1,4 @@
-//! The commands and events about files. Only the terminal has them, because they name paths.
+//! The commands and events about files. Browsers do not have them, because they name paths.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -31,22 +31,22 @@ struct Destination {
 }
 
 /// A `download` whose message is being looked up.
-pub(super) struct Download {
-    pub(super) with: Target,
-    pub(super) path: PathBuf,
-    pub(super) reference: Option<Value>,
+pub(crate) struct Download {
+    pub(crate) with: Target,
+    pub(crate) path: PathBuf,
+    pub(crate) reference: Option<Value>,
 }
 
 /// The lookups of messages whose files are to be downloaded. They run beside the commands, because they may wait for history.
 #[derive(Default)]
-pub(super) struct Lookups {
+pub(crate) struct Lookups {
     downloads: BTreeMap<u64, Download>,
     tasks: JoinSet<(u64, Result<Option<FileInfo>, ClientError>)>,
     last_number: u64,
 }
 
 impl Lookups {
-    pub(super) fn start(&mut self, client: &Client, message: Reference, download: Download) {
+    pub(crate) fn start(&mut self, client: &Client, message: Reference, download: Download) {
         self.last_number += 1;
         let number = self.last_number;
         let client = client.clone();
@@ -58,23 +58,23 @@ impl Lookups {
         });
     }
 
-    pub(super) fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.downloads.len()
     }
 
     /// Returns the next download with the file of its message, `None` if no lookup runs. The call can be cancelled.
-    pub(super) async fn next(&mut self) -> Option<(Download, Result<Option<FileInfo>, ClientError>)> {
+    pub(crate) async fn next(&mut self) -> Option<(Download, Result<Option<FileInfo>, ClientError>)> {
         let (number, found) = self.tasks.join_next().await?.ok()?;
         Some((self.downloads.remove(&number)?, found))
     }
 
     /// Ends the lookups, and returns the `ref` of each.
-    pub(super) fn abandon(self) -> impl Iterator<Item = Option<Value>> {
+    pub(crate) fn abandon(self) -> impl Iterator<Item = Option<Value>> {
         self.downloads.into_values().map(|download| download.reference)
     }
 }
 
-pub(super) fn new_file(to: Target, file: Value) -> Result<NewFile, BadCommand> {
+pub(crate) fn new_file(to: Target, file: Value) -> Result<NewFile, BadCommand> {
     let Source { path, name, as_file } =
         serde_json::from_value(file).map_err(|_| bad("file has a path, and may have a name and as_file"))?;
     let mut file = NewFile::new(to, path);
@@ -83,19 +83,19 @@ pub(super) fn new_file(to: Target, file: Value) -> Result<NewFile, BadCommand> {
     Ok(file)
 }
 
-pub(super) fn destination(fields: Map<String, Value>) -> Result<PathBuf, BadCommand> {
+pub(crate) fn destination(fields: Map<String, Value>) -> Result<PathBuf, BadCommand> {
     let destination: Result<Destination, _> = serde_json::from_value(fields.into());
     Ok(destination.map_err(|_| bad("download has a place, a message and a path"))?.path)
 }
 
 /// Returns the error for a `download` of a message that is not there, or has no file.
-pub(super) fn no_file() -> ErrorEvent {
+pub(crate) fn no_file() -> ErrorEvent {
     let reason = "the chat has no such message with a file, or it was deleted or has disappeared";
     ErrorEvent { reason: Some(reason.to_owned()), ..ContentError::UnknownMessage.into() }
 }
 
 /// Returns the name and the fields of the event for a transfer. `None` for a finished upload, whose `sent` follows.
-pub(super) fn event(transfer: &Transfer) -> Option<(&'static str, Value)> {
+pub(crate) fn event(transfer: &Transfer) -> Option<(&'static str, Value)> {
     let progress = |state: &str| json!({"name": transfer.name, "state": state, "done": transfer.done, "size": transfer.size});
     let (name, mut fields) = match &transfer.state {
         TransferState::Preparing => ("transfer", progress("preparing")),

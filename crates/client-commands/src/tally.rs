@@ -10,53 +10,52 @@ use iris_client::{
 
 /// Count of everything that a chat was told to do and has not done.
 #[derive(Debug, Default)]
-pub(crate) struct Tally {
+pub struct Tally {
     /// Queries of commands that have no answer yet. The client bounds their number.
     unanswered: BTreeSet<QueryNumber>,
     /// Uploads and downloads that have not ended. The client bounds their number.
-    pub(crate) transfers: BTreeSet<TransferNumber>,
+    pub transfers: BTreeSet<TransferNumber>,
     /// `true` while the client closes.
-    pub(crate) is_ending: bool,
+    pub is_ending: bool,
     /// Number of commands that were given up before they became a query.
     abandoned: usize,
     /// Number of commands that the client or the server has refused, without the messages in `failed_messages`.
-    pub(crate) refused_commands: usize,
+    pub refused_commands: usize,
     /// Number of messages that have left the outbox without being sent.
-    pub(crate) failed_messages: usize,
+    pub failed_messages: usize,
     /// Refusal with which the server has rejected the device for good.
-    pub(crate) refusal: Option<Refusal>,
+    pub refusal: Option<Refusal>,
     /// Query with which the device revokes itself.
     own_revocation: Option<QueryNumber>,
 }
 
 impl Tally {
     /// Returns the tally of a chat whose user has seen the fate of each command.
-    #[cfg(feature = "tui")]
-    pub(crate) fn ended_by(refusal: Option<Refusal>) -> Self {
+    pub fn ended_by(refusal: Option<Refusal>) -> Self {
         Self { refusal, ..Self::default() }
     }
 
     /// Records a command that waits for the answer to `query`.
-    pub(crate) fn asked(&mut self, query: QueryNumber) {
+    pub fn asked(&mut self, query: QueryNumber) {
         self.unanswered.insert(query);
     }
 
     /// Records that `query` revokes this very device.
-    pub(crate) const fn revokes_itself(&mut self, query: QueryNumber) {
+    pub const fn revokes_itself(&mut self, query: QueryNumber) {
         self.own_revocation = Some(query);
     }
 
     /// Records commands that still waited for something else when the chat ended.
-    pub(crate) const fn abandon(&mut self, count: usize) {
+    pub const fn abandon(&mut self, count: usize) {
         self.abandoned += count;
     }
 
     /// Records that a notice has answered `query`.
-    pub(crate) fn answered(&mut self, query: QueryNumber) {
+    pub fn answered(&mut self, query: QueryNumber) {
         self.unanswered.remove(&query);
     }
 
-    pub(crate) fn observe_transfer(&mut self, transfer: &Transfer) {
+    pub fn observe_transfer(&mut self, transfer: &Transfer) {
         if transfer.is_over() {
             self.transfers.remove(&transfer.number);
         } else {
@@ -71,7 +70,7 @@ impl Tally {
         }
     }
 
-    pub(crate) fn observe(&mut self, event: &Event) {
+    pub fn observe(&mut self, event: &Event) {
         let Event::Machine(event) = event else { return }; // The client tries again, or the chat ends with an error.
         let answers_command = event.answers().is_some_and(|query| self.unanswered.remove(&query));
         match event {
@@ -87,7 +86,7 @@ impl Tally {
     }
 
     /// Takes the revocation of this device for the success of the command that has asked for it, if there is one.
-    pub(crate) fn accept_own_revocation(&mut self) {
+    pub fn accept_own_revocation(&mut self) {
         if let Some(query) = self.own_revocation
             && self.refusal.take_if(|refusal| refusal.code == ErrorCode::DeviceRevoked).is_some()
         {
@@ -96,7 +95,7 @@ impl Tally {
     }
 
     /// Returns the number of commands that got no answer.
-    pub(crate) fn unanswered(&self) -> usize {
+    pub fn unanswered(&self) -> usize {
         self.unanswered.len() + self.abandoned
     }
 }
