@@ -78,7 +78,7 @@ enum Task {
     Sim(Passed),
     /// Run the fuzz targets: `cargo xtask fuzz --target client_frames --seconds 600`.
     Fuzz(fuzz::Arguments),
-    /// Run a benchmark of `iris bench`, or one of this repository: backup, cluster, crash, fill, regions, document,
+    /// Run a benchmark of `iris bench`, or one of this repository: backup, cluster, crash, fill, gateway, regions, document,
     /// hot-recipient, soak, large-group, long-chat.
     Bench(Passed),
     /// Cause faults in a cluster of real processes, as root: `cargo xtask chaos --minutes 10 --seed 1`.

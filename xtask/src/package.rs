@@ -35,6 +35,7 @@ const CONTENTS: &[(&str, &str)] = &[
     ("deploy/debian/prerm", "DEBIAN/prerm"),
     ("deploy/debian/postrm", "DEBIAN/postrm"),
     ("deploy/systemd/iris.service", "lib/systemd/system/iris.service"),
+    ("deploy/systemd/iris-gateway@.service", "lib/systemd/system/iris-gateway@.service"),
     ("deploy/prometheus", "usr/share/doc/iris/deploy/prometheus"),
     ("deploy/grafana", "usr/share/doc/iris/deploy/grafana"),
     ("docs", "usr/share/doc/iris/docs"),
@@ -141,7 +142,7 @@ pub(crate) fn write(root: &Path, binary: &Path, directory: &Path, compression: &
     }
     let tree = directory.join("tree");
     CONTENTS.iter().try_for_each(|(from, to)| copy(&root.join(from), &tree.join(to)))?;
-    for folder in ["usr/bin", "etc/iris"] {
+    for folder in ["usr/bin", "etc/iris", "etc/iris-gateway"] {
         fs::create_dir_all(tree.join(folder))?;
     }
     let program = tree.join("usr/bin/iris");

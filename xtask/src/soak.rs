@@ -13,8 +13,18 @@ use crate::tier::Tier;
 use crate::{build, process};
 
 /// Names of the scenarios that `cargo xtask bench` has in addition to those of `iris bench`.
-pub(crate) const SCENARIOS: [&str; 9] =
-    ["backup", "cluster", "crash", "fill", "hot-recipient", "moves", "regions", "soak", "document"];
+pub(crate) const SCENARIOS: [&str; 10] = [
+    "backup",
+    "cluster",
+    "crash",
+    "fill",
+    "gateway",
+    "hot-recipient",
+    "moves",
+    "regions",
+    "soak",
+    "document",
+];
 
 const LIMIT: Duration = Duration::from_secs(300);
 

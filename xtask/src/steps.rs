@@ -104,7 +104,7 @@ const PHASES: &[Phase] = &[
 /// Checks that are separate commands and not steps: benchmarks with limits, because a busy machine must not make the tests
 /// fail.
 pub(crate) const COMMANDS: &[&str] =
-    &["figures", "bench soak", "bench hot-recipient", "bench overload", "bench reconnect"];
+    &["figures", "bench gateway", "bench soak", "bench hot-recipient", "bench overload", "bench reconnect"];
 
 /// Time after which all steps are ended. The speed of a shared machine varies twofold.
 const ALL_LIMIT: Duration = Duration::from_secs(85 * 60);

@@ -24,7 +24,14 @@ pub(crate) struct Confirmations {
 
 impl Confirmations {
     pub(crate) const fn new(method: Confirmation) -> Self {
-        Self { method, last_number: 0, confirmed: 0, kept: VecDeque::new(), due: Vec::new(), withheld: Vec::new() }
+        Self {
+            method,
+            last_number: 0,
+            confirmed: 0,
+            kept: VecDeque::new(),
+            due: Vec::new(),
+            withheld: Vec::new(),
+        }
     }
 
     /// Assigns the number with which the program confirms the next event. Returns `None` if it confirms none by command.

@@ -4,6 +4,7 @@
 #![forbid(unsafe_code)]
 
 pub mod blocking;
+pub mod destination;
 mod proxy;
 
 use std::path::Path;

@@ -6,6 +6,7 @@ mod backup;
 mod chat;
 mod dev;
 mod doctor;
+mod gateway;
 mod probe;
 mod repair;
 mod restore;
@@ -30,6 +31,7 @@ use self::backup::Backup;
 use self::chat::Chat;
 use self::dev::arguments::Dev;
 use self::doctor::Doctor;
+use self::gateway::Gateway;
 use self::probe::Probe;
 use self::repair::Repair;
 use self::restore::Restore;
@@ -57,6 +59,8 @@ pub(crate) enum Command {
     Serve(Serve),
     /// Chat in the terminal, or from a script with --json
     Chat(Chat),
+    /// Run a bot behind HTTP, for back-ends: encrypted messages, groups, events and webhooks
+    Gateway(Gateway),
     /// Sign this terminal in to your account, with a code from the web client
     SignIn(SignIn),
     /// Print a token for a user, and nothing else
@@ -91,6 +95,7 @@ impl Command {
             Self::Dev(arguments) => dev::run(arguments)?,
             Self::Setup(arguments) => setup::run(arguments)?,
             Self::Serve(arguments) => serve::run(arguments)?,
+            Self::Gateway(arguments) => gateway::run(arguments)?,
             Self::SignIn(arguments) => sign_in::run(arguments)?,
             Self::Token(arguments) => token::run(arguments)?,
             Self::Admin(command) => admin::run(command)?,

@@ -8,6 +8,7 @@ mod backup;
 mod backup_paths;
 mod bench;
 mod bot;
+mod bot_gateway;
 mod canary;
 mod certificates;
 mod cluster;

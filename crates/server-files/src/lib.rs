@@ -21,5 +21,5 @@ pub use dev_files::DevFiles;
 pub use pem_file::{read_pem, read_private_pem};
 pub use private_file::{read_private, write_new, write_private};
 pub use random::{hexadecimal, random};
-pub use ready::{FurtherEdge, Ready};
+pub use ready::{FurtherEdge, Ready, ReadyGateway};
 pub use token_secret::{read_token_secret, read_untrimmed_token_secret};

@@ -30,6 +30,16 @@ pub struct Ready {
     /// The other processes of `iris dev --edges`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub further_edges: Vec<FurtherEdge>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gateway: Option<ReadyGateway>,
+}
+
+/// The gateway of a development server, for back-ends.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ReadyGateway {
+    pub url: String,
+    /// A caller's token with all scopes.
+    pub token: String,
 }
 
 /// An edge of a development server in a process of its own.

@@ -6,7 +6,6 @@
 //! but its message is not.
 
 mod contact;
-mod destination;
 mod dispatcher;
 mod explanation;
 mod notifier;

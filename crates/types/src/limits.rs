@@ -1,6 +1,7 @@
 //! All limits of Iris, with unit and reason.
 
 mod accounts;
+mod bot_gateway;
 mod breakers;
 mod cells;
 mod clients;
@@ -36,6 +37,7 @@ mod upgrades;
 mod weights;
 
 pub use accounts::*;
+pub use bot_gateway::*;
 pub use breakers::*;
 pub use cells::*;
 pub use clients::*;

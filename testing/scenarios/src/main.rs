@@ -1,4 +1,4 @@
-//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | moves | regions | soak | document`.
+//! Test scenarios that use the real binary: `cargo xtask bench backup | cluster | crash | fill | gateway | moves | regions | soak | document`.
 //!
 //! They are not part of the product. `iris-bench` generates the load, and `iris-checkers` verifies what
 //! clients have received. The `iris` binary has to be in the same directory as this program.
@@ -7,6 +7,7 @@ mod backup;
 mod chaos;
 mod chatters;
 mod cluster;
+mod gateway;
 mod hot_recipient;
 // The load generator shares the processors with the server, so it gets the faster allocator of `iris bench`.
 #[path = "../../../crates/iris/src/memory.rs"]
@@ -79,6 +80,7 @@ fn run(scenario: Scenario) -> Result<()> {
             report.publish(options.load.json.as_deref())?;
             moves::check(&report)
         }
+        Scenario::Gateway(options) => gateway::run(&options, &iris),
         Scenario::Soak(options) => soak::run(&options, &iris),
         Scenario::Chaos(options) => chaos::run(&options, &iris),
         Scenario::Document(options) => document::write(&options),

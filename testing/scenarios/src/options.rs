@@ -22,6 +22,8 @@ pub(crate) enum Scenario {
     Crash(Crash),
     /// Fill a server with many users and messages. With --spawn, also measure it after a restart
     Fill(Fill),
+    /// Measure `iris gateway`: its rate against `iris chat --json`, and its memory and start time with many groups
+    Gateway(Gateway),
     /// Send many messages to one offline user across three kills, then catch up: losses, peak memory and round trips
     HotRecipient(HotRecipient),
     /// Delay and cut the links between regions under load: latency, how fast a backlog drains, and that nothing is lost
@@ -60,6 +62,22 @@ pub(crate) struct Cluster {
     /// The `iris` binary to measure, instead of the one beside this program
     #[arg(long)]
     pub(crate) iris: Option<PathBuf>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Gateway {
+    /// Number of messages in each of the three rounds of each sender
+    #[arg(long, default_value_t = 3_000, value_parser = clap::value_parser!(u32).range(1..))]
+    pub(crate) messages: u32,
+    /// Number of messages that each sender has in flight
+    #[arg(long, default_value_t = 16, value_parser = clap::value_parser!(u32).range(1..=128))]
+    pub(crate) window: u32,
+    /// Number of groups of the bot. It is also measured with a tenth of them
+    #[arg(long, default_value_t = 10_000, value_parser = clap::value_parser!(u32).range(10..))]
+    pub(crate) groups: u32,
+    /// Also write the result to this file, as JSON
+    #[arg(long)]
+    pub(crate) json: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]

@@ -19,6 +19,7 @@ const CHECKED: &[&str] = &[
     "crates/core-runtime/",
     "crates/e2ee/",
     "crates/edge/",
+    "crates/gateway/",
     "crates/http/",
     "crates/http-api/",
     "crates/http-client/",

@@ -5,6 +5,7 @@ pub(super) mod cluster;
 pub(super) mod configuration;
 mod databases;
 mod edges;
+mod gateway;
 mod network;
 mod processes;
 mod regions;
@@ -21,7 +22,7 @@ use iris_admin::limits::Limits;
 use iris_admin::messages::{AccountChange, AdminRequest};
 use iris_server::node::plain_web::PlainWeb;
 use iris_server::node::{self, Serving};
-use iris_server_files::{DevFiles, FurtherEdge, Ready};
+use iris_server_files::{DevFiles, FurtherEdge, Ready, ReadyGateway};
 use iris_stdio::print_line;
 use iris_types::UserId;
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
@@ -63,7 +64,9 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
             create_accounts(&arguments.dir).await;
         }
         let further_edges = wait_for_edges(&mut edges).await?;
-        announce(&files, &config.limits, serving, further_edges)?;
+        let start = |server| gateway::start(&files, server, arguments.gateway_port());
+        let gateway = serving.address.filter(|_| !arguments.no_accounts).map(start).transpose()?;
+        announce(&files, &config.limits, serving, further_edges, gateway)?;
         cluster.iter().for_each(cluster::DevCluster::show);
         regions.iter().for_each(regions::DevRegions::show);
         Ok(())
@@ -119,6 +122,7 @@ fn announce(
     limits: &Limits,
     serving: &Serving,
     further_edges: Vec<FurtherEdge>,
+    gateway: Option<ReadyGateway>,
 ) -> Result<()> {
     let (Some(address), Some(web_address), Some(web_https_address)) =
         (serving.address, serving.http_address, serving.https_address)
@@ -129,6 +133,7 @@ fn announce(
     let shown: String = web_links.iter().map(|(user, link)| format!("    {user:<6} {link}\n")).collect();
     let edges: String =
         further_edges.iter().map(|edge| format!("A further edge is at {}\n", edge.address)).collect();
+    let curl_lines = gateway.as_ref().map(gateway::examples).unwrap_or_default();
     Ready {
         address,
         web_address,
@@ -141,6 +146,7 @@ fn announce(
         data_dir: files.data(),
         pid: std::process::id(),
         further_edges,
+        gateway,
     }
     .write(&files.ready())?;
     iris_server_files::write_new(&files.last_address(), address.to_string().as_bytes(), 0o644)?;
@@ -156,6 +162,7 @@ fn announce(
          Or chat from two more terminals:\n\n\
          \x20   {me} chat --as alice --to bob --dir {folder}\n\
          \x20   {me} chat --as bob --to alice --dir {folder}\n\n\
+         {curl_lines}\
          Or sign in with a passkey or a password, as an owner who has the console:\n\n\
          \x20   {me} admin invite --user dave --role owner --dir {folder}\n\n\
          Kill this server at any moment and start it again: the chat goes on. Ctrl-C stops it cleanly.",

@@ -20,6 +20,7 @@ const NOTES: &[(&str, &str)] = &[
         "With `iris dev`, try alice in one terminal and bob in another. Scripts and bots use [commands and events in \
          JSON](chat-json.md).",
     ),
+    ("iris gateway", "See [the gateway](develop/gateway.md), and [events and webhooks](develop/events.md)."),
     ("iris admin", "[Accounts](accounts.md) and [the console](console.md) explain how to manage people."),
     ("iris admin overload", "See [the runbook for incidents](runbooks/incident.md)."),
     ("iris admin keys", "See [rotate keys](how-to/rotate-keys.md)."),

@@ -59,7 +59,7 @@ pub fn iris() -> Command {
 
 /// Binds a socket beside a running server without listening, so that the system gives the port to no other test while that
 /// server restarts. Returns `None` if the server does not share its port.
-fn reserve(address: SocketAddr) -> Option<OwnedFd> {
+pub fn reserve(address: SocketAddr) -> Option<OwnedFd> {
     let socket =
         net::socket_with(AddressFamily::INET, SocketType::STREAM, SocketFlags::CLOEXEC, None).unwrap();
     sockopt::set_socket_reuseaddr(&socket, true).unwrap();

@@ -1,8 +1,7 @@
 //! The contact that requests to push services name (RFC 8292 section 2.1).
 
 use hyper::Uri;
-
-use super::destination::is_public_name;
+use iris_http_client::destination::is_public_name;
 
 /// The contact of a server that has no public name. Apple refuses names that cannot be on the Internet. This one is there, and
 /// is reserved (RFC 2606), so that it leads to no stranger.

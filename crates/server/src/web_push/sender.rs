@@ -11,6 +11,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use bytes::Bytes;
 use http_body_util::Full;
 use hyper::{Request, Response};
+use iris_http_client::destination::{is_public, may_tunnel};
 use iris_http_client::{
     Authorities, Proxy, connector, exchange, read_authorities, retry_after_ms, system_authorities,
 };
@@ -30,7 +31,6 @@ use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
 
 use super::contact::default_contact;
-use super::destination::{is_public, may_tunnel};
 use super::explanation;
 use super::shares::{Place, Shares};
 use crate::config::Notifications;

@@ -19,6 +19,9 @@ pub(crate) struct Dev {
     /// Port for browsers on this machine over plain HTTP [default: 7445, or a free port if --listen is not the default]
     #[arg(long)]
     pub(crate) http_port: Option<u16>,
+    /// Port of the gateway for back-ends on this machine. If it is taken, a free one is used [default: 7446, or a free port if --listen is not the default]
+    #[arg(long)]
+    pub(crate) gateway_port: Option<u16>,
     /// Run a cluster of this many cores on three PostgreSQL servers, all on this machine
     #[arg(long, value_name = "CORES", value_parser = clap::value_parser!(u8).range(1..=9))]
     pub(crate) cluster: Option<u8>,
@@ -34,7 +37,7 @@ pub(crate) struct Dev {
     /// TOML file with values that replace defaults of [server], [storage], [limits] and [worker]
     #[arg(long, hide = true)]
     pub(crate) overrides: Option<PathBuf>,
-    /// Make no accounts at the first start, so that a benchmark or test begins with empty data
+    /// Make no accounts at the first start, and run no gateway, so that a benchmark or test begins with empty data
     #[arg(long, hide = true)]
     pub(crate) no_accounts: bool,
 }
@@ -56,6 +59,12 @@ impl Dev {
     pub(crate) fn http_port(&self) -> u16 {
         let [.., http] = self.default_addresses();
         self.http_port.unwrap_or(http.port())
+    }
+
+    pub(crate) fn gateway_port(&self) -> u16 {
+        let [listen, ..] = Self::DEFAULT_ADDRESSES;
+        let usual = if self.listen == listen { iris_gateway::Config::DEFAULT_ADDRESS.port() } else { 0 };
+        self.gateway_port.unwrap_or(usual)
     }
 
     /// Returns the default addresses. If `--listen` has another value, free ports are used for browsers, so that two

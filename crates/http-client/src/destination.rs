@@ -1,6 +1,6 @@
-//! The addresses to which the server may connect for the endpoints of push services.
+//! The addresses to which a request may go whose host somebody else has chosen or controls: a push service, or a webhook.
 //!
-//! Users choose endpoints. Without these rules they could make the server send requests into its own network.
+//! Without these rules they could make a process send requests into its own network.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 
@@ -40,7 +40,7 @@ const LOCAL_DOMAINS: [&str; 13] = [
 ];
 
 /// Returns `true` if `host` can be a name on the Internet: it is no address, no single label, and in no local domain.
-pub(super) fn is_public_name(host: &str) -> bool {
+pub fn is_public_name(host: &str) -> bool {
     host.trim_end_matches('.').rsplit_once('.').is_some_and(|(_, last)| {
         last.starts_with(|first: char| first.is_ascii_alphabetic())
             && !LOCAL_DOMAINS.iter().any(|local| last.eq_ignore_ascii_case(local))
@@ -49,13 +49,13 @@ pub(super) fn is_public_name(host: &str) -> bool {
 
 /// Returns `true` if a proxy may be asked for `host`, for which this machine has found `addresses`. The proxy looks the name up
 /// again and may take any address, so all have to be public. Behind a proxy, names of the Internet often have none.
-pub(super) fn may_tunnel(host: &str, addresses: &[SocketAddr]) -> bool {
+pub fn may_tunnel(host: &str, addresses: &[SocketAddr]) -> bool {
     (host.parse().is_ok_and(is_public) || is_public_name(host))
         && addresses.iter().all(|address| is_public(address.ip()))
 }
 
 /// Returns `true` if `address` belongs to the Internet, and not to a machine or a local network.
-pub(super) fn is_public(address: IpAddr) -> bool {
+pub fn is_public(address: IpAddr) -> bool {
     match address.to_canonical() {
         IpAddr::V4(address) => SPECIAL_V4.iter().all(|(first, prefix)| {
             (address.to_bits() ^ u32::from_be_bytes(*first)).leading_zeros() < *prefix
@@ -66,6 +66,17 @@ pub(super) fn is_public(address: IpAddr) -> bool {
             // Teredo and 6to4 contain IPv4 addresses, too. The others are for examples.
             [0x2001, 0..0x200 | 0xdb8, ..] | [0x2002 | 0x3fff, ..] => false,
             [first, ..] => (0x2000..0x4000).contains(&first),
+        },
+    }
+}
+
+/// Returns `true` if `address` is valid only on one link, where clouds offer their credentials.
+pub fn is_link_local(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(address) => address.is_link_local(),
+        IpAddr::V6(address) => match address.segments() {
+            [0x64, 0xff9b, 0, 0, 0, 0, ..] => Ipv4Addr::from_bits(address.to_bits() as u32).is_link_local(),
+            _ => address.is_unicast_link_local(),
         },
     }
 }

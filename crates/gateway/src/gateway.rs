@@ -1,0 +1,137 @@
+//! Puts a gateway together, and runs its tasks.
+
+use std::net::TcpListener;
+use std::path::Path;
+use std::sync::Arc;
+
+use anyhow::{Context, Result, bail};
+use iris_client::{Client, Options};
+use iris_client_commands::{Confirmation, Ended};
+use iris_client_json::{Command, EventCodec};
+use iris_server_files::wall;
+use iris_types::limits::QUERIES_MAX;
+use tokio::sync::mpsc;
+use tokio::task::JoinSet;
+use tokio_rustls::TlsAcceptor;
+
+use crate::api::service::Service;
+use crate::config::Config;
+use crate::device::Device;
+use crate::invitations::{self, InvitationRule};
+use crate::recorder::Recorder;
+use crate::sends::Sends;
+use crate::store::journal::Retention;
+use crate::store::{Committer, Store};
+use crate::tokens::Tokens;
+use crate::webhooks::{Courier, Webhook};
+use crate::{api, listener};
+
+/// A gateway that has read its files and locked its state directory, but does not run yet.
+pub struct Gateway {
+    store: Store,
+    committer: Committer,
+    tokens: Tokens,
+    tls: Option<TlsAcceptor>,
+    webhooks: Vec<Webhook>,
+    accept_from: Vec<String>,
+}
+
+impl Gateway {
+    /// Checks the configuration, and opens the state directory, which is created if it is missing. Blocks.
+    ///
+    /// # Errors
+    /// A setting or one of its files is wrong, or another gateway uses the directory.
+    pub fn open(config: &Config, state: &Path) -> Result<Self> {
+        listener::check_address(config.listen, config.has_tls())?;
+        let tls = config.tls.as_ref().map(listener::acceptor).transpose()?;
+        let webhooks = Webhook::read_all(config)?;
+        let retention = Retention {
+            bytes_max: u64::from(config.journal_mib) << 20,
+            webhooks: webhooks.iter().map(|webhook| webhook.name.clone()).collect(),
+        };
+        let (store, committer) = Store::open(state, retention, wall())?;
+        let accept_from = config.accept_from.clone();
+        Ok(Self { store, committer, tokens: Tokens::of(state), tls, webhooks, accept_from })
+    }
+
+    /// Starts the bot's device with `options`, and serves callers at `socket` until `stop` completes. Calls `on_start` before
+    /// the first request. Needs a tokio runtime with time and IO.
+    ///
+    /// # Errors
+    /// A database has failed, or the server refuses the device for good.
+    pub async fn run(
+        self,
+        options: Options,
+        socket: TcpListener,
+        on_start: impl FnOnce(),
+        stop: impl Future<Output = ()>,
+    ) -> Result<()> {
+        let Self { store, mut committer, tokens, tls, webhooks, accept_from } = self;
+        listener::check_address(socket.local_addr()?, tls.is_some())?;
+        socket.set_nonblocking(true)?;
+        let socket = tokio::net::TcpListener::from_std(socket)?;
+        let user = options.user.clone();
+        let codec = EventCodec::new(user.clone(), options.device.clone());
+        let (client, events) = Client::builder(options).start_encrypting(true).connect().await?;
+        let (inputs, queue) = mpsc::channel(QUERIES_MAX);
+        let device = Arc::new(Device::new(inputs));
+        // The client reports a loss once, and the last start may have ended before it was in the journal.
+        device.tell(Command::Losses).await;
+        let sends = Arc::new(Sends::new(client.clone(), user.clone(), store.clone()));
+        let rule = InvitationRule { bot: user.clone(), accept_from };
+        let (recorder, intake) = Recorder::new(Arc::clone(&device), Arc::clone(&sends), store.clone(), rule);
+
+        let mut tasks = JoinSet::new();
+        tasks.spawn(recorder.run());
+        let mut handles = Vec::new();
+        for webhook in webhooks {
+            let (courier, handle) = Courier::new(webhook, store.clone())?;
+            tasks.spawn(courier.run());
+            handles.push(handle);
+        }
+        let service = Service {
+            user,
+            client: client.clone(),
+            device: Arc::clone(&device),
+            sends,
+            store: store.clone(),
+            tokens,
+            webhooks: handles,
+            has_tls: tls.is_some(),
+        };
+        tasks.spawn(listener::serve(socket, tls, api::router(service)));
+        on_start();
+
+        let commands =
+            iris_client_commands::run(client, events, codec, queue, intake, Confirmation::ByOutput);
+        let quit = async {
+            stop.await;
+            device.tell(Command::Quit).await;
+            std::future::pending().await
+        };
+        let result = tokio::select! {
+            // A failure of the database comes first, because it also ends the other tasks.
+            biased;
+            result = committer.run() => result,
+            ended = Box::pin(commands) => ended.map_err(Into::into).and_then(|ended| conclude(&ended)),
+            Some(task) = tasks.join_next() => task.context("a task of the gateway has a defect").flatten(),
+            result = invitations::accept_all(&device, &store) => result,
+            result = quit => result,
+        };
+        tasks.shutdown().await;
+        result
+    }
+}
+
+fn conclude(ended: &Ended) -> Result<()> {
+    if let Some(refusal) = ended.tally.refusal {
+        let reason = refusal
+            .reason()
+            .unwrap_or("check the bot's key or token, and that no other program is its device");
+        bail!("the server refuses the gateway with {refusal}: {reason}");
+    }
+    if ended.closed.unsettled > 0 {
+        tracing::info!("{} messages wait for the next start of the gateway", ended.closed.unsettled);
+    }
+    Ok(())
+}

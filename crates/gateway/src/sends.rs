@@ -1,0 +1,194 @@
+//! Sends messages for callers, each once however often its request is repeated.
+//!
+//! A request gets its message id in a commit before the client sees it. After a crash the same id may enter the outbox a second
+//! time, and the server then gives its first answer again.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use axum::http::StatusCode;
+use iris_client::{Client, ConversationId, MessageId, NewMessage, UserId};
+use iris_server_files::{random, wall};
+use iris_types::limits::{GATEWAY_ANSWER_MS_MAX, GATEWAY_REQUESTS_MAX};
+use serde_json::Value;
+use tokio::sync::{OnceCell, watch};
+
+use crate::problem::Problem;
+use crate::store::Store;
+use crate::store::requests::{self, Answer, Claim, Idempotency, Row};
+
+/// State of a message.
+#[derive(Debug)]
+pub(crate) enum SendState {
+    Settled(Answer),
+    /// The message is in the outbox. If it cannot be encrypted yet, these are the fields of the event `send_waits`.
+    Waiting(Option<Value>),
+}
+
+pub(crate) struct Sends {
+    client: Client,
+    user: UserId,
+    store: Store,
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    /// The messages for which requests wait. The number of connections bounds them.
+    awaited: BTreeMap<MessageId, Arc<Awaited>>,
+    /// The last `send_waits` of each conversation whose messages wait. The outbox bounds them.
+    obstacles: BTreeMap<ConversationId, Value>,
+}
+
+/// A message for which one request or its repetitions wait.
+struct Awaited {
+    conversation: ConversationId,
+    /// Set once the client has stored the message.
+    stored: OnceCell<()>,
+    changed: watch::Sender<()>,
+}
+
+/// One request's share of an [`Awaited`]. The last one removes it, also if its caller has hung up.
+struct Waiter<'a> {
+    sends: &'a Sends,
+    id: MessageId,
+    awaited: Arc<Awaited>,
+}
+
+impl Drop for Waiter<'_> {
+    fn drop(&mut self) {
+        let mut state = self.sends.lock();
+        if Arc::strong_count(&self.awaited) == 2 {
+            state.awaited.remove(&self.id);
+        }
+    }
+}
+
+/// Returns the id for a request: that of its first attempt, or a new one, which is durable by then.
+pub(crate) async fn claim_id(
+    store: &Store,
+    idempotency: Option<Idempotency>,
+    conversation: Option<ConversationId>,
+) -> Result<MessageId, Problem> {
+    let new_id = MessageId::from_parts(wall(), *random()?);
+    let conversation = conversation.map(|id| id.to_string());
+    let claim = store.write(move |transaction| {
+        requests::claim(transaction, idempotency, new_id, conversation, GATEWAY_REQUESTS_MAX)
+    });
+    match claim.await? {
+        Claim::Id(id) => Ok(id),
+        Claim::Conflict => {
+            let detail = "This Idempotency-Key belongs to another request. Give each request its own.";
+            Err(Problem::new(StatusCode::CONFLICT, "idempotency_conflict", detail))
+        }
+        Claim::Full => {
+            let detail =
+                format!("The gateway takes at most {GATEWAY_REQUESTS_MAX} messages and groups in 24 hours.");
+            Err(Problem::new(StatusCode::TOO_MANY_REQUESTS, "rate_limited", detail))
+        }
+    }
+}
+
+impl Sends {
+    pub(crate) fn new(client: Client, user: UserId, store: Store) -> Self {
+        Self { client, user, store, state: Mutex::default() }
+    }
+
+    /// Sends a message, unless the request is a repetition. Returns when the message is settled, cannot be encrypted yet, or has
+    /// waited for the time limit. It is durable on this machine in any case.
+    pub(crate) async fn send(
+        &self,
+        message: NewMessage,
+        idempotency: Option<Idempotency>,
+    ) -> Result<(MessageId, SendState), Problem> {
+        let conversation = message.to.conversation(&self.user);
+        let id = claim_id(&self.store, idempotency, Some(conversation)).await?;
+        // This comes before the read of the row, so that no answer falls between the two.
+        let waiter = self.await_message(id, conversation);
+        let mut changed = waiter.awaited.changed.subscribe();
+        let row = self.row(id)?;
+        if let Some(answer) = row.answer {
+            return Ok((id, SendState::Settled(answer)));
+        }
+        if !row.is_in_outbox {
+            let message = NewMessage { id: Some(id), ..message };
+            let store = || async { self.client.send(message).await.map(drop) };
+            waiter.awaited.stored.get_or_try_init(store).await?;
+        }
+        if !self.lock().obstacles.contains_key(&conversation) {
+            // The row tells the result, with or without the time limit.
+            let _ =
+                tokio::time::timeout(Duration::from_millis(GATEWAY_ANSWER_MS_MAX), changed.changed()).await;
+        }
+        let mut row = self.row(id)?;
+        if row.answer.is_none() && !row.is_in_outbox {
+            self.store.write(move |transaction| requests::mark_in_outbox(transaction, id)).await?;
+            row = self.row(id)?;
+        }
+        Ok((id, self.state_of(row.answer, conversation)))
+    }
+
+    /// Returns the state of a message, `None` if it is not remembered.
+    pub(crate) fn find(&self, id: MessageId) -> Result<Option<SendState>, Problem> {
+        let row = requests::read(&self.store.read()?, id)?;
+        Ok(row.and_then(|row| {
+            let conversation = ConversationId::parse(row.conversation.as_deref()?).ok()?;
+            Some(self.state_of(row.answer, conversation))
+        }))
+    }
+
+    /// Wakes the requests for a message whose answer is committed.
+    pub(crate) fn answered(&self, id: MessageId) {
+        if let Some(awaited) = self.lock().awaited.get(&id) {
+            awaited.changed.send_replace(());
+        }
+    }
+
+    /// Takes an event `send_waits`, and wakes the requests for its conversation.
+    pub(crate) fn hold(&self, event: Value) {
+        let Some(conversation) = self.conversation_of(&event) else { return }; // Each such event names one.
+        let mut state = self.lock();
+        state.obstacles.insert(conversation, event);
+        for awaited in state.awaited.values().filter(|awaited| awaited.conversation == conversation) {
+            awaited.changed.send_replace(());
+        }
+    }
+
+    /// Takes the event with which a message has left the outbox. Its conversation then no longer waits.
+    pub(crate) fn release(&self, event: &Value) {
+        if let Some(conversation) = self.conversation_of(event) {
+            self.lock().obstacles.remove(&conversation);
+        }
+    }
+
+    fn conversation_of(&self, event: &Value) -> Option<ConversationId> {
+        match event["to"].as_str() {
+            Some(to) => Some(ConversationId::direct(&self.user, &UserId::new(to).ok()?)),
+            None => ConversationId::parse(event["group"].as_str()?).ok(),
+        }
+    }
+
+    fn await_message(&self, id: MessageId, conversation: ConversationId) -> Waiter<'_> {
+        let new =
+            || Arc::new(Awaited { conversation, stored: OnceCell::new(), changed: watch::Sender::new(()) });
+        let awaited = Arc::clone(self.lock().awaited.entry(id).or_insert_with(new));
+        Waiter { sends: self, id, awaited }
+    }
+
+    fn row(&self, id: MessageId) -> Result<Row, Problem> {
+        let row = requests::read(&self.store.read()?, id)?;
+        row.ok_or_else(|| Problem::unavailable("The Idempotency-Key has expired at this moment."))
+    }
+
+    fn state_of(&self, answer: Option<Answer>, conversation: ConversationId) -> SendState {
+        match answer {
+            Some(answer) => SendState::Settled(answer),
+            None => SendState::Waiting(self.lock().obstacles.get(&conversation).cloned()),
+        }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,150 @@
+//! Tests of the journal and of the remembered requests, with the time as an argument.
+#![allow(clippy::unwrap_used)]
+
+use iris_types::MessageId;
+use iris_types::limits::{GATEWAY_JOURNAL_KEPT_MS, GATEWAY_REQUEST_KEPT_MS};
+use serde_json::json;
+use tempfile::TempDir;
+
+use super::progress::Progress;
+use super::requests::{Answer, Claim, Idempotency};
+use super::*;
+use crate::event::{Event, EventType};
+
+const START: Timestamp = Timestamp(1_000);
+const FIRST: u64 = 1_000_001;
+
+struct Fixture {
+    folder: TempDir,
+    store: Store,
+    retention: Arc<Retention>,
+}
+
+impl Fixture {
+    fn new(bytes_max: u64, webhooks: &[&str]) -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let retention = Retention { bytes_max, webhooks: webhooks.iter().map(ToString::to_string).collect() };
+        let (store, committer) = Store::open(folder.path(), retention, START).unwrap();
+        Self { folder, store, retention: committer.retention }
+    }
+
+    fn change<T>(&self, change: impl FnOnce(&WriteTransaction) -> Result<T>) -> T {
+        let transaction = self.store.database.begin_write().unwrap();
+        let result = change(&transaction).unwrap();
+        transaction.commit().unwrap();
+        result
+    }
+
+    /// Removes all that is due `later_ms` after the start.
+    fn pass(&self, later_ms: u64) -> Extent {
+        commit(&self.store.database, Vec::new(), &self.retention, Timestamp(START.0 + later_ms)).unwrap().0
+    }
+
+    /// Appends a message of a little more than 1,000 bytes.
+    fn append(&self, id: u8) -> bool {
+        let event = Event::of_client("message", json!({"id": id, "text": "a".repeat(1_000)}), START).unwrap();
+        self.change(|transaction| journal::append(transaction, event, START))
+    }
+
+    fn deliver(&self, name: &str, cursor: u64) {
+        self.change(|transaction| {
+            progress::write(transaction, name, &Progress { cursor, ..Progress::default() })
+        });
+    }
+
+    fn events(&self, after: u64) -> Vec<(EventType, u64)> {
+        let events = journal::read(&self.store.read().unwrap(), after, 100, START).unwrap();
+        events.iter().map(|event| (event.kind, event.cursor)).collect()
+    }
+
+    fn claim(&self, key: u128, request: u128, new_id: MessageId) -> Claim {
+        self.change(|transaction| {
+            requests::claim(transaction, Some(Idempotency { key, request }), new_id, None, 2)
+        })
+    }
+
+    fn answer(&self, id: MessageId) -> Option<Option<Answer>> {
+        requests::read(&self.store.read().unwrap(), id).unwrap().map(|row| row.answer)
+    }
+}
+
+fn id(number: u8) -> MessageId {
+    MessageId::from_parts(START, [number; 10])
+}
+
+const fn message(cursor: u64) -> (EventType, u64) {
+    (EventType::MessageReceived, cursor)
+}
+
+#[test]
+fn repeated_event_is_recorded_once() {
+    let fixture = Fixture::new(u64::MAX, &[]);
+    assert_eq!([1, 2, 1].map(|id| fixture.append(id)), [true, true, false]);
+    assert_eq!(fixture.events(0), [message(FIRST), message(FIRST + 1)]);
+    assert_eq!(fixture.events(FIRST - 1), fixture.events(0));
+    assert_eq!(fixture.events(u64::MAX), []);
+}
+
+#[test]
+fn removed_events_become_a_gap() {
+    let fixture = Fixture::new(2_500, &[]);
+    assert_eq!([1, 2, 3].map(|id| fixture.append(id)), [true; 3]);
+    assert!(!fixture.pass(GATEWAY_JOURNAL_KEPT_MS - 1).is_full);
+    assert_eq!(fixture.events(FIRST - 1), [(EventType::Gap, FIRST), message(FIRST + 1), message(FIRST + 2)]);
+    assert_eq!(fixture.events(FIRST), fixture.events(0));
+    fixture.pass(GATEWAY_JOURNAL_KEPT_MS);
+    assert_eq!(fixture.events(FIRST), [(EventType::Gap, FIRST + 2)]);
+    assert_eq!(fixture.events(FIRST + 2), []);
+}
+
+#[test]
+fn event_stays_until_every_webhook_has_it() {
+    let fixture = Fixture::new(2_500, &["fast", "slow"]);
+    assert_eq!([1, 2, 3].map(|id| fixture.append(id)), [true; 3]);
+    fixture.deliver("fast", FIRST + 2);
+    assert!(fixture.pass(GATEWAY_JOURNAL_KEPT_MS).is_full);
+    assert_eq!(fixture.events(0).len(), 3);
+    fixture.deliver("slow", FIRST);
+    assert!(!fixture.pass(GATEWAY_JOURNAL_KEPT_MS).is_full);
+    assert_eq!(fixture.events(0), [message(FIRST + 1), message(FIRST + 2)]);
+}
+
+#[test]
+fn key_holds_for_a_day_and_no_key_is_forgotten_to_make_room() {
+    let fixture = Fixture::new(u64::MAX, &[]);
+    assert_eq!(fixture.claim(1, 10, id(1)), Claim::Id(id(1)));
+    assert_eq!(fixture.claim(2, 10, id(2)), Claim::Id(id(2)));
+    assert_eq!(fixture.claim(3, 10, id(3)), Claim::Full);
+    fixture.pass(GATEWAY_REQUEST_KEPT_MS - 1);
+    assert_eq!(fixture.claim(1, 10, id(4)), Claim::Id(id(1)));
+    assert_eq!(fixture.claim(1, 11, id(4)), Claim::Conflict);
+    fixture.pass(GATEWAY_REQUEST_KEPT_MS);
+    assert_eq!(fixture.claim(1, 11, id(4)), Claim::Id(id(4)));
+}
+
+#[test]
+fn waiting_message_is_remembered_until_a_day_after_its_first_success() {
+    let fixture = Fixture::new(u64::MAX, &[]);
+    fixture.claim(1, 10, id(1));
+    fixture.change(|transaction| requests::mark_in_outbox(transaction, id(1)));
+    fixture.pass(3 * GATEWAY_REQUEST_KEPT_MS);
+    assert_eq!(fixture.answer(id(1)), Some(None));
+    let settled_at = Timestamp(START.0 + 4 * GATEWAY_REQUEST_KEPT_MS);
+    for answer in [Answer::Done(json!(1)), Answer::Failed(json!(2)), Answer::Done(json!(3))] {
+        fixture.change(|transaction| requests::settle(transaction, id(1), answer, settled_at));
+    }
+    fixture.pass(5 * GATEWAY_REQUEST_KEPT_MS - 1);
+    assert_eq!(fixture.answer(id(1)), Some(Some(Answer::Done(json!(1)))));
+    fixture.pass(5 * GATEWAY_REQUEST_KEPT_MS);
+    assert_eq!(fixture.answer(id(1)), None);
+}
+
+#[test]
+fn later_layout_is_refused() {
+    let fixture = Fixture::new(u64::MAX, &[]);
+    fixture
+        .change(|transaction| Ok(transaction.open_table(VERSIONS)?.insert("layout", LAYOUT + 1)?.is_some()));
+    drop(fixture.store);
+    let opened = Store::open(fixture.folder.path(), Retention { bytes_max: 1, webhooks: Vec::new() }, START);
+    assert!(format!("{:#}", opened.err().unwrap()).contains("a later version"));
+}

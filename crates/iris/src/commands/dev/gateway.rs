@@ -1,0 +1,118 @@
+//! The gateway of `iris dev`, which runs on a thread of the server's process.
+//!
+//! Its device starts with the first connection of a caller. So a server whose gateway nobody uses has no further user, and
+//! starts no later.
+
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use anyhow::{Context, Result};
+use iris_client::{Options, TokenSource, Trust};
+use iris_gateway::{Config, Gateway, Scope, Tokens};
+use iris_server_files::{DevFiles, ReadyGateway, read_private, write_private};
+use iris_types::limits::TOKEN_LIFETIME_S_MAX;
+use iris_types::{DeviceId, UserId, pasted};
+use rustix::event::{PollFd, PollFlags, poll};
+
+use crate::commands::gateway::{DEVICE, block_on, encryption};
+use crate::commands::token::mint;
+
+/// User name of the gateway's bot.
+const BOT: &str = "demo-bot";
+
+/// Listens for callers, at `port` if that is free. `server` is the address for clients.
+pub(super) fn start(files: &DevFiles, server: SocketAddr, port: u16) -> Result<ReadyGateway> {
+    let listen = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+    let socket = listen(port).or_else(|_| listen(0)).context("cannot listen for the gateway")?;
+    let url = format!("http://{}", socket.local_addr()?);
+    let token = token(files)?;
+    let file = files.directory.join("gateway.toml");
+    // Webhooks need no caller.
+    let starts_at_once = file.exists();
+    let mut config = if starts_at_once { Config::read(&file)? } else { Config::default() };
+    config.listen = socket.local_addr()?;
+    if !starts_at_once {
+        config.accept_from = vec!["*".to_owned()];
+    }
+    let opened = starts_at_once.then(|| Gateway::open(&config, &state(files))).transpose()?;
+    let files = files.clone();
+    // The thread ends with the process, which a gateway survives like any crash.
+    let serve = move || {
+        if let Err(error) = serve(&files, server, socket, opened, &config) {
+            tracing::error!("the gateway has stopped: {error:#}");
+        }
+    };
+    #[allow(clippy::disallowed_methods, reason = "the gateway's one thread")]
+    std::thread::Builder::new().name("gateway".to_owned()).spawn(serve)?;
+    Ok(ReadyGateway { url, token })
+}
+
+/// Returns the lines that show a developer how to use the gateway.
+pub(super) fn examples(ReadyGateway { url, token }: &ReadyGateway) -> String {
+    format!(
+        "Or send alice an encrypted message from a back-end, and wait for what the bot {BOT} receives:\n\n\
+         \x20   curl {url}/api/v2/messages -H 'Authorization: Bearer {token}' -d '{{\"to\": \"alice\", \"text\": \"Hello from curl\"}}'\n\
+         \x20   curl '{url}/api/v2/events?wait=30' -H 'Authorization: Bearer {token}'\n\n"
+    )
+}
+
+fn state(files: &DevFiles) -> PathBuf {
+    files.directory.join("gateway")
+}
+
+/// Returns a token with all scopes. It is kept in a file, so that it outlasts a restart.
+fn token(files: &DevFiles) -> Result<String> {
+    let tokens = Tokens::of(&state(files));
+    let file = files.directory.join("gateway.token");
+    if let Some(token) = read_token(&file)?
+        && tokens.find(&token)?.is_some()
+    {
+        return Ok(token);
+    }
+    let token = tokens.create(&Scope::ALL, Some("iris dev"))?;
+    write_private(&file, token.as_bytes())?;
+    Ok(token.to_string())
+}
+
+fn read_token(file: &Path) -> Result<Option<String>> {
+    if !file.exists() {
+        return Ok(None);
+    }
+    Ok(Some(pasted::word(&read_private(file, "gateway's token", "delete it")?)?.to_string()))
+}
+
+fn serve(
+    files: &DevFiles,
+    mut server: SocketAddr,
+    socket: TcpListener,
+    opened: Option<Gateway>,
+    config: &Config,
+) -> Result<()> {
+    let state = state(files);
+    let gateway = match opened {
+        Some(gateway) => gateway,
+        None => {
+            rustix::io::retry_on_intr(|| poll(&mut [PollFd::new(&socket, PollFlags::IN)], None))?;
+            Gateway::open(config, &state)?
+        }
+    };
+    if server.ip().is_unspecified() {
+        server.set_ip(Ipv4Addr::LOCALHOST.into());
+    }
+    let user = UserId::new(BOT)?;
+    let device = DeviceId::new(DEVICE)?;
+    let token = own_tokens(files.secret(), user.clone(), device.clone());
+    let trust = Trust::File(files.authority());
+    let options = Options {
+        encryption: encryption(&state)?,
+        ..Options::new(server.to_string(), trust, token, user, device, state)
+    };
+    block_on(Box::pin(gateway.run(options, socket, || {}, std::future::pending())))
+}
+
+fn own_tokens(secret: PathBuf, user: UserId, device: DeviceId) -> TokenSource {
+    TokenSource::Provider(Arc::new(move || {
+        mint(&secret, &user, Some(&device), TOKEN_LIFETIME_S_MAX).map_err(|error| format!("{error:#}"))
+    }))
+}

@@ -1,0 +1,8 @@
+//! `iris gateway` with a real server, real clients, and receivers on loopback. `web/tests/gateway.test.mjs` follows its manual.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods)]
+
+mod access;
+mod gateway;
+mod kills;
+mod requests;
+mod webhooks;

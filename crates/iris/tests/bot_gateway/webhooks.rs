@@ -1,0 +1,155 @@
+//! The delivery of events to a receiver that the test answers for.
+
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
+use std::net::{TcpListener, TcpStream};
+use std::sync::mpsc::{Receiver, channel};
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+
+use super::gateway::{Gateway, output, server_in};
+use crate::support::pages::wait_until;
+use crate::support::{DevServer, PATIENCE};
+
+/// A request of the gateway, which waits for its answer.
+struct Delivery {
+    id: String,
+    event: Value,
+    stream: TcpStream,
+}
+
+impl Delivery {
+    fn answer(mut self, status: &str) -> Value {
+        write!(self.stream, "HTTP/1.1 {status}\r\nContent-Length: 6\r\n\r\nHidden").unwrap();
+        self.event
+    }
+}
+
+/// Starts a gateway whose webhook `app` posts received messages to `port`.
+pub(super) fn start_with_webhook(server: &DevServer, port: u16, more: &str) -> Gateway {
+    let config = format!(
+        "{more}own_services = [\"127.0.0.1:{port}\"]\n[[webhook]]\nname = \"app\"\nurl = \"http://127.0.0.1:{port}/Hidden\"\n\
+         secret_file = \"secret\"\ntypes = [\"message.received\"]\n"
+    );
+    let mut gateway = Gateway::new(server, &config);
+    output(&mut gateway.command("secret secret"));
+    gateway.restart();
+    gateway
+}
+
+/// Listens on loopback, and returns the port and the requests.
+fn receive() -> (u16, Receiver<Delivery>) {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = listener.local_addr().unwrap().port();
+    let (sender, deliveries) = channel();
+    std::thread::spawn(move || {
+        for stream in listener.incoming() {
+            let mut reader = BufReader::new(stream.unwrap());
+            let head: Vec<String> =
+                reader.by_ref().lines().map(Result::unwrap).take_while(|line| !line.is_empty()).collect();
+            let header =
+                |name: &str| head.iter().find_map(|line| line.strip_prefix(name)).unwrap().to_owned();
+            let mut body = vec![0; header("content-length: ").parse().unwrap()];
+            reader.read_exact(&mut body).unwrap();
+            let event = serde_json::from_slice(&body).unwrap();
+            let _ = sender.send(Delivery { id: header("webhook-id: "), event, stream: reader.into_inner() });
+        }
+    });
+    (port, deliveries)
+}
+
+fn status(gateway: &Gateway) -> Value {
+    gateway.read("webhooks")["items"][0].clone()
+}
+
+#[test]
+fn event_is_retried_paused_skipped_and_replayed_in_order() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = server_in(folder.path());
+    let (port, deliveries) = receive();
+    let next = || deliveries.recv_timeout(PATIENCE).unwrap();
+    let mut gateway = start_with_webhook(&server, port, "");
+    let mut alice = server.chat("alice", "a");
+    // The filter passes over this change.
+    alice.ask("group_create", json!({"name": "Tea", "members": ["robot"]}), "group");
+    for text in ["one", "two", "three"] {
+        alice.send("robot", text);
+    }
+
+    let first = next();
+    let id = first.id.clone();
+    let refused_at = Instant::now();
+    let one = first.answer("503 Busy\r\nRetry-After: 2");
+    assert_eq!([&one["id"], &one["type"], &one["data"]["text"]], [id.as_str(), "message.received", "one"]);
+    let again = next();
+    assert!(refused_at.elapsed() >= Duration::from_secs(2));
+    let failing = status(&gateway);
+    assert_eq!([&failing["state"], &failing["failure"]["error"]], ["retrying", "status 503"]);
+    assert_eq!(again.id, id);
+    assert_eq!(again.answer("200 OK"), one);
+
+    let two = next().answer("410 Gone");
+    wait_until(|| status(&gateway)["state"] == "paused");
+    gateway.restart();
+    let paused = status(&gateway);
+    assert_eq!([&paused["state"], &paused["failure"]["event"]["cursor"]], [&json!("paused"), &two["cursor"]]);
+    std::thread::scope(|scope| {
+        let test = scope.spawn(|| gateway.json("POST webhooks/app/test", &Value::Null).1);
+        assert_eq!(next().answer("500 Oops")["type"], "webhook.test");
+        assert_eq!(test.join().unwrap(), json!({"delivered": false, "status": 500, "error": "status 500"}));
+    });
+    assert_eq!(gateway.json("POST webhooks/app/skip", &json!({"cursor": one["cursor"]})).0, 409);
+    assert_eq!(gateway.json("POST webhooks/app/replay", &json!({"after": two["cursor"]})).0, 409);
+    for _ in 0..2 {
+        let (code, skipped) = gateway.json("POST webhooks/app/skip", &json!({"cursor": two["cursor"]}));
+        let listed = json!([{"id": two["id"], "cursor": two["cursor"], "type": "message.received"}]);
+        assert_eq!((code, &skipped["skipped"]), (200, &listed));
+    }
+    assert_eq!(gateway.json("POST webhooks/app/replay", &Value::Null).1["state"], "ok");
+    let three = next().answer("200 OK");
+    assert_eq!(three["data"]["text"], "three");
+
+    assert_eq!(gateway.json("POST webhooks/app/replay", &json!({"after": 0})).0, 200);
+    assert_eq!([(); 3].map(|()| next().answer("200 OK")), [one, two, three]);
+    let shown = format!("{}{}", status(&gateway), gateway.log());
+    assert!(!shown.contains("Hidden"), "the path or the receiver's body is shown: {shown}");
+}
+
+mod long {
+    use iris_types::limits::UNDELIVERED_ENTRIES_MAX;
+
+    use super::*;
+
+    #[test]
+    fn full_journal_leaves_events_on_the_server_and_messages_are_still_sent() {
+        let folder = tempfile::tempdir().unwrap();
+        let server = server_in(folder.path());
+        let (port, deliveries) = receive();
+        let next = || deliveries.recv_timeout(PATIENCE).unwrap();
+        let gateway = start_with_webhook(&server, port, "journal_mib = 1\n");
+        let mut alice = server.chat("alice", "a");
+        let mut send = |text: String| alice.ask("send", json!({"to": "robot", "text": text}), "sent");
+        for number in 0..40 {
+            send(format!("{number} {}", "a".repeat(30_000)));
+        }
+        let first = next().answer("410 Gone")["cursor"].as_u64().unwrap();
+        wait_until(|| gateway.get("/readyz").body.contains("journal is full"));
+        let total = 40 + UNDELIVERED_ENTRIES_MAX + 1_500;
+        for number in 40..total {
+            send(number.to_string());
+        }
+        assert_eq!(gateway.json("POST messages", &json!({"to": "alice", "text": "Still here"})).0, 201);
+        let recorded = status(&gateway)["last_cursor"].as_u64().unwrap() - first + 1;
+        assert!(recorded < total as u64, "the gateway has not stopped reading");
+
+        gateway.json("POST webhooks/app/replay", &Value::Null);
+        for number in 0..total {
+            let event = next().answer("200 OK");
+            assert_eq!(
+                event["data"]["text"].as_str().unwrap().split(' ').next().unwrap(),
+                number.to_string()
+            );
+        }
+        wait_until(|| gateway.get("/readyz").status == 200);
+    }
+}
