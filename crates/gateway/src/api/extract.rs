@@ -52,7 +52,7 @@ impl<S: Sync> FromRequest<S> for Body {
 }
 
 impl Body {
-    /// Parses a JSON object, whatever the content type, because `curl -d` labels JSON as a form. No body counts as `{}`.
+    /// Parses a JSON object, whatever the content type, because `curl -d` labels JSON as a form. No body and `null` count as `{}`.
     pub(super) fn object(&self) -> Result<Value, Problem> {
         let text =
             std::str::from_utf8(&self.0).map_err(|_| Problem::bad_request("The body is not UTF-8."))?;
@@ -62,6 +62,7 @@ impl Body {
         }
         match serde_json::from_str(&replace_lone_surrogates(text)) {
             Ok(object @ Value::Object(_)) => Ok(object),
+            Ok(Value::Null) => Ok(Map::new().into()),
             Ok(_) => Err(Problem::bad_request("The body has to be a JSON object.")),
             Err(error) => Err(Problem::bad_request(format!(
                 "The JSON is not valid at line {}, column {}. Quotes and line breaks in a string have to be escaped.",

@@ -107,6 +107,8 @@ fn wrong_requests_are_refused_with_their_field_and_without_their_values() {
     assert_eq!(gateway.call("POST /api/v2/messages", "", "{\"to\": Hidden").json()["code"], "bad_request");
     assert_eq!(gateway.json("GET events?after=9007199254740991", &Value::Null).1["code"], "cursor_ahead");
     assert_eq!(gateway.get("/api/v2/nothing").json()["code"], "not_found");
+    let without_fields = gateway.call(&format!("PATCH /api/v2/groups/{GROUP}"), "", "null");
+    assert_eq!(without_fields.json()["code"], "not_member");
     let other_method = gateway.get("/api/v2/messages");
     assert_eq!((other_method.status, other_method.header("allow")), (405, Some("POST")));
 

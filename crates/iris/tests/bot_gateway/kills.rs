@@ -139,7 +139,8 @@ impl BackEnd {
     }
 }
 
-/// Runs `events` messages of alice. After about every `interval` of them, the next one of three shuffled victims is killed.
+/// Runs `events` messages of alice, or more until each victim has been killed.
+/// After about every `interval` of them, the next one of three shuffled victims is killed.
 fn survive_kills(events: usize, interval: usize, seed: u64) {
     let mut random = fastrand::Rng::with_seed(seed);
     let folder = tempfile::tempdir().unwrap();
@@ -166,10 +167,11 @@ fn survive_kills(events: usize, interval: usize, seed: u64) {
         let mut written = 0;
         let mut kill_at = random.usize(interval / 2..interval * 3 / 2);
         let mut progress = (0, Instant::now());
-        while receiver.ids.len() < events {
+        while receiver.ids.len() < events.max(written) || kills.contains(&0) {
             receiver.check();
             let arrived = receiver.ids.len();
-            while written < events.min(arrived + AHEAD) {
+            let goal = if kills.contains(&0) { usize::MAX } else { events };
+            while written < goal.min(arrived + AHEAD) {
                 alice.send("robot", &written.to_string());
                 written += 1;
             }
@@ -177,7 +179,7 @@ fn survive_kills(events: usize, interval: usize, seed: u64) {
             if arrived + AHEAD / 8 >= kill_at {
                 *back_end.allowed.lock().unwrap() = 3 * (kills.iter().sum::<usize>() + 1);
             }
-            if arrived >= kill_at && arrived < events {
+            if arrived >= kill_at && arrived < goal {
                 if victims.is_empty() {
                     victims.extend(0..kills.len());
                     random.shuffle(&mut victims);
@@ -228,7 +230,7 @@ fn survive_kills(events: usize, interval: usize, seed: u64) {
 
 #[test]
 fn events_arrive_in_order_and_requests_send_once_across_kills() {
-    survive_kills(120, 20, 1);
+    survive_kills(40, 10, 1);
 }
 
 mod long {

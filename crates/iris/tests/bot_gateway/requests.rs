@@ -76,85 +76,98 @@ fn repeated_request_has_one_effect_also_after_a_kill_and_the_server_stores_no_te
     assert_eq!(found([gateway.log().into_bytes()]), BTreeSet::new());
 }
 
-#[test]
-fn message_to_somebody_without_keys_waits_across_a_kill_and_is_sent_once() {
-    let folder = tempfile::tempdir().unwrap();
-    let server = DevServer::new(&folder.path().join("dev"))
-        .overridden("[encryption]\nhold_first_keys = false\n")
-        .started();
-    let mut gateway = Gateway::start(&server, "");
-    let message = json!({"to": "dave", "text": "Welcome"});
-    let (status, waiting) = gateway.keyed("POST messages", "welcome", &message);
-    assert_eq!((status, &waiting["state"], &waiting["name"]), (202, &json!("waiting"), &json!("no_keys")));
-    gateway.restart();
-    assert_eq!(gateway.keyed("POST messages", "welcome", &message), (202, waiting.clone()));
+mod long {
+    use super::*;
 
-    let mut dave = server.chat("dave", "d");
-    dave.wait_for("synced");
-    dave.send("robot", "Here I am");
-    assert_eq!(dave.wait_for_text("Welcome")["id"], waiting["id"]);
-    wait_until(|| gateway.read(&format!("messages/{}", waiting["id"].as_str().unwrap()))["state"] == "sent");
-    assert_eq!(gateway.keyed("POST messages", "welcome", &message).0, 201);
-    gateway.json("POST messages", &json!({"to": "dave", "text": "last"}));
-    dave.wait_for_text("last");
-    assert_eq!(dave.texts(), ["Welcome", "last"]);
-}
+    #[test]
+    fn message_to_somebody_without_keys_waits_across_a_kill_and_is_sent_once() {
+        let folder = tempfile::tempdir().unwrap();
+        let server = DevServer::new(&folder.path().join("dev"))
+            .overridden("[encryption]\nhold_first_keys = false\n")
+            .started();
+        let mut gateway = Gateway::start(&server, "");
+        let message = json!({"to": "dave", "text": "Welcome"});
+        let (status, waiting) = gateway.keyed("POST messages", "welcome", &message);
+        assert_eq!(
+            (status, &waiting["state"], &waiting["name"]),
+            (202, &json!("waiting"), &json!("no_keys"))
+        );
+        gateway.restart();
+        assert_eq!(gateway.keyed("POST messages", "welcome", &message), (202, waiting.clone()));
 
-#[test]
-fn groups_are_managed_and_a_new_state_directory_reads_them_with_the_recovery_key() {
-    let folder = tempfile::tempdir().unwrap();
-    let server = server_in(folder.path());
-    let mut gateway = Gateway::start(&server, "accept_from = [\"alice\"]\n");
-    let mut alice = server.chat("alice", "a");
-    let mut bob = server.chat("bob", "b");
-    alice.wait_for("synced");
-    bob.wait_for("synced");
-
-    let unwanted =
-        bob.ask("group_create", json!({"name": "Spam", "members": ["robot"]}), "group")["group"].clone();
-    gateway.wait_for_event(|event| event["type"] == "group.changed" && event["data"]["group"] == unwanted);
-    let wanted =
-        alice.ask("group_create", json!({"name": "Tea", "members": ["robot"]}), "group")["group"].clone();
-    assert_eq!(alice.wait_until("member", |change| change["change"] == "joined")["group"], wanted);
-    let unwanted = format!("groups/{}", unwanted.as_str().unwrap());
-    assert_eq!(gateway.read(&unwanted)["role"], "invited");
-    assert_eq!(gateway.json(&format!("DELETE {unwanted}/members/robot"), &Value::Null).0, 204);
-    bob.wait_until("member", |change| change["change"] == "left");
-
-    let (_, created) = gateway.json("POST groups", &json!({"name": "Ops"}));
-    let id = created["group"].as_str().unwrap();
-    assert_eq!(gateway.json(&format!("PUT groups/{id}/members/bob"), &Value::Null).0, 204);
-    let (_, changed) =
-        gateway.json(&format!("PATCH groups/{id}"), &json!({"name": "On call", "policy": ["admins_add"]}));
-    assert_eq!([&changed["name"], &changed["policy"]], [&json!("On call"), &json!(["admins_add"])]);
-    for _ in 0..2 {
-        assert_eq!(gateway.json(&format!("PUT groups/{id}/members/alice"), &json!({"role": "admin"})).0, 204);
+        let mut dave = server.chat("dave", "d");
+        dave.wait_for("synced");
+        dave.send("robot", "Here I am");
+        assert_eq!(dave.wait_for_text("Welcome")["id"], waiting["id"]);
+        wait_until(|| {
+            gateway.read(&format!("messages/{}", waiting["id"].as_str().unwrap()))["state"] == "sent"
+        });
+        assert_eq!(gateway.keyed("POST messages", "welcome", &message).0, 201);
+        gateway.json("POST messages", &json!({"to": "dave", "text": "last"}));
+        dave.wait_for_text("last");
+        assert_eq!(dave.texts(), ["Welcome", "last"]);
     }
-    let page = gateway.read(&format!("groups/{id}/members?limit=2"));
-    let roles = [&page["items"][0]["role"], &page["items"][1]["role"], &page["next"]];
-    assert_eq!(roles, [&json!("admin"), &json!("invited"), &json!("bob")]);
-    for _ in 0..2 {
-        assert_eq!(gateway.json(&format!("DELETE groups/{id}/members/bob"), &Value::Null).0, 204);
-    }
-    assert_eq!(gateway.read(&format!("groups/{id}"))["invited"], 0);
-    gateway.json("POST messages", &json!({"group": id, "text": "one"}));
-    alice.wait_for_text("one");
-    alice.command(&json!({"send": {"group": id, "text": "two"}}));
-    let old_cursor = gateway.wait_for_event(|event| event["data"]["text"] == "two")["cursor"].clone();
 
-    assert_eq!(gateway.stop(), Some(0));
-    assert!(gateway.log().contains("keep a copy of state/recovery-key"));
-    fs::rename(gateway.state(), gateway.folder.join("lost")).unwrap();
-    gateway.token = gateway.new_token("read");
-    fs::copy(gateway.folder.join("lost/recovery-key"), gateway.state().join("recovery-key")).unwrap();
-    gateway.restart();
-    let newest = gateway.read(&format!("conversations/{id}/messages?limit=1"));
-    let older = gateway.read(&format!("conversations/{id}/messages?before={}", newest["next"]));
-    assert_eq!([&newest["items"][0]["type"], &newest["items"][0]["text"]], ["message", "two"]);
-    let items = older["items"].as_array().unwrap();
-    assert_eq!([&items[0]["change"], &items.last().unwrap()["text"]], ["created", "one"]);
-    assert_eq!(older["next"], Value::Null);
-    assert_eq!(gateway.read(&format!("events?after={old_cursor}"))["items"][0]["type"], "gap");
-    let unknown = gateway.json(&format!("GET conversations/{}/messages", "0".repeat(32)), &Value::Null);
-    assert_eq!((unknown.0, &unknown.1["code"]), (404, &json!("unknown_conversation")));
+    #[test]
+    fn groups_are_managed_and_a_new_state_directory_reads_them_with_the_recovery_key() {
+        let folder = tempfile::tempdir().unwrap();
+        let server = server_in(folder.path());
+        let mut gateway = Gateway::start(&server, "accept_from = [\"alice\"]\n");
+        let mut alice = server.chat("alice", "a");
+        let mut bob = server.chat("bob", "b");
+        alice.wait_for("synced");
+        bob.wait_for("synced");
+
+        let unwanted =
+            bob.ask("group_create", json!({"name": "Spam", "members": ["robot"]}), "group")["group"].clone();
+        gateway
+            .wait_for_event(|event| event["type"] == "group.changed" && event["data"]["group"] == unwanted);
+        let wanted =
+            alice.ask("group_create", json!({"name": "Tea", "members": ["robot"]}), "group")["group"].clone();
+        assert_eq!(alice.wait_until("member", |change| change["change"] == "joined")["group"], wanted);
+        let unwanted = format!("groups/{}", unwanted.as_str().unwrap());
+        assert_eq!(gateway.read(&unwanted)["role"], "invited");
+        assert_eq!(gateway.json(&format!("DELETE {unwanted}/members/robot"), &Value::Null).0, 204);
+        bob.wait_until("member", |change| change["change"] == "left");
+
+        let (_, created) = gateway.json("POST groups", &json!({"name": "Ops"}));
+        let id = created["group"].as_str().unwrap();
+        assert_eq!(gateway.json(&format!("PUT groups/{id}/members/bob"), &Value::Null).0, 204);
+        let (_, changed) = gateway
+            .json(&format!("PATCH groups/{id}"), &json!({"name": "On call", "policy": ["admins_add"]}));
+        assert_eq!([&changed["name"], &changed["policy"]], [&json!("On call"), &json!(["admins_add"])]);
+        for _ in 0..2 {
+            assert_eq!(
+                gateway.json(&format!("PUT groups/{id}/members/alice"), &json!({"role": "admin"})).0,
+                204
+            );
+        }
+        let page = gateway.read(&format!("groups/{id}/members?limit=2"));
+        let roles = [&page["items"][0]["role"], &page["items"][1]["role"], &page["next"]];
+        assert_eq!(roles, [&json!("admin"), &json!("invited"), &json!("bob")]);
+        for _ in 0..2 {
+            assert_eq!(gateway.json(&format!("DELETE groups/{id}/members/bob"), &Value::Null).0, 204);
+        }
+        assert_eq!(gateway.read(&format!("groups/{id}"))["invited"], 0);
+        gateway.json("POST messages", &json!({"group": id, "text": "one"}));
+        alice.wait_for_text("one");
+        alice.command(&json!({"send": {"group": id, "text": "two"}}));
+        let old_cursor = gateway.wait_for_event(|event| event["data"]["text"] == "two")["cursor"].clone();
+
+        assert_eq!(gateway.stop(), Some(0));
+        assert!(gateway.log().contains("keep a copy of state/recovery-key"));
+        fs::rename(gateway.state(), gateway.folder.join("lost")).unwrap();
+        gateway.token = gateway.new_token("read");
+        fs::copy(gateway.folder.join("lost/recovery-key"), gateway.state().join("recovery-key")).unwrap();
+        gateway.restart();
+        let newest = gateway.read(&format!("conversations/{id}/messages?limit=1"));
+        let older = gateway.read(&format!("conversations/{id}/messages?before={}", newest["next"]));
+        assert_eq!([&newest["items"][0]["type"], &newest["items"][0]["text"]], ["message", "two"]);
+        let items = older["items"].as_array().unwrap();
+        assert_eq!([&items[0]["change"], &items.last().unwrap()["text"]], ["created", "one"]);
+        assert_eq!(older["next"], Value::Null);
+        assert_eq!(gateway.read(&format!("events?after={old_cursor}"))["items"][0]["type"], "gap");
+        let unknown = gateway.json(&format!("GET conversations/{}/messages", "0".repeat(32)), &Value::Null);
+        assert_eq!((unknown.0, &unknown.1["code"]), (404, &json!("unknown_conversation")));
+    }
 }
