@@ -65,7 +65,7 @@ fn python(root: &Path, files: &[&str]) -> Result<Outcome> {
     if files.is_empty() {
         return Ok(Outcome::NOTHING);
     }
-    let Some(tools) = install_python_tools(root)? else {
+    let Some(tools) = install_python_packages(root, &PYTHON_TOOLS)? else {
         return Ok(Outcome::Skipped(format!(
             "{} from PyPI, which pip could not install",
             PYTHON_TOOLS.join(" ")
@@ -81,14 +81,15 @@ fn python(root: &Path, files: &[&str]) -> Result<Outcome> {
     Ok(run_on(root, ruff, files)?.and(run_on(root, mypy, &sources)?))
 }
 
-/// Installs [`PYTHON_TOOLS`] into the target directory. Returns their directory, or `None` if pip fails.
-fn install_python_tools(root: &Path) -> Result<Option<PathBuf>> {
-    let directory = process::target_directory(root).join(PYTHON_TOOLS.join("-").replace("==", "-"));
+/// Installs packages from PyPI into the target directory. Returns their directory, or `None` if pip fails.
+pub(crate) fn install_python_packages(root: &Path, packages: &[&str]) -> Result<Option<PathBuf>> {
+    let name = packages.join("-").replace("==", "-");
+    let directory = process::target_directory(root).join(&name);
     if !directory.exists() {
-        let unfinished = directory.with_file_name("python-tools-unfinished");
+        let unfinished = directory.with_file_name(format!("{name}-unfinished"));
         let mut pip = Command::new("python3");
         pip.args(["-m", "pip", "install", "--quiet", "--upgrade", "--no-compile", "--target"]);
-        pip.arg(&unfinished).args(PYTHON_TOOLS);
+        pip.arg(&unfinished).args(packages);
         if process::run(pip, LIMIT)?.is_failed() {
             return Ok(None);
         }

@@ -17,6 +17,7 @@ mod fuzz;
 mod instructions;
 mod interface;
 mod lints;
+mod openapi;
 mod outcome;
 mod outsiders;
 mod package;

@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, bail};
@@ -19,16 +20,17 @@ const SCENARIO_LIMIT: Duration = Duration::from_secs(120);
 
 /// A server that was started with `iris dev`. When this value is dropped, the server is stopped and its directory is
 /// removed.
-struct Server {
+pub(crate) struct Server {
     binary: PathBuf,
     directory: PathBuf,
     child: Child,
 }
 
-/// The fields of `ready.json` that this test needs.
+/// The fields of `ready.json` that tests need.
 #[derive(Deserialize)]
-struct Ready {
+pub(crate) struct Ready {
     address: String,
+    pub(crate) web_address: String,
     ca_file: PathBuf,
 }
 
@@ -69,8 +71,11 @@ fn client(root: &Path) -> Command {
 }
 
 impl Server {
-    fn start(binary: &Path) -> Result<Self> {
-        let directory = std::env::temp_dir().join(format!("iris-python-{}", std::process::id()));
+    pub(crate) fn start(binary: &Path) -> Result<Self> {
+        // Two steps may have a server at the same time.
+        static STARTED: AtomicU32 = AtomicU32::new(0);
+        let number = STARTED.fetch_add(1, Ordering::Relaxed);
+        let directory = std::env::temp_dir().join(format!("iris-xtask-{}-{number}", std::process::id()));
         let child = Command::new(binary)
             .args(["dev", "--listen", "127.0.0.1:0", "--dir"])
             .arg(&directory)
@@ -84,7 +89,7 @@ impl Server {
         clippy::disallowed_methods,
         reason = "a tool: polls for a file of another process, with a deadline"
     )]
-    fn ready(&mut self) -> Result<Ready> {
+    pub(crate) fn ready(&mut self) -> Result<Ready> {
         let (file, end) = (self.directory.join("ready.json"), Instant::now() + START_LIMIT);
         while !file.exists() {
             if let Some(status) = self.child.try_wait()? {
@@ -98,17 +103,19 @@ impl Server {
         Ok(serde_json::from_slice(&fs::read(file)?)?)
     }
 
+    /// Runs a command of `iris` for this server, and returns what it prints.
+    pub(crate) fn command(&self, words: &[&str]) -> Result<String> {
+        let output = Command::new(&self.binary).args(words).arg("--dir").arg(&self.directory).output()?;
+        if !output.status.success() {
+            bail!("iris {}: {}", words.join(" "), String::from_utf8_lossy(&output.stderr));
+        }
+        Ok(String::from_utf8(output.stdout)?)
+    }
+
     /// Creates a file with a token for a user, and returns its path.
     fn token(&self, user: &str) -> Result<PathBuf> {
-        let output = Command::new(&self.binary)
-            .args(["token", "--user", user, "--dir"])
-            .arg(&self.directory)
-            .output()?;
-        if !output.status.success() {
-            bail!("iris token: {}", String::from_utf8_lossy(&output.stderr));
-        }
         let file = self.directory.join(format!("{user}.token"));
-        fs::write(&file, output.stdout)?;
+        fs::write(&file, self.command(&["token", "--user", user])?)?;
         Ok(file)
     }
 }

@@ -9,8 +9,8 @@ use crate::outcome::Outcome;
 use crate::report::{self, Finished};
 use crate::tier::Tier::{self, Full, Quick, Standard};
 use crate::{
-    build, chaos, dependencies, deployments, fuzz, instructions, interface, lints, outsiders, package,
-    prerequisites, process, processor_time, python, rust_tests, seeds, soak, tidy, web, web_tests,
+    build, chaos, dependencies, deployments, fuzz, instructions, interface, lints, openapi, outsiders,
+    package, prerequisites, process, processor_time, python, rust_tests, seeds, soak, tidy, web, web_tests,
 };
 
 /// Work that a step does. It limits the time of each command that it runs.
@@ -69,6 +69,7 @@ const PHASES: &[Phase] = &[
             Step { name: "sdk under node", from: Standard, work: Scaled(web_tests::node) },
             Step { name: "browser", from: Standard, work: Scaled(web_tests::browser) },
             Step { name: "long tests", from: Full, work: Fixed(rust_tests::long) },
+            Step { name: "openapi descriptions", from: Full, work: Fixed(openapi::server) },
             Step { name: "a week in browsers", from: Full, work: Fixed(web_tests::week) },
             Step { name: "firefox", from: Full, work: Fixed(web_tests::firefox) },
             Step { name: "cuts between regions", from: Full, work: Fixed(soak::cuts) },

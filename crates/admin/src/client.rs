@@ -10,6 +10,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::audit::{Filter, Page};
+use crate::bots::BotPage;
+use crate::messages::bots::{BotRequest, RevocationReply};
 use crate::messages::cluster::Report;
 use crate::messages::organisation::{OrganisationRequest, Stranded};
 use crate::messages::{AdminRequest, AdminResponse, Job, SLOW_ALLOWANCE_MAX};
@@ -75,6 +77,16 @@ fn read<T: DeserializeOwned>(socket: &Path, request: &AdminRequest) -> Result<T>
 /// Returns a page of the audit log.
 pub fn audit(socket: &Path, filter: Filter) -> Result<Page> {
     read(socket, &AdminRequest::Audit(filter))
+}
+
+/// Returns a page of the bots.
+pub fn bots(socket: &Path, after: Option<String>) -> Result<BotPage> {
+    read(socket, &AdminRequest::Bot(BotRequest::List { after }))
+}
+
+/// Takes one step of the revocation of an API key.
+pub fn revoke_key(socket: &Path, bot: &str, id: &str, after: Option<String>) -> Result<RevocationReply> {
+    read(socket, &AdminRequest::Bot(BotRequest::RevokeKey { bot: bot.to_owned(), id: id.to_owned(), after }))
 }
 
 /// Returns the organisation's settings.

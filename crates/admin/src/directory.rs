@@ -98,6 +98,20 @@ pub async fn page(operator: &impl Operator, after: Option<&UserId>) -> Found {
     Found::unconverted(operator, users).with_shards(operator, ask).await
 }
 
+/// Returns the first users behind `after` whom `manager` may manage. Without a manager, returns those who may be bots.
+pub async fn index(operator: &impl Operator, manager: Option<&UserId>, after: Option<&UserId>) -> Found {
+    let ask = |cell, shard| async move {
+        let call = CellCall::ReadIndex { shard, manager: manager.cloned(), after: after.cloned() };
+        match cells::read(operator, cell, call).await? {
+            AccountAnswer::Users { users, .. } => {
+                Ok(Found { users: BTreeSet::from_iter(users), ..Found::default() })
+            }
+            _ => Err(UNAVAILABLE),
+        }
+    };
+    Found::default().with_shards(operator, ask).await
+}
+
 impl Search {
     /// Adds the matches in all shards to those that were found among the `unconverted` rows.
     pub async fn run(&self, operator: &impl Operator, unconverted: Found) -> Found {

@@ -8,7 +8,9 @@
 #![forbid(unsafe_code)]
 
 pub mod addresses;
+pub mod api_key;
 pub mod audit;
+pub mod bots;
 pub mod cells;
 pub mod client;
 pub mod directory;

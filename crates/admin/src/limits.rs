@@ -17,6 +17,8 @@ pub struct Limits {
     pub failed_logins_per_hour: u32,
     /// Maximum number of messages and group changes per minute that one user can send, from all devices together.
     pub messages_per_minute: u32,
+    /// The same for one bot.
+    pub bot_messages_per_minute: u32,
     /// Maximum number of messages that a user can send at once after a pause.
     pub messages_burst: u32,
     /// Maximum number of members and invited users of one group.
@@ -35,6 +37,7 @@ impl Default for Limits {
             logins_per_minute: limits::LOGINS_PER_MINUTE,
             failed_logins_per_hour: limits::FAILED_LOGINS_PER_HOUR,
             messages_per_minute: limits::MESSAGES_PER_MINUTE,
+            bot_messages_per_minute: limits::BOT_MESSAGES_PER_MINUTE,
             messages_burst: limits::MESSAGES_BURST,
             group_members: limits::GROUP_MEMBERS_MAX as u32,
             file_mib_per_user_day: limits::FILE_MIB_PER_USER_DAY,
@@ -50,6 +53,7 @@ impl Limits {
         logins_per_minute: iris_types::limits::RATE_MAX,
         failed_logins_per_hour: iris_types::limits::RATE_MAX,
         messages_per_minute: Rate::GENEROUS.per_minute,
+        bot_messages_per_minute: Rate::GENEROUS.per_minute,
         messages_burst: Rate::GENEROUS.burst,
         group_members: iris_types::limits::GROUP_MEMBERS_MAX as u32,
         file_mib_per_user_day: iris_types::limits::FILE_MIB_PER_USER_DAY,
@@ -58,6 +62,10 @@ impl Limits {
 
     pub const fn messages(self) -> Rate {
         Rate { per_minute: self.messages_per_minute, burst: self.messages_burst }
+    }
+
+    pub const fn bot_messages(self) -> Rate {
+        Rate { per_minute: self.bot_messages_per_minute, burst: self.messages_burst }
     }
 
     pub const fn file_quota(self) -> FileQuota {

@@ -1,5 +1,6 @@
 //! The requests and replies on the socket of `iris admin`. Each is one line of JSON.
 
+pub mod bots;
 pub mod cells;
 pub mod cluster;
 pub mod homes;
@@ -56,6 +57,7 @@ pub enum AdminRequest {
         seconds: u64,
     },
     Organisation(OrganisationRequest),
+    Bot(bots::BotRequest),
     Homes(homes::HomesRequest),
     Cells(cells::CellsRequest),
     Salvage(salvage::SalvageRequest),

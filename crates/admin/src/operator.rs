@@ -12,6 +12,7 @@ pub struct Profile {
     /// `None` if the user is unknown.
     pub name: Option<DisplayName>,
     pub is_suspended: bool,
+    pub is_bot: bool,
 }
 
 /// A page of a user's conversations.
@@ -60,7 +61,9 @@ pub trait Operator: Sync {
     fn profile(&self, user: &UserId) -> impl Future<Output = Result<Profile, AccountRefusal>> + Send {
         async move {
             match self.ask(user, AccountCall::ReadProfile).await? {
-                AccountAnswer::Profile { name, is_suspended } => Ok(Profile { name, is_suspended }),
+                AccountAnswer::Profile { name, is_suspended, is_bot } => {
+                    Ok(Profile { name, is_suspended, is_bot })
+                }
                 _ => Err(UNAVAILABLE),
             }
         }

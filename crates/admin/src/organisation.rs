@@ -39,7 +39,7 @@ struct Limit {
     field: fn(&mut Limits) -> &mut u32,
 }
 
-static LIMITS: [Limit; 7] = [
+static LIMITS: [Limit; 8] = [
     Limit {
         key: "messages_per_minute",
         title: "Messages a minute",
@@ -88,6 +88,13 @@ static LIMITS: [Limit; 7] = [
         reason: "All files and pictures in one chat. Deleted ones stop counting after a while, usually within an hour.",
         range: 0..=FILE_QUOTA_MIB_MAX,
         field: |limits| &mut limits.file_mib_per_conversation,
+    },
+    Limit {
+        key: "bot_messages_per_minute",
+        title: "Messages of a bot a minute",
+        reason: "Messages and changes of groups of one bot. Bots have their own limit, because one bot writes to many people.",
+        range: 1..=RATE_MAX,
+        field: |limits| &mut limits.bot_messages_per_minute,
     },
 ];
 

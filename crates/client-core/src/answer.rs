@@ -191,7 +191,7 @@ impl ClientCore {
         self.give_up(Some(refusal), now);
     }
 
-    fn stop(&mut self, refusal: Refusal) {
+    pub(crate) fn stop(&mut self, refusal: Refusal) {
         self.forget_connection();
         self.link.stop();
         self.outputs.push(Output::Disconnect);

@@ -140,6 +140,13 @@ impl ClientCore {
         self.lose(None, now);
     }
 
+    /// Stops the client, because the driver has learnt that it can never get a token. [`ClientEvent::Stopped`] tells the reason.
+    pub fn refused_for_good(&mut self, refusal: iris_types::Refusal) {
+        if !self.link.is_stopped() {
+            self.stop(refusal);
+        }
+    }
+
     /// Records that the [`Output::Store`] with this token, and all earlier ones, are durable.
     ///
     /// `recognised` lists the messages in them that the device had before the server was restored from a backup, with the

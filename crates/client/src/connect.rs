@@ -21,19 +21,25 @@ use crate::race::{Progress, race};
 use crate::transport::Transport;
 use crate::{ConnectError, Options, TokenError, TokenSource, Trust};
 
-/// Opener of TLS connections to the configured servers. It also gets the login token for each connection.
+/// Opener of connections for one client. It also gets the login token for each connection.
 #[derive(Clone)]
 pub(crate) struct Connector {
+    pub(crate) servers: Servers,
+    token: TokenSource,
+    user: UserId,
+}
+
+/// Opener of TLS connections to the configured servers.
+#[derive(Clone)]
+pub(crate) struct Servers {
     /// The servers in a random order, so that clients spread over them.
     servers: Arc<[Server]>,
     /// Index in `servers` of the server to try first. It is the one after the server of the previous connection,
     /// because that server may have failed.
     first: Arc<AtomicUsize>,
     tls: TlsConnector,
-    /// The same settings, for the HTTP requests of files.
+    /// The same settings, for HTTP.
     http_tls: TlsConnector,
-    token: TokenSource,
-    user: UserId,
 }
 
 /// One of the comma-separated servers in [`Options::server`]: its `HOST:PORT`, and the name in its certificate.
@@ -45,50 +51,67 @@ struct Server {
 impl Connector {
     /// Checks the options, and reads the trusted certificates. Blocks.
     pub(crate) fn new(options: &Options) -> Result<Self, ConnectError> {
-        let mut tls =
-            rustls::ClientConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into())
-                .with_protocol_versions(&[&rustls::version::TLS13])?
-                .with_root_certificates(roots(&options.trust)?)
-                .with_no_client_auth();
-        let mut http_tls = tls.clone();
-        http_tls.alpn_protocols = vec![b"http/1.1".to_vec()];
-        tls.alpn_protocols = vec![iris_protocol::ALPN.to_vec()];
-        let server =
-            |address: &str| server_name(address).map(|name| Server { address: address.to_owned(), name });
-        let mut servers =
-            options.server.split(',').map(str::trim).map(server).collect::<Result<Vec<_>, _>>()?;
-        servers.sort_by_cached_key(|_| random_seed().ok());
-        Ok(Self {
-            servers: servers.into(),
-            first: Arc::default(),
-            tls: TlsConnector::from(Arc::new(tls)),
-            http_tls: TlsConnector::from(Arc::new(http_tls)),
-            token: options.token.clone(),
-            user: options.user.clone(),
-        })
+        let servers = Servers::new(&options.server, &options.trust)?;
+        Ok(Self { servers, token: options.token.clone(), user: options.user.clone() })
     }
 
     /// Waits until `at`. Then gets a token for the login, opens a connection, and returns both.
     pub(crate) async fn connect(self, at: Instant) -> Result<(Transport, Bytes), ConnectError> {
         tokio::time::sleep_until(at.into()).await;
         let token = self.token().await?;
-        let (stream, place) = self.open(&self.tls, self.first.load(Ordering::Relaxed)).await?;
-        self.first.store(place + 1, Ordering::Relaxed);
+        let (stream, _) = self.servers.open_in_turn(&self.servers.tls).await?;
         Ok((Transport::new(stream), token))
     }
 
     /// Opens a connection for HTTP, preferably to the server of the frames. Returns it with that server's address.
     pub(crate) async fn open_http(&self) -> Result<(TlsStream<TcpStream>, String), ConnectError> {
-        let current = self.first.load(Ordering::Relaxed).saturating_sub(1);
-        let (stream, place) = self.open(&self.http_tls, current).await?;
-        Ok((stream, self.servers[place].address.clone()))
+        let all = &self.servers;
+        let current = all.first.load(Ordering::Relaxed).saturating_sub(1);
+        let (stream, place) = all.open(&all.http_tls, current).await?;
+        Ok((stream, all.servers[place].address.clone()))
     }
 
     #[allow(clippy::disallowed_methods, reason = "a token source may block")]
-    async fn token(&self) -> Result<Bytes, TokenError> {
+    pub(crate) async fn token(&self) -> Result<Bytes, TokenError> {
         let (source, user) = (self.token.clone(), self.user.clone());
         let asked = tokio::task::spawn_blocking(move || source.token(&user));
         asked.await.map_err(|error| TokenError::Provider(error.to_string()))?
+    }
+}
+
+impl Servers {
+    /// Checks the comma-separated `addresses`, and reads the trusted certificates. Blocks.
+    pub(crate) fn new(addresses: &str, trust: &Trust) -> Result<Self, ConnectError> {
+        let mut tls =
+            rustls::ClientConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into())
+                .with_protocol_versions(&[&rustls::version::TLS13])?
+                .with_root_certificates(roots(trust)?)
+                .with_no_client_auth();
+        let mut http_tls = tls.clone();
+        http_tls.alpn_protocols = vec![b"http/1.1".to_vec()];
+        tls.alpn_protocols = vec![iris_protocol::ALPN.to_vec()];
+        let server =
+            |address: &str| server_name(address).map(|name| Server { address: address.to_owned(), name });
+        let mut servers = addresses.split(',').map(str::trim).map(server).collect::<Result<Vec<_>, _>>()?;
+        servers.sort_by_cached_key(|_| random_seed().ok());
+        Ok(Self {
+            servers: servers.into(),
+            first: Arc::default(),
+            tls: TlsConnector::from(Arc::new(tls)),
+            http_tls: TlsConnector::from(Arc::new(http_tls)),
+        })
+    }
+
+    /// Opens a connection for HTTP, preferably to another server than the last. Returns it with that server's address.
+    pub(crate) async fn open_http_in_turn(&self) -> Result<(TlsStream<TcpStream>, String), ConnectError> {
+        let (stream, place) = self.open_in_turn(&self.http_tls).await?;
+        Ok((stream, self.servers[place].address.clone()))
+    }
+
+    async fn open_in_turn(&self, tls: &TlsConnector) -> Result<(TlsStream<TcpStream>, usize), ConnectError> {
+        let (stream, place) = self.open(tls, self.first.load(Ordering::Relaxed)).await?;
+        self.first.store(place + 1, Ordering::Relaxed);
+        Ok((stream, place))
     }
 
     /// Resolves the names of all servers, and returns the first TLS connection that succeeds to one of their addresses,

@@ -206,8 +206,12 @@ impl Driver {
             }
             DriverEvent::Connected(Err(error)) => {
                 self.connecting = None;
+                let refusal = crate::api_key::refusal_of(&error);
                 self.report_failure(error);
-                self.core.disconnected(now);
+                match refusal {
+                    Some(refusal) => self.core.refused_for_good(refusal),
+                    None => self.core.disconnected(now),
+                }
             }
             DriverEvent::Stored(stored) => {
                 self.storing = None;

@@ -2,7 +2,7 @@
 //!
 //! `iris-client-core` decides when to send, store, repeat and deliver. This crate provides the TLS connection, the
 //! clock, the randomness and the database. It stores no tokens: each connection gets a new one from the
-//! [`TokenSource`].
+//! [`TokenSource`]. A bot makes that of its [`ApiKey`], with [`TokenSource::api_key`].
 //!
 //! - [`Client`] sends messages, queries and changes. It is cheap to clone.
 //! - [`Events`] returns the events. One task reads them.
@@ -137,8 +137,10 @@
 
 #![forbid(unsafe_code)]
 
+mod api_key;
 mod ask;
 mod ask_encryption;
+mod bots;
 mod client;
 mod clock;
 mod command;
@@ -158,11 +160,14 @@ mod previews;
 mod race;
 mod readers;
 mod row;
+mod server_api;
 mod tables;
 mod timeline;
 mod token;
 mod transport;
 
+pub use api_key::{ApiKey, ApiKeyError};
+pub use bots::BotFinder;
 pub use client::{Client, ClientBuilder, Closed};
 pub use database::delete_database;
 #[allow(deprecated, reason = "programs get the warning where they use a name")]
@@ -195,5 +200,6 @@ pub use iris_types::{
     Target, Timestamp, Typing, UserId,
 };
 pub use options::{Encryption, EncryptionMode, Options, Trust};
+pub use server_api::ApiError;
 pub use timeline::Subscription;
 pub use token::TokenSource;

@@ -264,7 +264,9 @@ impl Driver {
                 Input::Admin { id, command }
             }
             Event::Isolations(stored) => Input::Isolations(stored),
-            Event::Limits(messages, group_members_max) => Input::Limits { messages, group_members_max },
+            Event::Limits { messages, bot_messages, group_members_max } => {
+                Input::Limits { messages, bot_messages, group_members_max }
+            }
             Event::FileQuota(quota) => Input::FileQuota(quota),
             Event::Retention(days) => Input::Retention(days),
             Event::Format(format) => Input::Format(format),

@@ -22,8 +22,12 @@ pub(crate) enum Event {
         command: AdminCommand,
     },
     Isolations(Vec<iris_worker::Isolation>),
-    /// New rate of messages, and new greatest size of groups.
-    Limits(iris_worker::Rate, usize),
+    /// New rates of messages, and new greatest size of groups.
+    Limits {
+        messages: iris_worker::Rate,
+        bot_messages: iris_worker::Rate,
+        group_members_max: usize,
+    },
     FileQuota(iris_worker::FileQuota),
     /// Days for which messages are kept.
     Retention(Option<u32>),

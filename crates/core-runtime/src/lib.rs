@@ -276,9 +276,14 @@ impl Core {
         let _ = self.shared.isolations.push_internal(Order::Lift(lift, reply));
     }
 
-    /// Replaces the rate at which a user may send, and the greatest size of groups.
-    pub fn set_limits(&self, messages: iris_worker::Rate, group_members_max: usize) {
-        self.send_to_all_workers(|| Event::Limits(messages, group_members_max));
+    /// Replaces the rates at which a person and a bot may send, and the greatest size of groups.
+    pub fn set_limits(
+        &self,
+        messages: iris_worker::Rate,
+        bot_messages: iris_worker::Rate,
+        group_members_max: usize,
+    ) {
+        self.send_to_all_workers(|| Event::Limits { messages, bot_messages, group_members_max });
     }
 
     /// Replaces the quotas for files.

@@ -2,6 +2,7 @@
 //!
 //! Every path passes the guard before it is looked at, so no request can lack the check.
 
+mod bots;
 mod change_user;
 mod groups;
 mod guard;
@@ -40,6 +41,13 @@ pub(crate) fn router() -> Router<Arc<Service>> {
         .route("/resume", post(change_user::resume))
         .route("/revoke-device", post(change_user::revoke_device))
         .route("/sign-out", post(change_user::sign_out))
+        .route("/bots", post(bots::list))
+        .route("/bot", post(bots::read))
+        .route("/bots/create", post(bots::create))
+        .route("/bots/add-key", post(bots::add_key))
+        .route("/bots/revoke-key", post(bots::revoke_key))
+        .route("/bots/adopt", post(bots::adopt))
+        .route("/bots/release", post(bots::release))
         .route("/groups/ownerless", post(groups::list))
         .route("/groups/members", post(groups::members))
         .route("/groups/set-owner", post(groups::set_owner))

@@ -11,6 +11,7 @@
 mod account;
 mod admin;
 mod attestation;
+mod audit;
 mod body;
 mod calls;
 mod directory;

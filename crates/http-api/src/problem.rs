@@ -20,7 +20,6 @@ pub(crate) enum Problem {
     OtherMethod,
     /// A request to version 2 lacks a valid key. The value says what is wrong.
     #[error("{0}")]
-    #[allow(dead_code, reason = "no route needs a key yet")]
     Unauthenticated(&'static str),
     #[error("The Content-Type has to be application/json.")]
     MediaType,
@@ -91,6 +90,21 @@ pub(crate) enum Problem {
     /// The value is the date from which on the account can be erased.
     #[error("An account can be erased 30 days after its suspension.")]
     TooEarly(iris_types::Timestamp),
+    /// The value is the name of the scope.
+    #[error("This API key lacks the scope `{0}`. Ask for a key that has it.")]
+    MissingScope(&'static str),
+    #[error("This bot does not manage this user. `iris admin bot adopt` hands a user to a bot.")]
+    NotManaged,
+    #[error("A bot manages no administrator and no owner.")]
+    NotStandard,
+    #[error("This user is no bot.")]
+    NoBot,
+    #[error("A bot has no link, password, role or manager. Give it an API key.")]
+    IsBot,
+    #[error("This bot has no such key.")]
+    NoKey,
+    #[error("A bot has at most 10 keys. Revoke one first.")]
+    TooManyKeys,
     /// A reason that the client protocol has, too.
     #[error("The server has refused the request: {0}.")]
     Refused(#[from] Refusal),
@@ -205,10 +219,20 @@ impl Problem {
             Self::TooManyPasskeys => (CONFLICT, "too_many_passkeys"),
             Self::LastCredential => (CONFLICT, "last_credential"),
             Self::BackupTooSoon => (CONFLICT, "backup_too_soon"),
+            Self::MissingScope(_) => (FORBIDDEN, "missing_scope"),
+            Self::NotManaged => (FORBIDDEN, "not_managed"),
+            Self::NotStandard => (CONFLICT, "not_standard"),
+            Self::NoBot => (NOT_FOUND, "no_bot"),
+            Self::IsBot => (CONFLICT, "is_bot"),
+            Self::NoKey => (NOT_FOUND, "no_key"),
+            Self::TooManyKeys => (CONFLICT, "too_many_keys"),
             Self::Refused(Refusal { code, .. }) => {
                 let status = match code {
                     ErrorCode::RateLimited => (429, "Too Many Requests"),
-                    ErrorCode::DeviceRevoked | ErrorCode::TooManyDevices | ErrorCode::NotAllowed => FORBIDDEN,
+                    ErrorCode::DeviceRevoked
+                    | ErrorCode::TokenRevoked
+                    | ErrorCode::TooManyDevices
+                    | ErrorCode::NotAllowed => FORBIDDEN,
                     ErrorCode::UnknownDevice => NOT_FOUND,
                     _ => UNAVAILABLE,
                 };
@@ -236,6 +260,13 @@ impl From<AccountRefusal> for Problem {
             AccountRefusal::DeviceExists => Self::DeviceExists,
             AccountRefusal::TooManyPasskeys => Self::TooManyPasskeys,
             AccountRefusal::LastCredential => Self::LastCredential,
+            AccountRefusal::InvalidKey => Self::Unauthenticated("This API key is wrong, revoked or expired."),
+            AccountRefusal::NoKey => Self::NoKey,
+            AccountRefusal::TooManyKeys => Self::TooManyKeys,
+            AccountRefusal::NoBot => Self::NoBot,
+            AccountRefusal::IsBot => Self::IsBot,
+            AccountRefusal::NotManaged => Self::NotManaged,
+            AccountRefusal::NotStandard => Self::NotStandard,
             AccountRefusal::Other(refusal) => refusal.into(),
         }
     }

@@ -68,6 +68,12 @@ impl Request {
         self.inner.head.values(name).filter_map(|value| str::from_utf8(value).ok())
     }
 
+    /// Returns the secret in the header `Authorization`.
+    pub(crate) fn bearer(&self) -> Option<&str> {
+        let (scheme, secret) = self.headers("authorization").next()?.split_once(' ')?;
+        scheme.eq_ignore_ascii_case("bearer").then(|| secret.trim_start())
+    }
+
     /// Returns the names and values of all cookies that are text. Other servers on the host may have set any bytes.
     pub(crate) fn cookies(&self) -> impl Iterator<Item = (&str, &str)> {
         let cookies = self.inner.head.values("cookie").flat_map(|value| value.split(|byte| *byte == b';'));

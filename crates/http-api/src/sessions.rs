@@ -228,10 +228,7 @@ pub(crate) fn granted(
 pub(crate) fn secret_of(request: &Request, user: &UserId) -> Option<Secret> {
     match request.origin() {
         Some(_) => cookies(request).find_map(|(owner, secret)| (owner == *user).then_some(secret)),
-        None => {
-            let (scheme, secret) = request.headers("authorization").next()?.split_once(' ')?;
-            scheme.eq_ignore_ascii_case("bearer").then(|| Secret::claimed(secret.trim_start()))
-        }
+        None => request.bearer().map(Secret::claimed),
     }
 }
 

@@ -42,6 +42,8 @@ struct Profile {
     suspended: bool,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     erased: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    bot: bool,
 }
 
 #[derive(Serialize)]
@@ -136,15 +138,15 @@ async fn read(service: &Service, users: &[UserId]) -> Result<Vec<Profile>, Probl
 
 /// Returns the profile of a user, or `None` if there is no such user.
 async fn profile(service: &Service, user: &UserId) -> Result<Option<Profile>, Problem> {
-    let (name, suspended, erased) = match service.calls.call(user, &AccountCall::ReadProfile).await {
-        Ok(AccountAnswer::Profile { name: Some(name), is_suspended }) => {
-            (name.as_str().to_owned(), is_suspended, false)
+    let (name, suspended, erased, bot) = match service.calls.call(user, &AccountCall::ReadProfile).await {
+        Ok(AccountAnswer::Profile { name: Some(name), is_suspended, is_bot }) => {
+            (name.as_str().to_owned(), is_suspended, false, is_bot)
         }
         Ok(_) => return Ok(None),
-        Err(Problem::Erased) => ("Former colleague".to_owned(), true, true),
+        Err(Problem::Erased) => ("Former colleague".to_owned(), true, true, false),
         // One user with damaged rows must not stop every search that would find that user.
         Err(Problem::Refused(refusal)) if !refusal.code.is_retryable() => return Ok(None),
         Err(problem) => return Err(problem),
     };
-    Ok(Some(Profile { user: user.to_string(), name, suspended, erased }))
+    Ok(Some(Profile { user: user.to_string(), name, suspended, erased, bot }))
 }

@@ -4,9 +4,13 @@
 //! returns any response of axum or a [`Problem`]. The transport has refused every request with an `Origin`. A handler reads
 //! headers from its [`Request`]; only one to which a browser navigates may read or set a cookie.
 
+mod bots;
 mod description;
 mod extract;
+mod key;
 mod response;
+mod tokens;
+mod users;
 
 use std::sync::Arc;
 
@@ -26,7 +30,10 @@ use crate::service::Service;
 fn routes() -> OpenApiRouter<Arc<Service>> {
     let modules = [
         // One line for each module.
+        bots::routes(),
         description::routes(),
+        tokens::routes(),
+        users::routes(),
     ];
     modules.into_iter().fold(OpenApiRouter::default(), OpenApiRouter::merge)
 }

@@ -9,6 +9,7 @@ mod backup_paths;
 mod bench;
 mod bot;
 mod bot_gateway;
+mod bots;
 mod canary;
 mod certificates;
 mod cluster;

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod audit;
+mod bots;
 mod cells;
 mod cluster;
 mod homes;
@@ -12,6 +13,7 @@ mod overload;
 mod repair;
 mod salvage;
 mod stranded;
+mod unchanged;
 
 use std::io::{self, Write as _};
 use std::sync::Arc;
@@ -19,6 +21,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
 use iris_admin::management;
+use iris_admin::messages::bots::BotRequest;
 use iris_admin::messages::cluster::Report;
 use iris_admin::messages::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST};
 use iris_core_runtime::AdminReply;
@@ -55,7 +58,7 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
 /// delay of `until_new_tokens`.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
-/// Time limit for `iris upgrade`, `iris admin keys` and `cells`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
+/// Time limit for `iris upgrade`, `iris admin keys`, `cells` and `bot`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
 const UPGRADE_TIME_LIMIT: Duration = Duration::from_secs(30);
 /// Number of commits that a request may wait for: each of its steps waits for the one under way, and then for its own.
 const COMMITS_PER_REQUEST: u32 = 8; // layout
@@ -172,7 +175,12 @@ impl AdminSocket {
             }
         };
         // These replies are long lists for the command, not sentences.
-        let is_list = matches!(request, AdminRequest::Homes(_) | AdminRequest::Salvage(_));
+        let is_list = matches!(
+            request,
+            AdminRequest::Homes(_)
+                | AdminRequest::Salvage(_)
+                | AdminRequest::Bot(BotRequest::RevokeKey { .. })
+        );
         reply(result, audit::action(&request).is_some() && !is_list)
     }
 
@@ -234,6 +242,7 @@ impl AdminSocket {
             AdminRequest::Organisation(request) => {
                 organisation::act(&self.core, self.configured, &self.settings, request).await
             }
+            AdminRequest::Bot(request) => self.act_on_bots(request).await,
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::Cells(request) => cells::act(&self.core, &self.health.config, request).await,
             AdminRequest::Salvage(request) => {
@@ -319,7 +328,9 @@ impl AdminSocket {
     async fn lift(&self, lift: Lift) -> Result<String> {
         let lifted = isolations(|reply| self.core.lift_isolations(lift, reply)).await?;
         if lifted.is_empty() {
-            bail!(audit::Unchanged("there is no such isolation: `iris admin isolated` lists all".to_owned()));
+            bail!(unchanged::Unchanged(
+                "there is no such isolation: `iris admin isolated` lists all".to_owned()
+            ));
         }
         let text = format!("served again: {}", lifted.join(", "));
         match &self.files {
@@ -331,7 +342,10 @@ impl AdminSocket {
 }
 
 const fn time_limit(request: &AdminRequest) -> Duration {
-    if matches!(request, AdminRequest::Upgrade { .. } | AdminRequest::Keys(_) | AdminRequest::Cells(_)) {
+    if matches!(
+        request,
+        AdminRequest::Upgrade { .. } | AdminRequest::Keys(_) | AdminRequest::Cells(_) | AdminRequest::Bot(_)
+    ) {
         UPGRADE_TIME_LIMIT
     } else {
         ANSWER_TIME_LIMIT
@@ -395,7 +409,9 @@ async fn receive(answer: oneshot::Receiver<AdminAnswer>) -> Result<Vec<DeviceSum
         | AdminAnswer::Home(_)
         | AdminAnswer::Sent { .. } => Ok(Vec::new()),
         AdminAnswer::Devices(items) => Ok(items),
-        AdminAnswer::Refused(refusal) => Err(audit::refused(refusal.into(), format!("refused: {refusal}"))),
+        AdminAnswer::Refused(refusal) => {
+            Err(unchanged::refused(refusal.into(), format!("refused: {refusal}")))
+        }
     }
 }
 

@@ -330,6 +330,9 @@ impl Config {
         if !(1..=most.per_minute).contains(&self.limits.messages_per_minute) {
             return Err(("messages_per_minute", format!("1 to {}", most.per_minute)));
         }
+        if !(1..=most.per_minute).contains(&self.limits.bot_messages_per_minute) {
+            return Err(("bot_messages_per_minute", format!("1 to {}", most.per_minute)));
+        }
         if !(1..=most.burst).contains(&self.limits.messages_burst) {
             return Err(("messages_burst", format!("1 to {}", most.burst)));
         }

@@ -25,6 +25,8 @@ impl Format {
     pub const NAME_CHANGES: Self = Self(2);
     /// The user handle of a new passkey is encrypted.
     pub const PASSKEY_HANDLES: Self = Self(2);
+    /// Accounts may be bots with API keys, or be managed by a bot.
+    pub const BOTS: Self = Self(2);
     /// The master key and the data key can be rotated.
     pub const KEY_ROTATION: Self = Self(2);
     /// Registers have the names of removed nodes, and the certificate that a cluster has got for its clients.

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod bot_gateway;
+mod bots;
 mod breakers;
 mod cells;
 mod clients;
@@ -38,6 +39,7 @@ mod weights;
 
 pub use accounts::*;
 pub use bot_gateway::*;
+pub use bots::*;
 pub use breakers::*;
 pub use cells::*;
 pub use clients::*;

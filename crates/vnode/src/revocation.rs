@@ -3,14 +3,14 @@
 //!
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
 //! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
-//! remains 1; 8 an erasure; 9 a retired device: its name.
+//! remains 1; 8 an erasure; 9 a retired device: its name; 10 an API key: its id 8; 11 the management by a bot.
 
 use bytes::{BufMut, Bytes};
 use iris_types::keys::RevocationCause;
 use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::{DeviceId, Timestamp, UserId};
 
-use crate::account::{Account, Field as _, Role, Session, account_event};
+use crate::account::{Account, Field as _, KeyId, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
 use crate::{ChunkNumber, RevokedDevice, UserState, attach, revoke_tokens};
@@ -46,6 +46,10 @@ pub enum Revoked {
     RolesAbove(Role),
     /// Everything, for ever: the user is erased.
     Erased,
+    /// An API key of a bot. Its tokens have revocations of their own.
+    ApiKey(KeyId),
+    /// The management by a bot, with that bot's link, if it began before the revocation.
+    Manager,
 }
 
 impl Revocation {
@@ -89,6 +93,23 @@ impl Revocation {
                 }
                 account_event(state, user, chunk).into_iter().collect()
             }
+            // A key that was made after the backup is lost with the restore.
+            Revoked::ApiKey(id) => {
+                let bot = state.account.as_mut().and_then(|account| account.bot.as_mut());
+                if let Some(key) = bot.and_then(|bot| bot.key_mut(*id)) {
+                    key.details.revoked_at.get_or_insert(at);
+                }
+                account_event(state, user, chunk).into_iter().collect()
+            }
+            Revoked::Manager => {
+                if let Some(account) = &mut state.account
+                    && account.manager.as_ref().is_some_and(|manager| manager.since < self.at)
+                {
+                    account.changed_at = account.changed_at.max(self.at);
+                    account.remove_manager();
+                }
+                account_event(state, user, chunk).into_iter().collect()
+            }
             Revoked::Link | Revoked::Credentials | Revoked::Account => {
                 self.repeat_in_account(state);
                 account_event(state, user, chunk).into_iter().collect()
@@ -121,6 +142,8 @@ impl Revocation {
             | Revoked::Credentials
             | Revoked::Account
             | Revoked::RolesAbove(_)
+            | Revoked::ApiKey(_)
+            | Revoked::Manager
             | Revoked::Erased => false,
         }
     }
@@ -158,6 +181,11 @@ impl Revocation {
             Revoked::Credentials => bytes.put_u8(5),
             Revoked::Account => bytes.put_u8(6),
             Revoked::Erased => bytes.put_u8(8),
+            Revoked::ApiKey(id) => {
+                bytes.put_u8(10);
+                id.put(bytes);
+            }
+            Revoked::Manager => bytes.put_u8(11),
             Revoked::RolesAbove(role) => {
                 bytes.put_u8(7);
                 role.put(bytes);
@@ -193,6 +221,8 @@ impl Revocation {
             6 => Revoked::Account,
             8 => Revoked::Erased,
             9 => Revoked::RetiredDevice(reader.device()?),
+            10 => Revoked::ApiKey(KeyId::read(reader)?),
+            11 => Revoked::Manager,
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };

@@ -1,7 +1,7 @@
 //! State of a user in memory: the range of offsets in the inbox, the devices, and the settings.
 
 use iris_types::request::TokenInfo;
-use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings};
+use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings, UserId};
 
 use crate::account::Account;
 use crate::home::HomeRow;
@@ -86,6 +86,25 @@ impl UserState {
     #[must_use]
     pub fn has_had_entries(&self) -> bool {
         self.last > if self.was_empty { self.last_when_loaded } else { Offset::ZERO }
+    }
+
+    /// Returns `true` if the name has ever had an account, a device or a message.
+    #[must_use]
+    pub fn is_known(&self) -> bool {
+        self.account.is_some() || self.devices.is_some() || self.has_had_entries()
+    }
+
+    #[must_use]
+    pub fn is_bot(&self) -> bool {
+        self.account.as_ref().is_some_and(|account| account.bot.is_some())
+    }
+
+    #[must_use]
+    pub fn is_managed_by(&self, bot: &UserId) -> bool {
+        self.account
+            .as_ref()
+            .and_then(|account| account.manager.as_ref())
+            .is_some_and(|manager| manager.bot == *bot)
     }
 
     /// Returns the version of the user's home. Only entries for this version are appended to the inbox.

@@ -131,6 +131,8 @@ pub struct WorkerLimits {
     pub group_members_max: usize,
     /// Rate at which one user, with all devices together, may send messages and change groups.
     pub messages: Rate,
+    /// The same rate for a bot.
+    pub bot_messages: Rate,
     /// Milliseconds during which acknowledgements and receipt markers of one user are combined into one event. While
     /// acknowledgements continue, the interval grows up to [`iris_types::limits::ACKNOWLEDGE_INTERVAL_MS_MAX`].
     pub acknowledge_interval_ms: u64,
@@ -175,6 +177,7 @@ impl Default for WorkerLimits {
             body_copies_bytes_max: BODY_COPIES_BYTES_MAX,
             group_members_max: GROUP_MEMBERS_MAX,
             messages: Rate::GENEROUS,
+            bot_messages: Rate::GENEROUS,
             acknowledge_interval_ms: ACKNOWLEDGE_INTERVAL_MS_MIN,
             expiry_caution_ms: EXPIRY_CAUTION_MS,
             critical_direct_conversations: false,

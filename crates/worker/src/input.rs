@@ -62,6 +62,7 @@ pub enum Input {
     /// New values of the limits that an organisation can change. They replace those of [`crate::WorkerLimits`].
     Limits {
         messages: iris_vnode::token_bucket::Rate,
+        bot_messages: iris_vnode::token_bucket::Rate,
         group_members_max: usize,
     },
     /// New quotas for files. They replace those of [`crate::WorkerLimits`].

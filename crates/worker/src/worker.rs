@@ -167,9 +167,10 @@ impl Worker {
                 cx.removal.set_retention(days, mono);
                 self.storage.purges.follow_retention(days);
             }
-            Input::Limits { messages, group_members_max } => {
-                (cx.config.limits.messages, cx.config.limits.group_members_max) =
-                    (messages, group_members_max);
+            Input::Limits { messages, bot_messages, group_members_max } => {
+                cx.config.limits.messages = messages;
+                cx.config.limits.bot_messages = bot_messages;
+                cx.config.limits.group_members_max = group_members_max;
             }
             Input::ReadOnly(on) if cx.lifecycle.is_stopped() => cx.admission.read_only = on,
             Input::Level(level) if cx.lifecycle.is_stopped() => cx.admission.level = level,

@@ -1,6 +1,6 @@
 /** Connects the machine with socket, clock and database, and carries out its outputs. */
 
-import { asIrisError, IrisError } from './error.js';
+import { asIrisError, IrisError, RefusedKey } from './error.js';
 import {
   ATTEMPT_MS_MIN,
   CONNECT_MS_MAX,
@@ -31,6 +31,8 @@ export interface DriverOptions {
   turned: () => void;
   /** Called if there was no token or no connection. The machine tries again. */
   connectFailed: (error: IrisError) => void;
+  /** Called if there can never be a token. The driver does not connect again. */
+  refused: (error: IrisError) => void;
   /** Called when the local database has failed, or another tab has taken it over, and the driver has stopped. */
   databaseFailed: (error: IrisError) => void;
 }
@@ -51,6 +53,7 @@ export class Driver {
   #isTurning = false;
   #turnAgain = false;
   #isStopped = false;
+  #isRefused = false;
   #nudgedAt = Number.NEGATIVE_INFINITY;
   #entropyAt = now().monotonic;
 
@@ -109,7 +112,7 @@ export class Driver {
   }
 
   isIdle(): boolean {
-    return this.#isStopped || this.#machine.isStopped() || this.#machine.isIdle();
+    return this.#isStopped || this.#isRefused || this.#machine.isStopped() || this.#machine.isIdle();
   }
 
   /** Closes the connection, and stores what is not stored yet. */
@@ -263,8 +266,17 @@ export class Driver {
         },
       });
     } catch (error) {
-      if (isCurrent()) this.#connectFailed(asIrisError(error).message);
+      if (!isCurrent()) return;
+      if (error instanceof RefusedKey) this.#refused(error);
+      else this.#connectFailed(asIrisError(error).message);
     }
+  }
+
+  /** The machine is not told, so it asks for no further connection. */
+  #refused(error: IrisError): void {
+    this.#connecting = undefined;
+    this.#isRefused = true;
+    this.#options.refused(error);
   }
 
   #connectFailed(message: string): void {

@@ -44,6 +44,13 @@ export class IrisError extends Error {
   }
 }
 
+/** Error of an API key that can never get a token. A client stops at it. */
+export class RefusedKey extends IrisError {
+  constructor(detail: string) {
+    super('token_revoked', `the server refuses the API key: ${detail}`);
+  }
+}
+
 export interface PlainError {
   code: string;
   message: string;

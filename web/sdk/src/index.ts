@@ -27,6 +27,7 @@
  */
 
 export type { Answered } from './answers.js';
+export { apiKeyLogin, type ApiKeyLogin, type ApiKeyOptions } from './api-key.js';
 export { machineCommands, outgoing, type Body, type Peer, type Reader } from './deprecated.js';
 export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';

@@ -183,7 +183,7 @@ pub(crate) fn describe(server: &mut Server, seen: &mut String) {
     for entry in entries {
         let mut call = |call| server.call_account(entry.user.as_str(), call);
         let (
-            AccountAnswer::Profile { name: Some(name), is_suspended },
+            AccountAnswer::Profile { name: Some(name), is_suspended, .. },
             AccountAnswer::Credentials { list, .. },
         ) = (call(AccountCall::ReadProfile), call(AccountCall::ReadCredentials))
         else {

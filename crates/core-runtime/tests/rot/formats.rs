@@ -21,7 +21,9 @@ use iris_worker::{Cell, ClusterId, Generation, Isolation};
 
 use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
-use crate::{example_accounts, example_files, example_key_log, example_removals, example_user_keys};
+use crate::{
+    example_accounts, example_bots, example_files, example_key_log, example_removals, example_user_keys,
+};
 
 /// Hash of the examples of each released format.
 const RELEASED: [(Format, u64); 1] = [(Format::FIRST, 2_025_891_254_502_064_576)];
@@ -86,6 +88,7 @@ fn write(disk: &SimDisk) {
     server.send("bob", "alice", id(2), SHARED_ID);
     server.acknowledge("alice", 2);
     example_accounts::write_before_flush(&mut server);
+    example_bots::write(&mut server);
     example_user_keys::write_before_flush(&mut server);
     example_key_log::write_before_flush(&mut server);
     example_removals::write_before_flush(&mut server);
@@ -140,6 +143,7 @@ fn seen(server: &mut Server) -> String {
     };
     writeln!(seen, "bob's message: {} have it, {} have read it", receipts.delivered, receipts.read).unwrap();
     example_accounts::describe(server, &mut seen);
+    example_bots::describe(server, &mut seen);
     example_user_keys::describe(server, &mut seen);
     example_key_log::describe(server, &mut seen);
     example_removals::describe(server, &mut seen);

@@ -7,6 +7,7 @@
 
 mod cut;
 mod example_accounts;
+mod example_bots;
 mod example_files;
 mod example_key_log;
 mod example_removals;

@@ -4,17 +4,16 @@ use std::sync::Arc;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
-use iris_admin::audit::{self, Action};
+use iris_admin::audit::Action;
 use iris_admin::operation::Operation;
 use iris_admin::operator::Operator;
 use iris_edge::AddressKey;
 use iris_types::placement::Cells;
 use iris_types::{Timestamp, UserId};
-use iris_vnode::account::{
-    AccountAnswer, AccountCall, AccountRefusal, LinkMaker, Outcome, Role, SecretHash, Summary,
-};
+use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal, LinkMaker, Role, SecretHash, Summary};
 use serde::Deserialize;
 
+use crate::audit;
 use crate::problem::Problem;
 use crate::request::{self, Request};
 use crate::service::Service;
@@ -142,17 +141,7 @@ impl Admin {
         action: Action,
         change: impl Future<Output = Result<T, Problem>>,
     ) -> Result<T, Problem> {
-        let entry = action.begin(self, Some(&self.user), &self.from.to_string()).await?;
-        let result = change.await;
-        let outcome = match &result {
-            Ok(_) => Outcome::Done,
-            Err(Problem::Refused(refusal)) => audit::outcome_of(refusal.code),
-            Err(_) => Outcome::Refused,
-        };
-        let (action, target) = (entry.action.as_str(), entry.target.as_str());
-        tracing::info!(user = %self.user, action, about = target, outcome = outcome.name(), "a change in the console");
-        audit::finish(self, entry, outcome).await;
-        result
+        audit::run(self, &self.user, &self.from.to_string(), "a change in the console", action, change).await
     }
 }
 

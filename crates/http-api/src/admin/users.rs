@@ -33,6 +33,13 @@ struct User {
     passkeys: u32,
     link_expires_at: Option<u64>,
     ways_back: Option<Vec<&'static str>>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    bot: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    managed_by: Option<String>,
+    /// `true` if a promotion would end the password and the passkeys, because they go back to a bot's link.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    opened_by_bot: bool,
 }
 
 #[derive(Serialize)]
@@ -141,9 +148,12 @@ async fn search(admin: &Admin, text: &str, after: Option<UserId>) -> Result<Foun
 }
 
 fn shown_user(user: &UserId, summary: &Summary, ways_back: Option<Vec<&'static str>>) -> User {
+    let bot = summary.api_keys.is_some();
+    // Bots and their users log in with tokens.
+    let needs_link = summary.has_account && !bot && summary.managed_by.is_none();
     let state = if summary.is_suspended {
         "suspended"
-    } else if summary.has_account && !summary.has_password && summary.passkeys == 0 {
+    } else if needs_link && !summary.has_password && summary.passkeys == 0 {
         "invited"
     } else {
         "active"
@@ -158,7 +168,10 @@ fn shown_user(user: &UserId, summary: &Summary, ways_back: Option<Vec<&'static s
         password: summary.has_password,
         passkeys: summary.passkeys,
         link_expires_at: summary.link_expires_at.map(|at| at.0),
-        ways_back,
+        ways_back: ways_back.filter(|_| !bot),
+        bot,
+        managed_by: summary.managed_by.as_ref().map(UserId::to_string),
+        opened_by_bot: summary.is_opened_by_bot,
     }
 }
 

@@ -60,6 +60,8 @@ fn complete(paths: &OpenApi) -> Value {
     });
     document["components"]["schemas"]["Problem"] = json!(Details::schema());
     document["components"]["securitySchemes"]["api_key"] = json!({"type": "http", "scheme": "bearer"});
+    document["components"]["securitySchemes"]["token"] =
+        json!({"type": "http", "scheme": "bearer", "bearerFormat": "JWT"});
     for operation in members(&mut document["paths"]).flat_map(members) {
         if let Some(responses) = operation.get_mut("responses").and_then(Value::as_object_mut) {
             for (status, description) in COMMON_REFUSALS {

@@ -1,7 +1,6 @@
 //! Arguments of handlers: the body, the query and the parameters of the path.
 //!
 //! They replace axum's own, whose refusals quote the values of a request.
-#![allow(dead_code, reason = "not every kind of argument has a route yet")]
 
 use axum::extract::FromRequestParts;
 use axum::extract::path::ErrorKind;

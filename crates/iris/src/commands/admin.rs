@@ -3,6 +3,7 @@
 
 pub(super) mod accounts;
 mod audit;
+mod bot;
 mod cells;
 mod certs;
 mod cluster;
@@ -39,6 +40,9 @@ pub(crate) enum Admin {
     Accounts(Accounts),
     #[command(flatten)]
     Organisation(Organisation),
+    /// Make bots, and give and revoke their API keys
+    #[command(subcommand)]
+    Bot(bot::Bot),
     /// Print the audit log, the newest entry first: the changes made in the console and with `iris admin`
     Audit(Audit),
     /// List a user's devices
@@ -187,6 +191,7 @@ pub(crate) enum Admin {
 pub(crate) fn run(command: &Admin) -> Result<()> {
     match command {
         Admin::Accounts(command) => accounts::run(command),
+        Admin::Bot(command) => bot::run(command),
         Admin::Audit(arguments) => audit::run(arguments),
         Admin::Organisation(command) => organisation::run(command),
         Admin::Devices { user, server } => {

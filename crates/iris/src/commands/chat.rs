@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use anyhow::{Result, bail};
 use clap::Args;
-use iris_client::{Encryption, EncryptionConfig, Options, TokenSource, Trust, Versions};
+use iris_client::{ApiKey, Encryption, EncryptionConfig, Options, TokenSource, Trust, Versions};
 use iris_server_files::{DevFiles, Ready};
 use iris_terminal::session::Session;
 use iris_terminal::settings::{Mode, Settings};
@@ -18,9 +18,9 @@ use super::token::mint;
 
 #[derive(Debug, Args)]
 pub(crate) struct Chat {
-    /// Your user name
-    #[arg(long = "as", value_name = "USER")]
-    pub(crate) user: UserId,
+    /// Your user name. A bot's key names its user
+    #[arg(long = "as", value_name = "USER", required_unless_present = "key_file")]
+    pub(crate) user: Option<UserId>,
     /// User to write to. In full-screen mode, the conversation to open
     #[arg(long)]
     pub(crate) to: Option<UserId>,
@@ -39,6 +39,9 @@ pub(crate) struct Chat {
     /// File with your token. It is read at each connect. Without it, the session of `iris sign-in` in --state is used
     #[arg(long)]
     pub(crate) token_file: Option<PathBuf>,
+    /// File with the API key of a bot, from `iris admin bot create`. The tokens are then fetched and renewed with it
+    #[arg(long, conflicts_with = "token_file")]
+    pub(crate) key_file: Option<PathBuf>,
     /// Name of this device
     #[arg(long, default_value = "terminal")]
     pub(crate) device: DeviceId,
@@ -104,7 +107,7 @@ impl Chat {
 pub(crate) fn run(arguments: &Chat) -> Result<ExitCode> {
     let options = options(arguments)?;
     let settings = Settings {
-        user: arguments.user.clone(),
+        user: options.user.clone(),
         // A session has a device of its own.
         device: options.device.clone(),
         to: arguments.to.clone(),
@@ -124,7 +127,9 @@ pub(crate) fn run(arguments: &Chat) -> Result<ExitCode> {
 }
 
 fn options(arguments: &Chat) -> Result<Options> {
-    let (user, device) = (arguments.user.clone(), arguments.device.clone());
+    let key = arguments.key_file.as_deref().map(ApiKey::read).transpose()?;
+    let user = user(arguments, key.as_ref())?;
+    let device = arguments.device.clone();
     let versions = match arguments.protocol {
         Some(1) => Versions::ONLY_1,
         Some(_) => Versions::ONLY_2,
@@ -138,12 +143,13 @@ fn options(arguments: &Chat) -> Result<Options> {
     if let Some(server) = &arguments.server {
         let state_dir = state(None)?;
         let mut ca = arguments.ca.clone();
-        let (token, device) = match &arguments.token_file {
-            Some(file) => (TokenSource::File(file.clone()), device),
-            None => {
+        let (token, device) = match (key, &arguments.token_file) {
+            (Some(key), _) => (TokenSource::api_key(server, &trust(ca.as_deref())?, key, &device)?, device),
+            (None, Some(file)) => (TokenSource::File(file.clone()), device),
+            (None, None) => {
                 let session = Session::read(&state_dir)?;
                 ca = ca.or_else(|| session.ca.clone());
-                from_session(session, arguments)?
+                from_session(session, &user)?
             }
         };
         return Ok(Options {
@@ -159,19 +165,39 @@ fn options(arguments: &Chat) -> Result<Options> {
     }
     // If the server is not running, its last address is in a file.
     let address = remembered_address(&files)?;
-    let (secret, name, own) = (files.secret(), user.clone(), device.clone());
-    let provider =
-        move || mint(&secret, &name, Some(&own), OWN_TOKEN_SECONDS).map_err(|error| format!("{error:#}"));
+    let trust = Trust::File(files.authority());
+    let token = match key {
+        Some(key) => TokenSource::api_key(&address, &trust, key, &device)?,
+        None => own_tokens(files.secret(), user.clone(), device.clone()),
+    };
     Ok(Options {
         server: address,
-        trust: Trust::File(files.authority()),
-        token: TokenSource::Provider(Arc::new(provider)),
+        trust,
+        token,
         state_dir: state(Some(files.client(user.as_str(), device.as_str())))?,
         encryption: encryption(arguments, Some(files.recovery_key(user.as_str())))?,
         user,
         device,
         versions,
     })
+}
+
+/// Returns the user of `--as`, or else that of the API key.
+fn user(arguments: &Chat, key: Option<&ApiKey>) -> Result<UserId> {
+    match (arguments.user.as_ref(), key.map(ApiKey::user)) {
+        (Some(user), Some(bot)) if user != bot => {
+            bail!("the key in --key-file belongs to {bot}: leave out --as")
+        }
+        (Some(user), _) | (None, Some(user)) => Ok(user.clone()),
+        (None, None) => bail!("give --as USER, or --key-file FILE"),
+    }
+}
+
+/// Returns a source of tokens that are signed with the secret of a development server.
+fn own_tokens(secret: PathBuf, user: UserId, device: DeviceId) -> TokenSource {
+    TokenSource::Provider(Arc::new(move || {
+        mint(&secret, &user, Some(&device), OWN_TOKEN_SECONDS).map_err(|error| format!("{error:#}"))
+    }))
 }
 
 /// Returns the encryption that the arguments ask for. `default` is the file with the recovery key if they name none.
@@ -185,8 +211,8 @@ fn encryption(arguments: &Chat, default: Option<PathBuf>) -> Result<Encryption> 
 }
 
 /// Returns the source of a session's tokens, and its device.
-fn from_session(session: Session, arguments: &Chat) -> Result<(TokenSource, DeviceId)> {
-    if session.user != arguments.user.as_str() {
+fn from_session(session: Session, user: &UserId) -> Result<(TokenSource, DeviceId)> {
+    if session.user != user.as_str() {
         bail!("the session in --state belongs to {}", session.user);
     }
     let device = DeviceId::new(&session.device)?;

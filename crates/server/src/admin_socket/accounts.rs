@@ -13,7 +13,7 @@ use iris_worker::account::{
     AccountAnswer, AccountCall, AccountRefusal, DisplayName, Role, SecretHash, Summary,
 };
 
-use super::audit::{Unchanged, refused};
+use super::unchanged::{Unchanged, refused};
 use crate::core_operator::CoreOperator;
 
 /// Changes an account. Returns the text for the operator, which is also logged.
@@ -63,6 +63,7 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
         AccountChange::Suspend => Operation::Suspend.into_call(),
         AccountChange::Resume => Operation::Resume.into_call(),
     };
+    let note = note_on_promotion(core, user, &call).await;
     let was_known = match CoreOperator(core).ask(user, call).await {
         Ok(AccountAnswer::Done { was_known }) => was_known,
         Err(refusal) => return Err(refused(refusal, format!("{user}: {refusal}{}", way_out(refusal)))),
@@ -79,7 +80,23 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
             .await
             .context("cannot add the user to the directory: repeat the command")?;
     }
-    Ok(reply(user, change, was_known))
+    Ok(reply(user, change, was_known) + note)
+}
+
+/// Returns the further line of the reply if `call` promotes a user whom a bot could sign in.
+async fn note_on_promotion(core: &Core, user: &UserId, call: &AccountCall) -> &'static str {
+    if !matches!(call, AccountCall::SetRole { role } if *role > Role::Standard) {
+        return "";
+    }
+    match CoreOperator(core).summary(user).await {
+        Ok(Summary { is_opened_by_bot: true, .. }) => {
+            "\nnote: password and passkeys came from a bot's link, and have ended: use `iris admin recover`"
+        }
+        Ok(Summary { managed_by: Some(_), .. }) => {
+            "\nnote: no bot manages this user any more, and all sessions and tokens have ended"
+        }
+        _ => "",
+    }
 }
 
 /// Revokes a device that is only no longer used. Returns the text for the operator.
@@ -157,7 +174,7 @@ async fn first_owner(
     }
 }
 
-const fn way_out(refusal: AccountRefusal) -> &'static str {
+pub(super) const fn way_out(refusal: AccountRefusal) -> &'static str {
     match refusal {
         AccountRefusal::Exists => {
             "\n  choose another name, or use `iris admin recover` if it is the same person"
@@ -166,6 +183,7 @@ const fn way_out(refusal: AccountRefusal) -> &'static str {
         AccountRefusal::Suspended => "\n  `iris admin resume` lifts that",
         AccountRefusal::NotSuspended => "\n  use `iris admin suspend` first",
         AccountRefusal::TooEarly(_) => "\n  --now erases it at once; that cannot be undone",
+        AccountRefusal::IsBot => "\n  `iris admin bot add-key` gives it an API key",
         AccountRefusal::CapitalLetters => "\n  --name takes the display name",
         AccountRefusal::Other(Refusal { code: ErrorCode::UnknownOpcode, .. }) => {
             "\n  this works only after `iris upgrade --finish`"

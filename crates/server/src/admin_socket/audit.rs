@@ -5,33 +5,21 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use iris_admin::audit::{self, Action};
+use iris_admin::messages::bots::BotRequest;
 use iris_admin::messages::cluster::PlanChange;
 use iris_admin::messages::nodes::NodeRequest;
 use iris_admin::messages::{AccountChange, AdminRequest};
 use iris_admin::operator::Operator;
 use iris_types::keys::RevocationCause;
-use iris_worker::account::{AccountRefusal, Outcome, Role};
+use iris_worker::account::{Outcome, Role};
+
+use super::unchanged::Unchanged;
 
 /// Time for which an urgent command waits for its entry.
 const URGENT_ENTRY_TIME_LIMIT: Duration = Duration::from_secs(2);
 /// Time after which any other command gives up its entry, and is refused. In format 1 the audit log may be in a region
 /// that is cut off.
 const ENTRY_TIME_LIMIT: Duration = Duration::from_secs(8);
-
-/// Error of a command that has certainly changed nothing. After any other error the outcome is unknown.
-#[derive(Debug, thiserror::Error)]
-#[error("{0}")]
-pub(super) struct Unchanged(pub(super) String);
-
-/// Returns the error with this `text` for a command whose only change was refused.
-pub(super) fn refused(refusal: AccountRefusal, text: String) -> anyhow::Error {
-    match refusal {
-        AccountRefusal::Other(refusal) if audit::outcome_of(refusal.code) == Outcome::Unknown => {
-            anyhow::Error::msg(text)
-        }
-        _ => Unchanged(text).into(),
-    }
-}
 
 /// Runs `command`, which carries out `request`, after its entry is committed. Only urgent commands run without an entry
 /// if none can be written in time. The others wait longer for it by `allowance`.
@@ -84,6 +72,7 @@ fn is_urgent(request: &AdminRequest) -> bool {
         | AdminRequest::RevokeToken { .. }
         | AdminRequest::RevokeDevice { .. }
         | AdminRequest::RetireDevice { .. }
+        | AdminRequest::Bot(BotRequest::RevokeKey { .. } | BotRequest::Release { .. })
         | AdminRequest::Account { change: AccountChange::Suspend, .. } => true,
         AdminRequest::Account { change: AccountChange::SetRole { role }, .. } => {
             role == Role::Standard.name()
@@ -106,6 +95,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         AdminRequest::Organisation(request) => return super::organisation::action(request),
         AdminRequest::Node(request) => super::nodes::action(request),
         AdminRequest::Keys(request) => return super::keys::action(*request),
+        AdminRequest::Bot(request) => return super::bots::action(request),
         AdminRequest::Homes(request) => return super::homes::action(request),
         AdminRequest::Cells(request) => return super::cells::action(request),
         AdminRequest::Salvage(request) => return super::salvage::action(request),
@@ -163,7 +153,7 @@ mod tests {
 
     use iris_types::placement::Cells;
     use iris_types::{ErrorCode, Refusal, UserId};
-    use iris_worker::account::{AccountAnswer, AccountCall};
+    use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal};
     use tokio::sync::Semaphore;
 
     use super::*;

@@ -19,7 +19,7 @@ use iris_types::limits::{
 };
 use iris_worker::account::{AccountAnswer, AccountCall, CellCall, CellRow};
 
-use super::audit::Unchanged;
+use super::unchanged::Unchanged;
 use crate::config::Config;
 use crate::core_operator::CoreOperator;
 

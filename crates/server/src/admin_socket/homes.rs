@@ -9,7 +9,7 @@ use iris_types::limits::{HOME_MOVES_MAX, HOME_REQUEST_USERS_MAX};
 use iris_types::{CellId, ErrorCode, UserId};
 use iris_worker::{HomeStatus, MoveOrder};
 
-use super::audit::Unchanged;
+use super::unchanged::Unchanged;
 use crate::core_operator::CoreOperator;
 
 /// Makes the change that `request` asks for, if any. Returns a report for each of its users, as JSON. `regions` are the names of

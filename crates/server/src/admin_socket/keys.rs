@@ -7,7 +7,7 @@ use iris_admin::audit::Action;
 use iris_admin::messages::KeysRequest;
 use iris_store::encryption::RotationError;
 
-use super::audit::Unchanged;
+use super::unchanged::Unchanged;
 use crate::key_rotation::KeyRotation;
 use crate::upgrade::Deployment;
 

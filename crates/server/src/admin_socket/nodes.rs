@@ -9,7 +9,7 @@ use iris_link_tls::NodeNames;
 use iris_store::{Engine, StoreError};
 use iris_types::limits::CERTIFICATES_READ_MS;
 
-use super::audit::Unchanged;
+use super::unchanged::Unchanged;
 use crate::config::{NODE_NAME_RULE, Role};
 use crate::enrolment::open_tokens::Grant;
 use crate::enrolment::removed;

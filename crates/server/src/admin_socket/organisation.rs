@@ -13,7 +13,7 @@ use iris_http_api::SettingsReader;
 use iris_types::{ConversationId, ErrorCode, UserId};
 use iris_worker::account::AccountRefusal;
 
-use super::audit::{Unchanged, refused};
+use super::unchanged::{Unchanged, refused};
 use crate::core_operator::CoreOperator;
 
 /// Carries out a request. `configured` are the limits of this server's configuration file.

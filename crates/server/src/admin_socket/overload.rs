@@ -7,7 +7,7 @@ use iris_core_runtime::Core;
 use iris_types::limits::DRILL_SECONDS_MAX;
 use iris_types::load::Level;
 
-use super::audit::Unchanged;
+use super::unchanged::Unchanged;
 use crate::monitoring::health::effect_of;
 
 /// Keeps all workers of `cores` at `level` or above for `seconds`. Level 0 ends a drill.

@@ -20,8 +20,8 @@ use iris_worker::account::AccountRefusal;
 use iris_worker::{AdminAnswer, Cell, Generation};
 use tokio::time::{Instant, timeout_at};
 
-use super::audit::Unchanged;
 use super::reply_channel;
+use super::unchanged::Unchanged;
 use crate::core_operator::CoreOperator;
 use crate::monitoring::status::Status;
 use crate::node::region_recovery;

@@ -102,6 +102,7 @@ fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) ->
         append_stall_ms: storage.local().map(|_| APPEND_STALL_MS),
         group_members_max: config.limits.group_members as usize,
         messages: config.limits.messages(),
+        bot_messages: config.limits.bot_messages(),
         ..WorkerLimits::default()
     }
 }

@@ -39,7 +39,9 @@ pub(super) async fn follow(
         // Nothing has changed, or the settings cannot be read now.
         let Some(settings) = read.filter(|read| *read != applied) else { continue };
         let limits = settings.limits(configured);
-        cores.iter().for_each(|core| core.set_limits(limits.messages(), limits.group_members as usize));
+        for core in cores {
+            core.set_limits(limits.messages(), limits.bot_messages(), limits.group_members as usize);
+        }
         cores.iter().for_each(|core| core.set_file_quota(limits.file_quota()));
         cores.iter().for_each(|core| core.set_retention(settings.retention_days()));
         if let Some(EdgeNode { edge, api }) = edge {

@@ -8,6 +8,7 @@ use iris_types::files::StoredFile;
 use iris_types::{CellId, ConversationId, DeviceId, Format, MessageId, Refusal, Timestamp, UserId};
 
 use super::audit::{AuditEntry, AuditId};
+use super::bot::{BotCall, KeyDetails, ManagerCall};
 use super::cell_call::CellCall;
 use super::directory::DirectoryEntry;
 use super::files::{FileCursor, ListedFile};
@@ -144,6 +145,12 @@ pub enum AccountCall {
     UpdateListing,
     /// Makes `call` in `cell`, or in the cell that gets it if that is `None`.
     InCell { cell: Option<CellId>, call: CellCall },
+    /// Changes or checks a bot's API keys, or the management of a user.
+    Bot(BotCall),
+    /// A `call` that an edge makes for `bot`, whose API key it has just checked.
+    AsManager { bot: UserId, call: ManagerCall },
+    /// Makes [`CellCall::Index`] for this user in the user's home, so that a restore loses no row without its account.
+    Index { manager: Option<UserId> },
 }
 
 /// A user's change of the own credentials.
@@ -209,6 +216,12 @@ pub enum AccountAnswer {
     Profile {
         name: Option<DisplayName>,
         is_suspended: bool,
+        is_bot: bool,
+    },
+    /// An API key, and the display name of its bot.
+    Key {
+        name: DisplayName,
+        key: KeyDetails,
     },
     /// A page of the user directory of format 1. It is full unless it is the last.
     Directory {
@@ -304,6 +317,20 @@ pub enum AccountRefusal {
     /// The value is the date from which on the account can be erased.
     #[error("the account has not been suspended for 30 days yet")]
     TooEarly(Timestamp),
+    #[error("the API key is wrong, revoked or expired")]
+    InvalidKey,
+    #[error("the bot has no such key")]
+    NoKey,
+    #[error("the bot has too many keys")]
+    TooManyKeys,
+    #[error("this user is no bot")]
+    NoBot,
+    #[error("a bot has no link, password, role or manager")]
+    IsBot,
+    #[error("the bot does not manage this user")]
+    NotManaged,
+    #[error("a bot manages no administrator and no owner")]
+    NotStandard,
     /// A reason that is not special to accounts.
     #[error("{0}")]
     Other(#[from] Refusal),
@@ -331,6 +358,10 @@ impl AccountCall {
                 Format::NAME_CHANGES
             }
             Self::AddHandleKey { .. } => Format::PASSKEY_HANDLES,
+            Self::Bot(_)
+            | Self::AsManager { .. }
+            | Self::Index { .. }
+            | Self::InCell { call: CellCall::Index { .. } | CellCall::ReadIndex { .. }, .. } => Format::BOTS,
             Self::UpdateListing | Self::InCell { .. } => Format::CELL_DIRECTORIES,
             Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
             Self::ChangeSettings { changes } if changes.iter().any(Setting::is_retention) => {
@@ -350,6 +381,9 @@ impl AccountCall {
         if let Self::InCell { call, .. } = self {
             return call.is_for_operators();
         }
+        if let Self::Bot(call) = self {
+            return call.is_for_operators();
+        }
         matches!(
             self,
             Self::Invite { .. }
@@ -358,6 +392,7 @@ impl AccountCall {
                 | Self::ExtendLink { .. }
                 | Self::Suspend
                 | Self::Resume
+                | Self::Index { .. }
                 | Self::List { .. }
                 | Self::Create { .. }
                 | Self::InviteWithRole { .. }
@@ -391,6 +426,9 @@ impl AccountCall {
             self,
             Self::ReadProfile
                 | Self::ReadSummary
+                | Self::Index { .. }
+                // No bot manages an owner.
+                | Self::Bot(BotCall::RevokeKeyTokens { .. })
                 | Self::List { .. }
                 | Self::UpdateListing
                 | Self::ReadDirectory { .. }
@@ -434,6 +472,11 @@ impl AccountCall {
                 | Self::Rename { .. }
                 | Self::RenameSelf { .. }
                 | Self::AddHandleKey { .. }
+                | Self::Bot(
+                    BotCall::Create { .. } | BotCall::AddKey { .. } | BotCall::SetManager { bot: Some(_) }
+                )
+                | Self::AsManager { call: ManagerCall::Put { .. } | ManagerCall::MakeLink { .. }, .. }
+                | Self::Index { .. }
         )
     }
 }

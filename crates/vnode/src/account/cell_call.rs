@@ -66,6 +66,17 @@ pub enum CellCall {
     CountCells {
         vnode: u32,
     },
+    /// Adds a user to the index of those whom `manager` manages. `None` stands for the index of all bots.
+    Index {
+        manager: Option<UserId>,
+        user: UserId,
+    },
+    /// Reads the first users of such an index in one shard behind `after`. The page is full unless it is the last.
+    ReadIndex {
+        shard: Shard,
+        manager: Option<UserId>,
+        after: Option<UserId>,
+    },
 }
 
 /// A single row that a cell keeps for itself, in the table UserKeys. Its key is `&`, 1, and its number.
@@ -93,8 +104,10 @@ impl CellCall {
     pub fn addressee(&self) -> Result<UserId, InvalidName> {
         let of_shard = |shard: Shard| UserId::new(&format!("{DIRECTORY_HOME}.{}", shard.0));
         match self {
-            Self::List { user, .. } => of_shard(Shard::of(user)),
-            Self::ReadUsers { shard, .. } | Self::Search { shard, .. } => of_shard(*shard),
+            Self::List { user, .. } | Self::Index { user, .. } => of_shard(Shard::of(user)),
+            Self::ReadUsers { shard, .. } | Self::Search { shard, .. } | Self::ReadIndex { shard, .. } => {
+                of_shard(*shard)
+            }
             _ => UserId::new(DIRECTORY_HOME),
         }
     }
@@ -116,6 +129,7 @@ impl CellCall {
             Self::CopySettings { .. }
                 | Self::Record { .. }
                 | Self::List { .. }
+                | Self::Index { .. }
                 | Self::WriteRow { .. }
                 | Self::Place { .. }
         )

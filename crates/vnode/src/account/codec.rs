@@ -4,7 +4,7 @@
 //! account     name · suspended 1 · changed-at · resumed-at · optional link · credentials · credentials-at ·
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
 //!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at;
-//!             6: optional invitation
+//!             6: optional invitation; 8: optional bot; 9: optional manager; 10: opened by a bot 1
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key;
 //!             3, derived password: as 1
@@ -15,7 +15,8 @@
 //! ```
 //!
 //! A list follows its count, and an optional value follows a flag. A call or an answer is a byte for its kind, and
-//! then its fields in the order of their declaration.
+//! then its fields in the order of their declaration. A profile ends with tagged 1: bot 1. A summary ends with tagged
+//! 1: optional API keys; 2: optional manager; 3: unlisted 1; 4: opened by a bot 1.
 
 use bytes::{BufMut, Bytes};
 use iris_types::files::StoredFile;
@@ -71,11 +72,14 @@ macro_rules! record {
     };
 }
 
-/// Implements [`Field`] for an enum: a byte for the variant, then the variant's fields in the given order.
+/// Implements [`Field`] for an enum: a byte for the variant, then the variant's fields in the given order. Those
+/// behind `tagged` are left out, and are read as their defaults.
 macro_rules! variants {
-    ($name:ident: $($kind:literal $variant:ident $({ $($field:ident),+ })? $(($inner:ident))?),+) => {
+    ($name:ident: $(
+        $kind:literal $variant:ident $({ $($field:ident),+ $(; tagged $tagged:ident)? })? $(($inner:ident))?
+    ),+) => {
         value!($name, |value, into| match value {
-            $(Self::$variant $({ $($field),+ })? $(($inner))? => {
+            $(Self::$variant $({ $($field),+ $(, $tagged: _)? })? $(($inner))? => {
                 into.put_u8($kind);
                 $($($field.put(into);)+)?
                 $($inner.put(into);)?
@@ -84,7 +88,7 @@ macro_rules! variants {
             $($kind => {
                 $($(let $field = Field::read(reader)?;)+)?
                 $(let $inner = Field::read(reader)?;)?
-                Ok(Self::$variant $({ $($field),+ })? $(($inner))?)
+                Ok(Self::$variant $({ $($field),+ $(, $tagged: Default::default())? })? $(($inner))?)
             })+
             _ => Err(reader.malformed()),
         });
@@ -118,6 +122,7 @@ macro_rules! whole {
 }
 
 // These modules use the macros above.
+mod bot;
 mod cell_call;
 mod notifications;
 
@@ -167,7 +172,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 });
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
-    tagged role, role_at, is_erased, invitation, recovery);
+    tagged role, role_at, is_erased, invitation, recovery, bot, manager, is_opened_by_bot);
 record!(Link: secret, created_at, expires_at; tagged maker);
 record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
@@ -178,7 +183,7 @@ record!(NewSession: device, secret, token);
 record!(AuditEntry: id, actor, from, action, target, detail, outcome);
 record!(Summary:
     name, has_account, role, is_suspended, changed_at, has_password, passkeys, link_expires_at, link_maker, last_seen,
-    devices);
+    devices; tagged api_keys, managed_by, is_unlisted, is_opened_by_bot);
 record!(DeviceDetails: device, label, is_online, last_login, session);
 record!(SessionDates: created_at, used_at);
 record!(GroupCursor: vnode, from);
@@ -254,7 +259,10 @@ variants!(AccountCall:
     57 CheckSuspension { device },
     58 AddHandleKey { key },
     80 InCell { cell, call },
-    81 UpdateListing
+    81 UpdateListing,
+    82 Bot(call),
+    83 AsManager { bot, call },
+    84 Index { manager }
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -265,7 +273,7 @@ variants!(AccountAnswer:
     6 SignedIn,
     64 Audience(audience),
     65 Tested { results },
-    7 Profile { name, is_suspended },
+    7 Profile { name, is_suspended; tagged is_bot },
     8 Directory { entries },
     9 Rights { role, fresh_for_ms, access_at },
     31 Sessions { devices },
@@ -280,7 +288,8 @@ variants!(AccountAnswer:
     22 Settings(list),
     80 Users { users, next },
     81 Row(value),
-    82 Cells { count }
+    82 Cells { count },
+    83 Key { name, key }
 );
 variants!(AccountRefusal:
     1 InvalidLink,
@@ -299,13 +308,60 @@ variants!(AccountRefusal:
     14 LastCredential,
     20 Erased,
     21 NotSuspended,
-    22 TooEarly(at)
+    22 TooEarly(at),
+    23 InvalidKey,
+    24 NoKey,
+    25 TooManyKeys,
+    26 NoBot,
+    27 IsBot,
+    28 NotManaged,
+    29 NotStandard
 );
 
 whole!(AuditEntry, "entry of the audit log");
 whole!(DisplayName, "row of the user directory");
 whole!(AccountCall, "account call");
-whole!(AccountAnswer, "answer to an account call");
+
+impl AccountAnswer {
+    #[must_use]
+    pub fn encode(&self) -> Bytes {
+        let mut bytes = Vec::new();
+        self.put(&mut bytes);
+        match self {
+            Self::Profile { is_bot, .. } => put_unless_default(&mut bytes, 1, is_bot),
+            Self::Summary(summary) => {
+                put_unless_default(&mut bytes, 1, &summary.api_keys);
+                put_unless_default(&mut bytes, 2, &summary.managed_by);
+                put_unless_default(&mut bytes, 3, &summary.is_unlisted);
+                put_unless_default(&mut bytes, 4, &summary.is_opened_by_bot);
+            }
+            _ => {}
+        }
+        bytes.into()
+    }
+
+    /// Reads the bytes that [`Self::encode`] has written.
+    ///
+    /// # Errors
+    /// [`Malformed`], also for a kind or a field that only a later version knows.
+    pub fn decode(bytes: &[u8]) -> Result<Self, Malformed> {
+        let mut reader = Reader::new(Bytes::copy_from_slice(bytes), "answer to an account call");
+        let mut answer = Self::read(&mut reader)?;
+        let mut tagged = reader.tagged();
+        match &mut answer {
+            Self::Profile { is_bot, .. } => *is_bot = read_or_default(&mut tagged, 1)?,
+            Self::Summary(summary) => {
+                summary.api_keys = read_or_default(&mut tagged, 1)?;
+                summary.managed_by = read_or_default(&mut tagged, 2)?;
+                summary.is_unlisted = read_or_default(&mut tagged, 3)?;
+                summary.is_opened_by_bot = read_or_default(&mut tagged, 4)?;
+            }
+            _ => {}
+        }
+        tagged.end()?;
+        Ok(answer)
+    }
+}
 
 impl Account {
     #[must_use]
@@ -324,6 +380,9 @@ impl Account {
         put_unless_default(&mut bytes, 5, &self.link.as_ref().and_then(|link| link.maker.clone()));
         put_unless_default(&mut bytes, 6, &self.invitation);
         put_unless_default(&mut bytes, 7, &self.recovery);
+        put_unless_default(&mut bytes, 8, &self.bot);
+        put_unless_default(&mut bytes, 9, &self.manager);
+        put_unless_default(&mut bytes, 10, &self.is_opened_by_bot);
         bytes.into()
     }
 
@@ -348,6 +407,9 @@ impl Account {
         }
         account.invitation = read_or_default(&mut tagged, 6)?;
         account.recovery = read_or_default(&mut tagged, 7)?;
+        account.bot = read_or_default(&mut tagged, 8)?;
+        account.manager = read_or_default(&mut tagged, 9)?;
+        account.is_opened_by_bot = read_or_default(&mut tagged, 10)?;
         tagged.end()?;
         Ok(account)
     }

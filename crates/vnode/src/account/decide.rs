@@ -1,10 +1,12 @@
 //! Decides calls about an account.
 //!
-//! Every sign-in, by any method, passes [`Deciding::admit`], and every token is granted by [`Deciding::grant`]. A
+//! Every sign-in, by any method, passes [`Deciding::admit`], and every token of a session is granted by [`Deciding::grant`]. A
 //! refused call changes nothing.
 
+mod bots;
 mod credentials;
 mod invitation;
+mod managed;
 mod notifications;
 mod profile;
 mod recovery;
@@ -58,7 +60,7 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
 
 fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnswer> {
     let state = &*deciding.state;
-    let was_known = state.account.is_some() || state.devices.is_some() || state.has_had_entries();
+    let was_known = state.is_known();
     let is_erased = state.account.as_ref().is_some_and(|account| account.is_erased);
     let done = |()| AccountAnswer::Done { was_known };
     match call {
@@ -121,6 +123,8 @@ fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnsw
         }
         AccountCall::SetRole { role } => deciding.set_role(role).map(done),
         AccountCall::ReadSummary => deciding.summary(),
+        AccountCall::Bot(call) => deciding.bot_call(call),
+        AccountCall::AsManager { bot, call } => deciding.manager_call(bot, call),
         // The worker carries out all other calls, because they are not about the account alone.
         _ => Err(Refusal::new(ErrorCode::WrongState).into()),
     }
@@ -138,6 +142,19 @@ struct Deciding<'a> {
 }
 
 impl Deciding<'_> {
+    /// Gives a name its account, unless the name has ever had an account, a device or a message. A user with tokens from a
+    /// back-end has no account, and could otherwise be taken over. The caller has to store the account.
+    fn create_account(&mut self, name: DisplayName) -> Decided<&mut Account> {
+        let user = self.situation.user;
+        if self.state.is_known() {
+            return Err(AccountRefusal::Exists);
+        }
+        if user.as_bytes().iter().any(u8::is_ascii_uppercase) {
+            return Err(AccountRefusal::CapitalLetters);
+        }
+        Ok(self.state.account.insert(Box::new(Account { name, ..Account::new(user) })))
+    }
+
     fn invite(
         &mut self,
         name: Option<DisplayName>,
@@ -145,6 +162,7 @@ impl Deciding<'_> {
         maker: Option<LinkMaker>,
     ) -> Decided<()> {
         let user = self.situation.user;
+        self.check_person()?;
         match self.state.account.as_deref() {
             Some(account) if account.is_suspended => return Err(AccountRefusal::Suspended),
             Some(account) if !account.credentials.is_empty() => return Err(AccountRefusal::Exists),
@@ -162,6 +180,7 @@ impl Deciding<'_> {
     }
 
     fn set_link(&mut self, secret: SecretHash, maker: Option<LinkMaker>, lifetime_ms: u64) -> Decided<()> {
+        self.check_person()?;
         let now = self.now;
         let account = self.active_account()?;
         let created_at = account.next_change(now);
@@ -244,6 +263,7 @@ impl Deciding<'_> {
         self.end_sessions(|other| other.secret != session.secret);
         let account = self.active_account()?;
         let at = account.next_change(now);
+        account.is_opened_by_bot = account.has_link_of_manager();
         (account.link, account.credentials_at) = (None, at);
         // No wrap stays, even if the passkey is one that the account has.
         account.recovery.wraps.clear();
@@ -341,6 +361,7 @@ impl Deciding<'_> {
     /// Adds a session, and registers its device, so that the user sees it and can revoke it. It replaces an earlier
     /// session of the device. The caller has checked a link, code or credential, and has to store the account.
     fn admit(&mut self, new: NewSession, authenticated_at: Timestamp) -> Decided<Session> {
+        self.check_person()?;
         let (NewSession { device, secret, token }, now) = (new, self.now);
         let session = Session {
             device,

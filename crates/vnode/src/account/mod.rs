@@ -7,12 +7,14 @@
 //! - [`AccountCall`], [`AccountAnswer`]: what edges and operators ask for, and the answers.
 //! - [`decide`]: the rules. [`end_sessions`]: the only way in which a session ends.
 //! - [`Role`], [`permit`]: the rights of administrators and owners. [`Summary`]: what they see of a user.
+//! - [`Bot`], [`ApiKey`], [`Manager`]: bots, their keys, and the users whom they manage.
 //! - [`Recovery`]: the wraps of the recovery key.
 //! - [`CellCall`], [`Shard`], [`AuditEntry`]: the user directory and the audit log of a cell.
 //! - [`Weights`]: the cell of its region in which a user belongs.
 //! - [`Subscription`], [`NotificationCall`], [`Audience`]: notifications, and the devices that get them.
 
 mod audit;
+mod bot;
 mod call;
 mod cell_call;
 mod codec;
@@ -34,6 +36,10 @@ mod withdraw;
 mod words;
 
 pub use audit::{AuditEntry, AuditId, AuditText, Outcome};
+pub use bot::{
+    ApiKey, Bot, BotCall, InvalidKeyId, InvalidScope, KeyDetails, KeyId, Manager, ManagerCall, NewKey, Scope,
+    Scopes,
+};
 pub use call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
 pub use cell_call::{CellCall, CellRow};
 pub(crate) use codec::Field;

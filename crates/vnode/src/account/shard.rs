@@ -11,6 +11,13 @@
 //! entry   `&`, 0, shard 1, 1, user
 //! word    `&`, 0, shard 1, 2, beginning of the word, 0, user
 //! ```
+//!
+//! The shards also have an index of the users whom each bot manages, and under the empty name one of all bots. A row is written
+//! before its account is changed, and is never removed. So it counts only if the account agrees. Its value is 1:
+//!
+//! ```text
+//! index   `&`, 0, shard 1, 3, bot, 0, user
+//! ```
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -29,6 +36,7 @@ use crate::{Event, Malformed};
 const PREFIX: &[u8] = b"&\0";
 const ENTRY: u8 = 1; // layout
 const WORD: u8 = 2; // layout
+const INDEX: u8 = 3; // layout
 /// A byte that is greater than all bytes of words and user names.
 const END: u8 = u8::MAX; // layout
 const MALFORMED: Malformed = Malformed("row of the user directory");
@@ -84,6 +92,31 @@ impl Shard {
         entries.iter().take(DIRECTORY_ANSWER_USERS_MAX).map(user).collect::<Option<_>>().ok_or(MALFORMED)
     }
 
+    /// Returns the event that adds `user` to the index of `manager`, or to that of all bots.
+    #[must_use]
+    pub fn index(manager: Option<&UserId>, user: &UserId) -> Event {
+        Event::KeyRow {
+            key: Self::of(user).index_key(manager, user.as_bytes()),
+            value: Bytes::from_static(&[1]),
+        }
+    }
+
+    /// Returns the keys of an index behind that of `after`, or all its keys.
+    #[must_use]
+    pub fn index_after(self, manager: Option<&UserId>, after: Option<&UserId>) -> Range<Bytes> {
+        let start = after.map_or(Vec::new(), |user| [user.as_bytes(), &[0]].concat());
+        self.index_key(manager, &start)..self.index_key(manager, &[END])
+    }
+
+    /// Returns the users in the first rows of an index.
+    ///
+    /// # Errors
+    /// [`Malformed`].
+    pub fn list_index(rows: &[Row]) -> Result<Vec<UserId>, Malformed> {
+        let user = |(key, _): &Row| UserId::from_bytes(key.rsplit(|byte| *byte == 0).next()?).ok();
+        rows.iter().take(DIRECTORY_ANSWER_USERS_MAX).map(user).collect::<Option<_>>().ok_or(MALFORMED)
+    }
+
     /// Reads the words in a row.
     ///
     /// # Errors
@@ -111,6 +144,10 @@ impl Shard {
         let shard = Self::of(user);
         let of_word = move |word| shard.key(WORD, &[beginning(word), &[0], user.as_bytes()].concat());
         words.iter().map(of_word).chain([shard.key(ENTRY, user.as_bytes())])
+    }
+
+    fn index_key(self, manager: Option<&UserId>, rest: &[u8]) -> Bytes {
+        self.key(INDEX, &[manager.map_or(&[][..], UserId::as_bytes), &[0], rest].concat())
     }
 
     fn key(self, kind: u8, rest: &[u8]) -> Bytes {

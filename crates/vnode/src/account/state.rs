@@ -9,6 +9,7 @@ use iris_types::limits::{
 };
 use iris_types::{DeviceId, Timestamp, UserId, hidden_text};
 
+use super::bot::{ApiKey, Bot, Manager};
 use super::recovery::Recovery;
 use super::role::Role;
 
@@ -42,6 +43,12 @@ pub struct Account {
     /// Date at which `role` was set, 0 if it never was.
     pub role_at: Timestamp,
     pub recovery: Recovery,
+    /// The API keys if the account is a bot's, `None` for a person.
+    pub bot: Option<Bot>,
+    pub manager: Option<Manager>,
+    /// `true` if the credentials go back to a link that a bot has made. The bot may then know them, even if it does not
+    /// manage the user any more.
+    pub is_opened_by_bot: bool,
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
@@ -74,11 +81,11 @@ pub struct Link {
     pub maker: Option<LinkMaker>,
 }
 
-/// The administrator or owner who has made a link. The link works only while this user could make it again.
+/// The administrator, owner or bot who has made a link. The link works only while this user could make it again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkMaker {
     pub user: UserId,
-    /// The user's [`Account::access_at`] when the link was asked for.
+    /// The user's [`Account::access_at`] when the link was asked for. For a bot it is the date of its key.
     pub access_at: Timestamp,
 }
 
@@ -190,14 +197,41 @@ impl Account {
             role: Role::Standard,
             role_at: Timestamp(0),
             recovery: Recovery::default(),
+            bot: None,
+            manager: None,
+            is_opened_by_bot: false,
         }
     }
 
-    /// Removes link, credentials, sessions and role, so that the user needs a new link.
+    /// Removes link, credentials, sessions, role, manager and API keys, so that the user needs a new link or key.
     pub fn withdraw_access(&mut self) {
         (self.link, self.sessions) = (None, Vec::new());
         self.set_credentials(Vec::new());
         self.role = Role::Standard;
+        self.manager = None;
+        if let Some(bot) = &mut self.bot {
+            bot.keys.clear();
+        }
+    }
+
+    /// Returns `true` unless a bot keeps the user out of the directory.
+    #[must_use]
+    pub fn is_listed(&self) -> bool {
+        self.manager.as_ref().is_none_or(|manager| manager.is_listed)
+    }
+
+    /// Returns `true` if the account has a link that its manager has made.
+    pub(super) fn has_link_of_manager(&self) -> bool {
+        let maker = self.link.as_ref().and_then(|link| link.maker.as_ref());
+        maker.zip(self.manager.as_ref()).is_some_and(|(maker, manager)| maker.user == manager.bot)
+    }
+
+    /// Removes the manager and its link.
+    pub(crate) fn remove_manager(&mut self) {
+        if self.has_link_of_manager() {
+            self.link = None;
+        }
+        self.manager = None;
     }
 
     /// Returns the date since which the user has neither been suspended nor had a credential replaced or removed.
@@ -232,6 +266,7 @@ impl Account {
             + self.invitation.as_ref().map_or(0, Bytes::len)
             + (self.credentials.len() + self.recovery.wraps.len()) * 256
             + self.sessions.len() * 128
+            + self.bot.as_ref().map_or(0, |bot| bot.keys.len() * size_of::<ApiKey>())
             + subscribed
     }
 }

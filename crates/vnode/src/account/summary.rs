@@ -1,8 +1,9 @@
 //! The facts about a user that administrators see. They contain no hash and no key.
 
-use iris_types::{DeviceId, DeviceLabel, Timestamp};
+use iris_types::{DeviceId, DeviceLabel, Timestamp, UserId};
 
 use super::Situation;
+use super::bot::KeyDetails;
 use super::role::Role;
 use super::state::{Account, Credential, DisplayName, LinkMaker};
 use crate::UserState;
@@ -23,6 +24,12 @@ pub struct Summary {
     pub link_maker: Option<LinkMaker>,
     pub last_seen: Option<Timestamp>,
     pub devices: Vec<DeviceDetails>,
+    /// The API keys of a bot, `None` for a person.
+    pub api_keys: Option<Vec<KeyDetails>>,
+    pub managed_by: Option<UserId>,
+    /// `true` if a bot keeps the user out of the directory.
+    pub is_unlisted: bool,
+    pub is_opened_by_bot: bool,
 }
 
 /// A registered device in a [`Summary`].
@@ -72,6 +79,10 @@ impl Summary {
             link_maker: link.and_then(|link| link.maker.clone()),
             last_seen,
             devices: devices.collect(),
+            api_keys: account.bot.as_ref().map(|bot| bot.keys.iter().map(|key| key.details).collect()),
+            managed_by: account.manager.as_ref().map(|manager| manager.bot.clone()),
+            is_unlisted: !account.is_listed(),
+            is_opened_by_bot: account.is_opened_by_bot,
         })
     }
 }

@@ -1,5 +1,6 @@
 //! Accounts: every way to get in against every state, also after a restore.
 
+pub(crate) mod bots;
 pub(crate) mod recovery;
 mod roles;
 

@@ -45,6 +45,7 @@ fn stored_layouts_are_unchanged() {
         (Format::REVOCATION_CAUSES, "revocation_causes_", revocation_cause_events()),
         (Format::ATTRIBUTES, "attributes_", crate::attributes::sample_events()),
         (Format::ATTRIBUTES, "purge_", purge_events()),
+        (Format::BOTS, "bots_", crate::accounts::bots::sample_events()),
         (Format::FILES, "files_", file_events()),
         (iris_types::Format::CELL_DIRECTORIES, "directory_", crate::directory::sample_events()),
     ];

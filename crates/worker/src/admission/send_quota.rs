@@ -43,11 +43,10 @@ pub(crate) fn permit(
     if vnodes.get(home).is_none() {
         return remote_permit(cx, user, home, key);
     }
-    let rate = cx.config.limits.messages;
     let mono = cx.clocks.mono;
     // If `waits_for_recipient` is `false`, the author may not be in memory, and then no quota applies.
     let Some(state) = cached else { return QuotaDecision::Granted };
-    let retry_after_ms = state.send_quota.retry_after_ms(rate, mono);
+    let retry_after_ms = state.send_quota.retry_after_ms(state.send_rate(&cx.config.limits), mono);
     if retry_after_ms == 0 {
         return QuotaDecision::Granted;
     }
@@ -72,9 +71,9 @@ pub(crate) fn consume_quota_in(
     bytes: usize,
 ) {
     let count = u32::try_from(bytes.div_ceil(SEND_QUOTA_UNIT_BYTES).max(1)).unwrap_or(u32::MAX);
-    let rate = cx.config.limits.messages;
     let mono = cx.clocks.mono;
     if let Some(state) = slot.and_then(|slot| vnodes.users.get_mut(slot)) {
+        let rate = state.send_rate(&cx.config.limits);
         state.send_quota.overdraw(count, rate, mono);
     } else if let Some(lease) = cx.admission.send_quotas.leases.get_mut(user) {
         lease.owed += count.saturating_sub(lease.left.max(1));
@@ -90,12 +89,12 @@ pub(crate) fn grant_permits(
     slot: UserRef,
     reply_to: crate::config::WorkerIndex,
 ) {
-    let rate = cx.config.limits.messages;
     let mono = cx.clocks.mono;
     let Some(state) = vnodes.users.get_mut(slot) else {
         return cx.defect("permits of a user who is not in memory");
     };
     let user = state.user.clone();
+    let rate = state.send_rate(&cx.config.limits);
     let granted = state.send_quota.take(SEND_QUOTA_AHEAD, rate, mono);
     let retry_after_ms = if granted > 0 { 0 } else { state.send_quota.retry_after_ms(rate, mono) };
     send_ephemeral_to(cx, reply_to, Ephemeral::Permits { user, granted, retry_after_ms });

@@ -138,6 +138,12 @@ pub(crate) enum Listing {
         shard: Shard,
         search: WordSearch,
     },
+    /// The users whom `manager` manages, or else the bots.
+    Index {
+        shard: Shard,
+        manager: Option<UserId>,
+        after: Option<UserId>,
+    },
     Row(CellRow),
     /// The weights, by which a new user is then placed.
     Place(UserId),

@@ -82,14 +82,13 @@ fn examine_user(vnodes: &mut Vnodes, cx: &mut Context) {
 fn evict_unused(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef) {
     let committed = cx.log.committed;
     let mono = cx.clocks.mono;
-    let rate = cx.config.limits.messages;
     let Some(user) = vnodes.users.get_mut(slot) else { return }; // The slot is free.
     user.watchers.retain(|_, lease| lease.until > mono);
     let is_needed = user.is_needed(committed)
         || user.is_renewal_scheduled
         || user.is_watched()
         || user.state.iter().flat_map(|state| &state.home).any(|row| row.is_arriving())
-        || !user.send_quota.is_full(rate, mono)
+        || !user.send_quota.is_full(user.send_rate(&cx.config.limits), mono)
         || user.state.iter().flat_map(|state| &state.keys).any(|keys| keys.has_recent_writes(mono));
     if !is_needed && !std::mem::take(&mut user.used) {
         remove_user(vnodes, cx, slot);

@@ -135,6 +135,11 @@ pub(crate) struct PendingReadMarker {
 }
 
 impl CachedUser {
+    /// Returns the rate of the user's send quota.
+    pub(crate) fn send_rate(&self, limits: &crate::WorkerLimits) -> crate::Rate {
+        if self.state.as_ref().is_some_and(UserState::is_bot) { limits.bot_messages } else { limits.messages }
+    }
+
     /// Returns `true` if the user has to stay in memory: because of a connection, a load, changes that are not committed
     /// (`committed` is the last committed chunk), or work that waits for the user.
     pub(super) fn is_needed(&self, committed: ChunkNumber) -> bool {

@@ -3,7 +3,8 @@
 use iris_types::keys::RevocationCause;
 use iris_types::{ErrorCode, Refusal, VnodeId};
 use iris_vnode::account::{
-    self, AccountAnswer, AccountCall, AccountRefusal, Changes, Decision, NotificationCall, Session, Situation,
+    self, AccountAnswer, AccountCall, AccountRefusal, CellCall, Changes, Decision, NotificationCall, Session,
+    Situation,
 };
 use iris_vnode::{ChunkNumber, Event};
 
@@ -16,7 +17,9 @@ use crate::log::commit::commit;
 use crate::log::state::CommittedPosition;
 use crate::memory::refs::UserRef;
 use crate::memory::vnodes::Vnodes;
+use crate::relays::state::Origin;
 use crate::requests::admin::{revoke_device, run_admin};
+use crate::requests::cell_call::relay_cell_call;
 use crate::requests::directory::{read_listing, write_rows};
 use crate::requests::notifications::select_audience;
 use crate::requests::place_user::{is_unplaced, place_user};
@@ -51,6 +54,9 @@ pub(crate) fn run_account_call(
     };
     match call {
         AccountCall::UpdateListing => update_listing(vnodes, cx, slot, id),
+        AccountCall::Index { manager } => {
+            relay_cell_call(cx, Origin::Admin(id), None, CellCall::Index { manager, user });
+        }
         AccountCall::List { entry } => {
             write_rows(
                 vnodes,
@@ -112,17 +118,20 @@ fn decide_call(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, id: AdminId
     if was_new && state.account.is_some() {
         place_user(cx, &user);
     }
-    // A member that has lost the vnode without noticing must not grant a token, confirm a role or a sign-out, or end a session
-    // that it does not know. A full disk would commit no proof, and must not keep users from reading.
+    // A member that has lost the vnode without noticing must not grant a token, confirm a role, a key or a sign-out, or end a
+    // session that it does not know. A full disk would commit no proof, and must not keep users from reading.
     let is_final = matches!(
         answer,
-        AccountAnswer::Refused(AccountRefusal::NoSession | AccountRefusal::InvalidLink) if state.account.is_some()
+        AccountAnswer::Refused(AccountRefusal::NoSession | AccountRefusal::InvalidLink | AccountRefusal::InvalidKey)
+            if state.account.is_some()
     );
     let after = match answer {
         _ if !changes.events.is_empty() => chunk,
         AccountAnswer::Done { .. } if cx.lifecycle.is_member => prove_ownership(cx),
         _ if !cx.lifecycle.is_member || cx.admission.is_disk_full => state.devices_last_change,
-        AccountAnswer::Granted { .. } | AccountAnswer::Rights { .. } => prove_ownership(cx),
+        AccountAnswer::Granted { .. } | AccountAnswer::Rights { .. } | AccountAnswer::Key { .. } => {
+            prove_ownership(cx)
+        }
         _ if is_final => prove_ownership(cx),
         _ => state.devices_last_change,
     };

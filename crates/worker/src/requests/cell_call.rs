@@ -4,7 +4,7 @@
 
 use iris_types::{CellId, ErrorCode, Format, VnodeId};
 use iris_vnode::Event;
-use iris_vnode::account::{AccountAnswer, AccountCall, CellCall};
+use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, Shard};
 
 use crate::admin::{AdminAnswer, AdminCommand};
 use crate::answers::answer_admin;
@@ -59,6 +59,9 @@ pub(crate) fn run_cell_call(
         CellCall::WriteRow { row, value } => {
             return write_rows(vnodes, cx, vnode, id, [Event::KeyRow { key: row.keys().start, value }]);
         }
+        CellCall::Index { manager, user } => {
+            return write_rows(vnodes, cx, vnode, id, [Shard::index(manager.as_ref(), &user)]);
+        }
         CellCall::CountCells { .. } => {
             let answer = AccountAnswer::Cells { count: cx.config.cells.count().into() };
             return answer_admin(cx, id, AdminAnswer::Account(Box::new(answer)));
@@ -70,6 +73,7 @@ pub(crate) fn run_cell_call(
         CellCall::ReadAudit { before } => Listing::Audit { before },
         CellCall::List { user, words } => Listing::Replaced { user, words },
         CellCall::ReadUsers { shard, after } => Listing::Shard { shard, after },
+        CellCall::ReadIndex { shard, manager, after } => Listing::Index { shard, manager, after },
         CellCall::Search { shard, search } => Listing::Search { shard, search },
     };
     read_listing(vnodes, cx, vnode, id, listing);

@@ -35,6 +35,9 @@ impl Listing {
         match self {
             Self::Users { after } => (Table::Users, DirectoryEntry::keys_after(after.as_ref())),
             Self::Shard { shard, after } => (Table::UserKeys, shard.entries_after(after.as_ref())),
+            Self::Index { shard, manager, after } => {
+                (Table::UserKeys, shard.index_after(manager.as_ref(), after.as_ref()))
+            }
             Self::Search { shard, search } => (Table::UserKeys, search.keys(*shard)),
             Self::Replaced { user, .. } => (Table::UserKeys, Shard::entry_of(user)),
             Self::Row(row) => (Table::UserKeys, row.keys()),
@@ -50,7 +53,7 @@ impl Listing {
     fn rows_max(&self) -> usize {
         match self {
             Self::Users { .. } => DIRECTORY_PAGE_ENTRIES_MAX,
-            Self::Shard { .. } => DIRECTORY_ANSWER_USERS_MAX,
+            Self::Shard { .. } | Self::Index { .. } => DIRECTORY_ANSWER_USERS_MAX,
             Self::Search { search, .. } => search.rows_max(),
             Self::Replaced { .. } | Self::Row(_) | Self::Place(_) => 1,
             Self::Homes(_) => USER_SCAN_ROWS_MAX,
@@ -69,6 +72,7 @@ impl Listing {
             Self::Groups { from, count } => from.advance(all, *count)?,
             Self::Files { from, count } => from.advance(all, *count)?,
             Self::Shard { .. } | Self::Replaced { .. } => users((Shard::list(all)?, None)),
+            Self::Index { .. } => users((Shard::list_index(all)?, None)),
             Self::Search { search, .. } => users(search.advance(all)?),
             Self::Homes(_) => users(UserCursor::advance(all)?),
             Self::Row(_) | Self::Place(_) => {

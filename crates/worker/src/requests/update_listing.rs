@@ -43,11 +43,20 @@ pub(crate) fn list_arrived(cx: &mut Context, user: &UserId, state: &UserState) {
     {
         relay_cell_call(cx, Origin::Nobody, None, call);
     }
+    let manager = state.account.as_ref().and_then(|account| account.manager.as_ref());
+    if manager.is_some() || state.is_bot() {
+        let call =
+            CellCall::Index { manager: manager.map(|manager| manager.bot.clone()), user: user.clone() };
+        relay_cell_call(cx, Origin::Nobody, None, call);
+    }
 }
 
 fn listing_of(user: &UserId, state: &UserState) -> Result<CellCall, AccountRefusal> {
     let words = match state.account.as_deref() {
         Some(account) if account.is_erased => return Err(AccountRefusal::Erased),
+        Some(account) if !account.is_listed() => {
+            return Ok(CellCall::List { user: user.clone(), words: None });
+        }
         Some(account) => Words::of_user(user, &account.name),
         None if recipients::exists(state) => Words::of_user(user, &user.into()),
         None => return Err(AccountRefusal::NoAccount),

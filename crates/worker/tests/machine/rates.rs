@@ -1,10 +1,11 @@
 //! SEC-6: the limit of messages that a user may send, over all devices and conversations.
 
-use iris_types::ErrorCode;
 use iris_types::request::{Answer, Request};
-use iris_worker::{Rate, WorkerLimits};
+use iris_types::{ErrorCode, Format};
+use iris_vnode::account::{AccountAnswer, AccountCall, BotCall, KeyId, NewKey, Scopes, SecretHash};
+use iris_worker::{AdminCommand, Input, Rate, WorkerLimits};
 
-use crate::world::{World, message, sent};
+use crate::world::{World, message, sent, user};
 
 fn world(workers: u16) -> World {
     let messages = Rate { per_minute: 60, burst: 3 };
@@ -103,4 +104,34 @@ fn workers_that_are_full_of_messages_for_each_others_permits_still_grant_them() 
     for request in requests {
         assert!(matches!(world.answer(request), Some(Answer::Sent(_))), "{:?}", world.answer(request));
     }
+}
+
+#[test]
+fn bot_exists_only_after_the_upgrade_and_has_a_rate_of_its_own() {
+    let messages = Rate { per_minute: 60, burst: 1 };
+    let bot_messages = Rate { per_minute: 1_200, burst: 1 };
+    let mut world = World::new(1, WorkerLimits { messages, bot_messages, ..WorkerLimits::default() });
+    world.workers = world.workers.drain(..).map(|worker| worker.with_format(Format::FIRST)).collect();
+    let create = |world: &mut World| {
+        let secret = SecretHash([1; 32]);
+        let key =
+            NewKey { id: KeyId([1; 8]), secret, token: [2; 16], scopes: Scopes::default(), expires_at: None };
+        let call = AccountCall::Bot(BotCall::Create { name: "Bot".parse().unwrap(), key });
+        world.revoke(AdminCommand::Account { user: user("bot"), call: Box::new(call) });
+        world.admin.pop().unwrap().of_account_call()
+    };
+    assert_eq!(
+        create(&mut world),
+        AccountAnswer::Refused(iris_types::Refusal::new(ErrorCode::UnknownOpcode).into())
+    );
+    world.tell_all(|| Input::Format(Format::BOTS));
+    assert_eq!(create(&mut world), AccountAnswer::Done { was_known: false });
+    for (name, wait_ms) in [("a", 1_000), ("bot", 50)] {
+        world.attach(name);
+        assert_eq!(try_send(&mut world, name, "b"), Ok(()));
+        assert_eq!(try_send(&mut world, name, "b"), Err((ErrorCode::RateLimited, wait_ms)));
+    }
+    world.pass(50);
+    assert_eq!(try_send(&mut world, "bot", "b"), Ok(()));
+    assert_eq!(try_send(&mut world, "a", "b"), Err((ErrorCode::RateLimited, 950)));
 }

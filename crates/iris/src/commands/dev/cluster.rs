@@ -143,7 +143,8 @@ pub(super) fn core_configuration(files: &DevFiles, name: &str, address: &str, co
     let ([ca, certificate, key], servers) =
         (node_files(files, name).map(text), databases::addresses(&directory(files)).map(text));
     let (secret, master_key, servers) = (text(files.secret()), text(files.master_key()), servers.to_vec());
-    let Limits { messages_per_minute, messages_burst, group_members, .. } = config.limits;
+    let Limits { messages_per_minute, bot_messages_per_minute, messages_burst, group_members, .. } =
+        config.limits;
     let refuse_unknown = config.users.refuse_unknown;
     let required = config.encryption.required;
     let shared_files = text(config.files.directory.clone().unwrap_or_default());
@@ -170,6 +171,7 @@ pub(super) fn core_configuration(files: &DevFiles, name: &str, address: &str, co
 
         [limits]
         messages_per_minute = messages_per_minute
+        bot_messages_per_minute = bot_messages_per_minute
         messages_burst = messages_burst
         group_members = group_members
 

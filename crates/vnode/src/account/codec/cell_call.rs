@@ -36,5 +36,7 @@ variants!(CellCall:
     9 WriteRow { row, value },
     10 Place { user },
     11 ScanUsers { from },
-    12 CountCells { vnode }
+    12 CountCells { vnode },
+    13 Index { manager, user },
+    14 ReadIndex { shard, manager, after }
 );

@@ -23,7 +23,12 @@ impl Deciding<'_> {
 
     pub(super) fn extend_link(&mut self, link: SecretHash, maker: Option<LinkMaker>) -> Decided<()> {
         let expires_at = self.now.plus_millis(INVITATION_LINK_MS);
-        if let Some(link) = &mut self.invited_account(link)?.link {
+        let account = self.invited_account(link)?;
+        // The bot knows its link, so that link must not pass for another's.
+        if account.has_link_of_manager() {
+            return Err(AccountRefusal::InvalidLink);
+        }
+        if let Some(link) = &mut account.link {
             link.expires_at = expires_at;
             link.maker = maker;
         }

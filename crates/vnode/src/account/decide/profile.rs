@@ -12,6 +12,7 @@ impl Deciding<'_> {
         AccountAnswer::Profile {
             name: account.map(|account| account.name.clone()).or(of_back_end),
             is_suspended: account.is_some_and(|account| account.is_suspended),
+            is_bot: self.state.is_bot(),
         }
     }
 

@@ -3,7 +3,9 @@
 use iris_types::{ErrorCode, Refusal, Timestamp};
 
 use super::{Decided, Deciding};
-use crate::account::{AccountAnswer, AccountRefusal, DisplayName, LinkMaker, Role, SecretHash, Summary};
+use crate::account::{
+    AccountAnswer, AccountRefusal, DisplayName, LinkMaker, Role, Scope, SecretHash, Summary,
+};
 use crate::revocation::Revoked;
 
 impl Deciding<'_> {
@@ -35,7 +37,9 @@ impl Deciding<'_> {
         if self.active_account()?.role == role { Ok(()) } else { self.store_role(role) }
     }
 
+    /// Sets the role of a person. A promotion ends every way in that a bot has had.
     pub(super) fn set_role(&mut self, role: Role) -> Decided<()> {
+        self.check_person()?;
         let now = self.now;
         let account = self.state.account.as_deref_mut().ok_or(AccountRefusal::NoAccount)?;
         // An administrator may have made the link, and could become an owner with it.
@@ -73,7 +77,14 @@ impl Deciding<'_> {
     }
 
     pub(super) fn check_link_maker(&mut self, access_at: Timestamp, opened: Role) -> Decided<()> {
+        let now = self.now;
         let maker = self.active_account().map_err(|_| AccountRefusal::InvalidLink)?;
+        if let Some(bot) = &maker.bot {
+            let key = bot.valid_keys(now).find(|key| key.created_at == access_at);
+            let may_open =
+                opened == Role::Standard && key.is_some_and(|key| key.scopes.contains(Scope::UsersSignIn));
+            return if may_open { Ok(()) } else { Err(AccountRefusal::InvalidLink) };
+        }
         // A restore removes credentials that were replaced after the backup, and leaves their date.
         let has_same_access = maker.access_at() == access_at && !maker.credentials.is_empty();
         let has_role = maker.role >= opened.max(Role::Administrator);
@@ -86,6 +97,9 @@ impl Deciding<'_> {
     }
 
     fn store_role(&mut self, role: Role) -> Decided<()> {
+        if role > Role::Standard {
+            self.lock_bots_out();
+        }
         let account = self.state.account.as_deref_mut().ok_or(AccountRefusal::NoAccount)?;
         let at = account.next_change(self.now);
         (account.role, account.role_at) = (role, at);
