@@ -263,3 +263,21 @@ fn lines_are_for_pipes_and_for_who_wants_them() {
     let mut bob = server.chat("bob", "b");
     bob.wait_for_text("hello from a pipe");
 }
+
+#[test]
+fn chat_with_a_bot_says_who_reads_it_on_the_screen_and_in_lines() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let create = ["admin", "bot", "create", "ci", "--scope", "chat", "--dir"];
+    assert_eq!(crate::support::run(iris().args(create).arg(server.directory())).0, Some(0));
+    let mut screen = Screen::start(&server, "alice", "ci");
+    screen.wait_until_visible("whoever");
+
+    let mut command = iris();
+    command.args(["chat", "--as", "bob", "--to", "ci", "--dir"]).arg(server.directory());
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    let lines = crate::support::lines_of(child.stdout.take().unwrap());
+    while lines.recv_timeout(PATIENCE).unwrap() != "* ci is a bot: whoever runs it reads this chat" {}
+    drop(child.stdin.take());
+    assert_eq!(crate::support::wait(child), Some(0));
+}

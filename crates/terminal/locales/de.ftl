@@ -9,6 +9,10 @@ head-unread = {$count} ungelesen
 connecting = verbinde …
 connected = verbunden
 connection-lost = keine Verbindung; was du schreibst, bleibt erhalten
+bots-read = { $count ->
+    [one] { $names } ist ein Bot: Wer ihn betreibt, liest diesen Chat
+   *[other] { $names } sind Bots: Wer sie betreibt, liest diesen Chat
+}
 server-busy = Der Server ist ausgelastet. Deine Nachrichten werden gesendet.
 dismiss-hides = {$sentence} (/dismiss blendet das aus)
 dismiss-shows-next = {$sentence} (/dismiss zeigt die nächste Warnung)

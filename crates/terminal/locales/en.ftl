@@ -9,6 +9,10 @@ head-unread = {$count} unread
 connecting = connecting …
 connected = connected
 connection-lost = connection lost; what you write is kept
+bots-read = { $count ->
+    [one] { $names } is a bot: whoever runs it reads this chat
+   *[other] { $names } are bots: whoever runs them reads this chat
+}
 server-busy = The server is busy. Your messages will be sent.
 dismiss-hides = {$sentence} (/dismiss hides this)
 dismiss-shows-next = {$sentence} (/dismiss shows the next warning)

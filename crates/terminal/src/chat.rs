@@ -4,9 +4,10 @@ use std::io::IsTerminal as _;
 use std::process::ExitCode;
 
 use anyhow::Result;
-use iris_client::{Client, EncryptionMode, Options};
+use iris_client::{BotFinder, Client, EncryptionMode, Options};
 use iris_client_commands::Ended;
 
+use crate::bots::Bots;
 use crate::ending::conclude;
 use crate::settings::{Mode, Settings};
 use crate::{invitation_file, json, lines, sign_out};
@@ -23,6 +24,7 @@ fn converse(options: Options, settings: &Settings) -> Result<Ended> {
     let ended = runtime.block_on(async {
         let state_dir = options.state_dir.clone();
         let has_person = settings.mode != Mode::Json && std::io::stdin().is_terminal();
+        let bots = Bots::new(BotFinder::new(&options)?, &options.user);
         let mut builder = Client::builder(options);
         if settings.strict {
             builder = builder.strict(true);
@@ -39,8 +41,8 @@ fn converse(options: Options, settings: &Settings) -> Result<Ended> {
         let settings = &Settings { plain, ..settings.clone() };
         match settings.mode {
             #[cfg(feature = "tui")]
-            Mode::FullScreen => crate::tui::run(settings, &state_dir, client, events).await,
-            Mode::Lines => lines::run(settings, client, events).await,
+            Mode::FullScreen => crate::tui::run(settings, &state_dir, client, events, bots).await,
+            Mode::Lines => lines::run(settings, client, events, bots).await,
             Mode::Json => json::run(settings, client, events).await,
             Mode::SignOut => sign_out::run(&settings.device, &state_dir, client, events).await,
         }

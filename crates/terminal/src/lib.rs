@@ -9,6 +9,7 @@
 // These macros panic if the output is closed. `iris_stdio` does not.
 #![cfg_attr(not(test), deny(clippy::print_stdout, clippy::print_stderr))]
 
+mod bots;
 pub mod chat;
 mod encryption;
 mod ending;

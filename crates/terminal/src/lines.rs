@@ -22,6 +22,7 @@ use tokio::time::{Instant, timeout_at};
 
 use self::commands::Commands;
 pub(crate) use self::text::{indented, printable};
+use crate::bots::Bots;
 use crate::local_time::LocalTime;
 use crate::names::similar_user;
 use crate::refusal::{SERVER_BUSY, reason};
@@ -44,7 +45,12 @@ const HELP: &str = concat!(
 const HISTORY: NonZeroU64 = NonZeroU64::MIN.saturating_add(19);
 
 /// Runs the line mode of `iris chat` until `/quit`, the end of the input, or a refusal of the device for good.
-pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events) -> Result<Ended> {
+pub(crate) async fn run(
+    settings: &Settings,
+    client: Client,
+    mut events: Events,
+    mut bots: Bots,
+) -> Result<Ended> {
     let mut screen = Screen {
         user: settings.user.clone(),
         device: settings.device.clone(),
@@ -70,6 +76,7 @@ pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events)
     client.losses().await?.iter().for_each(losses::print);
     let mut lines = input::lines();
     while screen.tally.refusal.is_none() {
+        bots.note(&screen.to);
         tokio::select! {
             biased;
             update = events.next_update() => match update {
@@ -77,11 +84,15 @@ pub(crate) async fn run(settings: &Settings, client: Client, mut events: Events)
                     if matches!(update, Update::Event(Event::Machine(ClientEvent::Synced))) {
                         screen.asked = Some(client.conversations().await?);
                     }
+                    if let Update::Event(Event::Machine(ClientEvent::Message { message, .. })) = &update {
+                        bots.note([&message.from]);
+                    }
                     screen.look_up_quotes(&client, &update).await;
                     screen.update(update)?;
                 }
                 None => break,
             },
+            found = bots.next_found() => found.iter().for_each(answers::show_bot),
             line = lines.recv() => match line {
                 Some(input::Line::Text(text)) => {
                     if screen.line(&client, text.trim_end()).await? {

@@ -42,6 +42,7 @@ use self::app::App;
 use self::calendar::Calendar;
 use self::effect::Effect;
 use self::files::Forwarding;
+use crate::bots::Bots;
 use crate::lines::printable;
 use crate::settings::Settings;
 use crate::words::{choose_language, t};
@@ -61,6 +62,7 @@ pub(crate) async fn run(
     state_dir: &Path,
     client: Client,
     events: Events,
+    bots: Bots,
 ) -> Result<Ended> {
     choose_language(|name| std::env::var(name).ok());
     let mut terminal = ratatui::try_init()?;
@@ -74,7 +76,7 @@ pub(crate) async fn run(
     app.set_losses(&client.losses().await?);
     client.ask_timeline(TimelineQuery::Chats).await?;
     let mut screen =
-        Screen { app, client, events, forwarding: Forwarding::new(state_dir), rendered_at: None };
+        Screen { app, client, events, bots, forwarding: Forwarding::new(state_dir), rendered_at: None };
     let refusal = screen.run(&mut terminal).await?;
     let Screen { app, client, events, .. } = screen;
     let closed = crate::ending::close(client, events, |update| check_failure(&update));
@@ -118,6 +120,7 @@ struct Screen {
     app: App,
     client: Client,
     events: Events,
+    bots: Bots,
     forwarding: Forwarding,
     rendered_at: Option<Instant>,
 }
@@ -128,6 +131,7 @@ struct Screen {
 enum ScreenEvent {
     Client(Option<Update>),
     Input(Option<Input>),
+    Bots(Vec<iris_client::UserId>),
     Time,
     Signal,
 }
@@ -142,6 +146,7 @@ impl Screen {
         loop {
             if is_stale && self.may_draw() {
                 self.read_timeline().await?;
+                self.bots.note(self.app.readers());
                 self.draw(terminal)?;
                 // Drawing may have shown that other items have to be read, or that the newest one is visible.
                 is_stale = self.app.has_reads();
@@ -165,6 +170,7 @@ impl Screen {
                     }
                 }
                 ScreenEvent::Input(Some(input)) => self.input(input),
+                ScreenEvent::Bots(found) => self.app.bots.extend(found),
                 ScreenEvent::Time => {}
                 ScreenEvent::Client(None) | ScreenEvent::Input(None) | ScreenEvent::Signal => {
                     return Ok(None);
@@ -192,6 +198,7 @@ impl Screen {
             _ = hung_up.recv() => ScreenEvent::Signal,
             input = keys.recv() => ScreenEvent::Input(input),
             update = self.events.next_update() => ScreenEvent::Client(update),
+            found = self.bots.next_found() => ScreenEvent::Bots(found),
             () = tokio::time::sleep(wait) => ScreenEvent::Time,
         }
     }

@@ -44,3 +44,7 @@ fn hit_line(Hit { with, item, .. }: &Hit) -> String {
     let doubt = if item.is_doubtful { " (perhaps by somebody else)" } else { "" };
     format!("{} in the chat with {with}{doubt}: {}", item.from, indented(text.unwrap_or_default().trim()))
 }
+
+pub(super) fn show_bot(bot: &iris_client::UserId) {
+    print_line!("* {bot} is a bot: whoever runs it reads this chat");
+}

@@ -65,6 +65,7 @@ pub(super) struct App {
     pub(super) settings: Settings,
     pub(super) encryption: EncryptionState,
     pub(super) presence: BTreeMap<UserId, PresenceState>,
+    pub(super) bots: BTreeSet<UserId>,
     /// `true` while the terminal window is active. Only then do displayed messages count as read.
     has_focus: bool,
     purposes: BTreeMap<QueryNumber, Purpose>,
@@ -154,6 +155,7 @@ impl App {
             settings: Settings::default(),
             encryption: EncryptionState::default(),
             presence: BTreeMap::new(),
+            bots: BTreeSet::new(),
             has_focus: true,
             purposes: BTreeMap::new(),
             sends: BTreeMap::new(),

@@ -78,11 +78,16 @@ fn banner_lines(app: &App, columns: usize) -> Vec<Line<'static>> {
     if app.is_server_busy {
         lines.extend(lines_of(&t!("server-busy")));
     }
+    // These sentences are no warnings, so they do not have the banner's colours.
+    let calm =
+        |line: Line<'static>| Line::from(format!("{:columns$}", line.to_string())).style(Style::reset());
     if let Some(news) = &app.encryption.news {
-        // News is no warning, so it does not have the banner's colours.
-        let sentence = t!("dismiss-hides", sentence = news);
-        let calm =
-            |line: Line<'static>| Line::from(format!("{:columns$}", line.to_string())).style(Style::reset());
+        lines.extend(lines_of(&t!("dismiss-hides", sentence = news)).map(calm));
+    }
+    let bots: Vec<&str> =
+        app.readers().filter(|user| app.bots.contains(*user)).map(|user| user.as_str()).collect();
+    if !bots.is_empty() {
+        let sentence = t!("bots-read", names = bots.join(", "), count = bots.len());
         lines.extend(lines_of(&sentence).map(calm));
     }
     lines

@@ -207,3 +207,9 @@ error-unknown_message = Diese Nachricht ist nicht mehr im Chat.
 error-too_many_edits = Eine Nachricht lässt sich 30-mal bearbeiten. Schreibe eine neue.
 error-invalid_reaction = Eine Nachricht nimmt bis zu 8 Reaktionen von dir an.
 error-invalid_timer = Ein Timer dauert 1 Stunde bis 90 Tage.
+bot-mark = Bot
+bot-mark-meaning = Bot: Wer ihn betreibt, liest diesen Chat
+bot-reads-this-chat = { $count ->
+    [one] { $names } ist ein Bot: Wer ihn betreibt, liest diesen Chat
+   *[other] { $names } sind Bots: Wer sie betreibt, liest diesen Chat
+}

@@ -90,3 +90,5 @@ api-not_member = Der neue Eigentümer muss ein Mitglied der Gruppe sein, das nic
 api-erased = Dieser Benutzer wurde gelöscht. Der Name kann nicht wieder verwendet werden.
 api-not_suspended = Nur ein gesperrtes Konto lässt sich löschen. Sperre es zuerst.
 api-too_early = Ein Konto lässt sich 30 Tage nach seiner Sperrung löschen.
+api-no_bot = Dieser Benutzer ist kein Bot.
+api-too_many_keys = Ein Bot hat höchstens 10 Schlüssel. Widerrufe zuerst einen.

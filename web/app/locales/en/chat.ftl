@@ -207,3 +207,9 @@ error-unknown_message = That message is not in the chat any more.
 error-too_many_edits = A message can be edited 30 times. Write a new one.
 error-invalid_reaction = A message takes up to 8 reactions of yours.
 error-invalid_timer = A timer lasts from 1 hour to 90 days.
+bot-mark = bot
+bot-mark-meaning = bot: whoever runs it reads this chat
+bot-reads-this-chat = { $count ->
+    [one] { $names } is a bot: whoever runs it reads this chat
+   *[other] { $names } are bots: whoever runs them reads this chat
+}

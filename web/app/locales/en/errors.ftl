@@ -90,3 +90,5 @@ api-not_member = The new owner has to be a member of the group who is not suspen
 api-erased = This user was erased. The name cannot be used again.
 api-not_suspended = Only a suspended account can be erased. Suspend it first.
 api-too_early = An account can be erased 30 days after its suspension.
+api-no_bot = This user is no bot.
+api-too_many_keys = A bot has at most 10 keys. Revoke one first.

@@ -13,6 +13,7 @@ import { Reauthentication } from '../ui/reauthentication.js';
 import { followTheme } from '../ui/theme.js';
 import { Voice } from '../ui/voice.js';
 import { Audit } from './audit.js';
+import { Bots } from './bots.js';
 import { Groups } from './groups.js';
 import { dropUsedLinks } from './invitations.js';
 import { Invite } from './invite.js';
@@ -26,6 +27,7 @@ import { ROLES } from './words.js';
 const SECTIONS = [
   { name: 'overview', title: t('console-overview'), icon: 'pulse' },
   { name: 'users', title: t('console-users'), icon: 'person' },
+  { name: 'bots', title: t('console-bots'), icon: 'bot' },
   { name: 'groups', title: t('console-groups'), icon: 'people' },
   { name: 'limits', title: t('console-limits'), icon: 'settings' },
   { name: 'audit', title: t('console-audit-log'), icon: 'list' },
@@ -73,6 +75,8 @@ function Page({ name, user }: { name: string; user: string }) {
       return user === '' ? <Users /> : <UserPage target={user} />;
     case 'invite':
       return <Invite />;
+    case 'bots':
+      return <Bots />;
     case 'groups':
       return <Groups />;
     case 'limits':

@@ -6,8 +6,9 @@ import type { User } from './server.js';
 const NAMES = { password: t('console-password'), passkey: t('console-a-passkey'), written_key: t('console-recovery-key') };
 
 /** Returns `true` if the user has begun, and nothing is known that brings the messages back. */
-export function lacksRecovery({ state, ways_back }: User): boolean {
-  return state === 'active' && ways_back?.length === 0;
+export function lacksRecovery({ state, ways_back, password, passkeys }: User): boolean {
+  // The users of a bot may have only tokens, and a recovery key of which the server knows nothing.
+  return state === 'active' && (password || passkeys > 0) && ways_back?.length === 0;
 }
 
 export function aboutRecovery(user: User): string {

@@ -16,6 +16,11 @@ export interface User {
   /** The things that bring the messages back after the loss of all devices. Null if the server cannot know. */
   ways_back: ('password' | 'passkey' | 'written_key')[] | null;
   link_expires_at: number | null;
+  bot?: boolean;
+  /** The bot that manages the user. */
+  managed_by?: string;
+  /** `true` if a promotion ends the password and the passkeys, because they go back to a bot's link. */
+  opened_by_bot?: boolean;
 }
 
 /** The person who uses the console. */

@@ -5,11 +5,12 @@ import { useState } from 'preact/hooks';
 import type { Role } from '../model/reauthentication.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
-import { Confirm, FormDialog, type Confirmation } from '../ui/forms.js';
+import { Confirm, Form, FormDialog, useAttempts, type Confirmation } from '../ui/forms.js';
 import { Icon } from '../ui/icons.js';
 import { Avatar } from '../ui/parts.js';
 import { RenameDialog } from '../ui/rename.js';
 import { canSendAgain, replaceLink, sendAgain, type Link } from './invitations.js';
+import { Keys } from './keys.js';
 import { Loaded, useAnswer } from './loading.js';
 import { Heading, LinkField, WorkButton, copy } from './parts.js';
 import { aboutRecovery, aboutRecoveryLink } from './recovery.js';
@@ -73,6 +74,7 @@ export function UserPage({ target }: { target: string }) {
           return (
             <>
               <Card account={account} />
+              {account.bot && <Keys bot={target} />}
               <Devices {...context} isProtected={isProtected} />
               <h2 class="section-title">{t('console-access')}</h2>
               {isProtected && <p class="card empty">{t('console-only-owner-can-change')}</p>}
@@ -108,7 +110,7 @@ function Card({ account }: { account: Account }) {
           {user} · {aboutPresence(account)}
         </strong>
         <p>
-          {methods.length > 0 ? t('console-signs-in-with', { methods: methods.join(t('or')) }) : t('console-not-chosen-password-or')}
+          {methods.length > 0 ? t('console-signs-in-with', { methods: methods.join(t('or')) }) : account.bot ? t('console-bot-signs-in') : t('console-not-chosen-password-or')}
           {link_expires_at !== null && t('console-link-is-open-until', { time: dateAndTime(link_expires_at) })}
         </p>
         {aboutRecovery(account) !== '' && <p>{aboutRecovery(account)}</p>}
@@ -121,7 +123,7 @@ function Card({ account }: { account: Account }) {
   );
 }
 
-function Devices({ account: { name, devices }, confirm, change, isProtected }: Context & { isProtected: boolean }) {
+function Devices({ account: { name, devices, bot }, confirm, change, isProtected }: Context & { isProtected: boolean }) {
   const retire = ({ device, label }: Device) =>
     confirm({
       title: t('console-sign-out', { device: label ?? device }),
@@ -134,9 +136,7 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
   const revoke = ({ device, label }: Device) =>
     confirm({
       title: t('console-is-lost-or-stolen', { device: label ?? device }),
-      text:
-        t('console-device-locked-out-at', { name }) +
-        t('console-cannot-be-undone-if', { name }),
+      text: bot ? t('console-bot-device-lost') : t('console-device-locked-out-at', { name }) + t('console-cannot-be-undone-if', { name }),
       verb: t('revoke-as-lost-or'),
       work: change('revoke-device', t('console-device-is-locked-out'), { device, lost: true }),
     });
@@ -167,7 +167,7 @@ function Devices({ account: { name, devices }, confirm, change, isProtected }: C
               )}
             </Action>
           ))}
-          {!isProtected && (
+          {!isProtected && !bot && (
             <Action title={t('console-all-devices')} text={t('console-for-when-do-not')}>
               <Button label={t('console-sign-out-everywhere-text')} onClick={signOut} />
             </Action>
@@ -198,10 +198,16 @@ function Access(props: Context & { makeLink: MakeLink }) {
   const suspend = () =>
     confirm({
       title: t('console-suspend', { name }),
-      text: t('console-signed-out-everywhere-at', { name }),
+      text: account.bot ? t('console-bot-suspend-text') : t('console-signed-out-everywhere-at', { name }),
       verb: t('console-suspend-text'),
       work: change('suspend', t('console-is-suspended', { name })),
     });
+  const suspension = (
+    <Action title={t('console-suspension')} text={account.bot ? t('console-bot-suspension') : t('console-for-somebody-who-leaves')}>
+      <Button label={t('console-suspend-text')} isDanger onClick={suspend} />
+    </Action>
+  );
+  if (account.bot) return <ul class="card rows">{suspension}</ul>;
   return (
     <ul class="card rows">
       <Roles {...props} />
@@ -212,10 +218,52 @@ function Access(props: Context & { makeLink: MakeLink }) {
           <Button label={t('console-make-recovery-link')} onClick={recover} />
         </Action>
       )}
-      <Action title={t('console-suspension')} text={t('console-for-somebody-who-leaves')}>
-        <Button label={t('console-suspend-text')} isDanger onClick={suspend} />
-      </Action>
+      {suspension}
+      <Management {...props} />
     </ul>
+  );
+}
+
+/** The bot that manages the user, or for an owner the offer to hand the user to one. */
+function Management({ account: { name, role, managed_by: bot }, confirm, change }: Context) {
+  const [isChoosing, setChoosing] = useState(false);
+  const attempts = useAttempts();
+  const close = () => setChoosing(false);
+  const release = () =>
+    confirm({
+      title: t('console-release-title', { name }),
+      text: t('console-release-text', { name }),
+      verb: t('console-release'),
+      isHarmless: true,
+      work: change('bots/release', t('console-released', { name })),
+    });
+  if (bot !== undefined) {
+    return (
+      <Action title={t('console-management')} text={t('console-managed-by', { bot, name })}>
+        <Button label={t('console-release')} onClick={release} />
+      </Action>
+    );
+  }
+  if (role !== 'standard' || me.role !== 'owner') return null;
+  const adopt = (chosen: string) => change('bots/adopt', t('console-managed-by', { bot: chosen, name }), { bot: chosen })().then(close);
+  return (
+    <Action title={t('console-management')} text={t('console-not-managed', { name })}>
+      <Button label={t('console-adopt')} onClick={() => setChoosing(true)} />
+      {isChoosing && (
+        <FormDialog title={t('console-adopt')} close={close}>
+          <Form attempts={attempts} submit={(value) => adopt(value('bot').trim())}>
+            <p>{t('console-adopt-text', { name })}</p>
+            <label>
+              {t('console-adopt-bot')}
+              <input class="field" name="bot" required autofocus autocomplete="off" autocapitalize="off" />
+            </label>
+            <button type="submit" class="button">
+              {t('console-adopt')}
+            </button>
+          </Form>
+        </FormDialog>
+      )}
+    </Action>
   );
 }
 
@@ -240,12 +288,13 @@ function Invitation({ account: { user, name }, confirm, makeLink }: Context & { 
   );
 }
 
-function Roles({ account: { name, role }, confirm, change }: Context) {
+function Roles({ account: { name, role, managed_by, opened_by_bot }, confirm, change }: Context) {
+  const aboutBot = opened_by_bot ? t('console-promotion-ends-password', { name }) : managed_by ? t('console-promotion-ends-management', { name }) : '';
   const offered = (['standard', 'administrator', 'owner'] as const).filter((one) => one !== role && (one !== 'owner' || me.role === 'owner'));
   const give = (wanted: Role) =>
     confirm({
       title: t('console-make-owner-administrator-standard', { name, role: wanted }),
-      text: t('console-change-applies-at-once', { rights: RIGHTS[wanted] }),
+      text: `${t('console-change-applies-at-once', { rights: RIGHTS[wanted] })} ${aboutBot}`.trim(),
       verb: t('console-change-role'),
       isHarmless: true,
       work: change('role', t('console-role-is-changed'), { role: wanted }),
@@ -259,11 +308,11 @@ function Roles({ account: { name, role }, confirm, change }: Context) {
   );
 }
 
-function Suspended({ account: { user, name }, confirm, change }: Context) {
+function Suspended({ account: { user, name, bot }, confirm, change }: Context) {
   const resume = () =>
     confirm({
       title: t('console-let-in-again', { name }),
-      text: t('console-password-passkeys-work-again', { name }),
+      text: bot ? t('console-bot-resume-text') : t('console-password-passkeys-work-again', { name }),
       verb: t('console-resume'),
       isHarmless: true,
       work: change('resume', t('console-can-sign-in-again', { name })),

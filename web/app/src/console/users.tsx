@@ -80,6 +80,7 @@ export function Tags({ user }: { user: User }) {
   return (
     <span class="tags">
       {role !== 'standard' && <span class="tag tag-role">{ROLES[role]}</span>}
+      {user.bot && <span class="tag tag-role">{t('bot-mark')}</span>}
       {lacksRecovery(user) && <span class="tag is-unwell">{t('console-no-recovery')}</span>}
       <span class={`tag tag-${state}`}>{STATES[state]}</span>
     </span>

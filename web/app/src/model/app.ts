@@ -5,6 +5,7 @@ import { Iris, IrisError, type Options, type State, type With } from '@iris/sdk'
 import { Tokens } from './account.js';
 import { post } from './api.js';
 import { Arrivals } from './arrivals.js';
+import { findBotsWith } from './bots.js';
 import { Chat, directKey, groupKey, type ChatKey } from './chat.js';
 import { openDirectory } from './directory.js';
 import { explain } from './errors.js';
@@ -83,6 +84,7 @@ export class App {
     const url = `${location.protocol === 'https:' ? 'wss:' : 'ws:'}//${location.host}/ws`;
     const tokens = new Tokens(session, profile);
     if (session.isAccount) openDirectory(user, await profile.names(user));
+    else findBotsWith(() => tokens.get());
     // Events come as soon as the client is connected, so nothing may be awaited between that and `#listen`.
     const [preferences, marks, drafts] = await Promise.all([profile.preferences(user), profile.marks(user), profile.drafts(user)]);
     const iris = await Iris.connect({

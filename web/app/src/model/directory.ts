@@ -2,6 +2,7 @@
 
 import { signal, type Signal } from '@preact/signals';
 import { post } from './api.js';
+import { learnBots } from './bots.js';
 
 /** The most users that one request may name. */
 const PROFILES_MAX = 50;
@@ -9,7 +10,7 @@ const PROFILES_MAX = 50;
 const RETRY_MS = 10_000;
 
 interface Found {
-  users: { user: string; name: string; suspended: boolean }[];
+  users: { user: string; name: string; suspended: boolean; bot?: boolean }[];
 }
 
 const names = new Map<string, Signal<string>>();
@@ -113,6 +114,7 @@ async function ask(): Promise<void> {
 }
 
 function learn({ users }: Found): void {
+  learnBots(users.filter(({ bot }) => bot).map(({ user }) => user));
   for (const { user, name } of users) {
     if (!names.has(user)) names.set(user, signal(name));
     nameSignal(user).value = name;

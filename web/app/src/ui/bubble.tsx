@@ -11,6 +11,7 @@ import { colourOf, fullTime, timeOfDay } from '../model/format.js';
 import { lineOf, quoteText, tickOf } from '../model/items.js';
 import { locale, t } from '../model/words.js';
 import { Attachment } from './attachment.js';
+import { BotMark } from './bots.js';
 import { useGestures } from './gestures.js';
 import { Icon, Ticks } from './icons.js';
 import type { MenuRequest } from './menu.js';
@@ -84,7 +85,12 @@ export function Bubble({ app, chat, item, opens, closes, isFound, hasMenu, isTab
       {...gestures}
     >
       <div class="bubble">
-        {chat.isGroup && !own && opens && <span class={`bubble-name ink-${colourOf(item.from)}`}>{author}</span>}
+        {chat.isGroup && !own && opens && (
+          <span class={`bubble-name ink-${colourOf(item.from)}`}>
+            {author}
+            <BotMark user={item.from} />
+          </span>
+        )}
         {item.doubtful && <span class="bubble-doubt">{own ? t('message-doubt-own') : t('message-doubt', { name: author })}</span>}
         <Content app={app} chat={chat} item={item} tabIndex={tabIndex} />
         <Meta chat={chat} item={item} own={own} />

@@ -6,6 +6,7 @@ import type { Chat } from '../model/chat.js';
 import { displayName, isSuspended, refreshProfile } from '../model/directory.js';
 import { lastSeen } from '../model/format.js';
 import { t } from '../model/words.js';
+import { BotNote } from './bots.js';
 import { BusyBanner } from './busy.js';
 import { Composer } from './composer.js';
 import { DropZone } from './drop.js';
@@ -42,6 +43,7 @@ export function Conversation({ app, chat }: { app: App; chat: Chat }) {
         <IconButton icon="search" label={t('search-in-chat')} pressed={isSearching} onClick={() => search(!isSearching)} />
         <IconButton icon="info" label={t('chat-info')} onClick={() => (app.panel.value = app.panel.value === 'info' ? 'none' : 'info')} />
       </header>
+      <BotNote app={app} chat={chat} />
       {isSearching && <ChatSearch app={app} chat={chat} close={() => search(false)} />}
       <Timeline key={chat.key} app={app} chat={chat} />
       <EncryptedByOthers app={app} chat={chat} />

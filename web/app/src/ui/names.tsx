@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { displayName, hasDirectory, search } from '../model/directory.js';
 import { aboutName, findPerson, fold, type Typed } from '../model/names.js';
 import { t } from '../model/words.js';
+import { BotMark } from './bots.js';
 
 /** Pause in typing after which the directory is asked. */
 const PAUSE_MS = 150;
@@ -63,6 +64,7 @@ export function PersonName({ user }: { user: string }) {
     <span>
       <bdi>{name}</bdi>
       {name !== user && <small class="hint"> {user}</small>}
+      <BotMark user={user} />
     </span>
   );
 }

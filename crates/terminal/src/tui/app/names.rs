@@ -1,4 +1,4 @@
-//! Corrects the letter case of typed user names.
+//! The users whom the screen knows, and the correction of the letter case of typed user names.
 
 use iris_client::{Target, UserId};
 
@@ -13,6 +13,11 @@ impl App {
         let others = self.threads.values().filter_map(|thread| thread.other());
         let members = self.thread().into_iter().flat_map(|thread| &thread.members);
         others.chain(members).chain(self.view.items().iter().map(|item| &item.from))
+    }
+
+    /// Returns the other user of the open conversation, or the members of the open group.
+    pub(in crate::tui) fn readers(&self) -> impl Iterator<Item = &UserId> {
+        self.thread().into_iter().flat_map(|thread| thread.other().into_iter().chain(&thread.members))
     }
 
     /// Corrects the letter case of each user name in a command to that of a known user, and tells the user. A name that
