@@ -20,11 +20,17 @@ pub(super) fn close_holes(draft: &mut Draft<'_>) -> Result<BTreeSet<VnodeId>, St
     for source in missed.clone() {
         let mut moved = MemTable::new();
         for (destination, end) in draft.vnode(source)?.entry.stream_ends.clone().iter() {
-            let done = end.confirmed.max(draft.vnode(destination)?.entry.stream_ends.get(source).applied);
+            let done = end.confirmed.max(applied(draft, source, destination)?);
             let key_after =
                 |position: u64| rows::forward_key(destination, Position(position.saturating_add(1)));
             let left = draft.scan(source, Table::Pending, &(key_after(done.0)..key_after(end.sent.0)))?;
             let confirmed = Position(end.sent.0.saturating_sub(left.len() as u64));
+            if is_twin(draft, destination) {
+                if confirmed > done {
+                    return Err(lost_between_cells());
+                }
+                continue;
+            }
             for (position, (_, forward)) in (confirmed.0..).zip(&left).filter(|_| confirmed > done) {
                 moved.put(Table::Pending, Window::default(), &key_after(position), forward);
             }
@@ -41,6 +47,26 @@ pub(super) fn close_holes(draft: &mut Draft<'_>) -> Result<BTreeSet<VnodeId>, St
     Ok(missed)
 }
 
+/// Returns `true` if a stream to `destination` leads to another cell.
+fn is_twin(draft: &Draft<'_>, destination: VnodeId) -> bool {
+    u32::from(destination.0) >= draft.count.get()
+}
+
+/// Returns the position up to which `destination` is known to have applied the stream from `source`.
+fn applied(draft: &Draft<'_>, source: VnodeId, destination: VnodeId) -> Result<Position, StoreError> {
+    Ok(if is_twin(draft, destination) {
+        draft.vnode(source)?.entry.stream_ends.get(destination).confirmed
+    } else {
+        draft.vnode(destination)?.entry.stream_ends.get(source).applied
+    })
+}
+
+/// Returns the refusal to repair a stream to another cell, whose end of it this cell can neither read nor correct.
+fn lost_between_cells() -> StoreError {
+    let what = "messages on their way to another region are lost; restore this region from a backup with `iris restore --rejoin`";
+    StoreError::Corrupt { what: what.to_owned() }
+}
+
 /// Returns the messages in forwards that are parked or not yet applied by their destination, each as its recipient,
 /// conversation and seq.
 pub(super) fn under_way(draft: &Draft<'_>) -> Result<BTreeSet<(UserId, ConversationId, Seq)>, StoreError> {
@@ -49,7 +75,7 @@ pub(super) fn under_way(draft: &Draft<'_>) -> Result<BTreeSet<(UserId, Conversat
         for (key, value) in draft.rows(*vnode, Table::Pending)? {
             let is_waiting = match PendingWork::read(&key).map_err(malformed)? {
                 PendingWork::Forward { destination, position } => {
-                    position > draft.vnode(destination)?.entry.stream_ends.get(*vnode).applied
+                    position > applied(draft, *vnode, destination)?
                 }
                 PendingWork::Parked { .. } => true,
                 PendingWork::Receipts(_)
