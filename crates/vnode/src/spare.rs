@@ -8,11 +8,11 @@ use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
 use iris_tables::{Table, Window};
-use iris_types::{Timestamp, UserId};
+use iris_types::{BodyKind, Timestamp, UserId};
 
 use crate::codec::{Malformed, Reader};
 use crate::move_step::MovedRow;
-use crate::rows;
+use crate::rows::{self, ConversationListRow, LastMessage, ListRowKind};
 
 /// First byte behind the user's name in the keys of the copy. It is greater than that of any other row.
 const PART: u8 = u8::MAX;
@@ -29,6 +29,16 @@ pub enum Spare {
 }
 
 impl Spare {
+    /// Returns the same state with another time of deletion.
+    #[must_use]
+    pub const fn kept_until(self, until: Timestamp) -> Self {
+        match self {
+            Self::Copying { version, .. } => Self::Copying { version, until },
+            Self::Whole { version, .. } => Self::Whole { version, until },
+            Self::Obsolete => Self::Obsolete,
+        }
+    }
+
     pub(crate) fn encode(self) -> Vec<u8> {
         let (kind, version, until) = match self {
             Self::Copying { version, until } => (1, version, until),
@@ -63,7 +73,22 @@ pub fn keys_of(user: &UserId) -> Range<Bytes> {
 #[must_use]
 pub fn copy_of(row: MovedRow) -> MovedRow {
     let key = [&[PART, row.table.number()], &row.key[..]].concat().into();
-    MovedRow { table: Table::UserKeys, window: Window::default(), key, value: row.value }
+    let value = without_text(&row).unwrap_or(row.value);
+    MovedRow { table: Table::UserKeys, window: Window::default(), key, value }
+}
+
+/// Returns the value of a row of a conversation list without the text of its message, because no deletion reaches the copy.
+/// `None` if the row has no text.
+fn without_text(row: &MovedRow) -> Option<Bytes> {
+    if row.table != Table::ConversationLists || row.key.last() != Some(&(ListRowKind::LastMessage as u8)) {
+        return None;
+    }
+    let mut listed = ConversationListRow::decode(row.value.clone()).ok()?;
+    match &mut listed.message {
+        LastMessage::Preview(preview) if preview.kind != BodyKind::CHANGE => preview.text = Bytes::new(),
+        _ => return None,
+    }
+    Some(listed.encode())
 }
 
 /// Returns the table and the key of the row that the copy holds under `key` of `table`. `None` if that key is not the copy's.

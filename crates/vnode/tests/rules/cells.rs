@@ -207,3 +207,31 @@ fn state_of_a_spare_copy_has_its_layout_and_is_read_back() {
         assert_eq!(HomeRow::decode(row.encode()), Ok(row));
     }
 }
+
+#[test]
+fn spare_copy_of_a_list_has_no_text_of_a_message() {
+    let user = crate::user("a");
+    let message = group_message("secret");
+    let preview = iris_types::Preview {
+        from: user.clone(),
+        sent_at: message.sent_at,
+        kind: iris_types::BodyKind::TEXT,
+        text: "secret".into(),
+    };
+    let listed = iris_vnode::rows::ConversationListRow {
+        with: message.with,
+        last: message.seq,
+        standing: iris_types::MembershipStatus::Member,
+        message: iris_vnode::rows::LastMessage::Preview(preview),
+    };
+    let key = [&message.conversation.0[..], &[0]].concat().into();
+    let row =
+        MovedRow { table: Table::ConversationLists, window: Window::default(), key, value: listed.encode() };
+    let has_text = |row: &MovedRow| row.value.windows(6).any(|bytes| bytes == b"secret");
+    let copy = iris_vnode::spare::copy_of(row.clone());
+    assert!(has_text(&row) && !has_text(&copy));
+    assert_eq!(
+        iris_vnode::spare::original_of(copy.table, &copy.key_of(&user)),
+        Some((row.table, row.key_of(&user)))
+    );
+}

@@ -52,10 +52,10 @@ pub(super) fn correct(
             Ok(note(corrections, &mut news, user, cell, &row)?)
         })?;
     }
-    let mut moved = MovedUsers::new();
+    let mut moved = MovedUsers::default();
     for (user, left) in news.extract_if(.., |_, news| news.home.cell != own) {
         record_departure(corrections, &user, left.home)?;
-        moved.entry(left.home.cell).or_default().push(user);
+        moved.by_cell.entry(left.home.cell).or_default().push(user);
     }
     let arrived = news.keys().cloned().collect();
     fetch(corrections, others, news, &mut moved, report)?;
@@ -109,7 +109,8 @@ fn record_departure(corrections: &mut Corrections<'_>, user: &UserId, home: Home
         }
         (None, transfer) => transfer,
     };
-    put_home(corrections, user, &HomeRow { home, transfer, ..row })
+    let spare = row.spare.map(|spare| spare.kept_until(until));
+    put_home(corrections, user, &HomeRow { home, transfer, spare, ..row })
 }
 
 /// Makes this cell the home of the users in `news`, each with the newest rows that any cell has. Adds those to `moved`
@@ -143,11 +144,11 @@ fn fetch(
         }
         for (cell, users) in by_holder.into_iter().filter(|(cell, _)| others.cells.contains(cell)) {
             for users in users.chunks(REJOIN_USERS_MAX) {
-                for (user, rows) in complete_rows(corrections, others, cell, users)? {
+                for (user, rows) in complete_rows(corrections, others, cell, users, moved)? {
                     let home = news.remove(&user).ok_or(RejoinError::Nonsense(cell))?.home;
                     replace_rows(corrections, &user, rows, cell)?;
                     record_arrival(corrections, &user, home)?;
-                    moved.entry(cell).or_default().push(user);
+                    moved.by_cell.entry(cell).or_default().push(user);
                     report.fetched_users += 1;
                 }
             }
@@ -157,11 +158,13 @@ fn fetch(
 }
 
 /// Asks `cell` for the rows of `users`, each given with the version of a home. Returns them for those of whom it has all.
+/// Adds the lists from spare copies to `moved`.
 fn complete_rows(
     corrections: &Corrections<'_>,
     others: &mut Others<'_>,
     cell: CellId,
     users: &[(UserId, u16)],
+    moved: &mut MovedUsers,
 ) -> Result<BTreeMap<UserId, Vec<FoundRow>>, RejoinError> {
     let mut found = ask_for_rows(others, cell, users.iter().map(|(user, _)| user.clone()).collect())?;
     let mut with_spare = Vec::new();
@@ -177,7 +180,11 @@ fn complete_rows(
         let rows = found.remove(user).unwrap_or_default();
         let row = home_among(corrections, cell, user, &rows)?;
         if row.version_held(cell).is_some_and(|held| held >= *version) {
-            complete.insert(user.clone(), whole_copy(rows, row.holds_only_spare(cell)));
+            let is_spare = row.holds_only_spare(cell);
+            let rows = whole_copy(rows, is_spare);
+            let lists = rows.iter().filter(|row| is_spare && row.table == Table::ConversationLists);
+            moved.spare_lists.extend(lists.map(|row| (cell, row.clone())));
+            complete.insert(user.clone(), rows);
         }
     }
     Ok(complete)

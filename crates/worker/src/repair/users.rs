@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use iris_store::StoreError;
 use iris_tables::{MemTable, Table, Window};
 use iris_types::{Offset, UserId, VnodeId};
+use iris_vnode::home::HomeRow;
+use iris_vnode::rows::{MoveWork, PendingWork};
+use iris_vnode::spare::{self, Spare};
 use iris_vnode::user_keys::{self, UserKeys};
 use iris_vnode::{UserState, rows};
 
@@ -20,6 +23,7 @@ pub(super) fn correct(draft: &mut Draft<'_>) -> Result<(), StoreError> {
         let mut corrected = MemTable::new();
         for (user, in_inbox) in known_users(draft, vnode)? {
             correct_keys(draft, vnode, &user, &mut corrected)?;
+            correct_spare(draft, vnode, &user, &mut corrected)?;
             if draft.is_concerned(vnode, Table::Users, &rows::user_range(&user))? {
                 correct_state(draft, vnode, &user, in_inbox, &mut corrected)?;
                 draft.loss.users.insert(user.clone());
@@ -102,6 +106,27 @@ fn correct_keys(
         keys.withdraw_prekeys();
         put(corrected, &key, &keys.encode());
         draft.loss.keys.insert(user.clone());
+    }
+    Ok(())
+}
+
+/// Gives up a user's spare copy that may have lost rows, so that no rejoin takes the rest for all.
+fn correct_spare(
+    draft: &Draft<'_>,
+    vnode: VnodeId,
+    user: &UserId,
+    corrected: &mut MemTable,
+) -> Result<(), StoreError> {
+    let key = rows::home_key(user);
+    if draft.is_concerned(vnode, Table::UserKeys, &spare::keys_of(user))?
+        && let Some(value) = draft.get(vnode, Table::Users, &key)?
+        && let row @ HomeRow { spare: Some(Spare::Whole { .. }), .. } =
+            HomeRow::decode(value).map_err(malformed)?
+    {
+        let row = HomeRow { spare: Some(Spare::Obsolete), ..row };
+        let work = MoveWork::of(&row).map(MoveWork::encode).unwrap_or_default();
+        put(corrected, &key, &row.encode());
+        corrected.put(Table::Pending, Window::default(), &PendingWork::Move(user.clone()).key(), &work);
     }
     Ok(())
 }

@@ -1,14 +1,18 @@
 //! A cell that is restored from a backup, and rejoins the others.
 
+use std::collections::BTreeSet;
+
 use bytes::Bytes;
+use iris_store::StoreError;
 use iris_store::memory::MemoryEngine;
+use iris_tables::Table;
 use iris_types::limits::{ERA_OFFSETS, HOME_KEPT_MS, REJOIN_SCAN_ROWS};
 use iris_types::request::{Answer, BlockUser, CursorCheck, Request};
 use iris_types::{
     CellId, ConversationId, ErrorCode, Flags, MembershipStatus, Offset, Seq, Target, Timestamp,
 };
 use iris_worker::rejoin::{Answerer, Link, Rejoin, RejoinError, Report, RestoreMark, RestoredCell};
-use iris_worker::{Input, SharedCache, StopReason, WorkerLimits, read_run};
+use iris_worker::{GiveUp, Input, SharedCache, StopReason, WorkerLimits, read_run};
 
 use super::directory::invitation;
 use super::homes::rows_of;
@@ -318,6 +322,69 @@ fn spare_copy_outlasts_a_cancelled_move_back_and_is_deleted_at_its_time() {
             assert_has_keys_and_chat(&mut regions, &bert);
         }
     }
+}
+
+#[test]
+fn spare_copy_that_has_lost_rows_is_not_taken_for_a_whole_one() {
+    let (mut regions, bert, backup) = after_a_move();
+    regions.order_move(&bert, 1);
+    regions.pass(DELAY_MS);
+    regions.isolate(0);
+    give_up(&mut regions.cells[1], Table::UserKeys).unwrap();
+    let report = regions.restore(0, backup);
+    assert_eq!((report.fetched_users, report.lost_users), (0, vec![user(&bert)]));
+}
+
+#[test]
+fn repair_refuses_to_give_up_forwards_to_another_cell_and_names_the_way_out() {
+    let (mut regions, anna, bert) = pair(small());
+    regions.isolate(0);
+    regions.say(&anna, &bert, &["on its way"]);
+    let refusal = give_up(&mut regions.cells[0], Table::Pending).unwrap_err().to_string();
+    assert!(refusal.contains("iris restore --rejoin"), "{refusal}");
+}
+
+/// Loses all runs of a table, and repairs the cell.
+fn give_up(world: &mut World, table: Table) -> Result<(), StoreError> {
+    world.settle();
+    let engine = world.engine.engine();
+    let runs = iris_worker::runs(&engine).unwrap().into_iter().filter(|run| run.table == table);
+    engine.runs.drop_runs(&Vec::from_iter(runs.map(|run| run.name))).unwrap();
+    let repair = GiveUp::prepare(&engine, world.count(), &BTreeSet::new(), ([99; 32], Timestamp(world.now)));
+    repair?.commit(&engine)?;
+    world.restart_without_cache();
+    Ok(())
+}
+
+#[test]
+fn list_in_a_spare_copy_tells_of_lost_seqs() {
+    let (mut regions, anna, _) = pair(small());
+    let carl = regions.user_in(0, "carl");
+    let backup = back_up(&regions.cells[0]);
+    regions.say(&anna, &carl, &["one", "two"]);
+    regions.move_home(&anna, 1);
+    regions.move_home(&anna, 0);
+    regions.order_move(&anna, 1);
+    regions.pass(DELAY_MS);
+    assert_eq!(regions.restore(0, backup).fetched_users, 1);
+    regions.say(&carl, &anna, &["new"]);
+    assert_eq!(regions.cells[0].history(&carl, &anna, 10), numbered(&[(3, "new")]));
+}
+
+#[test]
+fn restored_cell_keeps_its_spare_copy_as_long_as_the_rows_of_any_user_who_has_left() {
+    let (mut regions, bert, old_backup) = after_a_move();
+    regions.step(HOME_KEPT_MS - 60_000);
+    regions.order_move(&bert, 1);
+    regions.pass(2 * DELAY_MS);
+    let backup = back_up(&regions.cells[1]);
+    regions.await_move(&bert, 1);
+    regions.move_home(&bert, 0);
+    regions.restore(1, backup);
+    regions.step(120_000);
+    regions.pass(1_000);
+    assert_eq!(regions.restore(0, old_backup).lost_users, []);
+    assert_has_keys_and_chat(&mut regions, &bert);
 }
 
 #[test]
