@@ -3,14 +3,13 @@
 //!
 //! Layout of a [`Home`]: cell 2, version 2. Of a [`HomeRow`]: home, number of departures, each a home; then the
 //! transfer: 0 for none; 1, cell 2; 2; 3; 4, cell 2, version 2, attempt 8, ready 1; or 5, version 2, time 8. Tagged field 1:
-//! [`Spare`].
+//! a [`Spare`], as 1 or 2, version 2, time 8; or 3.
 
 use bytes::{BufMut, Bytes};
 use iris_types::limits::CELLS_MAX;
 use iris_types::{CellId, Timestamp};
 
 use crate::codec::{Malformed, Reader, put_tagged, put_varint};
-use crate::spare::Spare;
 
 const SPARE_TAG: u64 = 1;
 
@@ -48,6 +47,52 @@ pub enum Transfer {
     Leftovers,
     /// Rows come from the cell `from`. They are taken once `is_ready` says that older ones are deleted.
     Arriving { from: CellId, version: u16, attempt: u64, is_ready: bool },
+}
+
+/// State of the [spare copy](crate::spare) of kept rows. `version` is that of the home whose rows it has, and `until` the time at which it is deleted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Spare {
+    /// The rows are being copied. They are still whole in their own places.
+    Copying { version: u16, until: Timestamp },
+    /// The copy has all rows.
+    Whole { version: u16, until: Timestamp },
+    /// The copy is not needed any more, and is being deleted.
+    Obsolete,
+}
+
+impl Spare {
+    /// Returns the same state with another time of deletion.
+    #[must_use]
+    pub const fn kept_until(self, until: Timestamp) -> Self {
+        match self {
+            Self::Copying { version, .. } => Self::Copying { version, until },
+            Self::Whole { version, .. } => Self::Whole { version, until },
+            Self::Obsolete => Self::Obsolete,
+        }
+    }
+
+    fn encode(self) -> Vec<u8> {
+        let (kind, version, until) = match self {
+            Self::Copying { version, until } => (1, version, until),
+            Self::Whole { version, until } => (2, version, until),
+            Self::Obsolete => return vec![3],
+        };
+        let mut bytes = vec![kind];
+        bytes.put_u16(version);
+        bytes.put_u64(until.0);
+        bytes
+    }
+
+    fn read(mut reader: Reader) -> Result<Self, Malformed> {
+        let spare = match reader.u8()? {
+            1 => Self::Copying { version: reader.u16()?, until: Timestamp(reader.u64()?) },
+            2 => Self::Whole { version: reader.u16()?, until: Timestamp(reader.u64()?) },
+            3 => Self::Obsolete,
+            _ => return Err(reader.malformed()),
+        };
+        reader.end()?;
+        Ok(spare)
+    }
 }
 
 impl Home {

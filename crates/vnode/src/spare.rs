@@ -2,66 +2,18 @@
 //! be all that is left after a restore of the user's present home.
 //!
 //! The copy is in the table UserKeys. Layout of a key: user, 0, 255, table 1, the key of the row behind the user's name.
-//! Layout of a [`Spare`]: 1 or 2, version 2, time 8; or 3.
 
 use std::ops::Range;
 
-use bytes::{BufMut, Bytes};
+use bytes::Bytes;
 use iris_tables::{Table, Window};
-use iris_types::{BodyKind, Timestamp, UserId};
+use iris_types::{BodyKind, UserId};
 
-use crate::codec::{Malformed, Reader};
 use crate::move_step::MovedRow;
 use crate::rows::{self, ConversationListRow, LastMessage, ListRowKind};
 
 /// First byte behind the user's name in the keys of the copy. It is greater than that of any other row.
 const PART: u8 = u8::MAX;
-
-/// State of the spare copy. `version` is that of the home whose rows it has, and `until` the time at which it is deleted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Spare {
-    /// The rows are being copied. They are still whole in their own places.
-    Copying { version: u16, until: Timestamp },
-    /// The copy has all rows.
-    Whole { version: u16, until: Timestamp },
-    /// The copy is not needed any more, and is being deleted.
-    Obsolete,
-}
-
-impl Spare {
-    /// Returns the same state with another time of deletion.
-    #[must_use]
-    pub const fn kept_until(self, until: Timestamp) -> Self {
-        match self {
-            Self::Copying { version, .. } => Self::Copying { version, until },
-            Self::Whole { version, .. } => Self::Whole { version, until },
-            Self::Obsolete => Self::Obsolete,
-        }
-    }
-
-    pub(crate) fn encode(self) -> Vec<u8> {
-        let (kind, version, until) = match self {
-            Self::Copying { version, until } => (1, version, until),
-            Self::Whole { version, until } => (2, version, until),
-            Self::Obsolete => return vec![3],
-        };
-        let mut bytes = vec![kind];
-        bytes.put_u16(version);
-        bytes.put_u64(until.0);
-        bytes
-    }
-
-    pub(crate) fn read(mut reader: Reader) -> Result<Self, Malformed> {
-        let spare = match reader.u8()? {
-            1 => Self::Copying { version: reader.u16()?, until: Timestamp(reader.u64()?) },
-            2 => Self::Whole { version: reader.u16()?, until: Timestamp(reader.u64()?) },
-            3 => Self::Obsolete,
-            _ => return Err(reader.malformed()),
-        };
-        reader.end()?;
-        Ok(spare)
-    }
-}
 
 /// Returns the range of the copy's keys in the table UserKeys.
 #[must_use]

@@ -6,8 +6,7 @@ use iris_types::{CellId, ConversationId, Position, Timestamp, UserId, VnodeId};
 
 use super::{PurgeRow, build};
 use crate::codec::{Malformed, Reader};
-use crate::home::{HomeRow, Transfer, read_cell};
-use crate::spare::Spare;
+use crate::home::{HomeRow, Spare, Transfer, read_cell};
 
 const FORWARD: u8 = 1;
 const OWED_IN_GROUP: u8 = 2;

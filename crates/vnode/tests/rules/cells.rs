@@ -8,11 +8,10 @@ use iris_types::{
 };
 use iris_vnode::events::CellEvent;
 use iris_vnode::forward::Probe;
-use iris_vnode::home::{Home, HomeRow, Transfer};
+use iris_vnode::home::{Home, HomeRow, Spare, Transfer};
 use iris_vnode::message_ids::IdKey;
 use iris_vnode::move_step::{Move, MoveStep, MovedRow};
 use iris_vnode::rows::MessageRow;
-use iris_vnode::spare::Spare;
 use iris_vnode::{Author, ChunkReader, ChunkWriter, Event, Forward, Recipient, StoredMessage};
 
 use crate::examples::{direct_events, group_message};

@@ -5,11 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use iris_store::StoreError;
 use iris_tables::{MemTable, Table, Window};
 use iris_types::{Offset, UserId, VnodeId};
-use iris_vnode::home::HomeRow;
+use iris_vnode::home::{HomeRow, Spare};
 use iris_vnode::rows::{MoveWork, PendingWork};
-use iris_vnode::spare::{self, Spare};
 use iris_vnode::user_keys::{self, UserKeys};
-use iris_vnode::{UserState, rows};
+use iris_vnode::{UserState, rows, spare};
 
 use super::draft::{Draft, malformed};
 

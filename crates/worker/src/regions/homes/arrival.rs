@@ -3,9 +3,8 @@
 use iris_tables::{Table, Window};
 use iris_types::{CellId, Format, InboxItem, Offset, Timestamp, UserId};
 use iris_vnode::events::CellEvent;
-use iris_vnode::home::{Home, HomeRow, Transfer};
+use iris_vnode::home::{Home, HomeRow, Spare, Transfer};
 use iris_vnode::move_step::{Move, MoveStep, MovedRow};
-use iris_vnode::spare::Spare;
 use iris_vnode::{UserState, attach, item, rows};
 
 use crate::admission::overload::is_overloaded;

@@ -10,10 +10,9 @@ use bytes::Bytes;
 use iris_tables::{Table, Window};
 use iris_types::{Timestamp, UserId};
 use iris_vnode::events::CellEvent;
-use iris_vnode::home::{HomeRow, Transfer};
+use iris_vnode::home::{HomeRow, Spare, Transfer};
 use iris_vnode::move_step::{MoveStep, MovedRow};
-use iris_vnode::rows;
-use iris_vnode::spare::{self, Spare};
+use iris_vnode::{rows, spare};
 
 use crate::admission::overload::overload_refusal;
 use crate::context::Context;
