@@ -11,6 +11,9 @@ pub enum Input {
     Line(Line),
     /// Does the same as `group_create`, with [`iris_client::Client::create_group_with_id`].
     CreateGroup { id: MessageId, group: NewGroup, reference: Option<Value> },
+    /// Is answered with `done` and this `ref` once the client has taken all earlier commands. A `send` is then in the outbox, or
+    /// has been refused.
+    Barrier(Value),
 }
 
 impl From<Line> for Input {

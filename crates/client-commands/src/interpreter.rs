@@ -186,6 +186,7 @@ impl<O: Output> Script<O> {
                 Some(Input::Line(Line { command: Err(bad), reference })) => {
                     self.writer.error(bad, reference.as_ref())?;
                 }
+                Some(Input::Barrier(reference)) => self.writer.done(Some(&reference))?,
                 Some(Input::CreateGroup { id, group, reference }) => {
                     let asked = self.client.create_group_with_id(id, group).await;
                     self.expect(asked, reference)?;
