@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use crate::outcome::Outcome;
-use crate::{process, tools};
+use crate::{process, tools, wheel};
 
 const LIMIT: Duration = Duration::from_secs(120);
 
@@ -19,9 +19,13 @@ pub(crate) fn check(root: &Path) -> Result<Outcome> {
     }
     let mut rules = tools::cargo(root);
     rules.args(["deny", "--locked", "check", "bans", "licenses", "sources"]);
+    // This also fails if a crate has got a dependency that the package's lock file lacks. `tidy/python_lock.rs` has the remedy.
+    let mut python = tools::cargo(root);
+    python.args(["deny", "--locked", "--log-level", "error", "--manifest-path", wheel::MANIFEST]);
+    python.args(["check", "bans", "licenses", "sources"]);
     let mut unused = tools::cargo(root);
     unused.args(["machete", "."]);
-    Ok(process::run(rules, LIMIT)?.and(process::run(unused, LIMIT)?))
+    Ok(process::run(rules, LIMIT)?.and(process::run(python, LIMIT)?).and(process::run(unused, LIMIT)?))
 }
 
 /// Checks the dependencies for known vulnerabilities. Needs the network.

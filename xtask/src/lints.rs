@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 
 use crate::outcome::Outcome;
 use crate::tidy::{Tree, is_test_file};
-use crate::{process, tools, web};
+use crate::{process, tools, web, wheel};
 
 /// List of the scripts that are older than their linter, and are not checked. It never grows.
 const EXEMPT: &str = ".config/lint-exempt.txt";
@@ -33,7 +33,9 @@ enum Language {
 pub(crate) fn format(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
     command.args(["fmt", "--all", "--check"]);
-    process::run(command, LIMIT)
+    let mut python = tools::cargo(root);
+    python.args(["fmt", "--check", "--manifest-path", wheel::MANIFEST]);
+    Ok(process::run(command, LIMIT)?.and(process::run(python, LIMIT)?))
 }
 
 /// Checks all Rust code with Clippy.

@@ -37,6 +37,7 @@ mod vectors;
 mod web;
 mod web_inputs;
 mod web_tests;
+mod wheel;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};

@@ -40,12 +40,13 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
     ("ls", "/usr/lib/nginx/modules/ngx_stream_module.so", "libnginx-mod-stream"),
 ];
 
-/// Further programs for `--full`: libFuzzer is compiled with `g++`, the web client runs in a second browser, and valgrind
-/// counts instructions.
+/// Further programs for `--full`: libFuzzer is compiled with `g++`, the web client runs in a second browser, valgrind
+/// counts instructions, and the Python package is installed into a virtual environment.
 const FULL_PROGRAMS: &[(&str, &str, &str)] = &[
     ("g++", "--version", "g++"),
     ("firefox-esr", "--version", "firefox-esr"),
     ("valgrind", "--version", "valgrind"),
+    ("python3", "-cimport ensurepip", "python3-venv"),
 ];
 
 /// Compilation target for browsers.

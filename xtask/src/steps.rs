@@ -11,6 +11,7 @@ use crate::tier::Tier::{self, Full, Quick, Standard};
 use crate::{
     build, chaos, dependencies, deployments, fuzz, instructions, interface, lints, openapi, outsiders,
     package, prerequisites, process, processor_time, python, rust_tests, seeds, soak, tidy, web, web_tests,
+    wheel,
 };
 
 /// Work that a step does. It limits the time of each command that it runs.
@@ -97,6 +98,7 @@ const PHASES: &[Phase] = &[
             Step { name: "instructions", from: Full, work: Fixed(instructions::check) },
             Step { name: "web client as committed", from: Full, work: Fixed(web::check) },
             Step { name: "sdk for macos and windows", from: Full, work: Fixed(outsiders::other_systems) },
+            Step { name: "python package", from: Full, work: Fixed(wheel::test) },
             Step { name: "install from git", from: Full, work: Fixed(outsiders::install_from_git) },
         ],
     },

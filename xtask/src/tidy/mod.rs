@@ -18,6 +18,7 @@ mod named_files;
 mod plain_web;
 mod planted_feature;
 mod pure_crates;
+mod python_lock;
 mod queues_and_sleeps;
 mod requirements;
 mod secrets;
@@ -58,6 +59,7 @@ const CHECKS: &[(&str, Check)] = &[
     ("each advice of the doctor names a test", tried_advice::check),
     ("each test file is part of a program", test_modules::check),
     ("the committed web client is built from these sources", web_client::check),
+    ("the Python package has the versions of the workspace", python_lock::check),
     ("no banned words", banned_words::check),
     ("no keys, tokens or machine paths", secrets::check),
 ];

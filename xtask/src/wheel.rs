@@ -1,0 +1,48 @@
+//! Builds the Python package as its page of the manual says, and tests it outside the checkout.
+
+use std::fs;
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+
+use crate::outcome::Outcome;
+use crate::{build, process, tools, web};
+
+pub(crate) const MANIFEST: &str = "python/Cargo.toml";
+const TEST: &str = "python/tests/package.test.mjs";
+const LIMIT: Duration = Duration::from_secs(3_600);
+
+/// Lints the native part, and runs the tests. The builds are not optimised, and take those libraries from the debug build that
+/// have the same features there.
+pub(crate) fn test(root: &Path) -> Result<Outcome> {
+    if let Some(missing) = web::missing() {
+        return Ok(missing);
+    }
+    let target = process::target_directory(root);
+    let place = target.join("python");
+    let profile = place.join("profile.toml");
+    fs::create_dir_all(&place)?;
+    fs::write(&profile, debug_profile(root)?)?;
+
+    let mut clippy = tools::cargo(root);
+    clippy.args(["clippy", "--locked", "--quiet", "--manifest-path", MANIFEST, "--config"]).arg(&profile);
+    clippy.args(["--", "-D", "warnings"]);
+    let mut tests = web::node_command(root, &["--test", "--test-reporter=tap", TEST]);
+    tests.env("IRIS_BINARY", build::program(root, "iris")?);
+    tests.env("MATURIN_PEP517_ARGS", format!("--profile dev --config '{}'", profile.display()));
+    for command in [&mut clippy, &mut tests] {
+        command.env("CARGO_TARGET_DIR", &place).env("CARGO_BUILD_BUILD_DIR", &target);
+        command.env("CARGO_INCREMENTAL", "0");
+    }
+    Ok(web::packages(root)?.and(process::run(clippy, LIMIT)?).and(process::run(tests, LIMIT)?))
+}
+
+/// Returns the workspace's profile `dev` as a configuration file of Cargo.
+fn debug_profile(root: &Path) -> Result<String> {
+    let manifest: toml::Table = fs::read_to_string(root.join("Cargo.toml"))?.parse()?;
+    let mut profiles =
+        manifest.get("profile").and_then(toml::Value::as_table).context("no profiles")?.clone();
+    profiles.retain(|name, _| name == "dev");
+    Ok(toml::Table::from_iter([("profile".to_owned(), profiles.into())]).to_string())
+}
