@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use iris_client::{MessageId, NewGroup, Query};
+use iris_client::{ConversationId, MessageId, NewGroup, Query};
 use iris_client_commands::Input;
 use iris_client_json::{Command, Line};
 use iris_types::limits::GATEWAY_ANSWER_MS_MAX;
@@ -43,29 +43,66 @@ pub(crate) struct Device {
     inputs: mpsc::Sender<Input>,
     pub(crate) status: watch::Sender<Status>,
     queries: Mutex<Queries>,
+    /// Changes whenever a query has got its answer.
+    ended: watch::Sender<()>,
 }
 
 /// The queries without an answer, by their `ref`. The client and the channel to it bound their number.
 #[derive(Default)]
 struct Queries {
-    open: BTreeMap<u64, (Reply, oneshot::Sender<Reply>)>,
+    open: BTreeMap<u64, OpenQuery>,
     last: u64,
+}
+
+/// A query that the client repeats until it has an answer, also if its caller no longer waits.
+struct OpenQuery {
+    subject: Subject,
+    reply: Reply,
+    sender: oneshot::Sender<Reply>,
+}
+
+/// What a query is about.
+#[derive(Clone, PartialEq, Eq)]
+enum Subject {
+    Change(ConversationId),
+    Creation(MessageId),
+    Read(Box<Query>),
+}
+
+impl OpenQuery {
+    /// Returns `true` if a new query about `subject` has to wait for the answer to this one.
+    ///
+    /// A change could otherwise be repeated after a later one, and undo it. A read holds up its repetitions once its caller has
+    /// given up, because they would fill the client's queue.
+    fn holds_up(&self, subject: &Subject) -> bool {
+        self.subject == *subject && (!matches!(subject, Subject::Read(_)) || self.sender.is_closed())
+    }
 }
 
 impl Device {
     pub(crate) fn new(inputs: mpsc::Sender<Input>) -> Self {
-        Self { inputs, status: watch::Sender::default(), queries: Mutex::default() }
+        Self {
+            inputs,
+            status: watch::Sender::default(),
+            queries: Mutex::default(),
+            ended: watch::Sender::new(()),
+        }
     }
 
     /// Asks the server, and returns its answer or its refusal.
     pub(crate) async fn ask(&self, query: impl Into<Query>) -> Result<Reply, Problem> {
-        let command = Ok(Command::Ask(query.into()));
-        self.call(|reference| Line { command, reference }.into()).await?.accepted()
+        let query: Query = query.into();
+        let subject = match &query {
+            Query::ChangeGroup { group, .. } => Subject::Change(*group),
+            read => Subject::Read(Box::new(read.clone())),
+        };
+        let command = Ok(Command::Ask(query));
+        self.call(subject, |reference| Line { command, reference }.into()).await?.accepted()
     }
 
     /// Creates a group. The reply may be a refusal.
     pub(crate) async fn create_group(&self, id: MessageId, group: NewGroup) -> Result<Reply, Problem> {
-        self.call(|reference| Input::CreateGroup { id, group, reference }).await
+        self.call(Subject::Creation(id), |reference| Input::CreateGroup { id, group, reference }).await
     }
 
     /// Gives the loop a command whose answer nobody waits for.
@@ -78,22 +115,34 @@ impl Device {
     pub(crate) fn answer(&self, number: u64, name: &str, mut fields: Value) {
         let mut queries = self.lock();
         let is_history = fields.as_object_mut().and_then(|fields| fields.remove("history")).is_some();
-        if is_history && let Some((reply, _)) = queries.open.get_mut(&number) {
+        if is_history && let Some(OpenQuery { reply, .. }) = queries.open.get_mut(&number) {
             fields["type"] = name.into();
             reply.history.push(fields);
-        } else if let Some((reply, sender)) = queries.open.remove(&number) {
+        } else if let Some(OpenQuery { reply, sender, .. }) = queries.open.remove(&number) {
             // The caller may have stopped waiting.
             let _ = sender.send(Reply { fields, is_error: name == "error", ..reply });
+            self.ended.send_replace(());
         }
     }
 
-    async fn call(&self, input: impl FnOnce(Option<Value>) -> Input) -> Result<Reply, Problem> {
+    async fn call(
+        &self,
+        subject: Subject,
+        input: impl FnOnce(Option<Value>) -> Input,
+    ) -> Result<Reply, Problem> {
         let answered = async {
-            // A change that waited in the client could be carried out long after its caller was refused.
             let mut status = self.status.subscribe();
-            let is_connected = status.wait_for(|status| status.is_connected).await.is_ok();
-            let permit = self.inputs.reserve().await.ok().filter(|_| is_connected)?;
-            let (number, reply) = self.open();
+            let mut ended = self.ended.subscribe();
+            let (permit, number, reply) = loop {
+                // A change that waited in the client could be carried out long after its caller was refused.
+                let is_connected = status.wait_for(|status| status.is_connected).await.is_ok();
+                let permit = self.inputs.reserve().await.ok().filter(|_| is_connected)?;
+                if let Some((number, reply)) = self.open(&subject) {
+                    break (permit, number, reply);
+                }
+                drop(permit);
+                ended.changed().await.ok()?;
+            };
             permit.send(input(Some(number.into())));
             reply.await.ok()
         };
@@ -105,16 +154,55 @@ impl Device {
         }
     }
 
-    fn open(&self) -> (u64, oneshot::Receiver<Reply>) {
-        let (sender, receiver) = oneshot::channel();
+    /// Records a new query, and returns its `ref`. Returns `None` if it has to wait for an earlier one.
+    fn open(&self, subject: &Subject) -> Option<(u64, oneshot::Receiver<Reply>)> {
         let mut queries = self.lock();
+        if queries.open.values().any(|query| query.holds_up(subject)) {
+            return None;
+        }
+        let (sender, receiver) = oneshot::channel();
         queries.last += 1;
         let number = queries.last;
-        queries.open.insert(number, (Reply::default(), sender));
-        (number, receiver)
+        queries.open.insert(number, OpenQuery { subject: subject.clone(), reply: Reply::default(), sender });
+        Some((number, receiver))
     }
 
     fn lock(&self) -> MutexGuard<'_, Queries> {
         self.queries.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+    use iris_client::ConversationsQuery;
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn change_waits_for_the_answer_to_an_earlier_one_of_its_group() {
+        let device = Device::new(mpsc::channel(1).0);
+        let change = |group: u8| device.open(&Subject::Change(ConversationId([group; 16])));
+        let (number, reply) = change(1).unwrap();
+        assert!(change(1).is_none());
+        drop(reply);
+        assert!(change(1).is_none());
+        assert!(change(2).is_some());
+        device.answer(number, "done", json!({}));
+        assert!(change(1).is_some());
+    }
+
+    #[test]
+    fn read_waits_only_for_an_equal_one_whose_caller_has_given_up() {
+        let device = Device::new(mpsc::channel(1).0);
+        let query = Query::Conversations(ConversationsQuery { after: None, limit: None });
+        let subject = Subject::Read(Box::new(query));
+        let _awaited = device.open(&subject).unwrap();
+        let (number, reply) = device.open(&subject).unwrap();
+        drop(reply);
+        assert!(device.open(&subject).is_none());
+        device.answer(number, "conversations", json!({}));
+        assert!(device.open(&subject).is_some());
     }
 }
