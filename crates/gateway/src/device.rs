@@ -7,9 +7,9 @@ use std::time::Duration;
 use iris_client::{ConversationId, MessageId, NewGroup, Query};
 use iris_client_commands::Input;
 use iris_client_json::{Command, Line};
-use iris_types::limits::GATEWAY_ANSWER_MS_MAX;
+use iris_types::limits::{CLIENT_BUSY_RETRY_AFTER_MS, GATEWAY_ANSWER_MS_MAX};
 use serde_json::Value;
-use tokio::sync::{mpsc, oneshot, watch};
+use tokio::sync::{Notify, mpsc, oneshot, watch};
 
 use crate::problem::Problem;
 
@@ -42,6 +42,8 @@ impl Reply {
 pub(crate) struct Device {
     inputs: mpsc::Sender<Input>,
     pub(crate) status: watch::Sender<Status>,
+    /// Wakes [`Self::reread_losses`].
+    pub(crate) loss_reported: Notify,
     queries: Mutex<Queries>,
     /// Changes whenever a query has got its answer.
     ended: watch::Sender<()>,
@@ -84,6 +86,7 @@ impl Device {
         Self {
             inputs,
             status: watch::Sender::default(),
+            loss_reported: Notify::new(),
             queries: Mutex::default(),
             ended: watch::Sender::new(()),
         }
@@ -109,6 +112,16 @@ impl Device {
     pub(crate) async fn tell(&self, command: Command) {
         // The loop may have ended, which ends the gateway.
         let _ = self.inputs.send(Line { command: Ok(command), reference: None }.into()).await;
+    }
+
+    /// Asks for all losses after the client has reported one, because its queue drops the oldest of many reports. Never returns.
+    pub(crate) async fn reread_losses(&self) -> anyhow::Result<()> {
+        loop {
+            self.loss_reported.notified().await;
+            // The list is long, so the reports of one restore share it.
+            tokio::time::sleep(Duration::from_millis(CLIENT_BUSY_RETRY_AFTER_MS.into())).await;
+            self.tell(Command::Losses).await;
+        }
     }
 
     /// Takes an event that answers the query with the `ref` `number`.

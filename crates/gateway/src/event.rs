@@ -18,6 +18,8 @@ pub(crate) enum EventType {
     MessageDecrypted,
     #[serde(rename = "message.lost")]
     MessageLost,
+    #[serde(rename = "message.failed")]
+    MessageFailed,
     #[serde(rename = "group.changed")]
     GroupChanged,
     #[serde(rename = "group.brought_back")]
@@ -74,6 +76,12 @@ impl Event {
         };
         let at = data["sent_at"].as_u64().or(data["at"].as_u64()).map_or(now, Timestamp);
         Some(Self::new(kind, &identity, at, data))
+    }
+
+    /// Returns the event for a message that has failed after it has waited. `error` has the fields of an event `error`.
+    pub(crate) fn failed(error: Value, now: Timestamp) -> Self {
+        let identity = error["id"].clone();
+        Self::new(EventType::MessageFailed, &identity, now, error)
     }
 
     /// Returns the event that stands for those with cursors from `first` to `last`, which the journal does not have.

@@ -116,6 +116,7 @@ impl Gateway {
             ended = Box::pin(commands) => ended.map_err(Into::into).and_then(|ended| conclude(&ended)),
             Some(task) = tasks.join_next() => task.context("a task of the gateway has a defect").flatten(),
             result = invitations::accept_all(&device, &store) => result,
+            result = device.reread_losses() => result,
             result = quit => result,
         };
         tasks.shutdown().await;

@@ -1,7 +1,8 @@
 //! Takes the client's events: answers go to their requests, and all that has to last into the database.
 //!
 //! The loop of commands confirms an event only once its record is committed. Events that the client never repeats cannot wait
-//! for that. Losses are therefore read again at each start. An alarm is lost if the process dies before the next commit.
+//! for that. Losses are therefore read again at each start, and after each report of one.
+//! An alarm is lost if the process dies before the next commit.
 
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -121,7 +122,12 @@ fn record(
                 }
             }
             Record::Answer(id, answer) => {
-                requests::settle(transaction, id, answer, now)?;
+                if requests::settle(transaction, id, answer.clone(), now)?
+                    && let Answer::Failed(error) = answer
+                {
+                    tracing::warn!(%id, code = error["name"].as_str(), "a message that has waited has failed");
+                    journal::append(transaction, Event::failed(error, now), now)?;
+                }
                 answered.push(id);
             }
         }
@@ -153,6 +159,9 @@ impl Intake {
                 if needs_approval {
                     tracing::warn!("{NOT_APPROVED}");
                 }
+            }
+            "identity_changed" | "approval_requested" | "devices_changed" => {
+                tracing::warn!(event = name, "the keys or devices of the bot or of a contact are changing");
             }
             "send_waits" => self.sends.hold(fields),
             "sent" => self.settle(fields, Answer::Done),
@@ -196,6 +205,9 @@ impl Output for Intake {
     fn write(&mut self, event: Value) -> io::Result<()> {
         if let Value::Object(event) = event {
             for (name, fields) in event {
+                if name == "lost" || name == "brought_back" {
+                    self.device.loss_reported.notify_one();
+                }
                 self.take(&name, fields);
             }
         }

@@ -35,7 +35,7 @@ pub(crate) struct Sends {
 
 #[derive(Default)]
 struct State {
-    /// The messages for which requests wait. The number of connections bounds them.
+    /// The messages for which requests wait. Each request waits for a limited time.
     awaited: BTreeMap<MessageId, Arc<Awaited>>,
     /// The last `send_waits` of each conversation whose messages wait. The outbox bounds them.
     obstacles: BTreeMap<ConversationId, Value>,
@@ -49,7 +49,7 @@ struct Awaited {
     changed: watch::Sender<()>,
 }
 
-/// One request's share of an [`Awaited`]. The last one removes it, also if its caller has hung up.
+/// One request's share of an [`Awaited`]. The last one removes it.
 struct Waiter<'a> {
     sends: &'a Sends,
     id: MessageId,
@@ -97,7 +97,19 @@ impl Sends {
 
     /// Sends a message, unless the request is a repetition. Returns when the message is settled, cannot be encrypted yet, or has
     /// waited for the time limit. It is durable on this machine in any case.
+    #[allow(clippy::disallowed_methods, reason = "the task ends with the time limit of its request")]
     pub(crate) async fn send(
+        self: &Arc<Self>,
+        message: NewMessage,
+        idempotency: Option<Idempotency>,
+    ) -> Result<(MessageId, SendState), Problem> {
+        // The task goes on if the caller hangs up. Otherwise each repetition would put another copy into the outbox.
+        let sends = Arc::clone(self);
+        let task = tokio::spawn(async move { sends.send_and_wait(message, idempotency).await });
+        task.await.map_err(anyhow::Error::from)?
+    }
+
+    async fn send_and_wait(
         &self,
         message: NewMessage,
         idempotency: Option<Idempotency>,

@@ -96,18 +96,32 @@ pub(crate) fn mark_in_outbox(transaction: &WriteTransaction, id: MessageId) -> R
 }
 
 /// Records an answer. A message that a crash has put into the outbox twice has two, of which the first success counts.
+///
+/// Returns `true` if this is the first answer for a message whose caller was told that it waits.
 pub(crate) fn settle(
     transaction: &WriteTransaction,
     id: MessageId,
     answer: Answer,
     now: Timestamp,
-) -> Result<()> {
+) -> Result<bool> {
+    let is_in_future = matches!(&answer, Answer::Failed(error) if error["name"] == "id_in_future");
+    let mut was_waiting = false;
+    let mut freed_key = None;
     change(transaction, id, |row| {
+        was_waiting = row.is_in_outbox && row.answer.is_none();
         if !matches!(row.answer, Some(Answer::Done(_))) {
             row.answer = Some(answer);
             row.until = now.0 + GATEWAY_REQUEST_KEPT_MS;
+            // The server has committed nothing, and a repetition needs a new id once the clock is set.
+            if is_in_future {
+                freed_key = row.key.take();
+            }
         }
-    })
+    })?;
+    if let Some(key) = freed_key {
+        transaction.open_table(KEYS)?.remove(key)?;
+    }
+    Ok(was_waiting)
 }
 
 /// Removes the requests whose time is over, with their keys.

@@ -140,6 +140,29 @@ fn waiting_message_is_remembered_until_a_day_after_its_first_success() {
 }
 
 #[test]
+fn only_the_first_answer_for_a_waiting_message_is_reported() {
+    let fixture = Fixture::new(u64::MAX, &[]);
+    fixture.claim(1, 10, id(1));
+    fixture.claim(2, 10, id(2));
+    fixture.change(|transaction| requests::mark_in_outbox(transaction, id(1)));
+    let fail = |number: u8| {
+        let answer = Answer::Failed(json!({"name": "not_member"}));
+        fixture.change(|transaction| requests::settle(transaction, id(number), answer, START))
+    };
+    assert_eq!([1, 1, 2].map(fail), [true, false, false]);
+    assert_eq!(fixture.claim(1, 10, id(3)), Claim::Id(id(1)));
+}
+
+#[test]
+fn key_is_free_again_if_its_id_was_in_the_future() {
+    let fixture = Fixture::new(u64::MAX, &[]);
+    fixture.claim(1, 10, id(1));
+    let answer = Answer::Failed(json!({"name": "id_in_future"}));
+    fixture.change(|transaction| requests::settle(transaction, id(1), answer, START));
+    assert_eq!(fixture.claim(1, 10, id(2)), Claim::Id(id(2)));
+}
+
+#[test]
 fn later_layout_is_refused() {
     let fixture = Fixture::new(u64::MAX, &[]);
     fixture
