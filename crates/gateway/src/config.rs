@@ -107,7 +107,7 @@ impl Config {
         // The parser's own report repeats the line, in which a URL may have a secret.
         let config: Self = toml::from_str(&text).map_err(|error| {
             let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
-            anyhow!("line {}: {}", before.matches('\n').count() + 1, error.message())
+            anyhow!("line {}: {}", before.matches('\n').count() + 1, without_value(error.message()))
         })?;
         config.check()?;
         Ok(config)
@@ -153,6 +153,16 @@ impl Config {
     }
 }
 
+/// Returns a message of the parser without the value that it quotes, which may be a secret.
+fn without_value(message: &str) -> String {
+    let quotes_value =
+        ["invalid type", "invalid value", "unknown variant"].iter().any(|start| message.starts_with(*start));
+    match message.rsplit_once(", expected ") {
+        Some((_, expected)) if quotes_value => format!("expected {expected}"),
+        _ => message.to_owned(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
@@ -187,6 +197,7 @@ mod tests {
             ("\nuri = \"https://app.test/hidden\"".to_owned(), "line 2: unknown field `uri`"),
             ("own_services = [\"http://app.test/hidden\"]".to_owned(), "own_services"),
             ("accept_from = [\"Anna Schmidt\"]".to_owned(), "accept_from"),
+            ("webhook = \"https://app.test/hidden\"".to_owned(), "line 1: expected a sequence"),
             ("journal_mib = 0".to_owned(), "journal_mib"),
         ] {
             let error = format!("{:#}", Config::parse(text.as_bytes()).err().unwrap());

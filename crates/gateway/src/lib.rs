@@ -32,6 +32,7 @@ mod sends;
 mod store;
 mod tokens;
 mod webhooks;
+mod write_limit;
 
 pub use config::Config;
 pub use gateway::Gateway;

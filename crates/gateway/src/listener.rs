@@ -22,6 +22,7 @@ use tokio::task::JoinSet;
 use tokio_rustls::TlsAcceptor;
 
 use crate::config::TlsSection;
+use crate::write_limit::WriteLimit;
 
 const READ_TIME_LIMIT: Duration = Duration::from_millis(GATEWAY_READ_MS_MAX);
 
@@ -73,6 +74,7 @@ pub(crate) async fn serve(listener: TcpListener, tls: Option<TlsAcceptor>, route
 async fn serve_socket(socket: TcpStream, tls: Option<TlsAcceptor>, router: Router) {
     // A socket that is closed already fails at its first read.
     let _ = socket.set_nodelay(true);
+    let socket = WriteLimit::new(socket, READ_TIME_LIMIT);
     match tls {
         None => serve_stream(socket, router).await,
         Some(tls) => {

@@ -41,7 +41,18 @@ pub(super) async fn check_token(
     request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
-    let details = token_of(&request).map(|token| service.tokens.find(&token)).transpose()?.flatten();
+    let token = token_of(&request);
+    authorize(&service, token.as_deref(), scope)?;
+    let response = next.run(request).await;
+    // The token may have been revoked while a long poll has waited.
+    if scope == Scope::Read {
+        authorize(&service, token.as_deref(), scope)?;
+    }
+    Ok(response)
+}
+
+fn authorize(service: &Service, token: Option<&str>, scope: Scope) -> Result<(), Problem> {
+    let details = token.map(|token| service.tokens.find(token)).transpose()?.flatten();
     let Some(details) = details else {
         let detail = "Give a token from `iris gateway token` in the header `Authorization: Bearer TOKEN`.";
         return Err(Problem::new(StatusCode::UNAUTHORIZED, "bad_token", detail));
@@ -50,7 +61,7 @@ pub(super) async fn check_token(
         let detail = format!("This request needs a token with the scope `{scope}`.");
         return Err(Problem::new(StatusCode::FORBIDDEN, "missing_scope", detail));
     }
-    Ok(next.run(request).await)
+    Ok(())
 }
 
 fn token_of(request: &Request) -> Option<String> {

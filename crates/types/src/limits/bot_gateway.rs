@@ -6,7 +6,8 @@ pub const GATEWAY_CONNECTIONS_MAX: usize = 512;
 pub const GATEWAY_HEAD_BYTES_MAX: usize = 32 * 1_024;
 /// Maximum size in bytes of the body of a request. The longest message fits, even if all of its characters are escaped.
 pub const GATEWAY_BODY_BYTES_MAX: usize = 256 * 1_024;
-/// Milliseconds that a caller has for the TLS handshake, for the head of its next request, and for a body.
+/// Milliseconds that a caller has for the TLS handshake, for the head of its next request, for a body, and to read on in
+/// an answer.
 pub const GATEWAY_READ_MS_MAX: u64 = 30_000;
 /// Milliseconds for which a request waits for the server. A message then stays in the outbox.
 pub const GATEWAY_ANSWER_MS_MAX: u64 = 10_000;
