@@ -66,7 +66,12 @@ class Site {
     return (await promisify(execFile)('sh', ['-ec', here], { cwd: this.folder, env })).stdout;
   }
 
-  /** Does the same, and returns the JSON of each answer that has a body. */
+  /** Waits until a gateway is ready, so that its start does not count towards the time limit of a request. */
+  async gatewayReady(url) {
+    await this.shell(`curl --retry 100 --retry-delay 1 --output readyz.txt ${url}/readyz`);
+  }
+
+  /** Runs commands like `shell`, and returns the JSON of each answer that has a body. */
   async answers(script) {
     const lines = (await this.shell(script)).split('\n');
     return lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line));
@@ -77,6 +82,7 @@ test('the lines of iris dev work, and so does the page on the gateway', { timeou
   const block = page('gateway.md');
   const site = new Site(t);
   const { curls } = await site.startDev();
+  await site.gatewayReady(site.ready.gateway.url);
   const [hello] = await site.answers(curls[0]);
   assert.equal(hello.state, 'sent');
 
@@ -97,6 +103,7 @@ test('the lines of iris dev work, and so does the page on the gateway', { timeou
   const url = (await own.until(/listens/)).match(/http:[^;]+/)[0];
   const [token, listed] = (await site.shell(block('iris gateway tokens'))).split('\n');
   assert.match(listed, /send {2}checkout$/);
+  await site.gatewayReady(url);
   const [sent] = await site.answers(`curl ${url}/api/v2/messages -H 'Authorization: Bearer ${token}' -d '{"to": "bob", "text": "Hi"}'`);
   assert.equal(sent.state, 'sent');
 });

@@ -122,7 +122,9 @@ fn serve(arguments: &Gateway) -> Result<()> {
     let encryption = encryption(state)?;
     if is_first_start {
         print_error!(
-            "iris: keep a copy of {} in a safe place. With it, a new state directory gets the bot's history back",
+            "iris: keep a copy of {} in a safe place once /readyz answers 200. With it, a new state directory gets \
+             the bot's history back. If the bot has a recovery key already, this new one is useless: put the old one \
+             into that file, and start again",
             recovery_key_file(state).display()
         );
     }

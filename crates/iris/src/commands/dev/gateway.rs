@@ -25,14 +25,15 @@ const BOT: &str = "demo-bot";
 pub(super) fn start(files: &DevFiles, server: SocketAddr, port: u16) -> Result<ReadyGateway> {
     let listen = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
     let socket = listen(port).or_else(|_| listen(0)).context("cannot listen for the gateway")?;
-    let url = format!("http://{}", socket.local_addr()?);
     let token = token(files)?;
     let file = files.directory.join("gateway.toml");
     // Webhooks need no caller.
     let starts_at_once = file.exists();
     let mut config = if starts_at_once { Config::read(&file)? } else { Config::default() };
     config.listen = socket.local_addr()?;
-    if !starts_at_once {
+    let scheme = if config.has_tls() { "https" } else { "http" };
+    let url = format!("{scheme}://{}", config.listen);
+    if config.accept_from.is_empty() {
         config.accept_from = vec!["*".to_owned()];
     }
     let opened = starts_at_once.then(|| Gateway::open(&config, &state(files))).transpose()?;
