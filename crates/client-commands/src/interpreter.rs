@@ -9,7 +9,7 @@ use iris_client::{
     Events, FileInfo, NewFile, NewMessage, PresenceTarget, Query, QueryError, QueryNumber, Reference, Target,
     TimelineQuery, TransferState, Update, UserId,
 };
-use iris_client_json::{About, BadCommand, Command, EventCodec, Line, Place, reference_bytes};
+use iris_client_json::{About, BadCommand, Command, EventCodec, HookCommand, Line, Place, reference_bytes};
 use iris_types::limits::QUERIES_MAX;
 use iris_types::request::Request;
 use serde_json::Value;
@@ -56,6 +56,7 @@ pub async fn run<O: Output>(
     output: O,
     confirmation: Confirmation,
 ) -> Result<Ended> {
+    let codec = codec.with_server_url(client.server_url());
     let mut script = Script {
         client,
         device: codec.device().clone(),
@@ -80,6 +81,22 @@ pub async fn run<O: Output>(
         tally.accept_own_revocation();
     }
     Ok(Ended { closed: closed?, tally })
+}
+
+/// Starts the query for a command about the webhooks of a group.
+///
+/// # Errors
+/// The client has rejected the query, or is closed.
+pub async fn ask_hooks(
+    client: &Client,
+    group: ConversationId,
+    command: HookCommand,
+) -> Result<QueryNumber, ClientError> {
+    match command {
+        HookCommand::List => client.webhooks(group).await,
+        HookCommand::Add(name) => client.add_webhook(group, name).await,
+        HookCommand::Remove(name) => client.remove_webhook(group, name).await,
+    }
 }
 
 /// Closes the client, writes the events that still arrive, and gives the script time to read them. `abandoned` has the
@@ -283,6 +300,10 @@ impl<O: Output> Script<O> {
             Command::Ask(question) => self.ask(question, reference).await,
             Command::InstallRecoveryKey { key, current } => {
                 let asked = self.client.install_recovery_key(key, current).await;
+                self.expect(asked, reference)
+            }
+            Command::Hooks(group, command) => {
+                let asked = ask_hooks(&self.client, group, command).await;
                 self.expect(asked, reference)
             }
             Command::Strict(is_on) => self.strict(is_on, reference).await,

@@ -84,6 +84,12 @@ impl<O: Output> Writer<O> {
             Update::Event(event) => self.event(event),
             Update::Transfer(transfer) => self.transfer(&transfer),
             Update::Notice(Notice::Timeline(notice)) => self.timeline(notice),
+            Update::Notice(ref notice @ Notice::Hooks { query, ref result, .. }) => {
+                self.tally.answered(query);
+                self.tally.refused_commands += usize::from(result.is_err());
+                let reference = self.references.remove(&query);
+                self.codec.notice(notice).map_or(Ok(()), |event| self.line(&event, reference.as_ref()))
+            }
             Update::Notice(notice) if self.codec.remember(&notice) => Ok(()),
             Update::Notice(notice) => {
                 self.codec.notice(&notice).map_or(Ok(()), |event| self.line(&event, None))

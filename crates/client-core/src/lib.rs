@@ -47,6 +47,8 @@ mod event;
 mod forged;
 mod history;
 mod history_read;
+mod hook_query;
+mod hooks;
 mod inbox;
 mod journal;
 mod link;
@@ -81,6 +83,7 @@ pub use encryption::api::{
 };
 pub use encryption::old_server::OLD_SERVER;
 pub use event::{ClientEvent, HandledUpTo, Output, QueryNumber, SendError};
+pub use hook_query::HookQuery;
 pub use iris_e2ee::{FileError, FileKey, InvalidRecoveryKey, InvitationSecret, RecoveryKey, SecretBytes};
 pub use journal::{LossCause, LostMessage};
 pub use memory::MemoryDatabase;

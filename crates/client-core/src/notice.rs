@@ -3,6 +3,7 @@
 use std::fmt;
 
 use iris_types::files::{FileRefusal, FileTicket};
+use iris_types::hook::{Hook, HookRefusal, HookSecret};
 use iris_types::{ConversationId, HistoryEntry, MessageId, Seq, Target, Timestamp, UserId};
 
 use crate::load::ServerLoad;
@@ -71,6 +72,15 @@ pub enum Notice {
     /// The answer to [`crate::ClientCore::create_file`] or [`crate::ClientCore::open_file`].
     #[non_exhaustive]
     FileTicket { query: QueryNumber, result: Result<FileTicket, FileRefusal> },
+    /// The answer to [`crate::ClientCore::ask_hooks`]: the group's webhooks after the query, oldest first. `secret` is that of
+    /// the webhook which the query asks to add.
+    #[non_exhaustive]
+    Hooks {
+        query: QueryNumber,
+        group: ConversationId,
+        result: Result<Vec<Hook>, HookRefusal>,
+        secret: Option<HookSecret>,
+    },
 }
 
 /// The place of the line that says that a user's keys have changed. It stands before the first message that is later than both
@@ -146,6 +156,17 @@ impl Notice {
         Self::Changed { with, from, seq, id, sent_at, content }
     }
 
+    /// Returns a [`Self::Hooks`].
+    #[must_use]
+    pub const fn hooks(
+        query: QueryNumber,
+        group: ConversationId,
+        result: Result<Vec<Hook>, HookRefusal>,
+        secret: Option<HookSecret>,
+    ) -> Self {
+        Self::Hooks { query, group, result, secret }
+    }
+
     /// Returns a [`Self::Repeated`].
     #[must_use]
     pub const fn repeated(with: Target, entry: HistoryEntry) -> Self {
@@ -199,6 +220,8 @@ impl fmt::Display for Notice {
                 f.write_str("the server has allowed the transfer of a file")
             }
             Self::FileTicket { result: Err(refusal), .. } => write!(f, "{refusal}"),
+            Self::Hooks { result: Ok(_), .. } => f.write_str("the server has listed a group's webhooks"),
+            Self::Hooks { result: Err(refusal), .. } => write!(f, "{refusal}"),
             Self::Timeline(_) => f.write_str("the stored conversations have news"),
             Self::LossEnded { .. } => f.write_str("a loss in a restore of the server is settled"),
             Self::Repeated { entry, .. } => write!(f, "a message of {} is back in the history", entry.from),

@@ -4,7 +4,8 @@ mod history;
 
 use std::collections::BTreeMap;
 
-use iris_types::keys::KeyAnswer;
+use iris_types::hook::ChangeHook;
+use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
 use iris_types::request::{
     Answer, HistoryFrom, ListConversations, ReadHistory, ReadReceipts, ReadRoster, Request,
@@ -20,7 +21,9 @@ use crate::history::search_page;
 use crate::history_read::{Edits, HistoryRead};
 use crate::outbox::InDoubt;
 use crate::turn_outputs::TurnOutputs;
-use crate::{ClientEvent, MessageNumber, NewGroup, Notice, Outcome, Output, Query, QueryError, QueryNumber};
+use crate::{
+    ClientEvent, HookQuery, MessageNumber, NewGroup, Notice, Outcome, Output, Query, QueryError, QueryNumber,
+};
 
 /// All queries that are not answered completely.
 #[derive(Debug, Default)]
@@ -87,6 +90,7 @@ enum QueryKind {
 enum IdempotentChange {
     Create(NewGroup),
     Change(ConversationId, GroupChange),
+    Hooks(ConversationId, HookQuery),
 }
 
 /// Result of the search for a message that the server may have committed.
@@ -136,6 +140,19 @@ impl PendingQueries {
             read.go_on_with(edits);
         }
         Ok(self.insert(kind))
+    }
+
+    /// Adds a query about the webhooks of a group, and returns its number.
+    pub(crate) fn ask_hooks(
+        &mut self,
+        group: ConversationId,
+        query: HookQuery,
+    ) -> Result<QueryNumber, QueryError> {
+        if self.queries.len() >= QUERIES_MAX {
+            return Err(QueryError::TooMany);
+        }
+        Ok(self
+            .insert(QueryKind::IdempotentChange { id: None, change: IdempotentChange::Hooks(group, query) }))
     }
 
     /// Starts a history search for a message that the server may have committed. Such searches are not subject to
@@ -282,6 +299,15 @@ impl PendingQueries {
         if let Answer::Keys(KeyAnswer::File(result)) = answer {
             self.queries.remove(&number)?;
             outputs.push(Output::Notice(Notice::FileTicket { query: number, result }));
+            return None;
+        }
+        if let Answer::Keys(KeyAnswer::Hooks(result)) = answer {
+            if let QueryKind::IdempotentChange { change: IdempotentChange::Hooks(group, asked), .. } =
+                self.queries.remove(&number)?.kind
+            {
+                let secret = if let HookQuery::Add(_, secret) = asked { Some(secret) } else { None };
+                outputs.push(Output::Notice(Notice::hooks(number, group, result, secret)));
+            }
             return None;
         }
         let query = self.queries.get_mut(&number)?;
@@ -453,6 +479,7 @@ impl QueryKind {
                     IdempotentChange::Change(group, change) => {
                         Request::ChangeGroup(ChangeGroup { id, group: *group, change: change.clone() })
                     }
+                    IdempotentChange::Hooks(group, query) => Request::Keys(hook_request(id, *group, query)),
                 }
             }
             Self::Lookup { send, before } => {
@@ -462,6 +489,15 @@ impl QueryKind {
             }
         }
     }
+}
+
+fn hook_request(id: MessageId, group: ConversationId, query: &HookQuery) -> KeyRequest {
+    let (name, hash) = match query {
+        HookQuery::List => return KeyRequest::ListHooks { group },
+        HookQuery::Add(name, secret) => (name.clone(), Some(secret.hash())),
+        HookQuery::Remove(name) => (name.clone(), None),
+    };
+    KeyRequest::ChangeHook(ChangeHook { id, group, name, hash })
 }
 
 /// Returns the number of items to request with the next page, if `taken` of `limit` items were received.

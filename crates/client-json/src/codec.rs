@@ -4,6 +4,7 @@ use bytes::Bytes;
 use iris_client_core::{
     ClientEvent, ContentError, Details, Notice, Outcome, OwnMessage, Reference, SettledMessage,
 };
+use iris_types::hook::HookChange;
 use iris_types::{
     Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary, ConversationTitle,
     DeviceId, DeviceLabel, DeviceSummary, ErrorCode, GroupReceipt, GroupSummary, HistoryEntry, InboxItem,
@@ -13,7 +14,7 @@ use iris_types::{
 
 use crate::event::{
     self, ChangeFields, Content, ErrorEvent, Event, Last, Marks, Member, Message, MessageReference,
-    SettingsFields, Taken,
+    NoticePreview, SettingsFields, Taken,
 };
 use crate::stored::as_row;
 use crate::values::{durability_name, policy_names, reference_value, target_fields};
@@ -25,6 +26,8 @@ pub struct EventCodec {
     pub(crate) device: DeviceId,
     tells_origins: bool,
     pub(crate) tells_changes: bool,
+    /// The beginning of the URL of a webhook. If it is empty, the application has to add it.
+    pub(crate) server_url: String,
     pub(crate) remembered: crate::encryption::reach::Remembered,
 }
 
@@ -52,6 +55,7 @@ impl EventCodec {
             device,
             tells_origins: false,
             tells_changes: false,
+            server_url: String::new(),
             remembered: crate::encryption::reach::Remembered::new(),
         }
     }
@@ -73,6 +77,13 @@ impl EventCodec {
     #[must_use]
     pub const fn with_changes(mut self, is_on: bool) -> Self {
         self.tells_changes = is_on;
+        self
+    }
+
+    /// Sets the beginning of the URL of a new webhook, such as `https://chat.example.org`.
+    #[must_use]
+    pub fn with_server_url(mut self, url: &str) -> Self {
+        url.clone_into(&mut self.server_url);
         self
     }
 
@@ -199,7 +210,7 @@ impl EventCodec {
     /// Returns the JSON event for a message from the inbox, as a local database stores it.
     #[must_use]
     pub fn message_row(&self, message: &InboxMessage) -> Event {
-        as_row(&message.body, |body| self.message(&InboxMessage { body: body.clone(), ..message.clone() }))
+        as_row(&message.body, |body| self.received(&InboxMessage { body: body.clone(), ..message.clone() }))
     }
 
     /// Returns the JSON event for the result of a sent message: `sent`, `accepted` or `error`.
@@ -230,6 +241,10 @@ impl EventCodec {
     /// Returns the JSON event for a message from the inbox.
     #[must_use]
     pub fn message(&self, message: &InboxMessage) -> Event {
+        for_application(self.received(message), &message.body)
+    }
+
+    fn received(&self, message: &InboxMessage) -> Event {
         let title = match &message.with {
             ConversationTitle::User(_) => None,
             ConversationTitle::Group(title) => Some(title.as_str()),
@@ -249,7 +264,7 @@ impl EventCodec {
     }
 
     fn history_entry(&self, conversation: ConversationId, with: &Target, entry: &HistoryEntry) -> Event {
-        self.written(&Source {
+        let event = self.written(&Source {
             conversation,
             seq: entry.seq,
             id: entry.id,
@@ -260,7 +275,8 @@ impl EventCodec {
             sent_at: entry.sent_at,
             body: &entry.body,
             is_history: true,
-        })
+        });
+        for_application(event, &entry.body)
     }
 
     /// Returns a `member` event if the message describes a change of a group, otherwise a `message` event.
@@ -325,6 +341,17 @@ impl EventCodec {
             last_login: item.last_login.0,
             current: item.device == self.device,
         }
+    }
+}
+
+/// Gives a change of webhooks its own event, so that no program takes a notice for a member's message. A local database
+/// stores it as a hidden message.
+fn for_application(event: Event, body: &Body) -> Event {
+    match (event, HookChange::from_body(body)) {
+        (Event::Message(message), Ok(change)) => {
+            crate::hooks::change_event(message, &change, body.attributes().expires_at.map(|at| at.0))
+        }
+        (event, _) => event,
     }
 }
 
@@ -402,6 +429,12 @@ impl From<&Preview> for Last {
         let body = Body::new(preview.kind, preview.text.clone()).ok();
         let text = body.as_ref().and_then(Body::as_text).map(str::to_owned);
         let change = body.as_ref().and_then(|body| Change::from_body(body).ok());
+        let notice = body.as_ref().and_then(|body| match HookChange::from_body(body) {
+            Ok(HookChange::Notice(name, text)) => {
+                Some(NoticePreview { webhook: name.as_str().to_owned(), text })
+            }
+            _ => None,
+        });
         let BodyKind(kind) = preview.kind;
         Self {
             from: preview.from.to_string(),
@@ -409,6 +442,7 @@ impl From<&Preview> for Last {
             kind: (text.is_none() && change.is_none()).then_some(kind),
             text,
             doubtful: preview.kind == BodyKind::DOUBTFUL_TEXT,
+            notice,
             change: change.map(|change| change_fields(&preview.from, &change)),
         }
     }

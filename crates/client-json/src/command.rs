@@ -6,13 +6,13 @@ use iris_client_core::{
 };
 use iris_types::message::{Body, InvalidBody, MessageId};
 use iris_types::request::{MarkRead, Request, SetFlags};
-use iris_types::{ConversationId, Durability, Flags, Seq, Target, UserId};
+use iris_types::{ConversationId, Durability, Flags, HookName, Seq, Target, UserId};
 use serde_json::{Map, Value};
 
 use crate::fields::command;
 
 /// Names of all commands. `docs/chat-json.md` describes them.
-pub const NAMES: [&str; 57] = [
+pub const NAMES: [&str; 60] = [
     "send",
     "history",
     "conversations",
@@ -66,6 +66,9 @@ pub const NAMES: [&str; 57] = [
     "search",
     "chats",
     "fetch_history",
+    "webhooks",
+    "webhook_add",
+    "webhook_remove",
     "download",
     "cancel",
     "handled",
@@ -124,6 +127,7 @@ pub enum Command {
     Chats,
     /// Fetches the next page of history that the device lacks.
     FetchHistory(Place),
+    Hooks(ConversationId, HookCommand),
     Ask(Query),
     About(Place, About),
     /// Turns the strict behaviour on or off, or with `None` asks for it.
@@ -149,6 +153,15 @@ pub enum Command {
     Handled(u64),
     /// Ends the program. Exists only in `iris chat --json`.
     Quit,
+}
+
+/// Action of a command on the webhooks of a group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum HookCommand {
+    List,
+    /// Adds a webhook, for which the caller draws the secret.
+    Add(HookName),
+    Remove(HookName),
 }
 
 /// A conversation as a command names it: by its other member, by its group, or by its id.

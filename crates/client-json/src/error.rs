@@ -2,6 +2,7 @@
 
 use iris_client_core::{ContentError, EncryptionFailure, OLD_SERVER, QueryError, SendError};
 use iris_types::files::FileRefusal;
+use iris_types::hook::HookRefusal;
 use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
 use iris_types::{ErrorCode, Refusal};
 
@@ -56,6 +57,14 @@ impl From<ContentError> for ErrorEvent {
 impl From<FileRefusal> for ErrorEvent {
     /// Converts the refusal of a ticket into an event with the code 0, because the protocol has no code for it.
     fn from(refusal: FileRefusal) -> Self {
+        let name = refusal.name().to_owned();
+        Self { code: 0, name, reason: Some(refusal.to_string()), ..ErrorCode::InvalidBody.into() }
+    }
+}
+
+impl From<HookRefusal> for ErrorEvent {
+    /// Converts the refusal of a webhook into an event with the code 0, because the protocol has no code for it.
+    fn from(refusal: HookRefusal) -> Self {
         let name = refusal.name().to_owned();
         Self { code: 0, name, reason: Some(refusal.to_string()), ..ErrorCode::InvalidBody.into() }
     }

@@ -4,7 +4,7 @@
 //! says that they are `null`.
 //!
 //! `typescript_tests.rs` generates `web/sdk/src/events.ts` from these types, their `ts` attributes and their comments.
-//! It skips the events about encryption, losses and timelines, which the TypeScript SDK declares in files of their own.
+//! It skips the events about encryption, losses, timelines and webhooks, which the TypeScript SDK declares in files of their own.
 
 mod fields;
 
@@ -19,8 +19,8 @@ use crate::losses::{BroughtBack, Chat, Losses, Lost, Repeated};
 
 pub use fields::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, FlagFields, Group, GroupReceipt, Last, Marks,
-    Member, Message, MessageReference, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields, Summary,
-    Taken,
+    Member, Message, MessageReference, NoticePreview, Presence, Reader, Receipt, RosterItem, Sent,
+    SettingsFields, Summary, Taken,
 };
 
 /// An event for the application, serialised as JSON. Only the variants that a local database stores can be
@@ -254,4 +254,16 @@ pub enum Event {
     #[serde(skip_deserializing)]
     #[cfg_attr(test, ts(skip))]
     Timer(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Notice(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    WebhookAdded(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    WebhookRemoved(Value),
+    #[serde(skip_deserializing)]
+    #[cfg_attr(test, ts(skip))]
+    Webhooks(Value),
 }

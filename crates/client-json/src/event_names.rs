@@ -77,6 +77,10 @@ names! {
     Reaction "reaction",
     Deleted "deleted",
     Timer "timer",
+    Notice "notice",
+    WebhookAdded "webhook_added",
+    WebhookRemoved "webhook_removed",
+    Webhooks "webhooks",
 }
 
 /// Writes only the name of the event, because logs must not contain messages.

@@ -15,21 +15,22 @@ mod event;
 mod event_names;
 mod fields;
 mod file;
+mod hooks;
 mod losses;
 mod stored;
 mod timeline;
 mod values;
 
 pub use codec::EventCodec;
-pub use command::{About, BadCommand, Command, Line, NAMES, Place};
+pub use command::{About, BadCommand, Command, HookCommand, Line, NAMES, Place};
 pub use encryption::{
     Alarm, CannotRead, Contact, ConversationEncryption, DeviceKeys, KeyChange, KeysChanged, SendWaits,
     Status, TrustFields,
 };
 pub use event::{
     ChangeFields, Content, Conversation, Device, ErrorEvent, Event, FlagFields, Group, GroupReceipt, Last,
-    Marks, Member, Message, MessageReference, Presence, Reader, Receipt, RosterItem, Sent, SettingsFields,
-    Summary, Taken,
+    Marks, Member, Message, MessageReference, NoticePreview, Presence, Reader, Receipt, RosterItem, Sent,
+    SettingsFields, Summary, Taken,
 };
 pub use file::FileFields;
 pub use losses::{BroughtBack, Chat, Losses, Lost, Repeated};

@@ -4,6 +4,7 @@
 use iris_client_core::{
     MessageNumber, Outcome, SettledMessage, UndeliveredEntry, UnsentMessage, is_hidden, show,
 };
+use iris_types::hook::HookChange;
 use iris_types::{
     Attributes, Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationTitle,
     ErrorCode, GroupDescription, GroupReceipt, GroupTitle, HistoryEntry, InboxItem, InboxMessage, MessageId,
@@ -196,7 +197,7 @@ pub(crate) fn as_row(body: &Body, event_of: impl FnOnce(&Body) -> Event) -> Even
     let mut event = event_of(&shown);
     if let Event::Message(message) = &mut event {
         message.raw = (body.has_attributes() || body.kind().is_content()).then(|| raw(body));
-        message.hidden = hidden;
+        message.hidden = hidden || HookChange::from_body(body).is_ok();
     }
     event
 }

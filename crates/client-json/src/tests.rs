@@ -19,6 +19,10 @@ fn command(value: &Value) -> Command {
     Line::parse(&value.to_string()).command.unwrap()
 }
 
+fn hook() -> iris_types::HookName {
+    iris_types::HookName::new("CI").unwrap()
+}
+
 fn user(name: &str) -> UserId {
     UserId::new(name).unwrap()
 }
@@ -174,6 +178,15 @@ fn every_command_is_read() {
         (
             json!({"discard_lost": {"outbox_number": 3}}),
             Command::DiscardLost(iris_client_core::MessageNumber(3)),
+        ),
+        (json!({"webhooks": {"group": hex}}), Command::Hooks(group, HookCommand::List)),
+        (
+            json!({"webhook_add": {"group": hex, "name": "CI"}}),
+            Command::Hooks(group, HookCommand::Add(hook())),
+        ),
+        (
+            json!({"webhook_remove": {"group": hex, "name": "CI"}}),
+            Command::Hooks(group, HookCommand::Remove(hook())),
         ),
         (json!({"handled": {"number": 7}}), Command::Handled(7)),
         (json!({"quit": {}}), Command::Quit),

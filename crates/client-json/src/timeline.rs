@@ -7,3 +7,4 @@ mod object;
 
 pub(crate) use command::{Pointer, command, with_content};
 pub(crate) use event::given;
+pub(crate) use object::Object;

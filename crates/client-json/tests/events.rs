@@ -13,7 +13,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client_core::{ClientEvent, FirstKey, MessageNumber, Notice, UndeliveredEntry};
 use iris_client_json::{BadCommand, Event, EventCodec, NAMES, settled_send, undelivered_entry};
-use iris_types::{BodyKind, DeviceId, InboxItem, Offset, Target};
+use iris_types::hook::{Hook, HookChange, HookSecret};
+use iris_types::{
+    Attributes, BodyKind, ConversationTitle, DeviceId, GroupTitle, HistoryEntry, HookName, InboxItem,
+    InboxMessage, Offset, Preview, Target, Timestamp,
+};
 use serde_json::Value;
 
 use samples::{GROUP, QUERY, client_events, items, settled, user};
@@ -77,7 +81,7 @@ fn list_with_doubtful_preview() -> ClientEvent {
 
 fn events_about_losses() -> Vec<Event> {
     use iris_client_core::{LossCause, LostMessage, MessageNumber};
-    use iris_types::{Body, HistoryEntry, MessageId, Seq, Timestamp};
+    use iris_types::{Body, MessageId, Seq};
     let at = Timestamp(5);
     let id = MessageId::from_parts(at, [1; 10]);
     let mut notices = vec![Notice::brought_back(GROUP, user("bob"), at, true)];
@@ -89,6 +93,48 @@ fn events_about_losses() -> Vec<Event> {
         notices.extend([Notice::Lost(lost), Notice::loss_ended(with.clone()), Notice::repeated(with, entry)]);
     }
     notices.iter().filter_map(|notice| codec().notice(notice)).chain([codec().losses(&[])]).collect()
+}
+
+fn hook_messages() -> [InboxMessage; 3] {
+    let name = HookName::new("CI").unwrap();
+    let mut expiring = Attributes::new();
+    expiring.expires_at = Some(Timestamp(9));
+    let notice =
+        HookChange::Notice(name.clone(), "Build failed".to_owned()).to_body().with_attributes(expiring);
+    let bodies = [HookChange::Added(name.clone()).to_body(), HookChange::Removed(name).to_body(), notice];
+    let in_group = ConversationTitle::Group(GroupTitle::new("Tea").unwrap());
+    bodies.map(|body| InboxMessage { with: in_group.clone(), body, ..timeline::stored_messages().0 })
+}
+
+fn events_about_hooks() -> Vec<Event> {
+    let messages = hook_messages();
+    let mut events = Vec::from_iter(messages.iter().map(|message| codec().message(message)));
+    let mut list = list_with_doubtful_preview();
+    if let ClientEvent::Conversations { items, .. } = &mut list {
+        items[0].last = Preview::of(user("bob"), Timestamp(1), &messages[2].body);
+    }
+    events.extend(codec().events(&list));
+    let mut page =
+        client_events().into_iter().find(|it| matches!(it, ClientEvent::HistoryPage { .. })).unwrap();
+    if let ClientEvent::HistoryPage { entries, .. } = &mut page {
+        *entries = messages.map(|message| HistoryEntry { body: message.body, ..entries[0].clone() }).into();
+    }
+    events.extend(codec().events(&page));
+    let hooks = vec![Hook::new(HookName::new("CI").unwrap(), user("bob"), Timestamp(1))];
+    events.extend(codec().notice(&Notice::hooks(QUERY, GROUP, Ok(hooks), Some(HookSecret::new([1; 32])))));
+    events
+}
+
+#[test]
+fn change_of_webhooks_is_no_message_and_is_stored_as_a_hidden_one() {
+    for (message, name) in hook_messages().into_iter().zip(["webhook_added", "webhook_removed", "notice"]) {
+        assert_eq!(codec().message(&message).name(), name);
+        let item = InboxItem::Message(message);
+        let row = serde_json::to_value(codec().item(&item)).unwrap();
+        assert_eq!((&row["message"]["hidden"], &row["message"]["text"]), (&Value::Bool(true), &Value::Null));
+        let entry = undelivered_entry(Offset(5), serde_json::from_str(&row.to_string()).unwrap()).unwrap();
+        assert_eq!(entry, UndeliveredEntry::Item { offset: Offset(5), item });
+    }
 }
 
 /// Returns a codec that has got the notices which add `first_keys` to the samples.
@@ -119,6 +165,7 @@ fn every_event_has_the_documented_fields() {
         events.extend(codec().notice(&Notice::cannot_read(with, vec![user("bob")], false)));
     }
     events.extend(events_about_losses());
+    events.extend(events_about_hooks());
     events.extend(timeline::notices().iter().filter_map(|notice| codec().with_changes(true).notice(notice)));
     events.extend(timeline::client_events().iter().flat_map(|event| codec().events(event)));
     events.extend(codec().notice(&Notice::load(4)));

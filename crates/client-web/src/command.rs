@@ -1,16 +1,19 @@
 //! Carries out commands of a web application. They are those of `iris chat --json`, and `iris-client-json` parses them.
 
 use iris_client_core::{
-    ClientCore, NewMessage, Now, Query, QueryError, QueryNumber, SendError, TimelineQuery,
+    ClientCore, HookQuery, NewMessage, Now, Query, QueryError, QueryNumber, SendError, TimelineQuery,
 };
-use iris_client_json::{About, BadCommand, Command, ErrorEvent, Line, NAMES, Place, With, reference_bytes};
+use iris_client_json::{
+    About, BadCommand, Command, ErrorEvent, HookCommand, Line, NAMES, Place, With, reference_bytes,
+};
+use iris_types::hook::HookSecret;
 use iris_types::request::Request;
 use iris_types::{ErrorCode, FileId, PresenceTarget, Target};
 use serde::Deserialize;
 
 /// Names of the commands that only `iris chat --json` has, and that a web application cannot use. It gets the losses
-/// from [`crate::Machine::losses`], and the TypeScript SDK transfers files itself.
-const OF_LINES: [&str; 5] = ["losses", "download", "cancel", "handled", "quit"];
+/// from [`crate::Machine::losses`], and the TypeScript SDK transfers files and draws the secrets of webhooks itself.
+const OF_LINES: [&str; 6] = ["losses", "webhook_add", "download", "cancel", "handled", "quit"];
 
 /// Commands that only the TypeScript SDK gives, for its own work.
 #[derive(Deserialize)]
@@ -23,6 +26,11 @@ enum SdkCommand {
         size: Option<u64>,
     },
     EndSearch(u64),
+    /// Carries out a `command` of the kind `webhook_add`, with a secret of 32 `random` bytes.
+    WebhookWithSecret {
+        command: String,
+        random: Vec<u8>,
+    },
 }
 
 /// Reason why a command was refused. Such a command has changed nothing.
@@ -86,6 +94,10 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
             let with = target_of(place, core)?;
             Ok(core.ask_timeline(TimelineQuery::Fetch { with })?.0)
         }
+        Command::Hooks(group, HookCommand::List) => Ok(core.ask_hooks(group, HookQuery::List)?.0),
+        Command::Hooks(group, HookCommand::Remove(name)) => {
+            Ok(core.ask_hooks(group, HookQuery::Remove(name))?.0)
+        }
         Command::Ask(query) => Ok(core.ask(query)?.0),
         Command::InstallRecoveryKey { key, current } => Ok(core.install_recovery_key(key, current)?.0),
         Command::About(place, about) => {
@@ -117,6 +129,7 @@ pub(crate) fn run(text: &str, core: &mut ClientCore, now: Now) -> Result<u64, Co
             Err(BadCommand::Fields("file: send it with files.upload".to_owned()).into())
         }
         Command::Losses
+        | Command::Hooks(_, HookCommand::Add(_))
         | Command::Download { .. }
         | Command::Cancel(_)
         | Command::Handled(_)
@@ -144,6 +157,14 @@ impl SdkCommand {
                     None => core.open_file(target, file)?,
                 };
                 Ok(query.0)
+            }
+            Self::WebhookWithSecret { command, random } => {
+                match (Line::parse(&command).command?, random.try_into()) {
+                    (Command::Hooks(group, HookCommand::Add(name)), Ok(random)) => {
+                        Ok(core.ask_hooks(group, HookQuery::Add(name, HookSecret::new(random)))?.0)
+                    }
+                    _ => Err(BadCommand::NotOneCommand.into()),
+                }
             }
             Self::EndSearch(query) => {
                 core.end_search(QueryNumber(query));

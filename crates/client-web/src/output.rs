@@ -115,6 +115,7 @@ impl OutputJson {
 fn answer_of(notice: &Notice) -> Option<AnswerJson> {
     let (query, is_complete) = match notice {
         Notice::Strict { query, .. } => (*query, false),
+        Notice::Hooks { query, .. } => (*query, true),
         Notice::Timeline(TimelineNotice::Found { query, batch, .. }) => (*query, !batch.more),
         Notice::Timeline(notice) => (notice.answers()?, true),
         _ => return None,

@@ -24,6 +24,7 @@ use crate::{ClientError, ConnectError, Encryption, EncryptionMode, Events, Optio
 pub struct Client {
     commands: mpsc::Sender<Command>,
     mode: EncryptionMode,
+    server_url: Arc<str>,
 }
 
 /// Result of [`Client::close`].
@@ -106,6 +107,7 @@ impl ClientBuilder {
             reports_changes,
             fetches_history,
         } = self;
+        let server_url = crate::hooks::server_url(&options.server).into();
         let opening = move || {
             let connector = Connector::new(&options)?;
             let (database, restored) = Database::open(&options.state_dir, &options.user, &options.device)?;
@@ -144,7 +146,7 @@ impl ClientBuilder {
         let readers = Readers::new(reports_changes);
         let driver = Driver::new(core, connector, database, transfers, readers, Arc::clone(&queue), inbox);
         start(driver);
-        Ok((Client { commands, mode }, Events::new(queue)))
+        Ok((Client { commands, mode, server_url }, Events::new(queue)))
     }
 }
 
@@ -237,6 +239,12 @@ impl Client {
     /// [`ClientError::Query`] if the client does not encrypt.
     pub async fn set_strict(&self, is_on: bool) -> Result<QueryNumber, ClientError> {
         Ok(self.call(|reply| Command::Strict { is_on: Some(is_on), reply }).await??)
+    }
+
+    /// Returns the beginning of the URLs of the server's HTTP API, such as `https://chat.example.org`.
+    #[must_use]
+    pub fn server_url(&self) -> &str {
+        &self.server_url
     }
 
     /// Requests [`crate::Notice::Strict`], which `ClientEvent::Done` follows.

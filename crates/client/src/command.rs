@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use iris_client_core::{
-    FileInfo, MessageNumber, NewGroup, NewMessage, Notice, Query, QueryError, QueryNumber, RecoveryKey,
-    SendError, TimelinePage, TimelineQuery,
+    FileInfo, HookQuery, MessageNumber, NewGroup, NewMessage, Notice, Query, QueryError, QueryNumber,
+    RecoveryKey, SendError, TimelinePage, TimelineQuery,
 };
 use iris_types::{ConversationId, MessageId, Target};
 use tokio::sync::{broadcast, oneshot};
@@ -66,6 +66,11 @@ pub(crate) enum Command {
     },
     Strict {
         is_on: Option<bool>,
+        reply: QueryReply,
+    },
+    Hooks {
+        group: ConversationId,
+        query: HookQuery,
         reply: QueryReply,
     },
     InstallRecoveryKey {

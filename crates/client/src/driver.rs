@@ -260,6 +260,9 @@ impl Driver {
                     None => self.core.ask_strict(),
                 });
             }
+            Some(Command::Hooks { group, query, reply }) => {
+                let _ = reply.send(self.core.ask_hooks(group, query));
+            }
             Some(Command::InstallRecoveryKey { key, current, reply }) => {
                 let _ = reply.send(self.core.install_recovery_key(key, current));
             }

@@ -53,7 +53,8 @@ impl Update {
             Self::Event(event) => event.mark().is_none() && !is_answer(event),
             Self::Notice(Notice::Timeline(
                 TimelineNotice::Page { .. } | TimelineNotice::Found { .. } | TimelineNotice::Chats { .. },
-            )) => false,
+            ))
+            | Self::Notice(Notice::Hooks { .. }) => false,
             Self::Notice(_) => true,
             Self::Transfer(transfer) => !transfer.is_over(),
         }

@@ -153,6 +153,7 @@ mod error;
 mod events;
 mod files;
 mod first_layout;
+mod hooks;
 mod key_file;
 mod losses;
 mod options;
@@ -190,14 +191,15 @@ pub use iris_client_core::{
 };
 pub use iris_protocol::Versions;
 pub use iris_types::files::FileRefusal;
+pub use iris_types::hook::{Hook, HookChange, HookRefusal, HookSecret};
 pub use iris_types::request::{self, HistoryFrom, Request};
 pub use iris_types::{
     Audience, Body, BodyKind, Change, ConversationId, ConversationState, ConversationSummary,
     ConversationTitle, DeviceId, DeviceLabel, DeviceSummary, Durability, ErrorCode, FileId, Flags,
-    GroupChange, GroupDescription, GroupReceipt, GroupSummary, GroupTitle, HistoryEntry, InboxMessage,
-    InvalidText, MembershipStatus, MessageId, Offset, Policy, Presence, PresenceState, PresenceTarget,
-    Preview, Receipt, ReceiptMarkers, ReceiptPage, Refusal, Role, RosterItem, Seq, Settings, SettingsChange,
-    Target, Timestamp, Typing, UserId,
+    GroupChange, GroupDescription, GroupReceipt, GroupSummary, GroupTitle, HistoryEntry, HookName,
+    InboxMessage, InvalidText, MembershipStatus, MessageId, Offset, Policy, Presence, PresenceState,
+    PresenceTarget, Preview, Receipt, ReceiptMarkers, ReceiptPage, Refusal, Role, RosterItem, Seq, Settings,
+    SettingsChange, Target, Timestamp, Typing, UserId,
 };
 pub use options::{Encryption, EncryptionMode, Options, Trust};
 pub use server_api::ApiError;

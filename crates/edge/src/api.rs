@@ -96,6 +96,11 @@ impl ApiLimits {
         counts.requests_of_key.take(&key.to_vec(), now).map_err(rate_limited)
     }
 
+    /// Takes back the count of a request for its address, because another limit has counted it.
+    pub fn forgive_request(&self, from: AddressKey) {
+        self.lock().requests.give_back(&from, 1);
+    }
+
     /// Counts a password as wrong before it is checked, so that concurrent attempts cannot exceed the limits.
     ///
     /// # Errors

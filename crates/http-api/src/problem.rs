@@ -79,6 +79,13 @@ pub(crate) enum Problem {
     BackupTooSoon,
     #[error("There is no such group.")]
     NoGroup,
+    #[error("There is no such webhook. Check the URL, or ask an admin of the group for a new one.")]
+    NoHook,
+    #[error("This server does not allow webhooks. Ask its operator.")]
+    HooksOff,
+    /// The body of a post to a webhook cannot be read.
+    #[error("{0}")]
+    NoPost(iris_http::slack::SlackError),
     #[error("This group has an owner, who decides about it.")]
     HasOwner,
     #[error("The new owner has to be a member of the group who is not suspended.")]
@@ -208,6 +215,9 @@ impl Problem {
             Self::Exists => (CONFLICT, "exists"),
             Self::TargetSuspended => (CONFLICT, "target_suspended"),
             Self::NoGroup => (NOT_FOUND, "no_group"),
+            Self::NoHook => (NOT_FOUND, "no_webhook"),
+            Self::HooksOff => (FORBIDDEN, "webhooks_off"),
+            Self::NoPost(_) => (BAD_REQUEST, "bad_request"),
             Self::HasOwner => (CONFLICT, "has_owner"),
             Self::NotMember => (CONFLICT, "not_member"),
             Self::Erased => (CONFLICT, "erased"),

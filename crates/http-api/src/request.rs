@@ -65,7 +65,11 @@ impl Request {
     }
 
     pub(crate) fn headers<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        self.inner.head.values(name).filter_map(|value| str::from_utf8(value).ok())
+        self.header_bytes(name).filter_map(|value| str::from_utf8(value).ok())
+    }
+
+    pub(crate) fn header_bytes<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a [u8]> {
+        self.inner.head.values(name)
     }
 
     /// Returns the secret in the header `Authorization`.

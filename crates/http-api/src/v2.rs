@@ -7,6 +7,7 @@
 mod bots;
 mod description;
 mod extract;
+mod hooks;
 mod key;
 mod response;
 mod tokens;
@@ -32,6 +33,7 @@ fn routes() -> OpenApiRouter<Arc<Service>> {
         // One line for each module.
         bots::routes(),
         description::routes(),
+        hooks::routes(),
         tokens::routes(),
         users::routes(),
     ];

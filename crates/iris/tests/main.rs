@@ -30,6 +30,7 @@ mod files;
 mod gateways;
 mod groups;
 mod health;
+mod hooks;
 mod interface;
 mod invitations;
 mod isolation;

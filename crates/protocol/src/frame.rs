@@ -15,6 +15,7 @@ use crate::batch::BatchItem;
 use crate::drain::{Closed, Drain};
 use crate::entry::Entry;
 use crate::hello::{ClientHello, ServerHello};
+use crate::hooks::ListHooks;
 use crate::keys::user_keys::ReadSharedValues;
 use crate::load::Load;
 use crate::payload::Payload;
@@ -277,6 +278,8 @@ fn encode_key_request(id: RequestId, request: &KeyRequest, out: &mut Vec<u8>) {
         KeyRequest::ReadKeyEvent(fields) => put(opcode::READ_KEY_EVENT, id, fields, out),
         KeyRequest::CreateFile(fields) => put(opcode::CREATE_FILE, id, fields, out),
         KeyRequest::OpenFile(fields) => put(opcode::OPEN_FILE, id, fields, out),
+        KeyRequest::ChangeHook(fields) => put(opcode::CHANGE_HOOK, id, fields, out),
+        KeyRequest::ListHooks { group } => put(opcode::LIST_HOOKS, id, &ListHooks(*group), out),
         KeyRequest::AppendDeviceList(fields) => put(opcode::APPEND_DEVICE_LIST, id, fields, out),
         KeyRequest::ReadDeviceList(fields) => put(opcode::READ_DEVICE_LIST, id, fields, out),
         KeyRequest::PutPrekeys(fields) => put(opcode::PUT_PREKEYS, id, fields, out),
@@ -298,6 +301,8 @@ fn decode_key_request(opcode: u8, payload: &[u8]) -> Result<(RequestId, KeyReque
         opcode::READ_KEY_EVENT => read(payload, KeyRequest::ReadKeyEvent),
         opcode::CREATE_FILE => read(payload, KeyRequest::CreateFile),
         opcode::OPEN_FILE => read(payload, KeyRequest::OpenFile),
+        opcode::CHANGE_HOOK => read(payload, KeyRequest::ChangeHook),
+        opcode::LIST_HOOKS => read(payload, |ListHooks(group)| KeyRequest::ListHooks { group }),
         opcode::APPEND_DEVICE_LIST => read(payload, KeyRequest::AppendDeviceList),
         opcode::READ_DEVICE_LIST => read(payload, KeyRequest::ReadDeviceList),
         opcode::PUT_PREKEYS => read(payload, KeyRequest::PutPrekeys),
@@ -323,6 +328,7 @@ fn encode_key_answer(id: RequestId, answer: &KeyAnswer, out: &mut Vec<u8>) {
         KeyAnswer::PrekeyCount(fields) => put(opcode::PREKEY_COUNT, id, fields, out),
         KeyAnswer::SharedValues(fields) => put(opcode::SHARED_VALUES, id, fields, out),
         KeyAnswer::File(fields) => put(opcode::FILE_TICKET, id, fields, out),
+        KeyAnswer::Hooks(fields) => put(opcode::HOOKS, id, fields, out),
     }
 }
 
@@ -336,6 +342,7 @@ fn decode_key_answer(opcode: u8, payload: &[u8]) -> Result<(RequestId, KeyAnswer
         opcode::PREKEY_COUNT => read(payload, KeyAnswer::PrekeyCount),
         opcode::SHARED_VALUES => read(payload, KeyAnswer::SharedValues),
         opcode::FILE_TICKET => read(payload, KeyAnswer::File),
+        opcode::HOOKS => read(payload, KeyAnswer::Hooks),
         unknown => Err(DecodeError::UnknownOpcode(unknown)),
     }
 }

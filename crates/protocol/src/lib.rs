@@ -26,6 +26,7 @@ pub mod files;
 pub mod frame;
 mod framing;
 pub mod hello;
+pub mod hooks;
 pub mod keys;
 pub mod list_conversations;
 pub mod list_devices;

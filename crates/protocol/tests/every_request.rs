@@ -105,5 +105,6 @@ const fn documented_answer(kind: AnswerKind) -> &'static str {
         AnswerKind::Keys(KeyAnswerKind::PrekeyCount) => "PrekeyCount or",
         AnswerKind::Keys(KeyAnswerKind::SharedValues) => "SharedValues or",
         AnswerKind::Keys(KeyAnswerKind::File) => "FileTicket or",
+        AnswerKind::Keys(KeyAnswerKind::Hooks) => "Hooks or",
     }
 }

@@ -84,6 +84,8 @@ pub struct Config {
     #[serde(default)]
     pub encryption: Encryption,
     #[serde(default)]
+    pub hooks: Hooks,
+    #[serde(default)]
     pub limits: Limits,
     #[serde(default)]
     pub worker: Worker,
@@ -177,6 +179,19 @@ pub struct Admin {
 pub struct Users {
     /// `true` if users can be written to only once they have an account or have logged in.
     pub refuse_unknown: bool,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq)]
+#[serde(deny_unknown_fields, default)]
+pub struct Hooks {
+    /// `false` if groups can get no incoming webhooks, and posts to those that they have are refused.
+    pub enabled: bool,
+}
+
+impl Default for Hooks {
+    fn default() -> Self {
+        Self { enabled: true }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq)]

@@ -120,6 +120,14 @@ change-renamed = {part-by} die Gruppe „{$title}“ genannt
 change-described = {part-by} die Beschreibung der Gruppe geändert
 change-role = {part-by} {part-whom} neu eingestuft: {role}
 change-policy = {part-by} geändert, was die Gruppe erlaubt
+change-webhook-added = {part-by} den Webhook „{$name}“ hinzugefügt
+change-webhook-removed = {part-by} den Webhook „{$name}“ entfernt
+webhook-label = {$name} · Webhook · nicht Ende-zu-Ende-verschlüsselt
+webhook-short = {$name} · Webhook
+webhooks = Webhooks
+webhook-item = {$name}, hinzugefügt von {$user}
+no-webhooks = Diese Gruppe hat keine Webhooks. Ein Admin fügt einen mit /webhook add NAME hinzu.
+webhook-url = Kopiere die neue URL jetzt, als eine Zeile. Sie wird nicht wieder gezeigt, und wer sie hat, kann hier schreiben.
 role = { $role ->
     [owner] Leitung
     [admin] Admin
@@ -295,6 +303,7 @@ command-title = diese Gruppe umbenennen
 command-describe = diese Gruppe beschreiben
 command-role = owner übergibt die Gruppe
 command-policy = was die Gruppe erlaubt; ohne Namen nichts Besonderes
+command-webhook = die Webhooks dieser Gruppe zeigen, einen hinzufügen oder entfernen
 command-settings = was andere über dich erfahren
 command-set = das ändern
 command-devices = deine Geräte
@@ -392,6 +401,9 @@ sdk-cannot-read = { $count ->
   }
 sdk-first-keys = bis zur ersten Anmeldung von {$users} kann das vielleicht auch lesen, wer eingeladen hat oder den Server betreibt
 sdk-without-keys = für {$users} ist das vielleicht erst lesbar, wenn ein anderes Mitglied online ist
+sdk-webhooks-off = dieser Server erlaubt keine Webhooks: Frag, wer ihn betreibt
+sdk-too-many-webhooks = eine Gruppe hat höchstens 10 Webhooks: Entferne zuerst einen
+sdk-webhook-exists = die Gruppe hat schon einen Webhook dieses Namens: Wähle einen anderen
 sdk-strict = { $on ->
     [true] Strenge Prüfungen sind an: Dieses Gerät fragt, bevor es an neue Schlüssel oder Gruppen schreibt
    *[false] Strenge Prüfungen sind aus

@@ -12,7 +12,7 @@ use std::num::NonZeroU64;
 use anyhow::Result;
 use iris_client::{
     Anchor, Body, Change, Client, ClientEvent, Contact, ConversationTitle, Details, DeviceId, DeviceLabel,
-    EncryptionEvent, EncryptionQuery, EncryptionStatus, Event, Events, HistoryFrom, HistoryQuery,
+    EncryptionEvent, EncryptionQuery, EncryptionStatus, Event, Events, HistoryFrom, HistoryQuery, HookChange,
     InboxMessage, Notice, QueryNumber, Reference, Target, TimelineNotice, Update, UserId,
 };
 use iris_client_commands::{CLIENT_PANICKED, Ended, QUIT_TIME_LIMIT, Tally, is_progress};
@@ -489,6 +489,18 @@ impl Screen {
         let clock = self.local.clock(at);
         if let Ok(change) = Change::from_body(body) {
             return print_line!("{clock} * {peer}: {}", change.name());
+        }
+        if let Ok(change) = HookChange::from_body(body) {
+            let hook = printable(change.hook().as_str());
+            return match &change {
+                HookChange::Notice(_, text) => {
+                    print_line!(
+                        "{clock} {peer} ({hook} · webhook · not end-to-end encrypted): {}",
+                        indented(text)
+                    )
+                }
+                _ => print_line!("{clock} * {peer}: {} {hook}", change.name()),
+            };
         }
         // The remark is before the colon, where no text of a message can imitate it.
         let remark = encryption::remark(body.kind(), self.encrypts);

@@ -40,7 +40,7 @@ use tokio::sync::mpsc;
 
 use self::app::App;
 use self::calendar::Calendar;
-use self::effect::Effect;
+use self::effect::{Effect, Purpose};
 use self::files::Forwarding;
 use crate::bots::Bots;
 use crate::lines::printable;
@@ -160,6 +160,13 @@ impl Screen {
                     }
                     match update {
                         Update::Event(event) => self.app.event(event),
+                        Update::Notice(iris_client::Notice::Hooks {
+                            query, group, result, secret, ..
+                        }) => {
+                            let url = secret
+                                .map(|secret| self.client.server_url().to_owned() + &secret.path(group));
+                            self.app.hooks_listed(query, &result, url);
+                        }
                         Update::Notice(notice) => self.app.client_notice(&notice),
                         Update::Transfer(transfer) => {
                             let followed = self.forwarding.follow(&self.client, &transfer).await;
@@ -256,6 +263,12 @@ impl Screen {
                 Effect::SetStrict(is_on) => {
                     let asked = self.client.set_strict(is_on).await;
                     self.taken(asked)?;
+                }
+                Effect::Hooks(group, command) => {
+                    let asked = iris_client_commands::ask_hooks(&self.client, group, command).await;
+                    if let Some(number) = self.taken(asked)? {
+                        self.app.asked(Purpose::Hooks, number);
+                    }
                 }
                 Effect::SendAgain(lost) => {
                     let sent = self.client.send_again(lost, None).await;

@@ -41,6 +41,8 @@ impl Format {
     pub const CELL_DIRECTORIES: Self = Self(2);
     /// Nodes reach other regions through gateways.
     pub const GATEWAYS: Self = Self(2);
+    /// Groups have webhooks, which post notices.
+    pub const HOOKS: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.
     pub const NEWEST: Self = Self::AUTHOR_IDS;
     /// The newest format that a release has written. It and all earlier ones never change.

@@ -283,7 +283,8 @@ pub struct Preview {
     pub sent_at: Timestamp,
     pub kind: BodyKind,
     /// Content to show. For a text message, its first [`crate::limits::PREVIEW_BYTES_MAX`] bytes at most, cut at a
-    /// character boundary. For a [`crate::Change`], the whole body if it fits that limit. Otherwise empty.
+    /// character boundary. For a [`crate::Change`], the whole body if it fits that limit. For a notice, its body with the
+    /// text cut to that limit. Otherwise empty.
     pub text: Bytes,
 }
 

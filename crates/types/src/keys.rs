@@ -1,4 +1,4 @@
-//! Requests and answers about the keys of end-to-end encryption and the tickets of files, as plain data.
+//! Requests and answers about the keys of end-to-end encryption, the tickets of files and webhooks, as plain data.
 //!
 //! The server stores the bytes in them without reading them, and clients check all of them. `docs/e2ee.md` has their
 //! layouts.
@@ -19,12 +19,13 @@ pub use user_keys::{
 use bytes::Bytes;
 
 use crate::files::{CreateFile, FileRefusal, FileTicket, OpenFile};
+use crate::hook::{ChangeHook, Hook, HookRefusal};
 use crate::limits::NAME_BYTES_MAX;
 use crate::placement::VnodeCount;
 use crate::request::{Access, AnswerKind, Cost, Properties};
-use crate::{DeviceId, KeyEventNumber, Target, Timestamp, UserId, VnodeId};
+use crate::{ConversationId, DeviceId, KeyEventNumber, Target, Timestamp, UserId, VnodeId};
 
-/// A request about keys, or for a ticket. The conversation's vnode decides the first six, and a user's vnode the others.
+/// A request about keys, tickets or webhooks. The conversation's vnode decides the first eight, and a user's vnode the others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyRequest {
     PutKeyEvent(PutKeyEvent),
@@ -33,6 +34,10 @@ pub enum KeyRequest {
     ReadKeyEvent(ReadKeyEvent),
     CreateFile(CreateFile),
     OpenFile(OpenFile),
+    ChangeHook(ChangeHook),
+    ListHooks {
+        group: ConversationId,
+    },
     AppendDeviceList(AppendDeviceList),
     ReadDeviceList(ReadDeviceList),
     PutPrekeys(PutPrekeys),
@@ -52,6 +57,7 @@ pub enum KeyRequest {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeySubject<'a> {
     Conversation(&'a Target),
+    Group(ConversationId),
     User(&'a UserId),
 }
 
@@ -66,6 +72,8 @@ impl KeyRequest {
             Self::ReadKeyEvent(_) => "read_key_event",
             Self::CreateFile(_) => "create_file",
             Self::OpenFile(_) => "open_file",
+            Self::ChangeHook(_) => "change_hook",
+            Self::ListHooks { .. } => "list_hooks",
             Self::AppendDeviceList(_) => "append_device_list",
             Self::ReadDeviceList(_) => "read_device_list",
             Self::PutPrekeys(_) => "put_prekeys",
@@ -87,6 +95,9 @@ impl KeyRequest {
             | Self::CreateFile(CreateFile { target, .. })
             | Self::OpenFile(OpenFile { target, .. })
             | Self::ReadKeyEvent(ReadKeyEvent { target, .. }) => KeySubject::Conversation(target),
+            Self::ChangeHook(ChangeHook { group, .. }) | Self::ListHooks { group } => {
+                KeySubject::Group(*group)
+            }
             Self::ReadDeviceList(ReadDeviceList { user, .. })
             | Self::ClaimPrekeys(ClaimPrekeys { user, .. }) => KeySubject::User(user),
             Self::AppendDeviceList(_)
@@ -103,6 +114,7 @@ impl KeyRequest {
     pub fn home(&self, user: &UserId, vnodes: VnodeCount) -> VnodeId {
         match self.subject(user) {
             KeySubject::Conversation(target) => vnodes.of_target(user, target),
+            KeySubject::Group(group) => vnodes.of_group(group),
             KeySubject::User(subject) => vnodes.of_user(subject),
         }
     }
@@ -121,6 +133,8 @@ impl KeyRequest {
             Self::ReadKeyEvent(_) => (Keys(KeyAnswerKind::KeyEventBytes), Read),
             Self::CreateFile(_) => (Keys(KeyAnswerKind::File), Write),
             Self::OpenFile(_) => (Keys(KeyAnswerKind::File), Read),
+            Self::ChangeHook(_) => (Keys(KeyAnswerKind::Hooks), Write),
+            Self::ListHooks { .. } => (Keys(KeyAnswerKind::Hooks), Read),
             Self::ReadDeviceList(_) => (Keys(KeyAnswerKind::DeviceList), Read),
             Self::PutPrekeys(_) => (Keys(KeyAnswerKind::PrekeyCount), Write),
             Self::ClaimPrekeys(_) => (Keys(KeyAnswerKind::Prekeys), Write),
@@ -152,6 +166,8 @@ impl KeyRequest {
             | Self::ReadKeyEvent(_)
             | Self::CreateFile(_)
             | Self::OpenFile(_)
+            | Self::ChangeHook(_)
+            | Self::ListHooks { .. }
             | Self::ReadDeviceList(_)
             | Self::ReadKeyBackup(_)
             | Self::ReadSharedValues { .. } => 0,
@@ -175,6 +191,8 @@ pub enum KeyAnswer {
     SharedValues(SharedValuePage),
     /// Answer to [`KeyRequest::CreateFile`] and [`KeyRequest::OpenFile`].
     File(Result<FileTicket, FileRefusal>),
+    /// Answer to [`KeyRequest::ChangeHook`] and [`KeyRequest::ListHooks`]: the group's webhooks, oldest first.
+    Hooks(Result<Vec<Hook>, HookRefusal>),
 }
 
 /// Kind of a [`KeyAnswer`].
@@ -188,6 +206,7 @@ pub enum KeyAnswerKind {
     KeyBackup,
     SharedValues,
     File,
+    Hooks,
 }
 
 impl KeyAnswer {
@@ -202,6 +221,7 @@ impl KeyAnswer {
             Self::KeyBackup(_) => KeyAnswerKind::KeyBackup,
             Self::SharedValues(_) => KeyAnswerKind::SharedValues,
             Self::File(_) => KeyAnswerKind::File,
+            Self::Hooks(_) => KeyAnswerKind::Hooks,
         }
     }
 }

@@ -23,6 +23,7 @@ pub mod files;
 pub mod format;
 pub mod group;
 pub mod hidden_text;
+pub mod hook;
 pub mod inbox;
 pub mod keys;
 pub mod limits;
@@ -60,5 +61,5 @@ pub use presence::{Audience, Presence, PresenceState, PresenceTarget, Settings, 
 pub use receipt::{GroupReceipt, Receipt, ReceiptMarkers, ReceiptPage};
 pub use storage::{BlockRef, ChunkId, LogId, RunName};
 pub use stub::Stub;
-pub use text::{DeviceLabel, GroupDescription, GroupTitle, InvalidText};
+pub use text::{DeviceLabel, GroupDescription, GroupTitle, HookName, InvalidText};
 pub use user::{DeviceId, DeviceSummary, InvalidName, UserId};

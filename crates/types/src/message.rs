@@ -6,7 +6,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 
 use crate::limits::{BODY_BYTES_MAX, ENCRYPTED_BODY_BYTES_MAX, PREVIEW_BYTES_MAX};
-use crate::{Attributes, KeyEventNumber, Timestamp, attributes};
+use crate::{Attributes, KeyEventNumber, Timestamp, attributes, hook};
 
 /// Id of a message: a UUID version 7 (RFC 9562 section 5.7). The sender's device creates it for the first attempt and
 /// keeps it for all retries.
@@ -80,7 +80,7 @@ impl fmt::Debug for MessageId {
 pub struct BodyKind(pub u8);
 
 impl BodyKind {
-    /// A [`crate::Change`] of a group. Only the server writes it.
+    /// A [`crate::Change`] of a group, or a [`hook::HookChange`]. Only the server writes it.
     pub const CHANGE: Self = Self(0);
     /// UTF-8 text.
     pub const TEXT: Self = Self(1);
@@ -254,6 +254,12 @@ impl Body {
         Some(KeyEventNumber(u64::from_be_bytes(*number)))
     }
 
+    /// Returns `true` for the notice of a webhook, which [`hook::HookChange::from_body`] reads.
+    #[must_use]
+    pub fn is_notice(&self) -> bool {
+        hook::is_notice(self.kind, &self.bytes)
+    }
+
     /// Returns the beginning of the message for the conversation list, as [`crate::Preview::text`] describes it.
     #[must_use]
     pub fn preview(&self) -> Bytes {
@@ -265,6 +271,7 @@ impl Body {
                 let text = self.as_text().unwrap_or_default();
                 self.bytes.slice(..text.floor_char_boundary(PREVIEW_BYTES_MAX))
             }
+            _ if self.is_notice() => hook::cut_notice(&self.bytes),
             _ => Bytes::new(),
         }
     }
@@ -274,7 +281,7 @@ impl Body {
     #[must_use]
     pub fn shortened(&self) -> Self {
         let bytes = match self.kind {
-            BodyKind::CHANGE => &self.bytes[..],
+            BodyKind::CHANGE if !self.is_notice() => &self.bytes[..],
             // The preview of other kinds is empty, but no body is.
             _ => self.bytes.get(..self.preview().len().max(1)).unwrap_or_default(),
         };

@@ -44,7 +44,8 @@ impl Class {
             Request::Watch(_) | Request::ReadPresence(_) => Self::Presence,
             Request::ReadReceipts(_) => Self::Receipts,
             Request::ReadHistory(_) | Request::ListConversations(_) | Request::ReadSettings => Self::Reads,
-            Request::Keys(KeyRequest::OpenFile(_)) => Self::Reads,
+            Request::Keys(KeyRequest::OpenFile(_) | KeyRequest::ListHooks { .. }) => Self::Reads,
+            Request::Keys(KeyRequest::ChangeHook(change)) if change.hash.is_none() => Self::Essential,
             Request::Keys(keys) if keys.properties().access == Access::Write => Self::Sends,
             Request::SendMessage(_)
             | Request::CreateGroup(_)

@@ -1,4 +1,4 @@
-//! Short human-readable texts: labels of devices, titles and descriptions of groups.
+//! Short human-readable texts: labels of devices, titles and descriptions of groups, names of webhooks.
 //!
 //! A new text has no [hidden characters](crate::hidden_text). One that is read from a frame or a row may have them,
 //! because releases up to 0.2 have stored such texts.
@@ -7,7 +7,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::hidden_text;
-use crate::limits::{DESCRIPTION_BYTES_MAX, LABEL_BYTES_MAX, TITLE_BYTES_MAX};
+use crate::limits::{DESCRIPTION_BYTES_MAX, HOOK_NAME_BYTES_MAX, LABEL_BYTES_MAX, TITLE_BYTES_MAX};
 
 /// Reason why a text is not valid. The text is not included, because logs must not contain it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -100,6 +100,10 @@ text! {
 text! {
     /// Description of a group: 0 to 512 bytes of UTF-8 without control characters other than line feeds.
     GroupDescription, 0, DESCRIPTION_BYTES_MAX, &['\n']
+}
+text! {
+    /// Name of a webhook: 1 to 64 bytes of UTF-8 without control characters. No two webhooks of a group have the same.
+    HookName, 1, HOOK_NAME_BYTES_MAX, &[]
 }
 
 #[cfg(test)]

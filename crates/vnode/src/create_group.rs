@@ -56,7 +56,15 @@ pub fn decide(
     };
     let membership = initial_membership(create.policy);
     let CreateGroup { title, description, policy, .. } = create.clone();
-    let info = GroupInfo { title, description, policy, created_at: now, request, timer: Timer::OFF };
+    let info = GroupInfo {
+        title,
+        description,
+        policy,
+        created_at: now,
+        request,
+        timer: Timer::OFF,
+        hooks: Vec::new(),
+    };
     let mut group = Group::new(info);
     let mut recipients = Vec::with_capacity(others.len() + 1);
     let mut events = vec![Event::Group { group: conversation.id, info: group.info.encode() }];

@@ -1,23 +1,28 @@
 //! State of a group in memory: its settings, and all current, former and invited members.
 //!
 //! Layouts. [`GroupInfo`]: created-at, policy 1, title, length of the description, description, hash 16; tagged
-//! field 1: seconds of the timer. [`Member`]:
+//! field 1: seconds of the timer, 2: [webhooks](crate::stored_hook). [`Member`]:
 //! membership 1 (0: gone, 1 to 3: the role, 4: invited), since seq, receipt markers (delivered, read), number of
 //! periods, each: first seq, last seq (0 while the user is a member); tagged field 1: end of the key log (last, created).
 
 use std::collections::BTreeMap;
 
 use bytes::{BufMut, Bytes};
+use iris_types::hook::HookHash;
 use iris_types::{
     ErrorCode, GroupDescription, GroupTitle, KeyEventNumber, MessageId, Policy, ReceiptMarkers, Role, Seq,
     Timer, Timestamp, UserId,
 };
 
 use crate::codec::{
-    Malformed, Reader, put_date, put_name, put_sized, put_tagged, put_timer, put_varint, read_timer,
+    Malformed, Reader, put_date, put_name, put_sized, put_tagged, put_timer, put_varint, take_timer,
 };
 use crate::conversation::KeyLogEnd;
+use crate::stored_hook::StoredHook;
+use crate::token_bucket::TokenBucket;
 
+/// Tag of [`GroupInfo::hooks`] in a group's row.
+const TAG_HOOKS: u64 = 2;
 /// Tag of [`Member::key_log_end`] in a member's row.
 const TAG_KEY_LOG_END: u64 = 1;
 
@@ -36,6 +41,8 @@ pub struct Group {
     /// Id of the last message that each member wrote since the group was loaded. The member's next message may name it
     /// as its predecessor, which can then be checked without reading rows.
     pub last_ids: BTreeMap<UserId, MessageId>,
+    /// Rate of the posts of each webhook since the group was loaded.
+    pub hook_posts: BTreeMap<HookHash, TokenBucket>,
 }
 
 /// Title, description and settings of a group.
@@ -49,6 +56,8 @@ pub struct GroupInfo {
     /// is not enough for this, because it contains only the title.
     pub request: [u8; 16],
     pub timer: Timer,
+    /// Incoming webhooks, oldest first.
+    pub hooks: Vec<StoredHook>,
 }
 
 /// A current or former member, or an invited user.
@@ -98,7 +107,7 @@ impl Group {
     #[must_use]
     pub fn new(info: GroupInfo) -> Self {
         let (roster, last_ids) = (BTreeMap::new(), BTreeMap::new());
-        Self { info, roster, joined: 0, invited: 0, version: 0, last_ids }
+        Self { info, roster, joined: 0, invited: 0, version: 0, last_ids, hook_posts: BTreeMap::new() }
     }
 
     /// Inserts or replaces a user in the roster, and updates `joined`, `invited` and `version` to match.
@@ -165,7 +174,8 @@ impl Group {
     /// Returns the approximate memory that the group takes, in bytes.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        size_of::<Self>() + 512 + self.roster.len() * (size_of::<Member>() + 160) + self.last_ids.len() * 64
+        let members = self.roster.len() * (size_of::<Member>() + 160) + self.last_ids.len() * 64;
+        size_of::<Self>() + 512 + members + self.info.hooks.len() * (size_of::<StoredHook>() + 256)
     }
 }
 
@@ -180,6 +190,11 @@ impl GroupInfo {
         put_sized(&mut bytes, self.description.as_bytes());
         bytes.put_slice(&self.request);
         put_timer(&mut bytes, self.timer);
+        if !self.hooks.is_empty() {
+            let mut field = Vec::new();
+            self.hooks.iter().for_each(|hook| hook.put(&mut field));
+            put_tagged(&mut bytes, TAG_HOOKS, &field);
+        }
         Bytes::from(bytes)
     }
 
@@ -194,8 +209,11 @@ impl GroupInfo {
         let title = reader.title()?;
         let description = GroupDescription::from_bytes(&reader.sized()?).map_err(|_| Malformed(layout))?;
         let request = reader.array()?;
-        let timer = read_timer(reader.tagged())?;
-        Ok(Self { title, description, policy, created_at, request, timer })
+        let mut fields = reader.tagged();
+        let timer = take_timer(&mut fields)?;
+        let hooks = fields.take(TAG_HOOKS)?.map(StoredHook::read_all).transpose()?.unwrap_or_default();
+        fields.end()?;
+        Ok(Self { title, description, policy, created_at, request, timer, hooks })
     }
 }
 

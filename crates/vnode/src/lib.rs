@@ -9,7 +9,7 @@
 //! [`acknowledge`], [`read_inbox`], [`read_history`], [`read_group`], [`read_roster`], [`read_receipts`],
 //! [`block_user`], [`list_conversations`], [`list_devices`], [`rename_device`], [`revoke_device`], [`revoke_tokens`],
 //! [`key_log`], [`read_key_log`],
-//! [`user_keys`], [`files`], [`removal`], [`purge`].
+//! [`user_keys`], [`files`], [`hooks`], [`removal`], [`purge`].
 //! State: [`Conversation`], [`Group`], [`UserState`], [`UserConversation`], [`Devices`], [`RevokedDevices`],
 //! [`account`], [`home`], [`streams`], [`stream_ends`]. Committed data: [`events`], the [`rows`] that follow from them,
 //! and the [`message_ids`] among those.
@@ -33,6 +33,7 @@ pub mod files;
 pub mod forward;
 pub mod group;
 pub mod home;
+pub mod hooks;
 pub mod item;
 pub mod key_log;
 pub mod list_conversations;
@@ -62,6 +63,7 @@ pub mod seen;
 pub mod send_message;
 pub mod settings;
 pub mod spare;
+pub mod stored_hook;
 pub mod stream_ends;
 pub mod streams;
 pub mod times;

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_tables::Table;
+use iris_types::hook::is_notice;
 use iris_types::request::HistoryPage;
 use iris_types::{
     Body, BodyKind, ConversationId, ErrorCode, InboxItem, MessageId, RemovedMessage, Role, Timestamp, UserId,
@@ -114,7 +115,7 @@ impl Redaction {
         let key = (conversation, row.last);
         // A reference is left to the vnode of its message.
         let LastMessage::Preview(preview) = &mut row.message else { return false };
-        let is_removed = preview.kind != BodyKind::CHANGE
+        let is_removed = (preview.kind != BodyKind::CHANGE || is_notice(preview.kind, &preview.text))
             && !preview.text.is_empty()
             && (preview.sent_at < self.retained_from || self.removed_ids(key).next().is_some());
         if is_removed {
@@ -170,9 +171,9 @@ impl Redaction {
         }
     }
 
-    /// Returns `true` if a body has to be replaced. Changes of groups never are, and stubs have their kind.
+    /// Returns `true` if a body has to be replaced. Changes of groups never are, except for notices, and stubs have their kind.
     fn removes(&self, key: MessageKey, id: MessageId, sent_at: Timestamp, body: &Body) -> bool {
-        body.kind() != BodyKind::CHANGE
+        (body.kind() != BodyKind::CHANGE || body.is_notice())
             && (sent_at < self.retained_from
                 || body.attributes().expires_at.is_some_and(|at| at <= self.now)
                 || self.removed_ids(key).any(|removed| removed == id))

@@ -13,7 +13,7 @@ pub struct Rate {
 
 /// State of a rate limiter that uses the token bucket algorithm. A new bucket is full. Its `Rate` is passed to each
 /// call.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TokenBucket {
     /// Tokens that were taken and have not been refilled, in units of 1 / [`PARTS`].
     taken: u64,

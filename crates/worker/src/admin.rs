@@ -9,6 +9,7 @@ use iris_types::{
 };
 use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, FileCursor, GroupCursor, Role};
 use iris_vnode::home::Home;
+use iris_vnode::hooks::Post;
 use iris_vnode::revocation::Revocation;
 
 /// Id that the driver gives to an admin command. The worker's answer carries the same id, so that the two can be
@@ -76,6 +77,8 @@ pub enum GroupCommand {
     HandOver { group: ConversationId, id: MessageId, successor: UserId },
     /// Sends a message again that the user has sent in a lost region. The answer is [`AdminAnswer::Sent`].
     Send(Box<SendMessage>),
+    /// Posts a notice to a group, whoever the user is. It comes from a webhook, and not from an operator.
+    Post(Box<Post>),
 }
 
 impl AdminCommand {
@@ -97,6 +100,7 @@ impl AdminCommand {
             AccountCall::HandOverGroup { group, id, successor } => {
                 GroupCommand::HandOver { group, id, successor }
             }
+            AccountCall::PostNotice { post } => GroupCommand::Post(Box::new(post)),
             // No user's vnode checks the role for this call.
             call @ AccountCall::InCell { .. } => return Self::Account { user, call: Box::new(call) },
             _ => return Self::Account { user, call: Box::new(call) },
@@ -123,6 +127,7 @@ impl AdminCommand {
                 command: GroupCommand::ScanFiles { .. } | GroupCommand::CollectFile { .. },
                 ..
             } => iris_types::Format::FILES,
+            Self::Groups { command: GroupCommand::Post(_), .. } => iris_types::Format::HOOKS,
             _ => iris_types::Format::FIRST,
         }
     }
@@ -153,6 +158,7 @@ impl AdminCommand {
                     | GroupCommand::HandOver { group, .. },
                 ..
             } => vnodes.of_group(*group),
+            Self::Groups { command: GroupCommand::Post(post), .. } => vnodes.of_group(post.group),
             Self::Groups { command: GroupCommand::Scan { from }, .. } => from.home(vnodes),
             Self::Groups { command: GroupCommand::ScanFiles { from }, .. } => from.home(vnodes),
             Self::Groups { user, command: GroupCommand::CollectFile { stored, other } } => match other {

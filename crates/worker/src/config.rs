@@ -150,6 +150,8 @@ pub struct WorkerLimits {
     /// `false` if the server has no file store, so that it gives out no tickets.
     pub has_files: bool,
     pub file_quota: FileQuota,
+    /// `false` if the operator has forbidden incoming webhooks. Groups keep those that they have, but they post nothing.
+    pub has_hooks: bool,
     /// Milliseconds for which the rows of a user who has moved to another cell are kept.
     pub home_kept_ms: u64,
     /// Function that makes invitations, if the server holds first keys for users who have never logged in.
@@ -185,6 +187,7 @@ impl Default for WorkerLimits {
             requires_encryption: false,
             has_files: true,
             file_quota: FileQuota::default(),
+            has_hooks: true,
             home_kept_ms: iris_types::limits::HOME_KEPT_MS,
             first_keys: None,
         }

@@ -79,6 +79,7 @@ async function open({ user, device, encrypts, invitationKey }: Subscriber): Prom
 async function sync(iris: Iris, conversation: string, arrived: Set<string>): Promise<boolean> {
   // A page that leads shows its own notifications.
   for (const name of ['message', 'member'] as const) iris.on(name, (entry) => void (iris.state.leads && arrived.add(entry.conversation)));
+  iris.onNotice('notice', (notice) => void (iris.state.leads && arrived.add(notice.conversation)));
   await new Promise<void>((resolve) => iris.on('state', ({ status }) => (status === 'live' ? resolve() : undefined)));
   // The server's answer proves that the connection of a page that leads still works.
   const chat = (await iris.conversations()).find((one) => one.conversation === conversation);
@@ -96,9 +97,11 @@ async function noticesOf(iris: Iris, arrived: ReadonlySet<string>, announced: st
   const names = await namesOf(iris.user, news.flatMap(({ item }) => [item.from, ...mentionsOf(item)]));
   const nameOf = (user: string): string => names.get(user) ?? user;
   return news.map(({ chat, item, timer }): Notice => {
-    const title = chat.name === undefined ? nameOf(item.from) : `${chat.name}, ${nameOf(item.from)}`;
+    const author = item.type === 'notice' ? t('webhook-author', { webhook: item.webhook }) : nameOf(item.from);
+    const title = chat.name === undefined ? author : `${chat.name}, ${author}`;
     const about = { user: iris.user, conversation: chat.conversation };
     if (item.type === 'deleted') return { title, body: t('notify-deleted'), about, isSilent: true };
+    if (item.type === 'notice' && item.expires_at === undefined) return { title, body: item.text, about };
     const place: With = 'with' in chat ? { with: chat.with } : { group: chat.group };
     const message = withText({ item, timer });
     return {

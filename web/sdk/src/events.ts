@@ -184,7 +184,12 @@ export interface Flags {
  * and `change` describes a change of a group, or `kind` is the kind of the body. An encrypted message has the kind 2
  * until this device has its text.
  */
-export type Last = { from: string; sent_at: number } & (
+export type Last = {
+  from: string;
+  sent_at: number;
+  /** The beginning of a webhook's notice, whose `kind` is 0. */
+  notice?: { webhook: string; text: string };
+} & (
   | {
     text: string;
     /** `true` if somebody else than `from` may be the author, as in a message. */

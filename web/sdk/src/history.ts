@@ -26,7 +26,11 @@ export class History {
     const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);
     const events = await this.#commands.events('history', { ...of, ...question, limit });
     const entries = await this.#withStoredTexts(events.flatMap(entriesOf));
-    return old.addToPage({ entries, more: fieldsOf('history_end', events).more });
+    const { more } = fieldsOf('history_end', events);
+    // A page without entries would leave the caller no `seq` from which to go on.
+    const skipped = entries.length === 0 && more ? events.flatMap(seqOfWebhook) : [];
+    if (skipped.length === 0) return old.addToPage({ entries, more });
+    return this.page(of, { ...question, ...(question.after === undefined ? { before: Math.min(...skipped) } : { after: Math.max(...skipped) }) });
   }
 
   async *pages(of: With, question: HistoryQuestion): AsyncGenerator<Page, void> {
@@ -119,4 +123,11 @@ function lacksKey(entry: Entry): boolean {
 function entriesOf(event: MachineEvent): Entry[] {
   if ('message' in event) return [event.message];
   return 'member' in event ? [event.member] : [];
+}
+
+/** Returns the `seq` of a notice or of a change of the webhooks. They are no entries, because released programs know no such kind. */
+function seqOfWebhook(event: MachineEvent): number[] {
+  if ('notice' in event) return [event.notice.seq];
+  if ('webhook_added' in event) return [event.webhook_added.seq];
+  return 'webhook_removed' in event ? [event.webhook_removed.seq] : [];
 }

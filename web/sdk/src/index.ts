@@ -47,3 +47,4 @@ export type { Timeline, TimelineState } from './timeline.js';
 export type * from './transfers.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';
+export type { Webhook, WebhookChange, WebhookEntry, WebhookNotice, Webhooks } from './webhooks.js';

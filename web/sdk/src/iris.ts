@@ -45,6 +45,7 @@ import type {
   Target,
   With,
 } from './types.js';
+import { Webhooks } from './webhooks.js';
 
 /** A device of a user. */
 export class Iris {
@@ -53,6 +54,8 @@ export class Iris {
   readonly presence: Presence;
   readonly encryption: Encryption;
   readonly files: Files;
+  /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
+  readonly webhooks: Webhooks;
   /** The user's devices. */
   readonly devices = {
     list: async (): Promise<Device[]> => (await this.#commands.ask('devices', 'devices', {})).items.map(old.addToDevice),
@@ -87,6 +90,7 @@ export class Iris {
   ) {
     this.#database = database;
     this.groups = new Groups((event, command, fields) => this.#commands.ask(event, command, fields));
+    this.webhooks = new Webhooks(this.#commands, this.#call, options.url);
     this.presence = new Presence(
       (event, command, fields) => this.#commands.ask(event, command, fields),
       (users, group) => this.#presenceOf(users, group),

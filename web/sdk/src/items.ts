@@ -96,6 +96,10 @@ export type Item =
   | (ItemHead & { type: 'unreadable'; unreadable: 'waiting' | 'no_key' | 'rejected' | 'unsupported' })
   /** `from` has changed the group. */
   | (ItemHead & { type: 'change' } & WithoutType<Change>)
+  /** A webhook has posted a text. It is not end-to-end encrypted, and `from` is no member. */
+  | (ItemHead & { type: 'notice'; webhook: string; text: string })
+  /** `from` has added or removed a webhook. */
+  | (ItemHead & { type: 'webhook_added' | 'webhook_removed'; webhook: string })
   /** `from` has set the timer of disappearing messages, or has turned it off. */
   | (ItemHead & { type: 'timer'; seconds: number | null })
   /** A message of an application's own kind. `bytes` are hexadecimal. */

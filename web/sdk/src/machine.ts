@@ -14,6 +14,7 @@ import type { CannotRead } from './notices.js';
 import { joinScans, type Scan, type TableChange } from './table.js';
 import type { Outgoing } from './types.js';
 import initialize, { check, commands, Machine as Bound } from './wasm/iris_client_web.js';
+import type { Webhook, WebhookEntry } from './webhooks.js';
 
 /** Kept with a send. */
 export interface SendReference {
@@ -32,6 +33,11 @@ export interface LaterAnswers {
   found: SearchBatch;
   chats: { items: ChatSummary[] };
   file_ticket: { ticket: string };
+  webhooks: { items: Webhook[]; url?: string };
+  /** These three come among the entries of a history. */
+  notice: WebhookEntry;
+  webhook_added: WebhookEntry;
+  webhook_removed: WebhookEntry;
 }
 
 export type MachineEvent =

@@ -54,7 +54,8 @@ pub enum ItemKind {
     Lost,
     /// A message of the kind `ENCRYPTED`, `NO_KEY`, `REJECTED` or `UNSUPPORTED`.
     Unreadable(BodyKind),
-    /// A change of the group, which [`iris_types::Change::from_body`] reads.
+    /// A change of the group, which [`iris_types::Change::from_body`] reads, or the notice or change of a webhook, which
+    /// [`iris_types::hook::HookChange::from_body`] reads.
     Change(Body),
     /// A change of the timer for disappearing messages. `None` turns it off.
     Timer {

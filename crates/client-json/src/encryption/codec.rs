@@ -45,6 +45,7 @@ impl EventCodec {
             Notice::Load { level, is_busy, .. } => Some(Event::Load { level: *level, busy: *is_busy }),
             Notice::Timeline(notice) => self.timeline(notice),
             Notice::Changed { .. } => self.change(notice),
+            Notice::Hooks { group, result, secret, .. } => Some(self.hooks(*group, result, secret.as_ref())),
             notice => self.loss(notice),
         }
     }

@@ -220,9 +220,20 @@ pub struct Last {
     pub doubtful: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kind: Option<u8>,
+    /// The beginning of a webhook's notice, whose `kind` is 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "{ webhook: string; text: string }"))]
+    pub notice: Option<NoticePreview>,
     #[serde(flatten)]
     #[cfg_attr(test, ts(skip))]
     pub change: Option<ChangeFields>,
+}
+
+/// The name of a webhook, and the beginning of its notice.
+#[derive(Clone, PartialEq, Serialize)]
+pub struct NoticePreview {
+    pub webhook: String,
+    pub text: String,
 }
 
 /// The event `conversation`: the user's read marker, unread count and flags for one conversation, as changed at the

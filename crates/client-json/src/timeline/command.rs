@@ -1,14 +1,14 @@
-//! Commands that read the timeline, change a message, or transfer a file.
+//! Commands that read the timeline, change a message, transfer a file, or manage webhooks.
 
 use iris_client_core::{Anchor, Draft, MessageNumber, Reference};
 use iris_types::limits::PAGE_ITEMS_MAX;
-use iris_types::{Body, MessageId, Seq, Target};
+use iris_types::{Body, HookName, MessageId, Seq, Target};
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use crate::fields::read;
-use crate::values::{bad, place, user};
-use crate::{BadCommand, Command, FileFields, Place};
+use crate::values::{bad, id, place, user};
+use crate::{BadCommand, Command, FileFields, HookCommand, Place};
 
 /// Items or hits for a command without `limit`.
 const DEFAULT_LIMIT: usize = 50;
@@ -56,6 +56,11 @@ pub(crate) fn command(name: &str, fields: Value) -> Result<Command, BadCommand> 
             Ok(Command::Download { place, message, rest: std::mem::take(&mut fields.0) })
         },
         "cancel" => |fields| Ok(Command::Cancel(fields.required("transfer")?)),
+        "webhooks" => |fields| fields.hooks(HookCommand::List),
+        "webhook_add" => |fields| fields.hook_name().and_then(|name| fields.hooks(HookCommand::Add(name))),
+        "webhook_remove" => {
+            |fields| fields.hook_name().and_then(|name| fields.hooks(HookCommand::Remove(name)))
+        }
         name => return crate::encryption::command(name, fields),
     };
     let Value::Object(fields) = fields else { return Err(bad(name, "an object with its fields")) };
@@ -124,6 +129,14 @@ impl Fields {
 
     fn compose(&mut self, body: Body) -> Result<Command, BadCommand> {
         Ok(Command::Compose { place: self.place()?, body })
+    }
+
+    fn hooks(&mut self, command: HookCommand) -> Result<Command, BadCommand> {
+        Ok(Command::Hooks(id("group", &self.required::<String>("group")?)?, command))
+    }
+
+    fn hook_name(&mut self) -> Result<HookName, BadCommand> {
+        HookName::new(&self.required::<String>("name")?).map_err(|error| bad("name", error))
     }
 
     fn limit(&mut self) -> Result<usize, BadCommand> {

@@ -4,6 +4,7 @@ use iris_client_core::{
     ChatSummary, Content, FileInfo, Hit, Item, ItemKind, MessageItem, Notice, Piece, Quote, QuoteState,
     Reaction, Reference, Sending, TimelineNotice, TimelinePage,
 };
+use iris_types::hook::HookChange;
 use iris_types::{Body, Change, ConversationId, ConversationTitle, Target, UserId};
 use serde_json::Value;
 
@@ -155,6 +156,9 @@ fn item_value(item: &Item, conversation: ConversationId) -> Value {
         ItemKind::Removed => head.with("type", "removed"),
         ItemKind::Lost => head.with("type", "lost"),
         ItemKind::Unreadable(kind) => unreadable(head, unreadable_name(*kind).unwrap_or("unsupported")),
+        ItemKind::Change(body) if let Ok(change) = HookChange::from_body(body) => {
+            crate::hooks::with_change(head.with("type", change.name()), &change)
+        }
         ItemKind::Change(body) => match Change::from_body(body) {
             Ok(change) => head.with("type", "change").with_all(&change_fields(&item.from, &change)),
             Err(_) => unreadable(head, "unsupported"),

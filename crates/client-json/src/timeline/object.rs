@@ -3,16 +3,16 @@
 use serde_json::{Map, Value};
 
 #[derive(Default)]
-pub(super) struct Object(Map<String, Value>);
+pub(crate) struct Object(Map<String, Value>);
 
 impl Object {
-    pub(super) fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
+    pub(crate) fn with(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.0.insert(name.to_owned(), value.into());
         self
     }
 
     /// Adds a field if it has a value.
-    pub(super) fn maybe(self, name: &str, value: Option<impl Into<Value>>) -> Self {
+    pub(crate) fn maybe(self, name: &str, value: Option<impl Into<Value>>) -> Self {
         match value {
             Some(value) => self.with(name, value),
             None => self,
@@ -20,12 +20,12 @@ impl Object {
     }
 
     /// Adds a field if it is `true`.
-    pub(super) fn flag(self, name: &str, is_set: bool) -> Self {
+    pub(crate) fn flag(self, name: &str, is_set: bool) -> Self {
         self.maybe(name, is_set.then_some(true))
     }
 
     /// Adds all fields of a struct.
-    pub(super) fn with_all(mut self, fields: &impl serde::Serialize) -> Self {
+    pub(crate) fn with_all(mut self, fields: &impl serde::Serialize) -> Self {
         if let Ok(Value::Object(fields)) = serde_json::to_value(fields) {
             self.0.extend(fields);
         }

@@ -10,7 +10,7 @@ use super::*;
 const GROUP: &str = "000102030405060708090a0b0c0d0e0f";
 
 /// One command of each kind, in the order of [`commands`].
-const EACH: [&str; 52] = [
+const EACH: [&str; 54] = [
     r#"{"send":{"to":"bob","text":"hi"}}"#,
     r#"{"history":{"with":"bob","limit":5,"before":9}}"#,
     r#"{"conversations":{}}"#,
@@ -63,6 +63,8 @@ const EACH: [&str; 52] = [
     r#"{"search":{"text":"tea"}}"#,
     r#"{"chats":{}}"#,
     r#"{"fetch_history":{"group":"G"}}"#,
+    r#"{"webhooks":{"group":"G"}}"#,
+    r#"{"webhook_remove":{"group":"G","name":"CI"}}"#,
 ];
 
 fn core() -> ClientCore {

@@ -78,6 +78,7 @@ fn read_group(value: &mut Reader, request: [u8; 16]) -> Result<GroupInfo, Malfor
         description: GroupDescription::from_bytes(&value.rest()).map_err(|_| value.malformed())?,
         request,
         timer: Timer::OFF,
+        hooks: Vec::new(),
     })
 }
 

@@ -22,7 +22,8 @@ use iris_worker::{Cell, ClusterId, Generation, Isolation};
 use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
 use crate::{
-    example_accounts, example_bots, example_files, example_key_log, example_removals, example_user_keys,
+    example_accounts, example_bots, example_files, example_hooks, example_key_log, example_removals,
+    example_user_keys,
 };
 
 /// Hash of the examples of each released format.
@@ -93,6 +94,7 @@ fn write(disk: &SimDisk) {
     example_key_log::write_before_flush(&mut server);
     example_removals::write_before_flush(&mut server);
     example_files::write_before_flush(&mut server);
+    example_hooks::write_before_flush(&mut server);
     server.settle();
     server.settle();
     server.maintain();
@@ -105,6 +107,7 @@ fn write(disk: &SimDisk) {
     example_key_log::write_after_flush(&mut server);
     example_removals::write_after_flush(&mut server);
     example_files::write_after_flush(&mut server);
+    example_hooks::write_after_flush(&mut server);
     disk.kill();
 }
 
@@ -148,6 +151,7 @@ fn seen(server: &mut Server) -> String {
     example_key_log::describe(server, &mut seen);
     example_removals::describe(server, &mut seen);
     example_files::describe(server, &mut seen);
+    example_hooks::describe(server, &mut seen);
     seen
 }
 

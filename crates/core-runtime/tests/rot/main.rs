@@ -9,6 +9,7 @@ mod cut;
 mod example_accounts;
 mod example_bots;
 mod example_files;
+mod example_hooks;
 mod example_key_log;
 mod example_removals;
 mod example_user_keys;

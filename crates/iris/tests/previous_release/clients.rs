@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::previous;
 use crate::encryption::{client_of, done, group, hear, history, say, start, synced};
+use crate::hooks::{add_hook, post};
 use crate::support::api::Api;
 use crate::support::{Chat, DevServer, iris, run, write_private};
 
@@ -138,6 +139,26 @@ mod long {
         assert_eq!(history(&mut alice, &tea), texts);
         bob.ask("history", json!({"group": tea["group"], "limit": 100}), "history_end");
         assert!(bob.seen.iter().all(|event| !event.to_string().contains("a password")));
+        assert_calm(&[&alice, &bob]);
+    }
+
+    #[test]
+    fn old_device_raises_no_alarm_for_a_webhook_and_takes_no_notice_for_a_text() {
+        let folder = tempfile::tempdir().unwrap();
+        let server = DevServer::start(&folder.path().join("dev"));
+        let mut alice = synced(start(&server, "alice", "new"));
+        let mut bob = synced(start_old(&server, "bob", "old"));
+        let tea = group(&mut alice, &["bob"]);
+        talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "1");
+        let url = add_hook(&mut alice, &tea, "CI");
+        assert_eq!(post(&server, &url, r#"{"text": "Build 812 failed"}"#).body, "ok");
+        alice.ask("webhook_remove", json!({"group": tea["group"], "name": "CI"}), "webhooks");
+        talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "2");
+        bob.ask("history", json!({"group": tea["group"], "limit": 100}), "history_end");
+        let messages = bob.seen.iter().filter_map(|event| event.get("message"));
+        let notices: Vec<&Value> = messages.filter(|message| message["from"] == "+webhook").collect();
+        assert_eq!(notices.len(), 2, "once from the inbox, and once from the history");
+        assert!(notices.iter().all(|notice| notice["kind"] == 0 && notice["text"].is_null()), "{notices:?}");
         assert_calm(&[&alice, &bob]);
     }
 

@@ -2,13 +2,14 @@
 
 use bytes::Bytes;
 use iris_types::files::{CreateFile, FileRefusal, FileTicket, OpenFile};
+use iris_types::hook::{ChangeHook, Hook, HookHash, HookRefusal};
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, ClaimedPrekey, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyEvent,
     KeyEventKind, KeyLogFrom, KeyLogPage, KeyNotice, KeyRequest, PrekeyCount, PutKeyEvent, PutKeyEventPart,
     PutPrekeys, ReadDeviceList, ReadKeyBackup, ReadKeyEvent, ReadKeyLog, RevocationCause, SharedValue,
     SharedValuePage,
 };
-use iris_types::{ConversationId, DeviceId, FileId, KeyEventNumber, Seq, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, FileId, HookName, KeyEventNumber, Seq, Timestamp, UserId};
 use serde_json::{Value, json};
 
 use super::items::{Fields, hex, target_to_json, unhex};
@@ -70,6 +71,14 @@ pub(crate) fn request_to_json(request: &KeyRequest) -> (&'static str, Value) {
         KeyRequest::CreateFile(CreateFile { target, file, size }) => {
             ("CreateFile", json!({"target": target_to_json(target), "file": file.to_string(), "size": size}))
         }
+        KeyRequest::ChangeHook(ChangeHook { id, group, name, hash }) => {
+            let hash = hash.map(|hash| hex(&hash.0));
+            (
+                "ChangeHook",
+                json!({"id": hex(&id.to_bytes()), "group": hex(&group.0), "name": name.as_str(), "hash": hash}),
+            )
+        }
+        KeyRequest::ListHooks { group } => ("ListHooks", json!({"group": hex(&group.0)})),
         KeyRequest::OpenFile(OpenFile { target, file }) => {
             ("OpenFile", json!({"target": target_to_json(target), "file": file.to_string()}))
         }
@@ -142,6 +151,13 @@ pub(crate) fn request_from_json(name: &str, fields: &Fields<'_>) -> KeyRequest {
             file: FileId::from_bytes(fields.array("file")),
             size: fields.u64("size"),
         }),
+        "ChangeHook" => KeyRequest::ChangeHook(ChangeHook {
+            id: iris_types::MessageId::from_bytes(fields.array("id")).unwrap(),
+            group: ConversationId(fields.array("group")),
+            name: HookName::new(fields.text("name")).unwrap(),
+            hash: fields.0["hash"].as_str().map(|hash| HookHash(unhex(hash).try_into().unwrap())),
+        }),
+        "ListHooks" => KeyRequest::ListHooks { group: ConversationId(fields.array("group")) },
         "OpenFile" => KeyRequest::OpenFile(OpenFile {
             target: fields.target("target"),
             file: FileId::from_bytes(fields.array("file")),
@@ -179,6 +195,11 @@ pub(crate) fn answer_to_json(answer: &KeyAnswer) -> (&'static str, Value) {
         KeyAnswer::File(Ok(FileTicket { size, ticket })) => {
             ("FileTicket", json!({"reason": 0, "size": size, "ticket": ticket}))
         }
+        KeyAnswer::Hooks(Ok(hooks)) => {
+            let item = |hook: &Hook| json!({"name": hook.name.as_str(), "added_by": hook.added_by.as_str(), "added_at": hook.added_at.0});
+            ("Hooks", json!({"reason": 0, "items": hooks.iter().map(item).collect::<Value>()}))
+        }
+        KeyAnswer::Hooks(Err(refusal)) => ("Hooks", json!({"reason": *refusal as u8, "items": []})),
         KeyAnswer::File(Err(refusal)) => {
             ("FileTicket", json!({"reason": *refusal as u8, "size": 0, "ticket": ""}))
         }
@@ -222,6 +243,14 @@ pub(crate) fn answer_from_json(name: &str, fields: &Fields<'_>) -> KeyAnswer {
         "SharedValues" => {
             let values = fields.list("items").map(|item| value_from_json(&item)).collect();
             KeyAnswer::SharedValues(SharedValuePage { values, more: fields.flag("more") })
+        }
+        "Hooks" => {
+            let hook = |item: Fields<'_>| {
+                let name = HookName::new(item.text("name")).unwrap();
+                Hook::new(name, item.user("added_by"), Timestamp(item.u64("added_at")))
+            };
+            let hooks = fields.list("items").map(hook).collect();
+            KeyAnswer::Hooks(HookRefusal::from_number(fields.u8("reason")).map_or(Ok(hooks), Err))
         }
         "FileTicket" => KeyAnswer::File(match FileRefusal::from_number(fields.u8("reason")) {
             Some(refusal) => Err(refusal),

@@ -25,10 +25,16 @@ pub(crate) fn client() -> impl Iterator<Item = ClientFrame> {
             wants_first_key: true,
         }),
     ];
-    // The requests for tickets come last, so that the released vectors keep their ids.
-    let (tickets, keys): (Vec<_>, Vec<_>) = KeyRequest::samples()
-        .into_iter()
-        .partition(|sample| matches!(sample, KeyRequest::CreateFile(_) | KeyRequest::OpenFile(_)));
+    // The requests for tickets and about webhooks come last, so that the released vectors keep their ids.
+    let (tickets, keys): (Vec<_>, Vec<_>) = KeyRequest::samples().into_iter().partition(|sample| {
+        matches!(
+            sample,
+            KeyRequest::CreateFile(_)
+                | KeyRequest::OpenFile(_)
+                | KeyRequest::ChangeHook(_)
+                | KeyRequest::ListHooks { .. }
+        )
+    });
     (70..)
         .zip(keys.into_iter().chain(others).chain(tickets))
         .map(|(id, keys)| request(id, Request::Keys(keys)))
@@ -40,14 +46,18 @@ pub(crate) fn server() -> impl Iterator<Item = ServerFrame> {
         KeyAnswer::PrekeyCount(PrekeyCount { next: 0, left: 0, signed: None }),
         KeyAnswer::Prekeys(vec![ClaimedPrekey { device, signed, one_time: None }]),
     ];
-    let (tickets, keys): (Vec<_>, Vec<_>) =
-        KeyAnswer::samples().into_iter().partition(|sample| matches!(sample, KeyAnswer::File(_)));
+    let (tickets, keys): (Vec<_>, Vec<_>) = KeyAnswer::samples()
+        .into_iter()
+        .partition(|sample| matches!(sample, KeyAnswer::File(_) | KeyAnswer::Hooks(_)));
     let answers = (70..).zip(
         keys.into_iter()
             .chain(others)
             .chain(tagged_device_lists().map(KeyAnswer::DeviceList))
             .chain(tickets)
-            .chain([KeyAnswer::File(Err(FileRefusal::UserQuota))]),
+            .chain([
+                KeyAnswer::File(Err(FileRefusal::UserQuota)),
+                KeyAnswer::Hooks(Err(iris_types::hook::HookRefusal::TooMany)),
+            ]),
     );
     let notices =
         [(50, None), (51, Some(user("bob").into())), (52, Some(group().into()))].map(|(offset, target)| {

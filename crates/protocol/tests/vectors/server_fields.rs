@@ -230,7 +230,7 @@ pub(crate) fn server_from_json(name: &str, fields: &Value) -> ServerFrame {
         }),
         "Sent" | "Accepted" | "Queued" | "Conversations" | "Devices" | "Done" | "Group" | "Roster"
         | "Receipts" | "Settings" | "Presences" | "KeyLog" | "KeyEventBytes" | "DeviceList"
-        | "PrekeyCount" | "Prekeys" | "KeyBackup" | "SharedValues" | "FileTicket" => {
+        | "PrekeyCount" | "Prekeys" | "KeyBackup" | "SharedValues" | "FileTicket" | "Hooks" => {
             ServerFrame::Answer(fields.request(), answer_from_json(name, &fields))
         }
         "Gap" => ServerFrame::Gap(Gap { first: fields.offset("first"), last: fields.offset("last") }),

@@ -18,7 +18,7 @@ pub(crate) const NODE_KEY: &str = "node.key";
 /// First line of a configuration that `iris setup` writes.
 pub(crate) const FIRST_LINE: &str = "# `iris serve --print-config` explains all keys.\n";
 /// The sections that an edge gets. Any other may name secrets of the cores.
-const OF_EDGES: [&str; 19] = [
+const OF_EDGES: [&str; 20] = [
     "name",
     "state_directory",
     "server",
@@ -34,6 +34,7 @@ const OF_EDGES: [&str; 19] = [
     "traces",
     "users",
     "encryption",
+    "hooks",
     "limits",
     "worker",
     "cluster",

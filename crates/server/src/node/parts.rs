@@ -96,6 +96,7 @@ fn worker_limits(config: &Config, storage: &Storage, log_tail_bytes_max: u64) ->
         refuses_unknown_users: config.users.refuse_unknown,
         requires_encryption: config.encryption.required,
         has_files: config.file_place(config.cells().own()).is_some(),
+        has_hooks: config.hooks.enabled,
         file_quota: config.limits.file_quota(),
         first_keys: config.encryption.holds_first_keys().then_some(super::first_keys::of_held_secret),
         pacing: storage.pacing(),

@@ -48,10 +48,7 @@ impl Notifier {
         let mut named = nameless.clone();
         if audience.subscribed.iter().any(|one| !one.subscription.hides_names) {
             named["from"] = from.as_str().into();
-            named["name"] = match self.call(&from, AccountCall::ReadProfile, SENDER_NAME_MS_MAX).await {
-                Some(AccountAnswer::Profile { name: Some(name), .. }) => name.as_str().into(),
-                _ => from.as_str().into(),
-            };
+            named["name"] = self.name_of(&from).await.into();
             if let ConversationTitle::Group(title) = &with {
                 named["group"] = title.as_str().into();
             }
@@ -61,6 +58,17 @@ impl Notifier {
             notification(&user, subscription, content)
         });
         notifications.collect()
+    }
+
+    /// Returns the name under which a notification shows its sender.
+    async fn name_of(&self, from: &UserId) -> String {
+        if from.as_str() == iris_types::hook::NOTICE_AUTHOR {
+            return "Webhook".to_owned();
+        }
+        match self.call(from, AccountCall::ReadProfile, SENDER_NAME_MS_MAX).await {
+            Some(AccountAnswer::Profile { name: Some(name), .. }) => name.as_str().to_owned(),
+            _ => from.as_str().to_owned(),
+        }
     }
 
     /// Sends a test to each subscribed device, once, and answers with the results.

@@ -19,6 +19,7 @@ pub(super) fn print(update: &Update) {
             | Notice::Repeated { .. }
             | Notice::LossEnded { .. }
             | Notice::Strict { .. }
+            | Notice::Hooks { .. }
             | Notice::Changed { .. }
             | Notice::Load { is_busy: false, .. },
         ) => {}

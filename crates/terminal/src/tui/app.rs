@@ -4,6 +4,7 @@
 mod acting;
 mod answers;
 mod encryption;
+mod hooks;
 mod keys;
 mod losses;
 mod messages;
@@ -16,9 +17,9 @@ mod transfers;
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_client::{
-    Change, ClientEvent, ConversationId, Details, DeviceId, Event, Flags, InboxMessage, MembershipStatus,
-    MessageNumber, PresenceState, PresenceTarget, Query, QueryNumber, Reference, RosterQuery, Seq, Settings,
-    Target, Timestamp, Transfer, TransferNumber, Typing, UserId,
+    BodyKind, Change, ClientEvent, ConversationId, Details, DeviceId, Event, Flags, InboxMessage,
+    MembershipStatus, MessageNumber, PresenceState, PresenceTarget, Query, QueryNumber, Reference,
+    RosterQuery, Seq, Settings, Target, Timestamp, Transfer, TransferNumber, Typing, UserId,
 };
 use iris_client_commands::CLIENT_PANICKED;
 use iris_types::request::{MarkRead, Request};
@@ -325,7 +326,8 @@ impl App {
             let gets_through = is_mention && !thread.flags.has(Flags::MENTIONS_MUTED);
             let is_muted = thread.flags.has(Flags::MUTED) && !gets_through;
             let is_seen = is_open && self.has_focus;
-            if !is_seen && !is_change && !is_muted {
+            let is_news = message.body.kind() != BodyKind::CHANGE || message.body.is_notice();
+            if !is_seen && is_news && !is_muted {
                 self.effects.push(Effect::Bell);
             }
         }

@@ -47,6 +47,8 @@ pub(super) enum Effect {
     Bell,
     /// Turns the strict behaviour on or off.
     SetStrict(bool),
+    /// Start a query about the webhooks of a group. The caller passes the answer to [`super::app::App::hooks_listed`].
+    Hooks(ConversationId, iris_client_json::HookCommand),
     Quit,
 }
 
@@ -72,6 +74,7 @@ pub(super) enum Purpose {
     Roster(ConversationId),
     /// Read the members of a group, for the completion of mentions.
     Members,
+    Hooks,
     Devices,
     Settings,
     /// Make a change that the user has requested, such as muting a conversation. The text is the notice shown on

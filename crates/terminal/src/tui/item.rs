@@ -1,6 +1,6 @@
 //! Describes items of the timeline in one line.
 
-use iris_client::{BodyKind, Change, FileInfo, Item, ItemKind, MessageItem, Reference, UserId};
+use iris_client::{BodyKind, Change, FileInfo, HookChange, Item, ItemKind, MessageItem, Reference, UserId};
 
 use super::calendar::duration;
 use crate::encryption::without_text;
@@ -35,6 +35,14 @@ pub(super) fn sentence(item: &Item, me: &UserId, encrypts: bool) -> String {
         }
         ItemKind::Change(body) if let Ok(change) = Change::from_body(body) => {
             describe_change(&change, &item.from, me)
+        }
+        ItemKind::Change(body) if let Ok(change) = HookChange::from_body(body) => {
+            let name = change.hook().as_str();
+            match &change {
+                HookChange::Added(_) => t!("change-webhook-added", by = item.from, own = own, name = name),
+                HookChange::Notice(_, text) => format!("{}: {text}", t!("webhook-short", name = name)),
+                _ => t!("change-webhook-removed", by = item.from, own = own, name = name),
+            }
         }
         _ => without_text(&author, BodyKind::CHANGE, encrypts),
     }

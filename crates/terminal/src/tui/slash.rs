@@ -1,16 +1,17 @@
 //! Commands that begin with `/`: their list, parser and completion.
 
 use iris_client::{
-    Audience, DeviceId, DeviceLabel, Flags, GroupChange, GroupDescription, GroupTitle, NewGroup, Policy,
-    Role, SettingsChange, UserId,
+    Audience, DeviceId, DeviceLabel, Flags, GroupChange, GroupDescription, GroupTitle, HookName, NewGroup,
+    Policy, Role, SettingsChange, UserId,
 };
+use iris_client_json::HookCommand;
 use iris_types::request::{RenameDevice, Request, RevokeDevice};
 
 use crate::encryption;
 use crate::words::{self, t, translated};
 
 /// Name and arguments of each command of the input line, apart from those about encryption.
-const COMMANDS: [(&str, &str); 46] = [
+const COMMANDS: [(&str, &str); 47] = [
     ("to", "USER"),
     ("open", "NAME"),
     ("next", ""),
@@ -49,6 +50,7 @@ const COMMANDS: [(&str, &str); 46] = [
     ("describe", "TEXT"),
     ("role", "USER member|admin|owner"),
     ("policy", "NAME NAME ..."),
+    ("webhook", "[add|remove NAME]"),
     ("settings", ""),
     ("set", "receipts|typing on|off, lastseen everybody|contacts|nobody"),
     ("devices", ""),
@@ -116,6 +118,7 @@ pub(super) enum SlashCommand {
     NewGroup(NewGroup),
     Members,
     Change(GroupChange),
+    Hooks(HookCommand),
     Settings,
     Devices,
     /// A request that changes the user's settings or devices, and the notice to show when it succeeds.
@@ -182,6 +185,7 @@ pub(super) fn parse(text: &str) -> Result<SlashCommand, String> {
         "block" | "unblock" => Ok(SlashCommand::Block(name == "block")),
         "group" => new_group(rest).map(SlashCommand::NewGroup),
         "members" => Ok(SlashCommand::Members),
+        "webhook" => hook_command(rest).map(SlashCommand::Hooks),
         "settings" => Ok(SlashCommand::Settings),
         "set" => {
             setting(rest).map(|change| SlashCommand::Request(Request::ChangeSettings(change), t!("changed")))
@@ -230,6 +234,17 @@ fn change(name: &str, rest: &str) -> Result<GroupChange, String> {
         }
         _ => return Err(t!("no-such-command", name = name)),
     })
+}
+
+fn hook_command(rest: &str) -> Result<HookCommand, String> {
+    let name =
+        |text: &str| HookName::new(text.trim()).map_err(|error| format!("{error}; {}", usage("webhook")));
+    match rest.split_once(char::is_whitespace) {
+        None if rest.is_empty() => Ok(HookCommand::List),
+        Some(("add", text)) => name(text).map(HookCommand::Add),
+        Some(("remove", text)) => name(text).map(HookCommand::Remove),
+        _ => Err(usage("webhook")),
+    }
 }
 
 fn new_group(rest: &str) -> Result<NewGroup, String> {
@@ -336,7 +351,7 @@ mod tests {
     fn every_command_is_read_or_says_what_it_takes() {
         for (name, takes) in COMMANDS.iter() {
             let bare = parse(name);
-            let may_be_bare = takes.is_empty() || matches!(*name, "describe" | "policy" | "save");
+            let may_be_bare = takes.is_empty() || matches!(*name, "describe" | "policy" | "save" | "webhook");
             assert_eq!(bare.is_ok(), may_be_bare, "{name}: {bare:?}");
         }
         let bob = || UserId::new("bob").unwrap();

@@ -8,8 +8,11 @@ use super::{
     ReadDeviceList, ReadKeyBackup, ReadKeyEvent, ReadKeyLog, SharedValue, SharedValuePage,
 };
 use crate::files::{CreateFile, FileTicket, OpenFile};
+use crate::hook::{ChangeHook, Hook, HookHash};
 use crate::request::valid;
-use crate::{ConversationId, DeviceId, FileId, KeyEventNumber, Seq, Target, Timestamp, UserId};
+use crate::{
+    ConversationId, DeviceId, FileId, HookName, KeyEventNumber, MessageId, Seq, Target, Timestamp, UserId,
+};
 
 const GROUP: ConversationId = ConversationId([7; 16]);
 const NUMBER: KeyEventNumber = KeyEventNumber(3);
@@ -68,6 +71,13 @@ impl KeyRequest {
             Self::ReadSharedValues { after: Bytes::from_static(b"name") },
             Self::CreateFile(CreateFile { target: Target::Group(GROUP), file: FILE, size: 1_500_000 }),
             Self::OpenFile(OpenFile { target: Target::Group(GROUP), file: FILE }),
+            Self::ChangeHook(ChangeHook {
+                id: MessageId::from_parts(Timestamp(1_767_225_600_000), [9; 10]),
+                group: GROUP,
+                name: valid(HookName::new("CI")),
+                hash: Some(HookHash(HASH)),
+            }),
+            Self::ListHooks { group: GROUP },
         ]
     }
 }
@@ -104,6 +114,7 @@ impl KeyAnswer {
             Self::KeyBackup(vec![RECORD]),
             Self::SharedValues(SharedValuePage { values: vec![VALUE], more: true }),
             Self::File(Ok(FileTicket { size: 1_500_000, ticket: "a.ticket".to_owned() })),
+            Self::Hooks(Ok(vec![Hook::new(valid(HookName::new("CI")), valid(UserId::new("bob")), at)])),
         ]
     }
 }

@@ -124,6 +124,8 @@ pub enum AccountCall {
     ReadGroup { group: ConversationId, after: Option<UserId> },
     /// Leaves a group of which the user is the owner, and makes its member `successor` the owner.
     HandOverGroup { group: ConversationId, id: MessageId, successor: UserId },
+    /// Posts a notice to a group, if it has the webhook. The call may be addressed to any user.
+    PostNotice { post: crate::hooks::Post },
     /// Reads the organisation's settings. The call is for [`super::DIRECTORY_HOME`].
     ReadSettings,
     /// Sets or removes some of the organisation's settings in one commit. The call is for [`super::DIRECTORY_HOME`].
@@ -364,6 +366,7 @@ impl AccountCall {
             | Self::InCell { call: CellCall::Index { .. } | CellCall::ReadIndex { .. }, .. } => Format::BOTS,
             Self::UpdateListing | Self::InCell { .. } => Format::CELL_DIRECTORIES,
             Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
+            Self::PostNotice { .. } => Format::HOOKS,
             Self::ChangeSettings { changes } if changes.iter().any(Setting::is_retention) => {
                 Format::ATTRIBUTES
             }

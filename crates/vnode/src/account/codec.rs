@@ -124,6 +124,7 @@ macro_rules! whole {
 // These modules use the macros above.
 mod bot;
 mod cell_call;
+mod hooks;
 mod notifications;
 
 value!(bool, |value, into| into.put_u8(u8::from(*value)), |reader| reader.flag());
@@ -250,6 +251,7 @@ variants!(AccountCall:
     71 CollectFile { stored, other },
     44 ReadGroup { group, after },
     45 HandOverGroup { group, id, successor },
+    120 PostNotice { post },
     46 ReadSettings,
     47 ChangeSettings { changes },
     48 SetInvitationKey { link, invitation },

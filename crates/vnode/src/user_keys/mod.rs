@@ -123,6 +123,8 @@ pub fn decide(
         | KeyRequest::ReadKeyLog(_)
         | KeyRequest::CreateFile(_)
         | KeyRequest::OpenFile(_)
+        | KeyRequest::ChangeHook(_)
+        | KeyRequest::ListHooks { .. }
         | KeyRequest::ReadKeyEvent(_) => Err(ErrorCode::WrongState.into()),
     }
 }

@@ -91,6 +91,7 @@ pub(crate) fn info() -> GroupInfo {
         created_at: Timestamp(NOW),
         request: [9; 16],
         timer: Timer::OFF,
+        hooks: Vec::new(),
     }
 }
 

@@ -1,12 +1,16 @@
 //! Layouts of events, rows and forwards.
 
 use bytes::Bytes;
-use iris_types::{Format, InboxItem, MembershipStatus, Offset, Position, Seq, Timer, VnodeId};
+use iris_types::hook::{Hook, HookHash};
+use iris_types::{Format, HookName, InboxItem, MembershipStatus, Offset, Position, Seq, Timer, VnodeId};
 use iris_vnode::codec::put_tagged;
 use iris_vnode::devices::Cursors;
 use iris_vnode::group::{GroupInfo, LastSent, Member};
 use iris_vnode::rows::{PendingWork, UnsentReceipts};
-use iris_vnode::{Devices, Forward, RevokedDevices, StoredItem, UserConversation, item, rows, settings};
+use iris_vnode::stored_hook::StoredHook;
+use iris_vnode::{
+    Devices, Event, Forward, RevokedDevices, StoredItem, UserConversation, item, rows, settings,
+};
 
 use crate::chunks::chunk;
 use crate::examples::{
@@ -23,6 +27,18 @@ fn recipient_of_an_entry_is_read_from_the_beginning_of_its_forward() {
         let is_entry = matches!(forward, Forward::Entry { .. });
         let queued = iris_vnode::QueuedForward::from(forward);
         assert_eq!(["a", "b", "bb"].map(|name| queued.is_entry_for(&user(name))), [false, is_entry, false]);
+    }
+}
+
+fn info_with_hooks() -> GroupInfo {
+    let hook = |name| StoredHook {
+        hook: Hook::new(HookName::new(name).unwrap(), user("a"), info().created_at),
+        hash: HookHash::of(name),
+    };
+    GroupInfo {
+        timer: Timer::from_seconds(3_600).unwrap(),
+        hooks: vec![hook("CI"), hook("Alerts 🔥")],
+        ..info()
     }
 }
 
@@ -47,6 +63,7 @@ fn stored_layouts_are_unchanged() {
         (Format::ATTRIBUTES, "purge_", purge_events()),
         (Format::BOTS, "bots_", crate::accounts::bots::sample_events()),
         (Format::FILES, "files_", file_events()),
+        (Format::HOOKS, "hooks_", vec![Event::Group { group: GROUP, info: info_with_hooks().encode() }]),
         (iris_types::Format::CELL_DIRECTORIES, "directory_", crate::directory::sample_events()),
     ];
     for (format, prefix, events) in cases {
@@ -104,6 +121,7 @@ fn encoded_rows_decode_to_the_same_values() {
         assert_eq!(Member::decode(member.encode()), Ok(member));
     }
     assert_eq!(GroupInfo::decode(info().encode()), Ok(info()));
+    assert_eq!(GroupInfo::decode(info_with_hooks().encode()), Ok(info_with_hooks()));
     assert_eq!(UserConversation::decode(user_conversation().encode()), Ok(user_conversation()));
     assert_eq!(settings::decode(settings::encode(SETTINGS)), Ok(SETTINGS));
     assert_eq!(

@@ -118,6 +118,7 @@ pub(crate) fn load_members(
     };
     let homes = match &state.participants {
         Participants::Direct { homes, .. } => *homes,
+        Participants::Group { .. } if pending.user().is_none() => return true,
         Participants::Group { .. } if state.homes.is_some() && pending.caller.is_passed_on() => return true,
         Participants::Group { .. } => {
             let author = pending.caller.user.clone();

@@ -7,6 +7,7 @@ pub(crate) mod recipients;
 pub(crate) mod run;
 
 use iris_types::files::{CreateFile, OpenFile};
+use iris_types::hook::ChangeHook;
 use iris_types::keys::{PutKeyEvent, PutKeyEventPart, ReadKeyEvent, ReadKeyLog};
 use iris_types::request::{
     BlockUser, ConnectionId, Login, ReadHistory, ReadReceipts, ReadRoster, Registration, Request, RequestId,
@@ -211,6 +212,10 @@ pub(crate) enum ConversationCommand {
     OpenFile(OpenFile),
     /// Releases a file if it is no longer needed. Only the collector's command becomes this one.
     CollectFile(Collection),
+    ChangeHook(ChangeHook),
+    ListHooks,
+    /// Posts a notice. Its caller has the fixed name of the author of notices, and is no user.
+    Post(Box<iris_vnode::hooks::Post>),
 }
 
 impl ConversationCommand {
@@ -236,6 +241,9 @@ impl ConversationCommand {
             Self::CreateFile(_) => "create_file",
             Self::OpenFile(_) => "open_file",
             Self::CollectFile(_) => "collect_file",
+            Self::ChangeHook(_) => "change_hook",
+            Self::ListHooks => "list_hooks",
+            Self::Post(_) => "post_notice",
         }
     }
 
@@ -243,8 +251,15 @@ impl ConversationCommand {
     /// requests of users that change something, except key events, which change nothing of their author.
     pub(crate) const fn needs_author(&self) -> bool {
         match self {
-            Self::Send(_) | Self::Create(_) | Self::Change(_) | Self::Block(_) | Self::HandOver(..) => true,
+            Self::Send(_)
+            | Self::Create(_)
+            | Self::Change(_)
+            | Self::Block(_)
+            | Self::HandOver(..)
+            | Self::ChangeHook(_) => true,
             Self::ReadHistory(_)
+            | Self::ListHooks
+            | Self::Post(_)
             | Self::ReadGroup
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
@@ -265,7 +280,11 @@ impl ConversationCommand {
         self.needs_author()
             || matches!(
                 self,
-                Self::MarkSuspended | Self::PutKeyEvent(_) | Self::PutKeyEventPart(_) | Self::CreateFile(_)
+                Self::MarkSuspended
+                    | Self::PutKeyEvent(_)
+                    | Self::PutKeyEventPart(_)
+                    | Self::CreateFile(_)
+                    | Self::Post(_)
             )
     }
 
@@ -277,7 +296,10 @@ impl ConversationCommand {
             Self::Create(create) => Some(create.id),
             Self::Change(change) => Some(change.id),
             Self::HandOver(id, _) => Some(*id),
+            Self::ChangeHook(change) => Some(change.id),
+            Self::Post(post) => Some(post.id),
             Self::ReadHistory(_)
+            | Self::ListHooks
             | Self::ReadGroup
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
@@ -294,8 +316,13 @@ impl ConversationCommand {
         }
     }
 
+    /// Returns the id of an earlier message by the same author, on whose existence the decision depends.
     pub(crate) const fn previous(&self) -> Option<MessageId> {
-        if let Self::Send(send) = self { send.previous } else { None }
+        match self {
+            Self::Send(send) => send.previous,
+            Self::Post(post) => post.earlier_id,
+            _ => None,
+        }
     }
 }
 
@@ -305,6 +332,7 @@ impl QueuedCommand {
     pub(crate) fn bytes(&self) -> usize {
         let sent = match &self.command {
             ConversationCommand::Send(send) => send.body.bytes().len(),
+            ConversationCommand::Post(post) => post.text.len(),
             ConversationCommand::PutKeyEvent(put) => put.rest.len(),
             ConversationCommand::PutKeyEventPart(put) => put.bytes.len(),
             _ => 0,
@@ -332,7 +360,12 @@ impl QueuedCommand {
             },
             _ => &[],
         };
-        std::iter::once(&self.caller.user).chain(named)
+        self.user().into_iter().chain(named)
+    }
+
+    /// Returns the user who has sent the command. A post comes from no user, so it loads none and has no send quota.
+    pub(crate) fn user(&self) -> Option<&UserId> {
+        (!matches!(self.command, ConversationCommand::Post(_))).then_some(&self.caller.user)
     }
 }
 

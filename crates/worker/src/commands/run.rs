@@ -40,6 +40,7 @@ use crate::removal::cutoff::cutoff;
 use crate::removal::targets::find_targets;
 use crate::requests::block_user::decide_block;
 use crate::requests::change_group::{decide_change, decide_creation, decide_hand_over};
+use crate::requests::hooks::{decide_hook_change, decide_post, run_list_hooks};
 use crate::requests::read_group::{run_overview, run_read_group};
 use crate::requests::read_history::run_history;
 use crate::requests::read_receipts::run_read_receipts;
@@ -87,6 +88,7 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
             command if command.needs_author() && (command.id().is_some() || !is_revoked) => {
                 prepare_change(vnodes, cx, slot)
             }
+            ConversationCommand::Post(_) => prepare_change(vnodes, cx, slot),
             _ if is_revoked => Readiness::Refused(Refusal::new(ErrorCode::DeviceRevoked)),
             ConversationCommand::PutKeyEvent(put) => {
                 let has_notices = !put.notify.is_empty();
@@ -185,6 +187,11 @@ fn run_conversation_command(
             decide_create_file(vnodes, cx, slot, &caller, &author, &create)
         }
         ConversationCommand::OpenFile(open) => run_open_file(vnodes, cx, slot, caller, &open),
+        ConversationCommand::ChangeHook(change) => {
+            decide_hook_change(vnodes, cx, slot, &caller, &change, &lookups)
+        }
+        ConversationCommand::ListHooks => run_list_hooks(vnodes, cx, slot, &caller),
+        ConversationCommand::Post(post) => decide_post(vnodes, cx, slot, &caller, &post, &lookups),
         ConversationCommand::CollectFile(collection) => {
             run_collect_file(vnodes, cx, slot, caller, collection)
         }
@@ -381,8 +388,9 @@ fn check_quota(vnodes: &Vnodes, cx: &mut Context, slot: ConversationRef) -> Opti
     let state = vnodes.conversations.get(slot)?;
     // The cell of the author has counted a message that comes from there.
     let front = state.queue.front().filter(|front| !front.caller.is_passed_on())?;
-    let author = vnodes.member_slot(state, &front.author, &front.caller.user);
-    match permit(vnodes, cx, &front.caller.user, author, state.key) {
+    let user = front.user()?;
+    let author = vnodes.member_slot(state, &front.author, user);
+    match permit(vnodes, cx, user, author, state.key) {
         QuotaDecision::Granted => None,
         QuotaDecision::Waiting => Some(Readiness::Waiting),
         QuotaDecision::Refused(refusal) => {

@@ -3,6 +3,7 @@
 //! The worker keeps no timer for this and sends nothing itself. The driver decides when to notify, and then asks for the
 //! devices ([`crate::requests::notifications`]).
 
+use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::{BodyKind, Offset, Seq};
 use iris_vnode::account::is_silenced;
 use iris_vnode::{ChunkNumber, EntryBody, StoredMessage};
@@ -14,7 +15,7 @@ use crate::output::Arrival;
 use crate::tasks::Effect;
 
 /// Reports a message that `chunk` appends to the user's inbox at `offset`, if a device may have to be told of it.
-/// `is_joining` is `true` if the message adds or invites the user to a group. Other changes of groups are not reported.
+/// `is_joining` is `true` if the message adds or invites the user to a group. Of the other changes, only notices are reported.
 #[inline]
 pub(crate) fn note_arrival(
     cx: &mut Context,
@@ -50,7 +51,9 @@ fn is_news(user: &CachedUser, message: &StoredMessage, is_joining: bool) -> bool
     let is_silent = known.is_some_and(|known| is_silenced(&known.state, is_mentioned(user, message)));
     let is_told = match deleted_by(message) {
         Some(deleted) => known.is_none_or(|known| known.state.read < deleted),
-        None => kind != BodyKind::CHANGE && !message.body.attributes().quiet,
+        // An entry may only refer to its body, so the author has to tell that it is a notice.
+        None if kind == BodyKind::CHANGE => message.from.as_str() == NOTICE_AUTHOR,
+        None => !message.body.attributes().quiet,
     };
     message.from != user.user && (is_joining || is_told && !is_silent)
 }

@@ -15,6 +15,7 @@ use iris_types::{
 use iris_vnode::account::{AccountAnswer, AccountCall, FileCursor, GroupCursor};
 use iris_vnode::codec::{Malformed, Reader, put_body, put_name, put_sized, put_varint};
 use iris_vnode::home::{Home, read_cell};
+use iris_vnode::hooks::Post;
 use iris_vnode::revocation::Revocation;
 
 use crate::admin::{AdminAnswer, AdminCommand, GroupCommand, HomeStatus, MoveOrder};
@@ -371,6 +372,10 @@ impl Field for AdminCommand {
             Self::Groups { user, command: GroupCommand::Send(send) } => {
                 put!(into, &13_u64, user, &send.to, &send.id, &send.previous, &send.body)
             }
+            Self::Groups { user, command: GroupCommand::Post(post) } => {
+                put!(into, &22_u64, user);
+                put_sized(into, &post.encode());
+            }
         }
     }
 
@@ -410,6 +415,10 @@ impl Field for AdminCommand {
                 let (to, id, previous, body) = (get(reader)?, get(reader)?, get(reader)?, get(reader)?);
                 let send = SendMessage { id, to, previous, body, durability: Durability::Quorum };
                 Ok(Self::Groups { user, command: GroupCommand::Send(Box::new(send)) })
+            }
+            (22, user) => {
+                let post = Box::new(Post::decode(&reader.sized()?)?);
+                Ok(Self::Groups { user, command: GroupCommand::Post(post) })
             }
             (8, user) => {
                 Ok(Self::Groups { user, command: GroupCommand::MarkSuspended { other: get(reader)? } })

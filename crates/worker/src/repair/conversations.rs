@@ -68,6 +68,7 @@ fn correct_one(
             created_at: draft.now,
             request: [0; 16],
             timer: Timer::OFF,
+            hooks: Vec::new(),
         })
     };
     let mut found = draft.scan(vnode, Table::Conversations, &rows::conversation_range(id))?;

@@ -6,9 +6,10 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use iris_store::StoreError;
 use iris_tables::Table;
+use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::{
-    Change, ConversationId, ConversationTitle, GroupTitle, MembershipStatus, Policy, Role, Seq, UserId,
-    VnodeId,
+    BodyKind, Change, ConversationId, ConversationTitle, GroupTitle, MembershipStatus, Policy, Role, Seq,
+    UserId, VnodeId,
 };
 use iris_vnode::rows::{self, ConversationListRow, ListRowKind, MessageRow};
 use iris_vnode::{Author, Malformed, UserConversation};
@@ -93,6 +94,10 @@ impl Traces {
         let Ok(MessageRow { author: Author::Member(author), body, .. }) = MessageRow::decode(row) else {
             return;
         };
+        // The author of a notice is no member, also after the notice has expired.
+        if body.kind() == BodyKind::CHANGE && author.as_str() == NOTICE_AUTHOR {
+            return;
+        }
         let mut standing = MembershipStatus::Member;
         match Change::from_body(&body) {
             Ok(Change::Created(title)) => {

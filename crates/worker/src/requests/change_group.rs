@@ -83,7 +83,7 @@ pub(crate) fn decide_hand_over(
     act_on_change(vnodes, cx, slot, caller, decision);
 }
 
-fn act_on_change(
+pub(crate) fn act_on_change(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     slot: ConversationRef,
@@ -91,7 +91,10 @@ fn act_on_change(
     decision: Decision,
 ) {
     match decision {
-        Decision::New(changed) => commit_change(vnodes, cx, slot, caller, changed),
+        Decision::New(changed) => {
+            let answer = Answer::Sent(changed.sent);
+            commit_change(vnodes, cx, slot, caller, changed, answer);
+        }
         Decision::Duplicate { sent, after } => {
             cx.statistics.duplicates += 1;
             answer_caller(cx, caller, Answer::Sent(sent), after);
@@ -105,17 +108,19 @@ fn act_on_change(
     }
 }
 
-fn commit_change(
+/// Commits and delivers a change, and gives the caller `answer` after that.
+pub(crate) fn commit_change(
     vnodes: &mut Vnodes,
     cx: &mut Context,
     slot: ConversationRef,
     caller: &Caller,
     changed: DecidedChange,
+    answer: Answer,
 ) {
     let Some(vnode) = vnodes.conversations.get(slot).map(|state| state.vnode) else {
         return cx.defect("a change of a group that is not in memory");
     };
-    let DecidedChange { event, sent, events, recipients } = changed;
+    let DecidedChange { event, events, recipients, .. } = changed;
     let chunk = cx.log.open_chunk_number();
     cx.statistics.sends += 1;
     cx.log.note_arrival(caller.arrived);
@@ -128,7 +133,7 @@ fn commit_change(
             commit(vnodes, cx, vnode, event, position);
         }
     }
-    answer_caller(cx, caller, Answer::Sent(sent), chunk);
+    answer_caller(cx, caller, answer, chunk);
     for delivered in delivered {
         push_entry(cx, delivered, None, chunk);
     }

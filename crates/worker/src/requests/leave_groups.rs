@@ -19,6 +19,7 @@ use crate::loading::state::Listing;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::change_group::change_group;
 use crate::requests::directory::read_listing;
+use crate::requests::hooks::post_notice;
 use crate::requests::list_conversations::list_conversations;
 use crate::requests::send_message::send_message;
 
@@ -82,6 +83,7 @@ pub(crate) fn run_group_command(
             );
         }
         GroupCommand::Send(send) => send_message(vnodes, cx, caller, *send),
+        GroupCommand::Post(post) => post_notice(vnodes, cx, caller, post),
         GroupCommand::MarkSuspended { other } => {
             conversation_change(vnodes, cx, caller, &Target::User(other), ConversationCommand::MarkSuspended);
         }

@@ -20,6 +20,7 @@ use iris_types::{
 use iris_worker::{AdminAnswer, AdminCommand, AdminId, GroupCommand, Input, WorkerLimits};
 
 use self::regions::{DELAY_MS, Regions};
+use crate::hooks;
 use crate::shared_ids::keep_first_format;
 use crate::world::{DAY, change_of, creation, message, refused, sent, session, small, to_group, user};
 
@@ -366,6 +367,27 @@ fn commands_of_operators_reach_users_and_groups_in_other_cells() {
     assert!(matches!(answers, [Some(AdminAnswer::Done), Some(AdminAnswer::Sent { .. })]), "{answers:?}");
     assert_eq!(regions.cells[1].closed, [(session(&bert), ErrorCode::TokenRevoked)]);
     assert_eq!(regions.texts(&anna), ["<created>", "<left>"]);
+}
+
+#[test]
+fn webhook_is_added_and_posts_from_a_cell_that_is_not_the_home_of_its_group() {
+    let (mut regions, anna, bert) = pair(small());
+    let group = group(&mut regions, &anna, &[&bert]);
+    change(&mut regions, &anna, group, &format!("role {bert} admin"));
+    let add = hooks::addition(regions.id(), group, "CI");
+    assert_eq!(hooks::listed(regions.ask(&bert, add)), "CI");
+    let list = iris_types::keys::KeyRequest::ListHooks { group };
+    assert_eq!(hooks::listed(regions.ask(&bert, list.into())), "CI");
+    let answers = [(1, "CI"), (1, "wrong"), (0, "CI")].map(|(cell, secret)| {
+        let command = hooks::command_of(hooks::post_of(regions.id(), group, secret, &format!("at {cell}")));
+        regions.cells[cell].tell(1, Input::Admin { id: AdminId(1), command });
+        regions.pass(1_000);
+        regions.cells[cell].admin.pop().unwrap()
+    });
+    assert_eq!(answers[1], AdminAnswer::Refused(ErrorCode::UnknownConversation.into()));
+    for name in [&anna, &bert] {
+        assert_eq!(regions.texts(name)[2..], ["<webhook_added>", "CI: at 1", "CI: at 0"], "{answers:?}");
+    }
 }
 
 #[test]

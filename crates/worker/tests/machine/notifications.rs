@@ -273,3 +273,15 @@ fn stranger_can_neither_subscribe_nor_test() {
         assert_eq!(call(&mut world, attempt), AccountAnswer::Refused(AccountRefusal::NoSession));
     }
 }
+
+#[test]
+fn notice_is_reported_also_to_the_admin_who_has_added_its_webhook() {
+    let mut world = subscribed(2);
+    let group = world.group("anna", Policy::ADMINS_ADD, &["ben"]);
+    world.add_hook("anna", group, "CI");
+    world.post(group, "CI", "Build 812 failed").unwrap();
+    world.pass(2_000);
+    let [arrival] = std::mem::take(&mut world.arrivals).try_into().unwrap();
+    assert_eq!((arrival.seq, arrival.from.as_str()), (Seq(3), iris_types::hook::NOTICE_AUTHOR));
+    assert_eq!(selected(&mut world, &arrival), ("de".to_owned(), 1));
+}

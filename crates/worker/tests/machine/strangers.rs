@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use iris_types::hook::ChangeHook;
 use iris_types::keys::{KeyRequest, PutKeyEvent, ReadKeyLog};
 use iris_types::limits::KEY_EVENT_PART_BYTES;
 use iris_types::request::{
@@ -150,12 +151,22 @@ fn requests(
     }
     requests.extend(KeyRequest::samples().into_iter().map(Request::Keys));
     requests.extend(KeyRequest::samples().into_iter().filter_map(|sample| about_group(sample, group)));
+    for request in &mut requests {
+        // The id of the sample is too old.
+        if let Request::Keys(KeyRequest::ChangeHook(change)) = request {
+            change.id = world.id();
+        }
+    }
     requests
 }
 
-/// Returns a request about a key log with `group` as its target. `None` for other requests.
+/// Returns a request about a key log or webhooks with `group` as its target. `None` for other requests.
 fn about_group(mut request: KeyRequest, group: ConversationId) -> Option<Request> {
     let target = match &mut request {
+        KeyRequest::ChangeHook(ChangeHook { group: named, .. }) | KeyRequest::ListHooks { group: named } => {
+            *named = group;
+            return Some(request.into());
+        }
         KeyRequest::PutKeyEvent(put) => &mut put.target,
         KeyRequest::PutKeyEventPart(put) => {
             put.bytes = vec![0; KEY_EVENT_PART_BYTES].into();

@@ -1,6 +1,7 @@
 //! Short constructors for names, bodies and requests.
 
 use bytes::Bytes;
+use iris_types::hook::HookChange;
 use iris_types::request::{Answer, ConnectionId, SendMessage, Sent};
 use iris_types::{
     Body, BodyKind, Change, ConversationId, CreateGroup, DeviceId, Durability, ErrorCode, GroupChange,
@@ -107,6 +108,11 @@ pub(crate) fn text_of_body(body: &Body) -> String {
     }
     if body.as_stub().is_some() {
         return "<stub>".to_owned();
+    }
+    match HookChange::from_body(body) {
+        Ok(HookChange::Notice(name, text)) => return format!("{}: {text}", name.as_str()),
+        Ok(change) => return format!("<{}>", change.name()),
+        Err(_) => {}
     }
     let change = Change::from_body(body).unwrap();
     match &change {

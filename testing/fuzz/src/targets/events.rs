@@ -2,12 +2,14 @@
 //! with the same meaning, and its rows can be built.
 
 use bytes::Bytes;
+use iris_types::hook::{Hook, HookHash};
 use iris_types::keys::RevocationCause;
 use iris_types::keys::{KeyAnswer, KeyEvent, KeyNotice};
 use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, DeviceId, DeviceLabel, Epoch, Fingerprint,
-    GroupDescription, GroupTitle, InboxItem, InboxMessage, MembershipStatus, MessageId, Offset, Policy,
-    Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timer, Timestamp, UserId, VnodeId,
+    GroupDescription, GroupTitle, HookName, InboxItem, InboxMessage, MembershipStatus, MessageId, Offset,
+    Policy, Position, Receipt, ReceiptMarkers, Role, Seq, Settings, Target, Timer, Timestamp, UserId,
+    VnodeId,
 };
 use iris_vnode::devices::{Cursors, Device};
 use iris_vnode::events::{
@@ -16,6 +18,7 @@ use iris_vnode::events::{
 };
 use iris_vnode::group::{GroupInfo, LastSent, Member, Membership, MembershipPeriod};
 use iris_vnode::message_ids::IdKey;
+use iris_vnode::stored_hook::StoredHook;
 use iris_vnode::{
     BodyReference, ChunkReader, ChunkWriter, Devices, EntryBody, Event, Forward, Malformed, Recipient,
     RevokedDevice, RevokedDevices, Side, StoredMessage, UserConversation, rows, settings,
@@ -206,6 +209,7 @@ fn group_events() -> Option<Vec<Event>> {
         .iter()
         .map(|recipient| GroupEntry { offset: Offset(7), recipient: recipient.clone() })
         .collect();
+    let hook = Hook::new(HookName::new("CI").ok()?, message.from.clone(), message.sent_at);
     let facts = GroupInfo {
         title,
         description: GroupDescription::new("at five").ok()?,
@@ -213,6 +217,7 @@ fn group_events() -> Option<Vec<Event>> {
         created_at: message.sent_at,
         request: [6; 16],
         timer: Timer::OFF,
+        hooks: vec![StoredHook { hook, hash: HookHash([7; 32]) }],
     };
     let memberships = vec![
         MembershipPeriod { first: Seq(1), last: Some(Seq(2)) },

@@ -138,6 +138,7 @@ export class App {
     const arrivals = new Arrivals(this);
     iris.on('message', (message) => arrivals.take(message));
     iris.on('member', (change) => arrivals.take(change));
+    for (const name of ['notice', 'webhook_added', 'webhook_removed'] as const) iris.onNotice(name, (entry) => arrivals.take(entry));
     iris.onNotice('timeline_changed', (place) => this.#previews.update(this.chatAt(place)));
     iris.onNotice('timeline_stale', () => {
       for (const chat of this.chats.value.values()) this.#previews.update(chat);

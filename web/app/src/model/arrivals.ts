@@ -1,7 +1,7 @@
 /** What comes in: shown first, then told. */
 
 import { batch } from '@preact/signals';
-import type { Entry } from '@iris/sdk';
+import type { Entry, WebhookChange, WebhookNotice } from '@iris/sdk';
 import type { App } from './app.js';
 import { changeText } from './change.js';
 import type { Chat } from './chat.js';
@@ -21,9 +21,11 @@ const HEARD_MAX = 20;
 /** Characters that can begin formatting or a mention. */
 const FORMATTING = /[*_~`>@]/;
 
+type Arrival = Entry | WebhookNotice | WebhookChange;
+
 export class Arrivals {
   readonly #app: App;
-  readonly #incoming: Entry[] = [];
+  readonly #incoming: Arrival[] = [];
   /** The end of the last announcement. The next one waits for it, so that messages are read out in their order. */
   #announced = Promise.resolve();
   #showing: ReturnType<typeof setTimeout> | undefined;
@@ -33,7 +35,7 @@ export class Arrivals {
   }
 
   /** Many may come at once: they are shown together, a few times a second. */
-  take(entry: Entry): void {
+  take(entry: Arrival): void {
     this.#incoming.push(entry);
     this.#showing ??= setTimeout(() => {
       this.#showing = undefined;
@@ -41,7 +43,7 @@ export class Arrivals {
       batch(() => {
         for (const incoming of this.#incoming.splice(0)) {
           separately(() => {
-            const found = this.#show(incoming);
+            const found = 'webhook' in incoming ? this.#showWebhook(incoming) : this.#show(incoming);
             if (found) news.push(found);
           });
         }
@@ -85,6 +87,21 @@ export class Arrivals {
     return { chat, entry, title, text };
   }
 
+  /** Counts a notice or a change of the webhooks. The person is told only of a notice. */
+  #showWebhook(entry: WebhookNotice | WebhookChange): News | undefined {
+    const app = this.#app;
+    const chat = app.chatIn(entry.group);
+    if (chat.conversation === undefined) void app.refresh();
+    chat.conversation = entry.conversation;
+    if (entry.group_name !== undefined) chat.name.value = harmless(entry.group_name);
+    const isNews = chat.isNews(entry.seq);
+    chat.count(entry.seq, 'by' in entry && entry.by === app.user);
+    if ('by' in entry) chat.lastChange.value = entry.seq;
+    if ('by' in entry || !isNews || chat.muted.value) return undefined;
+    const author = t('webhook-author', { webhook: harmless(entry.webhook) });
+    return { chat, entry, title: `${chat.name.value}, ${author}`, text: entry.text };
+  }
+
   /** Screen readers are told of each message, the system of each chat that nobody looks at. */
   #tell(news: readonly News[]): void {
     const app = this.#app;
@@ -98,7 +115,7 @@ export class Arrivals {
 
 /** Returns the sentence that a screen reader reads for a message. Its entry has the text as it was typed, its item as it is shown. */
 async function sentenceOf(app: App, { chat, entry, title, text }: News): Promise<string> {
-  const isPlain = 'change' in entry || (entry.file === undefined && !FORMATTING.test(text));
+  const isPlain = 'change' in entry || 'webhook' in entry || (entry.file === undefined && !FORMATTING.test(text));
   // Reading the item of each plain message would slow down a device that catches up.
   if (isPlain) return `${title}: ${text}`;
   const page = await app.iris.items(chat.with, { around: { seq: entry.seq }, limit: 1 }).catch(() => undefined);

@@ -5,6 +5,7 @@ import { changeText } from './change.js';
 import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
 import { gistWith } from './gist.js';
+import { harmless } from './hidden.js';
 import { locale, t } from './words.js';
 
 /** Units of time with their seconds, the longest first. */
@@ -24,9 +25,9 @@ export function tickOf(chat: Chat, { seq = 0, sending }: Pick<Item, 'seq' | 'sen
   return seq <= chat.delivered.value ? 'delivered' : 'sent';
 }
 
-/** Returns `true` for an item that is shown as a line between the messages, and not as a bubble. */
+/** Returns `true` for an item that is shown between the messages, and not as a bubble. */
 export function isLine({ type }: Item): boolean {
-  return type === 'change' || type === 'timer' || type === 'removed' || type === 'lost';
+  return ['change', 'timer', 'removed', 'lost', 'notice', 'webhook_added', 'webhook_removed'].includes(type);
 }
 
 /** Returns an item in one line, without formatting. A doubtful text is never shown without a mark. */
@@ -47,6 +48,11 @@ export function lineOf(item: Item, me: string): string {
       return changeText(item, item.from, me);
     case 'timer':
       return timerText(item.seconds, item.from, me);
+    case 'notice':
+      return noticeText(item);
+    case 'webhook_added':
+    case 'webhook_removed':
+      return webhookChangeText(item.type === 'webhook_added', harmless(item.webhook), item.from, me);
     case 'custom':
       return t('message-other-kind', { kind: item.kind });
   }
@@ -71,6 +77,17 @@ function markedGistOf(message: MessageItem | Quote): string {
 export function durationText(seconds: number): string {
   const [unit, size] = UNITS.find(([, length]) => seconds % length === 0) ?? ['second', 1];
   return new Intl.NumberFormat(locale(), { style: 'unit', unit, unitDisplay: 'long' }).format(seconds / size);
+}
+
+/** Returns the notice of a webhook in one line. */
+export function noticeText({ webhook, text }: { webhook: string; text: string }): string {
+  return t('webhook-line', { webhook: harmless(webhook), text });
+}
+
+function webhookChangeText(isAdded: boolean, webhook: string, by: string, me: string): string {
+  if (by === me) return isAdded ? t('webhook-added-line-by-you', { webhook }) : t('webhook-removed-line-by-you', { webhook });
+  const name = displayName(by);
+  return isAdded ? t('webhook-added-line', { name, webhook }) : t('webhook-removed-line', { name, webhook });
 }
 
 function timerText(seconds: number | null, by: string, me: string): string {

@@ -24,6 +24,9 @@ function isBegun(chat: Chat): boolean {
   return chat.lastSeq.value > 0 || chat.standing.value === 'invited' || chat.openedAt > 0 || isWritten;
 }
 
+/** The author of the notices of all webhooks, who is no person. */
+const NOTICE_AUTHOR = '+webhook';
+
 /** People this device knows of, ascending. */
 export function people(chats: Iterable<Chat>): string[] {
   const known = new Set<string>();
@@ -31,7 +34,7 @@ export function people(chats: Iterable<Chat>): string[] {
     if (chat.user !== undefined && isPerson(chat, chat.user)) known.add(chat.user);
     for (const { user } of chat.members.value ?? []) known.add(user);
     const from = chat.newest.value?.item?.from ?? chat.last.value?.from;
-    if (from !== undefined && chat.isGroup) known.add(from);
+    if (from !== undefined && from !== NOTICE_AUTHOR && chat.isGroup) known.add(from);
   }
   return [...known].sort((one, other) => one.localeCompare(other));
 }

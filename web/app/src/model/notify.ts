@@ -1,7 +1,7 @@
 /** Notifications of the system, for messages that nobody sees. The service worker shows them, because Android allows nothing else. */
 
 import { signal } from '@preact/signals';
-import type { Entry, Iris } from '@iris/sdk';
+import type { Entry, Iris, WebhookNotice } from '@iris/sdk';
 import type { App } from './app.js';
 import { isLookedAt } from './attention.js';
 import type { Chat } from './chat.js';
@@ -12,7 +12,7 @@ import { t } from './words.js';
 /** A message that is new to the person. */
 export interface News {
   chat: Chat;
-  entry: Entry;
+  entry: Entry | WebhookNotice;
   title: string;
   text: string;
 }
@@ -66,7 +66,8 @@ export function notifyOf(app: App, { chat, entry, title, text }: News): void {
   const isShown = app.open.value === chat && isLookedAt.value;
   if (!preferences.notifications || !app.state.value.leads || isShown || permission() !== 'granted') return;
   const detail = detailOf(preferences);
-  const message = 'change' in entry ? undefined : entry;
+  const message = 'change' in entry || 'webhook' in entry ? undefined : entry;
+  const disappears = 'webhook' in entry && entry.expires_at !== undefined;
   const about = { user: app.user, conversation: entry.conversation, ...(message && { place: chat.with, message: { from: message.from, id: message.id } }) };
   const count = t('notify-count', { count: Math.max(chat.unread, 1) });
   // A page in the background has to be heard, because the server sends nothing to a device that has the message.
@@ -76,7 +77,7 @@ export function notifyOf(app: App, { chat, entry, title, text }: News): void {
     // Its deletion may have come right behind it.
     if (told?.item.type === 'deleted') return;
     const shown = told && withText(told);
-    const words = message ? shown && gistOf(shown) : text;
+    const words = message ? shown && gistOf(shown) : !disappears && text;
     const notice = { title: detail === 'nothing' ? NAMELESS : title, body: (detail === 'text' && words) || count, about };
     await showInstead(await serviceWorker(), notice, quiet).catch(() => (isRefused.value = true));
   });

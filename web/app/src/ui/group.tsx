@@ -14,6 +14,7 @@ import { GroupSettings } from './group-settings.js';
 import { Icon } from './icons.js';
 import { NameHint, PersonName, nameOf, useEnter, usePerson } from './names.js';
 import { Avatar } from './parts.js';
+import { GroupWebhooks } from './webhooks.js';
 
 /** Members that one look brings. */
 const ROSTER_PAGE = 100;
@@ -88,6 +89,7 @@ export function GroupInfo({ app, chat }: { app: App; chat: Chat }) {
           </button>
         )}
       </section>
+      {about && mine !== 'invited' && <GroupWebhooks key={name} app={app} group={name} isAdmin={leads} lastChange={chat.lastChange.value} />}
       <button type="button" class="row-button is-danger" onClick={leave}>
         <Icon name="leave" /> {t('group-leave-group')}
       </button>

@@ -13,6 +13,7 @@ import { Bubble, type BubbleProps } from './bubble.js';
 import { Icon, Ticks } from './icons.js';
 import { memo } from './memo.js';
 import { PlainText } from './rich-text.js';
+import { WebhookNotice } from './webhooks.js';
 
 /** Messages of one person within this time stand together. */
 const GROUP_MS = 5 * 60_000;
@@ -72,7 +73,9 @@ export const Row = memo(
             <span>{t('chat-unread-line')}</span>
           </div>
         )}
-        {isLine(item) ? (
+        {item.type === 'notice' ? (
+          <WebhookNotice item={item} />
+        ) : isLine(item) ? (
           <div class="change" data-key={item.key} data-seq={item.seq} title={item.type === 'lost' ? undefined : fullTime(item.sent_at)}>
             {item.type === 'timer' && <Icon name="timer" size={14} />}
             {lineOf(item, app.user)}

@@ -8,7 +8,7 @@ import { displayName } from '../model/directory.js';
 import { isLost, isUndecrypted, previewOf } from '../model/entry.js';
 import { explainCode } from '../model/errors.js';
 import { shortTime } from '../model/format.js';
-import { isLine, lineOf, tickOf } from '../model/items.js';
+import { isLine, lineOf, noticeText, tickOf } from '../model/items.js';
 import { isMessage } from '../model/outbox.js';
 import { t } from '../model/words.js';
 import { ConsoleLink, InviteLink } from './administration.js';
@@ -178,7 +178,9 @@ function LastMessage({ app, chat }: { app: App; chat: Chat }) {
   );
   if (isBehind && isLost(last)) return t('list-unreadable');
   if (isBehind && 'change' in last) return changeText(last, last.from, app.user);
-  if (isBehind && !isUndecrypted(last)) return line(last, previewOf(last));
+  if (isBehind && last.notice) return noticeText(last.notice);
+  // A change that the list does not describe, such as one of the webhooks, has the kind 0.
+  if (isBehind && !isUndecrypted(last) && !('kind' in last && last.kind === 0)) return line(last, previewOf(last));
   if (!item) return isBehind || !chat.newest.value ? <span class="skeleton" /> : t('list-no-messages');
   if (item.type === 'lost') return t('list-unreadable');
   return isLine(item) || item.type === 'deleted' ? lineOf(item, app.user) : line(item, lineOf(item, app.user));

@@ -147,6 +147,7 @@ pub(super) fn core_configuration(files: &DevFiles, name: &str, address: &str, co
         config.limits;
     let refuse_unknown = config.users.refuse_unknown;
     let required = config.encryption.required;
+    let has_hooks = config.hooks.enabled;
     let shared_files = text(config.files.directory.clone().unwrap_or_default());
     toml! {
         [files]
@@ -168,6 +169,9 @@ pub(super) fn core_configuration(files: &DevFiles, name: &str, address: &str, co
 
         [encryption]
         required = required
+
+        [hooks]
+        enabled = has_hooks
 
         [limits]
         messages_per_minute = messages_per_minute

@@ -7,8 +7,8 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use iris_admin::limits::Limits;
 use iris_server::config::{
-    Admin, Backup, Config, Encryption, Files, Notifications, Postgres, Proxies, Role, Server, Storage, Tls,
-    Tokens, Users, Web, Worker, with_default_logins,
+    Admin, Backup, Config, Encryption, Files, Hooks, Notifications, Postgres, Proxies, Role, Server, Storage,
+    Tls, Tokens, Users, Web, Worker, with_default_logins,
 };
 use iris_server_files::DevFiles;
 use serde::Deserialize;
@@ -25,6 +25,7 @@ struct Overrides {
     reserve_bytes: Option<u64>,
     users: Users,
     encryption: Encryption,
+    hooks: Hooks,
     limits: Option<Limits>,
     worker: Worker,
     notifications: Notifications,
@@ -49,6 +50,7 @@ pub(super) fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config>
     config.server.event_loops = overrides.event_loops;
     config.backup = overrides.backup;
     config.encryption = overrides.encryption;
+    config.hooks = overrides.hooks;
     config.storage.reserve_bytes = overrides.reserve_bytes;
     config.notifications = overrides.notifications;
     (config.users, config.worker) = (overrides.users, overrides.worker);
@@ -112,6 +114,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         traces: None,
         users: Users::default(),
         encryption: Encryption::default(),
+        hooks: Hooks::default(),
         limits: Limits::HIGH,
         worker: Worker::default(),
         cluster: None,

@@ -94,6 +94,9 @@ impl App {
                 let done = done_words(&change);
                 self.change(Query::ChangeGroup { group: *group, change }, done);
             }
+            (SlashCommand::Hooks(command), Target::Group(group)) => {
+                self.effects.push(Effect::Hooks(*group, command))
+            }
             _ if is_group => self.show_error(t!("only-direct")),
             _ => self.show_error(t!("only-groups")),
         }

@@ -1,6 +1,8 @@
 //! Lays out one item of the timeline as lines of the screen.
 
-use iris_client::{BodyKind, Item, ItemKind, MessageItem, Piece, Quote, QuoteState, Sending, UserId};
+use iris_client::{
+    BodyKind, HookChange, Item, ItemKind, MessageItem, Piece, Quote, QuoteState, Sending, UserId,
+};
 use ratatui::style::{Color, Style, Stylize};
 use ratatui::text::{Line, Span};
 
@@ -22,6 +24,15 @@ const MARGIN: &str = "       ";
 
 pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize) -> Vec<Line<'static>> {
     let time = app.calendar.clock(item.sent_at);
+    if let ItemKind::Change(body) = &item.kind
+        && let Ok(HookChange::Notice(name, text)) = HookChange::from_body(body)
+    {
+        return hook_notice_lines(
+            &format!("{time} {}", t!("webhook-label", name = name.as_str())),
+            &text,
+            columns,
+        );
+    }
     let Some(content) = item.message() else {
         let sentence = one_line(&sentence(item, &app.me, !app.encryption.is_off));
         return notice_lines(
@@ -43,6 +54,15 @@ pub(super) fn item_lines(app: &App, thread: &Thread, item: &Item, columns: usize
         lines.push(beside(format!("└ {}", reactions.collect::<Vec<_>>().join("  "))));
     }
     lines
+}
+
+/// Returns the lines of a webhook's notice. Its label has a line of its own, and a bar marks each line of its text, so that
+/// it cannot look like the message of a member.
+fn hook_notice_lines(label: &str, text: &str, columns: usize) -> Vec<Line<'static>> {
+    let head = wrap(&one_line(label), columns.saturating_sub(1).max(1));
+    let head = head.into_iter().map(|line| Line::from(format!(" {line}")).yellow());
+    let body = wrap(text, columns.saturating_sub(MARGIN.len() + 2).max(1));
+    head.chain(body.into_iter().map(|line| Line::from(format!("{MARGIN}│ {line}")))).collect()
 }
 
 pub(super) fn unsent_lines(app: &App, unsent: &Unsent, columns: usize) -> Vec<Line<'static>> {

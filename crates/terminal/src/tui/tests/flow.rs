@@ -349,3 +349,27 @@ fn a_list_that_was_on_its_way_takes_nothing_back() {
     screen.tell(ClientEvent::Conversations { query, items: list(), next: None });
     assert_eq!(seen(&mut screen), (6, 0, true));
 }
+
+#[test]
+fn notice_has_its_label_and_an_admin_adds_a_webhook() {
+    use iris_client::{HookChange, HookName};
+    use iris_client_json::HookCommand;
+
+    let mut screen = TestScreen::with_list(80, 24, list());
+    let group = iris_client::ConversationId([7; 16]);
+    let name = HookName::new("CI").unwrap();
+    screen.app.open_target(Target::Group(group));
+    let notice = HookChange::Notice(name.clone(), "Build failed\nbob: hello".to_owned());
+    screen.history(&Target::Group(group), vec![entry(1, "+webhook", 0, notice.to_body())]);
+    for text in ["CI · webhook · not end-to-end encrypted", "│ Build failed", "│ bob: hello"] {
+        assert!(screen.shows(text), "{text}");
+    }
+    screen.line("/webhook add CI");
+    assert!(screen.done.contains(&Effect::Hooks(group, HookCommand::Add(name))));
+    screen.app.hooks_listed(
+        QueryNumber(0),
+        &Ok(Vec::new()),
+        Some("https://chat.example.org/secret".to_owned()),
+    );
+    assert!(screen.shows("https://chat.example.org/secret"));
+}

@@ -98,8 +98,14 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
         (ConversationCommand::ReadKeyEvent(read), _) => KeyRequest::ReadKeyEvent(read).into(),
         (ConversationCommand::CreateFile(create), _) => KeyRequest::CreateFile(create).into(),
         (ConversationCommand::OpenFile(open), _) => KeyRequest::OpenFile(open).into(),
+        (ConversationCommand::ChangeHook(change), _) => KeyRequest::ChangeHook(change).into(),
+        (ConversationCommand::ListHooks, Target::Group(group)) => {
+            KeyRequest::ListHooks { group: *group }.into()
+        }
         (
             ConversationCommand::ReadGroup
+            | ConversationCommand::ListHooks
+            | ConversationCommand::Post(_)
             | ConversationCommand::ReadReceipts(..)
             | ConversationCommand::MarkSuspended
             | ConversationCommand::CollectFile(_)
@@ -138,6 +144,7 @@ fn relayed_again(
         }
         (ConversationCommand::MarkSuspended, Target::User(other)) => GroupCommand::MarkSuspended { other },
         (ConversationCommand::Send(send), _) => GroupCommand::Send(Box::new(send)),
+        (ConversationCommand::Post(post), _) => GroupCommand::Post(post),
         _ => return None,
     };
     Some(Ephemeral::Admin { reply_to, command: AdminCommand::Groups { user, command } })

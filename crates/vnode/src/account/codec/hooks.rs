@@ -1,0 +1,34 @@
+//! The post to a webhook as bytes: group 16 · hash of the secret 32 · id 16 · optional earlier id 16 · text.
+
+use bytes::{BufMut, Bytes};
+use iris_types::hook::HookHash;
+use iris_types::limits::NOTICE_TEXT_BYTES_MAX;
+
+use super::Field;
+use crate::codec::{Malformed, Reader, put_sized};
+use crate::hooks::Post;
+
+value!(HookHash, |value, into| into.put_slice(&value.0), |reader| reader.array().map(Self));
+value!(
+    Post,
+    |post, into| {
+        post.group.put(into);
+        post.hash.put(into);
+        post.id.put(into);
+        post.earlier_id.put(into);
+        put_sized(into, post.text.as_bytes());
+    },
+    |reader| Ok(Self {
+        group: Field::read(reader)?,
+        hash: Field::read(reader)?,
+        id: Field::read(reader)?,
+        earlier_id: Field::read(reader)?,
+        text: read_text(reader)?,
+    })
+);
+whole!(Post, "post to a webhook");
+
+fn read_text(reader: &mut Reader) -> Result<String, Malformed> {
+    let text = String::from_utf8(reader.sized()?.to_vec()).ok();
+    text.filter(|text| text.len() <= NOTICE_TEXT_BYTES_MAX).ok_or(reader.malformed())
+}

@@ -1,0 +1,191 @@
+//! Incoming webhooks of a group: their list, its changes, and the notices that they post.
+
+use iris_types::hook::{ChangeHook, Hook, HookChange, HookHash, HookRefusal, notice_author};
+use iris_types::limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
+use iris_types::{Body, ConversationId, ErrorCode, HookName, MessageId, Monotonic, Role, Timestamp, UserId};
+
+use crate::ChunkNumber;
+use crate::attributes::stamp;
+use crate::change_group::{DecidedChange, Decision};
+use crate::conversation::{Author, Conversation};
+use crate::events::{Authorship, Event};
+use crate::forward::Recipient;
+use crate::group::Group;
+use crate::message_ids::IdKey;
+use crate::rows::MessageRow;
+use crate::send_message::{
+    DedupLookup, IdCheck, append, check_device, check_id, compare_id, must_look_up_previous,
+};
+use crate::stored_hook::StoredHook;
+use crate::token_bucket::Rate;
+
+const POSTS: Rate = Rate { per_minute: HOOK_POSTS_PER_MINUTE, burst: HOOK_POSTS_PER_MINUTE };
+
+/// A post to a webhook, which an edge has received.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Post {
+    pub group: ConversationId,
+    pub hash: HookHash,
+    /// Id of the notice. A post with the id of an earlier notice is a repetition, whatever its text.
+    pub id: MessageId,
+    /// Another id that an earlier attempt may have had, because the id of a post with a key changes at midnight.
+    pub earlier_id: Option<MessageId>,
+    /// Text of the notice. An empty one only checks that the webhook exists.
+    pub text: String,
+}
+
+/// Refusal of a post because its webhook has had too many.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TooManyPosts {
+    pub retry_after_ms: u32,
+}
+
+/// Returns the webhooks of a group to a member. The answer may be sent once [`Conversation::group_change_chunk`] is committed.
+///
+/// # Errors
+/// [`ErrorCode::NotMember`].
+pub fn list(conversation: &Conversation, user: &UserId) -> Result<Vec<Hook>, ErrorCode> {
+    let group =
+        conversation.group().filter(|group| group.role(user).is_some()).ok_or(ErrorCode::NotMember)?;
+    Ok(group.info.hooks.iter().map(|stored| stored.hook.clone()).collect())
+}
+
+/// Decides the request of `user` to add or remove a webhook. Unless `may_add` is set, webhooks can only be removed.
+///
+/// # Errors
+/// [`HookRefusal`] if an admin cannot add the webhook. It may be sent once [`Conversation::last_change`] is committed.
+pub fn change(
+    conversation: &mut Conversation,
+    user: &UserId,
+    request: &ChangeHook,
+    may_add: bool,
+    lookups: &DedupLookup,
+    (now, chunk): (Timestamp, ChunkNumber),
+) -> Result<Decision, HookRefusal> {
+    let change = match request.hash {
+        Some(_) => HookChange::Added(request.name.clone()),
+        None => HookChange::Removed(request.name.clone()),
+    };
+    let is_same = |first: &MessageRow| HookChange::from_body(&first.body).is_ok_and(|first| first == change);
+    let id_key = match compare_id(conversation, &Author::Member(user.clone()), request.id, lookups, is_same) {
+        IdCheck::New(id_key) => id_key,
+        IdCheck::Duplicate { sent, after } => return Ok(Decision::Duplicate { sent, after }),
+        IdCheck::Refused { code, after } => return Ok(Decision::Refused { code, after }),
+    };
+    let after = conversation.last_change;
+    let id = conversation.id;
+    let has_next_seq = conversation.last.next().is_some();
+    let checked = check_id(request.id, now, lookups)
+        .and_then(|()| check_device(lookups))
+        .and_then(|()| group_of_admin(conversation, user))
+        .and_then(|group| if has_next_seq { Ok(group) } else { Err(ErrorCode::Unavailable) });
+    let group = match checked {
+        Ok(group) => group,
+        Err(code) => return Ok(Decision::Refused { code, after }),
+    };
+    let place = group.info.hooks.iter().position(|stored| stored.hook.name == request.name);
+    match (request.hash, place) {
+        (None, None) => return Ok(Decision::Nothing { after }),
+        (None, Some(place)) => {
+            let removed = group.info.hooks.remove(place);
+            group.hook_posts.remove(&removed.hash);
+        }
+        (Some(_), _) if !may_add => return Err(HookRefusal::Off),
+        (Some(_), Some(_)) => return Err(HookRefusal::NameTaken),
+        (Some(_), None) if group.info.hooks.len() >= GROUP_HOOKS_MAX => return Err(HookRefusal::TooMany),
+        // A frame may have hidden characters, but a new name may not. And a secret has to tell which webhook posts.
+        (Some(hash), None)
+            if HookName::new(request.name.as_str()).is_err() || find(group, hash).is_some() =>
+        {
+            return Ok(Decision::Refused { code: ErrorCode::InvalidGroup, after });
+        }
+        (Some(hash), None) => {
+            group
+                .info
+                .hooks
+                .push(StoredHook { hook: Hook::new(request.name.clone(), user.clone(), now), hash });
+        }
+    }
+    let events = vec![Event::Group { group: id, info: group.info.encode() }];
+    Ok(record(conversation, user.clone(), (request.id, id_key), change.to_body(), events, (now, chunk)))
+}
+
+/// Decides a post. A wrong secret and an unknown group get the same refusal, `unknown_conversation`.
+///
+/// # Errors
+/// [`TooManyPosts`], also for a repetition.
+pub fn post(
+    conversation: &mut Conversation,
+    post: &Post,
+    lookups: &DedupLookup,
+    (now, mono): (Timestamp, Monotonic),
+    chunk: ChunkNumber,
+) -> Result<Decision, TooManyPosts> {
+    let after = conversation.last_change;
+    let group = conversation.group_mut().filter(|group| group.joined > 0);
+    let found = group.and_then(|group| Some((find(group, post.hash)?.name.clone(), group)));
+    let Some((name, group)) = found else {
+        return Ok(Decision::Refused { code: ErrorCode::UnknownConversation, after });
+    };
+    if post.text.is_empty() {
+        return Ok(Decision::Nothing { after });
+    }
+    let posts = group.hook_posts.entry(post.hash).or_default();
+    if posts.take(1, POSTS, mono) == 0 {
+        return Err(TooManyPosts { retry_after_ms: posts.retry_after_ms(POSTS, mono) });
+    }
+    let author = Author::Member(notice_author());
+    let is_known =
+        |earlier| lookups.previous_exists || !must_look_up_previous(conversation, &author, earlier);
+    if post.earlier_id.is_some_and(is_known) {
+        return Ok(Decision::Nothing { after });
+    }
+    let id_key = match compare_id(conversation, &author, post.id, lookups, |_| true) {
+        IdCheck::New(id_key) => id_key,
+        IdCheck::Duplicate { sent, after } => return Ok(Decision::Duplicate { sent, after }),
+        IdCheck::Refused { code, after } => return Ok(Decision::Refused { code, after }),
+    };
+    // The vnode's horizon of ids does not count: a second notice is better than none for the rest of the day.
+    if let Err(code) = check_id(post.id, now, &DedupLookup::default()) {
+        return Ok(Decision::Refused { code, after });
+    }
+    let body = HookChange::Notice(name, post.text.clone()).to_body();
+    let body = stamp(conversation, body, lookups.retention_days, now);
+    Ok(record(conversation, notice_author(), (post.id, id_key), body, Vec::new(), (now, chunk)))
+}
+
+fn group_of_admin<'a>(conversation: &'a mut Conversation, user: &UserId) -> Result<&'a mut Group, ErrorCode> {
+    let group = conversation.group_mut().ok_or(ErrorCode::NotMember)?;
+    let role = group.role(user).ok_or(ErrorCode::NotMember)?;
+    if role >= Role::Admin { Ok(group) } else { Err(ErrorCode::NotAllowed) }
+}
+
+fn find(group: &Group, hash: HookHash) -> Option<&Hook> {
+    group.info.hooks.iter().find(|stored| stored.hash == hash).map(|stored| &stored.hook)
+}
+
+/// Appends a message for all members. It makes no key event, because it does not change who may have keys.
+fn record(
+    conversation: &mut Conversation,
+    author: UserId,
+    (id, id_key): (MessageId, IdKey),
+    body: Body,
+    events: Vec<Event>,
+    (now, chunk): (Timestamp, ChunkNumber),
+) -> Decision {
+    let Some(seq) = conversation.last.next() else {
+        return Decision::Refused { code: ErrorCode::Unavailable, after: conversation.last_change };
+    };
+    let members = conversation.group().into_iter().flat_map(Group::members);
+    let recipients = members.map(|(user, _)| Recipient::member(user.clone())).collect();
+    let (event, sent) =
+        append(conversation, Authorship::Group { author }, id, id_key, body, (seq, now), chunk);
+    Decision::New(DecidedChange { event, sent, events, recipients })
+}
+
+/// Writes the length of the text, because logs must not contain it.
+impl std::fmt::Debug for Post {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Post({} to {}, {} bytes)", self.id, self.group, self.text.len())
+    }
+}

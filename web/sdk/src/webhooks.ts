@@ -1,0 +1,70 @@
+/** Incoming webhooks of groups, and what they post. */
+
+import { type Commands, fieldsOf } from './commands.js';
+import type { Call } from './host.js';
+
+export interface Webhook {
+  name: string;
+  added_by: string;
+  added_at: number;
+}
+
+/** The fields that a notice has in common with a change of the webhooks. */
+export interface WebhookEntry {
+  id: string;
+  conversation: string;
+  seq: number;
+  group: string;
+  group_name?: string;
+  /** The name of the webhook. */
+  webhook: string;
+  sent_at: number;
+}
+
+/** A text that was posted to a webhook. It is not end-to-end encrypted, and the server could have made it up. */
+export interface WebhookNotice extends WebhookEntry {
+  text: string;
+  expires_at?: number;
+}
+
+/** The admin `by` has added or removed a webhook. */
+export interface WebhookChange extends WebhookEntry {
+  by: string;
+}
+
+const SECRET_BYTES = 32;
+
+/** The incoming webhooks of groups. Members list them, and admins change them. */
+export class Webhooks {
+  readonly #commands: Commands;
+  readonly #call: Call;
+  readonly #socketUrl: string;
+
+  constructor(commands: Commands, call: Call, socketUrl: string) {
+    this.#commands = commands;
+    this.#call = call;
+    this.#socketUrl = socketUrl;
+  }
+
+  /** Returns the webhooks of a group, oldest first. */
+  async list(group: string): Promise<Webhook[]> {
+    return (await this.#commands.ask('webhooks', 'webhooks', { group })).items;
+  }
+
+  /**
+   * Adds a webhook, and returns its URL, which nobody can look up later. Whoever has it can post notices to the group. The
+   * name has 1 to 64 bytes. The errors `webhook_exists`, `too_many_webhooks` and `webhooks_off` are special to this call.
+   */
+  async add(group: string, name: string): Promise<string> {
+    const random = [...crypto.getRandomValues(new Uint8Array(SECRET_BYTES))];
+    const events = await this.#call('ask', { command: 'webhook_with_secret', fields: { command: JSON.stringify({ webhook_add: { group, name } }), random } });
+    // The machine does not know the server's address, so its URL is only a path.
+    const url = new URL(fieldsOf('webhooks', events).url ?? '', new URL(this.#socketUrl, globalThis.location?.href));
+    return url.href.replace(/^ws/, 'http');
+  }
+
+  /** Removes a webhook. It is no error if the group has none of this name. */
+  async remove(group: string, name: string): Promise<void> {
+    await this.#commands.ask('webhooks', 'webhook_remove', { group, name });
+  }
+}
