@@ -29,7 +29,7 @@ test('an admin adds a webhook, and members see its notices under their label', L
   assert.equal(await post(url, 'Build 812 failed: <https://ci.example.org/812|log>\n<b>two</b> tests'), 200);
 
   await bob.bringToFront();
-  await bob.locator('.chat-row', { hasText: 'CI · webhook: Build 812 failed' }).waitFor();
+  await bob.locator('.chat-row', { hasText: 'Webhook CI: Build 812 failed' }).waitFor();
   await openChat(bob, 'Builds');
   await waitForText(bob, 'Alerts come here');
   const notice = bob.locator('.webhook-notice');

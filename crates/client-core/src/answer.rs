@@ -4,7 +4,9 @@ use iris_protocol::Capabilities;
 use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
 use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
-use iris_types::{BodyKind, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp};
+use iris_types::{
+    BodyKind, ConversationTitle, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
+};
 
 use crate::backoff::RetryDelay;
 use crate::core::new_message_id;
@@ -125,12 +127,16 @@ impl ClientCore {
                     self.list_arrived(&page.items);
                     for item in &mut page.items {
                         self.conversations.learn(item.conversation, item.with.target(item.conversation));
-                        if is_forged(item.last.kind) {
+                        let is_direct = matches!(item.with, ConversationTitle::User(_));
+                        if is_forged(item.last.kind, &item.last.text, &item.last.from, is_direct) {
                             (item.last.kind, item.last.text) = (BodyKind::REJECTED, bytes::Bytes::new());
                         }
                     }
                 } else if let Answer::HistoryPage(page) = &mut answer {
-                    page.entries.iter_mut().for_each(|entry| reject_if_forged(&mut entry.body));
+                    // A page does not say if its conversation is direct. `check_plain_text` knows that of an encrypted one.
+                    for entry in &mut page.entries {
+                        reject_if_forged(&mut entry.body, &entry.from, false);
+                    }
                 }
                 self.answered(request, answer, now);
             }
@@ -206,7 +212,8 @@ impl ClientCore {
     ) -> Result<(), MissingEntries> {
         for entry in &mut entries {
             if let Entry::Whole(InboxEntry { item: InboxItem::Message(message), .. }) = entry {
-                reject_if_forged(&mut message.body);
+                let is_direct = matches!(message.with, ConversationTitle::User(_));
+                reject_if_forged(&mut message.body, &message.from, is_direct);
                 self.typing_users.message_received(message.conversation, &message.from, &mut self.outputs);
             } else if let Entry::Whole(InboxEntry { item: InboxItem::Keys(notice), .. }) = entry {
                 self.key_notice(notice, now);

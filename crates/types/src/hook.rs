@@ -16,7 +16,7 @@ const REMOVED: u8 = 12;
 const NOTICE: u8 = 13;
 
 /// A change of a group that concerns its webhooks. Like a [`crate::Change`], it is a body of the kind [`BodyKind::CHANGE`],
-/// which only the server writes. Clients that do not know it show it as a change of an unknown kind, without an alarm.
+/// which only the server writes. Clients that do not know it show it as a message without a text, without an alarm.
 ///
 /// ```text
 /// 0  1  11 webhook added, 12 webhook removed, 13 notice
@@ -82,6 +82,12 @@ pub fn notice_author() -> UserId {
 #[must_use]
 pub fn is_notice(kind: BodyKind, bytes: &[u8]) -> bool {
     kind == BodyKind::CHANGE && bytes.first() == Some(&NOTICE)
+}
+
+/// Returns `true` if a body or a preview with this kind and these bytes is a notice, or says that a webhook was added or removed.
+#[must_use]
+pub fn is_hook_change(kind: BodyKind, bytes: &[u8]) -> bool {
+    kind == BodyKind::CHANGE && matches!(bytes.first().copied(), Some(ADDED | REMOVED | NOTICE))
 }
 
 /// Returns the beginning of a notice's bytes that fits a preview, and is a notice itself.
@@ -237,6 +243,7 @@ mod tests {
             let body = change.to_body();
             assert_eq!(Change::from_body(&body), Err(InvalidChange));
             assert_eq!((body.as_stub(), body.as_text()), (None, None));
+            assert!(is_hook_change(body.kind(), body.bytes()));
             assert_eq!(body.is_notice(), change.name() == "notice");
             assert_eq!(HookChange::from_body(&body), Ok(change));
         }

@@ -1,5 +1,6 @@
 //! Decides a login, and registers the device that logs in.
 
+use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::limits::{DEVICES_PER_USER_MAX, LOGIN_SKEW_MS_MAX, NONCES_STORED_MAX};
 use iris_types::request::{Login, TokenInfo};
 use iris_types::{DeviceId, ErrorCode, Offset, Timestamp, UserId};
@@ -42,6 +43,10 @@ pub fn decide(
     // Before date and nonce are checked, because a revoked device cannot log in even with a valid date and nonce.
     check_revocations(state, &login.device, &login.token)?;
     let known = state.devices.as_deref();
+    // No new user gets the name under which webhooks post.
+    if known.is_none() && state.account.is_none() && login.user.as_str() == NOTICE_AUTHOR {
+        return Err(ErrorCode::BadToken);
+    }
     check_time(login.at, times)?;
     check_nonce(known, login, nonces)?;
     let is_registered = known.is_some_and(|devices| devices.device(&login.device).is_some());

@@ -3,6 +3,7 @@
 import { Iris, type ChatSummary, type Item, type With } from '@iris/sdk';
 import { post, type Granted } from '../src/model/api.js';
 import { gistWith } from '../src/model/gist.js';
+import { harmless } from '../src/model/hidden.js';
 import { isHeard, withText, withdrawDeleted, type Notice, type Subscriber, type Told } from '../src/model/notices.js';
 import { t } from '../src/model/words.js';
 import { cached } from './cache.js';
@@ -97,7 +98,7 @@ async function noticesOf(iris: Iris, arrived: ReadonlySet<string>, announced: st
   const names = await namesOf(iris.user, news.flatMap(({ item }) => [item.from, ...mentionsOf(item)]));
   const nameOf = (user: string): string => names.get(user) ?? user;
   return news.map(({ chat, item, timer }): Notice => {
-    const author = item.type === 'notice' ? t('webhook-author', { webhook: item.webhook }) : nameOf(item.from);
+    const author = item.type === 'notice' ? t('webhook-author', { webhook: harmless(item.webhook) }) : nameOf(item.from);
     const title = chat.name === undefined ? author : `${chat.name}, ${author}`;
     const about = { user: iris.user, conversation: chat.conversation };
     if (item.type === 'deleted') return { title, body: t('notify-deleted'), about, isSilent: true };

@@ -161,6 +161,9 @@ async fn check(admin: &Admin, person: &Person) -> Result<Outcome, Problem> {
             })
         }
         _ if user.as_bytes().iter().any(u8::is_ascii_uppercase) => Err(AccountRefusal::CapitalLetters.into()),
+        _ if user.as_str() == iris_types::hook::NOTICE_AUTHOR => {
+            Err(Problem::field("user", "This name is reserved for webhooks."))
+        }
         _ => Ok(Outcome::Free {}),
     }
 }

@@ -12,6 +12,7 @@ mod profile;
 mod recovery;
 mod roles;
 
+use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::limits::{
     DEVICE_CODE_MS, ERASURE_DELAY_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS,
     SESSION_IDLE_MS_MAX, SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX,
@@ -166,6 +167,10 @@ impl Deciding<'_> {
         match self.state.account.as_deref() {
             Some(account) if account.is_suspended => return Err(AccountRefusal::Suspended),
             Some(account) if !account.credentials.is_empty() => return Err(AccountRefusal::Exists),
+            // Webhooks post under this name.
+            None if self.state.devices.is_none() && user.as_str() == NOTICE_AUTHOR => {
+                return Err(AccountRefusal::Exists);
+            }
             // Otherwise `Ben` and `ben` could be two people. Users who have logged in with a token keep their names.
             None if self.state.devices.is_none() && user.as_bytes().iter().any(u8::is_ascii_uppercase) => {
                 return Err(AccountRefusal::CapitalLetters);

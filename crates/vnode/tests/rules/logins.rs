@@ -248,3 +248,13 @@ fn cursor_without_a_fingerprint_is_accepted_only_if_its_entry_cannot_be_lost() {
     assert_eq!(claim(&state, 8, None), Ok(None), "acknowledged");
     assert_eq!(claim(&state, 9, None), Err(ErrorCode::CursorAhead));
 }
+
+#[test]
+fn no_new_user_has_the_name_of_webhooks() {
+    let login = Login { user: iris_types::hook::notice_author(), ..login() };
+    let mut state = UserState::new(Offset::ZERO, Offset::ZERO, None);
+    let decided =
+        attach::decide(&mut state, &login, &Nonces::default(), |_| false, times(NOW), Some(ChunkNumber(1)));
+    assert_eq!(decided.err(), Some(ErrorCode::BadToken));
+    assert!(state.devices.is_none());
+}

@@ -2,8 +2,8 @@
 
 webhooks = Webhooks
 webhook-label = Webhook · nicht Ende-zu-Ende-verschlüsselt
-webhook-author = { $webhook } · Webhook
-webhook-line = { $webhook } · Webhook: { $text }
+webhook-author = Webhook { $webhook }
+webhook-line = Webhook { $webhook }: { $text }
 webhook-added-line = { $name } hat den Webhook „{ $webhook }“ hinzugefügt
 webhook-added-line-by-you = Du hast den Webhook „{ $webhook }“ hinzugefügt
 webhook-removed-line = { $name } hat den Webhook „{ $webhook }“ entfernt

@@ -2,8 +2,8 @@
 
 webhooks = Webhooks
 webhook-label = webhook · not end-to-end encrypted
-webhook-author = { $webhook } · webhook
-webhook-line = { $webhook } · webhook: { $text }
+webhook-author = Webhook { $webhook }
+webhook-line = Webhook { $webhook }: { $text }
 webhook-added-line = { $name } added the webhook “{ $webhook }”
 webhook-added-line-by-you = You added the webhook “{ $webhook }”
 webhook-removed-line = { $name } removed the webhook “{ $webhook }”

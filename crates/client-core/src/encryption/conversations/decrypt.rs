@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 use iris_e2ee::{ContentKind, DecryptError, Decrypted, Header, Incoming, RootKey};
+use iris_types::hook::is_hook_change;
 use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Body, BodyKind, KeyEventNumber, Seq, Target, UserId};
@@ -140,7 +141,11 @@ impl Conversation {
         is_inbox: bool,
     ) {
         let follows_decrypted = is_inbox && self.record.named > KeyEventNumber::ZERO;
-        let is_plain = !matches!(body.kind(), BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::UNREADABLE);
+        // Only groups have webhooks.
+        let is_misplaced =
+            matches!(self.target, Target::User(_)) && is_hook_change(body.kind(), body.bytes());
+        let is_plain = is_misplaced
+            || !matches!(body.kind(), BodyKind::CHANGE | BodyKind::ENCRYPTED | BodyKind::UNREADABLE);
         let is_trusted = body.kind().is_local() && is_planted(Bug::LocalKindTrusted);
         let is_late = follows_decrypted || self.record.encrypted_after.is_some_and(|after| seq > after);
         if is_plain && !is_trusted && is_late {
