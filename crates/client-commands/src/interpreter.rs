@@ -18,6 +18,7 @@ use tokio::time::{Instant, sleep_until};
 
 use crate::error::Result;
 use crate::files::{self, Download, Lookups};
+use crate::history::{Histories, History};
 use crate::tally::{self, Tally};
 use crate::writer::Writer;
 use crate::{Confirmation, Input, Output};
@@ -62,6 +63,7 @@ pub async fn run<O: Output>(
         device: codec.device().clone(),
         writer: Writer::new(codec, output, confirmation),
         held: VecDeque::new(),
+        histories: Histories::default(),
         list_query: None,
         lookups: Lookups::default(),
         watched: BTreeSet::new(),
@@ -150,6 +152,7 @@ struct Script<O> {
     /// Commands that name a conversation by an id whose target this device does not know. They are executed once the
     /// conversation list has been read.
     held: VecDeque<HeldCommand>,
+    histories: Histories,
     /// Number of the running query for the conversation list, for which the commands in `held` wait. `None` if there is
     /// no such query.
     list_query: Option<QueryNumber>,
@@ -322,6 +325,9 @@ impl<O: Output> Script<O> {
 
     async fn ask(&mut self, question: impl Into<Query>, reference: Option<Value>) -> Result<()> {
         let query: Query = question.into();
+        if let Query::History(history) = query {
+            return self.ask_history(History::new(history), reference).await;
+        }
         let revokes_itself = tally::revoked_device(&query) == Some(&self.device);
         match self.client.ask(query).await {
             Ok(number) => {
@@ -333,6 +339,14 @@ impl<O: Output> Script<O> {
             Err(error) => self.refused(error, reference)?,
         }
         Ok(())
+    }
+
+    async fn ask_history(&mut self, history: History, reference: Option<Value>) -> Result<()> {
+        let asked = self.client.ask(Query::History(history.query.clone())).await;
+        if let Ok(number) = &asked {
+            self.histories.asked(*number, history);
+        }
+        self.expect(asked, reference)
     }
 
     async fn strict(&mut self, is_on: Option<bool>, reference: Option<Value>) -> Result<()> {
@@ -466,7 +480,13 @@ impl<O: Output> Script<O> {
         if answered_by_watching { Ok(()) } else { self.ask(Request::ReadPresence(items), reference).await }
     }
 
-    async fn event(&mut self, event: Event) -> Result<()> {
+    async fn event(&mut self, mut event: Event) -> Result<()> {
+        if let Event::Machine(event) = &mut event
+            && let Some((ended, next)) = self.histories.observe(event)
+        {
+            let reference = self.writer.forget(ended);
+            return self.ask_history(next, reference).await;
+        }
         let answer = if let Event::Machine(event) = &event { event.answers() } else { None };
         if answer.is_none() || answer != self.list_query {
             return self.writer.update(event.into());

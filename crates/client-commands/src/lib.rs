@@ -11,6 +11,7 @@
 mod confirmations;
 mod error;
 mod files;
+mod history;
 mod input;
 mod interpreter;
 mod output;

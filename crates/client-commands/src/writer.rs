@@ -54,6 +54,12 @@ impl<O: Output> Writer<O> {
         }
     }
 
+    /// Forgets a query whose command goes on with another one, and returns the field `ref` of that command.
+    pub(crate) fn forget(&mut self, query: QueryNumber) -> Option<Value> {
+        self.tally.answered(query);
+        self.references.remove(&query)
+    }
+
     /// Remembers the field `ref` of the command that has started this download.
     pub(crate) fn expect_download(&mut self, number: TransferNumber, reference: Option<Value>) {
         self.tally.transfers.insert(number);

@@ -145,6 +145,27 @@ fn members_see_a_webhook_and_its_notices_and_only_admins_change_it() {
 }
 
 #[test]
+fn answer_to_history_goes_on_behind_notices_until_it_has_a_message() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut team = Team::start(folder.path());
+    let added = team.bob.wait_for("webhook_added")["seq"].as_u64().unwrap();
+    for _ in 0..2 {
+        assert_eq!(team.post(r#"{"text": "again"}"#).body, "ok");
+    }
+    assert_eq!(team.notices().len(), 2);
+    // Both directions pass the added webhook and two notices.
+    for (direction, seq, text) in [("after", added - 1, "after"), ("before", added + 3, "before")] {
+        let question = json!({"group": team.group["group"], "limit": 1, direction: seq});
+        let end = team.bob.ask("history", question, "history_end");
+        assert_eq!(end["count"], 4, "{end}");
+        let messages = team.bob.seen.iter().filter_map(|event| event.get("message"));
+        let answered: Vec<&Value> = messages.filter(|message| message["ref"] == end["ref"]).collect();
+        assert_eq!(answered.len(), 1, "{answered:?}");
+        assert_eq!(answered[0]["text"], text);
+    }
+}
+
+#[test]
 fn every_listener_takes_posts_until_the_operator_forbids_them_and_no_log_has_the_secret() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = Configured::new(folder.path(), &[]);

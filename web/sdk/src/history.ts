@@ -24,13 +24,22 @@ export class History {
 
   async page(of: With, question: HistoryQuestion): Promise<Page> {
     const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);
-    const events = await this.#commands.events('history', { ...of, ...question, limit });
-    const entries = await this.#withStoredTexts(events.flatMap(entriesOf));
-    const { more } = fieldsOf('history_end', events);
-    // A page without entries would leave the caller no `seq` from which to go on.
-    const skipped = entries.length === 0 && more ? events.flatMap(seqOfWebhook) : [];
-    if (skipped.length === 0) return old.addToPage({ entries, more });
-    return this.page(of, { ...question, ...(question.after === undefined ? { before: Math.min(...skipped) } : { after: Math.max(...skipped) }) });
+    const isBackward = question.after === undefined;
+    let next = { ...question, limit };
+    for (;;) {
+      const events = await this.#commands.events('history', { ...of, ...next });
+      const found = events.flatMap(entriesOf);
+      const { more } = fieldsOf('history_end', events);
+      // A page without entries would leave the caller no `seq` from which to go on.
+      const skipped = found.length === 0 && more ? events.flatMap(seqOfWebhook) : [];
+      if (skipped.length === 0) {
+        const entries = await this.#withStoredTexts(isBackward ? found.slice(-limit) : found.slice(0, limit));
+        return old.addToPage({ entries, more: more || found.length > limit });
+      }
+      // Whole pages pass many notices with few requests.
+      const place = isBackward ? { before: Math.min(...skipped) } : { after: Math.max(...skipped) };
+      next = { ...question, ...place, limit: PAGE_ITEMS_MAX };
+    }
   }
 
   async *pages(of: With, question: HistoryQuestion): AsyncGenerator<Page, void> {
