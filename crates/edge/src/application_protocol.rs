@@ -68,6 +68,13 @@ impl ApplicationProtocol {
         protocol
     }
 
+    /// Returns `true` if `plaintext` begins a POST where the frames of a login are expected. Some HTTP clients name no
+    /// protocol in their handshake, and the URL of a webhook may have the port for frames.
+    pub(crate) fn is_unannounced_post(&self, plaintext: &[u8]) -> bool {
+        plaintext.starts_with(b"POST ")
+            && matches!(self, Self::Frames { machine, socket: None } if machine.logging_in().is_none())
+    }
+
     /// Processes decrypted bytes from the client, in place.
     ///
     /// Returns `Some((length, client))` if an HTTP request has opened a WebSocket, otherwise `None`. `length` is the

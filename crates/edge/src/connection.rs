@@ -361,6 +361,13 @@ impl Connection {
             match opened {
                 RecordContent::Data(plaintext) => {
                     context.totals.records_received += 1;
+                    // Only a connection that has not logged in has a reservation.
+                    if let Some(reservation) = &mut self.reservation
+                        && protocol.is_unannounced_post(plaintext)
+                    {
+                        *protocol = ApplicationProtocol::http_on_frames_listener(reservation, context);
+                        reservation.await_login(context.now.monotonic);
+                    }
                     if let Some((http, client)) = protocol.receive(plaintext, context) {
                         self.upgrade(plaintext.get_mut(http..).unwrap_or_default(), client, context);
                     }

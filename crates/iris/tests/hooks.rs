@@ -181,6 +181,10 @@ fn every_listener_takes_posts_until_the_operator_forbids_them_and_no_log_has_the
         assert_eq!(post(&server, listener, r#"{"text": "private words"}"#).body, "ok");
         assert_eq!(post(&server, listener, "private words").status, 400);
         alice.wait_for("notice");
+        // Node's `https` names no protocol in its handshake.
+        let url = format!("https://localhost:{}{}", server.addresses[listener].port(), path_of(&url));
+        let unnamed = Curl::new(&url).trusting(&server.file("ca.pem")).with(&["--no-alpn"]);
+        assert_eq!(unnamed.data("private words").send().problem(), (400, "bad_request".to_owned()));
     }
     // One run of curl keeps its connection, so it is far faster than one post a second.
     let many = format!("https://localhost:{}{}?[1-150]", server.addresses[1].port(), path_of(&url));

@@ -33,7 +33,8 @@ pub(crate) fn stamp(
 ) -> Body {
     let sent = body.attributes();
     let is_ordinary = !sent.quiet && sent.timer.is_none();
-    let is_retained = retention_days.is_some() && is_ordinary && body.kind() == BodyKind::ENCRYPTED;
+    let ends_on_devices = body.kind() == BodyKind::ENCRYPTED || body.is_notice();
+    let is_retained = retention_days.is_some() && is_ordinary && ends_on_devices;
     let by_timer = conversation.timer().end(now).filter(|_| is_ordinary);
     if sent.expires_at.is_none() && by_timer.is_none() && !is_retained {
         return body;

@@ -91,6 +91,10 @@ pub fn change(
             group.hook_posts.remove(&removed.hash);
         }
         (Some(_), _) if !may_add => return Err(HookRefusal::Off),
+        // A new leading tab repeats the request with the same secret, but with another id.
+        (Some(hash), Some(_)) if find(group, hash).is_some_and(|hook| hook.name == request.name) => {
+            return Ok(Decision::Nothing { after });
+        }
         (Some(_), Some(_)) => return Err(HookRefusal::NameTaken),
         (Some(_), None) if group.info.hooks.len() >= GROUP_HOOKS_MAX => return Err(HookRefusal::TooMany),
         // A frame may have hidden characters, but a new name may not. And a secret has to tell which webhook posts.

@@ -3,7 +3,7 @@
 use iris_types::hook::{ChangeHook, HookHash, HookRefusal};
 use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
-use iris_types::request::{Answer, Request};
+use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request};
 use iris_types::{ConversationId, ErrorCode, HookName, MessageId, Policy, Refusal, Target, Timer};
 use iris_vnode::account::AccountCall;
 use iris_vnode::hooks::Post;
@@ -95,7 +95,10 @@ fn only_admins_change_webhooks_within_the_limits_and_a_retry_changes_nothing() {
     let (mut world, group) = with_hook(2, small());
     assert_eq!(world.add_hook("b", group, "x"), "not_allowed");
     assert_eq!(world.add_hook("mallory", group, "x"), "not_member");
-    assert_eq!(world.add_hook("a", group, "CI"), HookRefusal::NameTaken.name());
+    assert_eq!(world.add_hook("a", group, "CI"), "CI");
+    let name = HookName::new("CI").unwrap();
+    let other = ChangeHook { id: world.id(), group, name, hash: Some(HookHash::of("other")) };
+    assert_eq!(listed(world.ask("a", KeyRequest::ChangeHook(other).into())), HookRefusal::NameTaken.name());
     assert_eq!(listed(world.ask("b", KeyRequest::ListHooks { group }.into())), "CI");
     let add = addition(world.id(), group, "x");
     let remove = removal(world.id(), group, "x");
@@ -158,6 +161,18 @@ fn timer_and_retention_remove_notices_but_not_the_changes_of_webhooks() {
     (0..2).for_each(|index| world.tell(index, Input::Retention(Some(30))));
     world.run();
     assert_eq!(history(&mut world)[1..3], ["<webhook_added>", "<stub>"]);
+}
+
+#[test]
+fn notice_tells_devices_the_end_of_its_retention() {
+    let (mut world, group) = with_hook(2, small());
+    (0..2).for_each(|index| world.tell(index, Input::Retention(Some(30))));
+    world.run();
+    world.post(group, "CI", "x").unwrap();
+    let read = ReadHistory { with: Target::Group(group), from: HistoryFrom::Latest, limit: 1 };
+    let Answer::HistoryPage(page) = world.ask("b", Request::ReadHistory(read)) else { panic!("no page") };
+    let notice = &page.entries.last().unwrap().body;
+    assert!(notice.is_notice() && notice.attributes().expires_at.is_some());
 }
 
 #[test]

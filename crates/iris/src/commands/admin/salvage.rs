@@ -15,8 +15,9 @@ use iris_server::backup::export::contents::StoppedServer;
 use iris_server::node::region_recovery::Replaced;
 use iris_server_files::{date, wall};
 use iris_stdio::print_line;
+use iris_types::hook::is_hook_change;
 use iris_types::limits::{SALVAGE_PATIENCE_MS, SALVAGE_REQUEST_BYTES, SALVAGE_REQUEST_MESSAGES_MAX};
-use iris_types::{BodyKind, ConversationId, Target, Timestamp};
+use iris_types::{Body, BodyKind, ConversationId, Target, Timestamp};
 use iris_worker::{FoundMessage, Generation};
 
 use crate::commands::selection::ServerSelection;
@@ -87,6 +88,12 @@ fn salvage(
     }
 }
 
+/// Returns `true` for a change of a group, unless it is about webhooks or is the stub of an expired notice.
+fn may_change_members(body: &Body) -> bool {
+    let was_notice = body.as_stub().is_some_and(|stub| stub.kind == BodyKind::CHANGE);
+    body.kind() == BodyKind::CHANGE && !is_hook_change(body.kind(), body.bytes()) && !was_notice
+}
+
 /// The fates of the messages so far.
 #[derive(Debug, Default)]
 struct Count {
@@ -121,7 +128,7 @@ impl Count {
                 body: BASE64_STANDARD.encode(entry.body.bytes()),
                 is_behind_lost_change: self.changed_group == Some(*conversation),
             });
-            if entry.body.kind() == BodyKind::CHANGE {
+            if may_change_members(&entry.body) {
                 break;
             }
         }
@@ -129,7 +136,7 @@ impl Count {
     }
 
     fn add(&mut self, FoundMessage { conversation, to, entry }: &FoundMessage, fate: Fate) {
-        if entry.body.kind() == BodyKind::CHANGE && matches!(fate, Fate::Lost(_) | Fate::Unknown) {
+        if may_change_members(&entry.body) && matches!(fate, Fate::Lost(_) | Fate::Unknown) {
             self.changed_group = Some(*conversation);
         }
         let reason = match fate {
@@ -163,9 +170,19 @@ mod tests {
 
     use std::cell::RefCell;
 
-    use iris_types::{Body, HistoryEntry, MessageId, Seq, UserId};
+    use iris_types::hook::HookChange;
+    use iris_types::{HistoryEntry, HookName, MessageId, Seq, UserId};
 
     use super::*;
+
+    #[test]
+    fn lost_notice_holds_no_message_back() {
+        let name = HookName::new("CI").unwrap();
+        let notice = HookChange::Notice(name.clone(), "x".to_owned()).to_body();
+        for body in [notice.to_stub(), notice, HookChange::Added(name).to_body()] {
+            assert!(!may_change_members(&body), "{body:?}");
+        }
+    }
 
     #[test]
     fn messages_behind_a_lost_change_of_their_group_are_only_looked_for() {
