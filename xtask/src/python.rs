@@ -32,6 +32,16 @@ pub(crate) struct Ready {
     address: String,
     pub(crate) web_address: String,
     ca_file: PathBuf,
+    /// `None` for a release that has no gateway.
+    pub(crate) gateway: Option<ReadyGateway>,
+}
+
+/// The gateway of `iris dev`.
+#[derive(Deserialize)]
+pub(crate) struct ReadyGateway {
+    pub(crate) url: String,
+    /// A caller's token with all scopes.
+    pub(crate) token: String,
 }
 
 pub(crate) fn run(root: &Path) -> Result<Outcome> {
