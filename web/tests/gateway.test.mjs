@@ -97,7 +97,7 @@ test('the lines of iris dev work, and so does the page on the gateway', { timeou
   const [events] = await site.answers(curls[1]);
   assert.equal(events.items[0].type, 'group.changed');
 
-  await site.shell('iris token --user shop > shop.token');
+  await site.shell(block('iris admin bot create'));
   const command = block('--url').trim().replace('chat.example.org', site.ready.address);
   const own = site.start(`${command} --ca iris-dev/ca.pem --listen 127.0.0.1:0`);
   const url = (await own.until(/listens/)).match(/http:[^;]+/)[0];

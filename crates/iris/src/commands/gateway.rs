@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail, ensure};
 use clap::{Args, Subcommand};
-use iris_client::{Encryption, EncryptionConfig, Options, TokenSource};
+use iris_client::{ApiKey, Encryption, EncryptionConfig, Options, TokenSource, Trust};
 use iris_gateway::{Config, Scope, Tokens};
 use iris_server_files::date;
 use iris_stdio::{print_error, print_line};
@@ -34,6 +34,9 @@ pub(crate) struct Gateway {
     /// PEM file with the certificates to trust for the server. Without it, the system's
     #[arg(long)]
     ca: Option<PathBuf>,
+    /// File with the bot's API key, from `iris admin bot create`. The key needs the scope chat
+    #[arg(long, conflicts_with_all = ["token_file", "user"])]
+    key_file: Option<PathBuf>,
     /// File with a token of the user in --as. It is read at each connect
     #[arg(long, requires = "user")]
     token_file: Option<PathBuf>,
@@ -114,7 +117,7 @@ fn serve(arguments: &Gateway) -> Result<()> {
     let url = arguments.url.as_ref().or(config.url.as_ref());
     let server = server_address(url.context("give --url, like https://chat.example.org")?)?;
     let trust = trust(arguments.ca.as_ref().or(config.ca_file.as_ref()).map(PathBuf::as_path))?;
-    let (user, token) = credentials(arguments, &config)?;
+    let (user, token) = credentials(arguments, &config, &server, &trust)?;
     let gateway = iris_gateway::Gateway::open(&config, state)?;
     let socket = TcpListener::bind(config.listen)
         .with_context(|| format!("cannot listen at {}: give another --listen", config.listen))?;
@@ -146,7 +149,17 @@ fn serve(arguments: &Gateway) -> Result<()> {
 }
 
 /// Returns the bot and the source of its tokens.
-fn credentials(arguments: &Gateway, config: &Config) -> Result<(UserId, TokenSource)> {
+fn credentials(
+    arguments: &Gateway,
+    config: &Config,
+    server: &str,
+    trust: &Trust,
+) -> Result<(UserId, TokenSource)> {
+    if let Some(file) = &arguments.key_file {
+        let key = ApiKey::read(file)?;
+        let bot = key.user().clone();
+        return Ok((bot, TokenSource::api_key(server, trust, key, &arguments.device)?));
+    }
     if let (Some(user), Some(file)) = (&arguments.user, &arguments.token_file) {
         return Ok((user.clone(), TokenSource::File(file.clone())));
     }
@@ -154,7 +167,7 @@ fn credentials(arguments: &Gateway, config: &Config) -> Result<(UserId, TokenSou
         (Some(user), Some(file)) => {
             Ok((UserId::new(user).context("`user` in --config")?, TokenSource::File(file.clone())))
         }
-        _ => bail!("give --token-file FILE and --as USER"),
+        _ => bail!("give --key-file FILE, or --token-file FILE and --as USER"),
     }
 }
 

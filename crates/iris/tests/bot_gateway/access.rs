@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::gateway::{Gateway, exchange, output, server_in};
 use crate::support::curl::Curl;
-use crate::support::run;
+use crate::support::{iris, run, write_private};
 
 const SCOPES: [&str; 4] = ["send", "read", "groups", "webhooks"];
 const GROUP: &str = "0123456789abcdef0123456789abcdef";
@@ -147,4 +147,34 @@ fn gateway_with_a_certificate_serves_https_and_a_refused_device_ends_it() {
     fs::write(&file, format!("{}.{}", token.rsplit_once('.').unwrap().0, "A".repeat(43))).unwrap();
     let (code, _, errors) = run(&mut gateway.serving());
     assert!(code == Some(1) && errors.contains("the server refuses the gateway"), "{errors}");
+}
+
+#[test]
+fn gateway_with_an_api_key_writes_as_its_bot_until_the_key_is_revoked() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = server_in(folder.path());
+    let admin =
+        |words: &str| output(iris().arg("admin").args(words.split(' ')).arg("--dir").arg(server.directory()));
+    let key = admin("bot create shop --scope chat");
+    let mut bob = server.chat("bob", "phone");
+    bob.wait_for("synced");
+    let mut gateway = Gateway::new(&server, "");
+    write_private(&gateway.folder.join("shop.key"), format!("\u{feff}{key}\r\n").as_bytes());
+    gateway.key_file = Some("robot.token");
+    let (code, _, errors) = run(&mut gateway.serving());
+    assert!(code == Some(1) && errors.contains("not an API key"), "{errors}");
+
+    gateway.key_file = Some("shop.key");
+    gateway.restart();
+    let (status, answer) = gateway.json("POST messages", &json!({"to": "bob", "text": "shipped"}));
+    assert!(status < 300, "{answer}");
+    let message = bob.wait_for_text("shipped");
+    assert!(message["from"] == "shop" && message["encrypted"] == true, "{message}");
+    assert_eq!(gateway.stop(), Some(0));
+
+    let bot: Value = serde_json::from_str(&admin("bot list --json")).unwrap();
+    admin(&format!("bot revoke-key shop {}", bot["keys"][0]["id"].as_str().unwrap()));
+    let (code, _, errors) = run(&mut gateway.serving());
+    assert!(code == Some(1) && errors.contains("the server refuses the gateway"), "{errors}");
+    assert!(!errors.contains(&key) && !gateway.log().contains(&key));
 }

@@ -20,6 +20,8 @@ pub(super) struct Gateway {
     pub(super) address: String,
     /// A token with all scopes.
     pub(super) token: String,
+    /// The file for `--key-file`, which replaces the token of `robot`.
+    pub(super) key_file: Option<&'static str>,
 }
 
 impl Gateway {
@@ -37,7 +39,8 @@ impl Gateway {
         fs::write(folder.join("gateway.toml"), config).unwrap();
         let token = output(iris().args(["token", "--user", "robot", "--dir"]).arg(server.directory()));
         write_private(&folder.join("robot.token"), token.as_bytes());
-        let mut gateway = Self { folder, child: None, address: String::new(), token: String::new() };
+        let mut gateway =
+            Self { folder, child: None, address: String::new(), token: String::new(), key_file: None };
         gateway.token = gateway.new_token("send,read,groups,webhooks");
         gateway
     }
@@ -66,7 +69,11 @@ impl Gateway {
 
     /// Returns the command that serves.
     pub(super) fn serving(&self) -> Command {
-        self.command("--state state --config gateway.toml")
+        let mut command = self.command("--state state --config gateway.toml");
+        if let Some(file) = self.key_file {
+            command.args(["--key-file", file]);
+        }
+        command
     }
 
     pub(super) fn new_token(&self, scopes: &str) -> String {
