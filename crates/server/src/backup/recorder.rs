@@ -1,6 +1,6 @@
 //! Records the revocations of a running server in its backup directories, so that a restore cannot undo them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::sync::{Arc, OnceLock};
@@ -12,7 +12,7 @@ use iris_core_runtime::Core;
 use iris_store::Engine;
 use iris_store::encryption::StoreKeys;
 use iris_types::limits::{REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX};
-use iris_worker::Revocation;
+use iris_worker::{Revocation, Revoked};
 use tokio::sync::oneshot;
 
 use super::revocations::directories;
@@ -159,7 +159,7 @@ impl Writer {
         for revocations in self.waiting.values_mut().chain([&mut self.recent]) {
             revocations.extend_from_slice(new);
             if revocations.len() > REVOCATIONS_WAITING_MAX {
-                revocations.truncate(REVOCATIONS_WAITING_MAX);
+                shorten(revocations, REVOCATIONS_WAITING_MAX);
                 tracing::error!("a revocation will never be recorded beside the backups: make a new backup");
             }
         }
@@ -199,6 +199,47 @@ impl Writer {
     }
 }
 
+/// Drops all but `count` revocations: first those of the tokens that expire first, and only then the newest. The end of one
+/// API key revokes a token of each of its bot's users, which must not crowd out a revocation that lasts.
+fn shorten(revocations: &mut Vec<Revocation>, count: usize) {
+    let mut tokens = BTreeSet::new();
+    for (index, revocation) in revocations.iter().enumerate() {
+        if let Revoked::Token { expires_at, .. } = revocation.revoked {
+            tokens.insert((expires_at, index));
+        }
+    }
+    let excess = revocations.len().saturating_sub(count);
+    let dropped: BTreeSet<usize> = tokens.into_iter().take(excess).map(|(_, index)| index).collect();
+    let kept =
+        std::mem::take(revocations).into_iter().enumerate().filter(|(index, _)| !dropped.contains(index));
+    revocations.extend(kept.map(|(_, revocation)| revocation).take(count));
+}
+
 fn warning(problems: &[String]) -> Option<String> {
     (!problems.is_empty()).then(|| format!("{NOT_RECORDED}: {}", problems.join("; ")))
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use iris_types::{Timestamp, UserId};
+
+    use super::*;
+
+    #[test]
+    fn full_queue_drops_the_tokens_that_expire_first_and_only_then_the_newest() {
+        let token = |expires_at| Revoked::Token { id: [1; 16], expires_at: Timestamp(expires_at) };
+        let user = UserId::new("anna").unwrap();
+        let all = [Revoked::Link, token(30), token(10), token(20), Revoked::Account]
+            .map(|revoked| Revocation { user: user.clone(), at: Timestamp(1), revoked });
+        let kept = |count| {
+            let mut revocations = all.to_vec();
+            shorten(&mut revocations, count);
+            revocations.into_iter().map(|revocation| revocation.revoked).collect::<Vec<_>>()
+        };
+        assert_eq!(kept(4), [Revoked::Link, token(30), token(20), Revoked::Account]);
+        assert_eq!(kept(2), [Revoked::Link, Revoked::Account]);
+        assert_eq!(kept(1), [Revoked::Link]);
+    }
 }
