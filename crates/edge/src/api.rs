@@ -96,6 +96,22 @@ impl ApiLimits {
         counts.requests_of_key.take(&key.to_vec(), now).map_err(rate_limited)
     }
 
+    /// Counts a request for an API key before the key is checked, so that concurrent requests cannot exceed its limit. `hash`
+    /// is that of the key's secret, so nobody else can use up its requests. The request also counts for its address, until
+    /// [`Self::forgive_request`].
+    ///
+    /// # Errors
+    /// `rate_limited`, with the time to wait. Then the request does not count for the address, so that one busy key does not
+    /// lock out the others.
+    pub fn count_unchecked_key(&self, from: AddressKey, hash: &[u8], now: Monotonic) -> Result<(), Refusal> {
+        let mut counts = self.lock();
+        let taken = counts.requests_of_key.take(&hash.to_vec(), now);
+        if taken.is_err() {
+            counts.requests.give_back(&from, 1);
+        }
+        taken.map_err(rate_limited)
+    }
+
     /// Takes back the count of a request for its address, because another limit has counted it.
     pub fn forgive_request(&self, from: AddressKey) {
         self.lock().requests.give_back(&from, 1);
@@ -184,6 +200,25 @@ mod tests {
             };
             assert_eq!((0..1_000).filter(is_allowed).count(), RATE_VISITS_FACTOR as usize);
         }
+    }
+
+    #[test]
+    fn key_is_limited_before_its_check_and_only_wrong_keys_count_for_the_address() {
+        let limits = ApiLimits::new(AdmissionLimits { connections_per_minute: 1, ..Default::default() });
+        let from = AddressKey::of(([10, 0, 0, 1], 1).into());
+        let is_checked = |hash: u32| {
+            limits.count_request(from, Monotonic(0)).is_ok()
+                && limits.count_unchecked_key(from, &hash.to_be_bytes(), Monotonic(0)).is_ok()
+        };
+        for valid in [1, 2] {
+            let mut checks = 0;
+            for _ in (0..1_000).filter(|_| is_checked(valid)) {
+                limits.forgive_request(from);
+                checks += 1;
+            }
+            assert_eq!(checks, RATE_VISITS_FACTOR);
+        }
+        assert_eq!((3..1_000).filter(|wrong| is_checked(*wrong)).count(), RATE_VISITS_FACTOR as usize);
     }
 
     #[test]

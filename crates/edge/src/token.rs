@@ -195,6 +195,20 @@ pub fn inspect(secret: &TokenSecret, token: &[u8]) -> Result<(UserId, TokenInfo)
     signed_claims(secret, token)?.token_info()
 }
 
+/// Does the same as [`inspect`], and also returns the device to which the token is bound, if any.
+///
+/// # Errors
+/// Those of [`inspect`].
+pub fn inspect_with_device(
+    secret: &TokenSecret,
+    token: &[u8],
+) -> Result<(UserId, Option<DeviceId>, TokenInfo), TokenError> {
+    let claims = signed_claims(secret, token)?;
+    let (user, info) = claims.token_info()?;
+    let device = claims.dev.as_deref().map(DeviceId::new).transpose();
+    Ok((user, device.map_err(|_| TokenError::Refused(ErrorCode::InvalidName))?, info))
+}
+
 /// Returns the user that a token names, without a check of the signature. Only for counting failed logins.
 pub(crate) fn claimed_user(token: &[u8]) -> Option<UserId> {
     #[derive(Deserialize)]

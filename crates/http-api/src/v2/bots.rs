@@ -110,6 +110,8 @@ async fn find_bots(
         match profile {
             Ok(profile) => bots.extend(profile.is_bot.then(|| user.to_string())),
             Err(AccountRefusal::Erased) => {}
+            // One user with damaged rows must not hide the others.
+            Err(AccountRefusal::Other(refusal)) if !refusal.code.is_retryable() => {}
             Err(refusal) => return Err(refusal.into()),
         }
     }
@@ -120,21 +122,18 @@ async fn find_bots(
 async fn check_token(service: &Service, request: &Request) -> Result<bool, Problem> {
     let now = service.clock.now();
     let token = request.bearer().ok_or(NO_TOKEN)?;
-    let (user, token) =
-        iris_edge::token::inspect(&service.credentials.secret(), token.as_bytes()).map_err(|_| NO_TOKEN)?;
+    let (user, device, token) =
+        iris_edge::token::inspect_with_device(&service.credentials.secret(), token.as_bytes())
+            .map_err(|_| NO_TOKEN)?;
     if now.wall >= token.expires_at {
         return Err(NO_TOKEN);
     }
-    let call = AccountCall::Bot(BotCall::CheckToken { token: token.id, issued_at: token.issued_at });
+    // The limit comes before the call. It is the token's own, so a revoked token does not use up the requests of its user.
+    let key = [b"token ".as_slice(), &token.id, user.as_bytes()].concat();
+    service.limits.move_request_to_key(request.from, &key, now.monotonic)?;
+    let call = AccountCall::Bot(BotCall::CheckToken { token: token.id, issued_at: token.issued_at, device });
     match service.calls.ask(&user, &call).await {
-        Ok(_) => {
-            service.limits.move_request_to_key(
-                request.from,
-                &[b"user ", user.as_bytes()].concat(),
-                now.monotonic,
-            )?;
-            Ok(true)
-        }
+        Ok(_) => Ok(true),
         Err(refusal) if is_before_upgrade(refusal) => Ok(false),
         Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::TokenRevoked => Err(NO_TOKEN),
         Err(refusal) => Err(refusal.into()),

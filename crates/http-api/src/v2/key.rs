@@ -51,6 +51,7 @@ impl FromRequestParts<Arc<Service>> for Key {
         let from = request.from;
         let text = request.bearer().and_then(KeyText::parse).ok_or(NO_KEY)?;
         let secret = text.hash();
+        service.limits.count_unchecked_key(from, &secret.0, service.clock.now().monotonic)?;
         let call = AccountCall::Bot(BotCall::CheckKey { id: text.id, secret });
         let (name, details) = match service.calls.ask(&text.bot, &call).await {
             Ok(AccountAnswer::Key { name, key }) => (name, key),
@@ -58,7 +59,7 @@ impl FromRequestParts<Arc<Service>> for Key {
             Err(refusal) if is_before_upgrade(refusal) => return Err(Problem::Upgrading),
             Err(refusal) => return Err(refusal.into()),
         };
-        service.limits.move_request_to_key(from, &details.token, service.clock.now().monotonic)?;
+        service.limits.forgive_request(from);
         Ok(Self { service: Arc::clone(service), from, bot: text.bot, name, details, secret })
     }
 }

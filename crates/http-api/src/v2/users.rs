@@ -153,6 +153,8 @@ async fn list_users(
             Ok(summary) if summary.is_unlisted && summary.managed_by.as_ref() != Some(&key.bot) => {}
             Ok(summary) => users.push(User::of(user, &summary)),
             Err(AccountRefusal::NoAccount | AccountRefusal::Erased) => {}
+            // One user with damaged rows must not hide the others.
+            Err(AccountRefusal::Other(refusal)) if !refusal.code.is_retryable() => {}
             Err(refusal) => return Err(refusal.into()),
         }
     }

@@ -43,11 +43,13 @@ fn back_end_creates_lists_suspends_and_revokes_and_the_audit_log_has_all_but_tok
     ben.wait_until("member", |change| change["change"] == "left");
     assert_eq!(world.ask(&key, "POST /users/anna/tokens"), refused("target_suspended"));
     world.ask(&key, "DELETE /users/anna/suspension").unwrap();
-    let mut anna = connected(world.chat_with_token("anna", &world.token(&key, "anna")));
+    let token = world.token(&key, "anna");
+    let mut anna = connected(world.chat_with_token("anna", &token));
     for _ in 0..2 {
         assert_eq!(world.ask(&key, "DELETE /users/anna/devices/web?lost=false"), Ok(json!({"devices": []})));
     }
     assert_eq!(anna.wait_for("error")["name"], "device_revoked");
+    assert_eq!(world.ask(&token, "GET /bots?among=shop"), refused("unauthenticated"));
     assert_eq!(world.ask(&key, "DELETE /users/anna/devices/other"), refused("unknown_device"));
 
     let log = world.admin("audit --json --actor shop --target anna");

@@ -117,6 +117,8 @@ pub enum BotCall {
     CheckToken {
         token: [u8; 16],
         issued_at: Timestamp,
+        /// The device to which the token is bound.
+        device: Option<DeviceId>,
     },
     /// Hands a standard user to `bot`, or takes the user from any bot. The caller has checked that `bot` is one.
     SetManager {

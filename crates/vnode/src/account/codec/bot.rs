@@ -27,7 +27,7 @@ variants!(BotCall:
     3 RevokeKey { id },
     4 CheckKey { id, secret },
     5 GrantToken { device, token },
-    6 CheckToken { token, issued_at },
+    6 CheckToken { token, issued_at, device },
     7 SetManager { bot },
     8 RevokeKeyTokens { bot, token }
 );

@@ -24,10 +24,9 @@ impl Deciding<'_> {
                 self.bot()?;
                 self.grant_key_token(device, token)
             }
-            BotCall::CheckToken { token, issued_at } if self.is_token_revoked(token, issued_at) => {
-                Err(Refusal::new(ErrorCode::TokenRevoked).into())
+            BotCall::CheckToken { token, issued_at, device } => {
+                self.check_token(token, issued_at, device.as_ref())
             }
-            BotCall::CheckToken { .. } => Ok(AccountAnswer::SignedIn),
             BotCall::SetManager { bot } => self.set_manager(bot).map(done),
             BotCall::RevokeKeyTokens { bot, token } => {
                 // Otherwise all tokens were revoked when the management ended.
@@ -122,6 +121,21 @@ impl Deciding<'_> {
             self.store_account();
         }
         self.key_answer(details)
+    }
+
+    /// Refuses a token that is revoked itself, or whose device is.
+    fn check_token(
+        &self,
+        id: [u8; 16],
+        issued_at: Timestamp,
+        device: Option<&DeviceId>,
+    ) -> Decided<AccountAnswer> {
+        let token = TokenInfo { id, issued_at, expires_at: self.now, is_bound: device.is_some() };
+        let is_device_revoked = device.is_some_and(|device| self.state.check_device(device).is_err());
+        if is_device_revoked || self.state.is_revoked(&token) {
+            return Err(Refusal::new(ErrorCode::TokenRevoked).into());
+        }
+        Ok(AccountAnswer::SignedIn)
     }
 
     /// Revokes the id that a key's tokens share. The worker closes their connections because of the report.
