@@ -10,7 +10,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::audit::{Filter, Page};
-use crate::bots::BotPage;
+use crate::bots::{BotPage, RevocationStep};
 use crate::messages::bots::{BotRequest, RevocationReply};
 use crate::messages::cluster::Report;
 use crate::messages::organisation::{OrganisationRequest, Stranded};
@@ -84,9 +84,20 @@ pub fn bots(socket: &Path, after: Option<String>) -> Result<BotPage> {
     read(socket, &AdminRequest::Bot(BotRequest::List { after }))
 }
 
-/// Takes one step of the revocation of an API key.
-pub fn revoke_key(socket: &Path, bot: &str, id: &str, after: Option<String>) -> Result<RevocationReply> {
-    read(socket, &AdminRequest::Bot(BotRequest::RevokeKey { bot: bot.to_owned(), id: id.to_owned(), after }))
+/// Takes one step of the revocation of an API key. Returns its result, and the lines of warnings for the operator.
+pub fn revoke_key(
+    socket: &Path,
+    bot: &str,
+    id: &str,
+    after: Option<String>,
+) -> Result<(RevocationStep, Vec<String>)> {
+    let request = BotRequest::RevokeKey { bot: bot.to_owned(), id: id.to_owned(), after };
+    let text = ask(socket, &AdminRequest::Bot(request))?;
+    // A warning about the audit log may follow the JSON.
+    let mut lines = text.lines();
+    let reply: RevocationReply = serde_json::from_str(lines.next().unwrap_or_default())?;
+    let about_backups = reply.warning.map(|warning| format!("warning: {warning}"));
+    Ok((reply.step, about_backups.into_iter().chain(lines.map(str::to_owned)).collect()))
 }
 
 /// Returns the organisation's settings.

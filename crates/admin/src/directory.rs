@@ -112,6 +112,25 @@ pub async fn index(operator: &impl Operator, manager: Option<&UserId>, after: Op
     Found::default().with_shards(operator, ask).await
 }
 
+/// Returns the first users behind `after` who are in the directory, or whom any bot may manage.
+pub async fn page_with_managed(
+    operator: &impl Operator,
+    after: Option<&UserId>,
+) -> Result<BTreeSet<UserId>, AccountRefusal> {
+    let mut found = page(operator, after).await;
+    let mut last_bot = None;
+    loop {
+        let mut bots = index(operator, None, last_bot.as_ref()).await.complete()?;
+        for bot in &bots {
+            found.add(index(operator, Some(bot), after).await.complete()?);
+        }
+        if bots.len() < DIRECTORY_ANSWER_USERS_MAX {
+            return found.complete();
+        }
+        last_bot = bots.pop_last();
+    }
+}
+
 impl Search {
     /// Adds the matches in all shards to those that were found among the `unconverted` rows.
     pub async fn run(&self, operator: &impl Operator, unconverted: Found) -> Found {

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use crate::support::api::PASSWORD;
 use crate::support::configured::Configured;
+use crate::support::curl::Curl;
 use crate::support::findings::{advice, check_ok};
 use crate::support::{iris, run};
 
@@ -38,6 +39,26 @@ fn join(server: &Configured, name: &str, user: &str, device: &str) -> Value {
     post(server, name, "sign-in/link", &Value::Null, &body).unwrap()["secret"].clone()
 }
 
+/// Hands a user to a new bot, which takes the user out of the directory.
+fn unlist(server: &Configured, user: &str) {
+    let admin = |words: &str| {
+        let (code, output, errors) =
+            run(iris().args(words.split(' ')).arg("--config").arg(server.file("iris.toml")));
+        assert_eq!(code, Some(0), "{errors}");
+        output
+    };
+    let key = admin("admin bot create shop --scope users:write");
+    admin(&format!("admin bot adopt shop --user {user}"));
+    let port = server.addresses[1].port();
+    let reply = Curl::new(&format!("https://localhost:{port}/api/v2/users/{user}"))
+        .trusting(&server.file("ca.pem"))
+        .with(&["--request", "PUT"])
+        .header(&format!("Authorization: Bearer {}", key.trim()))
+        .data(&json!({"name": user, "listed": false}).to_string())
+        .send();
+    assert_eq!(reply.json()["listed"], false, "{reply:?}");
+}
+
 #[test]
 fn former_address_is_served_until_its_people_have_moved() {
     let folder = tempfile::tempdir().unwrap();
@@ -47,6 +68,8 @@ fn former_address_is_served_until_its_people_have_moved() {
     fs::copy(server.file("authority.pem"), server.file("ca.pem")).unwrap();
     server.start();
     let carol = join(&server, "localhost", "carol", "web-1");
+    let cleo = join(&server, "localhost", "cleo", "web-1");
+    unlist(&server, "cleo");
     join(&server, "localhost", "dave", "terminal-1");
     // These two get their history back at any address.
     let wrapped = json!({"user": "finn", "wraps": [{"credential": "", "wrap": "AAAA"}]});
@@ -60,7 +83,7 @@ fn former_address_is_served_until_its_people_have_moved() {
 
     server.reconfigure("\"localhost\"", &format!("\"{NEW}\""));
     let findings = server.doctor().1;
-    assert!(findings.contains("keys only there: carol\n"), "it warns before the restart: {findings}");
+    assert!(findings.contains("keys only there: carol, cleo\n"), "it warns before the restart: {findings}");
     assert_eq!(server.stop(), Some(0));
     // An own authority signs only for its own name.
     let former_authority = fs::read_to_string(server.file("authority.pem")).unwrap();
@@ -76,9 +99,10 @@ fn former_address_is_served_until_its_people_have_moved() {
     assert_eq!(organisation(&server, "localhost"), Some(told));
     join(&server, NEW, "erin", "web-2");
     let findings = server.doctor().1;
-    assert!(findings.contains("keys only there: carol\n"), "{findings}");
+    assert!(findings.contains("keys only there: carol, cleo\n"), "{findings}");
     advice(&findings, "address", "sign out");
     post(&server, "localhost", "sign-out", &carol, &json!({"user": "carol"})).unwrap();
+    post(&server, "localhost", "sign-out", &cleo, &json!({"user": "cleo"})).unwrap();
     check_ok(&server.doctor().1, "address");
 
     assert_eq!(server.stop(), Some(0));

@@ -15,7 +15,7 @@ pub enum BotRequest {
         bot: String,
         key: KeyRequest,
     },
-    /// Request for one step of a revocation. The reply is a [`RevocationReply`] as JSON.
+    /// Request for one step of a revocation. The first line of the reply is a [`RevocationReply`] as JSON.
     RevokeKey {
         bot: String,
         id: String,

@@ -7,6 +7,7 @@ use iris_admin::secret::Secret;
 use iris_types::UserId;
 use iris_types::keys::RevocationCause;
 use iris_types::limits::RECOVERY_LINK_MS;
+use iris_vnode::account::Role;
 use serde::{Deserialize, Serialize};
 
 use super::guard::{self, Admin, Owner, Target};
@@ -65,7 +66,12 @@ pub(super) async fn set_role(
     Target(target): Target,
     Body(body): Body<RoleBody>,
 ) -> Result<Json<Empty>, Problem> {
-    admin.run_about_rights(&target, Operation::SetRole(guard::role(&body.role)?)).await?;
+    let role = guard::role(&body.role)?;
+    admin.run_about_rights(&target, Operation::SetRole(role)).await?;
+    if role > Role::Standard {
+        // A promotion ends the management by a bot, which may have kept the user out of the directory.
+        management::list(&admin, &target).await?;
+    }
     Ok(Json(Empty {}))
 }
 

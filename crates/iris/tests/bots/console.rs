@@ -36,6 +36,10 @@ fn administrators_manage_bots_and_only_owners_give_them_users() {
     post(&owner, "bots/adopt", adoption).unwrap();
     assert_eq!(post(&admin, "user", json!({"target": "anna"})).unwrap()["managed_by"], "ci");
     post(&admin, "bots/release", json!({"target": "anna"})).unwrap();
+    world.ask(&world.admin("bot add-key ci --scope users:write"), "PUT /users/unlisted").unwrap();
+    assert_eq!(api.search(&admin, "some"), [""; 0]);
+    post(&owner, "role", json!({"target": "unlisted", "role": "administrator"})).unwrap();
+    assert_eq!(api.search(&admin, "some"), ["unlisted"]);
     for path in ["recover", "role"] {
         assert_eq!(post(&owner, path, json!({"target": "ci", "role": "administrator"})), refused("is_bot"));
     }

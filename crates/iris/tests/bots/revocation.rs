@@ -1,5 +1,9 @@
 //! The end of a key, and of a bot's management of a user.
 
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::os::unix::net::UnixListener;
+
+use iris_admin::messages::AdminResponse;
 use iris_types::limits::DIRECTORY_ANSWER_USERS_MAX;
 use serde_json::json;
 
@@ -75,6 +79,7 @@ fn promotion_ends_every_way_in_that_the_bot_has_had_also_after_a_restore() {
     let key = world.bot("shop");
     let api = Api::of(&world.server);
     world.ask(&key, "PUT /users/anna").unwrap();
+    let colleague = api.join(&world.admin("invite --user colleague"), "phone");
     let session = api.join(&world.link(&key, "anna"), "phone");
     let link = world.link(&key, "anna");
     let token = world.token(&key, "anna");
@@ -95,11 +100,48 @@ fn promotion_ends_every_way_in_that_the_bot_has_had_also_after_a_restore() {
         for request in ["POST /users/anna/tokens", "POST /users/anna/links", "PUT /users/anna/suspension"] {
             assert_eq!(world.ask(&key, request), refused("not_managed"), "{request}");
         }
+        assert_eq!(api.search(&colleague, "some"), ["anna"]);
     };
     check(&world);
     assert!(world.command("admin bot adopt shop --user anna").unwrap_err().contains("no administrator"));
     world.restore();
     check(&world);
+}
+
+#[test]
+fn release_and_adoption_warn_of_a_password_from_a_link_of_a_bot() {
+    let world = World::start();
+    let key = world.bot("shop");
+    let api = Api::of(&world.server);
+    world.bot("other");
+    world.ask(&key, "PUT /users/anna").unwrap();
+    api.join(&world.link(&key, "anna"), "phone");
+    for words in ["bot adopt other --user anna", "bot release --user anna"] {
+        let reply = world.admin(words);
+        assert!(reply.contains("may know the password") && reply.contains("iris admin recover"), "{reply}");
+    }
+    api.use_link(&world.admin("recover --user anna"), "laptop", "a password of her very own").unwrap();
+    assert_eq!(api.sign_in("anna", "tablet", PASSWORD), refused("wrong_password"));
+    assert_eq!(world.admin("bot adopt shop --user anna"), "shop manages anna");
+}
+
+#[test]
+#[allow(clippy::disallowed_methods, reason = "a thread stands in for the server")]
+fn step_of_a_revocation_is_read_in_spite_of_a_warning_about_the_audit_log() {
+    let folder = tempfile::tempdir().unwrap();
+    let socket = folder.path().join("socket");
+    let listener = UnixListener::bind(&socket).unwrap();
+    let server = std::thread::spawn(move || {
+        let (mut stream, _) = listener.accept().unwrap();
+        BufReader::new(&stream).read_line(&mut String::new()).unwrap();
+        let reply = json!({"step": {"next": "anna", "incomplete": true}, "warning": "no disk"});
+        let response = AdminResponse::Done { text: format!("{reply}\nwarning: no entry") };
+        writeln!(stream, "{}", serde_json::to_string(&response).unwrap()).unwrap();
+    });
+    let (step, warnings) = iris_admin::client::revoke_key(&socket, "shop", "0123456789abcdef", None).unwrap();
+    assert_eq!((step.next.as_deref(), step.incomplete), (Some("anna"), true));
+    assert_eq!(warnings, ["warning: no disk", "warning: no entry"]);
+    server.join().unwrap();
 }
 
 mod long {

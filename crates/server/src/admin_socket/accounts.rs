@@ -63,19 +63,23 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
         AccountChange::Suspend => Operation::Suspend.into_call(),
         AccountChange::Resume => Operation::Resume.into_call(),
     };
-    let note = note_on_promotion(core, user, &call).await;
+    let is_promotion = matches!(call, AccountCall::SetRole { role } if role > Role::Standard);
+    let note = if is_promotion { note_on_promotion(core, user).await } else { "" };
     let was_known = match CoreOperator(core).ask(user, call).await {
         Ok(AccountAnswer::Done { was_known }) => was_known,
         Err(refusal) => return Err(refused(refusal, format!("{user}: {refusal}{}", way_out(refusal)))),
         _ => bail!("the answer of the core makes no sense: another version?"),
     };
-    if !matches!(
-        change,
-        AccountChange::Suspend
-            | AccountChange::Erase { .. }
-            | AccountChange::Resume
-            | AccountChange::SetRole { .. }
-    ) {
+    // A promotion ends the management by a bot, which may have kept the user out of the directory.
+    if is_promotion
+        || !matches!(
+            change,
+            AccountChange::Suspend
+                | AccountChange::Erase { .. }
+                | AccountChange::Resume
+                | AccountChange::SetRole { .. }
+        )
+    {
         list(&CoreOperator(core), user)
             .await
             .context("cannot add the user to the directory: repeat the command")?;
@@ -83,11 +87,8 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
     Ok(reply(user, change, was_known) + note)
 }
 
-/// Returns the further line of the reply if `call` promotes a user whom a bot could sign in.
-async fn note_on_promotion(core: &Core, user: &UserId, call: &AccountCall) -> &'static str {
-    if !matches!(call, AccountCall::SetRole { role } if *role > Role::Standard) {
-        return "";
-    }
+/// Returns the further line of the reply to a promotion, if a bot could sign the user in.
+async fn note_on_promotion(core: &Core, user: &UserId) -> &'static str {
     match CoreOperator(core).summary(user).await {
         Ok(Summary { is_opened_by_bot: true, .. }) => {
             "\nnote: password and passkeys came from a bot's link, and have ended: use `iris admin recover`"

@@ -3,6 +3,7 @@
 use anyhow::Result;
 use iris_admin::audit::Action;
 use iris_admin::messages::bots::{BotRequest, KeyRequest, RevocationReply};
+use iris_admin::operator::Operator as _;
 use iris_admin::{api_key, bots};
 use iris_types::UserId;
 use iris_types::limits::API_KEYS_MAX;
@@ -52,18 +53,29 @@ impl AdminSocket {
                 let explain =
                     |refusal| about(if refusal == AccountRefusal::NoBot { &bot } else { &user })(refusal);
                 bots::adopt(&operator, &bot, &user).await.map_err(explain)?;
-                Ok(self.recorded(format!("{bot} manages {user}")).await)
+                let note = note_on_credentials(&operator, &user).await;
+                Ok(self.recorded(format!("{bot} manages {user}{note}")).await)
             }
             BotRequest::Release { user } => {
                 let user = UserId::new(&user)?;
                 bots::release(&operator, &user).await.map_err(about(&user))?;
-                Ok(self.recorded(format!("no bot manages {user}")).await)
+                let note = note_on_credentials(&operator, &user).await;
+                Ok(self.recorded(format!("no bot manages {user}{note}")).await)
             }
             BotRequest::List { after } => {
                 Ok(serde_json::to_string(&bots::page(&operator, position(after)?.as_ref()).await)?)
             }
         }
     }
+}
+
+/// Returns the further line of the reply if a bot may still sign in as `user`, because it may have used its own link.
+async fn note_on_credentials(operator: &CoreOperator<'_>, user: &UserId) -> &'static str {
+    if operator.summary(user).await.is_ok_and(|summary| !summary.is_opened_by_bot) {
+        return "";
+    }
+    "\nwarning: a bot that has made a link for this user may know the password, or have a passkey\n  \
+     that ends when the user opens a link from `iris admin recover`"
 }
 
 fn new_key(key: &KeyRequest) -> Result<NewKey> {

@@ -15,7 +15,7 @@ use crate::core_operator::CoreOperator;
 /// Beginning of the names that the web client gives its devices.
 const BROWSER_PREFIX: &str = "web-";
 
-/// Checks a page of the user directory. `address` may be one that the server takes only at its next start.
+/// Checks a page of the users in the directory and of those of bots. `address` may be one that the server takes only at its next start.
 pub(super) async fn search(
     core: &Core,
     address: &str,
@@ -27,7 +27,7 @@ pub(super) async fn search(
     if former.is_empty() {
         return Ok(Stranded { former, users: Vec::new(), next: None });
     }
-    let users = iris_admin::directory::page(&CoreOperator(core), after.as_ref()).await.complete()?;
+    let users = iris_admin::directory::page_with_managed(&CoreOperator(core), after.as_ref()).await?;
     let risks = join_all(users.iter().map(|user| is_at_risk(core, &addresses, user))).await;
     let at_risk = users.iter().zip(risks).filter(|(_, is_at_risk)| *is_at_risk);
     Ok(Stranded {

@@ -2,6 +2,7 @@
 //! (`recorder.rs`). A restore copies those that are newer than the backup into registers. They are applied again
 //! ("repeated") before a server accepts clients.
 
+use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt as _;
 use std::path::{Path, PathBuf};
@@ -9,10 +10,12 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
-use iris_admin::management::finish_erasure;
+use iris_admin::management::{finish_erasure, list};
 use iris_core_runtime::{Core, REVOCATIONS_TO_REPEAT};
 use iris_store::{Change, Compared, Engine};
+use iris_types::UserId;
 use iris_types::limits::{BACKUP_DIRECTORIES_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX};
+use iris_worker::account::AccountRefusal;
 use iris_worker::{AdminAnswer, Revocation, Revoked};
 use tokio::sync::oneshot;
 
@@ -89,6 +92,7 @@ pub(crate) fn has_revocations_to_repeat(engine: &Engine) -> Result<bool> {
 /// repair, the lifting of an isolation, or a restart. Until then the core refuses their users.
 pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<()> {
     let operator = CoreOperator(core);
+    let mut released = BTreeSet::new();
     for (key, value) in engine.registers.scan(REVOCATIONS_TO_REPEAT)? {
         let all =
             Revocation::decode_all(value.bytes).with_context(|| format!("cannot read the register {key}"))?;
@@ -132,12 +136,34 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
                 tracing::warn!(%user, "an erased user may be in the directory or in groups: repeat `iris admin erase`");
             }
         }
+        let releases = all.iter().filter(|one| one.revoked == Revoked::Manager && !left.contains(one));
+        released.extend(releases.map(|one| one.user.clone()));
         if left != all {
             tracing::info!("repeated {} revocations that the restore had undone", all.len() - left.len());
             set(engine, Change { key, expected: Some(value.version), bytes: Revocation::encode_all(&left) })?;
         }
     }
+    if !released.is_empty() {
+        list_released(core, &released).await;
+    }
     Ok(())
+}
+
+/// Adds users to the directory whose management by a bot has ended, because the bot may have kept them out of it. Their
+/// revocations have to be removed from the registers first, because the core refuses the users until then.
+async fn list_released(core: &Core, users: &BTreeSet<UserId>) {
+    let limit = Duration::from_millis(REVOCATIONS_REPEAT_MS_MAX);
+    // This makes the core notice at once which users it can serve again. If it fails, so does each listing, with a warning.
+    let (sender, receiver) = oneshot::channel();
+    core.read_isolations(Box::new(move |answer| drop(sender.send(answer))));
+    let _ = tokio::time::timeout(limit, receiver).await;
+    let operator = CoreOperator(core);
+    for user in users {
+        let listed = tokio::time::timeout(limit, list(&operator, user)).await;
+        if !matches!(listed, Ok(Ok(()) | Err(AccountRefusal::NoAccount | AccountRefusal::Erased))) {
+            tracing::warn!(%user, "a bot's former user may be missing from the directory: `iris admin rename` adds the user");
+        }
+    }
 }
 
 fn set(engine: &Engine, change: Change) -> Result<()> {

@@ -368,6 +368,7 @@ console-adopt-text = Die Schlüssel des Bots können { $name } dann ändern und 
 console-release = Zurücknehmen
 console-release-title = { $name } vom Bot zurücknehmen?
 console-release-text = Der Bot verliert seine Rechte über { $name }. Alle Geräte werden abgemeldet. Passwort und Passkeys bleiben.
+console-bot-may-know-password = Passwort oder Passkey stammen aus dem Link eines Bots. Dieser Bot kann sich deshalb vielleicht weiter anmelden. Das endet, wenn { $name } einen Wiederherstellungslink öffnet.
 console-released = Kein Bot verwaltet { $name } mehr
 console-promotion-ends-management = Der Bot verliert seine Rechte über { $name }. Alle Geräte werden abgemeldet.
 console-promotion-ends-password = Passwort und Passkeys enden, weil sie aus dem Link eines Bots stammen. { $name } wird deshalb überall abgemeldet und braucht einen neuen Link.

@@ -368,6 +368,7 @@ console-adopt-text = The keys of the bot can then change and suspend { $name }, 
 console-release = Take back
 console-release-title = Take { $name } from the bot?
 console-release-text = The bot loses its rights over { $name }, who is signed out everywhere. Password and passkeys stay.
+console-bot-may-know-password = The password or passkey came from a link of a bot, so that bot may still be able to sign in. To end that, have { $name } open a recovery link.
 console-released = No bot manages { $name } any more
 console-promotion-ends-management = The bot loses its rights over { $name }, who is signed out everywhere.
 console-promotion-ends-password = Password and passkeys end, because they came from a link of a bot. So { $name } is signed out everywhere, and needs a new link.

@@ -225,14 +225,15 @@ function Access(props: Context & { makeLink: MakeLink }) {
 }
 
 /** The bot that manages the user, or for an owner the offer to hand the user to one. */
-function Management({ account: { name, role, managed_by: bot }, confirm, change }: Context) {
+function Management({ account: { name, role, managed_by: bot, opened_by_bot }, confirm, change }: Context) {
   const [isChoosing, setChoosing] = useState(false);
   const attempts = useAttempts();
   const close = () => setChoosing(false);
+  const warning = opened_by_bot ? t('console-bot-may-know-password', { name }) : '';
   const release = () =>
     confirm({
       title: t('console-release-title', { name }),
-      text: t('console-release-text', { name }),
+      text: `${t('console-release-text', { name })} ${warning}`.trim(),
       verb: t('console-release'),
       isHarmless: true,
       work: change('bots/release', t('console-released', { name })),
@@ -253,6 +254,7 @@ function Management({ account: { name, role, managed_by: bot }, confirm, change 
         <FormDialog title={t('console-adopt')} close={close}>
           <Form attempts={attempts} submit={(value) => adopt(value('bot').trim())}>
             <p>{t('console-adopt-text', { name })}</p>
+            {warning && <p>{warning}</p>}
             <label>
               {t('console-adopt-bot')}
               <input class="field" name="bot" required autofocus autocomplete="off" autocapitalize="off" />

@@ -117,12 +117,12 @@ fn revoke_key(server: &ServerSelection, bot: &UserId, id: KeyId) -> Result<()> {
     let mut after = None;
     let mut is_incomplete = false;
     loop {
-        let reply = client::revoke_key(&socket, bot.as_str(), &id.to_string(), after)?;
-        if let Some(warning) = reply.warning {
-            print_error!("warning: {warning}");
+        let (step, warnings) = client::revoke_key(&socket, bot.as_str(), &id.to_string(), after)?;
+        for warning in warnings {
+            print_error!("{warning}");
         }
-        is_incomplete |= reply.step.incomplete;
-        after = reply.step.next;
+        is_incomplete |= step.incomplete;
+        after = step.next;
         if after.is_none() {
             break;
         }
