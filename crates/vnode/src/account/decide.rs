@@ -147,7 +147,7 @@ impl Deciding<'_> {
     /// back-end has no account, and could otherwise be taken over. The caller has to store the account.
     fn create_account(&mut self, name: DisplayName) -> Decided<&mut Account> {
         let user = self.situation.user;
-        if self.state.is_known() {
+        if self.state.is_known() || user.as_str() == NOTICE_AUTHOR {
             return Err(AccountRefusal::Exists);
         }
         if user.as_bytes().iter().any(u8::is_ascii_uppercase) {
