@@ -64,8 +64,10 @@ pub(crate) fn run(arguments: &Dev) -> Result<()> {
             create_accounts(&arguments.dir).await;
         }
         let further_edges = wait_for_edges(&mut edges).await?;
-        let start = |server| gateway::start(&files, server, arguments.gateway_port());
-        let gateway = serving.address.filter(|_| !arguments.no_accounts).map(start).transpose()?;
+        let gateway = match serving.address.filter(|_| !arguments.no_accounts) {
+            Some(server) => Some(start_gateway(&files, server, arguments.gateway_port()).await?),
+            None => None,
+        };
         announce(&files, &config.limits, serving, further_edges, gateway)?;
         cluster.iter().for_each(cluster::DevCluster::show);
         regions.iter().for_each(regions::DevRegions::show);
@@ -102,6 +104,12 @@ async fn create_accounts(directory: &Path) {
             "not all of alice, bob and carol have an account: {error:#}\n  `iris admin invite` makes one"
         );
     }
+}
+
+#[allow(clippy::disallowed_methods, reason = "the calling thread has to serve the socket meanwhile")]
+async fn start_gateway(files: &DevFiles, server: SocketAddr, port: u16) -> Result<ReadyGateway> {
+    let files = files.clone();
+    tokio::task::spawn_blocking(move || gateway::start(&files, server, port)).await?
 }
 
 /// Waits until the further edges take clients.

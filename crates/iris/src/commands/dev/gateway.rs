@@ -1,6 +1,6 @@
 //! The gateway of `iris dev`, which runs on a thread of the server's process.
 //!
-//! Its device starts with the first connection of a caller. So a server whose gateway nobody uses has no further user, and
+//! Its bot is made, and its device started, at the first connection of a caller. So a server whose gateway nobody uses has no further user, and
 //! starts no later.
 
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
@@ -8,7 +8,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context, Result};
-use iris_client::{Options, TokenSource, Trust};
+use iris_admin::api_key::KeyText;
+use iris_admin::client::ask;
+use iris_admin::messages::AdminRequest;
+use iris_admin::messages::bots::{BotRequest, KeyRequest};
+use iris_client::{ApiKey, Options, TokenSource, Trust};
 use iris_gateway::{Config, Gateway, Scope, Tokens};
 use iris_server_files::{DevFiles, ReadyGateway, read_private, write_private};
 use iris_types::limits::TOKEN_LIFETIME_S_MAX;
@@ -16,12 +20,14 @@ use iris_types::{DeviceId, UserId, pasted};
 use rustix::event::{PollFd, PollFlags, poll};
 
 use crate::commands::gateway::{DEVICE, block_on, encryption};
+use crate::commands::selection::ServerSelection;
 use crate::commands::token::mint;
 
 /// User name of the gateway's bot.
 const BOT: &str = "demo-bot";
 
-/// Listens for callers, at `port` if that is free. `server` is the address for clients.
+/// Listens for callers, at `port` if that is free. `server` is the address for clients. Blocks, and may ask the
+/// server through the socket of `iris admin`.
 pub(super) fn start(files: &DevFiles, server: SocketAddr, port: u16) -> Result<ReadyGateway> {
     let listen = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
     let socket = listen(port).or_else(|_| listen(0)).context("cannot listen for the gateway")?;
@@ -36,7 +42,7 @@ pub(super) fn start(files: &DevFiles, server: SocketAddr, port: u16) -> Result<R
     if config.accept_from.is_empty() {
         config.accept_from = vec!["*".to_owned()];
     }
-    let opened = starts_at_once.then(|| Gateway::open(&config, &state(files))).transpose()?;
+    let opened = starts_at_once.then(|| open(files, server, &config)).transpose()?;
     let files = files.clone();
     // The thread ends with the process, which a gateway survives like any crash.
     let serve = move || {
@@ -85,31 +91,66 @@ fn read_token(file: &Path) -> Result<Option<String>> {
 
 fn serve(
     files: &DevFiles,
-    mut server: SocketAddr,
+    server: SocketAddr,
     socket: TcpListener,
-    opened: Option<Gateway>,
+    opened: Option<(Gateway, Options)>,
     config: &Config,
 ) -> Result<()> {
-    let state = state(files);
-    let gateway = match opened {
-        Some(gateway) => gateway,
+    let (gateway, options) = match opened {
+        Some(opened) => opened,
         None => {
             rustix::io::retry_on_intr(|| poll(&mut [PollFd::new(&socket, PollFlags::IN)], None))?;
-            Gateway::open(config, &state)?
+            open(files, server, config)?
         }
     };
+    block_on(Box::pin(gateway.run(options, socket, || {}, std::future::pending())))
+}
+
+/// Opens the gateway, and returns it with the options of its device.
+fn open(files: &DevFiles, mut server: SocketAddr, config: &Config) -> Result<(Gateway, Options)> {
+    let state = state(files);
+    let gateway = Gateway::open(config, &state)?;
     if server.ip().is_unspecified() {
         server.set_ip(Ipv4Addr::LOCALHOST.into());
     }
+    let server = server.to_string();
     let user = UserId::new(BOT)?;
     let device = DeviceId::new(DEVICE)?;
-    let token = own_tokens(files.secret(), user.clone(), device.clone());
     let trust = Trust::File(files.authority());
-    let options = Options {
-        encryption: encryption(&state)?,
-        ..Options::new(server.to_string(), trust, token, user, device, state)
+    let token = match api_key(files, &user) {
+        Ok(key) => TokenSource::api_key(&server, &trust, key, &device)?,
+        // No bot can take a name to which somebody has written already.
+        Err(error) => {
+            tracing::warn!("{BOT} is not marked as a bot: {error:#}");
+            own_tokens(files.secret(), user.clone(), device.clone())
+        }
     };
-    block_on(Box::pin(gateway.run(options, socket, || {}, std::future::pending())))
+    let encryption = encryption(&state)?;
+    Ok((gateway, Options { encryption, ..Options::new(server, trust, token, user, device, state) }))
+}
+
+/// Returns the bot's API key. Makes the bot if there is none.
+fn api_key(files: &DevFiles, bot: &UserId) -> Result<ApiKey> {
+    let file = files.directory.join("gateway.key");
+    if !file.exists() {
+        let socket = ServerSelection { config: None, dir: files.directory.clone() }.socket()?;
+        let text = KeyText::generate(bot)?;
+        let key = KeyRequest {
+            id: text.id.to_string(),
+            hash: text.hash().0,
+            scopes: vec!["chat".to_owned()],
+            days: None,
+        };
+        let create =
+            BotRequest::Create { bot: BOT.to_owned(), name: Some("Demo Bot".to_owned()), key: key.clone() };
+        if let Err(error) = ask(&socket, &AdminRequest::Bot(create)) {
+            // An earlier start may have made the bot, and ended before it has written the file.
+            ask(&socket, &AdminRequest::Bot(BotRequest::AddKey { bot: BOT.to_owned(), key }))
+                .map_err(|_| error)?;
+        }
+        write_private(&file, text.reveal().as_bytes())?;
+    }
+    Ok(ApiKey::read(&file)?)
 }
 
 fn own_tokens(secret: PathBuf, user: UserId, device: DeviceId) -> TokenSource {
