@@ -56,13 +56,17 @@ pub(crate) struct Event {
 
 impl Event {
     /// Returns the event for one of `iris chat --json`, without a cursor. Returns `None` if callers do not get it.
-    pub(crate) fn of_client(name: &str, data: Value, now: Timestamp) -> Option<Self> {
+    pub(crate) fn of_client(name: &str, mut data: Value, now: Timestamp) -> Option<Self> {
         // A message is named without `seq` and time, which a restore of the server changes.
         let message = |author: &str| json!([data["conversation"], data[author], data["id"]]);
         let (kind, identity) = match name {
             "message" => (EventType::MessageReceived, message("from")),
             "decrypted" => (EventType::MessageDecrypted, json!([message("from"), data["unreadable"]])),
             "member" => (EventType::GroupChanged, message("by")),
+            "webhook_added" | "webhook_removed" => {
+                data["change"] = name.into();
+                (EventType::GroupChanged, json!([data["conversation"], data["by"], data["id"]]))
+            }
             "notice" => (EventType::Notice, json!([data["conversation"], data["id"]])),
             "lost" => (EventType::MessageLost, json!([data["conversation"], data["id"]])),
             "brought_back" => (EventType::GroupBroughtBack, json!([data["group"], data["user"], data["at"]])),

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::gateway::{Gateway, exchange, server_in};
 use crate::support::DevServer;
 use crate::support::canary::{CONTROL, DIRECT, IN_GROUP, found, stored};
+use crate::support::curl::Curl;
 use crate::support::pages::wait_until;
 
 #[test]
@@ -170,4 +171,25 @@ mod long {
         let unknown = gateway.json(&format!("GET conversations/{}/messages", "0".repeat(32)), &Value::Null);
         assert_eq!((unknown.0, &unknown.1["code"]), (404, &json!("unknown_conversation")));
     }
+}
+
+#[test]
+fn post_of_an_incoming_webhook_is_a_notice_and_no_message() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = server_in(folder.path());
+    let gateway = Gateway::start(&server, "");
+    let mut alice = server.chat("alice", "a");
+    let group = json!({"name": "Builds", "members": ["robot"], "policy": ["admins_add"]});
+    let group = alice.ask("group_create", group, "group")["group"].clone();
+    let added = alice.ask("webhook_add", json!({"group": group, "name": "CI"}), "webhooks");
+    let post = Curl::new(added["url"].as_str().unwrap()).trusting(&server.directory().join("ca.pem"));
+    assert_eq!(post.data(r#"{"text": "Build 812 failed"}"#).send().body, "ok");
+    let notice = gateway.wait_for_event(|event| event["data"]["text"] == "Build 812 failed");
+    assert_eq!([&notice["type"], &notice["data"]["webhook"]], ["notice", "CI"]);
+    assert_eq!(
+        gateway.wait_for_event(|event| event["data"]["change"] == "webhook_added")["type"],
+        "group.changed"
+    );
+    let history = gateway.read(&format!("conversations/{}/messages?limit=1", group.as_str().unwrap()));
+    assert_eq!(history["items"][0]["type"], "notice");
 }
