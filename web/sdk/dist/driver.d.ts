@@ -19,6 +19,8 @@ export interface DriverOptions {
     turned: () => void;
     /** Called if there was no token or no connection. The machine tries again. */
     connectFailed: (error: IrisError) => void;
+    /** Called if there can never be a token. The driver does not connect again. */
+    refused: (error: IrisError) => void;
     /** Called when the local database has failed, or another tab has taken it over, and the driver has stopped. */
     databaseFailed: (error: IrisError) => void;
 }

@@ -1,5 +1,5 @@
 /** Connects the machine with socket, clock and database, and carries out its outputs. */
-import { asIrisError, IrisError } from './error.js';
+import { asIrisError, IrisError, RefusedKey } from './error.js';
 import { ATTEMPT_MS_MIN, CONNECT_MS_MAX, ENTROPY_MS, NUDGE_MS_MIN, SLEPT_MS_MIN, SOCKET_BUFFER_LOOK_MS, TIMER_MS_MAX, } from './limits.js';
 import { makeTicker } from './ticker.js';
 import { Transport } from './transport.js';
@@ -17,6 +17,7 @@ export class Driver {
     #isTurning = false;
     #turnAgain = false;
     #isStopped = false;
+    #isRefused = false;
     #nudgedAt = Number.NEGATIVE_INFINITY;
     #entropyAt = now().monotonic;
     constructor(options) {
@@ -73,7 +74,7 @@ export class Driver {
         return this.#isStopped ? 0 : this.#machine.unsettled();
     }
     isIdle() {
-        return this.#isStopped || this.#machine.isStopped() || this.#machine.isIdle();
+        return this.#isStopped || this.#isRefused || this.#machine.isStopped() || this.#machine.isIdle();
     }
     /** Closes the connection, and stores what is not stored yet. */
     async stop() {
@@ -234,9 +235,19 @@ export class Driver {
             });
         }
         catch (error) {
-            if (isCurrent())
+            if (!isCurrent())
+                return;
+            if (error instanceof RefusedKey)
+                this.#refused(error);
+            else
                 this.#connectFailed(asIrisError(error).message);
         }
+    }
+    /** The machine is not told, so it asks for no further connection. */
+    #refused(error) {
+        this.#connecting = undefined;
+        this.#isRefused = true;
+        this.#options.refused(error);
     }
     #connectFailed(message) {
         this.#connecting = undefined;

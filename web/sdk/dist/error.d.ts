@@ -28,6 +28,10 @@ export declare class IrisError extends Error {
     static from(plain: PlainError): IrisError;
     plain(): PlainError;
 }
+/** Error of an API key that can never get a token. A client stops at it. */
+export declare class RefusedKey extends IrisError {
+    constructor(detail: string);
+}
 export interface PlainError {
     code: string;
     message: string;

@@ -27,6 +27,12 @@ export class IrisError extends Error {
         return { code, message, retryable, retryAfterMs };
     }
 }
+/** Error of an API key that can never get a token. A client stops at it. */
+export class RefusedKey extends IrisError {
+    constructor(detail) {
+        super('token_revoked', `the server refuses the API key: ${detail}`);
+    }
+}
 /** Returns anything thrown as an {@link IrisError}. */
 export function asIrisError(thrown) {
     if (thrown instanceof IrisError)

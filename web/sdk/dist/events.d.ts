@@ -188,6 +188,11 @@ export interface Flags {
 export type Last = {
     from: string;
     sent_at: number;
+    /** The beginning of a webhook's notice, whose `kind` is 0. */
+    notice?: {
+        webhook: string;
+        text: string;
+    };
 } & ({
     text: string;
     /** `true` if somebody else than `from` may be the author, as in a message. */

@@ -15,9 +15,22 @@ export class History {
     }
     async page(of, question) {
         const limit = Math.min(question.limit ?? PAGE_ITEMS_MAX, PAGE_ITEMS_MAX);
-        const events = await this.#commands.events('history', { ...of, ...question, limit });
-        const entries = await this.#withStoredTexts(events.flatMap(entriesOf));
-        return old.addToPage({ entries, more: fieldsOf('history_end', events).more });
+        const isBackward = question.after === undefined;
+        let next = { ...question, limit };
+        for (;;) {
+            const events = await this.#commands.events('history', { ...of, ...next });
+            const found = events.flatMap(entriesOf);
+            const { more } = fieldsOf('history_end', events);
+            // A page without entries would leave the caller no `seq` from which to go on.
+            const skipped = found.length === 0 && more ? events.flatMap(seqOfWebhook) : [];
+            if (skipped.length === 0) {
+                const entries = await this.#withStoredTexts(isBackward ? found.slice(-limit) : found.slice(0, limit));
+                return old.addToPage({ entries, more: more || found.length > limit });
+            }
+            // Whole pages pass many notices with few requests.
+            const place = isBackward ? { before: Math.min(...skipped) } : { after: Math.max(...skipped) };
+            next = { ...question, ...place, limit: PAGE_ITEMS_MAX };
+        }
     }
     async *pages(of, question) {
         let left = question.limit ?? Number.POSITIVE_INFINITY;
@@ -110,4 +123,12 @@ function entriesOf(event) {
     if ('message' in event)
         return [event.message];
     return 'member' in event ? [event.member] : [];
+}
+/** Returns the `seq` of a notice or of a change of the webhooks. They are no entries, because released programs know no such kind. */
+function seqOfWebhook(event) {
+    if ('notice' in event)
+        return [event.notice.seq];
+    if ('webhook_added' in event)
+        return [event.webhook_added.seq];
+    return 'webhook_removed' in event ? [event.webhook_removed.seq] : [];
 }

@@ -37,6 +37,7 @@ export class Host {
             report: (report) => this.#take(report),
             turned: () => this.#turned(),
             connectFailed: (error) => this.#change({ reason: error.plain() }),
+            refused: (error) => this.#stopped(error),
             databaseFailed: (error) => this.#stopped(error),
         });
         const keyOf = ({ key, file }) => key ?? `file:${file.id}`;

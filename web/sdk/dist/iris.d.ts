@@ -12,6 +12,7 @@ import type { Options, UnnamedOptions } from './options.js';
 import { type Sending } from './sends.js';
 import { Timeline } from './timeline.js';
 import type { Device, EventName, HistoryQuestion, NamedEvent, NewMessage, Outgoing, Page, Receipts, Settings, State, Summary, Target, With } from './types.js';
+import { Webhooks } from './webhooks.js';
 /** A device of a user. */
 export declare class Iris {
     #private;
@@ -22,6 +23,8 @@ export declare class Iris {
     readonly presence: Presence;
     readonly encryption: Encryption;
     readonly files: Files;
+    /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
+    readonly webhooks: Webhooks;
     /** The user's devices. */
     readonly devices: {
         list: () => Promise<Device[]>;

@@ -21,6 +21,7 @@ import { Sends } from './sends.js';
 import { Tab } from './tabs.js';
 import { wellFormed } from './text.js';
 import { isSamePlace, Timeline } from './timeline.js';
+import { Webhooks } from './webhooks.js';
 /** A device of a user. */
 export class Iris {
     user;
@@ -30,6 +31,8 @@ export class Iris {
     presence;
     encryption;
     files;
+    /** Incoming webhooks of groups. What they post comes as the notice `notice`. */
+    webhooks;
     /** The user's devices. */
     devices = {
         list: async () => (await this.#commands.ask('devices', 'devices', {})).items.map(old.addToDevice),
@@ -58,6 +61,7 @@ export class Iris {
         this.device = device;
         this.#database = database;
         this.groups = new Groups((event, command, fields) => this.#commands.ask(event, command, fields));
+        this.webhooks = new Webhooks(this.#commands, this.#call, options.url);
         this.presence = new Presence((event, command, fields) => this.#commands.ask(event, command, fields), (users, group) => this.#presenceOf(users, group));
         const encryption = options.encryption ?? (database.heritage.isPlain ? false : {});
         this.encryption = new Encryption((event, command, fields) => this.#commands.ask(event, command, fields), () => this.#tab.call('waits', {}), encryption !== false);

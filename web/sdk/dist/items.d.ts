@@ -96,6 +96,17 @@ export type Item = MessageItem | (ItemHead & {
  | (ItemHead & {
     type: 'change';
 } & WithoutType<Change>)
+/** A webhook has posted a text. It is not end-to-end encrypted, and `from` is no member. */
+ | (ItemHead & {
+    type: 'notice';
+    webhook: string;
+    text: string;
+})
+/** `from` has added or removed a webhook. */
+ | (ItemHead & {
+    type: 'webhook_added' | 'webhook_removed';
+    webhook: string;
+})
 /** `from` has set the timer of disappearing messages, or has turned it off. */
  | (ItemHead & {
     type: 'timer';

@@ -11,6 +11,7 @@ import type { Losses } from './losses.js';
 import type { CannotRead } from './notices.js';
 import { type Scan, type TableChange } from './table.js';
 import type { Outgoing } from './types.js';
+import type { Webhook, WebhookEntry } from './webhooks.js';
 /** Kept with a send. */
 export interface SendReference {
     /** Names the send for its tab, so that a send that is asked for twice is still sent once. */
@@ -32,6 +33,14 @@ export interface LaterAnswers {
     file_ticket: {
         ticket: string;
     };
+    webhooks: {
+        items: Webhook[];
+        url?: string;
+    };
+    /** These three come among the entries of a history. */
+    notice: WebhookEntry;
+    webhook_added: WebhookEntry;
+    webhook_removed: WebhookEntry;
 }
 export type MachineEvent = JsonEvent<SendReference> | {
     [Name in keyof LaterAnswers]: Pick<LaterAnswers, Name>;

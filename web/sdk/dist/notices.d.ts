@@ -6,6 +6,7 @@ import type { MessageReference, With } from './events.js';
 import type { Fetching, MessageChange, TimelineChanged } from './items.js';
 import type { BroughtBack, LossEnded, Lost, Repeated } from './losses.js';
 import type { Transfer } from './transfers.js';
+import type { WebhookChange, WebhookNotice } from './webhooks.js';
 /** Users of a conversation whose clients do not encrypt. `reason` is a sentence for the user. */
 export type CannotRead = With & {
     conversation: string;
@@ -74,6 +75,10 @@ export interface NoticeTypes {
     fetching: Fetching;
     /** An upload has begun, made progress, or ended. `Iris.files.uploads` has those that have not ended. */
     transfer: Transfer;
+    /** A webhook has posted to a group. No `message` announces it, and only the timeline keeps it. */
+    notice: WebhookNotice;
+    webhook_added: WebhookChange;
+    webhook_removed: WebhookChange;
 }
 /** The handlers of notices. */
 export declare class Notices {

@@ -20,6 +20,9 @@ export class Notices {
         timer: new Set(),
         fetching: new Set(),
         transfer: new Set(),
+        notice: new Set(),
+        webhook_added: new Set(),
+        webhook_removed: new Set(),
     };
     /** Calls the handler for each notice of that name, until the returned function is called. */
     on(name, handler) {
