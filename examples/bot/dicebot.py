@@ -20,6 +20,8 @@ HELP = """I know:
 !help          this"""
 DICE_MAX = 20
 SIDES_MAX = 1_000
+# More names of the greatest length might not fit into a message.
+NAMES_MAX = 200
 ROLL = re.compile(r"!roll(?: +(\d{1,4}))?(?: *d(\d{1,4}))?")
 
 
@@ -38,7 +40,8 @@ async def who(bot: Client, group: str) -> str:
         # The bot may have been removed since the question.
         return f"I cannot see the members: {error.name}"
     names = [member.user + (" ★" if member.role == "owner" else "") for member in members]
-    return f"{len(names)} members: {', '.join(names)}"
+    more = ", …" if len(names) > NAMES_MAX else ""
+    return f"{len(names)} members: {', '.join(names[:NAMES_MAX])}{more}"
 
 
 def add_handlers(bot: Client) -> None:

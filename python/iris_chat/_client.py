@@ -189,6 +189,12 @@ class Client:
                 for handler in list(self._handlers.get(event.name, ())):
                     await handler(event.fields)
                 await connection.confirm(event)
+            except asyncio.CancelledError as error:
+                task = asyncio.current_task()
+                if task and task.cancelling():
+                    raise
+                # Otherwise the client would end as if it had been stopped.
+                raise RuntimeError("a handler has awaited something that was cancelled") from error
             finally:
                 self._is_handling = False
 

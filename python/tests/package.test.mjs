@@ -30,6 +30,7 @@ async function runBot(t, { folder, shell, server }) {
   assertShort(code('bot.run()'));
   write('bot.py', code('bot.run()'));
   await answersOnceDespiteKills(server, 'anna', () => startBot(t, folder, code('python bot.py')));
+  shell(code('--user backup'));
   write('script.py', code('async with'));
   assert.equal(shell('.venv/bin/python script.py'), '1\n');
 }
