@@ -45,7 +45,7 @@ export function claim(sql, first) {
         checkLayout(sql);
     // `fullfsync` is for macOS, whose `fsync` leaves data in the disk's cache.
     sql.execute('PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON');
-    // Deleted keys and texts are overwritten, and no temporary file has a copy.
+    // Deleted keys and texts are overwritten in the database, and no temporary file has a copy. The log has one until it is reused.
     sql.execute('PRAGMA secure_delete = ON; PRAGMA temp_store = MEMORY');
     const [owner] = sql.transaction(() => {
         if (isEmpty) {

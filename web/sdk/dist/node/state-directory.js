@@ -58,6 +58,9 @@ export class StateDirectory {
         if (IS_POSIX && (statSync(this.#directory).mode & 0o077) !== 0) {
             throw new Error(`other users have access to ${this.#directory}: name a new directory, or give it the mode 700 with chmod`);
         }
+        if (IS_POSIX && statSync(this.#directory).uid !== process.geteuid?.()) {
+            throw new Error(`${this.#directory} belongs to another user: name a new directory, or run as that user`);
+        }
         // Closing any descriptor of an existing file would release the lock of another client in this process.
         if (existsSync(this.#file))
             return;
