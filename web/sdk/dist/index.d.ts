@@ -26,7 +26,6 @@
  *   also when the tab that holds the connection is closed.
  */
 export type { Answered } from './answers.js';
-export { apiKeyLogin, type ApiKeyLogin, type ApiKeyOptions } from './api-key.js';
 export { machineCommands, outgoing, type Body, type Peer, type Reader } from './deprecated.js';
 export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';
@@ -47,3 +46,4 @@ export type * from './transfers.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';
 export type { Webhook, WebhookChange, WebhookEntry, WebhookNotice, Webhooks } from './webhooks.js';
+export { apiKeyLogin, type ApiKeyLogin, type ApiKeyOptions } from './api-key.js';

@@ -25,10 +25,10 @@
  * - Tabs of one browser profile with the same user and device share one connection. Each of them gets every event once,
  *   also when the tab that holds the connection is closed.
  */
-export { apiKeyLogin } from './api-key.js';
 export { machineCommands, outgoing } from './deprecated.js';
 export { IrisError } from './error.js';
 export { createInvitation } from './invitation.js';
 export { Iris } from './iris.js';
 export { loadMachine } from './machine.js';
 export { newRecoveryKey } from './recovery.js';
+export { apiKeyLogin } from './api-key.js';

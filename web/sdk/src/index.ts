@@ -27,7 +27,6 @@
  */
 
 export type { Answered } from './answers.js';
-export { apiKeyLogin, type ApiKeyLogin, type ApiKeyOptions } from './api-key.js';
 export { machineCommands, outgoing, type Body, type Peer, type Reader } from './deprecated.js';
 export type { Encryption } from './encryption.js';
 export { IrisError, type LocalCode } from './error.js';
@@ -48,3 +47,4 @@ export type * from './transfers.js';
 export type { OpenSocket, SocketLike } from './transport.js';
 export type * from './types.js';
 export type { Webhook, WebhookChange, WebhookEntry, WebhookNotice, Webhooks } from './webhooks.js';
+export { apiKeyLogin, type ApiKeyLogin, type ApiKeyOptions } from './api-key.js';
