@@ -73,7 +73,8 @@ impl Connector {
 
     #[allow(clippy::disallowed_methods, reason = "a token source may block")]
     pub(crate) async fn token(&self) -> Result<Bytes, TokenError> {
-        let (source, user) = (self.token.clone(), self.user.clone());
+        let source = self.token.clone();
+        let user = self.user.clone();
         let asked = tokio::task::spawn_blocking(move || source.token(&user));
         asked.await.map_err(|error| TokenError::Provider(error.to_string()))?
     }

@@ -63,7 +63,7 @@ struct OpenQuery {
     sender: oneshot::Sender<Reply>,
 }
 
-/// What a query is about.
+/// The group that a query changes or creates, or the read that it makes.
 #[derive(Clone, PartialEq, Eq)]
 enum Subject {
     Change(ConversationId),

@@ -24,7 +24,8 @@ pub(crate) async fn run<T>(
         Err(Problem::Refused(refusal)) => audit::outcome_of(refusal.code),
         Err(_) => Outcome::Refused,
     };
-    let (action, target) = (entry.action.as_str(), entry.target.as_str());
+    let action = entry.action.as_str();
+    let target = entry.target.as_str();
     tracing::info!(user = %actor, action, about = target, outcome = outcome.name(), "{message}");
     audit::finish(operator, entry, outcome).await;
     result

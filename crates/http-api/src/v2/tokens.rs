@@ -141,7 +141,9 @@ async fn create_link(
 
 /// Issues the token that the vnode's `answer` has granted. It does not outlive the key.
 fn mint(key: &Key, user: &UserId, answer: AccountAnswer) -> Result<Json<Token>, Problem> {
-    let AccountAnswer::Granted { device, at, .. } = answer else { return Err(Problem::unavailable()) };
+    let AccountAnswer::Granted { device, at, .. } = answer else {
+        return Err(Problem::internal("the vnode has answered a request for a token with something else"));
+    };
     let left_s = key.details.expires_at.map_or(u64::MAX, |expires_at| expires_at.millis_since(at) / 1_000);
     let expires_in = left_s.clamp(1, API_KEY_TOKEN_S);
     let secret = key.service.credentials.secret();
