@@ -118,6 +118,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: a new certificate or secret is not used; /readyz says why"
+      - alert: IrisProviderUnreachable
+        expr: iris_problems{subject="provider"} > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: the provider of single sign-on cannot be asked; /readyz says why"
       - alert: IrisBackupsNotScheduled
         expr: iris_problems{subject="backups", severity="notice"} > 0
         for: 1d

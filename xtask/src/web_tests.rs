@@ -32,6 +32,7 @@ const STANDARD: &[(&str, &str)] = &[
     ("habits.browser.test.mjs", "a pasted list is corrected"),
     ("releases.browser.test.mjs", "unsent messages, the draft and the theme are there"),
     ("accounts.browser.test.mjs", "an invited person chooses a password"),
+    ("sign-on.browser.test.mjs", "the five lines of the manual"),
     ("encryption.browser.test.mjs", "two browsers, a terminal and a bot talk"),
 ];
 /// Tests of the state directory. They need a Node with SQLite.

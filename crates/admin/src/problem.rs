@@ -35,6 +35,8 @@ pub enum Subject {
     Database,
     Disk,
     Overload,
+    /// A provider of single sign-on.
+    Provider,
     /// The messages that wait for other regions.
     Queue,
     RecoveryCopy,
@@ -64,7 +66,7 @@ pub enum Severity {
 
 impl Subject {
     /// The subjects of this version, with their names in metrics and in JSON.
-    pub const NAMES: [(Self, &str); 15] = [
+    pub const NAMES: [(Self, &str); 16] = [
         (Self::Backups, "backups"),
         (Self::Certificate, "certificate"),
         (Self::Clock, "clock"),
@@ -74,6 +76,7 @@ impl Subject {
         (Self::Database, "database"),
         (Self::Disk, "disk"),
         (Self::Overload, "overload"),
+        (Self::Provider, "provider"),
         (Self::Queue, "queue"),
         (Self::RecoveryCopy, "recovery_copy"),
         (Self::Region, "region"),

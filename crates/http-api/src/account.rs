@@ -14,12 +14,14 @@ use serde::{Deserialize, Serialize};
 use crate::passkeys::{Assertion, Registration};
 use crate::password_check::{self, Given};
 use crate::problem::Problem;
+use crate::provider::Offered;
 use crate::recovery::{self, Proved, RecoveryState};
 use crate::request::{self, Body, Request};
 use crate::response::Empty;
 use crate::service::Service;
 use crate::sessions::{Caller, FreshCaller};
 use crate::sign_in::{in_ceremony, read_credentials};
+use crate::{provider_changes, provider_only};
 
 #[derive(Deserialize)]
 pub(crate) struct ProofBody {
@@ -54,6 +56,10 @@ pub(crate) struct Account {
     passkeys: Vec<String>,
     recovery: Option<RecoveryState>,
     fresh_for_s: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    provider: Option<Offered>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    only_provider: bool,
 }
 
 #[derive(Serialize)]
@@ -93,6 +99,8 @@ pub(crate) async fn read(
         passkeys,
         recovery: recovery.map(|recovery| recovery::state(&service, &recovery)),
         fresh_for_s: caller.fresh_for_ms / 1_000,
+        provider: provider_changes::provider_of(&service, &caller.user).await?.map(Offered::from),
+        only_provider: !provider_only::allows_credentials(&service, &caller.user).await?,
     }))
 }
 
@@ -166,6 +174,7 @@ pub(crate) async fn set_password(
     FreshCaller(caller): FreshCaller,
     Body(PasswordBody { wrap }): Body<PasswordBody>,
 ) -> Result<Json<Empty>, Problem> {
+    provider_only::check(&service, &caller.user).await?;
     let before = recovery::read(&service, &caller.user).await?.unwrap_or_default();
     let wrap = recovery::wrap(&service, &before, "", "", wrap.as_deref())?.bytes;
     let set = match password_check::credential(&service, &caller.user, Given::required(&request)?).await? {
@@ -182,6 +191,7 @@ pub(crate) async fn add_passkey(
     FreshCaller(caller): FreshCaller,
     Body(NewPasskeyBody { passkey }): Body<NewPasskeyBody>,
 ) -> Result<Json<Empty>, Problem> {
+    provider_only::check(&service, &caller.user).await?;
     let passkey = in_ceremony(&service, &request, |ceremony| passkey.verify(ceremony))?;
     change(&service, caller, CredentialChange::AddPasskey(passkey), "added a passkey").await
 }

@@ -147,7 +147,7 @@ async fn call(
 ) -> Result<AccountAnswer, Problem> {
     let user = request::user(&request.body::<Caller>()?.user)?;
     let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
-    let answer = service.calls.call(&user, &AccountCall::Notifications(with(secret))).await?;
+    let answer = crate::leavers::call(service, &user, &AccountCall::Notifications(with(secret))).await?;
     // The call has taken effect. If the user has no requests left, this one stays counted for the address.
     let _ = service.limits.move_request(request.from, &user, service.clock.now().monotonic);
     Ok(answer)

@@ -14,6 +14,8 @@ use iris_types::placement::Cells;
 use iris_vnode::account::{AccountAnswer, AccountCall, AccountRefusal};
 use serde::Serialize;
 
+use crate::provider::Offered;
+use crate::provider_only;
 use crate::service::Service;
 
 #[derive(Serialize)]
@@ -21,6 +23,10 @@ pub(crate) struct Organisation {
     name: Option<String>,
     #[serde(flatten)]
     moved: Option<Moved>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    providers: Vec<Offered>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    only_provider: bool,
 }
 
 /// A recent change of the server's address.
@@ -68,7 +74,7 @@ impl Operator for Service {
     }
 }
 
-/// Tells anybody the organisation's name and a recent change of address, because the sign-in page shows them.
+/// Tells anybody the organisation's name, its providers and a recent change of address, because the sign-in page shows them.
 pub(crate) async fn name(State(service): State<Arc<Service>>) -> Json<Organisation> {
     let name = service.organisation.lock().unwrap_or_else(PoisonError::into_inner).clone();
     let addresses = service.addresses.lock().unwrap_or_else(PoisonError::into_inner);
@@ -77,5 +83,6 @@ pub(crate) async fn name(State(service): State<Arc<Service>>) -> Json<Organisati
         address: addresses.present().map(str::to_owned),
         former_addresses: former.into_iter().map(str::to_owned).collect(),
     });
-    Json(Organisation { name, moved })
+    let providers = service.providers.iter().map(Offered::from).collect();
+    Json(Organisation { name, moved, providers, only_provider: provider_only::is_on(&service) })
 }

@@ -112,6 +112,28 @@ pub(crate) enum Problem {
     NoKey,
     #[error("A bot has at most 10 keys. Revoke one first.")]
     TooManyKeys,
+    #[error("The provider cannot be asked. Try again later, or tell the operator of this server.")]
+    ProviderUnavailable,
+    #[error("The provider has not confirmed the user. Try again. The server's log has the reason.")]
+    ProviderRefused,
+    #[error("Sign in through your organisation's provider.")]
+    ProviderRequired,
+    #[error("This sign-in has taken too long, or was begun in another browser or tab. Begin it again.")]
+    VisitEnded,
+    #[error(
+        "No account is connected to this user of the provider. Ask for an invitation, or connect your account."
+    )]
+    NotConnected,
+    #[error("Your user name is taken. Connect that account if it is yours, or ask for an invitation.")]
+    NameTaken,
+    #[error("The provider gives you no name that can be a user name. Ask for an invitation.")]
+    NoUserName,
+    #[error("This user of the provider is connected to another account.")]
+    ConnectedElsewhere,
+    #[error("This account is connected to another user of a provider.")]
+    OtherExternalId,
+    #[error("The provider has not authenticated you anew. Use a password or a passkey.")]
+    NotReauthenticated,
     /// A reason that the client protocol has, too.
     #[error("The server has refused the request: {0}.")]
     Refused(#[from] Refusal),
@@ -236,6 +258,16 @@ impl Problem {
             Self::IsBot => (CONFLICT, "is_bot"),
             Self::NoKey => (NOT_FOUND, "no_key"),
             Self::TooManyKeys => (CONFLICT, "too_many_keys"),
+            Self::ProviderUnavailable => (UNAVAILABLE, "provider_unavailable"),
+            Self::ProviderRefused => (FORBIDDEN, "provider_refused"),
+            Self::ProviderRequired => (FORBIDDEN, "provider_required"),
+            Self::VisitEnded => (FORBIDDEN, "visit_ended"),
+            Self::NotConnected => (FORBIDDEN, "not_connected"),
+            Self::NameTaken => (CONFLICT, "name_taken"),
+            Self::NoUserName => (FORBIDDEN, "no_user_name"),
+            Self::ConnectedElsewhere => (CONFLICT, "connected_elsewhere"),
+            Self::OtherExternalId => (CONFLICT, "other_person"),
+            Self::NotReauthenticated => (FORBIDDEN, "not_reauthenticated"),
             Self::Refused(Refusal { code, .. }) => {
                 let status = match code {
                     ErrorCode::RateLimited => (429, "Too Many Requests"),
@@ -277,6 +309,9 @@ impl From<AccountRefusal> for Problem {
             AccountRefusal::IsBot => Self::IsBot,
             AccountRefusal::NotManaged => Self::NotManaged,
             AccountRefusal::NotStandard => Self::NotStandard,
+            AccountRefusal::LeaverCheckDue | AccountRefusal::ProviderSilent => Self::ProviderUnavailable,
+            AccountRefusal::ProviderRequired => Self::ProviderRequired,
+            AccountRefusal::OtherExternalId => Self::OtherExternalId,
             AccountRefusal::Other(refusal) => refusal.into(),
         }
     }

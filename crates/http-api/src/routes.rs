@@ -19,7 +19,7 @@ use crate::request::Request;
 use crate::service::Service;
 use crate::{
     account, admin, notifications, organisation, password_check, recovery, response, sessions, sign_in,
-    user_handle, users,
+    sign_on, user_handle, users,
 };
 
 /// Beginning of all paths.
@@ -33,6 +33,7 @@ pub(crate) fn router(service: &Arc<Service>) -> Router {
         .route("/sign-in/link", post(sign_in::with_link))
         .route("/sign-in/password", post(sign_in::with_password))
         .route("/sign-in/passkey", post(sign_in::with_passkey))
+        .route("/provider/finish", post(sign_on::finish))
         .route_layer(map_response_with_state(Arc::clone(service), count_refusal));
     let api = Router::new()
         .route("/link", post(sign_in::read_link))
@@ -54,6 +55,9 @@ pub(crate) fn router(service: &Arc<Service>) -> Router {
         .route("/account/add-passkey", post(account::add_passkey))
         .route("/account/remove-passkey", post(account::remove_passkey))
         .route("/reauthenticate", post(account::reauthenticate))
+        .route("/provider/sign-in", post(sign_on::sign_in))
+        .route("/provider/connect", post(sign_on::connect))
+        .route("/provider/reauthenticate", post(sign_on::reauthenticate))
         .route("/notifications/key", post(notifications::key))
         .route("/notifications/subscribe", post(notifications::subscribe))
         .route("/notifications/find", post(notifications::find))

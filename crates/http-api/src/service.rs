@@ -12,6 +12,7 @@ use crate::calls::Calls;
 use crate::directory::Unconverted;
 use crate::host::{Overview, TokenSecrets};
 use crate::passwords::Hasher;
+use crate::provider::Provider;
 use crate::settings_reader::SettingsReader;
 use crate::user_handle::HandleKeys;
 
@@ -39,6 +40,7 @@ pub(crate) struct Service {
     /// Searches wait at this lock while one of them reads these rows.
     pub(crate) unconverted: tokio::sync::Mutex<Unconverted>,
     pub(crate) handles: HandleKeys,
+    pub(crate) providers: Arc<[Provider]>,
     /// Number of sign-ins that were refused since the last line in the log.
     pub(crate) refused: AtomicU64,
 }

@@ -18,6 +18,7 @@ use crate::host::{Overview, TokenSecrets};
 use crate::organisation::Api;
 use crate::passwords::Hasher;
 use crate::problem::Problem;
+use crate::provider::Provider;
 use crate::service::Service;
 use crate::settings_reader::SettingsReader;
 use crate::{routes, v2};
@@ -41,6 +42,8 @@ pub struct ApiConfig {
     pub settings: SettingsReader,
     /// `false` if the operator has switched notifications off.
     pub has_notifications: bool,
+    /// Providers of single sign-on.
+    pub providers: Arc<[Provider]>,
     pub overview: Box<dyn Overview>,
     pub on_failure: FailureHandler,
 }
@@ -57,6 +60,7 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
         configured,
         settings,
         has_notifications,
+        providers,
         overview,
         on_failure,
     } = config;
@@ -77,11 +81,12 @@ pub fn start(config: ApiConfig) -> Result<(ApiHandler, Api)> {
         clock: SystemClock::new(),
         unconverted: Default::default(),
         handles: Default::default(),
+        providers,
         refused: 0.into(),
     });
     let api = Api(Arc::clone(&service));
     let (queue, queued) = mpsc::channel(API_REQUESTS_MAX);
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     #[allow(clippy::disallowed_methods, reason = "the server starts its threads; this one ends by itself")]
     std::thread::Builder::new()
         .name("api".to_owned())
@@ -101,10 +106,12 @@ async fn serve(service: Arc<Service>, mut queued: mpsc::Receiver<Queued>, on_fai
     let mut samples = tokio::time::interval(Duration::from_millis(OVERVIEW_SAMPLE_MS));
     let version_1 = routes::router(&service);
     let version_2 = v2::router(&service);
+    let mut watching = Box::pin(Provider::watch_all(&service.providers));
     loop {
         tokio::select! {
             biased;
             () = service.calls.answer_registration() => {}
+            never = &mut watching => match never {},
             _ = samples.tick() => service.overview.sample(),
             _ = summaries.tick() => match service.refused.swap(0, Ordering::Relaxed) {
                 0 => {}

@@ -19,6 +19,7 @@ use iris_types::{Timestamp, UserId};
 use iris_vnode::account::{AccountAnswer, AccountCall, Role, SecretHash};
 use serde::{Deserialize, Serialize};
 
+use crate::leavers;
 use crate::problem::Problem;
 use crate::recovery::Proved;
 use crate::request::{self, Body, Request};
@@ -105,7 +106,7 @@ pub(crate) async fn caller(service: &Service, request: &Request) -> Result<Calle
     let user = request::user(&request.body::<CallerBody>()?.user)?;
     let secret = secret_of(request, &user).ok_or(Problem::NoSession)?.hash();
     let AccountAnswer::Rights { role, fresh_for_ms, access_at } =
-        service.calls.call(&user, &AccountCall::ReadRights { secret }).await?
+        leavers::call(service, &user, &AccountCall::ReadRights { secret }).await?
     else {
         return Err(Problem::unavailable());
     };
@@ -128,7 +129,8 @@ pub(crate) async fn renew(
     // A revoked device has no session any more, so only its name proves that the caller is no stranger.
     let device = device.filter(|device| is_random_name(device.as_str()));
     let secret = secret_of(&request, &user).ok_or(Problem::NoSession)?;
-    let answer = service.calls.call(&user, &AccountCall::Renew { secret: secret.hash(), device }).await?;
+    let answer =
+        leavers::call(&service, &user, &AccountCall::Renew { secret: secret.hash(), device }).await?;
     service.limits.move_request(request.from, &user, service.clock.now().monotonic)?;
     granted(&service, &request, &user, &secret, answer, None)
 }
@@ -157,7 +159,7 @@ fn is_random_name(name: &str) -> bool {
 /// Checks that the request comes from a session of `user`.
 pub(crate) async fn check(service: &Service, request: &Request, user: &UserId) -> Result<(), Problem> {
     let secret = secret_of(request, user).ok_or(Problem::NoSession)?.hash();
-    match service.calls.call(user, &AccountCall::CheckSession { secret }).await? {
+    match leavers::call(service, user, &AccountCall::CheckSession { secret }).await? {
         AccountAnswer::SignedIn => {
             Ok(service.limits.move_request(request.from, user, service.clock.now().monotonic)?)
         }
@@ -174,7 +176,7 @@ pub(crate) async fn offer_code(
     let user = request::user(&body.user)?;
     let secret = secret_of(&request, &user).ok_or(Problem::NoSession)?.hash();
     let code = Secret::for_device().map_err(Problem::internal)?;
-    service.calls.call(&user, &AccountCall::OfferCode { secret, code: code.hash_of_code() }).await?;
+    leavers::call(&service, &user, &AccountCall::OfferCode { secret, code: code.hash_of_code() }).await?;
     Ok(Json(DeviceCode { code: code.text().to_owned(), expires_in_s: DEVICE_CODE_MS / 1_000 }))
 }
 
@@ -188,7 +190,7 @@ pub(crate) async fn sign_out(
     if let Some(secret) = secret_of(&request, &user) {
         service.calls.call(&user, &AccountCall::SignOut { secret: secret.hash() }).await?;
     }
-    let cookie = request.origin().map(|origin| set_cookie(origin, &user, "", 0));
+    let cookie = request.origin().map(|origin| cookie_header(origin, user.as_str(), "", 0));
     Ok((AppendHeaders(cookie), Json(Empty {})))
 }
 
@@ -208,9 +210,9 @@ pub(crate) fn granted(
     let token = iris_edge::token::mint(&key, user, Some(&device), at, SESSION_TOKEN_S, &secret.token_name())
         .map_err(Problem::internal)?;
     // The vnode knows the secret's hash, so the text is one that this server has made.
-    let cookie = request
-        .origin()
-        .map(|origin| set_cookie(origin, user, &format!("{user}:{}", secret.text()), SESSION_COOKIE_S));
+    let cookie = request.origin().map(|origin| {
+        cookie_header(origin, user.as_str(), &format!("{user}:{}", secret.text()), SESSION_COOKIE_S)
+    });
     let body = Granted {
         user: user.to_string(),
         device: device.to_string(),
@@ -237,18 +239,18 @@ fn cookies(request: &Request) -> impl Iterator<Item = (UserId, Secret)> {
     request.cookies().filter_map(|(name, value)| {
         let (user, secret) = value.split_once(':')?;
         let user = UserId::new(user).ok()?;
-        (name == cookie_name(request.origin()?, &user)).then(|| (user, Secret::claimed(secret)))
+        (name == cookie_name(request.origin()?, user.as_str())).then(|| (user, Secret::claimed(secret)))
     })
 }
 
 /// Returns the name of a user's cookie. It depends on the origin, because browsers share cookies among all ports of a
 /// host. The prefix `__Host-` keeps neighbouring hosts from setting it, but needs HTTPS, which `iris dev` may not use.
-fn cookie_name(origin: &str, user: &UserId) -> String {
+pub(crate) fn cookie_name(origin: &str, user: &str) -> String {
     let prefix = if is_secure(origin) { "__Host-" } else { "" };
     format!("{prefix}iris-{}", hexadecimal(&sha256(format!("{origin} {user}").as_bytes())[..8]).as_str())
 }
 
-fn set_cookie(origin: &str, user: &UserId, value: &str, seconds: u64) -> (HeaderName, String) {
+pub(crate) fn cookie_header(origin: &str, user: &str, value: &str, seconds: u64) -> (HeaderName, String) {
     let (name, secure) = (cookie_name(origin, user), if is_secure(origin) { "; Secure" } else { "" });
     (SET_COOKIE, format!("{name}={value}; Max-Age={seconds}; Path=/; HttpOnly; SameSite=Strict{secure}"))
 }

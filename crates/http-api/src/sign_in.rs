@@ -19,6 +19,7 @@ use crate::recovery::{self, Proved};
 use crate::request::{self, Body, Request};
 use crate::service::Service;
 use crate::sessions::{self, Granted, WithCookie};
+use crate::{leavers, provider_only};
 
 #[derive(Deserialize)]
 pub(crate) struct LinkBody {
@@ -59,6 +60,8 @@ pub(crate) struct Link {
     name: String,
     recovery: bool,
     ways_back: Option<Vec<&'static str>>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    only_provider: bool,
 }
 
 #[derive(Serialize)]
@@ -79,6 +82,7 @@ pub(crate) async fn read_link(
         name: name.as_str().to_owned(),
         recovery: is_recovery,
         ways_back,
+        only_provider: !provider_only::allows_credentials(&service, &user).await?,
     }))
 }
 
@@ -121,6 +125,7 @@ pub(crate) async fn with_link(
     let ((user, link), device) = (parse_link(&body.link)?, request::device(&body.device)?);
     // Only the holder of a link may make the server hash a new password.
     check_link(&service, &user, link).await?;
+    provider_only::check(&service, &user).await?;
     let credential = match (Given::of(&request)?, body.passkey) {
         (Some(password), None) => password_check::credential(&service, &user, password).await?,
         (None, Some(passkey)) => {
@@ -140,6 +145,7 @@ pub(crate) async fn with_password(
     let (typed, device) = (request::user(&body.user)?, request::device(&body.device)?);
     let (user, credentials_at) =
         password_check::check(&service, &request, &typed, true, Given::required(&request)?).await?;
+    provider_only::check(&service, &user).await?;
     let proved = recovery::after_proof(&service, &user, recovery::PASSWORD).await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge: None, session };
     begin(&service, &request, &user, device, "a password", Some(proved), call).await
@@ -154,6 +160,7 @@ pub(crate) async fn with_passkey(
     let (credentials, credentials_at) = read_credentials(&service, &user).await?;
     let challenge =
         Some(in_ceremony(&service, &request, |ceremony| body.passkey.verify(ceremony, &credentials))?);
+    provider_only::check(&service, &user).await?;
     let proved =
         recovery::after_proof(&service, &user, &body.passkey.id().ok_or(Problem::WrongPasskey)?).await?;
     let call = |session| AccountCall::SignIn { credentials_at, challenge, session };
@@ -188,7 +195,7 @@ pub(crate) async fn read_credentials(
 
 /// Makes a secret, asks the vnode for a session with it, and returns the response with its first token.
 /// `method` is for the log.
-async fn begin(
+pub(crate) async fn begin(
     service: &Service,
     request: &Request,
     user: &UserId,
@@ -200,7 +207,7 @@ async fn begin(
     let secret = Secret::for_session().map_err(Problem::internal)?;
     let token = iris_edge::token::token_id(&secret.token_name());
     let call = call(NewSession { device: device.clone(), secret: secret.hash(), token });
-    let answer = service.calls.call(user, &call).await?;
+    let answer = leavers::call(service, user, &call).await?;
     tracing::info!(%user, %device, "signed in with {method}");
     sessions::granted(service, request, user, &secret, answer, proved)
 }

@@ -10,6 +10,7 @@ mod extract;
 mod hooks;
 mod key;
 mod response;
+mod sign_on;
 mod tokens;
 mod users;
 
@@ -34,6 +35,7 @@ fn routes() -> OpenApiRouter<Arc<Service>> {
         bots::routes(),
         description::routes(),
         hooks::routes(),
+        sign_on::routes(),
         tokens::routes(),
         users::routes(),
     ];

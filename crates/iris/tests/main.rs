@@ -60,6 +60,7 @@ mod scripts;
 mod server_fixtures;
 mod setup;
 mod shedding;
+mod sign_on;
 mod slow_database;
 mod support;
 mod tokens;

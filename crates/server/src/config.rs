@@ -5,6 +5,7 @@ mod cluster;
 mod files;
 mod named;
 mod notifications;
+mod provider;
 mod regions;
 mod release_0_1;
 mod storage;
@@ -27,6 +28,7 @@ pub use self::files::{Files, S3};
 pub(crate) use self::named::{Acme, OwnAuthority};
 pub use self::named::{NAME_RULE, is_server_name};
 pub use self::notifications::Notifications;
+pub use self::provider::Provider;
 pub use self::regions::Region;
 pub use self::release_0_1::with_default_logins;
 pub(crate) use self::storage::IN_A_DATABASE;
@@ -77,6 +79,9 @@ pub struct Config {
     #[serde(default)]
     pub notifications: Notifications,
     pub admin: Admin,
+    /// Providers of single sign-on.
+    #[serde(default)]
+    pub provider: Vec<Provider>,
     /// Destination of traces. `None` if tracing is off.
     pub traces: Option<Traces>,
     #[serde(default)]
@@ -379,6 +384,7 @@ impl Config {
         }
         self.check_files()?;
         self.notifications.check()?;
+        Provider::check_all(&self.provider)?;
         self.traces.iter().try_for_each(Traces::check)?;
         self.backup.iter().try_for_each(|backup| backup.check(&self.storage))?;
         if iris_types::placement::VnodeCount::new(self.worker.vnodes).is_none() {
@@ -405,6 +411,7 @@ impl Config {
         let own = own.into_iter().chain(&mut self.tokens.previous_secret_file);
         let tls = tls.chain(acme).chain(authority).chain(&mut self.notifications.ca_file);
         let tls = tls.chain(self.traces.iter_mut().flat_map(|traces| &mut traces.ca_file));
+        let own = own.chain(self.provider.iter_mut().flat_map(Provider::paths));
         for path in
             own.chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()).chain(self.files.paths())
         {

@@ -11,6 +11,7 @@ mod data;
 mod files;
 pub mod finding;
 mod places;
+mod provider;
 mod running;
 mod served;
 mod verify;
@@ -23,6 +24,7 @@ use anyhow::Result;
 use self::advice::{Advice, Server};
 use self::finding::{Finding, Verdict};
 use self::places::Places;
+pub use self::provider::examine_providers;
 use crate::config::Config;
 
 /// A server to check, and the extent of the checks.

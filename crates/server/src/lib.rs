@@ -21,6 +21,7 @@ mod key_rotation;
 mod monitoring;
 pub mod node;
 pub mod setup;
+mod sign_on;
 pub mod storage;
 pub mod tls;
 mod upgrade;

@@ -114,6 +114,7 @@ async fn serve(
     let (status, mut signals) = handle_signals(config)?;
     let connections_max = descriptors::connections_max()?;
     let credentials = Arc::new(Credentials::read(config)?);
+    let providers = crate::sign_on::open_all(config)?;
     let tracer = traces::start(config, &status)?;
     let (reports, mut reported) = mpsc::channel(64);
     let on_failure = failure_handler(reports.clone());
@@ -133,7 +134,7 @@ async fn serve(
         Some(cluster) => cluster.link(config, core.as_ref().map(|core| &core.parts), inboxes.queues())?,
         None => Links::default(),
     };
-    let health = health_of(config, &status, &credentials, &links, core.as_ref());
+    let health = health_of(config, &status, &credentials, providers, &links, core.as_ref());
     let (settings, requests) = SettingsReader::channel();
     let joins = enrolment::start(&health, core.as_ref(), &links, reporter)?;
     let admin_address = operators::serve(config, &health, core.as_ref(), &settings, joins).await?;
@@ -201,6 +202,7 @@ fn health_of(
     config: &Config,
     status: &Arc<Status>,
     credentials: &Arc<Credentials>,
+    providers: Arc<[iris_http_api::Provider]>,
     links: &Links,
     core: Option<&CoreNode>,
 ) -> Arc<Health> {
@@ -209,6 +211,7 @@ fn health_of(
         node: links.node.clone(),
         status: Arc::clone(status),
         credentials: Arc::clone(credentials),
+        providers,
         links: links.edge.clone(),
         gateway: links.gateway.clone(),
         cores: core.map(|core| core.parts.all.clone()).unwrap_or_default(),

@@ -39,6 +39,8 @@ impl Format {
     pub const REJOINS: Self = Self(2);
     /// Each cell has a user directory, an audit log and a copy of the settings, and weights place new users.
     pub const CELL_DIRECTORIES: Self = Self(2);
+    /// An account may be connected to a provider of single sign-on.
+    pub const SIGN_ON: Self = Self(2);
     /// Nodes reach other regions through gateways.
     pub const GATEWAYS: Self = Self(2);
     /// Groups have webhooks, which post notices.

@@ -3,7 +3,8 @@
 //!
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
 //! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
-//! remains 1; 8 an erasure; 9 a retired device: its name; 10 an API key: its id 8; 11 the management by a bot.
+//! remains 1; 8 an erasure; 9 a retired device: its name; 10 an API key: its id 8; 11 the management by a bot;
+//! 19 the connection to a provider.
 
 use bytes::{BufMut, Bytes};
 use iris_types::keys::RevocationCause;
@@ -50,6 +51,8 @@ pub enum Revoked {
     ApiKey(KeyId),
     /// The management by a bot, with that bot's link, if it began before the revocation.
     Manager,
+    /// The connection to a provider of single sign-on, if it was made before the revocation.
+    Provider,
 }
 
 impl Revocation {
@@ -110,6 +113,13 @@ impl Revocation {
                 }
                 account_event(state, user, chunk).into_iter().collect()
             }
+            Revoked::Provider => {
+                if let Some(account) = &mut state.account {
+                    account.changed_at = account.changed_at.max(self.at);
+                    account.sign_on.take_if(|sign_on| sign_on.connected_at < self.at);
+                }
+                account_event(state, user, chunk).into_iter().collect()
+            }
             Revoked::Link | Revoked::Credentials | Revoked::Account => {
                 self.repeat_in_account(state);
                 account_event(state, user, chunk).into_iter().collect()
@@ -144,6 +154,7 @@ impl Revocation {
             | Revoked::RolesAbove(_)
             | Revoked::ApiKey(_)
             | Revoked::Manager
+            | Revoked::Provider
             | Revoked::Erased => false,
         }
     }
@@ -186,6 +197,7 @@ impl Revocation {
                 id.put(bytes);
             }
             Revoked::Manager => bytes.put_u8(11),
+            Revoked::Provider => bytes.put_u8(19),
             Revoked::RolesAbove(role) => {
                 bytes.put_u8(7);
                 role.put(bytes);
@@ -223,6 +235,7 @@ impl Revocation {
             9 => Revoked::RetiredDevice(reader.device()?),
             10 => Revoked::ApiKey(KeyId::read(reader)?),
             11 => Revoked::Manager,
+            19 => Revoked::Provider,
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };

@@ -13,6 +13,7 @@ import { followUploads } from './model/files.js';
 import { followProfiles } from './model/freshness.js';
 import { takeAccountLink } from './model/link.js';
 import { Profile, StorageMissing, UnknownLayout, type Session } from './model/profile.js';
+import { takeProviderAnswer } from './model/provider.js';
 import { chooseUser, hasLink, reloadSignedOut, signIn, takeSignedOut, type LinkKey } from './model/signin.js';
 import { followNotifications, takeOpened } from './model/subscription.js';
 import { t } from './model/words.js';
@@ -24,6 +25,7 @@ import { Dialogs } from './ui/dialogs.js';
 import { Logo } from './ui/icons.js';
 import { leaveKeysToInputMethods, openSelectsByArrows } from './ui/keys.js';
 import { Panels } from './ui/panels.js';
+import { ReturnFromProvider } from './ui/provider.js';
 import { Reauthentication } from './ui/reauthentication.js';
 import { Blocked, Failed, OtherVersion, SignIn, SignedOut, Stopped, StorageNotice } from './ui/screens.js';
 import { Sidebar } from './ui/sidebar.js';
@@ -130,6 +132,11 @@ async function main(): Promise<void> {
   const profile = await Profile.open(() => (root.value = <Blocked />));
   const signedIn = (session: Session) => start(session, profile).catch(failed);
   const signedOut = takeSignedOut();
+  const answer = takeProviderAnswer();
+  if (answer) {
+    root.value = <ReturnFromProvider answer={answer} profile={profile} signedIn={signedIn} />;
+    return;
+  }
   const link = takeAccountLink();
   if (link !== undefined) {
     root.value = <Welcome link={link} profile={profile} signedIn={signedIn} />;

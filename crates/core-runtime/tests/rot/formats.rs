@@ -23,7 +23,7 @@ use crate::server::{NOON, Server, VNODES, make_keys, message, sent, user};
 use crate::view::{REVOKED, TOKEN};
 use crate::{
     example_accounts, example_bots, example_files, example_hooks, example_key_log, example_removals,
-    example_user_keys,
+    example_sign_on, example_user_keys,
 };
 
 /// Hash of the examples of each released format.
@@ -90,6 +90,7 @@ fn write(disk: &SimDisk) {
     server.acknowledge("alice", 2);
     example_accounts::write_before_flush(&mut server);
     example_bots::write(&mut server);
+    example_sign_on::write_before_flush(&mut server);
     example_user_keys::write_before_flush(&mut server);
     example_key_log::write_before_flush(&mut server);
     example_removals::write_before_flush(&mut server);
@@ -147,6 +148,7 @@ fn seen(server: &mut Server) -> String {
     writeln!(seen, "bob's message: {} have it, {} have read it", receipts.delivered, receipts.read).unwrap();
     example_accounts::describe(server, &mut seen);
     example_bots::describe(server, &mut seen);
+    example_sign_on::describe(server, &mut seen);
     example_user_keys::describe(server, &mut seen);
     example_key_log::describe(server, &mut seen);
     example_removals::describe(server, &mut seen);

@@ -12,6 +12,7 @@ mod example_files;
 mod example_hooks;
 mod example_key_log;
 mod example_removals;
+mod example_sign_on;
 mod example_user_keys;
 mod extents;
 mod formats;

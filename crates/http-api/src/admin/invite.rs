@@ -216,7 +216,7 @@ pub(super) async fn replace(
 ) -> Result<Json<NewLink>, Problem> {
     let key = public_key(&body.invitation)?;
     let summary = admin.read_target(&target).await?;
-    if summary.has_password || summary.passkeys > 0 {
+    if summary.can_sign_in() {
         return Err(AccountRefusal::Exists.into());
     }
     let secret = Secret::for_link().map_err(Problem::internal)?;

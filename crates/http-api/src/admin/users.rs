@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::guard::{Admin, Target};
 use crate::directory;
 use crate::problem::Problem;
+use crate::provider::Provider;
 use crate::recovery;
 use crate::request::{self, Body};
 use crate::sign_in::check_link_maker;
@@ -40,6 +41,9 @@ struct User {
     /// `true` if a promotion would end the password and the passkeys, because they go back to a bot's link.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     opened_by_bot: bool,
+    /// Name of the provider to which the account is connected, or its issuer if this edge does not have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    provider: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -121,7 +125,7 @@ async fn describe(admin: &Admin, user: &UserId) -> Result<(User, Summary), Probl
     let summary = summary(admin, user).await?;
     // Nothing is known of a user who has only tokens.
     let ways_back = recovery::ways_back(&admin.service, user).await?.filter(|_| summary.has_account);
-    Ok((shown_user(user, &summary, ways_back), summary))
+    Ok((shown_user(&admin.service.providers, user, &summary, ways_back), summary))
 }
 
 /// Reads a user, without a link that has ended with the rights of its maker.
@@ -147,13 +151,19 @@ async fn search(admin: &Admin, text: &str, after: Option<UserId>) -> Result<Foun
     Ok(found)
 }
 
-fn shown_user(user: &UserId, summary: &Summary, ways_back: Option<Vec<&'static str>>) -> User {
+fn shown_user(
+    providers: &[Provider],
+    user: &UserId,
+    summary: &Summary,
+    ways_back: Option<Vec<&'static str>>,
+) -> User {
+    let name_of = |issuer| Provider::find(providers, issuer).map_or(issuer, Provider::name);
     let bot = summary.api_keys.is_some();
     // Bots and their users log in with tokens.
     let needs_link = summary.has_account && !bot && summary.managed_by.is_none();
     let state = if summary.is_suspended {
         "suspended"
-    } else if needs_link && !summary.has_password && summary.passkeys == 0 {
+    } else if needs_link && !summary.can_sign_in() {
         "invited"
     } else {
         "active"
@@ -172,6 +182,7 @@ fn shown_user(user: &UserId, summary: &Summary, ways_back: Option<Vec<&'static s
         bot,
         managed_by: summary.managed_by.as_ref().map(UserId::to_string),
         opened_by_bot: summary.is_opened_by_bot,
+        provider: summary.issuer.as_deref().map(name_of).map(str::to_owned),
     }
 }
 

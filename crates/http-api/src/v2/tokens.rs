@@ -131,7 +131,7 @@ async fn create_link(
     else {
         return Err(Problem::unavailable());
     };
-    let is_recovery = summary.has_password || summary.passkeys > 0;
+    let is_recovery = summary.can_sign_in();
     let lifetime_ms = if is_recovery { RECOVERY_LINK_MS } else { INVITATION_LINK_MS };
     let link = secret.link_of(&user);
     let addresses = key.service.addresses.lock().unwrap_or_else(PoisonError::into_inner);

@@ -4,7 +4,7 @@ use anyhow::{Result, bail};
 use clap::Args;
 use iris_server::config::Config;
 use iris_server::doctor::finding::Verdict;
-use iris_server::doctor::{Examination, examine};
+use iris_server::doctor::{Examination, examine, examine_providers};
 use iris_server_files::{DevFiles, Ready};
 
 use super::dev::arguments::Dev;
@@ -17,12 +17,20 @@ pub(crate) struct Doctor {
     /// Read and check all data. The server must be stopped
     #[arg(long)]
     pub(crate) verify: bool,
+    /// Check only the providers of single sign-on, by requests to them
+    #[arg(long, conflicts_with = "verify")]
+    pub(crate) provider: bool,
     #[command(flatten)]
     pub(crate) server: ServerSelection,
 }
 
 pub(crate) fn run(arguments: &Doctor) -> Result<()> {
-    let findings = examine(&examination(arguments)?, print_waiting)?;
+    let examination = examination(arguments)?;
+    let findings = if arguments.provider {
+        examine_providers(&examination.config)?
+    } else {
+        examine(&examination, print_waiting)?
+    };
     for finding in &findings {
         iris_stdio::print(format_args!("{finding}\n"))?;
     }
@@ -33,7 +41,7 @@ pub(crate) fn run(arguments: &Doctor) -> Result<()> {
     Ok(())
 }
 
-fn examination(Doctor { verify, server }: &Doctor) -> Result<Examination> {
+fn examination(Doctor { verify, server, .. }: &Doctor) -> Result<Examination> {
     let (config, development) = match &server.config {
         Some(file) => (Config::read(file)?, None),
         None => {

@@ -63,6 +63,16 @@ pub(crate) enum Advice {
     ReachDatabase,
     /// Tried in `crates/iris/tests/files/s3.rs::advice_about_the_bucket_helps`.
     ReachBucket,
+    /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
+    AddProvider,
+    /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
+    ReachProvider,
+    /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
+    CorrectClient,
+    /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
+    SetClockOfEither,
+    /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
+    AllowRefreshTokens,
     /// Tried in `crates/iris/tests/doctor_database.rs::advice_about_durability_helps`.
     GrantStatistics { role: String },
     /// Tried in `crates/iris/tests/missing_data.rs::advice_about_a_missing_data_directory_helps` and
@@ -194,6 +204,15 @@ impl fmt::Display for Advice {
             Self::ReachBucket => f.write_str(
                 "start the service and create the bucket; if both are there, correct the credentials in [files.s3]",
             ),
+            Self::AddProvider => f.write_str("add a section [[provider]]"),
+            Self::ReachProvider => f.write_str(
+                "start the provider; if it runs, correct `issuer`, or give the authority of its certificate in `ca_file`",
+            ),
+            Self::CorrectClient => f.write_str("copy `client_id` and the secret from the provider again"),
+            Self::SetClockOfEither => f.write_str("set the clock that is wrong"),
+            Self::AllowRefreshTokens => {
+                f.write_str("at the provider, allow the client the scope `offline_access` and the grant `refresh_token`")
+            }
             Self::ReachDatabase => {
                 f.write_str("start the database; if it runs, correct the login in [storage.postgres]")
             }

@@ -30,6 +30,7 @@ const OF_EDGES: [&str; 20] = [
     "tokens",
     "files",
     "notifications",
+    "provider",
     "admin",
     "traces",
     "users",
@@ -154,6 +155,12 @@ impl Sources<'_> {
         for (key, value) in table.iter_mut() {
             match value {
                 Value::Table(inner) => self.gather(inner)?,
+                Value::Array(sections) if key == "provider" => {
+                    sections
+                        .iter_mut()
+                        .filter_map(Value::as_table_mut)
+                        .try_for_each(|one| self.gather(one))?;
+                }
                 Value::String(text) if key.ends_with("_file") => {
                     let path = self.directory.join(&*text);
                     *text = self.name_for(&path)?;
@@ -210,6 +217,7 @@ mod tests {
         server.listen = '10.0.0.1:8443'
         backup.directory = '/backups'
         own_authority = {}
+        provider = [{ name = 'Org', issuer = 'https://org.test', client_id = 'iris', client_secret_file = 'org.secret' }]
         traces = { endpoint = 'https://traces.test/v1/traces', ca_file = 'other/ca.pem' }
         [storage.postgres]
         servers = ['db']
@@ -224,7 +232,8 @@ mod tests {
         ca_file = 'ca.pem'
         certificate_file = 'one.pem'
         key_file = 'one.key'";
-    const OF_ALL: [&str; 4] = ["2-ca.pem", "ca.pem", "tokens.secret", "tokens.secret.verify-only"];
+    const OF_ALL: [&str; 5] =
+        ["2-ca.pem", "ca.pem", "org.secret", "tokens.secret", "tokens.secret.verify-only"];
     const OF_CORES: [&str; 7] = [
         "authority.key",
         "authority.pem",

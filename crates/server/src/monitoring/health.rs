@@ -44,6 +44,8 @@ pub(crate) struct Health {
     pub(crate) node: Option<Node>,
     pub(crate) status: Arc<Status>,
     pub(crate) credentials: Arc<Credentials>,
+    /// Providers of single sign-on. A core has none.
+    pub(crate) providers: Arc<[iris_http_api::Provider]>,
     /// Links of this process's edge to the cores of a cluster. `None` without an edge or outside a cluster.
     pub(crate) links: Option<Arc<EdgeLinks>>,
     /// Links of this process's core to the other cells. `None` without a core or without regions.

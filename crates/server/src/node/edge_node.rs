@@ -100,6 +100,7 @@ impl<'a> EdgeNode<'a> {
             configured: config.limits,
             settings,
             has_notifications: config.notifications.enabled,
+            providers: Arc::clone(&health.providers),
             overview: Box::new(ServerOverview::new(health, node)),
             on_failure: Arc::clone(&on_failure),
         })?;

@@ -102,6 +102,7 @@ impl Standby {
             node: Some(node.clone()),
             status: Arc::new(Status::new()),
             credentials,
+            providers: Arc::default(),
             links: None,
             gateway: None,
             cores: Vec::new(),

@@ -17,6 +17,7 @@ use super::notifications::{Audience, NotificationCall, TestResult};
 use super::organisation::{HandleKey, Setting};
 use super::recovery::{Recovery, RecoveryChange};
 use super::role::Role;
+use super::sign_on::{RefreshToken, SignOnCall, SignOnStatus};
 use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
 use super::summary::Summary;
 
@@ -65,6 +66,8 @@ pub enum AccountCall {
     RenameSelf { secret: SecretHash, name: DisplayName },
     /// Refuses with [`AccountRefusal::Suspended`] if the account is suspended and has this device.
     CheckSuspension { device: DeviceId },
+    /// Signs in through a provider, or changes or checks the connection to one.
+    SignOn(SignOnCall),
     /// Changes or reads subscriptions to notifications.
     Notifications(NotificationCall),
     /// Adds an entry to the user directory of format 1, or replaces it. The call is for [`super::DIRECTORY_HOME`].
@@ -166,7 +169,7 @@ pub enum CredentialChange {
         wrap: Bytes,
     },
     AddPasskey(Passkey),
-    /// Removes the passkey with this id, unless it is the only credential.
+    /// Removes the passkey with this id, unless it is the only way to sign in.
     RemovePasskey(Bytes),
 }
 
@@ -250,6 +253,12 @@ pub enum AccountAnswer {
         devices: Vec<DeviceId>,
     },
     Summary(Summary),
+    SignOn(SignOnStatus),
+    /// The caller may use this token, and has to report the provider's answer.
+    LeaverCheck {
+        status: SignOnStatus,
+        refresh_token: RefreshToken,
+    },
     /// The wraps. There are none for a user without an account.
     Recovery(Recovery),
     /// Groups of which the user is a member or to which the user is invited. `next` continues the list.
@@ -333,6 +342,15 @@ pub enum AccountRefusal {
     NotManaged,
     #[error("a bot manages no administrator and no owner")]
     NotStandard,
+    /// The caller has to make [`SignOnCall::BeginCheck`], and can then repeat its call.
+    #[error("the provider has to be asked if it still has the user")]
+    LeaverCheckDue,
+    #[error("the user has to sign in at the provider")]
+    ProviderRequired,
+    #[error("the provider has not answered for too long")]
+    ProviderSilent,
+    #[error("the account is not connected to this user of the provider")]
+    OtherExternalId,
     /// A reason that is not special to accounts.
     #[error("{0}")]
     Other(#[from] Refusal),
@@ -364,6 +382,10 @@ impl AccountCall {
             | Self::AsManager { .. }
             | Self::Index { .. }
             | Self::InCell { call: CellCall::Index { .. } | CellCall::ReadIndex { .. }, .. } => Format::BOTS,
+            Self::SignOn(_)
+            | Self::InCell {
+                call: CellCall::ReadExternalId { .. } | CellCall::WriteExternalId { .. }, ..
+            } => Format::SIGN_ON,
             Self::UpdateListing | Self::InCell { .. } => Format::CELL_DIRECTORIES,
             Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
             Self::PostNotice { .. } => Format::HOOKS,
@@ -456,6 +478,9 @@ impl AccountCall {
     /// Returns `true` if the call stores a new right or name. Such calls are refused while the disk is full.
     #[must_use]
     pub const fn adds_right(&self) -> bool {
+        if let Self::SignOn(call) = self {
+            return call.adds_right();
+        }
         matches!(
             self,
             Self::Invite { .. }

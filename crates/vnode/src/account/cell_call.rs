@@ -12,6 +12,7 @@ use super::audit::{AuditEntry, AuditId};
 use super::directory::DIRECTORY_HOME;
 use super::organisation::Setting;
 use super::shard::{Shard, WordSearch};
+use super::sign_on::ExternalId;
 use super::weights::UserCursor;
 use super::words::Words;
 
@@ -53,6 +54,15 @@ pub enum CellCall {
     WriteRow {
         row: CellRow,
         value: Bytes,
+    },
+    /// Reads the row that has the name of the user who may be connected to `id`. Its value is empty if there is none.
+    ReadExternalId {
+        id: ExternalId,
+    },
+    /// Writes that row. It needs no role, because it counts only if the account agrees.
+    WriteExternalId {
+        id: ExternalId,
+        user: UserId,
     },
     /// Orders the first move of a new user of this cell, if the weights place the user in another one.
     Place {
@@ -131,12 +141,20 @@ impl CellCall {
                 | Self::List { .. }
                 | Self::Index { .. }
                 | Self::WriteRow { .. }
+                | Self::WriteExternalId { .. }
                 | Self::Place { .. }
         )
     }
 
     /// Returns `false` for the calls that any edge may make.
     pub(super) const fn is_for_operators(&self) -> bool {
-        !matches!(self, Self::ReadSettings | Self::ReadUsers { .. } | Self::Search { .. })
+        !matches!(
+            self,
+            Self::ReadSettings
+                | Self::ReadUsers { .. }
+                | Self::Search { .. }
+                | Self::ReadExternalId { .. }
+                | Self::WriteExternalId { .. }
+        )
     }
 }

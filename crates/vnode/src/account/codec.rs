@@ -4,7 +4,8 @@
 //! account     name · suspended 1 · changed-at · resumed-at · optional link · credentials · credentials-at ·
 //!             last challenge · sessions · tagged 1: role 1 · role-at; 2: authenticated-at of each session;
 //!             3: erased 1; 4: optional subscription of each session; 5: maker of the link: user · access-at;
-//!             6: optional invitation; 8: optional bot; 9: optional manager; 10: opened by a bot 1
+//!             6: optional invitation; 8: optional bot; 9: optional manager; 10: opened by a bot 1;
+//!             17: optional sign-on
 //! link        hash of the secret 32 · created-at · expires-at
 //! credential  1, password: KiB · passes · salt 16 · hash 32;  2, passkey: id · algorithm 1 · public key;
 //!             3, derived password: as 1
@@ -16,7 +17,7 @@
 //!
 //! A list follows its count, and an optional value follows a flag. A call or an answer is a byte for its kind, and
 //! then its fields in the order of their declaration. A profile ends with tagged 1: bot 1. A summary ends with tagged
-//! 1: optional API keys; 2: optional manager; 3: unlisted 1; 4: opened by a bot 1.
+//! 1: optional API keys; 2: optional manager; 3: unlisted 1; 4: opened by a bot 1; 17: optional issuer.
 
 use bytes::{BufMut, Bytes};
 use iris_types::files::StoredFile;
@@ -126,6 +127,7 @@ mod bot;
 mod cell_call;
 mod hooks;
 mod notifications;
+mod sign_on;
 
 value!(bool, |value, into| into.put_u8(u8::from(*value)), |reader| reader.flag());
 value!(u32, |value, into| put_varint(into, u64::from(*value)), |reader| reader.count());
@@ -173,7 +175,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 });
 
 record!(Account: name, is_suspended, changed_at, resumed_at, link, credentials, credentials_at, last_challenge, sessions;
-    tagged role, role_at, is_erased, invitation, recovery, bot, manager, is_opened_by_bot);
+    tagged role, role_at, is_erased, invitation, recovery, bot, manager, is_opened_by_bot, sign_on);
 record!(Link: secret, created_at, expires_at; tagged maker);
 record!(LinkMaker: user, access_at);
 record!(PasswordHash: memory_kib, passes, salt, hash);
@@ -184,7 +186,7 @@ record!(NewSession: device, secret, token);
 record!(AuditEntry: id, actor, from, action, target, detail, outcome);
 record!(Summary:
     name, has_account, role, is_suspended, changed_at, has_password, passkeys, link_expires_at, link_maker, last_seen,
-    devices; tagged api_keys, managed_by, is_unlisted, is_opened_by_bot);
+    devices; tagged api_keys, managed_by, is_unlisted, is_opened_by_bot, issuer);
 record!(DeviceDetails: device, label, is_online, last_login, session);
 record!(SessionDates: created_at, used_at);
 record!(GroupCursor: vnode, from);
@@ -264,7 +266,8 @@ variants!(AccountCall:
     81 UpdateListing,
     82 Bot(call),
     83 AsManager { bot, call },
-    84 Index { manager }
+    84 Index { manager },
+    91 SignOn(call)
 );
 variants!(AccountAnswer:
     1 Done { was_known },
@@ -291,7 +294,9 @@ variants!(AccountAnswer:
     80 Users { users, next },
     81 Row(value),
     82 Cells { count },
-    83 Key { name, key }
+    83 Key { name, key },
+    92 SignOn(status),
+    93 LeaverCheck { status, refresh_token }
 );
 variants!(AccountRefusal:
     1 InvalidLink,
@@ -317,7 +322,11 @@ variants!(AccountRefusal:
     26 NoBot,
     27 IsBot,
     28 NotManaged,
-    29 NotStandard
+    29 NotStandard,
+    32 LeaverCheckDue,
+    33 ProviderRequired,
+    34 ProviderSilent,
+    35 OtherExternalId
 );
 
 whole!(AuditEntry, "entry of the audit log");
@@ -336,6 +345,7 @@ impl AccountAnswer {
                 put_unless_default(&mut bytes, 2, &summary.managed_by);
                 put_unless_default(&mut bytes, 3, &summary.is_unlisted);
                 put_unless_default(&mut bytes, 4, &summary.is_opened_by_bot);
+                put_unless_default(&mut bytes, 17, &summary.issuer);
             }
             _ => {}
         }
@@ -357,6 +367,7 @@ impl AccountAnswer {
                 summary.managed_by = read_or_default(&mut tagged, 2)?;
                 summary.is_unlisted = read_or_default(&mut tagged, 3)?;
                 summary.is_opened_by_bot = read_or_default(&mut tagged, 4)?;
+                summary.issuer = read_or_default(&mut tagged, 17)?;
             }
             _ => {}
         }
@@ -385,6 +396,7 @@ impl Account {
         put_unless_default(&mut bytes, 8, &self.bot);
         put_unless_default(&mut bytes, 9, &self.manager);
         put_unless_default(&mut bytes, 10, &self.is_opened_by_bot);
+        put_unless_default(&mut bytes, 17, &self.sign_on);
         bytes.into()
     }
 
@@ -412,6 +424,7 @@ impl Account {
         account.bot = read_or_default(&mut tagged, 8)?;
         account.manager = read_or_default(&mut tagged, 9)?;
         account.is_opened_by_bot = read_or_default(&mut tagged, 10)?;
+        account.sign_on = read_or_default(&mut tagged, 17)?;
         tagged.end()?;
         Ok(account)
     }

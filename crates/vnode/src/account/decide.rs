@@ -11,6 +11,7 @@ mod notifications;
 mod profile;
 mod recovery;
 mod roles;
+mod sign_on;
 
 use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::limits::{
@@ -54,7 +55,8 @@ pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>
     if let Some(devices) = &mut state.devices {
         devices.correct_dates(situation.times);
     }
-    let mut deciding = Deciding { state, situation, now, changes: Changes::default(), removed: None };
+    let mut deciding =
+        Deciding { state, situation, now, changes: Changes::default(), removed: None, is_vouched_for: false };
     let answer = answer(&mut deciding, call).unwrap_or_else(AccountAnswer::Refused);
     Decision { answer, changes: deciding.changes, removed: deciding.removed }
 }
@@ -100,6 +102,7 @@ fn answer(deciding: &mut Deciding<'_>, call: AccountCall) -> Decided<AccountAnsw
         AccountCall::OfferCode { secret, code } => deciding.offer_code(secret, code).map(done),
         AccountCall::UseCode { code, session, is_own_name } => deciding.use_code(code, session, is_own_name),
         AccountCall::Notifications(call) => deciding.notifications(call),
+        AccountCall::SignOn(call) => deciding.sign_on_call(call),
         AccountCall::ReadProfile => Ok(deciding.profile()),
         AccountCall::Rename { name } => deciding.rename(name).map(done),
         AccountCall::RenameSelf { secret, name } => deciding.rename_self(secret, name).map(done),
@@ -140,6 +143,8 @@ struct Deciding<'a> {
     now: Timestamp,
     changes: Changes,
     removed: Option<DeviceId>,
+    /// `true` if the call brings a link or the word of the account's provider, so that no leaver check is needed.
+    is_vouched_for: bool,
 }
 
 impl Deciding<'_> {
@@ -166,7 +171,7 @@ impl Deciding<'_> {
         self.check_person()?;
         match self.state.account.as_deref() {
             Some(account) if account.is_suspended => return Err(AccountRefusal::Suspended),
-            Some(account) if !account.credentials.is_empty() => return Err(AccountRefusal::Exists),
+            Some(account) if account.can_sign_in() => return Err(AccountRefusal::Exists),
             // Webhooks post under this name.
             None if self.state.devices.is_none() && user.as_str() == NOTICE_AUTHOR => {
                 return Err(AccountRefusal::Exists);
@@ -246,7 +251,7 @@ impl Deciding<'_> {
     fn read_link(&self, link: SecretHash) -> Decided<AccountAnswer> {
         self.account_of_link(link).map(|account| AccountAnswer::Link {
             name: account.name.clone(),
-            is_recovery: !account.credentials.is_empty(),
+            is_recovery: account.can_sign_in(),
             role: account.role,
             maker: account.link.as_ref().and_then(|link| link.maker.clone()),
         })
@@ -264,18 +269,27 @@ impl Deciding<'_> {
         self.account_of_link(link)?;
         // Any device may make room. Otherwise an intruder could prevent the recovery by keeping all devices connected.
         self.situation.is_connected = &|_| false;
-        let (session, now) = (self.admit(new, self.now)?, self.now);
+        self.is_vouched_for = true;
+        let session = self.admit(new, self.now)?;
         self.end_sessions(|other| other.secret != session.secret);
+        self.replace_by_link(vec![credential])?;
+        self.store_account();
+        self.grant(&session)
+    }
+
+    /// Uses up the link, and replaces all credentials and the provider. The caller has to store the account.
+    fn replace_by_link(&mut self, credentials: Vec<Credential>) -> Decided<()> {
+        let now = self.now;
+        self.disconnect_provider();
         let account = self.active_account()?;
         let at = account.next_change(now);
         account.is_opened_by_bot = account.has_link_of_manager();
         (account.link, account.credentials_at) = (None, at);
         // No wrap stays, even if the passkey is one that the account has.
         account.recovery.wraps.clear();
-        account.set_credentials(vec![credential]);
+        account.set_credentials(credentials);
         self.report(at, Revoked::Credentials);
-        self.store_account();
-        self.grant(&session)
+        Ok(())
     }
 
     fn credentials(&self) -> AccountAnswer {
@@ -412,6 +426,7 @@ impl Deciding<'_> {
             // All tokens were revoked a moment ago, together with those that are dated slightly ahead.
             return Err(Refusal::after(ErrorCode::Busy, 2 * TOKEN_AHEAD_MS_MAX as u32).into());
         }
+        self.check_provider()?;
         Ok(AccountAnswer::Granted { device: session.device.clone(), name, at, role })
     }
 

@@ -8,6 +8,7 @@
 //! - [`decide`]: the rules. [`end_sessions`]: the only way in which a session ends.
 //! - [`Role`], [`permit`]: the rights of administrators and owners. [`Summary`]: what they see of a user.
 //! - [`Bot`], [`ApiKey`], [`Manager`]: bots, their keys, and the users whom they manage.
+//! - [`SignOn`], [`SignOnCall`]: the connection to a provider of single sign-on.
 //! - [`Recovery`]: the wraps of the recovery key.
 //! - [`CellCall`], [`Shard`], [`AuditEntry`]: the user directory and the audit log of a cell.
 //! - [`Weights`]: the cell of its region in which a user belongs.
@@ -29,6 +30,7 @@ mod permission;
 mod recovery;
 mod role;
 mod shard;
+mod sign_on;
 mod state;
 mod summary;
 mod weights;
@@ -56,6 +58,7 @@ pub use permission::permit;
 pub use recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 pub use role::{InvalidRole, Role};
 pub use shard::{Shard, WordSearch};
+pub use sign_on::{Confirmation, ConnectBy, ExternalId, RefreshToken, SignOn, SignOnCall, SignOnStatus};
 pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm,
     PasswordHash, SecretHash, Session, Subscription,

@@ -12,6 +12,7 @@ use iris_types::{DeviceId, Timestamp, UserId, hidden_text};
 use super::bot::{ApiKey, Bot, Manager};
 use super::recovery::Recovery;
 use super::role::Role;
+use super::sign_on::SignOn;
 
 /// A user's account.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,6 +50,8 @@ pub struct Account {
     /// `true` if the credentials go back to a link that a bot has made. The bot may then know them, even if it does not
     /// manage the user any more.
     pub is_opened_by_bot: bool,
+    /// The connection to a provider of single sign-on.
+    pub sign_on: Option<Box<SignOn>>,
 }
 
 /// Name under which others see a user: 1 to 100 bytes of UTF-8 without control characters and without spaces around it.
@@ -200,14 +203,16 @@ impl Account {
             bot: None,
             manager: None,
             is_opened_by_bot: false,
+            sign_on: None,
         }
     }
 
-    /// Removes link, credentials, sessions, role, manager and API keys, so that the user needs a new link or key.
+    /// Removes link, credentials, provider, sessions, role, manager and API keys, so that the user needs a new link or key.
     pub fn withdraw_access(&mut self) {
         (self.link, self.sessions) = (None, Vec::new());
         self.set_credentials(Vec::new());
         self.role = Role::Standard;
+        self.sign_on = None;
         self.manager = None;
         if let Some(bot) = &mut self.bot {
             bot.keys.clear();
@@ -244,7 +249,7 @@ impl Account {
     pub(crate) fn offered_invitation(&self, now: Timestamp) -> Option<&Bytes> {
         let sent_at =
             self.link.as_ref().map(|link| Timestamp(link.expires_at.0.saturating_sub(INVITATION_LINK_MS)));
-        let used_at = (!self.credentials.is_empty()).then_some(self.credentials_at);
+        let used_at = self.can_sign_in().then_some(self.credentials_at);
         let is_offered =
             sent_at.or(used_at).is_some_and(|at| now.millis_since(at) < INVITATION_KEY_OFFERED_MS);
         self.invitation.as_ref().filter(|_| is_offered)
@@ -267,6 +272,7 @@ impl Account {
             + (self.credentials.len() + self.recovery.wraps.len()) * 256
             + self.sessions.len() * 128
             + self.bot.as_ref().map_or(0, |bot| bot.keys.len() * size_of::<ApiKey>())
+            + self.sign_on.as_deref().map_or(0, SignOn::bytes)
             + subscribed
     }
 }

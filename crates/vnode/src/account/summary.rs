@@ -30,6 +30,8 @@ pub struct Summary {
     /// `true` if a bot keeps the user out of the directory.
     pub is_unlisted: bool,
     pub is_opened_by_bot: bool,
+    /// The issuer of the provider to which the account is connected.
+    pub issuer: Option<String>,
 }
 
 /// A registered device in a [`Summary`].
@@ -50,6 +52,12 @@ pub struct SessionDates {
 }
 
 impl Summary {
+    /// Returns `true` if the user signs in with a password, a passkey or a provider, and needs no link.
+    #[must_use]
+    pub const fn can_sign_in(&self) -> bool {
+        self.has_password || self.passkeys > 0 || self.issuer.is_some()
+    }
+
     /// Returns the summary of a user, or `None` if the user has neither an account nor has ever logged in.
     pub(super) fn of(state: &UserState, situation: &Situation<'_>) -> Option<Self> {
         let last_seen = state.devices.as_ref().map(|devices| devices.last_seen).filter(|at| at.0 > 0);
@@ -83,6 +91,7 @@ impl Summary {
             managed_by: account.manager.as_ref().map(|manager| manager.bot.clone()),
             is_unlisted: !account.is_listed(),
             is_opened_by_bot: account.is_opened_by_bot,
+            issuer: account.sign_on.as_ref().map(|sign_on| sign_on.id.issuer.clone()),
         })
     }
 }

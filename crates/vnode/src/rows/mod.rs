@@ -24,6 +24,7 @@
 //! | UserKeys      | user, 0, 255, and so on                 | see [`crate::spare`] |
 //! | UserKeys      | `&`, 0, shard 1, and so on              | [`crate::account::Shard`]; in four vnodes only |
 //! | UserKeys      | `&`, 1, number 1                        | [`crate::account::CellRow`]; in one vnode only |
+//! | UserKeys      | `&`, 2, hash 32                         | the user of an [`crate::account::ExternalId`]; in the same vnode only |
 //! | Conversations | conversation 16, 1                      | last seq, lower name, higher name; of a group: last seq, 0 |
 //! | Conversations | conversation 16, 2                      | both members of a direct conversation: delivered, read, flags 1 (1: blocks, 2: was suspended); tagged field 1: timer |
 //! | Conversations | conversation 16, 3                      | [`crate::group::GroupInfo`] |

@@ -3,6 +3,7 @@
 pub(crate) mod bots;
 pub(crate) mod recovery;
 mod roles;
+pub(crate) mod sign_on;
 
 use std::collections::BTreeMap;
 

@@ -56,6 +56,7 @@ fn stored_layouts_are_unchanged() {
         (Format::FIRST, "key_log_", crate::key_log::sample_events()),
         (Format::FIRST, "user_keys_", crate::user_keys::sample_events()),
         (Format::WRAPS, "wraps_", crate::accounts::recovery::sample_events()),
+        (Format::SIGN_ON, "sign_on_", crate::accounts::sign_on::sample_events()),
         (Format::AUTHOR_IDS, "author_ids_", crate::message_ids::sample_events()),
         (Format::INVITATION_KEYS, "invitation_", invitation_events()),
         (Format::REVOCATION_CAUSES, "revocation_causes_", revocation_cause_events()),

@@ -145,6 +145,8 @@ pub(crate) enum Listing {
         after: Option<UserId>,
     },
     Row(CellRow),
+    /// The row that leads from a provider's user to an account.
+    ExternalId(iris_vnode::account::ExternalId),
     /// The weights, by which a new user is then placed.
     Place(UserId),
     /// Rows of users, in which those with an account or a device are looked for.

@@ -62,11 +62,15 @@ pub(crate) fn run_cell_call(
         CellCall::Index { manager, user } => {
             return write_rows(vnodes, cx, vnode, id, [Shard::index(manager.as_ref(), &user)]);
         }
+        CellCall::WriteExternalId { id: external, user } => {
+            return write_rows(vnodes, cx, vnode, id, [external.index(&user)]);
+        }
         CellCall::CountCells { .. } => {
             let answer = AccountAnswer::Cells { count: cx.config.cells.count().into() };
             return answer_admin(cx, id, AdminAnswer::Account(Box::new(answer)));
         }
         CellCall::ReadRow { row } => Listing::Row(row),
+        CellCall::ReadExternalId { id } => Listing::ExternalId(id),
         CellCall::Place { user } => Listing::Place(user),
         CellCall::ScanUsers { from } => Listing::Homes(from),
         CellCall::ReadSettings => Listing::Settings,

@@ -41,6 +41,7 @@ impl Listing {
             Self::Search { shard, search } => (Table::UserKeys, search.keys(*shard)),
             Self::Replaced { user, .. } => (Table::UserKeys, Shard::entry_of(user)),
             Self::Row(row) => (Table::UserKeys, row.keys()),
+            Self::ExternalId(id) => (Table::UserKeys, id.index_keys()),
             Self::Place(_) => (Table::UserKeys, CellRow::Weights.keys()),
             Self::Homes(from) => (Table::Users, from.keys()),
             Self::Audit { before } => (Table::Users, AuditId::keys_before(*before)),
@@ -55,7 +56,7 @@ impl Listing {
             Self::Users { .. } => DIRECTORY_PAGE_ENTRIES_MAX,
             Self::Shard { .. } | Self::Index { .. } => DIRECTORY_ANSWER_USERS_MAX,
             Self::Search { search, .. } => search.rows_max(),
-            Self::Replaced { .. } | Self::Row(_) | Self::Place(_) => 1,
+            Self::Replaced { .. } | Self::Row(_) | Self::ExternalId(_) | Self::Place(_) => 1,
             Self::Homes(_) => USER_SCAN_ROWS_MAX,
             Self::Audit { .. } => AUDIT_PAGE_ENTRIES_MAX,
             Self::Settings => SETTINGS_MAX,
@@ -75,7 +76,7 @@ impl Listing {
             Self::Index { .. } => users((Shard::list_index(all)?, None)),
             Self::Search { search, .. } => users(search.advance(all)?),
             Self::Homes(_) => users(UserCursor::advance(all)?),
-            Self::Row(_) | Self::Place(_) => {
+            Self::Row(_) | Self::ExternalId(_) | Self::Place(_) => {
                 AccountAnswer::Row(all.first().map(|(_, value)| value.clone()).unwrap_or_default())
             }
             Self::Users { .. } => AccountAnswer::Directory {

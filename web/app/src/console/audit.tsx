@@ -31,6 +31,7 @@ const ACTIONS: Record<string, string> = {
   invite: t('console-invitation'),
   recover: t('console-recovery-link'),
   rename: t('console-change-of-name'),
+  connect: t('provider-connection'),
   role: t('console-change-of-role'),
   suspend: t('console-suspension'),
   resume: t('console-resumption'),

@@ -13,6 +13,8 @@ export interface User {
   online: boolean;
   password: boolean;
   passkeys: number;
+  /** Name of the provider of single sign-on to which the account is connected. */
+  provider?: string;
   /** The things that bring the messages back after the loss of all devices. Null if the server cannot know. */
   ways_back: ('password' | 'passkey' | 'written_key')[] | null;
   link_expires_at: number | null;

@@ -101,7 +101,7 @@ export function UserPage({ target }: { target: string }) {
 
 function Card({ account }: { account: Account }) {
   const { user, name, online, password, passkeys, link_expires_at } = account;
-  const methods = [...(password ? [t('console-with-password')] : []), ...(passkeys > 0 ? [t('console-with-passkeys', { count: passkeys })] : [])];
+  const methods = [...(account.provider === undefined ? [] : [account.provider]), ...(password ? [t('console-with-password')] : []), ...(passkeys > 0 ? [t('console-with-passkeys', { count: passkeys })] : [])];
   return (
     <div class="card row">
       <Avatar name={name} size="l" online={online} />

@@ -15,6 +15,8 @@ export interface LinkOwner {
   user: string;
   name: string;
   recovery: boolean;
+  /** The user may choose no password and no passkey. */
+  only_provider?: boolean;
   /** The things that bring the messages back. Null if the server cannot know. */
   ways_back: ('password' | 'passkey' | 'written_key')[] | null;
 }

@@ -3,6 +3,7 @@
 import { signal } from '@preact/signals';
 import { ApiError, post } from './api.js';
 import { rememberConversion } from './conversion.js';
+import type { Provider } from './organisation.js';
 import { passOn, type Proof } from './proofs.js';
 import { t } from './words.js';
 
@@ -17,6 +18,10 @@ export interface OwnAccount {
   /** Null while the server is being upgraded. */
   recovery: RecoveryState | null;
   fresh_for_s: number;
+  /** The provider of single sign-on to which the account is connected. */
+  provider?: Provider;
+  /** The user may choose no password and no passkey. */
+  only_provider?: boolean;
 }
 
 export interface RecoveryState {
@@ -39,10 +44,13 @@ export interface Wish {
   skip?: string | undefined;
 }
 
+/** A provider makes the session fresh, but gives no proof that opens a wrap. */
+type Answer = Proof | 'confirmed_by_provider' | 'skipped' | 'closed';
+
 export interface Question extends Wish {
   user: string;
   account: OwnAccount;
-  answer: (answer: Proof | 'skipped' | 'closed') => void;
+  answer: (answer: Answer) => void;
 }
 
 const REQUIRED = 'reauthentication_required';
@@ -80,7 +88,7 @@ export function makeFresh(user: string): Promise<void> {
 export async function askForProof(user: string, wish: Wish, known?: OwnAccount): Promise<Proof | undefined> {
   const account = known ?? (await readAccount(user));
   question.value?.answer('closed');
-  const given = await new Promise<Proof | 'skipped' | 'closed'>((resolve) => {
+  const given = await new Promise<Answer>((resolve) => {
     const answer: Question['answer'] = (value) => {
       if (question.value?.answer === answer) question.value = undefined;
       resolve(value);
@@ -88,7 +96,7 @@ export async function askForProof(user: string, wish: Wish, known?: OwnAccount):
     question.value = { ...wish, user, account, answer };
   });
   if (given === 'closed') throw new ApiError(REQUIRED, t('reauthentication-needs-password-or-passkey'));
-  return given === 'skipped' ? undefined : given;
+  return typeof given === 'string' ? undefined : given;
 }
 
 async function ask(user: string): Promise<void> {

@@ -1,7 +1,7 @@
 /** The pages on which people sign in: with a link for the first time, and later with a passkey or a password. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { ApiError, post, sentenceOf } from '../model/api.js';
+import { ApiError, sentenceOf } from '../model/api.js';
 import { joinWithPasskey, joinWithPassword, signInWithPasskey, signInWithPassword } from '../model/credentials.js';
 import { dropAccountLink, isKeyDamaged, readLink, type LinkOwner } from '../model/link.js';
 import { hasPasskeys } from '../model/passkeys.js';
@@ -9,6 +9,7 @@ import type { Profile, Session } from '../model/profile.js';
 import { t } from '../model/words.js';
 import { Form, Problem, useAttempts } from './forms.js';
 import { Logo } from './icons.js';
+import { ProviderButtons, useOrganisation } from './provider.js';
 import { rich } from './rich.js';
 
 interface Props {
@@ -17,16 +18,29 @@ interface Props {
   signedIn: (session: Session) => void | Promise<void>;
 }
 
-/** Returns the name of the organisation. It is `null` if there is none, and until the server has answered. */
-export function useOrganisation(): string | null {
-  const [name, setName] = useState<string | null>(null);
-  // Signing in works without the name.
-  useEffect(() => void post<{ name: string | null }>('organisation', {}).then((answer) => setName(answer.name), () => undefined), []);
-  return name;
+/** The ways to sign in. `user` is filled in if it is known who was here. */
+export function SignInForm(props: Props & { user?: string }) {
+  const organisation = useOrganisation();
+  const [isOwner, setOwner] = useState(false);
+  const hidesForm = organisation.only_provider === true && !isOwner;
+  return (
+    <>
+      <ProviderButtons organisation={organisation} />
+      {hidesForm ? (
+        <button type="button" class="link other-way" onClick={() => setOwner(true)}>
+          {t('provider-sign-in-as-owner')}
+        </button>
+      ) : (
+        <>
+          {organisation.providers && <p class="hint or">{t('provider-or')}</p>}
+          <CredentialsForm {...props} />
+        </>
+      )}
+    </>
+  );
 }
 
-/** `user` is filled in if it is known who was here. */
-export function SignInForm({ profile, signedIn, user = '' }: Props & { user?: string }) {
+function CredentialsForm({ profile, signedIn, user = '' }: Props & { user?: string }) {
   const attempts = useAttempts();
   const userField = useRef<HTMLInputElement>(null);
   const withPasskey = () => signInWithPasskey(profile, userField.current?.value.trim() ?? '').then(signedIn);
@@ -130,8 +144,7 @@ function EarlierMessages({ owner, profile, signedIn }: Props & { owner: LinkOwne
 }
 
 function Choice({ link, owner, profile, signedIn }: Props & { link: string; owner: LinkOwner }) {
-  const { user, name, recovery } = owner;
-  const attempts = useAttempts();
+  const { name, recovery } = owner;
   const organisation = useOrganisation();
   return (
     <>
@@ -139,30 +152,39 @@ function Choice({ link, owner, profile, signedIn }: Props & { link: string; owne
       <p>
         {recovery
           ? t('account-choose-how-sign-in')
-          : t('account-choose-how-sign-in-then', { where: organisation === null ? '' : t('account-to', { organisation }) })}
+          : t('account-choose-how-sign-in-then', { where: organisation.name === null ? '' : t('account-to', { organisation: organisation.name }) })}
       </p>
       {recovery && <EarlierMessages owner={owner} profile={profile} signedIn={signedIn} />}
-      <Form class="screen-form" attempts={attempts} submit={(value) => joinWithPassword(profile, user, link, value('password')).then(signedIn)}>
-        {hasPasskeys() && (
-          <>
-            <button type="button" class="button" onClick={() => attempts.attempt(() => joinWithPasskey(profile, user, name, link).then(signedIn))}>
-              {t('account-use-passkey')}
-            </button>
-            <p class="hint">{t('account-fingerprint-face-or-screen')}</p>
-          </>
-        )}
-        <label>
-          {t('account-your-user-name')}
-          <input class="field" name="user" readOnly autocomplete="username" value={user} />
-        </label>
-        <label>
-          {t('new-password-at-least')}
-          <input class="field" name="password" type="password" required autocomplete="new-password" />
-        </label>
-        <button type="submit" class="button">
-          {t('use-this-password')}
-        </button>
-      </Form>
+      <ProviderButtons organisation={organisation} link={link} />
+      {!owner.only_provider && organisation.providers && <p class="hint or">{t('provider-or')}</p>}
+      {!owner.only_provider && <FirstCredential link={link} owner={owner} profile={profile} signedIn={signedIn} />}
     </>
+  );
+}
+
+function FirstCredential({ link, owner: { user, name }, profile, signedIn }: Props & { link: string; owner: LinkOwner }) {
+  const attempts = useAttempts();
+  return (
+    <Form class="screen-form" attempts={attempts} submit={(value) => joinWithPassword(profile, user, link, value('password')).then(signedIn)}>
+      {hasPasskeys() && (
+        <>
+          <button type="button" class="button" onClick={() => attempts.attempt(() => joinWithPasskey(profile, user, name, link).then(signedIn))}>
+            {t('account-use-passkey')}
+          </button>
+          <p class="hint">{t('account-fingerprint-face-or-screen')}</p>
+        </>
+      )}
+      <label>
+        {t('account-your-user-name')}
+        <input class="field" name="user" readOnly autocomplete="username" value={user} />
+      </label>
+      <label>
+        {t('new-password-at-least')}
+        <input class="field" name="password" type="password" required autocomplete="new-password" />
+      </label>
+      <button type="submit" class="button">
+        {t('use-this-password')}
+      </button>
+    </Form>
   );
 }

@@ -8,6 +8,7 @@ import { t } from '../model/words.js';
 import { Form, FormDialog, Problem, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
 import { IconButton, Switch } from './parts.js';
+import { ProviderSetting } from './provider.js';
 
 interface ChangeProps {
   app: App;
@@ -29,6 +30,7 @@ export function Credentials({ app }: { app: App }) {
   return (
     <section aria-label={t('credentials-signing-in')}>
       <h3>{t('credentials-signing-in')}</h3>
+      {account && <ProviderSetting user={app.user} account={account} />}
       {account?.passkeys.map((id, at) => (
         <div key={id} class="setting">
           <span class="setting-text">
@@ -38,12 +40,12 @@ export function Credentials({ app }: { app: App }) {
           <IconButton icon="trash" label={t('credentials-remove-passkey', { number: at + 1 })} onClick={() => attempt(() => remove(id))} />
         </div>
       ))}
-      {account && hasPasskeys() && (
+      {account && !account.only_provider && hasPasskeys() && (
         <button type="button" class="row-button" onClick={() => attempt(() => recovery.addPasskey().then(() => say(t('credentials-passkey-is-added'))))}>
           <Icon name="plus" /> {t('credentials-add-passkey')}
         </button>
       )}
-      {account && (
+      {account && !account.only_provider && (
         <button type="button" class="row-button" onClick={() => attempt(setPassword)}>
           <Icon name="key" /> {account.password ? t('credentials-change-password') : t('choose-password')}
         </button>

@@ -1,9 +1,11 @@
-/** The dialog that asks for the password or a passkey again. */
+/** The dialog that asks again for the password, a passkey, or a sign-in at the provider. */
 
+import { useEffect } from 'preact/hooks';
 import { post } from '../model/api.js';
 import { hasPasskeys, signWithPasskey } from '../model/passkeys.js';
 import { provePassword } from '../model/password.js';
 import { PASSWORD, type Proved } from '../model/proofs.js';
+import { onReauthenticated, reauthenticateAtProvider } from '../model/provider.js';
 import { question, type Question } from '../model/reauthentication.js';
 import { t } from '../model/words.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
@@ -28,10 +30,17 @@ function Proof({ user, account, credentials, reason = REASON, skip, answer }: Qu
   };
   const canUsePasskey = hasPasskeys() && passkeys.length > 0;
   const canUsePassword = account.password && isWanted(PASSWORD);
+  const provider = credentials === undefined ? account.provider : undefined;
+  useEffect(() => provider && onReauthenticated(user, () => answer('confirmed_by_provider')), [provider, user, answer]);
   return (
     <FormDialog title={t('reauthentication-confirm-that-it-is')} close={() => answer('closed')}>
       <Form attempts={attempts} submit={(value) => withPassword(value('password'))}>
         <p class="form-note">{reason}</p>
+        {provider && (
+          <button type="button" class="button" autofocus={!canUsePasskey && !canUsePassword} onClick={() => attempts.attempt(() => reauthenticateAtProvider(user))}>
+            {t('provider-confirm-with', { provider: provider.name })}
+          </button>
+        )}
         {canUsePasskey && (
           <button type="button" class="button" autofocus onClick={() => attempts.attempt(withPasskey)}>
             <Icon name="key" size={18} /> {t('reauthentication-confirm-with-passkey')}
@@ -49,7 +58,7 @@ function Proof({ user, account, credentials, reason = REASON, skip, answer }: Qu
             </button>
           </>
         )}
-        {!canUsePassword && !canUsePasskey && <p>{rich('reauthentication-needs-passkey-does-not', { advice: skip === undefined && t('reauthentication-use-another-browser-or') })}</p>}
+        {!canUsePassword && !canUsePasskey && !provider && <p>{rich('reauthentication-needs-passkey-does-not', { advice: skip === undefined && t('reauthentication-use-another-browser-or') })}</p>}
         {skip !== undefined && (
           <button type="button" class="link" onClick={() => answer('skipped')}>
             {skip}

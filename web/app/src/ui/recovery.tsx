@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
+import { hasPasskeys } from '../model/passkeys.js';
 import { PASSWORD } from '../model/proofs.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
@@ -66,7 +67,23 @@ export function RecoveryNotice({ app }: { app: App }) {
     const setUp = () => recovery.setUp().then(() => recovery.way.value === 'sign_in' && say(t('recovery-done-signing-in-now')));
     return notice(t('recovery-give-once-signing-in', { danger, credential: namesOf(recovery.wrappable.value) }), { label: t('recovery-protect-my-messages'), run: setUp });
   }
-  if (canSetUp && !recovery.account.value?.password && state.allows_password && !state.refuses_password) {
+  const account = recovery.account.value;
+  if (account?.provider && (account.only_provider || account.passkeys.length === 0)) {
+    return (
+      <Notice app={app} text={t('provider-does-not-bring-back', { danger, provider: account.provider.name })}>
+        {canSetUp && !account.only_provider && hasPasskeys() && (
+          <button type="button" class="button" onClick={() => attempt(() => recovery.addPasskey())}>
+            {t('credentials-add-passkey')}
+          </button>
+        )}
+        <button type="button" class="button" onClick={makeKey.run}>
+          {makeKey.label}
+        </button>
+        <Problem text={problem} />
+      </Notice>
+    );
+  }
+  if (canSetUp && !account?.password && state.allows_password && !state.refuses_password) {
     const choose = () => recovery.prepareChange().then(() => setChoosing(true));
     return notice(t('recovery-passkey-cannot-bring-them', { danger }), { label: t('choose-password'), run: choose });
   }

@@ -7,11 +7,12 @@ import { explainCode } from '../model/errors.js';
 import type { Profile, Session } from '../model/profile.js';
 import { forgetUser } from '../model/signin.js';
 import { t } from '../model/words.js';
-import { SignInForm, useOrganisation } from './account.js';
+import { SignInForm } from './account.js';
 import { OrWithCode } from './code.js';
 import { Icon, Logo } from './icons.js';
 import { OtherAddress } from './moved.js';
 import { Avatar } from './parts.js';
+import { useOrganisation } from './provider.js';
 
 interface SignInProps {
   users: string[];
@@ -21,7 +22,7 @@ interface SignInProps {
 }
 
 export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
-  const organisation = useOrganisation();
+  const { name: organisation, only_provider } = useOrganisation();
   return (
     <main class="screen">
       <Logo size={64} />
@@ -44,7 +45,7 @@ export function SignIn({ users, profile, choose, signedIn }: SignInProps) {
         <SignInForm profile={profile} signedIn={signedIn} />
       </OrWithCode>
       <OtherAddress />
-      <p class="hint">{t('screens-new-here-or-lost')}</p>
+      {!only_provider && <p class="hint">{t('screens-new-here-or-lost')}</p>}
     </main>
   );
 }

@@ -7,8 +7,8 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use iris_admin::limits::Limits;
 use iris_server::config::{
-    Admin, Backup, Config, Encryption, Files, Hooks, Notifications, Postgres, Proxies, Role, Server, Storage,
-    Tls, Tokens, Users, Web, Worker, with_default_logins,
+    Admin, Backup, Config, Encryption, Files, Hooks, Notifications, Postgres, Provider, Proxies, Role,
+    Server, Storage, Tls, Tokens, Users, Web, Worker, with_default_logins,
 };
 use iris_server_files::DevFiles;
 use serde::Deserialize;
@@ -29,6 +29,7 @@ struct Overrides {
     limits: Option<Limits>,
     worker: Worker,
     notifications: Notifications,
+    provider: Vec<Provider>,
     backup: Option<Backup>,
     files: Option<Files>,
     /// PostgreSQL database in which to store the data. `None` keeps them in the data directory.
@@ -49,6 +50,7 @@ pub(super) fn configuration(arguments: &Dev, files: &DevFiles) -> Result<Config>
     let mut config = default_configuration(files, arguments.listen, arguments.web_listen());
     config.server.event_loops = overrides.event_loops;
     config.backup = overrides.backup;
+    config.provider = overrides.provider;
     config.encryption = overrides.encryption;
     config.hooks = overrides.hooks;
     config.storage.reserve_bytes = overrides.reserve_bytes;
@@ -111,6 +113,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
         backup: None,
         notifications: Notifications::default(),
         admin: Admin { listen: ([127, 0, 0, 1], 0).into(), socket: files.socket() },
+        provider: Vec::new(),
         traces: None,
         users: Users::default(),
         encryption: Encryption::default(),

@@ -38,5 +38,7 @@ variants!(CellCall:
     11 ScanUsers { from },
     12 CountCells { vnode },
     13 Index { manager, user },
-    14 ReadIndex { shard, manager, after }
+    14 ReadIndex { shard, manager, after },
+    22 ReadExternalId { id },
+    23 WriteExternalId { id, user }
 );

@@ -52,7 +52,7 @@ impl Deciding<'_> {
             }
             CredentialChange::RemovePasskey(id) if list.iter().any(|one| has_id(one, &id)) => {
                 list.retain(|one| !has_id(one, &id));
-                if list.is_empty() {
+                if list.is_empty() && self.active_account()?.sign_on.is_none() {
                     Err(AccountRefusal::LastCredential)
                 } else {
                     self.replace_credentials(list)?;

@@ -39,7 +39,7 @@ impl Deciding<'_> {
     /// Returns the account if it has no credentials, and if `secret` is that of its link, expired or not.
     fn invited_account(&mut self, secret: SecretHash) -> Decided<&mut Account> {
         let account = self.active_account()?;
-        if !account.credentials.is_empty() {
+        if account.can_sign_in() {
             return Err(AccountRefusal::Exists);
         }
         let is_its_link = account.link.as_ref().is_some_and(|link| link.secret == secret);

@@ -64,6 +64,7 @@ impl Deciding<'_> {
         account.credentials_at = at;
         account.set_credentials(Vec::new());
         self.report(at, Revoked::Credentials);
+        self.disconnect_provider();
         self.end_sessions(|_| true);
     }
 
@@ -99,7 +100,7 @@ impl Deciding<'_> {
     }
 
     fn make_link(&mut self, bot: UserId, link: SecretHash, access_at: Timestamp) -> Decided<AccountAnswer> {
-        let is_invitation = self.active_account()?.credentials.is_empty();
+        let is_invitation = !self.active_account()?.can_sign_in();
         let lifetime_ms = if is_invitation { INVITATION_LINK_MS } else { RECOVERY_LINK_MS };
         self.set_link(link, Some(LinkMaker { user: bot, access_at }), lifetime_ms)?;
         self.summary()

@@ -86,7 +86,8 @@ impl Deciding<'_> {
             return if may_open { Ok(()) } else { Err(AccountRefusal::InvalidLink) };
         }
         // A restore removes credentials that were replaced after the backup, and leaves their date.
-        let has_same_access = maker.access_at() == access_at && !maker.credentials.is_empty();
+        let has_left = maker.sign_on.as_ref().is_some_and(|sign_on| sign_on.has_left);
+        let has_same_access = maker.access_at() == access_at && maker.can_sign_in() && !has_left;
         let has_role = maker.role >= opened.max(Role::Administrator);
         if has_same_access && has_role { Ok(()) } else { Err(AccountRefusal::InvalidLink) }
     }
@@ -96,7 +97,7 @@ impl Deciding<'_> {
         Ok(AccountAnswer::Summary(summary))
     }
 
-    fn store_role(&mut self, role: Role) -> Decided<()> {
+    pub(super) fn store_role(&mut self, role: Role) -> Decided<()> {
         if role > Role::Standard {
             self.lock_bots_out();
         }

@@ -1,0 +1,87 @@
+//! The leaver check: once a day, a user's refresh token shows if the provider still has that user.
+//!
+//! The user's vnode refuses every use of a session or a credential while a check is due, so no request can avoid it.
+
+use iris_edge::Clock as _;
+use iris_oidc::{Error, Tokens};
+use iris_server_files::random;
+use iris_types::UserId;
+use iris_vnode::account::{
+    AccountAnswer, AccountCall, AccountRefusal, RefreshToken, SignOnCall, SignOnStatus,
+};
+
+use crate::problem::Problem;
+use crate::provider::Provider;
+use crate::provider_changes;
+use crate::service::Service;
+
+/// Makes a call that uses a session or a credential. If a check is due, makes that and then the call again.
+pub(crate) async fn call(
+    service: &Service,
+    user: &UserId,
+    call: &AccountCall,
+) -> Result<AccountAnswer, Problem> {
+    match service.calls.ask(user, call).await {
+        Err(AccountRefusal::LeaverCheckDue) => {
+            // The box keeps the futures of all other requests small.
+            Box::pin(check(service, user)).await?;
+            service.calls.call(user, call).await
+        }
+        answer => Ok(answer?),
+    }
+}
+
+/// Asks the provider, and tells the vnode its answer. Without an answer, the vnode decides by the age of the last one.
+async fn check(service: &Service, user: &UserId) -> Result<(), Problem> {
+    let check = *random().map_err(Problem::internal)?;
+    let AccountAnswer::LeaverCheck { status, refresh_token } =
+        tell(service, user, SignOnCall::BeginCheck { check }).await?
+    else {
+        return Ok(()); // Another request makes the check, or the vnode has decided it without the provider.
+    };
+    let Some(provider) = status.id.as_ref().and_then(|id| Provider::find(&service.providers, &id.issuer))
+    else {
+        tracing::warn!(%user, "the provider of this user is not in the configuration");
+        return Ok(());
+    };
+    match provider.refresh(&refresh_token.0).await {
+        Ok(tokens) => {
+            let refresh_token = tokens.refresh_token.clone().map(RefreshToken);
+            tell(service, user, SignOnCall::PassCheck { check, refresh_token }).await?;
+            if status.is_promoted {
+                check_role(service, provider, user, &status, &tokens).await?;
+            }
+        }
+        Err(Error::Grant) => {
+            tell(service, user, SignOnCall::FailCheck { check }).await?;
+            tracing::info!(%user, "signed out everywhere, because {} has refused the refresh token", provider.name());
+        }
+        // The provider logs such a failure once for all users.
+        Err(error) if error.is_general() => {}
+        Err(error) => tracing::warn!(%user, "the leaver check at {} has no result: {error}", provider.name()),
+    }
+    Ok(())
+}
+
+async fn tell(service: &Service, user: &UserId, call: SignOnCall) -> Result<AccountAnswer, Problem> {
+    service.calls.call(user, &AccountCall::SignOn(call)).await
+}
+
+/// Takes the role from an administrator who has left the provider's group.
+async fn check_role(
+    service: &Service,
+    provider: &Provider,
+    user: &UserId,
+    status: &SignOnStatus,
+    tokens: &Tokens,
+) -> Result<(), Problem> {
+    let subject = status.id.as_ref().map_or("", |id| &id.subject);
+    match provider.client.refreshed_person(tokens, subject, service.clock.now().wall).await {
+        Ok(Some(person)) => {
+            return provider_changes::follow_groups(service, provider, user, status, &person).await;
+        }
+        Ok(None) => {}
+        Err(error) => tracing::warn!(%user, "the groups at {} cannot be read: {error}", provider.name()),
+    }
+    Ok(())
+}

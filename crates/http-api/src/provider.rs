@@ -1,0 +1,124 @@
+//! A provider of single sign-on as an edge knows it: its client, the operator's rules, and its last failure.
+
+use std::convert::Infallible;
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use iris_oidc::{Client, Error, Tokens};
+use iris_types::limits::{PROVIDER_WATCH_FAILING_MS, PROVIDER_WATCH_MS};
+use serde::Serialize;
+use tokio::time::MissedTickBehavior;
+
+/// Path of the redirect URI, to which providers send browsers back.
+pub const CALLBACK_PATH: &str = "/api/v2/sign-on/callback";
+
+/// The operator's choices for one provider.
+pub struct ProviderRules {
+    /// Name on the button.
+    pub name: String,
+    /// The claim that becomes the name of a new user.
+    pub user_claim: String,
+    pub creates_accounts: bool,
+    /// The group whose members become administrators.
+    pub administrators: Option<String>,
+    /// `true` if only owners sign in with a password or a passkey.
+    pub is_only_way: bool,
+    /// Days for which a sign-in lasts without a refresh token.
+    pub session_days: u32,
+}
+
+/// A provider of single sign-on.
+pub struct Provider {
+    pub(crate) client: Client,
+    pub(crate) rules: ProviderRules,
+    /// Reason why nobody can use the provider, as of the last request.
+    failure: Mutex<Option<Error>>,
+    /// Held by the one leaver check that may wait for a failing provider.
+    trial: tokio::sync::Mutex<()>,
+}
+
+/// A provider in an answer of the HTTP API.
+#[derive(Serialize)]
+pub(crate) struct Offered {
+    name: String,
+    issuer: String,
+}
+
+impl From<&Provider> for Offered {
+    fn from(provider: &Provider) -> Self {
+        Self { name: provider.name().to_owned(), issuer: provider.client.issuer().to_owned() }
+    }
+}
+
+impl Provider {
+    #[must_use]
+    pub fn new(client: Client, rules: ProviderRules) -> Self {
+        Self { client, rules, failure: Mutex::default(), trial: tokio::sync::Mutex::default() }
+    }
+
+    #[must_use]
+    pub fn name(&self) -> &str {
+        &self.rules.name
+    }
+
+    /// Returns the reason why the provider cannot be asked, or `None` if it has answered the last request.
+    #[must_use]
+    pub fn failure(&self) -> Option<Error> {
+        self.failure.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Returns the provider among `all` that has this issuer.
+    pub(crate) fn find<'a>(all: &'a [Self], issuer: &str) -> Option<&'a Self> {
+        all.iter().find(|provider| provider.client.issuer() == issuer)
+    }
+
+    /// Uses a refresh token. While the provider fails, only one request waits for it, so that renewals do not fill the API.
+    pub(crate) async fn refresh(&self, refresh_token: &str) -> Result<Tokens, Error> {
+        let _trial = match self.failure() {
+            Some(failure) => Some(self.trial.try_lock().map_err(|_| failure)?),
+            None => None,
+        };
+        self.note(self.client.refresh(refresh_token).await)
+    }
+
+    /// Notes if a request has shown that the provider works or fails, and logs a change. Returns the same result.
+    pub(crate) fn note<T>(&self, result: Result<T, Error>) -> Result<T, Error> {
+        let present = result.as_ref().err().filter(|error| error.is_general()).cloned();
+        let mut failure = self.failure.lock().unwrap_or_else(PoisonError::into_inner);
+        match (&*failure, &present) {
+            (None, Some(error)) => tracing::warn!("the provider {} cannot be asked: {error}", self.name()),
+            (Some(_), None) => tracing::info!("the provider {} answers again", self.name()),
+            _ => {}
+        }
+        *failure = present;
+        result
+    }
+
+    /// Renews the keys of all providers, and notices their failures also while nobody signs in.
+    pub(crate) async fn watch_all(all: &[Self]) -> Infallible {
+        join_all(all.iter().map(Self::watch)).await;
+        std::future::pending().await
+    }
+
+    async fn watch(&self) {
+        let mut ticks = tokio::time::interval(Duration::from_millis(PROVIDER_WATCH_FAILING_MS));
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        for tick in 0..u64::MAX {
+            ticks.tick().await;
+            // The provider logs each check of the secret as a refused request, so a working one is spared them.
+            let checks_secret = tick == 0 || self.failure().is_some();
+            if checks_secret || tick.is_multiple_of(PROVIDER_WATCH_MS / PROVIDER_WATCH_FAILING_MS) {
+                drop(self.note(self.probe(checks_secret).await));
+            }
+        }
+    }
+
+    async fn probe(&self, checks_secret: bool) -> Result<(), Error> {
+        self.client.reload().await?;
+        if checks_secret {
+            self.client.check_secret(&format!("https://localhost{CALLBACK_PATH}")).await?;
+        }
+        Ok(())
+    }
+}

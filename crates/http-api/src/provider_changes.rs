@@ -1,0 +1,108 @@
+//! The changes of an account that follow from a provider's word, each with its entry in the audit log.
+
+use iris_admin::audit::Action;
+use iris_admin::operator::Operator;
+use iris_oidc::Person;
+use iris_types::UserId;
+use iris_types::placement::Cells;
+use iris_vnode::account::{
+    AccountAnswer, AccountCall, AccountRefusal, Confirmation, ConnectBy, ExternalId, Role, SignOnCall,
+    SignOnStatus,
+};
+
+use crate::audit;
+use crate::problem::Problem;
+use crate::provider::Provider;
+use crate::service::Service;
+
+/// The edge as the writer of the audit log, which cores accept only with a role.
+struct Auditor<'a>(&'a Service);
+
+/// Reads a user's connection and role.
+pub(crate) async fn status(service: &Service, user: &UserId) -> Result<SignOnStatus, Problem> {
+    let answer = service.calls.call(user, &AccountCall::SignOn(SignOnCall::Read)).await;
+    match answer.map_err(Problem::or_upgrading)? {
+        AccountAnswer::SignOn(status) => Ok(status),
+        _ => Err(Problem::unavailable()),
+    }
+}
+
+/// Returns the provider to which a user's account is connected, if this edge has it.
+pub(crate) async fn provider_of<'a>(
+    service: &'a Service,
+    user: &UserId,
+) -> Result<Option<&'a Provider>, Problem> {
+    if service.providers.is_empty() {
+        return Ok(None);
+    }
+    match status(service, user).await {
+        Ok(status) => Ok(status.id.and_then(|id| Provider::find(&service.providers, &id.issuer))),
+        Err(Problem::Upgrading) => Ok(None),
+        Err(problem) => Err(problem),
+    }
+}
+
+/// Connects the account of `user` to the provider.
+pub(crate) async fn connect(
+    service: &Service,
+    provider: &Provider,
+    user: &UserId,
+    confirmation: Confirmation,
+    by: ConnectBy,
+) -> Result<(), Problem> {
+    let detail = match by {
+        ConnectBy::NewAccount { .. } => "new account",
+        ConnectBy::Link { .. } => "link",
+        ConnectBy::Session { .. } => "session",
+    };
+    let action = Action::new("connect").detail(detail);
+    audited(service, provider, user, action, SignOnCall::Connect { confirmation, by }).await
+}
+
+/// Gives or takes the role of an administrator as the provider's groups say. Roles that people have given stay.
+pub(crate) async fn follow_groups(
+    service: &Service,
+    provider: &Provider,
+    user: &UserId,
+    status: &SignOnStatus,
+    person: &Person,
+) -> Result<(), Problem> {
+    let is_administrator =
+        provider.rules.administrators.as_ref().is_some_and(|group| person.is_in_group(group));
+    let role = match (is_administrator, status.role) {
+        (true, Role::Standard) => Role::Administrator,
+        (false, Role::Administrator) if status.is_promoted => Role::Standard,
+        _ => return Ok(()),
+    };
+    let call = SignOnCall::SetAdministrator { id: external_id(provider, person), is_administrator };
+    audited(service, provider, user, Action::set_role(role.name()), call).await
+}
+
+pub(crate) fn external_id(provider: &Provider, person: &Person) -> ExternalId {
+    ExternalId { issuer: provider.client.issuer().to_owned(), subject: person.subject.clone() }
+}
+
+/// Makes the call, with its entry in the audit log.
+async fn audited(
+    service: &Service,
+    provider: &Provider,
+    user: &UserId,
+    action: Action,
+    call: SignOnCall,
+) -> Result<(), Problem> {
+    let change = async { service.calls.call(user, &AccountCall::SignOn(call)).await.map(drop) };
+    let message = "a change by single sign-on";
+    audit::run(&Auditor(service), user, provider.name(), message, action.about(user), change).await
+}
+
+impl Operator for Auditor<'_> {
+    async fn ask(&self, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+        let call =
+            AccountCall::OnBehalf { role: Role::Administrator, confirmed_after: None, call: Box::new(call) };
+        self.0.calls.ask(user, &call).await
+    }
+
+    fn cells(&self) -> Cells {
+        self.0.cells
+    }
+}

@@ -1,0 +1,80 @@
+//! People who leave, and providers that fail. libfaketime moves the clock of the server.
+
+use serde_json::json;
+
+use super::{Site, person, refused};
+
+#[test]
+fn deleted_user_is_out_on_every_way_after_a_day_and_keeps_the_devices() {
+    let mut site = Site::start("");
+    let names = ["by-token", "by-password", "by-search", "stays"];
+    let [mut by_token, _, mut by_search, mut stays] = names.map(|name| {
+        let mut browser = site.join(name);
+        browser.connect(&person(name)).unwrap();
+        browser
+    });
+    let code = by_token.post("device-code", json!({})).unwrap()["code"].clone();
+    let mut terminal = site.browser();
+    terminal.post("sign-in/code", json!({"user": "by-token", "code": code})).unwrap();
+    site.provider.state().deleted.extend(names[..3].iter().map(|name| (*name).to_owned()));
+
+    site.restart_at(23);
+    assert_eq!(by_token.post("token", json!({})).unwrap()["expires_in_s"], 12 * 3_600);
+    assert_eq!(site.provider.state().refreshes, 0);
+
+    site.restart_at(25);
+    assert_eq!(by_token.renew(), refused("no_session"));
+    assert_eq!(terminal.renew(), refused("no_session"));
+    assert_eq!(site.browser().use_password("by-token"), refused("provider_required"));
+    assert_eq!(site.browser().use_password("by-password"), refused("provider_required"));
+    assert_eq!(by_search.post("users/search", json!({"text": "stays"})), refused("no_session"));
+    assert_eq!(by_token.sign_in(&person("by-token")), refused("provider_refused"));
+    // Requests at the same time use the token once. A second use would be refused, and would sign this user out.
+    std::thread::scope(|scope| {
+        for mut tab in [(); 8].map(|()| stays.clone()) {
+            scope.spawn(move || assert_eq!(tab.renew(), Ok(())));
+        }
+    });
+    assert_eq!(site.provider.state().refreshes, 4);
+
+    site.restart_at(50);
+    assert_eq!(stays.renew(), Ok(()), "the next refresh token was stored");
+    assert_eq!(by_token.post("suspension", json!({})).unwrap()["suspended"], false);
+    let devices = site.command("admin devices --user by-token");
+    assert!(devices.contains(&by_token.device) && devices.contains(&terminal.device), "{devices}");
+    site.provider.state().deleted.clear();
+    by_token.sign_in(&person("by-token")).unwrap();
+    assert_eq!(site.browser().use_password("by-token"), Ok(()));
+    assert_eq!(terminal.renew(), refused("no_session"));
+}
+
+#[test]
+fn silent_provider_is_tolerated_for_seven_days_and_ends_no_session() {
+    let mut site = Site::start("create = true");
+    let mut anna = site.browser();
+    anna.sign_in(&person("anna")).unwrap();
+    site.provider.state().is_down = true;
+    site.restart_at(7 * 24 - 1);
+    assert_eq!(anna.renew(), Ok(()));
+    assert_eq!(site.browser().sign_in(&person("anna")), refused("provider_unavailable"));
+    site.restart_at(7 * 24 + 1);
+    assert_eq!(anna.renew(), refused("provider_unavailable"));
+    site.provider.state().is_down = false;
+    site.restart_at(7 * 24 + 2);
+    assert_eq!(anna.renew(), Ok(()));
+}
+
+#[test]
+fn sign_in_without_a_refresh_token_lasts_the_configured_days() {
+    let mut site = Site::start("create = true\nsession_days = 3");
+    site.provider.state().gives_no_refresh_token = true;
+    let mut anna = site.browser();
+    anna.sign_in(&person("anna")).unwrap();
+    site.restart_at(3 * 24 - 1);
+    assert_eq!(anna.renew(), Ok(()));
+    site.restart_at(3 * 24 + 1);
+    assert_eq!(anna.renew(), refused("no_session"));
+    assert!(!anna.begin("sign-in", json!({})).unwrap().contains("offline_access"));
+    anna.sign_in(&person("anna")).unwrap();
+    assert_eq!(anna.renew(), Ok(()));
+}

@@ -1,0 +1,236 @@
+//! The connection of an account to a provider of single sign-on, and the index that leads from the provider's user to it.
+//!
+//! The edge talks to the provider. The vnode remembers when the provider has last vouched for the user, and grants no token
+//! once that is too long ago.
+//!
+//! The index is at the vnode of [`super::DIRECTORY_HOME`], in the table UserKeys. A row is written before its account is
+//! connected, and is never removed. So it counts only if the account agrees:
+//!
+//! ```text
+//! key    `&`, 2, SHA-256 of issuer, 0, subject
+//! value  user
+//! ```
+
+use std::fmt;
+use std::ops::Range;
+
+use bytes::Bytes;
+use iris_types::limits::{LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, PROVIDER_SILENCE_MS_MAX};
+use iris_types::{Timestamp, UserId};
+use sha2::{Digest as _, Sha256};
+
+use super::call::{AccountRefusal, NewSession};
+use super::role::Role;
+use super::state::{Account, DisplayName, SecretHash};
+use crate::Event;
+
+const INDEX_PREFIX: &[u8] = b"&\x02";
+const DAY_MS: u64 = 24 * 3_600_000; // layout
+
+/// A user as a provider knows them. Accounts are never found by a name or an e-mail address, which can pass to somebody else.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExternalId {
+    pub issuer: String,
+    pub subject: String,
+}
+
+/// The token with which an edge asks a provider if it still has a user. It is useless without the client's secret.
+#[derive(Clone, PartialEq, Eq)]
+pub struct RefreshToken(pub String);
+
+/// The part of an account that is connected to a provider.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SignOn {
+    pub id: ExternalId,
+    pub connected_at: Timestamp,
+    /// Date at which the provider has last vouched for the user.
+    pub confirmed_at: Timestamp,
+    pub refresh_token: Option<RefreshToken>,
+    /// Days for which a confirmation lasts without a refresh token.
+    pub session_days: u32,
+    /// Id and date of the last leaver check, until that has a result.
+    pub check: Option<([u8; 16], Timestamp)>,
+    /// `true` from a failed check until the next sign-in at the provider. The user may also have lost only the grant.
+    pub has_left: bool,
+    /// The account's `role_at` when the provider has made the user an administrator.
+    pub promoted_at: Option<Timestamp>,
+}
+
+/// The result of a user's visit to a provider, which the edge has checked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Confirmation {
+    pub id: ExternalId,
+    /// `None` keeps the token that the account has.
+    pub refresh_token: Option<RefreshToken>,
+    pub session_days: u32,
+    /// Date at which the user has proved to be present, 0 if that is unknown.
+    pub authenticated_at: Timestamp,
+}
+
+/// The right by which an account is connected to a provider.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ConnectBy {
+    /// Creates the account, unless the name has ever had an account, a device or a message.
+    NewAccount { name: DisplayName },
+    /// Uses a link, which ends all credentials and sessions.
+    Link { link: SecretHash },
+    /// The session with this secret has to be fresh.
+    Session { secret: SecretHash },
+}
+
+/// A call about the connection of an account to a provider. Any edge may make it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SignOnCall {
+    /// Reads the [`SignOnStatus`].
+    Read,
+    Connect {
+        confirmation: Confirmation,
+        by: ConnectBy,
+    },
+    /// Makes a standard user an administrator, or takes that role from one who has got it in this way. A promotion may end
+    /// all sessions, so it comes before the sign-in.
+    SetAdministrator {
+        id: ExternalId,
+        is_administrator: bool,
+    },
+    SignIn {
+        confirmation: Confirmation,
+        session: NewSession,
+    },
+    /// Makes the session with this secret fresh.
+    Reauthenticate {
+        confirmation: Confirmation,
+        secret: SecretHash,
+    },
+    /// Asks for the refresh token after [`AccountRefusal::LeaverCheckDue`]. Only one check gets it at a time, because a token
+    /// may work only once. Without a token, the check fails at once.
+    BeginCheck {
+        check: [u8; 16],
+    },
+    /// Reports that the provider still has the user, perhaps with another token.
+    PassCheck {
+        check: [u8; 16],
+        refresh_token: Option<RefreshToken>,
+    },
+    /// Reports that the provider has refused the token. This ends all sessions, but no device and no key.
+    FailCheck {
+        check: [u8; 16],
+    },
+}
+
+/// The facts about a user that decide a sign-in.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SignOnStatus {
+    /// `None` if there is no account, or if it is not connected.
+    pub id: Option<ExternalId>,
+    pub role: Role,
+    /// `true` if the provider has given the present role.
+    pub is_promoted: bool,
+}
+
+impl ExternalId {
+    /// Returns a range that begins with the key of this user's row in the index, and has no other.
+    #[must_use]
+    pub fn index_keys(&self) -> Range<Bytes> {
+        let hash = Sha256::digest([self.issuer.as_bytes(), &[0], self.subject.as_bytes()].concat());
+        let key = [INDEX_PREFIX, &hash[..]].concat();
+        let end = [&key[..], &[0]].concat();
+        key.into()..end.into()
+    }
+
+    /// Returns the event that lets the index lead to `user`.
+    #[must_use]
+    pub fn index(&self, user: &UserId) -> Event {
+        Event::KeyRow { key: self.index_keys().start, value: Bytes::copy_from_slice(user.as_bytes()) }
+    }
+}
+
+impl SignOn {
+    pub(super) fn new(confirmation: Confirmation, connected_at: Timestamp, now: Timestamp) -> Self {
+        let Confirmation { id, refresh_token, session_days, .. } = confirmation;
+        Self {
+            id,
+            connected_at,
+            confirmed_at: now,
+            refresh_token,
+            session_days,
+            check: None,
+            has_left: false,
+            promoted_at: None,
+        }
+    }
+
+    /// Notes that the provider has vouched for the user. The result of a check that is still running is then ignored.
+    pub(super) fn confirm(&mut self, refresh_token: Option<RefreshToken>, now: Timestamp) {
+        self.confirmed_at = now;
+        self.refresh_token = refresh_token.or(self.refresh_token.take());
+        self.check = None;
+        self.has_left = false;
+    }
+
+    /// Checks that the user may get in without a visit to the provider.
+    pub(super) fn check_access(&self, now: Timestamp) -> Result<(), AccountRefusal> {
+        // A date far ahead is from a clock that was wrong, and must not put the check off.
+        let age_ms = now.0.abs_diff(self.confirmed_at.0);
+        let lasts_ms = match self.refresh_token {
+            Some(_) => LEAVER_CHECK_MS,
+            None => u64::from(self.session_days) * DAY_MS,
+        };
+        let was_just_asked = self.check.is_some_and(|(_, at)| now.0.abs_diff(at.0) < LEAVER_CHECK_LEASE_MS);
+        if self.has_left {
+            Err(AccountRefusal::ProviderRequired)
+        } else if age_ms >= lasts_ms && !was_just_asked {
+            Err(AccountRefusal::LeaverCheckDue)
+        } else if age_ms >= lasts_ms.max(PROVIDER_SILENCE_MS_MAX) {
+            Err(AccountRefusal::ProviderSilent)
+        } else {
+            Ok(())
+        }
+    }
+
+    pub(super) fn is_checked_by(&self, check: [u8; 16]) -> bool {
+        self.check.is_some_and(|(running, _)| running == check)
+    }
+
+    /// Returns the approximate memory that this takes, in bytes.
+    pub(super) fn bytes(&self) -> usize {
+        let token = self.refresh_token.as_ref().map_or(0, |token| token.0.len());
+        size_of::<Self>() + self.id.issuer.len() + self.id.subject.len() + token
+    }
+}
+
+impl SignOnCall {
+    /// Returns `true` if the call stores a new right.
+    pub(super) const fn adds_right(&self) -> bool {
+        matches!(
+            self,
+            Self::Connect { .. }
+                | Self::SignIn { .. }
+                | Self::SetAdministrator { is_administrator: true, .. }
+        )
+    }
+}
+
+impl Account {
+    /// Returns `true` if the user signs in with a password, a passkey or a provider, and needs no link.
+    #[must_use]
+    pub fn can_sign_in(&self) -> bool {
+        !self.credentials.is_empty() || self.sign_on.is_some()
+    }
+
+    pub(super) fn sign_on_status(&self) -> SignOnStatus {
+        let sign_on = self.sign_on.as_deref();
+        let is_of_provider = sign_on.is_some_and(|sign_on| sign_on.promoted_at == Some(self.role_at));
+        SignOnStatus {
+            id: sign_on.map(|sign_on| sign_on.id.clone()),
+            role: self.role,
+            is_promoted: is_of_provider && self.role == Role::Administrator,
+        }
+    }
+}
+
+impl fmt::Debug for RefreshToken {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("RefreshToken(..)")
+    }
+}

@@ -1,0 +1,151 @@
+//! A connected account gets no token once its provider has not vouched for it for too long.
+
+use iris_types::Format;
+use iris_types::limits::{LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, PROVIDER_SILENCE_MS_MAX};
+use iris_vnode::account::{Confirmation, ConnectBy, ExternalId, ManagerCall, RefreshToken, Role, SignOnCall};
+
+use super::*;
+
+fn id(subject: &str) -> ExternalId {
+    ExternalId { issuer: "https://login.example.org".to_owned(), subject: subject.to_owned() }
+}
+
+fn token(text: &str) -> Option<RefreshToken> {
+    Some(RefreshToken(text.to_owned()))
+}
+
+fn confirmation(subject: &str) -> Confirmation {
+    Confirmation {
+        id: id(subject),
+        refresh_token: token("first"),
+        session_days: 7,
+        authenticated_at: Timestamp(NOW),
+    }
+}
+
+/// Returns an account with every field of a connection, and its row in the index.
+pub(crate) fn sample_events() -> Vec<Event> {
+    let mut anna = Anna::connected();
+    anna.sign_on(SignOnCall::SetAdministrator { id: id("1"), is_administrator: true }).unwrap();
+    anna.now += LEAVER_CHECK_MS;
+    anna.begin_check(1);
+    vec![
+        Event::Account { user: user("a"), account: anna.state().account.unwrap().encode() },
+        id("1").index(&user("a")),
+    ]
+}
+
+impl Anna {
+    fn connected() -> Self {
+        let mut anna = Self::new();
+        anna.connect("1", ConnectBy::Session { secret: session("phone", 1).secret }).unwrap();
+        anna
+    }
+
+    fn sign_on(&mut self, call: SignOnCall) -> Result<AccountAnswer, AccountRefusal> {
+        let call = AccountCall::SignOn(call);
+        assert!(call.format() > Format::RELEASED);
+        self.call(call)
+    }
+
+    fn connect(&mut self, subject: &str, by: ConnectBy) -> Result<(), AccountRefusal> {
+        self.sign_on(SignOnCall::Connect { confirmation: confirmation(subject), by }).map(drop)
+    }
+
+    fn sign_in_as(&mut self, subject: &str, number: u16) -> Result<(), AccountRefusal> {
+        let call =
+            SignOnCall::SignIn { confirmation: confirmation(subject), session: session("laptop", number) };
+        self.sign_on(call).map(drop)
+    }
+
+    /// Returns the refresh token if this check gets it.
+    fn begin_check(&mut self, number: u8) -> Option<RefreshToken> {
+        match self.sign_on(SignOnCall::BeginCheck { check: [number; 16] }).unwrap() {
+            AccountAnswer::LeaverCheck { refresh_token, .. } => Some(refresh_token),
+            _ => None,
+        }
+    }
+
+    fn role(&self) -> Role {
+        self.state().account.unwrap().role
+    }
+}
+
+#[test]
+fn one_check_at_a_time_gets_the_token_and_only_its_result_counts() {
+    let mut anna = Anna::connected();
+    anna.now += LEAVER_CHECK_MS - 1;
+    assert!(anna.renew(1).is_ok() && anna.begin_check(1).is_none());
+    anna.now += 1;
+    assert_eq!(anna.renew(1), Err(AccountRefusal::LeaverCheckDue));
+    assert_eq!(anna.sign_in(session("new", 2), None), Err(AccountRefusal::LeaverCheckDue));
+    assert_eq!([1, 2, 1].map(|number| anna.begin_check(number)), [token("first"), None, token("first")]);
+    anna.now += LEAVER_CHECK_LEASE_MS;
+    assert_eq!(anna.begin_check(2), token("first"));
+    anna.sign_on(SignOnCall::FailCheck { check: [1; 16] }).unwrap();
+    for _ in 0..2 {
+        anna.sign_on(SignOnCall::PassCheck { check: [2; 16], refresh_token: token("second") }).unwrap();
+    }
+    assert!(anna.renew(1).is_ok());
+
+    anna.now += PROVIDER_SILENCE_MS_MAX;
+    assert_eq!(anna.begin_check(3), token("second"));
+    assert_eq!(anna.renew(1), Err(AccountRefusal::ProviderSilent));
+    anna.sign_in_as("1", 2).unwrap();
+    anna.sign_on(SignOnCall::FailCheck { check: [3; 16] }).unwrap();
+    assert!(anna.renew(1).is_ok(), "the sign-in has overtaken the check");
+}
+
+#[test]
+fn failed_check_revokes_the_tokens_but_no_device() {
+    let mut anna = Anna::connected();
+    anna.now += LEAVER_CHECK_MS;
+    anna.call(AccountCall::Recover { link: LINK, maker: None }).unwrap();
+    anna.begin_check(1);
+    anna.sign_on(SignOnCall::FailCheck { check: [1; 16] }).unwrap();
+    assert_eq!(anna.ways_in(), "back-end link");
+    assert!(anna.state().devices.unwrap().device(&device("phone")).is_some());
+    assert_eq!(anna.sign_in_as("2", 2), Err(AccountRefusal::OtherExternalId));
+    anna.sign_in_as("1", 2).unwrap();
+    assert!(anna.sign_in(session("phone", 3), None).is_ok());
+}
+
+#[test]
+fn link_ends_the_connection_and_its_role_also_after_a_restore() {
+    let mut anna = Anna::connected();
+    anna.sign_on(SignOnCall::SetAdministrator { id: id("1"), is_administrator: true }).unwrap();
+    let mut restored = anna.clone();
+    anna.revocations.clear();
+    for _ in 0..2 {
+        anna.connect("2", ConnectBy::Link { link: LINK }).unwrap();
+    }
+    assert_eq!(anna.connect("3", ConnectBy::Link { link: LINK }), Err(AccountRefusal::InvalidLink));
+    for revocation in anna.revocations.clone() {
+        restored.revoke(revocation.clone());
+        anna.revoke(revocation);
+    }
+    for one in [&mut anna, &mut restored] {
+        assert_eq!(one.sign_in_as("1", 2), Err(AccountRefusal::OtherExternalId));
+        assert_eq!(one.role(), Role::Standard);
+    }
+    assert_eq!(anna.sign_in_as("2", 2), Ok(()));
+    assert_eq!(anna.call(AccountCall::Invite { name: None, link: LINK }), Err(AccountRefusal::Exists));
+}
+
+#[test]
+fn connection_by_the_link_of_a_bot_outlasts_only_a_promotion_by_its_provider() {
+    let mut anna = Anna::new();
+    anna.call(AccountCall::Bot(account::BotCall::SetManager { bot: Some(user("app")) })).unwrap();
+    let call = ManagerCall::MakeLink { link: LINK, key_created_at: Timestamp(1) };
+    anna.call(AccountCall::AsManager { bot: user("app"), call }).unwrap();
+    anna.connect("1", ConnectBy::Link { link: LINK }).unwrap();
+    let mut by_owner = anna.clone();
+    by_owner.call(AccountCall::SetRole { role: Role::Administrator }).unwrap();
+    anna.sign_on(SignOnCall::SetAdministrator { id: id("1"), is_administrator: true }).unwrap();
+    for one in [&mut anna, &mut by_owner] {
+        one.now += 10_000;
+        assert_eq!(one.role(), Role::Administrator);
+    }
+    assert_eq!(by_owner.sign_in_as("1", 2), Err(AccountRefusal::OtherExternalId));
+    assert_eq!(anna.sign_in_as("1", 2), Ok(()));
+}
