@@ -24,12 +24,13 @@ use iris_types::files::StoredFile;
 use iris_types::{ConversationId, DeviceId, DeviceLabel, ErrorCode, MessageId, Refusal, Timestamp, UserId};
 
 use super::audit::{AuditEntry, AuditId, AuditText, Outcome};
-use super::call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
+use super::call::{AccountAnswer, AccountCall, CredentialChange, NewSession};
 use super::directory::DirectoryEntry;
 use super::files::{FileCursor, ListedFile};
 use super::groups::{GroupCursor, GroupOverview};
 use super::organisation::{HandleKey, Setting};
 use super::recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
+use super::refusal::AccountRefusal;
 use super::role::Role;
 use super::state::{
     Account, Credential, DisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm, PasswordHash, SecretHash,

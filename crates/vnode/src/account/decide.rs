@@ -22,7 +22,8 @@ use iris_types::limits::{
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 
-use super::call::{AccountAnswer, AccountCall, AccountRefusal, NewSession};
+use super::call::{AccountAnswer, AccountCall, NewSession};
+use super::refusal::AccountRefusal;
 use super::state::{Account, Credential, DisplayName, Link, LinkMaker, SecretHash, Session};
 use super::withdraw::{Changes, account_event, end_sessions};
 use crate::revocation::{Revocation, Revoked};

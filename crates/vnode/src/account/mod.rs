@@ -28,9 +28,11 @@ mod notifications;
 mod organisation;
 mod permission;
 mod recovery;
+mod refusal;
 mod role;
 mod shard;
 mod sign_on;
+mod sign_on_call;
 mod state;
 mod summary;
 mod weights;
@@ -42,7 +44,7 @@ pub use bot::{
     ApiKey, Bot, BotCall, InvalidKeyId, InvalidScope, KeyDetails, KeyId, Manager, ManagerCall, NewKey, Scope,
     Scopes,
 };
-pub use call::{AccountAnswer, AccountCall, AccountRefusal, CredentialChange, NewSession};
+pub use call::{AccountAnswer, AccountCall, CredentialChange, NewSession};
 pub use cell_call::{CellCall, CellRow};
 pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
@@ -56,9 +58,11 @@ pub use notifications::{
 pub use organisation::{HandleKey, Setting};
 pub use permission::permit;
 pub use recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
+pub use refusal::AccountRefusal;
 pub use role::{InvalidRole, Role};
 pub use shard::{Shard, WordSearch};
-pub use sign_on::{Confirmation, ConnectBy, ExternalId, RefreshToken, SignOn, SignOnCall, SignOnStatus};
+pub use sign_on::{Confirmation, ExternalId, RefreshToken, SignOn, SignOnStatus};
+pub use sign_on_call::{ConnectBy, SignOnCall};
 pub use state::{
     Account, Credential, DisplayName, InvalidDisplayName, Link, LinkMaker, Passkey, PasskeyAlgorithm,
     PasswordHash, SecretHash, Session, Subscription,

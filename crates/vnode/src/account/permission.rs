@@ -3,7 +3,8 @@
 use iris_types::{ErrorCode, Refusal, UserId};
 
 use super::bot::ManagerCall;
-use super::call::{AccountCall, AccountRefusal};
+use super::call::AccountCall;
+use super::refusal::AccountRefusal;
 use super::role::Role;
 use crate::UserState;
 

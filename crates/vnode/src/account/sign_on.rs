@@ -19,9 +19,9 @@ use iris_types::limits::{LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, PROVIDER_SILENC
 use iris_types::{Timestamp, UserId};
 use sha2::{Digest as _, Sha256};
 
-use super::call::{AccountRefusal, NewSession};
+use super::refusal::AccountRefusal;
 use super::role::Role;
-use super::state::{Account, DisplayName, SecretHash};
+use super::state::Account;
 use crate::Event;
 
 const INDEX_PREFIX: &[u8] = b"&\x02";
@@ -65,57 +65,6 @@ pub struct Confirmation {
     pub session_days: u32,
     /// Date at which the user has proved to be present, 0 if that is unknown.
     pub authenticated_at: Timestamp,
-}
-
-/// The right by which an account is connected to a provider.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ConnectBy {
-    /// Creates the account, unless the name has ever had an account, a device or a message.
-    NewAccount { name: DisplayName },
-    /// Uses a link, which ends all credentials and sessions.
-    Link { link: SecretHash },
-    /// The session with this secret has to be fresh.
-    Session { secret: SecretHash },
-}
-
-/// A call about the connection of an account to a provider. Any edge may make it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SignOnCall {
-    /// Reads the [`SignOnStatus`].
-    Read,
-    Connect {
-        confirmation: Confirmation,
-        by: ConnectBy,
-    },
-    /// Makes a standard user an administrator, or takes that role from one who has got it in this way. A promotion may end
-    /// all sessions, so it comes before the sign-in.
-    SetAdministrator {
-        id: ExternalId,
-        is_administrator: bool,
-    },
-    SignIn {
-        confirmation: Confirmation,
-        session: NewSession,
-    },
-    /// Makes the session with this secret fresh.
-    Reauthenticate {
-        confirmation: Confirmation,
-        secret: SecretHash,
-    },
-    /// Asks for the refresh token after [`AccountRefusal::LeaverCheckDue`]. Only one check gets it at a time, because a token
-    /// may work only once. Without a token, the check fails at once.
-    BeginCheck {
-        check: [u8; 16],
-    },
-    /// Reports that the provider still has the user, perhaps with another token.
-    PassCheck {
-        check: [u8; 16],
-        refresh_token: Option<RefreshToken>,
-    },
-    /// Reports that the provider has refused the token. This ends all sessions, but no device and no key.
-    FailCheck {
-        check: [u8; 16],
-    },
 }
 
 /// The facts about a user that decide a sign-in.
@@ -196,18 +145,6 @@ impl SignOn {
     pub(super) fn bytes(&self) -> usize {
         let token = self.refresh_token.as_ref().map_or(0, |token| token.0.len());
         size_of::<Self>() + self.id.issuer.len() + self.id.subject.len() + token
-    }
-}
-
-impl SignOnCall {
-    /// Returns `true` if the call stores a new right.
-    pub(super) const fn adds_right(&self) -> bool {
-        matches!(
-            self,
-            Self::Connect { .. }
-                | Self::SignIn { .. }
-                | Self::SetAdministrator { is_administrator: true, .. }
-        )
     }
 }
 

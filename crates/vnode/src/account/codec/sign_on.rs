@@ -8,9 +8,8 @@
 use bytes::BufMut;
 
 use super::Field;
-use crate::account::sign_on::{
-    Confirmation, ConnectBy, ExternalId, RefreshToken, SignOn, SignOnCall, SignOnStatus,
-};
+use crate::account::sign_on::{Confirmation, ExternalId, RefreshToken, SignOn, SignOnStatus};
+use crate::account::sign_on_call::{ConnectBy, SignOnCall};
 use crate::codec::{Malformed, Reader};
 
 value!(RefreshToken, |value, into| value.0.put(into), |reader| String::read(reader).map(Self));
