@@ -18,7 +18,7 @@ pub(crate) const NODE_KEY: &str = "node.key";
 /// First line of a configuration that `iris setup` writes.
 pub(crate) const FIRST_LINE: &str = "# `iris serve --print-config` explains all keys.\n";
 /// The sections that an edge gets. Any other may name secrets of the cores.
-const OF_EDGES: [&str; 20] = [
+const OF_EDGES: [&str; 21] = [
     "name",
     "state_directory",
     "server",
