@@ -1,11 +1,14 @@
 //! The leaver check: once a day, a user's refresh token shows if the provider still has that user.
 //!
-//! The user's vnode refuses every use of a session or a credential while a check is due, so no request can avoid it.
+//! The user's vnode refuses every use of a session or a credential until a due check has ended, so no request can avoid it.
+
+use std::time::Duration;
 
 use iris_edge::Clock as _;
 use iris_oidc::{Error, Tokens};
 use iris_server_files::random;
-use iris_types::UserId;
+use iris_types::limits::{LEAVER_CHECK_POLL_MS, PROVIDER_ANSWER_MS_MAX};
+use iris_types::{ErrorCode, Refusal, UserId};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, RefreshToken, SignOnCall, SignOnStatus,
 };
@@ -34,15 +37,13 @@ pub(crate) async fn call(
 /// Asks the provider, and tells the vnode its answer. Without an answer, the vnode decides by the age of the last one.
 async fn check(service: &Service, user: &UserId) -> Result<(), Problem> {
     let check = *random().map_err(Problem::internal)?;
-    let AccountAnswer::LeaverCheck { status, refresh_token } =
-        tell(service, user, SignOnCall::BeginCheck { check }).await?
-    else {
-        return Ok(()); // Another request makes the check, or the vnode has decided it without the provider.
+    let AccountAnswer::LeaverCheck { status, refresh_token } = begin(service, user, check).await? else {
+        return Ok(()); // Another request has made the check, or the vnode has decided it without the provider.
     };
     let Some(provider) = status.id.as_ref().and_then(|id| Provider::find(&service.providers, &id.issuer))
     else {
         tracing::warn!(%user, "the provider of this user is not in the configuration");
-        return Ok(());
+        return tell(service, user, SignOnCall::GiveUpCheck { check }).await.map(drop);
     };
     match provider.refresh(&refresh_token.0).await {
         Ok(tokens) => {
@@ -56,11 +57,28 @@ async fn check(service: &Service, user: &UserId) -> Result<(), Problem> {
             tell(service, user, SignOnCall::FailCheck { check }).await?;
             tracing::info!(%user, "signed out everywhere, because {} has refused the refresh token", provider.name());
         }
-        // The provider logs such a failure once for all users.
-        Err(error) if error.is_general() => {}
-        Err(error) => tracing::warn!(%user, "the leaver check at {} has no result: {error}", provider.name()),
+        Err(error) => {
+            // A general failure is logged once for all users.
+            if !error.is_general() {
+                tracing::warn!(%user, "the leaver check at {} has no result: {error}", provider.name());
+            }
+            tell(service, user, SignOnCall::GiveUpCheck { check }).await?;
+        }
     }
     Ok(())
+}
+
+/// Asks for the refresh token. While another request has it, perhaps at another edge, waits as long as the provider may take.
+async fn begin(service: &Service, user: &UserId, check: [u8; 16]) -> Result<AccountAnswer, Problem> {
+    for _ in 0..PROVIDER_ANSWER_MS_MAX / LEAVER_CHECK_POLL_MS {
+        match tell(service, user, SignOnCall::BeginCheck { check }).await {
+            Err(Problem::Refused(Refusal { code: ErrorCode::Busy, .. })) => {
+                tokio::time::sleep(Duration::from_millis(LEAVER_CHECK_POLL_MS)).await;
+            }
+            answer => return answer,
+        }
+    }
+    Err(Problem::busy())
 }
 
 async fn tell(service: &Service, user: &UserId, call: SignOnCall) -> Result<AccountAnswer, Problem> {

@@ -153,6 +153,16 @@ impl Browser {
         self.post("token", json!({})).map(drop)
     }
 
+    /// Checks that eight renewals at the same time succeed, which are spread over `edges`.
+    pub(super) fn renew_in_tabs(&self, edges: &[Edge]) {
+        std::thread::scope(|scope| {
+            for edge in edges.iter().cycle().take(8) {
+                let mut tab = Self { edge: edge.clone(), ..self.clone() };
+                scope.spawn(move || assert_eq!(tab.renew(), Ok(())));
+            }
+        });
+    }
+
     pub(super) fn account(&mut self) -> Value {
         self.post("account", json!({})).unwrap()
     }

@@ -30,11 +30,7 @@ fn deleted_user_is_out_on_every_way_after_a_day_and_keeps_the_devices() {
     assert_eq!(by_search.post("users/search", json!({"text": "stays"})), refused("no_session"));
     assert_eq!(by_token.sign_in(&person("by-token")), refused("provider_refused"));
     // Requests at the same time use the token once. A second use would be refused, and would sign this user out.
-    std::thread::scope(|scope| {
-        for mut tab in [(); 8].map(|()| stays.clone()) {
-            scope.spawn(move || assert_eq!(tab.renew(), Ok(())));
-        }
-    });
+    stays.renew_in_tabs(std::slice::from_ref(&site.edge));
     assert_eq!(site.provider.state().refreshes, 4);
 
     site.restart_at(50);
@@ -61,7 +57,7 @@ fn silent_provider_is_tolerated_for_seven_days_and_ends_no_session() {
     assert_eq!(anna.renew(), refused("provider_unavailable"));
     site.provider.state().is_down = false;
     site.restart_at(7 * 24 + 2);
-    assert_eq!(anna.renew(), Ok(()));
+    anna.renew_in_tabs(std::slice::from_ref(&site.edge));
 }
 
 #[test]

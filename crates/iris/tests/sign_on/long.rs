@@ -45,13 +45,7 @@ fn any_edge_takes_any_step_and_only_one_uses_the_refresh_token() {
     }
     cluster.core.start();
     start_edges(&mut cluster);
-    std::thread::scope(|scope| {
-        for edge in edges.iter().cycle().take(8) {
-            let mut tab = anna.clone();
-            tab.edge = edge.clone();
-            scope.spawn(move || assert_eq!(tab.renew(), Ok(())));
-        }
-    });
+    anna.renew_in_tabs(&edges);
     assert_eq!(provider.state().refreshes, 1);
     assert_eq!(ben.renew(), refused("no_session"));
 }

@@ -33,6 +33,10 @@ pub const REFRESH_TOKEN_BYTES_MAX: usize = 8 * 1_024;
 pub const LEAVER_CHECK_MS: u64 = 24 * 3_600_000;
 /// Milliseconds for which one edge has the sole right to use a refresh token. It is longer than the requests of a check.
 pub const LEAVER_CHECK_LEASE_MS: u64 = 60_000;
+/// Milliseconds between two attempts of a request that waits for the leaver check of another one.
+pub const LEAVER_CHECK_POLL_MS: u64 = 100;
+/// Milliseconds after a leaver check without an answer until the next one.
+pub const LEAVER_CHECK_PAUSE_MS: u64 = 60_000;
 /// Milliseconds after a provider has last vouched for a user during which its silence is tolerated: 7 days.
 pub const PROVIDER_SILENCE_MS_MAX: u64 = 7 * 24 * 3_600_000;
 /// Default number of days for which a sign-in lasts if the provider gives no refresh token.

@@ -15,7 +15,9 @@ use std::fmt;
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_types::limits::{LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, PROVIDER_SILENCE_MS_MAX};
+use iris_types::limits::{
+    LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, LEAVER_CHECK_PAUSE_MS, PROVIDER_SILENCE_MS_MAX,
+};
 use iris_types::{Timestamp, UserId};
 use sha2::{Digest as _, Sha256};
 
@@ -48,8 +50,10 @@ pub struct SignOn {
     pub refresh_token: Option<RefreshToken>,
     /// Days for which a confirmation lasts without a refresh token.
     pub session_days: u32,
-    /// Id and date of the last leaver check, until that has a result.
+    /// Id and date of the leaver check that has the refresh token.
     pub check: Option<([u8; 16], Timestamp)>,
+    /// Date of the last check, if the provider has not answered it.
+    pub unanswered_at: Option<Timestamp>,
     /// `true` from a failed check until the next sign-in at the provider. The user may also have lost only the grant.
     pub has_left: bool,
     /// The account's `role_at` when the provider has made the user an administrator.
@@ -104,6 +108,7 @@ impl SignOn {
             refresh_token,
             session_days,
             check: None,
+            unanswered_at: None,
             has_left: false,
             promoted_at: None,
         }
@@ -114,6 +119,7 @@ impl SignOn {
         self.confirmed_at = now;
         self.refresh_token = refresh_token.or(self.refresh_token.take());
         self.check = None;
+        self.unanswered_at = None;
         self.has_left = false;
     }
 
@@ -125,7 +131,8 @@ impl SignOn {
             Some(_) => LEAVER_CHECK_MS,
             None => u64::from(self.session_days) * DAY_MS,
         };
-        let was_just_asked = self.check.is_some_and(|(_, at)| now.0.abs_diff(at.0) < LEAVER_CHECK_LEASE_MS);
+        let was_just_asked =
+            self.unanswered_at.is_some_and(|at| now.0.abs_diff(at.0) < LEAVER_CHECK_PAUSE_MS);
         if self.has_left {
             Err(AccountRefusal::ProviderRequired)
         } else if age_ms >= lasts_ms && !was_just_asked {
@@ -139,6 +146,12 @@ impl SignOn {
 
     pub(super) fn is_checked_by(&self, check: [u8; 16]) -> bool {
         self.check.is_some_and(|(running, _)| running == check)
+    }
+
+    /// Returns `true` if another check than `check` may be using the refresh token.
+    pub(super) fn is_lent_to_other(&self, check: [u8; 16], now: Timestamp) -> bool {
+        self.check
+            .is_some_and(|(running, at)| running != check && now.0.abs_diff(at.0) < LEAVER_CHECK_LEASE_MS)
     }
 
     /// Returns the approximate memory that this takes, in bytes.

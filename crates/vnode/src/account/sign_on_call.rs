@@ -39,8 +39,8 @@ pub enum SignOnCall {
         confirmation: Confirmation,
         secret: SecretHash,
     },
-    /// Asks for the refresh token after [`super::AccountRefusal::LeaverCheckDue`]. Only one check gets it at a time, because a token
-    /// may work only once. Without a token, the check fails at once.
+    /// Asks for the refresh token after [`super::AccountRefusal::LeaverCheckDue`]. Only one check gets it at a time, because
+    /// a token may work only once; others are refused as busy. Without a token, the check fails at once.
     BeginCheck {
         check: [u8; 16],
     },
@@ -51,6 +51,10 @@ pub enum SignOnCall {
     },
     /// Reports that the provider has refused the token. This ends all sessions, but no device and no key.
     FailCheck {
+        check: [u8; 16],
+    },
+    /// Reports that the provider has not answered. The user gets in until the next check, unless the last answer is too old.
+    GiveUpCheck {
         check: [u8; 16],
     },
 }

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! sign-on  issuer · subject · connected-at · confirmed-at · optional refresh token · session days ·
-//!          optional check: its id 16 · date; has left 1 · optional promoted-at
+//!          optional check: its id 16 · date; optional unanswered-at · has left 1 · optional promoted-at
 //! ```
 
 use bytes::BufMut;
@@ -16,7 +16,8 @@ value!(RefreshToken, |value, into| value.0.put(into), |reader| String::read(read
 value!(Box<SignOn>, |value, into| SignOn::put(value, into), |reader| SignOn::read(reader).map(Box::new));
 
 record!(ExternalId: issuer, subject);
-record!(SignOn: id, connected_at, confirmed_at, refresh_token, session_days, check, has_left, promoted_at);
+record!(SignOn:
+    id, connected_at, confirmed_at, refresh_token, session_days, check, unanswered_at, has_left, promoted_at);
 record!(Confirmation: id, refresh_token, session_days, authenticated_at);
 record!(SignOnStatus: id, role, is_promoted);
 
@@ -29,5 +30,6 @@ variants!(SignOnCall:
     5 Reauthenticate { confirmation, secret },
     6 BeginCheck { check },
     7 PassCheck { check, refresh_token },
-    8 FailCheck { check }
+    8 FailCheck { check },
+    9 GiveUpCheck { check }
 );

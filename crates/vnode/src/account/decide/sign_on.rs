@@ -1,5 +1,8 @@
 //! Decides sign-ins through a provider, the connection of an account to one, and leaver checks.
 
+use iris_types::limits::LEAVER_CHECK_POLL_MS;
+use iris_types::{ErrorCode, Refusal};
+
 use super::{Decided, Deciding};
 use crate::account::{
     Account, AccountAnswer, AccountRefusal, Confirmation, ConnectBy, ExternalId, NewSession, Role,
@@ -9,6 +12,7 @@ use crate::revocation::Revoked;
 
 impl Deciding<'_> {
     pub(super) fn sign_on_call(&mut self, call: SignOnCall) -> Decided<AccountAnswer> {
+        let now = self.now;
         let was_known = self.state.is_known();
         let done = |()| AccountAnswer::Done { was_known };
         match call {
@@ -26,7 +30,6 @@ impl Deciding<'_> {
             }
             SignOnCall::BeginCheck { check } => self.begin_check(check),
             SignOnCall::PassCheck { check, refresh_token } => {
-                let now = self.now;
                 if let Some(sign_on) = self.checked_by(check) {
                     sign_on.confirm(refresh_token, now);
                     self.store_account();
@@ -36,6 +39,14 @@ impl Deciding<'_> {
             SignOnCall::FailCheck { check } => {
                 if self.checked_by(check).is_some() {
                     self.leave();
+                }
+                Ok(done(()))
+            }
+            SignOnCall::GiveUpCheck { check } => {
+                if let Some(sign_on) = self.checked_by(check) {
+                    sign_on.check = None;
+                    sign_on.unanswered_at = Some(now);
+                    self.store_account();
                 }
                 Ok(done(()))
             }
@@ -159,12 +170,13 @@ impl Deciding<'_> {
         let now = self.now;
         let account = self.active_account()?;
         let status = account.sign_on_status();
-        let is_due = |sign_on: &&mut SignOn| {
-            sign_on.is_checked_by(check) || sign_on.check_access(now) == Err(AccountRefusal::LeaverCheckDue)
-        };
+        let is_due = |sign_on: &&mut SignOn| sign_on.check_access(now) == Err(AccountRefusal::LeaverCheckDue);
         let Some(sign_on) = account.sign_on.as_deref_mut().filter(is_due) else {
             return Ok(AccountAnswer::Done { was_known: true });
         };
+        if sign_on.is_lent_to_other(check, now) {
+            return Err(Refusal::after(ErrorCode::Busy, LEAVER_CHECK_POLL_MS as u32).into());
+        }
         let Some(refresh_token) = sign_on.refresh_token.clone() else {
             self.leave();
             return Ok(AccountAnswer::Done { was_known: true });

@@ -1,7 +1,10 @@
 //! A connected account gets no token once its provider has not vouched for it for too long.
 
 use iris_types::Format;
-use iris_types::limits::{LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, PROVIDER_SILENCE_MS_MAX};
+use iris_types::limits::{
+    LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, LEAVER_CHECK_PAUSE_MS, LEAVER_CHECK_POLL_MS,
+    PROVIDER_SILENCE_MS_MAX,
+};
 use iris_vnode::account::{Confirmation, ConnectBy, ExternalId, ManagerCall, RefreshToken, Role, SignOnCall};
 
 use super::*;
@@ -28,7 +31,10 @@ pub(crate) fn sample_events() -> Vec<Event> {
     let mut anna = Anna::connected();
     anna.sign_on(SignOnCall::SetAdministrator { id: id("1"), is_administrator: true }).unwrap();
     anna.now += LEAVER_CHECK_MS;
-    anna.begin_check(1);
+    anna.begin_check(1).unwrap();
+    anna.sign_on(SignOnCall::GiveUpCheck { check: [1; 16] }).unwrap();
+    anna.now += LEAVER_CHECK_PAUSE_MS;
+    anna.begin_check(2).unwrap();
     vec![
         Event::Account { user: user("a"), account: anna.state().account.unwrap().encode() },
         id("1").index(&user("a")),
@@ -58,11 +64,11 @@ impl Anna {
         self.sign_on(call).map(drop)
     }
 
-    /// Returns the refresh token if this check gets it.
-    fn begin_check(&mut self, number: u8) -> Option<RefreshToken> {
-        match self.sign_on(SignOnCall::BeginCheck { check: [number; 16] }).unwrap() {
-            AccountAnswer::LeaverCheck { refresh_token, .. } => Some(refresh_token),
-            _ => None,
+    /// Returns the refresh token if a check is due.
+    fn begin_check(&mut self, number: u8) -> Result<Option<RefreshToken>, AccountRefusal> {
+        match self.sign_on(SignOnCall::BeginCheck { check: [number; 16] })? {
+            AccountAnswer::LeaverCheck { refresh_token, .. } => Ok(Some(refresh_token)),
+            _ => Ok(None),
         }
     }
 
@@ -72,28 +78,46 @@ impl Anna {
 }
 
 #[test]
-fn one_check_at_a_time_gets_the_token_and_only_its_result_counts() {
+fn one_check_at_a_time_gets_the_token_and_nobody_gets_in_before_its_result() {
     let mut anna = Anna::connected();
     anna.now += LEAVER_CHECK_MS - 1;
-    assert!(anna.renew(1).is_ok() && anna.begin_check(1).is_none());
+    anna.renew(1).unwrap();
+    assert_eq!(anna.begin_check(1), Ok(None));
     anna.now += 1;
-    assert_eq!(anna.renew(1), Err(AccountRefusal::LeaverCheckDue));
-    assert_eq!(anna.sign_in(session("new", 2), None), Err(AccountRefusal::LeaverCheckDue));
-    assert_eq!([1, 2, 1].map(|number| anna.begin_check(number)), [token("first"), None, token("first")]);
+    for _ in 0..2 {
+        assert_eq!(anna.renew(1), Err(AccountRefusal::LeaverCheckDue));
+        assert_eq!(anna.sign_in(session("new", 2), None), Err(AccountRefusal::LeaverCheckDue));
+        assert_eq!(anna.begin_check(1), Ok(token("first")));
+    }
+    let busy = Refusal::after(ErrorCode::Busy, LEAVER_CHECK_POLL_MS as u32);
+    assert_eq!(anna.begin_check(2), Err(busy.into()));
     anna.now += LEAVER_CHECK_LEASE_MS;
-    assert_eq!(anna.begin_check(2), token("first"));
+    assert_eq!(anna.begin_check(2), Ok(token("first")));
     anna.sign_on(SignOnCall::FailCheck { check: [1; 16] }).unwrap();
     for _ in 0..2 {
         anna.sign_on(SignOnCall::PassCheck { check: [2; 16], refresh_token: token("second") }).unwrap();
     }
-    assert!(anna.renew(1).is_ok());
+    anna.renew(1).unwrap();
 
-    anna.now += PROVIDER_SILENCE_MS_MAX;
-    assert_eq!(anna.begin_check(3), token("second"));
-    assert_eq!(anna.renew(1), Err(AccountRefusal::ProviderSilent));
+    anna.now += LEAVER_CHECK_MS;
+    assert_eq!(anna.begin_check(3), Ok(token("second")));
     anna.sign_in_as("1", 2).unwrap();
     anna.sign_on(SignOnCall::FailCheck { check: [3; 16] }).unwrap();
     assert!(anna.renew(1).is_ok(), "the sign-in has overtaken the check");
+    assert!(!format!("{:?}", anna.state().account).contains("first"), "the refresh token is shown");
+}
+
+#[test]
+fn check_without_an_answer_is_tolerated_until_the_last_answer_is_too_old() {
+    let mut anna = Anna::connected();
+    anna.now += PROVIDER_SILENCE_MS_MAX - LEAVER_CHECK_PAUSE_MS;
+    for expected in [Ok(()), Err(AccountRefusal::ProviderSilent)] {
+        assert_eq!(anna.begin_check(1), Ok(token("first")));
+        assert_eq!(anna.renew(1), Err(AccountRefusal::LeaverCheckDue));
+        anna.sign_on(SignOnCall::GiveUpCheck { check: [1; 16] }).unwrap();
+        assert_eq!(anna.renew(1).map(drop), expected);
+        anna.now += LEAVER_CHECK_PAUSE_MS;
+    }
 }
 
 #[test]
@@ -101,7 +125,7 @@ fn failed_check_revokes_the_tokens_but_no_device() {
     let mut anna = Anna::connected();
     anna.now += LEAVER_CHECK_MS;
     anna.call(AccountCall::Recover { link: LINK, maker: None }).unwrap();
-    anna.begin_check(1);
+    anna.begin_check(1).unwrap();
     anna.sign_on(SignOnCall::FailCheck { check: [1; 16] }).unwrap();
     assert_eq!(anna.ways_in(), "back-end link");
     assert!(anna.state().devices.unwrap().device(&device("phone")).is_some());
