@@ -18,7 +18,7 @@ use crate::provider::Provider;
 use crate::provider_changes;
 use crate::service::Service;
 
-/// Makes a call that uses a session or a credential. If a check is due, makes that and then the call again.
+/// Makes a call that uses a session, a credential or a link that the user has made. If a check is due, makes that and then the call again.
 pub(crate) async fn call(
     service: &Service,
     user: &UserId,

@@ -108,7 +108,7 @@ pub(crate) async fn check_link_maker(
     role: Role,
 ) -> Result<(), Problem> {
     let Some(LinkMaker { user, access_at }) = maker else { return Ok(()) }; // The link is from a command on the server.
-    service.calls.call(&user, &AccountCall::CheckLinkMaker { access_at, role }).await.map(drop)
+    leavers::call(service, &user, &AccountCall::CheckLinkMaker { access_at, role }).await.map(drop)
 }
 
 pub(crate) async fn challenge(State(service): State<Arc<Service>>) -> Result<Json<Challenge>, Problem> {

@@ -126,8 +126,6 @@ fn group_gives_and_takes_only_its_own_role() {
     );
     let shown = anna.post("admin/user", json!({"target": "anna"})).unwrap();
     assert_eq!([&shown["state"], &shown["provider"]], ["active", "Example Org"]);
-    let invited = anna.post("admin/invite", json!({"people": [{"name": "Dora"}]})).unwrap();
-    assert_eq!(site.browser().use_link(invited["people"][0]["link"].as_str().unwrap()), Ok(()));
     assert_eq!(anna.sign_in(&in_groups("anna", json!(["iris-admins-2"]))).unwrap()["role"], "standard");
     assert_eq!(anna.sign_in(&in_groups("anna", json!("iris-admins"))).unwrap()["role"], "administrator");
 

@@ -74,3 +74,20 @@ fn sign_in_without_a_refresh_token_lasts_the_configured_days() {
     anna.sign_in(&person("anna")).unwrap();
     assert_eq!(anna.renew(), Ok(()));
 }
+
+#[test]
+fn link_of_an_administrator_who_has_left_opens_nothing() {
+    let mut site = Site::start("create = true");
+    let [of_leaver, of_other] = ["leaver", "other"].map(|name| {
+        let mut browser = site.browser();
+        browser.sign_in(&person(name)).unwrap();
+        site.command(&format!("admin role --user {name} --role administrator"));
+        let people = json!([{"name": format!("Guest of {name}")}]);
+        let invited = browser.post("admin/invite", json!({"people": people})).unwrap();
+        invited["people"][0]["link"].as_str().unwrap().to_owned()
+    });
+    site.provider.state().deleted.insert("leaver".to_owned());
+    site.restart_at(25);
+    assert_eq!(site.browser().use_link(&of_leaver), refused("invalid_link"));
+    assert_eq!(site.browser().use_link(&of_other), Ok(()));
+}

@@ -86,10 +86,16 @@ impl Deciding<'_> {
             return if may_open { Ok(()) } else { Err(AccountRefusal::InvalidLink) };
         }
         // A restore removes credentials that were replaced after the backup, and leaves their date.
-        let has_left = maker.sign_on.as_ref().is_some_and(|sign_on| sign_on.has_left);
-        let has_same_access = maker.access_at() == access_at && maker.can_sign_in() && !has_left;
+        let has_same_access = maker.access_at() == access_at && maker.can_sign_in();
         let has_role = maker.role >= opened.max(Role::Administrator);
-        if has_same_access && has_role { Ok(()) } else { Err(AccountRefusal::InvalidLink) }
+        if !has_same_access || !has_role {
+            return Err(AccountRefusal::InvalidLink);
+        }
+        // Otherwise a leaver could come back with an own invitation.
+        match self.check_provider() {
+            Err(AccountRefusal::ProviderRequired) => Err(AccountRefusal::InvalidLink),
+            checked => checked,
+        }
     }
 
     pub(super) fn summary(&self) -> Decided<AccountAnswer> {
