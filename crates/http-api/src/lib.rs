@@ -45,7 +45,7 @@ mod v2;
 pub use calls::Answers;
 pub use host::{Overview, TokenSecrets};
 pub use organisation::Api;
-pub use provider::{CALLBACK_PATH, Provider, ProviderRules};
+pub use provider::{Provider, ProviderRules, callback_target};
 pub use server_state::{BackupCheck, BackupsState, CertificateState, ClusterState, DiskState, ServerState};
 pub use service_thread::{ApiConfig, start};
 pub use settings_reader::{SettingsReader, SettingsRequests};

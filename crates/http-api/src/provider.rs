@@ -10,11 +10,19 @@ use iris_types::limits::{PROVIDER_WATCH_FAILING_MS, PROVIDER_WATCH_MS};
 use serde::Serialize;
 use tokio::time::MissedTickBehavior;
 
-/// Path of the redirect URI, to which providers send browsers back.
-pub const CALLBACK_PATH: &str = "/api/v2/sign-on/callback";
+const CALLBACK_PATH: &str = "/api/v2/sign-on/callback";
+
+/// Returns the path and the query of the redirect URI for the provider with this [`ProviderRules::number`]. Each has its own,
+/// so that the code of one is never sent to another (RFC 9700 section 4.4.2.2). Not every provider names itself with `iss`.
+#[must_use]
+pub fn callback_target(number: usize) -> String {
+    if number == 1 { CALLBACK_PATH.to_owned() } else { format!("{CALLBACK_PATH}?provider={number}") }
+}
 
 /// The operator's choices for one provider.
 pub struct ProviderRules {
+    /// Place among the providers of the configuration, from 1.
+    pub number: usize,
     /// Name on the button.
     pub name: String,
     /// The claim that becomes the name of a new user.
@@ -71,6 +79,11 @@ impl Provider {
     /// Returns the provider among `all` that has this issuer.
     pub(crate) fn find<'a>(all: &'a [Self], issuer: &str) -> Option<&'a Self> {
         all.iter().find(|provider| provider.client.issuer() == issuer)
+    }
+
+    /// Returns `true` if a callback with this parameter `provider` has come to the redirect URI of this provider.
+    pub(crate) fn has_callback(&self, parameter: Option<&str>) -> bool {
+        parameter.unwrap_or("1").parse() == Ok(self.rules.number)
     }
 
     /// Uses a refresh token. While the provider fails, only one request waits for it, so that renewals do not fill the API.

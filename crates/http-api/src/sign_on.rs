@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) use self::finish::finish;
 use self::visit::{Purpose, Visit};
 use crate::problem::Problem;
-use crate::provider::{CALLBACK_PATH, Provider};
+use crate::provider::{Provider, callback_target};
 use crate::request::{Body, Request};
 use crate::service::Service;
 use crate::sessions::{Caller, FreshCaller, WithCookie};
@@ -101,7 +101,7 @@ async fn begin(
 ) -> Result<WithCookie<Destination>, Problem> {
     let origin = origin_of(request)?;
     let authorization = Authorization::new(
-        format!("{origin}{CALLBACK_PATH}"),
+        format!("{origin}{}", callback_target(provider.rules.number)),
         matches!(purpose, Purpose::Reauthenticate { .. }),
         &*random().map_err(Problem::internal)?,
     );

@@ -18,8 +18,8 @@ const REMEDY: &str = "`iris doctor --provider` names the cause. Nobody can sign 
 
 /// Returns the providers that the edge of this process offers, without contacting them.
 pub(crate) fn open_all(config: &Config) -> Result<Arc<[Provider]>> {
-    let open = |section: &config::Provider| Ok(Provider::new(client(section)?, rules(section)));
-    config.provider.iter().filter(|_| config.role.has_edge()).map(open).collect()
+    let sections = config.provider.iter().filter(|_| config.role.has_edge()).zip(1..);
+    sections.map(|(section, number)| Ok(Provider::new(client(section)?, rules(section, number)))).collect()
 }
 
 /// Reads the secret and the authorities of a provider.
@@ -53,8 +53,9 @@ pub(crate) fn problems(providers: &[Provider]) -> impl Iterator<Item = Problem> 
     })
 }
 
-fn rules(section: &config::Provider) -> ProviderRules {
+fn rules(section: &config::Provider, number: usize) -> ProviderRules {
     ProviderRules {
+        number,
         name: section.name.clone(),
         user_claim: section.user.clone(),
         creates_accounts: section.create,

@@ -31,6 +31,7 @@ pub(crate) struct FinishBody {
     code: Option<String>,
     iss: Option<String>,
     error: Option<String>,
+    provider: Option<String>,
     /// Name of the device if the browser is new to the user.
     device: String,
     /// The device that the browser has for each user who was there before.
@@ -91,6 +92,13 @@ impl<'a> Vouched<'a> {
         body: &FinishBody,
     ) -> Result<Self, Problem> {
         let provider = Provider::find(&service.providers, &visit.issuer).ok_or(Problem::VisitEnded)?;
+        if !provider.has_callback(body.provider.as_deref()) {
+            tracing::warn!(
+                "a sign-in at {} has come back to the redirect URI of another provider",
+                provider.name()
+            );
+            return Err(Problem::ProviderRefused);
+        }
         let Some(code) = body.code.as_deref().filter(|_| body.error.is_none()) else {
             let error = Error::of_code(body.error.as_deref().unwrap_or_default());
             tracing::info!("a sign-in at {} has ended there: {error}", provider.name());

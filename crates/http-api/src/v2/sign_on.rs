@@ -12,7 +12,7 @@ use crate::problem::Problem;
 use crate::service::Service;
 
 /// The parameters that the page gets. Any other could be taken for a link that signs in.
-const PASSED_ON: [&str; 4] = ["state", "code", "iss", "error"];
+const PASSED_ON: [&str; 5] = ["state", "code", "iss", "error", "provider"];
 
 pub(super) fn routes() -> OpenApiRouter<Arc<Service>> {
     OpenApiRouter::default().routes(routes!(return_from_provider))

@@ -5,9 +5,10 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use serde_json::{Value, json};
 
-use super::provider::CLIENT_SECRET;
+use super::browser::Browser;
+use super::provider::{CLIENT_SECRET, Provider};
 use super::signer::{Signer, signed_part};
-use super::{Site, person, refused};
+use super::{Site, person, refused, section};
 use crate::support::pages::wait_until;
 
 /// Signs in with the ID token that `sign` makes from the right claims.
@@ -102,7 +103,7 @@ fn answer_counts_once_and_only_in_the_browser_that_has_asked_and_for_ten_minutes
     let mut browser = site.browser();
     let url = browser.begin("sign-in", json!({})).unwrap();
     let answer = browser.authenticate(&url, &person("anna"));
-    let finish = |browser: &mut super::Browser, field: &str, value: Value| {
+    let finish = |browser: &mut Browser, field: &str, value: Value| {
         let mut body = answer.clone();
         body[field] = value;
         browser.post("provider/finish", body).map(drop)
@@ -139,5 +140,30 @@ fn answer_counts_once_and_only_in_the_browser_that_has_asked_and_for_ten_minutes
     assert_eq!(
         browser.post("provider/finish", browser.authenticate(&url, &person("anna"))),
         refused("visit_ended")
+    );
+}
+
+#[test]
+fn second_provider_gets_neither_the_codes_nor_the_accounts_of_the_first() {
+    let mut site = Site::start("create = true");
+    let second = Provider::start(&site.server);
+    let more = section(&second, &site.server, "create = true");
+    site.server.reconfigure("[admin]", &format!("{more}[admin]"));
+    site.restart_at(0);
+    site.browser().sign_in(&person("anna")).unwrap();
+    let mut browser = Browser::new(&site.edge, &second);
+    assert_eq!(browser.sign_in(&person("anna")), refused("name_taken"), "the subject is the same");
+
+    let url = browser.begin("sign-in", json!({})).unwrap();
+    let answer = browser.authenticate(&url, &person("ben"));
+    assert_eq!(answer["provider"], "2");
+    let mut through_first = answer.clone();
+    through_first["provider"] = Value::Null;
+    assert_eq!(browser.post("provider/finish", through_first), refused("provider_refused"));
+    assert_eq!(browser.post("provider/finish", answer).unwrap()["user"], "ben", "the code was not sent");
+    let findings = site.command("doctor --provider");
+    assert!(
+        findings.contains("/callback has to") && findings.contains("/callback?provider=2 has to"),
+        "{findings}"
     );
 }

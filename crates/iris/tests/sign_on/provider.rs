@@ -92,10 +92,11 @@ impl Provider {
         state.issued += 1;
         let code = format!("code/{}+", state.issued);
         let answer = [("code", &code), ("state", &asked["state"]), ("iss", &self.issuer)];
-        let answer = answer.map(|(name, value)| (name.to_owned(), value.clone()));
+        let mut answer = Fields::from(answer.map(|(name, value)| (name.to_owned(), value.clone())));
+        answer.extend(fields(asked["redirect_uri"].split_once('?').map_or("", |(_, query)| query)));
         state.people.insert(subject.clone(), person.clone());
         state.codes.insert(code, (asked, subject, sign(claims)));
-        answer.into()
+        answer
     }
 
     fn claims(&self, state: &State, subject: &str) -> Value {

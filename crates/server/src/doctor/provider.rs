@@ -1,7 +1,7 @@
 //! Checks each provider of single sign-on: the connection, its clock, the client's secret, and refresh tokens.
 
 use anyhow::Result;
-use iris_http_api::CALLBACK_PATH;
+use iris_http_api::callback_target;
 use iris_oidc::{Client, Error, Metadata};
 use iris_server_files::wall;
 use iris_types::Timestamp;
@@ -23,15 +23,18 @@ pub fn examine_providers(config: &Config) -> Result<Vec<Finding>> {
         return Ok(vec![Finding::bad(PROVIDER, "the configuration has none", Advice::AddProvider)]);
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let callback = callback(config);
     let mut findings = Vec::new();
-    for section in &config.provider {
+    for (section, number) in config.provider.iter().zip(1..) {
+        let callback = callback(config, number);
         match sign_on::client(section) {
             Ok(client) => findings.extend(runtime.block_on(examine(section, &client, &callback))),
             Err(error) => findings.push(Finding::of_error(PROVIDER, &error, Advice::MendFile)),
         }
+        findings.push(Finding::good(
+            "redirect URI",
+            format!("{callback} has to be registered at {}", section.name),
+        ));
     }
-    findings.push(Finding::good("redirect URI", format!("{callback} has to be registered at the provider")));
     Ok(findings)
 }
 
@@ -85,10 +88,11 @@ async fn refresh_token(section: &Provider, client: &Client, metadata: &Metadata)
 }
 
 /// Returns the redirect URI, as far as the configuration tells the address of the web client.
-fn callback(config: &Config) -> String {
+fn callback(config: &Config, number: usize) -> String {
+    let target = callback_target(number);
     let host = config.name.as_deref().unwrap_or("HOST");
     match config.web_address().map(|address| address.port()) {
-        None | Some(0 | 443) => format!("https://{host}{CALLBACK_PATH}"),
-        Some(port) => format!("https://{host}:{port}{CALLBACK_PATH}"),
+        None | Some(0 | 443) => format!("https://{host}{target}"),
+        Some(port) => format!("https://{host}:{port}{target}"),
     }
 }
