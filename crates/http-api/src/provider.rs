@@ -6,9 +6,12 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use iris_oidc::{Client, Error, Tokens};
-use iris_types::limits::{PROVIDER_WATCH_FAILING_MS, PROVIDER_WATCH_MS};
+use iris_types::limits::{PROVIDER_WAITING_SIGN_INS_MAX, PROVIDER_WATCH_FAILING_MS, PROVIDER_WATCH_MS};
 use serde::Serialize;
+use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::MissedTickBehavior;
+
+use crate::problem::Problem;
 
 const CALLBACK_PATH: &str = "/api/v2/sign-on/callback";
 
@@ -44,6 +47,8 @@ pub struct Provider {
     failure: Mutex<Option<Error>>,
     /// Held by the one leaver check that may wait for a failing provider.
     trial: tokio::sync::Mutex<()>,
+    /// One permit for each sign-in that may wait for the provider. Leaver checks need none, so strangers cannot hold them up.
+    sign_ins: Semaphore,
 }
 
 /// A provider in an answer of the HTTP API.
@@ -62,7 +67,13 @@ impl From<&Provider> for Offered {
 impl Provider {
     #[must_use]
     pub fn new(client: Client, rules: ProviderRules) -> Self {
-        Self { client, rules, failure: Mutex::default(), trial: tokio::sync::Mutex::default() }
+        Self {
+            client,
+            rules,
+            failure: Mutex::default(),
+            trial: tokio::sync::Mutex::default(),
+            sign_ins: Semaphore::new(PROVIDER_WAITING_SIGN_INS_MAX),
+        }
     }
 
     #[must_use]
@@ -84,6 +95,11 @@ impl Provider {
     /// Returns `true` if a callback with this parameter `provider` has come to the redirect URI of this provider.
     pub(crate) fn has_callback(&self, parameter: Option<&str>) -> bool {
         parameter.unwrap_or("1").parse() == Ok(self.rules.number)
+    }
+
+    /// Returns the permit with which a sign-in may wait for this provider, unless too many do so.
+    pub(crate) fn admit_sign_in(&self) -> Result<SemaphorePermit<'_>, Problem> {
+        self.sign_ins.try_acquire().map_err(|_| Problem::busy())
     }
 
     /// Uses a refresh token. While the provider fails, only one request waits for it, so that renewals do not fill the API.

@@ -105,6 +105,7 @@ async fn begin(
         matches!(purpose, Purpose::Reauthenticate { .. }),
         &*random().map_err(Problem::internal)?,
     );
+    let _permit = provider.admit_sign_in()?;
     // A success says nothing about the provider, because its metadata are kept.
     let url = provider.client.authorization_url(&authorization).await;
     let url = url.or_else(|error| provider.note(Err(error))).map_err(|error| problem_of(provider, &error))?;

@@ -104,6 +104,7 @@ impl<'a> Vouched<'a> {
             tracing::info!("a sign-in at {} has ended there: {error}", provider.name());
             return Err(Problem::ProviderRefused);
         };
+        let _permit = provider.admit_sign_in()?;
         let now = service.clock.now().wall;
         let finished = provider.client.finish(&visit.authorization, code, body.iss.as_deref(), now).await;
         let (person, tokens) = provider.note(finished).map_err(|error| problem_of(provider, &error))?;

@@ -1,6 +1,9 @@
-//! Single sign-on in a cluster, with regions, and after a restore.
+//! Single sign-on in a cluster, with regions, after a restore, and with a provider that hangs.
+
+use std::sync::mpsc::sync_channel;
 
 use iris_testkit::postgres::PostgresServer;
+use iris_types::limits::PROVIDER_WAITING_SIGN_INS_MAX;
 use serde_json::{Value, json};
 
 use super::browser::{Browser, Edge};
@@ -108,4 +111,23 @@ fn restore_brings_back_neither_an_ended_connection_nor_a_leaver() {
     assert_eq!(site.browser().sign_in(&person("anna")), refused("name_taken"));
     assert_eq!(ben.renew(), refused("no_session"));
     assert_eq!(carl.renew(), Ok(()));
+}
+
+#[test]
+fn sign_ins_that_wait_for_a_provider_leave_room_for_other_requests() {
+    let site = Site::start("create = true");
+    let mut ben = site.join("ben");
+    let mut browser = site.browser();
+    let url = browser.begin("sign-in", json!({})).unwrap();
+    let answer = browser.authenticate(&url, &person("anna"));
+    let (results, received) = sync_channel(PROVIDER_WAITING_SIGN_INS_MAX + 1);
+    std::thread::scope(|scope| {
+        // The provider answers nothing while its state is locked.
+        let _locked = site.provider.state();
+        for _ in 0..=PROVIDER_WAITING_SIGN_INS_MAX {
+            scope.spawn(|| results.send(browser.clone().post("provider/finish", answer.clone())).unwrap());
+        }
+        assert_eq!(received.recv().unwrap(), refused("busy"));
+        assert_eq!(ben.renew(), Ok(()));
+    });
 }

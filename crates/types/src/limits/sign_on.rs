@@ -6,6 +6,8 @@ pub const PROVIDERS_MAX: usize = 8;
 pub const PROVIDER_VISIT_MS: u64 = 10 * 60_000;
 /// Milliseconds within which a provider has to answer one request. Three of them fit into one request to the HTTP API.
 pub const PROVIDER_ANSWER_MS_MAX: u64 = 8_000;
+/// Maximum number of sign-ins that wait for one provider at an edge, so that a slow one leaves room for other requests.
+pub const PROVIDER_WAITING_SIGN_INS_MAX: usize = 32;
 /// Maximum size in bytes of a provider's answer. An ID token may list hundreds of groups.
 pub const PROVIDER_ANSWER_BYTES_MAX: usize = 256 * 1_024;
 /// Maximum number of a provider's keys that are used.
