@@ -34,6 +34,7 @@ pub(crate) fn client(section: &config::Provider) -> Result<Client> {
     let tls = connector(authorities)
         .with_context(|| format!("no certificate verifies {}\n  give `ca_file`", section.issuer))?;
     let mut claims = vec![section.user.clone(), "name".to_owned()];
+    claims.extend((section.user == "email").then(|| "email_verified".to_owned()));
     claims.extend(section.admins.as_ref().map(|_| "groups".to_owned()));
     Ok(Client::new(Registration {
         issuer: section.issuer.clone(),

@@ -89,7 +89,13 @@ fn unverified_address_names_no_account() {
     assert_eq!(fields(&url)["scope"], "openid profile email offline_access");
     let claims =
         |is_verified| json!({"sub": "1", "email": "Anna@example.org", "email_verified": is_verified});
-    assert_eq!(browser.sign_in(&claims(false)), refused("no_user_name"));
+    // Only the userinfo endpoint tells that the address is unverified.
+    let answer = browser.authenticate_with(&url, &claims(false), |mut token| {
+        token["email"] = "Anna@example.org".into();
+        token["name"] = "Anna".into();
+        site.provider.signer.sign("ES256", &token)
+    });
+    assert_eq!(browser.post("provider/finish", answer), refused("no_user_name"));
     assert_eq!(browser.sign_in(&claims(true)).unwrap()["user"], "anna@example.org");
 }
 
