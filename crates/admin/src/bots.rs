@@ -124,13 +124,22 @@ pub async fn adopt(operator: &impl Operator, bot: &UserId, user: &UserId) -> Res
     }
     operator.summary(user).await?;
     operator.ask(user, AccountCall::Index { manager: Some(bot.clone()) }).await?;
-    operator.ask(user, AccountCall::Bot(BotCall::SetManager { bot: Some(bot.clone()) })).await.map(drop)
+    set_manager(operator, user, Some(bot.clone())).await
 }
 
 /// Ends the management of a user, who is in the directory from then on.
 pub async fn release(operator: &impl Operator, user: &UserId) -> Result<(), AccountRefusal> {
-    operator.ask(user, AccountCall::Bot(BotCall::SetManager { bot: None })).await?;
+    set_manager(operator, user, None).await?;
     management::list(operator, user).await
+}
+
+async fn set_manager(
+    operator: &impl Operator,
+    user: &UserId,
+    bot: Option<UserId>,
+) -> Result<(), AccountRefusal> {
+    let change = operator.ask(user, AccountCall::Bot(BotCall::SetManager { bot }));
+    management::end_management(operator, user, change).await.map(drop)
 }
 
 pub async fn read(operator: &impl Operator, bot: &UserId) -> Result<BotReport, AccountRefusal> {

@@ -20,14 +20,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail};
-use iris_admin::management;
+use iris_admin::management::{self, until_new_tokens};
 use iris_admin::messages::bots::BotRequest;
 use iris_admin::messages::cluster::Report;
 use iris_admin::messages::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST};
 use iris_core_runtime::AdminReply;
 use iris_server_files::wall;
 use iris_store::Engine;
-use iris_types::limits::{ACCEPT_PAUSE_MS, TOKEN_AHEAD_MS_MAX};
+use iris_types::limits::ACCEPT_PAUSE_MS;
 use iris_types::{ConversationId, DeviceId, DeviceSummary, Timestamp, UserId};
 use iris_worker::{AdminAnswer, Lift};
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
@@ -383,16 +383,6 @@ async fn accepted<T, F: Future<Output = io::Result<T>>>(mut accept: impl FnMut()
     }
 }
 
-/// Returns the time from the commit of a revocation until new tokens are accepted.
-///
-/// A token may be dated slightly in the future, and its date is in whole seconds. So revoking a user also refuses
-/// tokens dated shortly after the commit. `iris admin` waits until then, so that a token made after its answer works.
-fn until_new_tokens(committed_at: Timestamp) -> Duration {
-    let refused_up_to = committed_at.plus_millis(TOKEN_AHEAD_MS_MAX);
-    let next_second = Timestamp((refused_up_to.0 / 1_000 + 1) * 1_000);
-    Duration::from_millis(next_second.millis_since(committed_at))
-}
-
 fn reply_channel() -> (AdminReply, oneshot::Receiver<AdminAnswer>) {
     let (sender, receiver) = oneshot::channel();
     // If the administrator's connection has ended, nobody receives the answer. The change is made in any case.
@@ -441,18 +431,6 @@ fn ago(millis: u64) -> String {
 mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
-
-    #[test]
-    fn a_token_minted_after_the_answer_is_dated_behind_all_that_are_refused() {
-        for committed_at in [0, 1, 499, 500, 999] {
-            let committed_at = Timestamp(1_800_000_000_000 + committed_at);
-            let wait = until_new_tokens(committed_at);
-            assert!(wait <= Duration::from_millis(TOKEN_AHEAD_MS_MAX + 1_000));
-            let minted_at = committed_at.plus_millis(wait.as_millis() as u64);
-            let dated = Timestamp(minted_at.0 / 1_000 * 1_000);
-            assert!(dated > committed_at.plus_millis(TOKEN_AHEAD_MS_MAX));
-        }
-    }
 
     #[test]
     fn devices_are_shown_one_a_line() {

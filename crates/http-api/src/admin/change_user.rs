@@ -67,9 +67,12 @@ pub(super) async fn set_role(
     Body(body): Body<RoleBody>,
 ) -> Result<Json<Empty>, Problem> {
     let role = guard::role(&body.role)?;
-    admin.run_about_rights(&target, Operation::SetRole(role)).await?;
-    if role > Role::Standard {
-        // A promotion ends the management by a bot, which may have kept the user out of the directory.
+    let change = admin.run_about_rights(&target, Operation::SetRole(role));
+    if role == Role::Standard {
+        change.await?;
+    } else {
+        management::end_management(&admin, &target, change).await?;
+        // A bot may have kept the user out of the directory.
         management::list(&admin, &target).await?;
     }
     Ok(Json(Empty {}))

@@ -109,6 +109,28 @@ fn promotion_ends_every_way_in_that_the_bot_has_had_also_after_a_restore() {
 }
 
 #[test]
+fn user_signs_in_as_soon_as_the_end_of_the_management_is_answered() {
+    let world = World::start();
+    let api = Api::of(&world.server);
+    world.bot("shop");
+    let owner = api.join(&world.admin("invite --user boss --role owner"), "phone");
+    api.join(&world.admin("invite --user anna"), "phone");
+    let in_console = |path: &str| {
+        api.post(path, &owner, &json!({"user": "boss", "target": "anna", "role": "administrator"})).unwrap();
+    };
+    for way in ["admin/bots/release", "admin/role", "command"] {
+        world.admin("role --user anna --role standard");
+        world.admin("bot adopt shop --user anna");
+        if way == "command" {
+            world.admin("role --user anna --role administrator");
+        } else {
+            in_console(way);
+        }
+        assert_eq!(api.sign_in("anna", "phone", PASSWORD).map(drop), Ok(()), "{way}");
+    }
+}
+
+#[test]
 fn release_and_adoption_warn_of_a_password_from_a_link_of_a_bot() {
     let world = World::start();
     let key = world.bot("shop");

@@ -1,7 +1,7 @@
 //! The server's side of the commands of `iris admin` that manage accounts.
 
 use anyhow::{Context, Result, bail};
-use iris_admin::management::list;
+use iris_admin::management::{end_management, list};
 use iris_admin::messages::{AccountChange, HAS_USERS, WITHOUT_KEY};
 use iris_admin::operation::Operation;
 use iris_admin::operator::Operator as _;
@@ -65,7 +65,7 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
     };
     let is_promotion = matches!(call, AccountCall::SetRole { role } if role > Role::Standard);
     let note = if is_promotion { note_on_promotion(core, user).await } else { "" };
-    let was_known = match CoreOperator(core).ask(user, call).await {
+    let was_known = match ask(core, user, call).await {
         Ok(AccountAnswer::Done { was_known }) => was_known,
         Err(refusal) => return Err(refused(refusal, format!("{user}: {refusal}{}", way_out(refusal)))),
         _ => bail!("the answer of the core makes no sense: another version?"),
@@ -85,6 +85,17 @@ pub(super) async fn change(core: &Core, user: &UserId, change: &AccountChange) -
             .context("cannot add the user to the directory: repeat the command")?;
     }
     Ok(reply(user, change, was_known) + note)
+}
+
+/// Makes the call. A role above the standard one ends the management by a bot.
+async fn ask(core: &Core, user: &UserId, call: AccountCall) -> Result<AccountAnswer, AccountRefusal> {
+    let operator = CoreOperator(core);
+    match call {
+        AccountCall::SetRole { role } | AccountCall::InviteWithRole { role, .. } if role > Role::Standard => {
+            end_management(&operator, user, operator.ask(user, call)).await
+        }
+        _ => operator.ask(user, call).await,
+    }
 }
 
 /// Returns the further line of the reply to a promotion, if a bot could sign the user in.

@@ -5,13 +5,12 @@ use iris_admin::audit::Action;
 use iris_admin::messages::bots::{BotRequest, KeyRequest, RevocationReply};
 use iris_admin::operator::Operator as _;
 use iris_admin::{api_key, bots};
-use iris_server_files::wall;
 use iris_types::UserId;
 use iris_types::limits::API_KEYS_MAX;
 use iris_worker::account::{AccountRefusal, NewKey, SecretHash};
 
+use super::AdminSocket;
 use super::unchanged::refused;
-use super::{AdminSocket, until_new_tokens};
 use crate::core_operator::CoreOperator;
 
 /// Returns the description of a request, or `None` if it only reads.
@@ -53,17 +52,13 @@ impl AdminSocket {
                 let user = UserId::new(&user)?;
                 let explain =
                     |refusal| about(if refusal == AccountRefusal::NoBot { &bot } else { &user })(refusal);
-                change_manager(&operator, &user, bots::adopt(&operator, &bot, &user))
-                    .await
-                    .map_err(explain)?;
+                bots::adopt(&operator, &bot, &user).await.map_err(explain)?;
                 let note = note_on_credentials(&operator, &user).await;
                 Ok(self.recorded(format!("{bot} manages {user}{note}")).await)
             }
             BotRequest::Release { user } => {
                 let user = UserId::new(&user)?;
-                change_manager(&operator, &user, bots::release(&operator, &user))
-                    .await
-                    .map_err(about(&user))?;
+                bots::release(&operator, &user).await.map_err(about(&user))?;
                 let note = note_on_credentials(&operator, &user).await;
                 Ok(self.recorded(format!("no bot manages {user}{note}")).await)
             }
@@ -72,20 +67,6 @@ impl AdminSocket {
             }
         }
     }
-}
-
-/// Runs a `change` of the bot that manages `user`. The end of a management revokes all tokens, so this waits until new ones work.
-async fn change_manager(
-    operator: &CoreOperator<'_>,
-    user: &UserId,
-    change: impl Future<Output = Result<(), AccountRefusal>>,
-) -> Result<(), AccountRefusal> {
-    let was_managed = operator.summary(user).await.is_ok_and(|summary| summary.managed_by.is_some());
-    change.await?;
-    if was_managed {
-        tokio::time::sleep(until_new_tokens(wall())).await;
-    }
-    Ok(())
 }
 
 /// Returns the further line of the reply if a bot may still sign in as `user`, because it may have used its own link.
