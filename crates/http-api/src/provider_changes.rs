@@ -1,6 +1,7 @@
 //! The changes of an account that follow from a provider's word, each with its entry in the audit log.
 
 use iris_admin::audit::Action;
+use iris_admin::management;
 use iris_admin::operator::Operator;
 use iris_oidc::Person;
 use iris_types::UserId;
@@ -75,7 +76,12 @@ pub(crate) async fn follow_groups(
         _ => return Ok(()),
     };
     let call = SignOnCall::SetAdministrator { id: external_id(provider, person), is_administrator };
-    audited(service, provider, user, Action::set_role(role.name()), call).await
+    audited(service, provider, user, Action::set_role(role.name()), call).await?;
+    if is_administrator {
+        // A promotion ends the management by a bot, which may have kept the user out of the directory.
+        management::list(service, user).await?;
+    }
+    Ok(())
 }
 
 pub(crate) fn external_id(provider: &Provider, person: &Person) -> ExternalId {

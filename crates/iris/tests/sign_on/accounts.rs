@@ -1,5 +1,6 @@
 //! Which account a provider's user gets, and with which rights.
 
+use iris_types::hook::NOTICE_AUTHOR;
 use serde_json::{Value, json};
 
 use super::provider::fields;
@@ -61,7 +62,7 @@ fn new_account_gets_a_free_name_and_is_found_by_its_subject_from_then_on() {
     site.command("admin bot create ci --scope chat");
     site.link("invite --user invited");
     drop(site.server.plain_chat_at(site.server.addresses[0], "with-token"));
-    for taken in ["anna.schmidt", "ci", "invited", "with-token"] {
+    for taken in ["anna.schmidt", "ci", "invited", "with-token", NOTICE_AUTHOR] {
         assert_eq!(site.browser().sign_in(&claims("2", taken)), refused("name_taken"), "{taken}");
     }
     assert_eq!(site.browser().sign_in(&claims("2", "Jörg Müller")), refused("no_user_name"));
@@ -183,4 +184,17 @@ fn only_owners_keep_their_passwords_if_the_provider_is_the_only_way() {
     assert_eq!(site.browser().use_link(&site.link("recover --user owner")), Ok(()));
     anna.post("reauthenticate", password).unwrap();
     assert_eq!(anna.connect(&person("a")), Ok(()));
+}
+
+#[test]
+fn user_whom_a_bot_has_unlisted_is_found_after_a_promotion_at_the_connection() {
+    let site = Site::start("admins = 'iris-admins'");
+    let [mut anna, mut ben] = ["anna", "ben"].map(|user| site.join(user));
+    let key = site.command("admin bot create app --scope users:write");
+    site.command("admin bot adopt app --user anna");
+    site.edge.put_user(key.trim(), "anna", &json!({"name": "Anna Schmidt", "listed": false}));
+    let mut search = || ben.post("users/search", json!({"text": "schmidt"})).unwrap()["users"].clone();
+    assert_eq!(search(), json!([]));
+    anna.connect(&in_groups("anna", json!(["iris-admins"]))).unwrap();
+    assert_eq!(search()[0]["user"], "anna");
 }

@@ -56,6 +56,13 @@ impl Edge {
         (head.to_owned(), body.to_owned())
     }
 
+    /// Changes a user with the API key of the bot that manages it.
+    pub(super) fn put_user(&self, key: &str, user: &str, body: &Value) {
+        let headers = format!("Authorization: Bearer {key}\r\n");
+        let (head, answer) = self.exchange(&format!("PUT /api/v2/users/{user}"), &headers, &body.to_string());
+        assert!(head.starts_with("HTTP/1.1 200"), "{answer}");
+    }
+
     /// Opens the callback, and returns the address to which it redirects.
     pub(super) fn callback(&self, query: &str) -> Option<String> {
         let (head, _) = self.exchange(&format!("GET /api/v2/sign-on/callback?{query}"), "", "");

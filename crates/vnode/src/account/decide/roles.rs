@@ -103,7 +103,7 @@ impl Deciding<'_> {
         Ok(AccountAnswer::Summary(summary))
     }
 
-    pub(super) fn store_role(&mut self, role: Role) -> Decided<()> {
+    fn store_role(&mut self, role: Role) -> Decided<()> {
         if role > Role::Standard {
             self.lock_bots_out();
         }

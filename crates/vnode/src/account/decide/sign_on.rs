@@ -113,12 +113,12 @@ impl Deciding<'_> {
         let account = self.active_account()?;
         let status = account.sign_on_status();
         if !is_administrator && status.is_promoted {
-            return self.store_role(Role::Standard);
+            return self.set_role(Role::Standard);
         }
         if is_administrator && status.role == Role::Standard {
             // A promotion ends all that a bot may have set up. This connection stays, because the role is meant for its holder.
             let mut sign_on = account.sign_on.take();
-            self.store_role(Role::Administrator)?;
+            self.set_role(Role::Administrator)?;
             let account = self.active_account()?;
             if let Some(sign_on) = &mut sign_on {
                 sign_on.promoted_at = Some(account.role_at);

@@ -173,3 +173,19 @@ fn connection_by_the_link_of_a_bot_outlasts_only_a_promotion_by_its_provider() {
     assert_eq!(by_owner.sign_in_as("1", 2), Err(AccountRefusal::OtherExternalId));
     assert_eq!(anna.sign_in_as("1", 2), Ok(()));
 }
+
+#[test]
+fn bot_is_never_connected() {
+    let mut bot = Anna { rows: BTreeMap::new(), ..Anna::new() };
+    let key = account::NewKey {
+        id: account::KeyId([1; 8]),
+        secret: CODE,
+        token: [1; 16],
+        scopes: [account::Scope::Chat].into_iter().collect(),
+        expires_at: None,
+    };
+    bot.call(AccountCall::Bot(account::BotCall::Create { name: "Robot".parse().unwrap(), key })).unwrap();
+    let new_account = ConnectBy::NewAccount { name: "Anna".parse().unwrap() };
+    assert_eq!(bot.connect("1", new_account), Err(AccountRefusal::Exists));
+    assert_eq!(bot.connect("1", ConnectBy::Session { secret: CODE }), Err(AccountRefusal::IsBot));
+}
