@@ -112,6 +112,8 @@ pub(crate) enum Problem {
     NoKey,
     #[error("A bot has at most 10 keys. Revoke one first.")]
     TooManyKeys,
+    #[error("A bot cannot be erased while it has a valid key. Revoke its keys first.")]
+    HasKeys,
     #[error("The provider cannot be asked. Try again later, or tell the operator of this server.")]
     ProviderUnavailable,
     #[error("The provider has not confirmed the user. Try again. The server's log has the reason.")]
@@ -258,6 +260,7 @@ impl Problem {
             Self::IsBot => (CONFLICT, "is_bot"),
             Self::NoKey => (NOT_FOUND, "no_key"),
             Self::TooManyKeys => (CONFLICT, "too_many_keys"),
+            Self::HasKeys => (CONFLICT, "has_keys"),
             Self::ProviderUnavailable => (UNAVAILABLE, "provider_unavailable"),
             Self::ProviderRefused => (FORBIDDEN, "provider_refused"),
             Self::ProviderRequired => (FORBIDDEN, "provider_required"),
@@ -305,6 +308,7 @@ impl From<AccountRefusal> for Problem {
             AccountRefusal::InvalidKey => Self::Unauthenticated("This API key is wrong, revoked or expired."),
             AccountRefusal::NoKey => Self::NoKey,
             AccountRefusal::TooManyKeys => Self::TooManyKeys,
+            AccountRefusal::HasKeys => Self::HasKeys,
             AccountRefusal::NoBot => Self::NoBot,
             AccountRefusal::IsBot => Self::IsBot,
             AccountRefusal::NotManaged => Self::NotManaged,

@@ -53,6 +53,21 @@ fn revoked_key_is_out_at_once_with_its_tokens_and_links_also_after_a_restore() {
 }
 
 #[test]
+fn bot_is_erased_only_after_its_keys_and_their_tokens_are_revoked() {
+    let world = World::start();
+    let key = world.bot("shop");
+    let id = world.id_of(&key);
+    world.ask(&key, "PUT /users/anna").unwrap();
+    let mut anna = connected(world.chat_with_token("anna", &world.token(&key, "anna")));
+    world.admin("suspend --user shop");
+    let error = world.command("admin erase --user shop --now").unwrap_err();
+    assert!(error.contains("iris admin bot revoke-key"), "{error}");
+    world.admin(&format!("bot revoke-key shop {id}"));
+    assert_revoked(&mut anna);
+    assert!(world.admin("erase --user shop --now").contains("is erased"));
+}
+
+#[test]
 fn revocation_reaches_the_last_of_many_users_who_are_listed_in_pages() {
     let world = World::start();
     let key = world.bot("shop");

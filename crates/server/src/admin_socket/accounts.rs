@@ -196,6 +196,9 @@ pub(super) const fn way_out(refusal: AccountRefusal) -> &'static str {
         AccountRefusal::NotSuspended => "\n  use `iris admin suspend` first",
         AccountRefusal::TooEarly(_) => "\n  --now erases it at once; that cannot be undone",
         AccountRefusal::IsBot => "\n  `iris admin bot add-key` gives it an API key",
+        AccountRefusal::HasKeys => {
+            "\n  `iris admin bot list` shows its keys, and `iris admin bot revoke-key` revokes one"
+        }
         AccountRefusal::CapitalLetters => "\n  --name takes the display name",
         AccountRefusal::Other(Refusal { code: ErrorCode::UnknownOpcode, .. }) => {
             "\n  this works only after `iris upgrade --finish`"

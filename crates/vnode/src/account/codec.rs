@@ -324,6 +324,7 @@ variants!(AccountRefusal:
     27 IsBot,
     28 NotManaged,
     29 NotStandard,
+    36 HasKeys,
     32 LeaverCheckDue,
     33 ProviderRequired,
     34 ProviderSilent,

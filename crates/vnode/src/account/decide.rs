@@ -231,6 +231,10 @@ impl Deciding<'_> {
         if now < due_at && !is_urgent && !account.is_erased {
             return Err(AccountRefusal::TooEarly(due_at));
         }
+        // Without its key, the tokens that the bot has got for its users could not be revoked any more.
+        if account.bot.as_ref().is_some_and(|bot| bot.valid_keys(now).next().is_some()) {
+            return Err(AccountRefusal::HasKeys);
+        }
         let at = account.next_change(now);
         self.changes.events.extend(super::erase(self.state, user, (at, now), *chunk));
         self.report(at, Revoked::Erased);

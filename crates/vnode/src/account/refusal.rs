@@ -45,6 +45,8 @@ pub enum AccountRefusal {
     NoKey,
     #[error("the bot has too many keys")]
     TooManyKeys,
+    #[error("a bot cannot be erased while it has a valid key")]
+    HasKeys,
     #[error("this user is no bot")]
     NoBot,
     #[error("a bot has no link, password, role or manager")]

@@ -92,3 +92,4 @@ api-not_suspended = Nur ein gesperrtes Konto lässt sich löschen. Sperre es zue
 api-too_early = Ein Konto lässt sich 30 Tage nach seiner Sperrung löschen.
 api-no_bot = Dieser Benutzer ist kein Bot.
 api-too_many_keys = Ein Bot hat höchstens 10 Schlüssel. Widerrufe zuerst einen.
+api-has_keys = Ein Bot mit einem gültigen Schlüssel kann nicht gelöscht werden. Widerrufe zuerst seine Schlüssel.

@@ -92,3 +92,4 @@ api-not_suspended = Only a suspended account can be erased. Suspend it first.
 api-too_early = An account can be erased 30 days after its suspension.
 api-no_bot = This user is no bot.
 api-too_many_keys = A bot has at most 10 keys. Revoke one first.
+api-has_keys = A bot cannot be erased while it has a valid key. Revoke its keys first.
