@@ -2,7 +2,7 @@
 //!
 //! A handler has the attribute `#[utoipa::path]` with its whole path, takes its arguments with the types of [`extract`], and
 //! returns any response of axum or a [`Problem`]. The transport has refused every request with an `Origin`. A handler reads
-//! headers from its [`Request`]; only one to which a browser navigates may read or set a cookie.
+//! headers from its [`Request`], and neither reads nor sets a cookie.
 
 mod bots;
 mod description;

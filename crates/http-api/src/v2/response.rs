@@ -7,7 +7,7 @@ use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use crate::problem::Problem;
 
 /// The headers that handlers may set, in the spelling in which clients get them.
-const HEADERS: [&str; 4] = ["Content-Type", "Allow", "Location", "Set-Cookie"];
+const HEADERS: [&str; 3] = ["Content-Type", "Allow", "Location"];
 
 pub(super) async fn for_edge(response: Response) -> Result<ApiResponse, Problem> {
     let (mut parts, body) = response.into_parts();
