@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { AXE, faults } from './axe.mjs';
 import { addAuthenticator } from './browser.mjs';
-import { Browser, FIELD, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
+import { Browser, openChat, say, waitForKeys, waitForText, waitForTicks } from './pages.mjs';
 import { TestProvider } from './provider.mjs';
 import { clockAhead } from './server.mjs';
 
@@ -53,21 +53,19 @@ async function signIn(t, url, subject) {
 /** @type {(page: object, name: string) => Promise<void>} Checks that a page is accessible, and takes its picture if that is wanted. */
 async function inspect(page, name) {
   assert.equal((await faults(page, name)).join('\n'), '');
-  if (process.env.IRIS_SCREENSHOTS) await page.screenshot({ path: `${process.env.IRIS_SCREENSHOTS}/${name}.png`, animations: 'disabled' });
+  if (process.env.IRIS_SCREENSHOTS) await page.screenshot({ path: `${process.env.IRIS_SCREENSHOTS}/sign-on-${name}.png`, animations: 'disabled' });
 }
 
-/** @type {(provider: TestProvider, hours: number, more: string) => Promise<void>} */
-async function restartAfter(provider, hours, more) {
+/** @type {(provider: TestProvider, hours: number) => Promise<void>} Starts the server again, with its clock `hours` ahead. */
+async function restartAt(provider, hours) {
   Object.assign(provider.server.environment, clockAhead(hours * HOUR_S));
-  await provider.restartServer(more);
+  await provider.restartServer();
 }
 
-/** @type {(page: object, user: string) => Promise<string>} Renews the token as the page does. Returns `renewed`, or the refusal. */
-function renew(page, user) {
-  return page.evaluate(async (body) => {
-    const answer = await fetch('/api/v1/token', { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
-    return answer.ok ? 'renewed' : (await answer.json()).code;
-  }, JSON.stringify({ user }));
+/** @type {(page: object, origin: string, path: string, data: object) => Promise<object>} Asks the HTTP API with the page's cookies. */
+async function post(page, origin, path, data) {
+  const answer = await page.request.post(`${origin}/api/v1/${path}`, { headers: { Origin: origin }, data });
+  return answer.json();
 }
 
 test('the five lines of the manual sign an invited person in, who is out two days after being deleted', LIMIT, async (t) => {
@@ -81,39 +79,45 @@ test('the five lines of the manual sign an invited person in, who is out two day
   assert.equal(page.url(), `${provider.origin}/`, 'the code does not stay in the address');
   await page.waitForSelector('text=Signing in with Example Org does not bring them back');
   await inspect(page, 'first-sign-in');
-  await page.click('[aria-label="New chat"]');
-  await page.fill('.dialog [aria-label="Name of a person"]', 'b.weber');
-  await page.keyboard.press('Enter');
-  await page.fill(FIELD, 'A note to myself');
-  await page.keyboard.press('Enter');
-  await waitForTicks(page, 'sent', 1);
-  const device = (await provider.server.admin('devices', '--user', 'b.weber')).split(' ')[0];
+  const ofAlice = await browser.profile();
+  const alice = await browser.open(ofAlice, provider.server, 'alice');
+  await openChat(alice, 'b.weber');
+  await say(alice, 'Welcome, Ben');
+  await waitForTicks(alice, 'delivered', 1);
+  await ofAlice.close();
+  const devices = async () => (await provider.server.admin('devices', '--user', 'b.weber')).split('\n').map((line) => line.split(' ')[0]);
+  const before = await devices();
 
   // The refresh token changes with each use, so the second day shows that the new one was stored.
-  await page.goto(`${provider.origin}/api/v2/openapi.json`);
+  await page.goto('about:blank');
+  const renew = () => post(page, provider.origin, 'token', { user: 'b.weber' });
   for (const hours of [25, 50]) {
-    await restartAfter(provider, hours);
-    assert.equal(await renew(page, 'b.weber'), 'renewed');
+    await restartAt(provider, hours);
+    assert.equal((await renew()).user, 'b.weber');
   }
+
+  // The user is deleted right after a check, and gets a last token just before the next one.
   const claims = provider.users.get('1002');
   provider.users.delete('1002');
-  await restartAfter(provider, 75);
+  await restartAt(provider, 73);
+  assert.equal((await renew()).expires_in_s, 12 * HOUR_S);
+  await restartAt(provider, 75);
+  assert.equal((await renew()).code, 'no_session');
   await page.goto(provider.origin);
   await page.waitForSelector('text=Sign in again to go on');
   await inspect(page, 'signed-out');
 
   // The provider has the user again. Its clock was never shifted, so the server's goes back.
   provider.users.set('1002', claims);
-  await restartAfter(provider, 0);
+  await restartAt(provider, 0);
   await page.click(BUTTON);
   await waitForKeys(page);
-  await page.click('.chat-row');
-  await waitForText(page, 'A note to myself');
-  const devices = await provider.server.admin('devices', '--user', 'b.weber');
-  assert.deepEqual(devices.split('\n').map((line) => line.split(' ')[0]), [device]);
+  await page.click('.chat-row:has-text("alice")');
+  await waitForText(page, 'Welcome, Ben');
+  assert.deepEqual(await devices(), before);
 });
 
-test('a new account gets a passkey that opens a second browser, and the console asks the provider again', LIMIT, async (t) => {
+test('a new account gets a passkey that a second browser offers, and the console asks the provider again', LIMIT, async (t) => {
   const more = 'create = true\nadmins = "iris-admins"';
   const provider = await startProvider(t, more);
   const anna = await visit(t, provider.origin);
@@ -135,11 +139,9 @@ test('a new account gets a passkey that opens a second browser, and the console 
   await second.waitForSelector('button:text-is("Use your passkey")');
 
   // A code signs in without making the session fresh.
-  const post = (page, path, body) =>
-    page.evaluate(([path, body]) => fetch(`/api/v1/${path}`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body }).then((answer) => answer.json()), [path, JSON.stringify(body)]);
-  const { code } = await post(anna, 'device-code', { user: 'anna' });
+  const { code } = await post(anna, provider.origin, 'device-code', { user: 'anna' });
   const third = await visit(t, provider.origin);
-  assert.equal((await post(third, 'sign-in/code', { user: 'anna', device: 'third', code })).role, 'administrator');
+  assert.equal((await post(third, provider.origin, 'sign-in/code', { user: 'anna', device: 'third', code })).role, 'administrator');
   await third.goto(`${provider.origin}/console.html#users/anna`);
   const confirmAs = async (subject) => {
     const [opened] = await Promise.all([third.context().waitForEvent('page'), third.click('button:text-is("Confirm with Example Org")')]);

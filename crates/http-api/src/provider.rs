@@ -94,7 +94,7 @@ impl Provider {
 
     /// Returns `true` if a callback with this parameter `provider` has come to the redirect URI of this provider.
     pub(crate) fn has_callback(&self, parameter: Option<&str>) -> bool {
-        parameter.unwrap_or("1").parse() == Ok(self.rules.number)
+        parameter.unwrap_or("1").parse::<usize>() == Ok(self.rules.number)
     }
 
     /// Returns the permit with which a sign-in may wait for this provider, unless too many do so.

@@ -11,6 +11,7 @@ use super::provider::Provider;
 use super::{Site, person, refused, section};
 use crate::support::cluster::{Cluster, Node};
 use crate::support::findings::wrong_clock;
+use crate::support::pages::wait_until;
 use crate::support::regions::{Deployment, user_in};
 
 #[test]
@@ -71,6 +72,10 @@ fn index_and_account_may_be_in_different_regions_and_each_goes_on_without_the_ot
         let edge = Edge::at(node.addresses[0], &deployment.secrets);
         Browser::new(&edge, &provider).sign_in(claims).map(|answer| answer["user"].clone())
     };
+    // A node is ready before its link to the other region is.
+    for (node, other) in nodes.iter().zip([1, 0]) {
+        wait_until(|| sign_in(node, &person(&user_in(other, "first-"))).is_ok());
+    }
     // The provider gives another name at each later sign-in, so only the index leads to the account.
     let renamed = |name: &str| json!({"sub": name, "preferred_username": "renamed"});
     for (region, first, second) in [(0, 0, 1), (0, 1, 0), (1, 0, 1), (1, 1, 0)] {
@@ -100,6 +105,8 @@ fn restore_brings_back_neither_an_ended_connection_nor_a_leaver() {
     let backups = site.server.file("backups");
     site.command(&format!("backup --to {}", backups.display()));
     site.browser().use_link(&site.link("recover --user anna")).unwrap();
+    // A command that changes an account answers when all revocations so far are recorded.
+    site.link("invite --user dora");
     site.provider.state().deleted.insert("ben".to_owned());
     site.restart_at(25);
     assert_eq!(ben.renew(), refused("no_session"));

@@ -10,6 +10,8 @@ mod operation;
 mod provider;
 mod signer;
 
+use std::process::Command;
+
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -64,8 +66,10 @@ impl Site {
     /// Runs a command of `iris` that has to succeed, and returns its output.
     #[track_caller]
     fn command(&self, words: &str) -> String {
-        let (code, output, errors) =
-            run(iris().args(words.split(' ')).arg("--config").arg(self.server.file("iris.toml")));
+        let (code, output, errors) = run(iris_without_proxy()
+            .args(words.split(' '))
+            .arg("--config")
+            .arg(self.server.file("iris.toml")));
         assert_eq!(code, Some(0), "{words}: {errors}");
         output
     }
@@ -92,6 +96,13 @@ fn section(provider: &Provider, secrets: &Configured, more: &str) -> String {
     let own = printed.replace("https://login.example.org", &provider.issuer);
     let own = own.replace("provider.secret", secret.to_str().unwrap());
     format!("{own}ca_file = {:?}\n{more}\n", secrets.file("ca.pem"))
+}
+
+/// Returns the command `iris`. The proxy of the developer's network could not reach the provider.
+fn iris_without_proxy() -> Command {
+    let mut command = iris();
+    command.env_remove("https_proxy").env_remove("HTTPS_PROXY");
+    command
 }
 
 /// Returns the claims of a user whose subject and user name are `name`.

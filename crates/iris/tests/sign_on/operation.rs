@@ -1,22 +1,17 @@
 //! The configuration, `iris doctor --provider`, and the list of problems.
 
 use super::provider::CLIENT_SECRET;
-use super::{MANUAL, Site, person};
+use super::{MANUAL, Site, iris_without_proxy, person};
 use crate::support::configured::Configured;
 use crate::support::findings::{advice, check_ok};
 use crate::support::pages::{page, wait_until};
-use crate::support::{iris, run, write_private};
+use crate::support::{run, write_private};
 
 /// Runs the command of the manual in the server's directory. Returns the exit code and the findings.
 fn doctor(server: &Configured) -> (Option<i32>, String) {
     let line = MANUAL.split("```sh\niris ").nth(1).unwrap().lines().next().unwrap().replace("/etc/iris/", "");
-    let mut command = iris();
-    command
-        .args(line.split(' '))
-        .current_dir(&server.directory)
-        .env_remove("https_proxy")
-        .env_remove("HTTPS_PROXY");
-    let (code, findings, errors) = run(&mut command);
+    let (code, findings, errors) =
+        run(iris_without_proxy().args(line.split(' ')).current_dir(&server.directory));
     (code, findings + &errors)
 }
 

@@ -157,7 +157,8 @@ impl Node {
         std::fs::write(self.file("iris.toml"), &self.configuration).unwrap();
         let mut command = Command::new(&self.program);
         command.args(["serve", "--role", self.role, "--config"]).arg(self.file("iris.toml"));
-        command.envs(self.environment.clone());
+        // The proxy of the developer's network cannot reach the services of the tests.
+        command.env_remove("https_proxy").env_remove("HTTPS_PROXY").envs(self.environment.clone());
         command
     }
 
