@@ -24,19 +24,19 @@ async function profile() {
 }
 
 /** A tab that has the SDK connected and notes all it is told. */
-async function tab(context, user, device) {
+async function tab(context, user, device, more = {}) {
   const page = await context.newPage();
   await page.goto(PAGE());
   await page.evaluate(
-    async ([url, user, device, token]) => {
+    async ([url, user, device, token, more]) => {
       const { Iris } = await import('/files/sdk/index.js');
       window.told = [];
-      window.iris = await Iris.connect({ url, user, device, token: () => token });
+      window.iris = await Iris.connect({ url, user, device, token: () => token, ...more });
       for (const name of ['message', 'sent', 'stored', 'state']) {
         window.iris.on(name, (value) => window.told.push({ name, value }));
       }
     },
-    [server.socket, user, device, await server.token(user)],
+    [server.socket, user, device, await server.token(user), more],
   );
   await page.waitForFunction(() => window.iris.state.status === 'live');
   return page;
@@ -141,5 +141,41 @@ test('a tab that follows has timeline, search and files, and goes on with its up
   await follower.waitForFunction(() => window.items[1]?.seq === 2);
   const text = await follower.evaluate(async () => (await window.iris.files.download({ with: 'tove' }, window.items[1])).text());
   assert.deepEqual([text, await follower.evaluate(() => window.items.length)], ['the bytes', 2]);
+  await context.close();
+});
+
+test('a client in the background lets a waiting tab lead, and leads when the last tab is closed', LIMIT, async () => {
+  const context = await profile();
+  const first = await tab(context, 'ulla', 'web');
+  const background = await tab(context, 'ulla', 'web', { background: true });
+  const second = await tab(context, 'ulla', 'web');
+  const leadsLive = () => window.iris.state.leads && window.iris.state.status === 'live';
+  await first.close();
+  await second.waitForFunction(leadsLive);
+  await background.waitForFunction(() => !window.iris.state.leads);
+  await second.close();
+  await background.waitForFunction(leadsLive);
+  await context.close();
+});
+
+test('a client in the background waits for the lock of a closed tab, and passes its calls on when it gives way', LIMIT, async () => {
+  const context = await profile();
+  const page = await tab(context, 'vera', 'web');
+  await page.evaluate(async (url) => {
+    const { Iris } = await import('/files/sdk/index.js');
+    await window.iris.close();
+    // A closed page answers nothing, and keeps its lock until the browser has cleaned up.
+    const release = await new Promise((held) => navigator.locks.request('iris:vera:web', () => new Promise(held)));
+    // Without a token, only another tab can answer.
+    window.iris = await Iris.connect({ url, user: 'vera', device: 'web', token: () => new Promise(() => undefined), background: true });
+    window.devices = window.iris.devices.list();
+    // The answer shows that the browser has seen the client's request.
+    await navigator.locks.query();
+    release();
+  }, server.socket);
+  await page.waitForFunction(() => window.iris.state.leads);
+  await tab(context, 'vera', 'web');
+  const devices = await page.evaluate(() => window.devices);
+  assert.deepEqual(devices.map(({ device }) => device), ['web']);
   await context.close();
 });

@@ -87,7 +87,9 @@ async function sync(iris: Iris, conversation: string, arrived: Set<string>): Pro
   if (!chat) return false;
   const waits = (item: Item): boolean => item.type === 'unreadable' && item.unreadable === 'waiting' && (item.seq ?? 0) > chat.read;
   const timeline = iris.timeline(chat, { limit: ITEMS });
-  await new Promise<void>((resolve) => timeline.subscribe(({ items, last_seq }) => (last_seq >= chat.seq && !items.some(waits) ? resolve() : undefined)));
+  // If the page that leads is closed meanwhile, the next leader knows the server's last `seq` before it has the messages.
+  const isLive = (): boolean => iris.state.status === 'live';
+  await new Promise<void>((resolve) => timeline.subscribe(({ items, last_seq }) => (isLive() && last_seq >= chat.seq && !items.some(waits) ? resolve() : undefined)));
   timeline.close();
   return true;
 }

@@ -4,7 +4,8 @@
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
  *
- * A client in the background leads only if the lock is free, tells the others nothing, and gives way when one of them comes.
+ * A client in the background waits for the lock like a tab. While it leads it tells the others nothing, and it gives way to any
+ * tab that waits.
  */
 
 import { asIrisError, IrisError, type PlainError } from './error.js';
@@ -27,6 +28,8 @@ export interface TabOptions extends Omit<HostOptions, 'told' | 'tell'> {
 
 type Said =
   | { kind: 'join' }
+  // A client in the background has got the lock. Tabs that wait for it answer with `join`.
+  | { kind: 'background' }
   | { kind: 'leader'; leader: string; state: State; offset: number; load?: Load }
   | { kind: 'event'; leader: string; event: NamedEvent; offset: number | undefined }
   | { kind: 'call'; tab: string; id: number; name: keyof Calls; given: unknown }
@@ -52,6 +55,7 @@ export class Tab {
   #lastCall = 0;
   /** Another tab has joined while this client in the background has the lock. */
   #isWanted = false;
+  #hasHadLock = false;
   #leader: string | undefined;
   #host: Host | undefined;
   #state: State = { status: 'connecting', reason: null, leads: false, encryption: null };
@@ -63,16 +67,14 @@ export class Tab {
 
   constructor(options: TabOptions) {
     this.#options = options;
-    const { channel, locks, database } = options;
+    const { channel, locks } = options;
     if (channel) channel.onmessage = ({ data }: MessageEvent<Said>) => this.#hear(data);
     this.#say({ kind: 'join' });
     if (!locks) {
       this.#led = this.#lead();
       return;
     }
-    const name = database.heritage.tabs;
-    const how = options.isBackground ? { ifAvailable: true } : { signal: this.#leaving.signal };
-    this.#led = locks.request(name, how, (lock) => lock && this.#lead()).catch((error: unknown) => {
+    this.#led = this.#leadWithLock(locks).catch((error: unknown) => {
       // The tab was closed before it was its turn.
       if (!this.#leaving.signal.aborted) void this.#stopped(asIrisError(error));
     });
@@ -88,7 +90,7 @@ export class Tab {
 
   call<Name extends keyof Calls>(name: Name, given: Calls[Name]['arguments']): Promise<Calls[Name]['result']> {
     if (this.#leaving.signal.aborted) return Promise.reject(new IrisError('closed', 'the client was closed'));
-    if (this.#host) return this.#host.call(name, given);
+    if (this.#host) return this.#callHost(this.#host, name, given);
     if (this.#state.status === 'stopped' && this.#state.leads) return Promise.reject(this.#reason());
     if (this.#calls.size >= CALLS_MAX) {
       return Promise.reject(new IrisError('busy', 'too many calls wait for the tab that leads', true));
@@ -123,10 +125,19 @@ export class Tab {
     return unsettled;
   }
 
-  /** Leads until this tab is closed. */
-  async #lead(): Promise<void> {
-    if (this.#leaving.signal.aborted) return;
+  /** Waits for the lock, and leads. A client that has given way waits again, because the other tab may be closed before it. */
+  async #leadWithLock(locks: LockManager): Promise<void> {
+    const name = this.#options.database.heritage.tabs;
+    const hasGivenWay = await locks.request(name, { signal: this.#leaving.signal }, () => this.#lead());
+    if (hasGivenWay) await this.#leadWithLock(locks);
+  }
+
+  /** Leads until this tab is closed. Returns `true` if it has given way before that. */
+  async #lead(): Promise<boolean> {
+    if (this.#leaving.signal.aborted) return false;
     this.#leader = this.#id;
+    this.#hasHadLock = true;
+    if (this.#options.isBackground) this.#say({ kind: 'background' });
     // The last events of the former leader come first.
     await this.#hearing;
     // The level belonged to the former leader's connection.
@@ -139,13 +150,17 @@ export class Tab {
       this.#host = await Host.start({ ...this.#options, told: this.#told, tell });
     } catch (error) {
       await this.#stopped(asIrisError(error));
-      return;
+      this.#leader = undefined;
+      return false;
     }
-    if (this.#leaving.signal.aborted) return this.#host.stop();
+    if (this.#leaving.signal.aborted) {
+      await this.#host.stop();
+      return false;
+    }
     this.#announce();
     const host = this.#host;
     for (const call of this.#calls.values()) {
-      host.call(call.name, call.given as never).then(call.resolve, (error: unknown) => call.reject(asIrisError(error)));
+      this.#callHost(host, call.name, call.given as never).then(call.resolve, (error: unknown) => call.reject(asIrisError(error)));
     }
     this.#calls.clear();
     this.#options.leaderChanged();
@@ -153,10 +168,22 @@ export class Tab {
       this.#release = resolve;
       if (this.#isWanted) resolve();
     });
-    if (!this.#isWanted || this.#leaving.signal.aborted) return;
+    if (!this.#isWanted || this.#leaving.signal.aborted) return false;
+    this.#isWanted = false;
     this.#host = undefined;
     this.#leader = undefined;
     await host.stop();
+    return true;
+  }
+
+  /** Runs a call in this tab. If a client in the background gives way before the answer, the next leader gets the call. */
+  #callHost<Name extends keyof Calls>(host: Host, name: Name, given: Calls[Name]['arguments']): Promise<Calls[Name]['result']> {
+    const result = host.call(name, given);
+    if (!this.#options.isBackground) return result;
+    return result.catch((error: unknown) => {
+      if (this.#host === host) throw error;
+      return this.call(name, given);
+    });
   }
 
   async #stopped(error: IrisError): Promise<void> {
@@ -193,6 +220,9 @@ export class Tab {
         this.#announce();
         this.#giveWay();
         break;
+      case 'background':
+        if (!this.#options.isBackground && !this.#hasHadLock) this.#say({ kind: 'join' });
+        break;
       case 'leader':
         this.#follow(said);
         break;
@@ -215,7 +245,8 @@ export class Tab {
   }
 
   #follow({ leader, state, offset, load = NO_LOAD }: Extract<Said, { kind: 'leader' }>): void {
-    if (this.#leader === leader || this.#host) return;
+    // The former leader's announcement can arrive after this tab has got the lock.
+    if (this.#leader === leader || this.#leader === this.#id) return;
     this.#leader = leader;
     // A tab that joins now does not get earlier events. One that was here before gets what it missed.
     this.#told.offset ??= offset;
