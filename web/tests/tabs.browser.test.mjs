@@ -179,3 +179,23 @@ test('a client in the background waits for the lock of a closed tab, and passes 
   assert.deepEqual(devices.map(({ device }) => device), ['web']);
   await context.close();
 });
+
+test('a tab that joins a leader with a slow handler gets the later messages', LIMIT, async () => {
+  const [mine, theirs] = [await profile(), await profile()];
+  const leader = await tab(mine, 'wanda', 'web');
+  const writer = await tab(theirs, 'xaver', 'web');
+  await leader.evaluate(() => {
+    const handled = new Promise((resolve) => Object.assign(window, { endHandler: resolve }));
+    window.iris.on('message', () => handled);
+    window.iris.timeline({ with: 'xaver' }).subscribe(({ items }) => Object.assign(window, { items }));
+  });
+  for (const text of ['one', 'two']) await send(writer, 'wanda', text);
+  await leader.waitForFunction(() => window.items.some(({ text }) => text === 'two'));
+  // The leader's offset includes the second message, whose event the new tab therefore has to skip.
+  const follower = await tab(mine, 'wanda', 'web');
+  await leader.evaluate(() => window.endHandler());
+  await send(writer, 'wanda', 'three');
+  await follower.waitForFunction(() => window.told.some(({ name }) => name === 'message'));
+  assert.deepEqual(await numbers(follower, 'message'), [3]);
+  await Promise.all([mine.close(), theirs.close()]);
+});

@@ -265,7 +265,8 @@ export class Tab {
 
   #enqueue(heard: Heard): void {
     this.#heard.push(heard);
-    this.#hearing ??= this.#tellHeard();
+    // Called directly, it could end and clear `#hearing` before this assignment, and would never be called again.
+    this.#hearing ??= Promise.resolve().then(() => this.#tellHeard());
   }
 
   async #tellHeard(): Promise<void> {
