@@ -104,6 +104,15 @@ async function workerOf(context, origin) {
   return [worker, ({ text }) => control.send('ServiceWorker.deliverPushMessage', { origin, registrationId, data: text })];
 }
 
+/** Returns a function that names the step that a test begins, or none at its end. A failure prints the step, because a time-out has no stack. */
+function followSteps(t) {
+  let current;
+  t.after(() => current && console.error(`"${t.name}" has failed at the step: ${current}`));
+  return (step) => {
+    current = step;
+  };
+}
+
 test('a closed page is notified, from the offer to the click', LIMIT, async () => {
   const [device, given] = await newSubscription();
   await profile.addInitScript(AXE);
@@ -186,6 +195,8 @@ test('a closed page is notified, from the offer to the click', LIMIT, async () =
 });
 
 test('the service worker reads like one more tab, and gives way to a page', { timeout: 300_000 }, async (t) => {
+  const step = followSteps(t);
+  step('erin switches notifications on');
   const folder = mkdtempSync(join(tmpdir(), 'iris-profile-'));
   const context = await launch(folder);
   t.after(() => context.close().then(() => rmSync(folder, { recursive: true, force: true })));
@@ -200,21 +211,28 @@ test('the service worker reads like one more tab, and gives way to a page', { ti
   await page.waitForSelector('text=Also when this page is closed');
   await page.keyboard.press('Escape');
 
+  step('finn and gus connect');
   const finn = await connect(server, 'finn', 'phone');
   await Promise.all([live(finn), giveKeys(server, 'gus')]);
   const alarms = [];
   finn.on('alarm', (alarm) => void alarms.push(alarm));
+  step('finn creates the group');
   const group = await finn.groups.create({ name: 'Tea', members: ['erin', 'gus'], policy: ['admins_add'] });
-  const send = async (text) => (await (await finn.send({ group, text })).done).sent;
+  const send = async (text) => {
+    step(`finn sends "${text}"`);
+    return (await (await finn.send({ group, text })).done).sent;
+  };
   // The server's own pushes are 5 seconds apart. The first test shows that they have this form.
   const push = () => deliver({ text: JSON.stringify({ user: 'erin', conversation: group, unread: 1, from: 'finn', name: 'finn', group: 'Tea' }) });
   const notified = async (text, expected) => {
     const sent = await send(text);
+    step(`the worker notifies of "${text}"`);
     await showing(worker, push);
     await waitForShown(worker, [expected]);
     return { from: 'finn', id: sent.id };
   };
   await send('hello');
+  step('erin reads, and writes offline');
   await page.click('.chat-row:has-text("hello")');
   await waitForText(page, 'hello');
   await server.kill();
@@ -229,11 +247,13 @@ test('the service worker reads like one more tab, and gives way to a page', { ti
   await server.start();
 
   // A removal makes the group change its keys.
+  step('finn removes gus');
   await finn.groups.remove(group, 'gus');
   await notified('after the **re-key**', 'Tea, finn: after the re-key');
 
   // The worker has stored a message, has sent the outbox, and holds the lock, while it waits for a name.
   await send('meanwhile');
+  step('the worker asks for a name');
   await worker.evaluate(() => {
     self.realFetch = fetch;
     self.asks = new Promise((asks) => {
@@ -242,7 +262,9 @@ test('the service worker reads like one more tab, and gives way to a page', { ti
   });
   await push();
   await worker.evaluate(() => self.asks);
+  step('finn gets "written offline"');
   await itemWhen(finn, { group }, ({ text }) => text === 'written offline');
+  step('a page takes over, and finn gets "from the page"');
   page = await context.newPage();
   await page.goto(origin);
   await page.click('.chat-row:has-text("Tea")');
@@ -251,17 +273,20 @@ test('the service worker reads like one more tab, and gives way to a page', { ti
   await waitForText(page, 'from the page');
   assert.deepEqual((await texts(page)).sort(), ['after the re-key', 'from the page', 'hello', 'meanwhile', 'written offline']);
   assert.deepEqual(alarms, []);
+  step('the worker notifies after it has given way');
   await showing(worker, () => worker.evaluate(() => self.go(Response.error(), Object.assign(self, { fetch: self.realFetch }))));
 
   // A page that leads answers the worker, and takes the notification back with its message.
   await page.keyboard.press('Escape');
   const secret = await notified('a secret', 'Tea, finn: a secret');
+  step('the page takes the notification back');
   await finn.delete({ group }, secret);
   await waitForShown(worker, []);
   await page.close();
 
   await finn.setTimer({ group }, 3600);
   await send('disappears');
+  step('the worker notifies of "disappears"');
   await showing(worker, push);
   const [body] = await worker.evaluate(async () => (await self.registration.getNotifications()).map((one) => one.body));
   assert.match(body, /^\d+ new messages$/);
@@ -269,6 +294,7 @@ test('the service worker reads like one more tab, and gives way to a page', { ti
   // Without a token the worker gives up, by its real clock.
   await worker.evaluate(() => Object.assign(self, { setTimeout: self.realTimeout, fetch: () => new Promise(() => undefined) }) && true);
   await notified('not the older text', 'Tea: New message from finn');
+  step(undefined);
 });
 
 /** Opens a whole browser for a new user who has switched notifications on, with a group "Tea" in which `sender` writes. */
