@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Iterable
 from typing import Any, Self, TypeVar
 
 from . import _native
-from ._connection import Connection, Path, Settings
+from ._connection import Connection, Credential, Path, Settings
 from ._values import Event, Fields, IrisError, Member, Message, Sending, Sent
 
 Handler = TypeVar("Handler", bound=Callable[[Fields], Awaitable[object]])
@@ -25,7 +25,8 @@ class Client:
     `server` is `HOST:PORT`. `state` is the directory for keys, outbox and messages, which one client uses at a time. `ca` is a file
     with the authority of the server's certificate; without it, those of the system count.
 
-    The device signs in with one of `token` and `token_file`. Both are used before each connection, `token` on another thread.
+    A bot signs in with `api_key` or `api_key_file`. The key names its user, and the client exchanges it for a new token before each
+    connection. Any other `user` needs `token` or `token_file`. Both are used before each connection, `token` on another thread.
 
     `recovery_key` becomes the user's recovery key if there is none, and otherwise approves this device. With `changes`, there are
     events for edits, reactions, deletions and timers.
@@ -35,19 +36,20 @@ class Client:
         self,
         server: str,
         *,
-        user: str,
         device: str,
         state: Path,
+        api_key: str | None = None,
+        api_key_file: Path | None = None,
+        user: str | None = None,
         token: Callable[[], str] | None = None,
         token_file: Path | None = None,
         ca: Path | None = None,
         recovery_key: str | None = None,
         changes: bool = False,
     ) -> None:
-        if token is not None and not callable(token):
-            raise TypeError("token: a function that returns a token, because tokens expire")
-        self.user = user
-        self._settings = Settings(server, user, device, state, token, token_file, ca, recovery_key, changes)
+        credential = _credential(api_key, api_key_file, token, token_file)
+        self.user: str = _user(user, credential)
+        self._settings = Settings(server, self.user, device, state, credential, ca, recovery_key, changes)
         self._handlers: dict[str, list[Callable[[Fields], Awaitable[object]]]] = {}
         self._running: tuple[Connection, asyncio.Task[None]] | None = None
         self._is_stopping = False
@@ -207,6 +209,30 @@ class Client:
 async def _wait(*futures: asyncio.Future[Any], until: str = asyncio.ALL_COMPLETED) -> None:
     """Waits without raising the exceptions of the futures. A cancellation does not reach them."""
     await asyncio.wait(futures, return_when=until)
+
+
+def _credential(api_key: str | None, api_key_file: Path | None, token: Callable[[], str] | None, token_file: Path | None) -> Credential:
+    if sum(each is not None for each in (api_key, api_key_file, token, token_file)) != 1:
+        raise ValueError("give exactly one of api_key, api_key_file, token and token_file")
+    if api_key is not None:
+        return _native.ApiKey.parse(api_key)
+    if api_key_file is not None:
+        return _native.ApiKey.read(os.fspath(api_key_file))
+    if token_file is not None:
+        return os.fspath(token_file)
+    if not callable(token):
+        raise TypeError("token: a function that returns a token, because tokens expire")
+    return token
+
+
+def _user(given: str | None, credential: Credential) -> str:
+    if isinstance(credential, _native.ApiKey):
+        if given not in (None, credential.user()):
+            raise ValueError(f"user: the API key belongs to {credential.user()}, so leave this out")
+        return credential.user()
+    if given is None:
+        raise ValueError("user: give the user of the tokens")
+    return given
 
 
 def _given(**fields: object) -> Fields:

@@ -18,6 +18,8 @@ from ._values import Event, Fields, IrisError
 log = logging.getLogger("iris_chat")
 
 Path = str | PathLike[str]
+Credential = _native.ApiKey | str | Callable[[], str]
+"""An API key, the path of a file with a token, or a function that returns a token."""
 Answer = asyncio.Future[list[Event]]
 
 _BARRIER = "(barrier)"
@@ -32,8 +34,7 @@ class Settings:
     user: str
     device: str
     state: Path
-    token: Callable[[], str] | None
-    token_file: Path | None
+    credential: Credential
     ca: Path | None
     recovery_key: str | None
     changes: bool
@@ -75,7 +76,10 @@ class Connection:
     """One run of the native client, on a thread of its own. All methods belong to the event loop that has made it."""
 
     def __init__(self, settings: Settings) -> None:
-        self._session = _native.Session(settings)
+        try:
+            self._session = _native.Session(settings)
+        except _native.Failure as error:
+            raise IrisError("failed", str(error)) from None
         self._loop = asyncio.get_running_loop()
         self._questions: dict[str, _Question] = {}
         # The `ref` of a send comes back after a restart, so it must differ from those of other runs.

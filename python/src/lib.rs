@@ -1,6 +1,8 @@
 //! The native part of the Python package. It runs the loop of `iris-client-commands`, and passes the JSON of `docs/chat-json.md`
 //! in and out. It knows no single command or event: `iris_chat/` has the interface for programs.
 
+mod api_key;
+mod argument;
 mod mailbox;
 mod options;
 mod session;
@@ -23,6 +25,7 @@ fn recovery_key(random: [u8; 32]) -> String {
 #[pymodule]
 fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add("Failure", module.py().get_type::<Failure>())?;
+    module.add_class::<api_key::ApiKey>()?;
     module.add_class::<session::Session>()?;
     module.add_function(wrap_pyfunction!(recovery_key, module)?)
 }

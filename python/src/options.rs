@@ -1,12 +1,14 @@
 //! Converts the arguments of the Python class `Client` into the options of the Rust SDK.
 
-use std::fmt::Display;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use iris_client::{DeviceId, Encryption, EncryptionConfig, Options, RecoveryKey, TokenSource, Trust, UserId};
-use pyo3::exceptions::PyValueError;
 use pyo3::prelude::*;
+
+use crate::Failure;
+use crate::api_key::ApiKey;
+use crate::argument::wrong;
 
 /// The attributes of `Settings` in `iris_chat/_connection.py`.
 #[derive(FromPyObject)]
@@ -15,15 +17,23 @@ pub(crate) struct Settings {
     user: String,
     device: String,
     state: PathBuf,
-    token: Option<Py<PyAny>>,
-    token_file: Option<PathBuf>,
+    credential: Credential,
     ca: Option<PathBuf>,
     recovery_key: Option<String>,
     pub(crate) changes: bool,
 }
 
+/// The source of the device's tokens. The variants are tried in this order, because the last one takes any object.
+#[derive(FromPyObject)]
+enum Credential {
+    ApiKey(Py<ApiKey>),
+    TokenFile(PathBuf),
+    TokenFunction(Py<PyAny>),
+}
+
 impl Settings {
-    /// Returns the options, or a `ValueError` that names the wrong argument.
+    /// Returns the options, or a `ValueError` that names the wrong argument. With an API key, an unusable address or authority
+    /// is found here already, and is a [`Failure`].
     pub(crate) fn into_options(self) -> PyResult<Options> {
         let user = UserId::new(&self.user).map_err(|error| wrong("user", error))?;
         let device = DeviceId::new(&self.device).map_err(|error| wrong("device", error))?;
@@ -31,10 +41,13 @@ impl Settings {
             Some(file) => Trust::File(file),
             None => Trust::system().map_err(|error| wrong("ca", error))?,
         };
-        let token = match (self.token, self.token_file) {
-            (Some(function), None) => TokenSource::Provider(Arc::new(move || call(&function))),
-            (None, Some(file)) => TokenSource::File(file),
-            _ => return Err(PyValueError::new_err("give exactly one of token and token_file")),
+        let token = match self.credential {
+            Credential::ApiKey(given) => {
+                let source = TokenSource::api_key(&self.server, &trust, given.get().key.clone(), &device);
+                source.map_err(|error| Failure::new_err(error.to_string()))?
+            }
+            Credential::TokenFile(file) => TokenSource::File(file),
+            Credential::TokenFunction(function) => TokenSource::Provider(Arc::new(move || call(&function))),
         };
         let recovery_key = self.recovery_key.map(|key| parse_recovery_key(&key)).transpose()?;
         let encryption =
@@ -55,8 +68,4 @@ fn call(function: &Py<PyAny>) -> Result<String, String> {
         function.call0(python).and_then(|token| token.extract(python)).map_err(|error| error.to_string())
     });
     called.unwrap_or_else(|| Err("Python is ending".to_owned()))
-}
-
-fn wrong(argument: &str, error: impl Display) -> PyErr {
-    PyValueError::new_err(format!("{argument}: {error}"))
 }

@@ -55,6 +55,10 @@ class ClientTest(unittest.IsolatedAsyncioTestCase):
         usual = {"ca": READY["ca_file"], "state": self.folder / f"{user}-{device}", "token": lambda: iris("token", "--user", user, "--device", device)}
         return Client(READY["address"], user=user, device=device, **(usual | more))
 
+    def bot(self, **more: Any) -> Client:
+        usual = {"server": READY["address"], "ca": READY["ca_file"], "state": self.folder / "bot", "device": "one"}
+        return Client(**(usual | more))
+
     async def started(self, client: Client) -> Client:
         """Starts a client for the rest of the test, and waits until it has keys."""
         synced: asyncio.Queue[object] = asyncio.Queue()
@@ -203,6 +207,55 @@ class ClientTest(unittest.IsolatedAsyncioTestCase):
         await second.request("device_revoke", {"device": "one"})
         with self.assertRaisesRegex(IrisError, "device_revoked"):
             await running
+
+    @limited
+    async def test_a_bot_signs_in_with_its_api_key_until_that_is_revoked(self) -> None:
+        key = iris("admin", "bot", "create", "a7", "--scope", "chat").strip()
+        (self.folder / "key").write_bytes(f"\ufeff{key}\r\n\r\n".encode())
+        ben = self.client("b7")
+        messages = inbox(ben)
+        await self.started(ben)
+        bot = self.bot(api_key_file=self.folder / "key")
+        self.assertEqual(bot.user, "a7")
+        async with bot:
+            await (await bot.send("Build 812 failed", to="b7")).sent()
+        message = await messages.get()
+        self.assertEqual((message.sender, message.text, message.encrypted), ("a7", "Build 812 failed", True))
+
+        bot = self.bot(api_key=key, user="a7")
+        synced: asyncio.Queue[object] = asyncio.Queue()
+        bot.on("synced")(synced.put)
+        running = asyncio.create_task(bot.run())
+        await synced.get()
+        bots = map(json.loads, iris("admin", "bot", "list", "--json").splitlines())
+        (listed,) = next(each["keys"] for each in bots if each["user"] == "a7")
+        iris("admin", "bot", "revoke-key", "a7", listed["id"])
+        with self.assertRaisesRegex(IrisError, "^token_revoked"):
+            await running
+        with self.assertLogs("iris_chat") as logged, self.assertRaisesRegex(IrisError, "^token_revoked"):
+            await bot.run()
+        self.assertIn("wrong, revoked or expired", logged.output[0])
+
+    @limited
+    async def test_a_wrong_api_key_is_explained_and_not_quoted(self) -> None:
+        key = iris("admin", "bot", "create", "a8", "--scope", "users:read").strip()
+        cases = [
+            ({"api_key": f"{key}!"}, "^api_key: that is not an API key"),
+            ({"api_key_file": key}, "^api_key_file: that is a key"),
+            ({"api_key_file": self.folder / "missing"}, "^api_key_file: cannot read .*missing"),
+            ({"api_key": key, "user": "b8"}, "^user: .* belongs to a8"),
+            ({"api_key": key, "token": offline}, "exactly one of"),
+            ({"token": offline}, "^user: "),
+        ]
+        for more, reason in cases:
+            with self.assertRaisesRegex(ValueError, reason) as wrong:
+                self.bot(**more)
+            self.assertNotIn(key, str(wrong.exception))
+        with self.assertRaisesRegex(IrisError, "^failed: .*missing"):
+            await self.bot(api_key=key, ca=self.folder / "missing").run()
+        with self.assertLogs("iris_chat") as logged, self.assertRaisesRegex(IrisError, "^token_revoked"):
+            await self.bot(api_key=key).run()
+        self.assertIn("lacks the scope `chat`", logged.output[0])
 
     async def test_a_full_backlog_drops_only_events_of_the_moment_and_alarms_last(self) -> None:
         backlog = Backlog()
