@@ -70,14 +70,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Rolls dice and names members.")
     parser.add_argument("--server", default="127.0.0.1:7443", help="HOST:PORT")
     parser.add_argument("--ca", type=Path, help="the server's own certificate authority")
-    parser.add_argument("--user", default="dicebot")
     parser.add_argument("--device", default="server")
-    parser.add_argument("--token-file", type=Path, required=True)
+    parser.add_argument("--key-file", type=Path, required=True, help="the bot's API key")
     parser.add_argument("--state", type=Path, default=Path("dicebot-state"), help="the directory for keys and messages")
     given = parser.parse_args()
-    bot = Client(given.server, user=given.user, device=given.device, state=given.state, ca=given.ca, token_file=given.token_file)
-    add_handlers(bot)
     try:
+        bot = Client(given.server, api_key_file=given.key_file, device=given.device, state=given.state, ca=given.ca)
+        add_handlers(bot)
         with contextlib.suppress(KeyboardInterrupt):
             asyncio.run(bot.run())
     except (IrisError, ValueError) as error:

@@ -26,11 +26,11 @@ async function install(t, commands) {
 
 async function runBot(t, { folder, shell, server }) {
   const write = (name, program) => writeFileSync(join(folder, name), program.replace('127.0.0.1:7443', server.ready.address));
-  shell(code('--user echo'));
+  shell(code('create echo'));
   assertShort(code('bot.run()'));
   write('bot.py', code('bot.run()'));
   await answersOnceDespiteKills(server, 'anna', () => startBot(t, folder, code('python bot.py')));
-  shell(code('--user backup'));
+  shell(code('create backup'));
   write('script.py', code('async with'));
   assert.equal(shell('.venv/bin/python script.py'), '1\n');
 }

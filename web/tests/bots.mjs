@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { rmSync } from 'node:fs';
 import { connect, live, next } from './sdkclient.mjs';
 
 const BOT_LINES_MAX = 15;
@@ -26,7 +27,10 @@ export function startBot(t, folder, command, environment = {}) {
   return { kill, failure };
 }
 
-/** Kills the bot that `start` starts again and again, while it answers. Each message has to get one answer, in order. */
+/**
+ * Kills the bot that `start` starts again and again, while it answers, and then ends its tokens. Each message has to get one answer,
+ * in order.
+ */
 export async function answersOnceDespiteKills(server, user, start) {
   const person = await connect(server, user, 'phone');
   const answers = [];
@@ -46,6 +50,12 @@ export async function answersOnceDespiteKills(server, user, start) {
     await person.send({ to: 'echo', text: 'not for the bot' });
     bot = start();
   }
+  await ask('with the old token');
+  await answered('with the old token');
+  await server.kill();
+  // The server makes a new secret, which ends all tokens.
+  rmSync(server.ready.secret_file);
+  await server.start();
   await ask('the end');
   await answered('the end');
   await bot.kill();

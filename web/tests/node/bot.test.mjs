@@ -18,7 +18,7 @@ async function runBot(t, install) {
   symlinkSync(server.directory, join(folder, 'iris-dev'));
   shell(install);
   assert.deepEqual(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.')), ['@iris'], 'the SDK needs no other package');
-  shell(code('iris token'));
+  shell(code('create echo'));
   assertShort(code('Iris.connect'));
   writeFileSync(join(folder, 'bot.mjs'), code('Iris.connect').replace('ws://127.0.0.1:7445/ws', server.socket));
   await answersOnceDespiteKills(server, 'anna', () => startBot(t, folder, code('node bot.mjs')));
