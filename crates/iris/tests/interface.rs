@@ -42,6 +42,11 @@ fn binary_has_the_listed_interface_and_that_of_each_release() -> anyhow::Result<
     releases.check(&iris_interface::of_binary(env!("CARGO_BIN_EXE_iris").as_ref(), ROOT.as_ref(), &releases)?)
 }
 
+#[test]
+fn python_package_has_the_listed_interface_and_that_of_each_release() -> anyhow::Result<()> {
+    releases()?.check(&iris_interface::of_python_package(ROOT.as_ref())?)
+}
+
 /// Covers the Rust SDK, too, whose listing only `cargo xtask interface` makes anew.
 #[test]
 fn written_listing_breaks_no_release() -> anyhow::Result<()> {

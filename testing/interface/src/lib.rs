@@ -4,7 +4,7 @@
 //! it can list a release, too.
 //!
 //! - [`Listing`]: an interface as lines of text, with one fact in each.
-//! - [`of_binary`] and [`of_rust_sdk`] make listings.
+//! - [`of_binary`], [`of_rust_sdk`] and [`of_python_package`] make listings.
 //! - [`Releases`] judges them.
 
 mod chat;
@@ -13,6 +13,7 @@ mod configuration;
 mod json;
 mod listing;
 mod process;
+mod python;
 mod releases;
 mod rust;
 mod server;
@@ -24,6 +25,7 @@ use anyhow::Result;
 
 pub use self::listing::Listing;
 use self::listing::Part;
+pub use self::python::of_python_package;
 pub use self::releases::Releases;
 pub use self::rust::{Build, of_rust_sdk};
 use self::server::Server;

@@ -20,10 +20,11 @@ pub(crate) enum Part {
     Chat,
     Errors,
     Rust,
+    Python,
 }
 
 impl Part {
-    pub(crate) const ALL: [Self; 8] = [
+    pub(crate) const ALL: [Self; 9] = [
         Self::Commands,
         Self::Configuration,
         Self::Routes,
@@ -32,6 +33,7 @@ impl Part {
         Self::Chat,
         Self::Errors,
         Self::Rust,
+        Self::Python,
     ];
 
     pub(crate) const fn name(self) -> &'static str {
@@ -44,6 +46,7 @@ impl Part {
             Self::Chat => "chat",
             Self::Errors => "errors",
             Self::Rust => "rust",
+            Self::Python => "python",
         }
     }
 
@@ -75,10 +78,10 @@ impl Listing {
         self.0.get(&part).unwrap_or(&NONE)
     }
 
-    /// Reads all parts. A missing file is an error, because it would make every comparison pass.
-    pub(crate) fn read(directory: &Path) -> Result<Self> {
+    /// Reads all parts except the `absent` ones. A missing file is an error, because it would make every comparison pass.
+    pub(crate) fn read(directory: &Path, absent: &[Part]) -> Result<Self> {
         let mut parts = BTreeMap::new();
-        for part in Part::ALL {
+        for part in Part::ALL.into_iter().filter(|part| !absent.contains(part)) {
             let text = read_text(&directory.join(part.file_name()))?;
             parts.insert(part, text.lines().map(str::to_owned).collect());
         }

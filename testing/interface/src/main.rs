@@ -28,6 +28,7 @@ fn main() -> Result<()> {
     let build = Build::run(&arguments.source, &arguments.selection)?;
     let mut listing = iris_interface::of_binary(build.binary()?, &arguments.source, &releases)?;
     listing.extend(iris_interface::of_rust_sdk(&build)?);
+    listing.extend(iris_interface::of_python_package(&arguments.source)?);
     if arguments.update {
         releases.write_current(&listing)?;
     }

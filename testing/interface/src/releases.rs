@@ -24,6 +24,8 @@ const LISTING: &str = "interface";
 /// Word that takes the place of a release for a type that no release has.
 const UNRELEASED: &str = "new";
 const REQUIRES: &str = ": requires ";
+/// Releases that are older than the Python package.
+const WITHOUT_PYTHON: [&str; 2] = ["0.1", "0.2"];
 
 /// The contents of the folder `releases/`.
 #[derive(Debug)]
@@ -67,7 +69,9 @@ impl Releases {
             let entry = entry?;
             let name = entry.file_name().to_string_lossy().into_owned();
             if name.starts_with(|letter: char| letter.is_ascii_digit()) {
-                listings.insert(name, Listing::read(&entry.path().join(LISTING))?);
+                let absent: &[Part] =
+                    if WITHOUT_PYTHON.contains(&name.as_str()) { &[Part::Python] } else { &[] };
+                listings.insert(name, Listing::read(&entry.path().join(LISTING), absent)?);
             }
         }
         let accepted = accepted_breaks(&read_text(&directory.join(ACCEPTED))?)?;
@@ -79,7 +83,7 @@ impl Releases {
     /// # Errors
     /// A file is missing or cannot be read.
     pub fn current(&self) -> Result<Listing> {
-        Listing::read(&self.directory.join(CURRENT).join(LISTING))
+        Listing::read(&self.directory.join(CURRENT).join(LISTING), &[])
     }
 
     /// Writes the listing of the working tree.
