@@ -7,7 +7,7 @@ use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail};
 
 use crate::outcome::Outcome;
 use crate::{process, tools};
@@ -104,6 +104,19 @@ fn fuzz_targets(root: &Path) -> Result<Outcome> {
     command.args(["build", "--quiet", "--locked", "--config", OPTIMISED_PROFILE]);
     command.args(["--package", "iris-fuzz", "--bin", "iris-fuzz", "--features", "libfuzzer"]);
     process::run(command, LIMIT)
+}
+
+/// Writes the profile `dev` into `folder` as a configuration file of Cargo, and returns its path. With that, a build outside the
+/// workspace can share libraries with the debug build.
+pub(crate) fn write_debug_profile(root: &Path, folder: &Path) -> Result<PathBuf> {
+    let manifest: toml::Table = fs::read_to_string(root.join("Cargo.toml"))?.parse()?;
+    let mut profiles =
+        manifest.get("profile").and_then(toml::Value::as_table).context("no profiles")?.clone();
+    profiles.retain(|name, _| name == "dev");
+    let file = folder.join("profile.toml");
+    fs::create_dir_all(folder)?;
+    fs::write(&file, toml::Table::from_iter([("profile".to_owned(), profiles.into())]).to_string())?;
+    Ok(file)
 }
 
 /// Returns the path of a program of [`PRODUCT`], and builds it if necessary.

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 
 use crate::outcome::Outcome;
-use crate::{prerequisites, process, python, seeds, tools};
+use crate::{build, prerequisites, process, python, seeds, tools};
 
 const DOCUMENT: &str = "docs/develop/rust.md";
 /// The document's command that installs the program.
@@ -48,6 +48,34 @@ pub(crate) fn install_from_git(root: &Path) -> Result<Outcome> {
         return Ok(installed);
     }
     Ok(installed.and(python::run_against(root, &place.join("bin/iris"))?))
+}
+
+/// Builds the document's program in a new project outside the checkout, with the SDK of the last commit. The libraries have the
+/// versions of the lock file. `crates/iris/tests/rust_page/` runs the same program.
+pub(crate) fn sdk_from_git(root: &Path) -> Result<Outcome> {
+    let document = fs::read_to_string(root.join(DOCUMENT))?;
+    let additions: Vec<&str> = document.lines().filter(|line| line.starts_with("cargo add ")).collect();
+    let program = document.split("```").find_map(|block| block.strip_prefix("rust\n"));
+    let program = program.with_context(|| format!("{DOCUMENT} has no program"))?;
+    let project = std::env::temp_dir().join(format!("iris-outsider-{}", std::process::id()));
+    fs::create_dir_all(project.join("src"))?;
+    fs::write(project.join("src/main.rs"), program)?;
+    fs::copy(root.join("Cargo.lock"), project.join("Cargo.lock"))?;
+
+    let target = process::target_directory(root);
+    let place = target.join("outsider");
+    let script = format!(
+        "cargo init --quiet --vcs none --name outsider; {}; cargo build --quiet --config \"$0\"",
+        additions.join("; ")
+    );
+    let mut command = Command::new("sh");
+    command.args(["-ec", &script]).arg(build::write_debug_profile(root, &place)?).current_dir(&project);
+    command.env("REPOSITORY", format!("file://{}", root.display()));
+    command.env("CARGO_TARGET_DIR", &place).env("CARGO_BUILD_BUILD_DIR", &target);
+    command.env("CARGO_INCREMENTAL", "0");
+    let outcome = process::run(command, LIMIT);
+    fs::remove_dir_all(project)?;
+    outcome
 }
 
 /// Returns a wrapper for rustc that does nothing, at a path that belongs to the last commit.

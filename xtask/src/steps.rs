@@ -100,6 +100,7 @@ const PHASES: &[Phase] = &[
             Step { name: "sdk for macos and windows", from: Full, work: Fixed(outsiders::other_systems) },
             Step { name: "python package", from: Full, work: Fixed(wheel::test) },
             Step { name: "install from git", from: Full, work: Fixed(outsiders::install_from_git) },
+            Step { name: "rust sdk from git", from: Full, work: Fixed(outsiders::sdk_from_git) },
         ],
     },
 ];

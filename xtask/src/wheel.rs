@@ -1,10 +1,9 @@
 //! Builds the Python package as its page of the manual says, and tests it outside the checkout.
 
-use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
 use crate::outcome::Outcome;
 use crate::{build, process, tools, web};
@@ -21,9 +20,7 @@ pub(crate) fn test(root: &Path) -> Result<Outcome> {
     }
     let target = process::target_directory(root);
     let place = target.join("python");
-    let profile = place.join("profile.toml");
-    fs::create_dir_all(&place)?;
-    fs::write(&profile, debug_profile(root)?)?;
+    let profile = build::write_debug_profile(root, &place)?;
 
     let mut clippy = tools::cargo(root);
     clippy.args(["clippy", "--locked", "--quiet", "--manifest-path", MANIFEST, "--config"]).arg(&profile);
@@ -36,13 +33,4 @@ pub(crate) fn test(root: &Path) -> Result<Outcome> {
         command.env("CARGO_INCREMENTAL", "0");
     }
     Ok(web::packages(root)?.and(process::run(clippy, LIMIT)?).and(process::run(tests, LIMIT)?))
-}
-
-/// Returns the workspace's profile `dev` as a configuration file of Cargo.
-fn debug_profile(root: &Path) -> Result<String> {
-    let manifest: toml::Table = fs::read_to_string(root.join("Cargo.toml"))?.parse()?;
-    let mut profiles =
-        manifest.get("profile").and_then(toml::Value::as_table).context("no profiles")?.clone();
-    profiles.retain(|name, _| name == "dev");
-    Ok(toml::Table::from_iter([("profile".to_owned(), profiles.into())]).to_string())
 }
