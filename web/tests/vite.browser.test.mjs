@@ -1,22 +1,18 @@
-// Follows docs/develop/browser.md in an empty folder: a Vite app installs the SDK from git, and chats through `iris dev`.
+// Follows docs/develop/browser.md in an empty folder: a Vite app installs the SDK, and chats through `iris dev`.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { stripVTControlCharacters } from 'node:util';
 import { launch } from './browser.mjs';
-import { emptyApp, ROOT } from './outsider.mjs';
+import { codeOf, emptyApp, ROOT } from './outsider.mjs';
 import { closeAll, connect, live, next } from './sdkclient.mjs';
 import { Server } from './server.mjs';
 
-const DOCUMENT = readFileSync(join(ROOT, 'docs/develop/browser.md'), 'utf8');
-
-/** Returns the document's block of code that has these words. */
-function block(words) {
-  return [...DOCUMENT.matchAll(/^```\w+\n(.*?)^```$/gms)].map((match) => match[1]).find((code) => code.includes(words));
-}
+const LIMIT = { timeout: 300_000 };
+const block = (words) => codeOf('browser.md', words);
 
 /** Starts one of Vite's servers, and returns its port. It takes the next one if its usual port is in use. */
 async function vite(t, folder, command) {
@@ -29,15 +25,16 @@ async function vite(t, folder, command) {
   throw new Error(`vite ${command} has ended`);
 }
 
-test('a fresh Vite app chats, in development and built', { timeout: 300_000 }, async (t) => {
+/** Installs Vite and the SDK with these commands, and chats with the app in development and built. */
+async function chat(t, install) {
   const server = await Server.start();
   const browser = await launch();
   t.after(async () => {
     await Promise.all([browser.close(), closeAll()]);
     await server.stop();
   });
-  const { folder, shell } = emptyApp(t);
-  shell(block('npm install'));
+  const { folder, shell } = emptyApp(t, { CHECKOUT: ROOT });
+  shell(install);
   const installed = readdirSync(join(folder, 'node_modules/@iris/sdk')).sort();
   assert.deepEqual(installed, ['LICENSE-APACHE', 'LICENSE-MIT', 'README.md', 'package.json', 'web'], 'no other part of the repository');
   writeFileSync(join(folder, 'index.html'), block('<!doctype html>'));
@@ -67,4 +64,8 @@ test('a fresh Vite app chats, in development and built', { timeout: 300_000 }, a
     assert.deepEqual(errors, []);
     await page.close();
   }
-});
+}
+
+test('a fresh Vite app chats with the SDK from a git URL', LIMIT, (t) => chat(t, block('git+')));
+
+test('a fresh Vite app chats with the SDK from a packed package', LIMIT, (t) => chat(t, block('npm pack')));
