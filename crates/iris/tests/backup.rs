@@ -325,6 +325,32 @@ fn what_was_revoked_after_the_backup_stays_revoked_after_each_restore() {
     assert!(code == Some(0) && error.contains("repeat `iris admin revoke`"), "{error}");
 }
 
+#[test]
+fn disk_that_hangs_keeps_no_revocation_from_another_directory() {
+    let folder = tempfile::tempdir().unwrap();
+    let [hanging, working] = ["a", "b"].map(|name| folder.path().join(name).display().to_string());
+    let mut server = DevServer::start(&folder.path().join("dev"));
+    server.chat("alice", "stolen").wait_for("synced");
+    for to in [&hanging, &working] {
+        done(&server, &["backup", "--to", to]);
+    }
+    // The first revocation makes the file of the key, which each later write reads. The opening of a pipe hangs.
+    done(&server, &["admin", "revoke", "--user", "bob"]);
+    let is_key = |file: &PathBuf| file.file_name().unwrap().to_str().unwrap().starts_with("key-");
+    let key = files(&Path::new(&hanging).join("since")).into_iter().find(is_key).unwrap();
+    std::fs::remove_file(&key).unwrap();
+    rustix::fs::mkfifoat(rustix::fs::CWD, &key, rustix::fs::Mode::RWXU).unwrap();
+
+    let said = done(&server, &["admin", "revoke", "--user", "alice", "--device", "stolen"]);
+    assert!(said.contains(&format!("the disk of {hanging} does not answer")), "{said}");
+    server.kill();
+    std::fs::remove_dir_all(server.data()).unwrap();
+    done(&server, &["restore", &working]);
+    server.restart();
+    let refusal = refusal(&server, "alice", "stolen");
+    assert!(refusal.contains("device_revoked"), "{refusal}");
+}
+
 /// Returns a stopped server that was restored from the backups in `to`. Bob's device `stolen` was revoked after the backup.
 fn restored_after_a_revocation(directory: &Path, to: &str) -> DevServer {
     let mut server = DevServer::start(directory);

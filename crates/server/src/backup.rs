@@ -15,6 +15,7 @@ pub(crate) mod recorder;
 pub mod rejoin;
 pub(crate) mod requests;
 pub mod restore;
+mod revocation_writer;
 pub(crate) mod revocations;
 pub(crate) mod schedule;
 mod since;

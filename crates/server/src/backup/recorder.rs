@@ -1,6 +1,6 @@
 //! Records the revocations of a running server in its backup directories, so that a restore cannot undo them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::sync::{Arc, OnceLock};
@@ -12,17 +12,20 @@ use iris_core_runtime::Core;
 use iris_store::Engine;
 use iris_store::encryption::StoreKeys;
 use iris_types::limits::{REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX};
-use iris_worker::{Revocation, Revoked};
+use iris_worker::Revocation;
 use tokio::sync::oneshot;
+use tokio::time::{Instant, timeout_at};
 
+use super::revocation_writer::{PendingWrite, RevocationWriter, append};
 use super::revocations::directories;
 use super::since::Since;
 use crate::monitoring::status::Status;
 use crate::storage::Storage;
 
 const NOT_RECORDED: &str = "a restore would undo revocations that are not recorded beside the backups";
+const NO_LIST: &str = "the list of the backup directories cannot be read in time";
 
-/// The way to the thread that writes revocations to the backup directories.
+/// The way to the thread that passes revocations on to the writers of the backup directories.
 #[derive(Clone)]
 pub(crate) struct Recorder {
     orders: SyncSender<Order>,
@@ -31,13 +34,18 @@ pub(crate) struct Recorder {
 
 enum Order {
     Record(Revocation),
-    /// Request to reply once all earlier revocations were written or tried. The reply has an error message for each
-    /// backup directory that could not be written.
-    Report(oneshot::Sender<Vec<String>>),
+    /// Request to reply once the writers have all earlier revocations.
+    Report(oneshot::Sender<Report>),
 }
 
-/// State of the recorder's thread.
-struct Writer {
+struct Report {
+    /// Error message if a backup directory may have no writer.
+    problem: Option<String>,
+    writes: Vec<PendingWrite>,
+}
+
+/// State of the recorder's thread, which never waits for a disk of the backups.
+struct Dispatcher {
     engine: Engine,
     /// The data directory. `None` for a database.
     data: Option<PathBuf>,
@@ -45,40 +53,45 @@ struct Writer {
     configured: Option<PathBuf>,
     keys: Arc<StoreKeys>,
     status: Arc<OnceLock<Arc<Status>>>,
-    /// The known directories, each with the revocations that are not written there yet.
-    waiting: BTreeMap<PathBuf, Vec<Revocation>>,
+    /// The known directories.
+    writers: BTreeMap<PathBuf, RevocationWriter>,
     /// Revocations since the directories were last read from the store. A backup may have added one meanwhile.
     recent: Vec<Revocation>,
+    /// The warning that was shown last.
+    shown: Option<String>,
 }
 
 impl Recorder {
-    /// Starts a thread that writes each new revocation of `cores`, the parts of a core, to the backup directories.
+    /// Starts the threads that write each new revocation of `cores`, the parts of a core, to the backup directories.
     pub(crate) fn start(cores: &[Arc<Core>], storage: &Storage) -> Result<Self> {
         let status = Arc::default();
-        let configured = storage.revocations_directory();
-        let writer = Writer {
+        let mut dispatcher = Dispatcher {
             engine: storage.engine(),
             data: storage.data_directory().map(Path::to_owned),
-            waiting: configured.iter().map(|directory| (directory.clone(), Vec::new())).collect(),
-            configured,
+            configured: storage.revocations_directory(),
             keys: Arc::clone(storage.encrypted().keys()),
             status: Arc::clone(&status),
+            writers: BTreeMap::new(),
             recent: Vec::new(),
+            shown: None,
         };
+        if let Some(configured) = storage.revocations_directory() {
+            dispatcher.add_directory(configured)?;
+        }
         let (orders, received) = mpsc::sync_channel(REVOCATIONS_WAITING_MAX);
-        // Nobody waits for the end of this thread, because the disk of the backups may hang.
+        // Nobody waits for the end of this thread, because the store may hang.
         #[allow(
             clippy::disallowed_methods,
             reason = "the server starts its threads; this one ends by itself"
         )]
-        std::thread::Builder::new().name("revocations".to_owned()).spawn(move || writer.run(&received))?;
+        std::thread::Builder::new()
+            .name("revocations".to_owned())
+            .spawn(move || dispatcher.run(&received))?;
         for core in cores {
             let sender = orders.clone();
             core.report_revocations(Box::new(move |revocation| {
                 if sender.try_send(Order::Record(revocation)).is_err() {
-                    tracing::error!(
-                        "a revocation is not recorded, because the disk of the backups does not answer"
-                    );
+                    tracing::error!("a revocation is not recorded, because {NO_LIST}: make a new backup");
                 }
             }));
         }
@@ -94,152 +107,116 @@ impl Recorder {
     /// Waits until all revocations so far are written to the backup directories, for at most `REVOCATIONS_WAIT_MS`.
     /// Returns a warning for the operator if some are not, otherwise `None`.
     pub(crate) async fn wait(&self) -> Option<String> {
+        let deadline = Instant::now() + Duration::from_millis(REVOCATIONS_WAIT_MS);
         let (sender, receiver) = oneshot::channel();
         // If the queue is full, the sender is dropped, and the receiver gets an error.
         let _ = self.orders.try_send(Order::Report(sender));
-        let problems = match tokio::time::timeout(Duration::from_millis(REVOCATIONS_WAIT_MS), receiver).await
-        {
-            Ok(Ok(problems)) => problems,
-            Ok(Err(_)) | Err(_) => vec!["the disk of the backups does not answer".to_owned()],
+        let Ok(Ok(report)) = timeout_at(deadline, receiver).await else {
+            return warning(&[NO_LIST.to_owned()]);
         };
+        let mut problems: Vec<String> = report.problem.into_iter().collect();
+        for write in report.writes {
+            problems.extend(write.problem(deadline).await);
+        }
         warning(&problems)
     }
 }
 
-impl Writer {
-    /// Writes the revocations from `orders` to all backup directories, and retries failed writes. Returns when all senders
-    /// are dropped.
+impl Dispatcher {
+    /// Passes the revocations from `orders` on to the writers of all backup directories. Returns when all senders are dropped.
     fn run(mut self, orders: &Receiver<Order>) {
         // If this fails, the first revocation tries again.
         let _ = self.read_directories();
-        self.prepare_configured();
         loop {
             let first = match orders.recv_timeout(Duration::from_millis(REVOCATIONS_RETRY_MS)) {
                 Err(RecvTimeoutError::Disconnected) => return,
                 first => first.ok(),
             };
             let mut new = Vec::new();
-            let mut reports = Vec::new();
+            let mut callers = Vec::new();
             for order in first.into_iter().chain(orders.try_iter().take(REVOCATIONS_WAITING_MAX)) {
                 match order {
                     Order::Record(revocation) => new.push(revocation),
-                    Order::Report(report) => reports.push(report),
+                    Order::Report(caller) => callers.push(caller),
                 }
             }
-            self.prepare_configured();
-            let problems = self.record(&new);
-            if !new.is_empty() && !problems.is_empty() {
-                tracing::warn!(
-                    "a revocation is not recorded beside the backups yet: {}",
-                    problems.join("; ")
-                );
+            let problem = self.record(&new).err().map(|error| format!("{error:#}"));
+            for caller in callers {
+                let writes = self.writers.values().map(RevocationWriter::pending_write).collect();
+                // If the operator has stopped waiting, nobody gets the report.
+                let _ = caller.send(Report { problem: problem.clone(), writes });
             }
-            if let Some(status) = self.status.get() {
-                let remedy = "mount each directory of backups on all cores, and let them write there";
-                let problem = |text: String| Problem::new(Severity::Warning, Subject::Backups, &text, remedy);
-                status.post(Subject::Backups, warning(&problems).map(problem));
-            }
-            // If the operator has stopped waiting, nobody gets the report.
-            reports.into_iter().for_each(|report| drop(report.send(problems.clone())));
+            self.show_problems(problem);
         }
     }
 
-    /// Creates the folder in the configured directory. The directory itself is not created, because its disk may not be
-    /// mounted.
-    fn prepare_configured(&self) {
-        if let Some(configured) = self.configured.as_ref().filter(|configured| configured.is_dir()) {
-            // If this fails, so does the write, which is reported and repeated.
-            let _ = Since::of(configured).make_if_missing();
-        }
-    }
-
-    /// Writes the revocations `new` to each directory, together with those whose write has failed before. Returns an error
-    /// message for each directory that cannot be written.
-    fn record(&mut self, new: &[Revocation]) -> Vec<String> {
-        for revocations in self.waiting.values_mut().chain([&mut self.recent]) {
-            revocations.extend_from_slice(new);
-            if revocations.len() > REVOCATIONS_WAITING_MAX {
-                shorten(revocations, REVOCATIONS_WAITING_MAX);
-                tracing::error!("a revocation will never be recorded beside the backups: make a new backup");
-            }
-        }
+    /// Gives the revocations `new` to the writer of each directory.
+    fn record(&mut self, new: &[Revocation]) -> Result<()> {
         // The known directories come first, because the store may be lost just after it has committed a revocation.
-        let mut problems = self.write_waiting();
-        if self.recent.is_empty() && problems.is_empty() {
-            return problems;
+        for writer in self.writers.values() {
+            writer.add(new);
         }
-        if let Err(error) = self.read_directories() {
-            problems.push(format!("{error:#}"));
-            return problems;
+        append(&mut self.recent, new);
+        // A directory that cannot be written may have left the list.
+        if self.recent.is_empty() && self.writers.values().all(|writer| writer.problem().is_none()) {
+            return Ok(());
         }
-        self.write_waiting()
+        self.read_directories()
     }
 
     /// Updates the known directories. New ones get the recent revocations.
     fn read_directories(&mut self) -> Result<()> {
         let mut all = directories(&self.engine, self.data.as_deref())?;
         all.extend(self.configured.clone());
-        self.waiting.retain(|directory, _| all.contains(directory));
+        self.writers.retain(|directory, _| all.contains(directory));
         for directory in all {
-            self.waiting.entry(directory).or_insert_with(|| self.recent.clone());
+            if !self.writers.contains_key(&directory) {
+                self.add_directory(directory)?;
+            }
         }
         self.recent.clear();
         Ok(())
     }
 
-    fn write_waiting(&mut self) -> Vec<String> {
-        let mut problems = Vec::new();
-        for (directory, revocations) in self.waiting.iter_mut().filter(|(_, waiting)| !waiting.is_empty()) {
-            match Since::of(directory).add(revocations, &self.keys.ring()) {
-                Ok(()) => revocations.clear(),
-                Err(error) => problems.push(format!("{error:#}")),
+    fn add_directory(&mut self, directory: PathBuf) -> Result<()> {
+        let since = Since::of(&directory);
+        let configured = self.configured.clone().filter(|configured| *configured == directory);
+        let keys = Arc::clone(&self.keys);
+        let write = move |revocations: &[Revocation]| -> Result<()> {
+            // No backup creates the folder in the configured directory. That directory is not created, because its disk may not
+            // be mounted.
+            if configured.as_deref().is_some_and(Path::is_dir) {
+                // If this fails, so does the write, which is reported and repeated.
+                let _ = since.make_if_missing();
             }
-        }
-        problems
+            if revocations.is_empty() { Ok(()) } else { since.add(revocations, &keys.ring()) }
+        };
+        let writer = RevocationWriter::start(&directory, write)?;
+        writer.add(&self.recent);
+        self.writers.insert(directory, writer);
+        Ok(())
     }
-}
 
-/// Drops all but `count` revocations: first those of the tokens that expire first, and only then the newest. The end of one
-/// API key revokes a token of each of its bot's users, which must not crowd out a revocation that lasts.
-fn shorten(revocations: &mut Vec<Revocation>, count: usize) {
-    let mut tokens = BTreeSet::new();
-    for (index, revocation) in revocations.iter().enumerate() {
-        if let Revoked::Token { expires_at, .. } = revocation.revoked {
-            tokens.insert((expires_at, index));
+    /// Posts `problem` together with those of the writers, and logs them if they have changed.
+    fn show_problems(&mut self, problem: Option<String>) {
+        let problems: Vec<String> =
+            self.writers.values().filter_map(RevocationWriter::problem).chain(problem).collect();
+        let text = warning(&problems);
+        if text != self.shown
+            && let Some(text) = &text
+        {
+            tracing::warn!("{text}");
         }
+        if let Some(status) = self.status.get() {
+            let remedy = "mount each directory of backups on all cores, and let them write there";
+            let posted =
+                text.as_ref().map(|text| Problem::new(Severity::Warning, Subject::Backups, text, remedy));
+            status.post(Subject::Backups, posted);
+        }
+        self.shown = text;
     }
-    let excess = revocations.len().saturating_sub(count);
-    let dropped: BTreeSet<usize> = tokens.into_iter().take(excess).map(|(_, index)| index).collect();
-    let kept =
-        std::mem::take(revocations).into_iter().enumerate().filter(|(index, _)| !dropped.contains(index));
-    revocations.extend(kept.map(|(_, revocation)| revocation).take(count));
 }
 
 fn warning(problems: &[String]) -> Option<String> {
     (!problems.is_empty()).then(|| format!("{NOT_RECORDED}: {}", problems.join("; ")))
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use iris_types::{Timestamp, UserId};
-
-    use super::*;
-
-    #[test]
-    fn full_queue_drops_the_tokens_that_expire_first_and_only_then_the_newest() {
-        let token = |expires_at| Revoked::Token { id: [1; 16], expires_at: Timestamp(expires_at) };
-        let user = UserId::new("anna").unwrap();
-        let all = [Revoked::Link, token(30), token(10), token(20), Revoked::Account]
-            .map(|revoked| Revocation { user: user.clone(), at: Timestamp(1), revoked });
-        let kept = |count| {
-            let mut revocations = all.to_vec();
-            shorten(&mut revocations, count);
-            revocations.into_iter().map(|revocation| revocation.revoked).collect::<Vec<_>>()
-        };
-        assert_eq!(kept(4), [Revoked::Link, token(30), token(20), Revoked::Account]);
-        assert_eq!(kept(2), [Revoked::Link, Revoked::Account]);
-        assert_eq!(kept(1), [Revoked::Link]);
-    }
 }

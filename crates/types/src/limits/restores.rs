@@ -3,8 +3,8 @@
 /// Maximum number of backup directories in which the server records revocations. The most recently used ones are
 /// chosen.
 pub const BACKUP_DIRECTORIES_MAX: usize = 4;
-/// Maximum number of revocations that are queued while a backup directory cannot be written (about 1 MiB). Further ones
-/// are not recorded there, and an error is logged.
+/// Maximum number of revocations that are queued while a backup directory cannot be written (about 1 MiB). Beyond that
+/// some are not recorded there, first those of single tokens, and an error is logged.
 pub const REVOCATIONS_WAITING_MAX: usize = 10_000;
 /// Milliseconds until a failed write of revocations to a backup directory is tried again.
 pub const REVOCATIONS_RETRY_MS: u64 = 5_000;
