@@ -5,6 +5,7 @@
 use anyhow::Result;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use iris_edge::token::{API_KEY_JTI_PREFIX, token_id};
 use iris_server_files::{random, wall};
 use iris_types::UserId;
 use iris_types::limits::API_KEY_DAYS_MAX;
@@ -59,7 +60,7 @@ impl KeyText {
 
 /// Returns the claim `jti` of all tokens that the key with this id gets.
 pub fn token_name(id: KeyId) -> String {
-    format!("key-{id}")
+    format!("{API_KEY_JTI_PREFIX}{id}")
 }
 
 /// Returns the stored part of a key with the scopes of these names. It expires after `days`, if they are given.
@@ -79,7 +80,7 @@ pub fn new_key(
     Ok(NewKey {
         id,
         secret,
-        token: iris_edge::token::token_id(&token_name(id)),
+        token: token_id(&token_name(id)),
         scopes: scopes.collect::<Result<_, _>>()?,
         expires_at: days.map(|days| wall().plus_millis(u64::from(days) * DAY_MS)),
     })

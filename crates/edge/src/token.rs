@@ -15,6 +15,9 @@ use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header, Validation};
 use serde::{Deserialize, Deserializer, Serialize};
 
+/// Beginning of the claim `jti` of each token that an API key gets.
+pub const API_KEY_JTI_PREFIX: &str = "iris-api-key-";
+
 /// Least number of distinct byte values that a token secret must contain. It rejects secrets such as "00000000…" or a
 /// repeated word. 32 random bytes have about 30 distinct values, and practically never fewer than this.
 const DISTINCT_BYTES_MIN: usize = 9;
@@ -347,6 +350,9 @@ pub fn token_id(jti: &str) -> [u8; 16] {
     let hash = digest::digest(&digest::SHA256, jti.as_bytes());
     let mut id = [0; 16];
     id.iter_mut().zip(hash.as_ref()).for_each(|(to, from)| *to = *from);
+    if jti.starts_with(API_KEY_JTI_PREFIX) {
+        id.iter_mut().zip(TokenInfo::API_KEY_MARK).for_each(|(to, from)| *to = from);
+    }
     id
 }
 

@@ -61,7 +61,8 @@ pub struct Registration {
 /// Claims of a token that are needed to find out if the token was revoked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TokenInfo {
-    /// Id of the token: the first 16 bytes of the SHA-256 hash of the claim `jti`.
+    /// Id of the token: the first 16 bytes of the SHA-256 hash of the claim `jti`. If an API key has got the token,
+    /// [`Self::API_KEY_MARK`] replaces the first half.
     pub id: [u8; 16],
     /// Time at which the token was issued: the claim `iat`, in milliseconds.
     pub issued_at: Timestamp,
@@ -69,6 +70,11 @@ pub struct TokenInfo {
     pub expires_at: Timestamp,
     /// `true` if the token has the claim `dev`. Only the device that the claim names can use such a token.
     pub is_bound: bool,
+}
+
+impl TokenInfo {
+    /// Beginning of the id of each token that an API key has got.
+    pub const API_KEY_MARK: [u8; 8] = *b"api key ";
 }
 
 /// A request of a logged-in device.

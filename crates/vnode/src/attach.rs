@@ -42,6 +42,9 @@ pub fn decide(
     let corrected = state.correct_dates(times);
     // Before date and nonce are checked, because a revoked device cannot log in even with a valid date and nonce.
     check_revocations(state, &login.device, &login.token)?;
+    if state.is_orphaned(&login.token, times.now) {
+        return Err(ErrorCode::TokenRevoked);
+    }
     let known = state.devices.as_deref();
     // No new user gets the name under which webhooks post.
     if known.is_none() && state.account.is_none() && login.user.as_str() == NOTICE_AUTHOR {

@@ -9,6 +9,7 @@
 use bytes::{BufMut, Bytes};
 use iris_types::keys::RevocationCause;
 use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, Timestamp, UserId};
 
 use crate::account::{Account, Field as _, KeyId, Role, Session, account_event};
@@ -69,6 +70,12 @@ impl Revocation {
                 let devices = state.devices.get_or_insert_default();
                 devices.revoked_before = devices.revoked_before.max(at.plus_millis(TOKEN_AHEAD_MS_MAX));
                 vec![attach::devices_event(state, user, now, chunk)]
+            }
+            // The token of a lost user is orphaned anyway, and a row would keep the bot from creating the user again.
+            Revoked::Token { id, .. }
+                if id.starts_with(&TokenInfo::API_KEY_MARK) && state.account.is_none() =>
+            {
+                Vec::new()
             }
             Revoked::Token { id, expires_at } => {
                 vec![revoke_tokens::revoke_token(state, user, (*id, *expires_at), now, chunk)]
@@ -248,7 +255,6 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use iris_types::Offset;
-    use iris_types::request::TokenInfo;
 
     use super::*;
 

@@ -1,7 +1,8 @@
 //! State of a user in memory: the range of offsets in the inbox, the devices, and the settings.
 
+use iris_types::limits::TOKEN_AHEAD_MS_MAX;
 use iris_types::request::TokenInfo;
-use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings, UserId};
+use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings, Timestamp, UserId};
 
 use crate::account::Account;
 use crate::home::HomeRow;
@@ -156,6 +157,24 @@ impl UserState {
         self.devices.as_ref().is_some_and(|devices| devices.is_revoked(token))
             || self.account.as_ref().is_some_and(|account| account.is_suspended)
             || !token.is_bound && self.revoked.as_deref().is_some_and(may_be_of_revoked)
+    }
+
+    /// Returns `true` for a token from an API key if the account lacks the bot's key, or the management under which it was
+    /// granted. A restore may have lost these, and then no revocation of the key reaches the token.
+    #[must_use]
+    pub fn is_orphaned(&self, token: &TokenInfo, now: Timestamp) -> bool {
+        if !token.id.starts_with(&TokenInfo::API_KEY_MARK) {
+            return false;
+        }
+        let account = self.account.as_deref();
+        if let Some(bot) = account.and_then(|account| account.bot.as_ref()) {
+            return bot.keys.iter().all(|key| key.details.token != token.id);
+        }
+        // Tokens are dated in whole seconds, and the clocks of cores differ.
+        let latest_grant = token.issued_at.plus_millis(1_000 + TOKEN_AHEAD_MS_MAX);
+        let manager = account.and_then(|account| account.manager.as_ref());
+        // A date in the future was stored while the clock was ahead, and tells nothing.
+        manager.is_none_or(|manager| latest_grant < manager.since && manager.since <= now)
     }
 
     /// Corrects dates that were stored while the server's clock was ahead, because valid tokens would be refused until

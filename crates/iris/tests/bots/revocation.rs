@@ -47,6 +47,7 @@ fn revoked_key_is_out_at_once_with_its_tokens_and_links_also_after_a_restore() {
     check(&world);
     world.restore();
     check(&world);
+    world.ask(&new, "PUT /users/late").unwrap();
     world.admin(&format!("bot revoke-key shop {id}"));
     let error = world.command("admin bot revoke-key shop 0123456789abcdef").unwrap_err();
     assert!(error.contains("no such key"), "{error}");
@@ -65,6 +66,25 @@ fn bot_is_erased_only_after_its_keys_and_their_tokens_are_revoked() {
     world.admin(&format!("bot revoke-key shop {id}"));
     assert_revoked(&mut anna);
     assert!(world.admin("erase --user shop --now").contains("is erased"));
+}
+
+#[test]
+fn users_and_adoptions_that_a_restore_has_lost_keep_no_token_of_a_key() {
+    let mut world = World::start();
+    let key = world.bot("shop");
+    world.admin("invite --user adopted");
+    world.back_up();
+    world.ask(&key, "PUT /users/late").unwrap();
+    world.admin("bot adopt shop --user adopted");
+    let tokens = ["late", "adopted"].map(|user| (user, world.token(&key, user)));
+    world.restore();
+    for (user, token) in &tokens {
+        assert_revoked(&mut world.chat_with_token(user, token));
+        assert_eq!(world.ask(token, "GET /bots?among=shop"), refused("unauthenticated"));
+    }
+    // The refused login has left the name free.
+    world.ask(&key, "PUT /users/late").unwrap();
+    connected(world.chat_with_token("late", &world.token(&key, "late")));
 }
 
 #[test]

@@ -40,7 +40,9 @@ pub(crate) fn run_registration(
     let is_known =
         stored.is_some_and(|stored| stored.acknowledged.max(acknowledged) >= state.committed.era_start());
     let known = if is_known { Ok(()) } else { Err(ErrorCode::Unavailable) };
-    if let Err(code) = check_revocations(state, &device, &token).and(known) {
+    let granted =
+        if state.is_orphaned(&token, cx.clocks.now) { Err(ErrorCode::TokenRevoked) } else { Ok(()) };
+    if let Err(code) = check_revocations(state, &device, &token).and(known).and(granted) {
         let seen = state.devices_last_change;
         return after_commit(cx, seen, Effect::Close { session, code });
     }

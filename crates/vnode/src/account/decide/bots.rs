@@ -132,7 +132,7 @@ impl Deciding<'_> {
     ) -> Decided<AccountAnswer> {
         let token = TokenInfo { id, issued_at, expires_at: self.now, is_bound: device.is_some() };
         let is_device_revoked = device.is_some_and(|device| self.state.check_device(device).is_err());
-        if is_device_revoked || self.state.is_revoked(&token) {
+        if is_device_revoked || self.state.is_revoked(&token) || self.state.is_orphaned(&token, self.now) {
             return Err(Refusal::new(ErrorCode::TokenRevoked).into());
         }
         Ok(AccountAnswer::SignedIn)

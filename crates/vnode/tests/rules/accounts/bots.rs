@@ -138,6 +138,31 @@ fn revoked_key_has_no_request_token_or_link_also_after_a_restore() {
 }
 
 #[test]
+fn token_of_a_key_needs_the_key_or_the_management_under_which_it_was_granted() {
+    let id: [u8; 16] = [TokenInfo::API_KEY_MARK, [1; 8]].concat().try_into().unwrap();
+    let accepts = |anna: &Anna, issued_at: u64, now: u64| {
+        let token = TokenInfo {
+            id,
+            issued_at: Timestamp(issued_at),
+            expires_at: Timestamp(u64::MAX),
+            is_bound: true,
+        };
+        !anna.state().is_orphaned(&token, Timestamp(now))
+    };
+    let mut with_key = nobody();
+    with_key.call(create(NewKey { token: id, ..key(1, Scope::Chat) })).unwrap();
+    let managed = opened_by_bot();
+    let now = managed.now + 10;
+    assert!(accepts(&with_key, now, now));
+    assert!(accepts(&managed, now - 999, now));
+    for lost in [nobody(), Anna::new(), bot()] {
+        assert!(!accepts(&lost, now, now));
+    }
+    assert!(!accepts(&managed, now - 5_000, now), "the user was made again after a restore");
+    assert!(accepts(&managed, now - 5_000, now - 5_000), "the clock was set back");
+}
+
+#[test]
 fn key_needs_its_secret_expires_and_notes_its_use_hourly() {
     let mut bot = nobody();
     let expires_at = Timestamp(bot.now + DAY_MS);
