@@ -250,7 +250,7 @@ impl Core {
     /// Revokes tokens or a device again, because the restore of a backup has undone their revocation. Calls `reply`
     /// once that is durable.
     pub fn repeat_revocation(&self, revocation: Revocation, reply: AdminReply) {
-        self.administer(&revocation.user.clone(), AdminCommand::Repeat(revocation), reply);
+        self.administer(&revocation.user.clone(), AdminCommand::of_revocation(revocation), reply);
     }
 
     /// Sets the function that is called with each revocation from now on, after it is committed and before its request

@@ -7,6 +7,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
+use crate::backup::done;
 use crate::encryption::{assert_no_alarm, group, hear, say, start, synced};
 use crate::support::api::Api;
 use crate::support::configured::Configured;
@@ -142,6 +143,23 @@ fn members_see_a_webhook_and_its_notices_and_only_admins_change_it() {
     assert_eq!(team.post(r#"{"text": "too late"}"#).problem(), unknown);
     assert_eq!(team.bob.wait_for("webhook_removed")["webhook"], "CI");
     assert_eq!(team.notices().len(), 1);
+}
+
+#[test]
+fn removed_webhook_stays_removed_after_a_restore() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut team = Team::start(folder.path());
+    let backups = folder.path().join("backups").display().to_string();
+    let kept = add_hook(&mut team.alice, &team.group, "CD");
+    done(&team.server, &["backup", "--to", &backups]);
+    team.alice.ask("webhook_remove", json!({"group": team.group["group"], "name": "CI"}), "webhooks");
+    assert_eq!(team.server.stop(), Some(0));
+    std::fs::remove_dir_all(team.server.data()).unwrap();
+    done(&team.server, &["restore", &backups]);
+    team.server.restart();
+    let body = r#"{"text": "hello"}"#;
+    assert_eq!(team.post(body).problem(), (404, "no_webhook".to_owned()));
+    assert_eq!(post(&team.server, &kept, body).body, "ok");
 }
 
 #[test]

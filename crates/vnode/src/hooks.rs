@@ -114,6 +114,25 @@ pub fn change(
     Ok(record(conversation, user.clone(), (request.id, id_key), change.to_body(), events, (now, chunk)))
 }
 
+/// Returns the hash of the group's webhook with this name.
+#[must_use]
+pub fn hash_of(conversation: &Conversation, name: &HookName) -> Option<HookHash> {
+    let hooks = &conversation.group()?.info.hooks;
+    hooks.iter().find(|stored| stored.hook.name == *name).map(|stored| stored.hash)
+}
+
+/// Removes a webhook whose removal a restore has undone. The members get no message, because they have had one. Returns the
+/// event for `chunk`, or `None` if there is no such webhook.
+pub fn revoke(conversation: &mut Conversation, hash: HookHash, chunk: ChunkNumber) -> Option<Event> {
+    let group = conversation.group_mut()?;
+    let place = group.info.hooks.iter().position(|stored| stored.hash == hash)?;
+    group.info.hooks.remove(place);
+    group.hook_posts.remove(&hash);
+    let info = group.info.encode();
+    conversation.last_change = chunk;
+    Some(Event::Group { group: conversation.id, info })
+}
+
 /// Decides a post. A wrong secret and an unknown group get the same refusal, `unknown_conversation`.
 ///
 /// # Errors

@@ -4,13 +4,14 @@
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
 //! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
 //! remains 1; 8 an erasure; 9 a retired device: its name; 10 an API key: its id 8; 11 the management by a bot;
-//! 19 the connection to a provider.
+//! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider.
 
 use bytes::{BufMut, Bytes};
+use iris_types::hook::HookHash;
 use iris_types::keys::RevocationCause;
 use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::request::TokenInfo;
-use iris_types::{DeviceId, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, Timestamp, UserId};
 
 use crate::account::{Account, Field as _, KeyId, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
@@ -54,6 +55,11 @@ pub enum Revoked {
     Manager,
     /// The connection to a provider of single sign-on, if it was made before the revocation.
     Provider,
+    /// An incoming webhook. The user of this revocation is the author of notices.
+    Hook {
+        group: ConversationId,
+        hash: HookHash,
+    },
 }
 
 impl Revocation {
@@ -127,6 +133,8 @@ impl Revocation {
                 }
                 account_event(state, user, chunk).into_iter().collect()
             }
+            // The group's vnode repeats this one, with `hooks::revoke`.
+            Revoked::Hook { .. } => Vec::new(),
             Revoked::Link | Revoked::Credentials | Revoked::Account => {
                 self.repeat_in_account(state);
                 account_event(state, user, chunk).into_iter().collect()
@@ -162,6 +170,7 @@ impl Revocation {
             | Revoked::ApiKey(_)
             | Revoked::Manager
             | Revoked::Provider
+            | Revoked::Hook { .. }
             | Revoked::Erased => false,
         }
     }
@@ -204,6 +213,11 @@ impl Revocation {
                 id.put(bytes);
             }
             Revoked::Manager => bytes.put_u8(11),
+            Revoked::Hook { group, hash } => {
+                bytes.put_u8(12);
+                bytes.put_slice(&group.0);
+                bytes.put_slice(&hash.0);
+            }
             Revoked::Provider => bytes.put_u8(19),
             Revoked::RolesAbove(role) => {
                 bytes.put_u8(7);
@@ -242,6 +256,7 @@ impl Revocation {
             9 => Revoked::RetiredDevice(reader.device()?),
             10 => Revoked::ApiKey(KeyId::read(reader)?),
             11 => Revoked::Manager,
+            12 => Revoked::Hook { group: reader.conversation()?, hash: HookHash(reader.array()?) },
             19 => Revoked::Provider,
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),

@@ -1,6 +1,7 @@
 //! Commands of operators about a user, and their answers.
 
 use iris_types::files::StoredFile;
+use iris_types::hook::HookHash;
 use iris_types::placement::VnodeCount;
 use iris_types::request::SendMessage;
 use iris_types::{
@@ -10,7 +11,7 @@ use iris_types::{
 use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, FileCursor, GroupCursor, Role};
 use iris_vnode::home::Home;
 use iris_vnode::hooks::Post;
-use iris_vnode::revocation::Revocation;
+use iris_vnode::revocation::{Revocation, Revoked};
 
 /// Id that the driver gives to an admin command. The worker's answer carries the same id, so that the two can be
 /// matched.
@@ -79,9 +80,23 @@ pub enum GroupCommand {
     Send(Box<SendMessage>),
     /// Posts a notice to a group, whoever the user is. It comes from a webhook, and not from an operator.
     Post(Box<Post>),
+    /// Removes a webhook again, because a restore has undone its removal. It needs no format, because the backup may be from
+    /// before an upgrade, and then has no webhooks.
+    RevokeHook { group: ConversationId, hash: HookHash },
 }
 
 impl AdminCommand {
+    /// Returns the command that repeats a revocation after a restore.
+    #[must_use]
+    pub fn of_revocation(revocation: Revocation) -> Self {
+        match revocation.revoked {
+            Revoked::Hook { group, hash } => {
+                Self::Groups { user: revocation.user, command: GroupCommand::RevokeHook { group, hash } }
+            }
+            _ => Self::Repeat(revocation),
+        }
+    }
+
     /// Returns the command that carries out a call. Calls about groups are not decided with the user's account.
     #[must_use]
     pub fn of_account_call(user: UserId, call: AccountCall) -> Self {
@@ -155,7 +170,8 @@ impl AdminCommand {
                 command:
                     GroupCommand::Leave { group, .. }
                     | GroupCommand::Read { group, .. }
-                    | GroupCommand::HandOver { group, .. },
+                    | GroupCommand::HandOver { group, .. }
+                    | GroupCommand::RevokeHook { group, .. },
                 ..
             } => vnodes.of_group(*group),
             Self::Groups { command: GroupCommand::Post(post), .. } => vnodes.of_group(post.group),

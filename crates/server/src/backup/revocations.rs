@@ -115,7 +115,7 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
                 | AdminAnswer::Account(_)
                 | AdminAnswer::Groups { .. } => {}
                 AdminAnswer::Refused(refusal) if refusal.code == iris_types::ErrorCode::DataCorrupt => {
-                    tracing::error!(user = %revocation.user, "a revocation waits until the user's data are repaired; the user is refused until `iris repair` or a restart repeats it");
+                    warn_of_damage(revocation);
                     left.push(revocation.clone());
                 }
                 AdminAnswer::Refused(refusal) => {
@@ -147,6 +147,14 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
         list_released(core, &released).await;
     }
     Ok(())
+}
+
+fn warn_of_damage(revocation: &Revocation) {
+    if let Revoked::Hook { group, .. } = &revocation.revoked {
+        tracing::error!(%group, "the removal of a webhook waits until its group's data are repaired; all webhooks are refused until `iris repair` or a restart repeats it");
+    } else {
+        tracing::error!(user = %revocation.user, "a revocation waits until the user's data are repaired; the user is refused until `iris repair` or a restart repeats it");
+    }
 }
 
 /// Adds users to the directory whose management by a bot has ended, because the bot may have kept them out of it. Their

@@ -7,7 +7,7 @@ pub(crate) mod recipients;
 pub(crate) mod run;
 
 use iris_types::files::{CreateFile, OpenFile};
-use iris_types::hook::ChangeHook;
+use iris_types::hook::{ChangeHook, HookHash};
 use iris_types::keys::{PutKeyEvent, PutKeyEventPart, ReadKeyEvent, ReadKeyLog};
 use iris_types::request::{
     BlockUser, ConnectionId, Login, ReadHistory, ReadReceipts, ReadRoster, Registration, Request, RequestId,
@@ -22,6 +22,7 @@ use iris_vnode::message_ids::IdUse;
 use iris_vnode::removal::RemovalTarget;
 
 use crate::admin::{AdminCommand, AdminId};
+use crate::calls::isolation::ADMIN;
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, ReplyTo, WatchPresence};
 use crate::files::state::Collection;
@@ -216,6 +217,8 @@ pub(crate) enum ConversationCommand {
     ListHooks,
     /// Posts a notice. Its caller has the fixed name of the author of notices, and is no user.
     Post(Box<iris_vnode::hooks::Post>),
+    /// Removes a webhook again after a restore. Its caller is that of a post.
+    RevokeHook(HookHash),
 }
 
 impl ConversationCommand {
@@ -244,6 +247,8 @@ impl ConversationCommand {
             Self::ChangeHook(_) => "change_hook",
             Self::ListHooks => "list_hooks",
             Self::Post(_) => "post_notice",
+            // The author of notices is isolated until this command is done.
+            Self::RevokeHook(_) => ADMIN,
         }
     }
 
@@ -260,6 +265,7 @@ impl ConversationCommand {
             Self::ReadHistory(_)
             | Self::ListHooks
             | Self::Post(_)
+            | Self::RevokeHook(_)
             | Self::ReadGroup
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
@@ -285,6 +291,7 @@ impl ConversationCommand {
                     | Self::PutKeyEventPart(_)
                     | Self::CreateFile(_)
                     | Self::Post(_)
+                    | Self::RevokeHook(_)
             )
     }
 
@@ -300,6 +307,7 @@ impl ConversationCommand {
             Self::Post(post) => Some(post.id),
             Self::ReadHistory(_)
             | Self::ListHooks
+            | Self::RevokeHook(_)
             | Self::ReadGroup
             | Self::ReadRoster(_)
             | Self::ReadReceipts(..)
@@ -365,7 +373,9 @@ impl QueuedCommand {
 
     /// Returns the user who has sent the command. A post comes from no user, so it loads none and has no send quota.
     pub(crate) fn user(&self) -> Option<&UserId> {
-        (!matches!(self.command, ConversationCommand::Post(_))).then_some(&self.caller.user)
+        let is_of_hook =
+            matches!(self.command, ConversationCommand::Post(_) | ConversationCommand::RevokeHook(_));
+        (!is_of_hook).then_some(&self.caller.user)
     }
 }
 

@@ -40,7 +40,7 @@ use crate::removal::cutoff::cutoff;
 use crate::removal::targets::find_targets;
 use crate::requests::block_user::decide_block;
 use crate::requests::change_group::{decide_change, decide_creation, decide_hand_over};
-use crate::requests::hooks::{decide_hook_change, decide_post, run_list_hooks};
+use crate::requests::hooks::{decide_hook_change, decide_post, revoke_hook, run_list_hooks};
 use crate::requests::read_group::{run_overview, run_read_group};
 use crate::requests::read_history::run_history;
 use crate::requests::read_receipts::run_read_receipts;
@@ -68,6 +68,8 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
         cx.deciding = Some(Decision::Request(request));
         let readiness = match &front.command {
             _ if is_refused => Readiness::Refused(Refusal::new(ErrorCode::DataCorrupt)),
+            // Only the group's home has recorded the removal, and it can reach no other cell during a restore.
+            ConversationCommand::RevokeHook(_) => Readiness::Ready(DedupLookup::default()),
             _ if !front.is_located => match locate(vnodes, cx, slot) {
                 Located::NeedsQuota => match check_creator(vnodes, cx, slot) {
                     Some(readiness) => readiness,
@@ -192,6 +194,7 @@ fn run_conversation_command(
         }
         ConversationCommand::ListHooks => run_list_hooks(vnodes, cx, slot, &caller),
         ConversationCommand::Post(post) => decide_post(vnodes, cx, slot, &caller, &post, &lookups),
+        ConversationCommand::RevokeHook(hash) => revoke_hook(vnodes, cx, slot, &caller, hash),
         ConversationCommand::CollectFile(collection) => {
             run_collect_file(vnodes, cx, slot, caller, collection)
         }

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use bytes::BufMut;
 use iris_protocol::{relay, wire};
 use iris_types::files::StoredFile;
+use iris_types::hook::HookHash;
 use iris_types::request::{Answer, ReadReceipts, Request, SendMessage};
 use iris_types::{
     CellId, ConversationId, DeviceSummary, Durability, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage,
@@ -189,6 +190,7 @@ value!(WorkerIndex, |value, into| into.put_u16(value.0), |reader| reader.u16().m
 value!(Timestamp, |value, into| put_varint(into, value.0), |reader| reader.varint().map(Self));
 value!(iris_types::Seq, |value, into| put_varint(into, value.0), |reader| reader.seq());
 value!(ConversationId, |value, into| into.put_slice(&value.0), |reader| reader.conversation());
+value!(HookHash, |value, into| into.put_slice(&value.0), |reader| reader.array().map(Self));
 value!(iris_types::MessageId, |value, into| into.put_slice(&value.to_bytes()), |reader| reader.message());
 value!(UserId, |value, into| put_name(into, value.as_bytes()), |reader| reader.user());
 value!(iris_types::DeviceId, |value, into| put_name(into, value.as_bytes()), |reader| reader.device());
@@ -376,6 +378,9 @@ impl Field for AdminCommand {
                 put!(into, &22_u64, user);
                 put_sized(into, &post.encode());
             }
+            Self::Groups { user, command: GroupCommand::RevokeHook { group, hash } } => {
+                put!(into, &23_u64, user, group, hash)
+            }
         }
     }
 
@@ -420,6 +425,10 @@ impl Field for AdminCommand {
                 let post = Box::new(Post::decode(&reader.sized()?)?);
                 Ok(Self::Groups { user, command: GroupCommand::Post(post) })
             }
+            (23, user) => Ok(Self::Groups {
+                user,
+                command: GroupCommand::RevokeHook { group: get(reader)?, hash: get(reader)? },
+            }),
             (8, user) => {
                 Ok(Self::Groups { user, command: GroupCommand::MarkSuspended { other: get(reader)? } })
             }

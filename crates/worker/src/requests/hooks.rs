@@ -1,22 +1,25 @@
 //! Lists, adds and removes the webhooks of a group, and turns their posts into notices.
 
-use iris_types::hook::{ChangeHook, Hook, HookRefusal, notice_author};
+use iris_types::hook::{ChangeHook, Hook, HookHash, HookRefusal, notice_author};
 use iris_types::keys::KeyAnswer;
 use iris_types::request::Answer;
 use iris_types::{ConversationId, ErrorCode, Format, Refusal, Target};
 use iris_vnode::ChunkNumber;
 use iris_vnode::change_group::Decision;
 use iris_vnode::hooks::{self, Post, TooManyPosts};
+use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::send_message::DedupLookup;
 
-use crate::answers::{answer_caller, chunk_for_read, prove_ownership, refuse, refuse_by_state};
+use crate::answers::{after_commit, answer_caller, chunk_for_read, prove_ownership, refuse, refuse_by_state};
 use crate::commands::enqueue::{conversation_change, conversation_command};
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
+use crate::log::commit::commit;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
 use crate::removal::record::record_removals;
 use crate::requests::change_group::{act_on_change, commit_change};
+use crate::tasks::Effect;
 
 /// Text of the defect that is reported if a command about webhooks is decided before its group is loaded.
 const NOT_LOADED: &str = "a webhook of a group that is not loaded";
@@ -71,12 +74,21 @@ pub(crate) fn decide_hook_change(
     let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
         return cx.defect(NOT_LOADED);
     };
+    let removed = hooks::hash_of(conversation, &change.name).filter(|_| change.hash.is_none());
     let decision =
         hooks::change(conversation, &caller.user, change, cx.config.limits.has_hooks, lookups, times);
     // An admin who has left since the first attempt sees no webhooks.
     let listed = answer(Ok(hooks::list(conversation, &caller.user).unwrap_or_default()));
     let answer = match decision {
-        Ok(Decision::New(changed)) => return commit_change(vnodes, cx, slot, caller, changed, listed),
+        Ok(Decision::New(changed)) => {
+            if let Some(hash) = removed {
+                let (at, chunk) = times;
+                let revoked = Revoked::Hook { group: change.group, hash };
+                let revocation = Revocation { user: notice_author(), at, revoked };
+                after_commit(cx, chunk, Effect::Revoked(Box::new(revocation)));
+            }
+            return commit_change(vnodes, cx, slot, caller, changed, listed);
+        }
         Ok(Decision::Refused { code, after }) => return refuse_by_state(cx, caller, code, after),
         Ok(Decision::Duplicate { .. } | Decision::Nothing { .. }) => listed,
         Err(refusal) => answer(Err(refusal)),
@@ -84,6 +96,25 @@ pub(crate) fn decide_hook_change(
     // A worker that was replaced without noticing must not say that a webhook is gone.
     let after = prove_ownership(cx);
     answer_caller(cx, caller, answer, after);
+}
+
+/// Removes a webhook again after a restore.
+pub(crate) fn revoke_hook(
+    vnodes: &mut Vnodes,
+    cx: &mut Context,
+    slot: ConversationRef,
+    caller: &Caller,
+    hash: HookHash,
+) {
+    let chunk = cx.log.open_chunk(&cx.config.limits);
+    let state = vnodes.conversations.get_mut(slot);
+    let loaded = state.and_then(|state| Some((state.vnode, state.conversation.as_mut()?)));
+    let Some((vnode, conversation)) = loaded else { return cx.defect(NOT_LOADED) };
+    if let Some(event) = hooks::revoke(conversation, hash, chunk) {
+        commit(vnodes, cx, vnode, event, None);
+    }
+    let after = prove_ownership(cx);
+    answer_caller(cx, caller, Answer::Done, after);
 }
 
 pub(crate) fn decide_post(

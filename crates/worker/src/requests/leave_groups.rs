@@ -84,6 +84,10 @@ pub(crate) fn run_group_command(
         }
         GroupCommand::Send(send) => send_message(vnodes, cx, caller, *send),
         GroupCommand::Post(post) => post_notice(vnodes, cx, caller, post),
+        GroupCommand::RevokeHook { group, hash } => {
+            let command = ConversationCommand::RevokeHook(hash);
+            conversation_command(vnodes, cx, caller, &Target::Group(group), command);
+        }
         GroupCommand::MarkSuspended { other } => {
             conversation_change(vnodes, cx, caller, &Target::User(other), ConversationCommand::MarkSuspended);
         }

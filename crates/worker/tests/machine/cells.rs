@@ -390,6 +390,17 @@ fn webhook_is_added_and_posts_from_a_cell_that_is_not_the_home_of_its_group() {
     }
 }
 
+/// A restore repeats revocations while no other cell can be reached.
+#[test]
+fn repeated_removal_of_a_webhook_asks_no_other_cell_for_a_lost_group() {
+    let (mut regions, anna, _) = pair(small());
+    regions.cut_both_ways(0, 1);
+    let hash = iris_types::hook::HookHash::of("CI");
+    let command = GroupCommand::RevokeHook { group: ConversationId([1; 16]), hash };
+    regions.cells[0].revoke(AdminCommand::Groups { user: user(&anna), command });
+    assert_eq!(regions.cells[0].admin.pop(), Some(AdminAnswer::Done));
+}
+
 #[test]
 fn cell_that_has_lost_its_data_stops_sending_instead_of_losing_messages() {
     let (mut regions, anna, bert) = pair(small());

@@ -1,13 +1,13 @@
 //! Webhooks of groups: who changes them, and what becomes of their posts.
 
-use iris_types::hook::{ChangeHook, HookHash, HookRefusal};
+use iris_types::hook::{ChangeHook, HookHash, HookRefusal, notice_author};
 use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
 use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request};
 use iris_types::{ConversationId, ErrorCode, HookName, MessageId, Policy, Refusal, Target, Timer};
 use iris_vnode::account::AccountCall;
 use iris_vnode::hooks::Post;
-use iris_worker::{AdminAnswer, AdminCommand, Input, WorkerLimits};
+use iris_worker::{AdminAnswer, AdminCommand, Input, Isolation, Revocation, WorkerLimits};
 
 use crate::attributes::with;
 use crate::shared_ids::keep_first_format;
@@ -88,6 +88,33 @@ fn notices_reach_the_members_until_the_webhook_is_removed() {
         }
         assert!(world.texts(iris_types::hook::NOTICE_AUTHOR).is_empty());
     }
+}
+
+#[test]
+fn removal_is_reported_and_no_webhook_posts_after_a_restore_until_it_is_repeated() {
+    let (mut world, group) = with_hook(2, small());
+    for _ in 0..2 {
+        let remove = removal(world.id(), group, "CI");
+        assert_eq!(listed(world.ask("a", remove)), "");
+    }
+    let recorded = Revocation::decode_all(Revocation::encode_all(&world.revoked)).unwrap();
+    let [revocation] = recorded.try_into().unwrap();
+    assert_eq!(revocation.user, notice_author());
+
+    // A second world stands for the backup, because it gives its group the same id.
+    let (mut restored, same_group) = with_hook(2, small());
+    assert_eq!(same_group, group);
+    restored.add_hook("a", group, "CD");
+    restored.restart_cold();
+    restored.tell_all(|| Input::Isolations(vec![Isolation::User(notice_author())]));
+    assert_eq!(restored.post(group, "CI", "early"), Err(ErrorCode::DataCorrupt.into()));
+    for _ in 0..2 {
+        restored.revoke(AdminCommand::of_revocation(revocation.clone()));
+        assert_eq!(restored.admin.pop(), Some(AdminAnswer::Done));
+    }
+    restored.restart_cold();
+    assert_eq!(restored.post(group, "CI", "late"), Err(ErrorCode::UnknownConversation.into()));
+    restored.post(group, "CD", "kept").unwrap();
 }
 
 #[test]

@@ -106,6 +106,7 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
             ConversationCommand::ReadGroup
             | ConversationCommand::ListHooks
             | ConversationCommand::Post(_)
+            | ConversationCommand::RevokeHook(_)
             | ConversationCommand::ReadReceipts(..)
             | ConversationCommand::MarkSuspended
             | ConversationCommand::CollectFile(_)
