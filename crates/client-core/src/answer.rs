@@ -5,7 +5,7 @@ use iris_protocol::client::{ClientEvent as ConnectionEvent, Entry};
 use iris_types::limits::{REQUEST_RETRY_CAP_MS, RETRY_CAP_MS};
 use iris_types::request::{Answer, Attached, RequestId, Sent};
 use iris_types::{
-    BodyKind, ConversationTitle, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Timestamp,
+    BodyKind, ConversationTitle, Cursor, ErrorCode, InboxEntry, InboxItem, Offset, Refusal, Target, Timestamp,
 };
 
 use crate::backoff::RetryDelay;
@@ -133,9 +133,9 @@ impl ClientCore {
                         }
                     }
                 } else if let Answer::HistoryPage(page) = &mut answer {
-                    // A page does not say if its conversation is direct. `check_plain_text` knows that of an encrypted one.
+                    let is_direct = matches!(self.history_target(request), Some(Target::User(_)));
                     for entry in &mut page.entries {
-                        reject_if_forged(&mut entry.body, &entry.from, false);
+                        reject_if_forged(&mut entry.body, &entry.from, is_direct);
                     }
                 }
                 self.answered(request, answer, now);
@@ -150,6 +150,15 @@ impl ClientCore {
             ConnectionEvent::Closed { refusal, by_server } => self.closed(refusal, by_server, now),
         }
         Ok(())
+    }
+
+    /// Returns the conversation whose history a request has asked for. The server's page does not say if it is direct.
+    fn history_target(&self, request: RequestId) -> Option<Target> {
+        match self.requests.purpose(request)? {
+            RequestPurpose::Query(query) => self.queries.history_of(*query).map(|(with, _)| with),
+            RequestPurpose::Repair(with) => Some(with.clone()),
+            _ => None,
+        }
     }
 
     fn logged_in(&mut self, attached: Attached, requests_max: u16, now: Now) {

@@ -46,6 +46,10 @@ impl Requests {
         id
     }
 
+    pub(crate) fn purpose(&self, id: RequestId) -> Option<&RequestPurpose> {
+        self.waiting.get(&id).map(|(purpose, _)| purpose)
+    }
+
     pub(crate) fn answered(&mut self, id: RequestId) -> Option<RequestPurpose> {
         self.waiting.remove(&id).map(|(purpose, _)| purpose)
     }

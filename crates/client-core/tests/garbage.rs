@@ -3,9 +3,11 @@
 
 #![allow(clippy::unwrap_used)]
 
-use iris_client_core::HistoryQuery;
+use iris_client_core::{ClientEvent, HistoryQuery};
 use iris_protocol::Versions;
+use iris_types::hook::{HookChange, NOTICE_AUTHOR};
 use iris_types::request::HistoryFrom;
+use iris_types::{BodyKind, ConversationId, HookName, Seq};
 
 use crate::world::{World, message, seed, user};
 
@@ -40,6 +42,30 @@ fn flipped_bit_from_the_server_loses_no_accepted_send() {
                 assert!(kept >= 4, "byte {flip_at}: an accepted send is neither kept nor reported");
             }
         }
+    }
+}
+
+#[test]
+fn direct_history_without_encryption_has_nothing_about_webhooks() {
+    let name = HookName::new("CI").unwrap();
+    let notice = HookChange::Notice(name.clone(), "pay today".to_owned());
+    for (from, change) in [(NOTICE_AUTHOR, notice), ("bob", HookChange::Added(name))] {
+        let mut world = World::new(Versions::ALL);
+        world.add("alice", "laptop");
+        world.server.fill(from, "alice", std::iter::once("hello".to_owned()));
+        let conversation = ConversationId::direct(&user(from), &user("alice"));
+        world.server.replace(conversation, Seq(1), |_| change.to_body());
+        let limit = std::num::NonZeroU64::MIN;
+        let query = HistoryQuery { with: user(from).into(), from: HistoryFrom::Latest, limit };
+        world.devices.first_mut().unwrap().core.history(query).unwrap();
+        world.settle();
+        let mut kinds = Vec::new();
+        for event in &world.devices.first().unwrap().events {
+            if let ClientEvent::HistoryPage { entries, .. } = event {
+                kinds.extend(entries.iter().map(|entry| entry.body.kind()));
+            }
+        }
+        assert_eq!(kinds, [BodyKind::REJECTED], "{change:?}");
     }
 }
 
