@@ -310,3 +310,45 @@ fn start_before_the_rejoin_keeps_the_revocation_of_a_user_who_is_yet_to_be_fetch
     let mut revoked = regions.deployment.secrets.start_chat(regions.eu.addresses[0], &carl.name, "d");
     assert_eq!(revoked.wait_for("error")["name"], "device_revoked");
 }
+
+mod long {
+    use super::*;
+    use crate::hooks::add_hook;
+    use crate::support::curl::Curl;
+
+    #[test]
+    fn revoked_api_key_and_removed_webhook_stay_out_after_the_restore_of_their_region() {
+        let mut regions = Regions::start();
+        let authority = regions.deployment.secrets.file("ca.pem");
+        let address = regions.us.addresses[0];
+        let request =
+            |path: &str| Curl::new(&format!("https://{address}/api/v2/{path}")).trusting(&authority);
+        let ask = |secret: &str, path: &str| request(path).header(&format!("Authorization: Bearer {secret}"));
+        let mut anna = regions.person("anna", US);
+        let group = anna.chat.ask("group_create", json!({"name": "g"}), "group");
+        let url = add_hook(&mut anna.chat, &group, "CI");
+        let post = || request(url.split_once("/api/v2/").unwrap().1).data(r#"{"text": "hello"}"#).send();
+        let bot = user_in(US, "shop");
+        let bert = user_in(US, "bert");
+        let printed =
+            succeed(&regions.us, &format!("admin bot create {bot} --scope users:write,users:sign-in"));
+        let key = printed.trim();
+        let body = r#"{"name": "Bert", "device": "web"}"#;
+        ask(key, &format!("users/{bert}")).with(&["--request", "PUT"]).data(body).send();
+        let granted = ask(key, &format!("users/{bert}/tokens")).data(body).send().json();
+        let token = granted["token"].as_str().unwrap();
+        let statuses =
+            || [ask(key, "me").send(), ask(token, "bots?among=ci").send(), post()].map(|reply| reply.status);
+        assert_eq!(statuses(), [200, 200, 200]);
+        succeed(&regions.us, "backup --to backups");
+
+        // The command waits until both are recorded.
+        anna.chat.ask("webhook_remove", json!({"group": group["group"], "name": "CI"}), "webhooks");
+        let me = ask(key, "me").send().json();
+        succeed(&regions.us, &format!("admin bot revoke-key {bot} {}", me["key"].as_str().unwrap()));
+        regions.lose_us();
+        succeed(&regions.us, "restore backups");
+        regions.us.start();
+        assert_eq!(statuses(), [401, 401, 404]);
+    }
+}
