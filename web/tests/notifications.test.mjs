@@ -111,6 +111,19 @@ describe('notifications', { concurrency: true }, () => {
     assert.ok(!JSON.stringify([named.received, hidden.received]).includes(CANARY));
   });
 
+  test('tell of a notice that a webhook has posted, without its text', LIMIT, async () => {
+    const [phone] = await world.join('nora', 'phone');
+    const [device, admin] = [await world.subscribe(phone), await world.connect('to-nora')];
+    const group = await admin.groups.create({ name: 'Alerts', members: ['nora'], policy: ['admins_add'] });
+    assert.equal((await device.next()).content.from, 'to-nora');
+    const { pathname } = new URL(await admin.webhooks.add(group, 'CI'));
+    const response = await fetch(world.server.origin + pathname, { method: 'POST', body: JSON.stringify({ text: CANARY }) });
+    assert.equal(await response.text(), 'ok');
+    const { content, text } = await device.next();
+    assert.deepEqual([content.conversation, content.from, content.name, content.group], [group, '+webhook', 'Webhook', 'Alerts']);
+    assert.ok(!text.includes(CANARY));
+  });
+
   // Chats are told in the order of their messages. So the last one shows that those before it have caused nothing.
   test('wait for a device in use, and leave out that device and chats that are muted or read there', LIMIT, async () => {
     const [phone, laptop] = await world.join('carl', 'phone', 'laptop');
