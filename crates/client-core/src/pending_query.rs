@@ -1,29 +1,24 @@
 //! Queries that are not answered completely. Each is sent again after a reconnect, and reads its answer page by page.
 
+mod answers;
 mod history;
+mod requests;
 
 use std::collections::BTreeMap;
 
-use iris_types::hook::ChangeHook;
-use iris_types::keys::{KeyAnswer, KeyRequest};
-use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX, QUERIES_MAX};
-use iris_types::request::{
-    Answer, HistoryFrom, ListConversations, ReadHistory, ReadReceipts, ReadRoster, Request,
-};
+use iris_types::limits::QUERIES_MAX;
+use iris_types::request::Request;
 use iris_types::{
-    ChangeGroup, ConversationId, ConversationSummary, CreateGroup, ErrorCode, GroupChange, MessageId,
-    Monotonic, ReceiptPage, Refusal, RosterItem, Seq, Target, UserId,
+    ConversationId, ConversationSummary, ErrorCode, GroupChange, MessageId, Monotonic, ReceiptPage, Refusal,
+    RosterItem, Seq, Target, UserId,
 };
 
 use crate::backoff::RetryDelay;
 use crate::defect::defect;
-use crate::history::search_page;
 use crate::history_read::{Edits, HistoryRead};
 use crate::outbox::InDoubt;
 use crate::turn_outputs::TurnOutputs;
-use crate::{
-    ClientEvent, HookQuery, MessageNumber, NewGroup, Notice, Outcome, Output, Query, QueryError, QueryNumber,
-};
+use crate::{ClientEvent, HookQuery, MessageNumber, NewGroup, Outcome, Query, QueryError, QueryNumber};
 
 /// All queries that are not answered completely.
 #[derive(Debug, Default)]
@@ -287,220 +282,10 @@ impl PendingQueries {
         None
     }
 
-    /// Processes an answer to a query, or one page of it, and emits the events for the application. Returns `Some` only
-    /// if this answer finishes a history search for a message of the outbox.
-    pub(crate) fn answered(
-        &mut self,
-        number: QueryNumber,
-        answer: Answer,
-        user: &UserId,
-        outputs: &mut TurnOutputs,
-    ) -> Option<SendLookupResult> {
-        if let Answer::Keys(KeyAnswer::File(result)) = answer {
-            self.queries.remove(&number)?;
-            outputs.push(Output::Notice(Notice::FileTicket { query: number, result }));
-            return None;
-        }
-        if let Answer::Keys(KeyAnswer::Hooks(result)) = answer {
-            if let QueryKind::IdempotentChange { change: IdempotentChange::Hooks(group, asked), .. } =
-                self.queries.remove(&number)?.kind
-            {
-                let secret = if let HookQuery::Add(_, secret) = asked { Some(secret) } else { None };
-                outputs.push(Output::Notice(Notice::hooks(number, group, result, secret)));
-            }
-            return None;
-        }
-        let query = self.queries.get_mut(&number)?;
-        query.refusals = 0;
-        query.state = State::Due;
-        let (found, is_over) = match query.take(number, answer, user) {
-            AnswerStep::Next => (None, false),
-            AnswerStep::LookedUp(found) => (Some(found), true),
-            AnswerStep::Last(end) => {
-                outputs.event(end);
-                (None, true)
-            }
-        };
-        if is_over {
-            self.queries.remove(&number);
-        }
-        found
-    }
-
     fn insert(&mut self, kind: QueryKind) -> QueryNumber {
         let number = self.number();
         self.queries
             .insert(number, PendingQuery { kind, state: State::Due, refusals: 0, is_id_given: false });
         number
     }
-}
-
-/// Next step after a page of an answer.
-#[allow(clippy::large_enum_variant, reason = "the value is never stored")]
-enum AnswerStep {
-    /// Request the next page immediately.
-    Next,
-    /// The query is answered with this event.
-    Last(ClientEvent),
-    /// The history search for a message of the outbox is finished, with this result.
-    LookedUp(SendLookupResult),
-}
-
-impl PendingQuery {
-    fn take(&mut self, query: QueryNumber, answer: Answer, user: &UserId) -> AnswerStep {
-        let last = AnswerStep::Last;
-        match (&mut self.kind, answer) {
-            (QueryKind::Lookup { send, before }, Answer::HistoryPage(page)) => {
-                search_page(send, before, &page, user).map_or(AnswerStep::Next, AnswerStep::LookedUp)
-            }
-            (QueryKind::Conversations { limit, items, .. }, Answer::Conversations(page)) => {
-                let more = page.more && !page.items.is_empty();
-                let Some(more) = extend(items, page.items, *limit, more) else {
-                    return AnswerStep::Next; // The list needs another page.
-                };
-                let items = std::mem::take(items);
-                let next = items.last().map(|item| item.conversation).filter(|_| more);
-                last(ClientEvent::Conversations { query, items, next })
-            }
-            (QueryKind::Roster { group, limit, items, .. }, Answer::Roster(page)) => {
-                let more = page.more && !page.items.is_empty();
-                let Some(more) = extend(items, page.items, *limit, more) else {
-                    return AnswerStep::Next; // The list needs another page.
-                };
-                let items = std::mem::take(items);
-                let next = items.last().map(|item| item.user.clone()).filter(|_| more);
-                last(ClientEvent::Roster { query, group: *group, items, next })
-            }
-            (QueryKind::Receipts { target, seq, page }, Answer::Receipts(next)) => {
-                let more = next.more && !next.recipients.is_empty();
-                let by = std::mem::take(&mut page.recipients);
-                *page = ReceiptPage { recipients: by, ..next.clone() };
-                let Some(more) = extend(&mut page.recipients, next.recipients, GROUP_ROSTER_MAX as u64, more)
-                else {
-                    return AnswerStep::Next; // The list needs another page.
-                };
-                let receipts =
-                    ReceiptPage { recipients: std::mem::take(&mut page.recipients), more, ..*page };
-                last(ClientEvent::Receipts { query, target: target.clone(), seq: *seq, receipts })
-            }
-            (QueryKind::Plain(_), Answer::Devices(items)) => last(ClientEvent::Devices { query, items }),
-            (QueryKind::Plain(_), Answer::Done) => last(ClientEvent::Done { query }),
-            (QueryKind::Plain(_), Answer::Group(group)) => last(ClientEvent::Group { query, group }),
-            (QueryKind::Plain(_), Answer::Settings(settings)) => {
-                last(ClientEvent::Settings { query, settings })
-            }
-            (QueryKind::Plain(_), Answer::Presence(items)) => last(ClientEvent::Presences { query, items }),
-            (QueryKind::IdempotentChange { change: IdempotentChange::Create(_), .. }, Answer::Sent(sent)) => {
-                last(ClientEvent::GroupCreated { query, group: sent.conversation })
-            }
-            (
-                QueryKind::IdempotentChange { change: IdempotentChange::Change(group, _), .. },
-                Answer::Sent(sent),
-            ) => last(ClientEvent::GroupChanged { query, group: *group, seq: Some(sent.seq) }),
-            (
-                QueryKind::IdempotentChange { change: IdempotentChange::Change(group, _), .. },
-                Answer::Done,
-            ) => last(ClientEvent::GroupChanged { query, group: *group, seq: None }),
-            // The connection only reports answers that fit the request, so this is not reached.
-            (_, _) => last(ClientEvent::QueryFailed { query, refusal: ErrorCode::BadFrame.into() }),
-        }
-    }
-}
-
-/// Appends a page to `items`, up to `limit` items. `more` is `true` if the server has further pages. Returns `None` if
-/// another page has to be requested, otherwise `Some(true)` if the server has items beyond `limit`, or `Some(false)`.
-fn extend<T>(items: &mut Vec<T>, page: Vec<T>, limit: u64, more: bool) -> Option<bool> {
-    items.extend(page);
-    let count = items.len() as u64;
-    if count < limit && more {
-        return None;
-    }
-    items.truncate(limit.try_into().unwrap_or(usize::MAX));
-    Some(more || count > limit)
-}
-
-impl QueryKind {
-    /// Returns `None` for a query about encryption, which is not a request to the server.
-    fn of(query: Query) -> Option<Self> {
-        let all = |limit: Option<std::num::NonZeroU64>| limit.map_or(u64::MAX, std::num::NonZeroU64::get);
-        Some(match query {
-            Query::History(query) => Self::History(Box::new(HistoryRead::new(query))),
-            Query::Conversations(query) => {
-                Self::Conversations { after: query.after, limit: all(query.limit), items: Vec::new() }
-            }
-            Query::Roster(query) => Self::Roster {
-                group: query.group,
-                after: query.after,
-                limit: all(query.limit).min(GROUP_ROSTER_MAX as u64),
-                items: Vec::new(),
-            },
-            Query::Receipts { target, seq } => {
-                let page =
-                    ReceiptPage { delivered: 0, read: 0, members: 0, recipients: Vec::new(), more: false };
-                Self::Receipts { target, seq, page }
-            }
-            Query::CreateGroup(group) => {
-                Self::IdempotentChange { id: None, change: IdempotentChange::Create(group) }
-            }
-            Query::ChangeGroup { group, change } => {
-                Self::IdempotentChange { id: None, change: IdempotentChange::Change(group, change) }
-            }
-            Query::Request(request) => Self::Plain(request),
-            Query::Encryption(_) => return None,
-        })
-    }
-
-    fn request(&mut self, new_message_id: &mut impl FnMut() -> MessageId) -> Request {
-        match self {
-            Self::History(read) => Request::ReadHistory(read.request()),
-            Self::Conversations { after, limit, items } => {
-                let after = items.last().map(|item| item.conversation).or(*after);
-                let limit = page_limit(*limit, items.len());
-                Request::ListConversations(ListConversations { after, limit })
-            }
-            Self::Roster { group, after, limit, items } => {
-                let after = items.last().map(|item| item.user.clone()).or_else(|| after.clone());
-                let limit = page_limit(*limit, items.len());
-                Request::ReadRoster(ReadRoster { group: *group, after, limit })
-            }
-            Self::Receipts { target, seq, page } => {
-                let after = page.recipients.last().map(|(user, _)| user.clone());
-                let limit = page_limit(u64::MAX, 0);
-                Request::ReadReceipts(ReadReceipts { target: target.clone(), seq: *seq, after, limit })
-            }
-            Self::Plain(request) => request.clone(),
-            Self::IdempotentChange { id, change } => {
-                let id = *id.get_or_insert_with(new_message_id);
-                match change {
-                    IdempotentChange::Create(new) => {
-                        let NewGroup { title, description, policy, members } = new.clone();
-                        Request::CreateGroup(CreateGroup { id, title, description, policy, members })
-                    }
-                    IdempotentChange::Change(group, change) => {
-                        Request::ChangeGroup(ChangeGroup { id, group: *group, change: change.clone() })
-                    }
-                    IdempotentChange::Hooks(group, query) => Request::Keys(hook_request(id, *group, query)),
-                }
-            }
-            Self::Lookup { send, before } => {
-                let from = before.map_or(HistoryFrom::Latest, HistoryFrom::Before);
-                let limit = page_limit(u64::MAX, 0);
-                Request::ReadHistory(ReadHistory { with: send.with.clone(), from, limit })
-            }
-        }
-    }
-}
-
-fn hook_request(id: MessageId, group: ConversationId, query: &HookQuery) -> KeyRequest {
-    let (name, hash) = match query {
-        HookQuery::List => return KeyRequest::ListHooks { group },
-        HookQuery::Add(name, secret) => (name.clone(), Some(secret.hash())),
-        HookQuery::Remove(name) => (name.clone(), None),
-    };
-    KeyRequest::ChangeHook(ChangeHook { id, group, name, hash })
-}
-
-/// Returns the number of items to request with the next page, if `taken` of `limit` items were received.
-fn page_limit(limit: u64, taken: usize) -> u16 {
-    limit.saturating_sub(taken as u64).clamp(1, PAGE_ITEMS_MAX as u64) as u16
 }

@@ -1,0 +1,97 @@
+//! Makes the request for the next attempt or page of a query.
+
+use iris_types::hook::ChangeHook;
+use iris_types::keys::KeyRequest;
+use iris_types::limits::{GROUP_ROSTER_MAX, PAGE_ITEMS_MAX};
+use iris_types::request::{HistoryFrom, ListConversations, ReadHistory, ReadReceipts, ReadRoster, Request};
+use iris_types::{ChangeGroup, ConversationId, CreateGroup, MessageId, ReceiptPage};
+
+use super::{IdempotentChange, QueryKind};
+use crate::history_read::HistoryRead;
+use crate::{HookQuery, NewGroup, Query};
+
+impl QueryKind {
+    /// Returns `None` for a query about encryption, which is not a request to the server.
+    pub(super) fn of(query: Query) -> Option<Self> {
+        let all = |limit: Option<std::num::NonZeroU64>| limit.map_or(u64::MAX, std::num::NonZeroU64::get);
+        Some(match query {
+            Query::History(query) => Self::History(Box::new(HistoryRead::new(query))),
+            Query::Conversations(query) => {
+                Self::Conversations { after: query.after, limit: all(query.limit), items: Vec::new() }
+            }
+            Query::Roster(query) => Self::Roster {
+                group: query.group,
+                after: query.after,
+                limit: all(query.limit).min(GROUP_ROSTER_MAX as u64),
+                items: Vec::new(),
+            },
+            Query::Receipts { target, seq } => {
+                let page =
+                    ReceiptPage { delivered: 0, read: 0, members: 0, recipients: Vec::new(), more: false };
+                Self::Receipts { target, seq, page }
+            }
+            Query::CreateGroup(group) => {
+                Self::IdempotentChange { id: None, change: IdempotentChange::Create(group) }
+            }
+            Query::ChangeGroup { group, change } => {
+                Self::IdempotentChange { id: None, change: IdempotentChange::Change(group, change) }
+            }
+            Query::Request(request) => Self::Plain(request),
+            Query::Encryption(_) => return None,
+        })
+    }
+
+    pub(super) fn request(&mut self, new_message_id: &mut impl FnMut() -> MessageId) -> Request {
+        match self {
+            Self::History(read) => Request::ReadHistory(read.request()),
+            Self::Conversations { after, limit, items } => {
+                let after = items.last().map(|item| item.conversation).or(*after);
+                let limit = page_limit(*limit, items.len());
+                Request::ListConversations(ListConversations { after, limit })
+            }
+            Self::Roster { group, after, limit, items } => {
+                let after = items.last().map(|item| item.user.clone()).or_else(|| after.clone());
+                let limit = page_limit(*limit, items.len());
+                Request::ReadRoster(ReadRoster { group: *group, after, limit })
+            }
+            Self::Receipts { target, seq, page } => {
+                let after = page.recipients.last().map(|(user, _)| user.clone());
+                let limit = page_limit(u64::MAX, 0);
+                Request::ReadReceipts(ReadReceipts { target: target.clone(), seq: *seq, after, limit })
+            }
+            Self::Plain(request) => request.clone(),
+            Self::IdempotentChange { id, change } => {
+                let id = *id.get_or_insert_with(new_message_id);
+                match change {
+                    IdempotentChange::Create(new) => {
+                        let NewGroup { title, description, policy, members } = new.clone();
+                        Request::CreateGroup(CreateGroup { id, title, description, policy, members })
+                    }
+                    IdempotentChange::Change(group, change) => {
+                        Request::ChangeGroup(ChangeGroup { id, group: *group, change: change.clone() })
+                    }
+                    IdempotentChange::Hooks(group, query) => Request::Keys(hook_request(id, *group, query)),
+                }
+            }
+            Self::Lookup { send, before } => {
+                let from = before.map_or(HistoryFrom::Latest, HistoryFrom::Before);
+                let limit = page_limit(u64::MAX, 0);
+                Request::ReadHistory(ReadHistory { with: send.with.clone(), from, limit })
+            }
+        }
+    }
+}
+
+fn hook_request(id: MessageId, group: ConversationId, query: &HookQuery) -> KeyRequest {
+    let (name, hash) = match query {
+        HookQuery::List => return KeyRequest::ListHooks { group },
+        HookQuery::Add(name, secret) => (name.clone(), Some(secret.hash())),
+        HookQuery::Remove(name) => (name.clone(), None),
+    };
+    KeyRequest::ChangeHook(ChangeHook { id, group, name, hash })
+}
+
+/// Returns the number of items to request with the next page, if `taken` of `limit` items were received.
+fn page_limit(limit: u64, taken: usize) -> u16 {
+    limit.saturating_sub(taken as u64).clamp(1, PAGE_ITEMS_MAX as u64) as u16
+}
