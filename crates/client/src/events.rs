@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use iris_client_core::{ClientEvent, HandledUpTo, Notice, TimelineNotice};
+use iris_client_core::{ClientEvent, EncryptionEvent, HandledUpTo, Notice, TimelineNotice};
 use iris_types::limits::DROPPABLE_EVENTS_MAX;
 use tokio::sync::Notify;
 
@@ -79,6 +79,29 @@ impl Update {
     const fn is_change_of_timeline(&self) -> bool {
         matches!(self, Self::Notice(Notice::Timeline(TimelineNotice::Changed { .. } | TimelineNotice::Stale)))
     }
+
+    const fn state_report(&self) -> Option<StateReport> {
+        match self {
+            Self::Event(Event::Machine(ClientEvent::Ready)) => Some(StateReport::Ready),
+            Self::Event(Event::Machine(ClientEvent::Synced)) => Some(StateReport::Synced),
+            Self::Event(Event::Machine(ClientEvent::Disconnected)) => Some(StateReport::Disconnected),
+            Self::Event(Event::Machine(ClientEvent::Encryption(EncryptionEvent::Status(_)))) => {
+                Some(StateReport::Keys)
+            }
+            Self::Notice(Notice::Load { .. }) => Some(StateReport::Load),
+            _ => None,
+        }
+    }
+}
+
+/// Kind of an update from which an application learns the client's state. The newest of each kind tell the present one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum StateReport {
+    Ready,
+    Synced,
+    Disconnected,
+    Keys,
+    Load,
 }
 
 impl From<Event> for Update {
@@ -299,7 +322,7 @@ impl State {
     /// Makes room in a full queue. If it has several changes of the timeline, one notice that all is stale replaces them.
     /// Otherwise drops the oldest notice of presence, typing or progress, because later ones replace these. If
     /// there is none, drops the oldest event that needs no confirmation and is no answer. Events about encryption go
-    /// last, because a server could otherwise hide an alarm behind other events.
+    /// last, because a server could otherwise hide an alarm behind other events. The newest report of each state stays.
     fn drop_oldest(&mut self) {
         let changes = self.events.iter().filter(|update| update.is_change_of_timeline()).count();
         if changes > 1 {
@@ -312,11 +335,21 @@ impl State {
         let is_harmless = |update: &Update| {
             update.is_droppable() && !update.is_about_encryption() && !update.is_change_of_timeline()
         };
-        let oldest = oldest.or_else(|| self.events.iter().position(is_harmless));
-        if let Some(at) = oldest.or_else(|| self.events.iter().position(Update::is_droppable)) {
+        let oldest = oldest.or_else(|| self.oldest_to_drop(is_harmless));
+        if let Some(at) = oldest.or_else(|| self.oldest_to_drop(Update::is_droppable)) {
             self.events.remove(at);
             self.droppable -= 1;
         }
+    }
+
+    /// Returns the place of the oldest update that `may_go` accepts, and that is not the newest report of a state.
+    fn oldest_to_drop(&self, may_go: impl Fn(&Update) -> bool) -> Option<usize> {
+        self.events.iter().enumerate().position(|(at, update)| {
+            let is_repeated = |report: StateReport| {
+                self.events.range(at + 1..).any(|later| later.state_report() == Some(report))
+            };
+            may_go(update) && update.state_report().is_none_or(is_repeated)
+        })
     }
 }
 
@@ -413,6 +446,28 @@ mod tests {
         queue.push(gap(3));
         queue.push(end());
         assert_eq!(queue.lock().events.len(), DROPPABLE_EVENTS_MAX + 2);
+    }
+
+    #[test]
+    fn flood_of_notices_leaves_the_newest_report_of_each_state() {
+        let queue = EventQueue::default();
+        let status = EncryptionEvent::Status(iris_client_core::EncryptionStatus::SettingUp);
+        queue.push(Event::Machine(ClientEvent::Encryption(status)));
+        queue.push(Update::Notice(Notice::load(0)));
+        for _ in 0..2 {
+            for event in [ClientEvent::Disconnected, ClientEvent::Ready, ClientEvent::Synced] {
+                queue.push(Event::Machine(event));
+            }
+        }
+        for _ in 0..2 * DROPPABLE_EVENTS_MAX {
+            queue.push(Update::Notice(Notice::loss_ended(ConversationId([1; 16]).into())));
+        }
+        let state = queue.lock();
+        assert_eq!(state.events.len(), DROPPABLE_EVENTS_MAX);
+        let reports: Vec<StateReport> = state.events.iter().filter_map(Update::state_report).collect();
+        let connection = [StateReport::Disconnected, StateReport::Ready, StateReport::Synced];
+        assert_eq!(reports[..2], [StateReport::Keys, StateReport::Load]);
+        assert_eq!(reports[2..], connection);
     }
 
     #[test]
