@@ -452,7 +452,8 @@ impl ClientCore {
     }
 
     fn refused_query(&mut self, query: QueryNumber, refusal: Refusal, now: Now) {
-        if refusal.code.is_retryable() {
+        let gives_up = self.queries.is_last_attempt(query) && !self.is_fetch(query);
+        if refusal.code.is_retryable() && !gives_up {
             let retry = self.retry(refusal, now);
             return self.queries.refused_for_now(query, refusal.code, retry);
         }

@@ -97,6 +97,14 @@ impl ClientCore {
         }
     }
 
+    /// Lets a query that only reads fail with its refusal once the server has refused it temporarily `attempts` times in a row.
+    /// With `None`, the default, it is repeated without end, and keeps its place among the open queries.
+    #[must_use]
+    pub fn with_read_attempts(mut self, attempts: Option<u32>) -> Self {
+        self.queries.read_attempts_max = attempts;
+        self
+    }
+
     /// Starts the login, after the driver has opened a connection. `token` is the JWT that authenticates the user.
     pub fn connected(&mut self, token: Bytes, now: Now) {
         let mut nonce = [0; NONCE_BYTES];

@@ -7,7 +7,7 @@ mod requests;
 use std::collections::BTreeMap;
 
 use iris_types::limits::QUERIES_MAX;
-use iris_types::request::Request;
+use iris_types::request::{Access, Request};
 use iris_types::{
     ConversationId, ConversationSummary, ErrorCode, GroupChange, MessageId, Monotonic, ReceiptPage, Refusal,
     RosterItem, Seq, Target, UserId,
@@ -27,6 +27,8 @@ pub(crate) struct PendingQueries {
     last: QueryNumber,
     /// The edits that the last history query has found, for the next one of the same conversation.
     edits: Option<(Target, Edits)>,
+    /// Number of temporary refusals in a row that end a read. `None` if it is repeated without end.
+    pub(crate) read_attempts_max: Option<u32>,
 }
 
 #[derive(Debug)]
@@ -251,6 +253,21 @@ impl PendingQueries {
         {
             query.state = State::Due;
         }
+    }
+
+    /// Returns `true` if a query only reads, and is not to be repeated after a further refusal.
+    pub(crate) fn is_last_attempt(&self, number: QueryNumber) -> bool {
+        let Some(query) = self.queries.get(&number) else { return false }; // The query has ended.
+        let is_read = match &query.kind {
+            QueryKind::History(_)
+            | QueryKind::Conversations { .. }
+            | QueryKind::Roster { .. }
+            | QueryKind::Receipts { .. } => true,
+            QueryKind::Plain(request) => request.properties().access == Access::Read,
+            // A search decides the fate of a message.
+            QueryKind::IdempotentChange { .. } | QueryKind::Lookup { .. } => false,
+        };
+        is_read && self.read_attempts_max.is_some_and(|most| query.refusals.saturating_add(1) >= most)
     }
 
     pub(crate) fn refused_for_now(&mut self, number: QueryNumber, code: ErrorCode, retry: RetryDelay) {

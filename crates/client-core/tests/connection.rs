@@ -5,11 +5,15 @@
 use std::collections::BTreeSet;
 use std::num::NonZeroU64;
 
-use iris_client_core::{ClientEvent, HistoryQuery, Now, Output, QueryError, QueryNumber};
+use iris_client_core::{
+    ClientEvent, ConversationsQuery, HistoryQuery, NewGroup, Now, Output, Query, QueryError, QueryNumber,
+};
 use iris_protocol::{DrainHint, Versions};
 use iris_types::limits::{LOGIN_REPEATS_MAX, PING_INTERVAL_MS, PROBE_MS_MAX, QUERIES_MAX, RETRY_BASE_MS};
 use iris_types::request::{HistoryFrom, SendMessage};
-use iris_types::{Durability, ErrorCode, MessageId, Refusal, Seq, Timestamp};
+use iris_types::{
+    Durability, ErrorCode, GroupDescription, GroupTitle, MessageId, Policy, Refusal, Seq, Timestamp,
+};
 
 use crate::world::{START, World, message, text, user};
 
@@ -292,6 +296,32 @@ fn conversation_list_of_many_pages_arrives_complete() {
     let items = items.unwrap();
     assert_eq!(items.len(), 10);
     assert!(items.is_sorted_by_key(|item| item.conversation));
+}
+
+#[test]
+fn read_ends_after_its_last_attempt_and_a_change_is_repeated() {
+    let (mut world, alice) = connected();
+    world.devices[alice].read_attempts = Some(3);
+    world.restart(alice);
+    world.settle();
+    let refusal = Refusal::from(ErrorCode::Unavailable);
+    let list = Query::Conversations(ConversationsQuery::default());
+
+    world.server.refuse_reads.extend([refusal; 2]);
+    assert!(matches!(world.ask(alice, list.clone()), ClientEvent::Conversations { .. }));
+    world.server.refuse_reads.extend([refusal; 3]);
+    let ended = world.ask(alice, list);
+    assert!(matches!(ended, ClientEvent::QueryFailed { refusal: last, .. } if last.code == refusal.code));
+    assert!(world.server.refuse_reads.is_empty());
+
+    world.server.refuse_reads.extend([refusal; 5]);
+    let group = NewGroup {
+        title: GroupTitle::new("Tea").unwrap(),
+        description: GroupDescription::new("").unwrap(),
+        policy: Policy::default(),
+        members: Vec::new(),
+    };
+    assert!(matches!(world.ask(alice, Query::CreateGroup(group)), ClientEvent::GroupCreated { .. }));
 }
 
 #[test]

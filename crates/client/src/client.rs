@@ -47,6 +47,7 @@ pub struct ClientBuilder {
     strict: Option<bool>,
     reports_changes: bool,
     fetches_history: bool,
+    read_attempts: Option<u32>,
 }
 
 impl ClientBuilder {
@@ -93,6 +94,13 @@ impl ClientBuilder {
         self
     }
 
+    /// Lets a query that only reads end with [`crate::ClientEvent::QueryFailed`] once the server has refused it temporarily
+    /// this often in a row. Without this call, the client repeats it without end.
+    pub const fn read_attempts(mut self, attempts: u32) -> Self {
+        self.read_attempts = Some(attempts);
+        self
+    }
+
     /// Starts the client, as [`Client::connect`] describes.
     ///
     /// # Errors
@@ -106,6 +114,7 @@ impl ClientBuilder {
             strict,
             reports_changes,
             fetches_history,
+            read_attempts,
         } = self;
         let server_url = crate::hooks::server_url(&options.server).into();
         let opening = move || {
@@ -136,7 +145,7 @@ impl ClientBuilder {
                 Some(is_on) => core.with_strict(is_on),
                 None => core,
             };
-            let mut core = core.with_timeline();
+            let mut core = core.with_timeline().with_read_attempts(read_attempts);
             core.fetch_all_history(fetches_history);
             Ok::<_, ClientError>((connector, database, transfers, core, mode))
         };
@@ -171,6 +180,7 @@ impl Client {
             strict: None,
             reports_changes: false,
             fetches_history: false,
+            read_attempts: None,
         }
     }
 

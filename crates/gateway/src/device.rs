@@ -7,7 +7,7 @@ use std::time::Duration;
 use iris_client::{ConversationId, MessageId, NewGroup, Query};
 use iris_client_commands::Input;
 use iris_client_json::{Command, Line};
-use iris_types::limits::{CLIENT_BUSY_RETRY_AFTER_MS, GATEWAY_ANSWER_MS_MAX};
+use iris_types::limits::{CLIENT_BUSY_RETRY_AFTER_MS, GATEWAY_ANSWER_MS_MAX, GATEWAY_CHANGES_MAX};
 use serde_json::Value;
 use tokio::sync::{Notify, mpsc, oneshot, watch};
 
@@ -56,29 +56,19 @@ struct Queries {
     last: u64,
 }
 
-/// A query that the client repeats until it has an answer, also if its caller no longer waits.
+/// A query that the client works on, also if its caller no longer waits.
 struct OpenQuery {
-    subject: Subject,
+    /// `None` for a read, which the client gives up by itself.
+    subject: Option<Subject>,
     reply: Reply,
     sender: oneshot::Sender<Reply>,
 }
 
-/// The group that a query changes or creates, or the read that it makes.
-#[derive(Clone, PartialEq, Eq)]
+/// The group that a query changes or creates. The client repeats such a query until it has an answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum Subject {
     Change(ConversationId),
     Creation(MessageId),
-    Read(Box<Query>),
-}
-
-impl OpenQuery {
-    /// Returns `true` if a new query about `subject` has to wait for the answer to this one.
-    ///
-    /// A change could otherwise be repeated after a later one, and undo it. A read holds up its repetitions once its caller has
-    /// given up, because they would fill the client's queue.
-    fn holds_up(&self, subject: &Subject) -> bool {
-        self.subject == *subject && (!matches!(subject, Subject::Read(_)) || self.sender.is_closed())
-    }
 }
 
 impl Device {
@@ -96,8 +86,8 @@ impl Device {
     pub(crate) async fn ask(&self, query: impl Into<Query>) -> Result<Reply, Problem> {
         let query: Query = query.into();
         let subject = match &query {
-            Query::ChangeGroup { group, .. } => Subject::Change(*group),
-            read => Subject::Read(Box::new(read.clone())),
+            Query::ChangeGroup { group, .. } => Some(Subject::Change(*group)),
+            _ => None,
         };
         let command = Ok(Command::Ask(query));
         self.call(subject, |reference| Line { command, reference }.into()).await?.accepted()
@@ -105,7 +95,7 @@ impl Device {
 
     /// Creates a group. The reply may be a refusal.
     pub(crate) async fn create_group(&self, id: MessageId, group: NewGroup) -> Result<Reply, Problem> {
-        self.call(Subject::Creation(id), |reference| Input::CreateGroup { id, group, reference }).await
+        self.call(Some(Subject::Creation(id)), |reference| Input::CreateGroup { id, group, reference }).await
     }
 
     /// Gives the loop a command whose answer nobody waits for.
@@ -140,7 +130,7 @@ impl Device {
 
     async fn call(
         &self,
-        subject: Subject,
+        subject: Option<Subject>,
         input: impl FnOnce(Option<Value>) -> Input,
     ) -> Result<Reply, Problem> {
         let answered = async {
@@ -149,35 +139,45 @@ impl Device {
             let (permit, number, reply) = loop {
                 // A change that waited in the client could be carried out long after its caller was refused.
                 let is_connected = status.wait_for(|status| status.is_connected).await.is_ok();
-                let permit = self.inputs.reserve().await.ok().filter(|_| is_connected)?;
-                if let Some((number, reply)) = self.open(&subject) {
+                let permit = self.inputs.reserve().await.ok().filter(|_| is_connected);
+                let permit = permit.ok_or_else(Problem::stopping)?;
+                if let Some((number, reply)) = self.open(subject)? {
                     break (permit, number, reply);
                 }
                 drop(permit);
-                ended.changed().await.ok()?;
+                ended.changed().await.map_err(|_| Problem::stopping())?;
             };
             permit.send(input(Some(number.into())));
-            reply.await.ok()
+            reply.await.map_err(|_| Problem::stopping())
         };
         match tokio::time::timeout(Duration::from_millis(GATEWAY_ANSWER_MS_MAX), answered).await {
-            Ok(reply) => reply.ok_or_else(Problem::stopping),
+            Ok(reply) => reply,
             Err(_) => {
                 Err(Problem::unavailable("The server does not answer. A change may still be carried out."))
             }
         }
     }
 
-    /// Records a new query, and returns its `ref`. Returns `None` if it has to wait for an earlier one.
-    fn open(&self, subject: &Subject) -> Option<(u64, oneshot::Receiver<Reply>)> {
+    /// Records a new query, and returns its `ref`. Returns `None` if it has to wait for an earlier change of its group, which
+    /// could otherwise be repeated after it, and undo it.
+    fn open(&self, subject: Option<Subject>) -> Result<Option<(u64, oneshot::Receiver<Reply>)>, Problem> {
         let mut queries = self.lock();
-        if queries.open.values().any(|query| query.holds_up(subject)) {
-            return None;
+        if let Some(subject) = subject {
+            let changes: Vec<Subject> = queries.open.values().filter_map(|query| query.subject).collect();
+            if changes.contains(&subject) {
+                return Ok(None);
+            }
+            if changes.len() >= GATEWAY_CHANGES_MAX {
+                return Err(Problem::unavailable(
+                    "Too many changes of groups wait for the server. Try again.",
+                ));
+            }
         }
         let (sender, receiver) = oneshot::channel();
         queries.last += 1;
         let number = queries.last;
-        queries.open.insert(number, OpenQuery { subject: subject.clone(), reply: Reply::default(), sender });
-        Some((number, receiver))
+        queries.open.insert(number, OpenQuery { subject, reply: Reply::default(), sender });
+        Ok(Some((number, receiver)))
     }
 
     fn lock(&self) -> MutexGuard<'_, Queries> {
@@ -188,15 +188,18 @@ impl Device {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use iris_client::ConversationsQuery;
     use serde_json::json;
 
     use super::*;
 
+    fn change_of(group: usize) -> Option<Subject> {
+        Some(Subject::Change(ConversationId((group as u128).to_be_bytes())))
+    }
+
     #[test]
     fn change_waits_for_the_answer_to_an_earlier_one_of_its_group() {
         let device = Device::new(mpsc::channel(1).0);
-        let change = |group: u8| device.open(&Subject::Change(ConversationId([group; 16])));
+        let change = |group: usize| device.open(change_of(group)).unwrap();
         let (number, reply) = change(1).unwrap();
         assert!(change(1).is_none());
         drop(reply);
@@ -207,15 +210,15 @@ mod tests {
     }
 
     #[test]
-    fn read_waits_only_for_an_equal_one_whose_caller_has_given_up() {
+    fn unanswered_changes_leave_room_for_reads() {
         let device = Device::new(mpsc::channel(1).0);
-        let query = Query::Conversations(ConversationsQuery { after: None, limit: None });
-        let subject = Subject::Read(Box::new(query));
-        let _awaited = device.open(&subject).unwrap();
-        let (number, reply) = device.open(&subject).unwrap();
-        drop(reply);
-        assert!(device.open(&subject).is_none());
-        device.answer(number, "conversations", json!({}));
-        assert!(device.open(&subject).is_some());
+        let (first, _) = device.open(change_of(0)).unwrap().unwrap();
+        for group in 1..GATEWAY_CHANGES_MAX {
+            assert!(device.open(change_of(group)).unwrap().is_some());
+        }
+        assert!(device.open(change_of(GATEWAY_CHANGES_MAX)).unwrap_err().is_temporary());
+        assert!(device.open(None).unwrap().is_some());
+        device.answer(first, "done", json!({}));
+        assert!(device.open(change_of(GATEWAY_CHANGES_MAX)).unwrap().is_some());
     }
 }

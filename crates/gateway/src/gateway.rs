@@ -9,7 +9,7 @@ use iris_client::{Client, Options};
 use iris_client_commands::{Confirmation, Ended};
 use iris_client_json::{Command, EventCodec};
 use iris_server_files::wall;
-use iris_types::limits::QUERIES_MAX;
+use iris_types::limits::{GATEWAY_READ_ATTEMPTS_MAX, QUERIES_MAX};
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio_rustls::TlsAcceptor;
@@ -72,7 +72,9 @@ impl Gateway {
         let socket = tokio::net::TcpListener::from_std(socket)?;
         let user = options.user.clone();
         let codec = EventCodec::new(user.clone(), options.device.clone());
-        let (client, events) = Client::builder(options).start_encrypting(true).connect().await?;
+        let builder =
+            Client::builder(options).start_encrypting(true).read_attempts(GATEWAY_READ_ATTEMPTS_MAX);
+        let (client, events) = builder.connect().await?;
         let (inputs, queue) = mpsc::channel(QUERIES_MAX);
         let device = Arc::new(Device::new(inputs));
         // The client reports a loss once, and the last start may have ended before it was in the journal.

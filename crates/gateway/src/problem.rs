@@ -101,6 +101,9 @@ fn explain(code: &str, is_retryable: bool) -> (StatusCode, &'static str) {
         "invalid_body" | "invalid_group" | "bad_command" => {
             (StatusCode::BAD_REQUEST, "The server does not take this content.")
         }
+        "unavailable" => {
+            (StatusCode::SERVICE_UNAVAILABLE, "The server cannot answer this at the moment. Try again.")
+        }
         _ if is_retryable => {
             (StatusCode::SERVICE_UNAVAILABLE, "Too much is waiting for the server. Try again.")
         }

@@ -74,6 +74,8 @@ pub(crate) struct Device {
     pub(crate) waits_for_old_clients: bool,
     /// `true` if the device has a timeline. A change takes effect at the next start.
     pub(crate) has_timeline: bool,
+    /// Number of attempts for a read. A change takes effect at the next start.
+    pub(crate) read_attempts: Option<u32>,
     pub(crate) invitation: Option<iris_client_core::InvitationSecret>,
     /// `true` if the application reports each event as processed at once.
     pub(crate) reports_events: bool,
@@ -174,6 +176,7 @@ impl World {
             notices: Vec::new(),
             waits_for_old_clients: false,
             has_timeline: self.has_timelines,
+            read_attempts: None,
             invitation: None,
             reports_events: true,
             holds_stores: false,
@@ -248,7 +251,7 @@ impl World {
         device.session = None;
         device.connect_at = None;
         device.is_off = false;
-        device.core = device.start(seed);
+        device.core = device.start(seed).with_read_attempts(device.read_attempts);
     }
 
     pub(crate) fn disconnect(&mut self, at: usize) {
