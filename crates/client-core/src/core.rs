@@ -318,6 +318,7 @@ impl ClientCore {
         loop {
             self.show_outputs(now);
             self.finish_timeline(now);
+            self.keep_alarms();
             let after = self.outputs.finish();
             if after.is_empty() {
                 break;

@@ -4,7 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use iris_client_core::{ClientCore, Config, MessageNumber, NewMessage, Query, QueryNumber, WaitReason};
+use iris_client_core::{
+    Alarm, ClientCore, Config, MessageNumber, NewMessage, Query, QueryNumber, WaitReason,
+};
 use iris_types::limits::CLIENT_CALLS_MAX;
 use iris_types::{Body, BodyKind, ConversationId, Target};
 use tokio::sync::{mpsc, oneshot};
@@ -47,6 +49,7 @@ pub struct ClientBuilder {
     strict: Option<bool>,
     reports_changes: bool,
     fetches_history: bool,
+    keeps_alarms: bool,
     read_attempts: Option<u32>,
 }
 
@@ -94,6 +97,13 @@ impl ClientBuilder {
         self
     }
 
+    /// With `true`, the client stores each [`Alarm`], and raises it again at each start until [`Client::forget_alarm`].
+    /// Otherwise a crash can lose an alarm.
+    pub const fn keep_alarms(mut self, keeps: bool) -> Self {
+        self.keeps_alarms = keeps;
+        self
+    }
+
     /// Lets a query that only reads end with [`crate::ClientEvent::QueryFailed`] once the server has refused it temporarily
     /// this often in a row. Without this call, the client repeats it without end.
     pub const fn read_attempts(mut self, attempts: u32) -> Self {
@@ -114,6 +124,7 @@ impl ClientBuilder {
             strict,
             reports_changes,
             fetches_history,
+            keeps_alarms,
             read_attempts,
         } = self;
         let server_url = crate::hooks::server_url(&options.server).into();
@@ -137,6 +148,7 @@ impl ClientBuilder {
                     let keys_seed = random().map_err(ConnectError::Tls)?;
                     ClientCore::with_encryption(config, restored, seed, encryption, &keys_seed)
                         .waiting_for_old_clients(waits_for_old_clients)
+                        .keeping_alarms(keeps_alarms)
                         .with_invitation(invitation)
                 }
                 _ => ClientCore::new(config, restored, seed),
@@ -180,6 +192,7 @@ impl Client {
             strict: None,
             reports_changes: false,
             fetches_history: false,
+            keeps_alarms: false,
             read_attempts: None,
         }
     }
@@ -218,6 +231,15 @@ impl Client {
     pub async fn typing(&self, target: impl Into<Target>, on: bool) -> Result<(), ClientError> {
         let command = Command::Typing { target: target.into(), on };
         self.commands.send(command).await.map_err(|_| ClientError::Closed)
+    }
+
+    /// Has an alarm deleted that [`ClientBuilder::keep_alarms`] has stored. Does not wait for that, so the alarm can still come
+    /// again after a crash.
+    ///
+    /// # Errors
+    /// [`ClientError::Closed`] if the client has stopped.
+    pub async fn forget_alarm(&self, alarm: Alarm) -> Result<(), ClientError> {
+        self.commands.send(Command::ForgetAlarm { alarm }).await.map_err(|_| ClientError::Closed)
     }
 
     /// Returns the target that names a conversation in queries. `None` if this device has never seen the conversation

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use iris_client_core::{
-    FileInfo, HookQuery, MessageNumber, NewGroup, NewMessage, Notice, Query, QueryError, QueryNumber,
+    Alarm, FileInfo, HookQuery, MessageNumber, NewGroup, NewMessage, Notice, Query, QueryError, QueryNumber,
     RecoveryKey, SendError, TimelinePage, TimelineQuery,
 };
 use iris_types::{ConversationId, MessageId, Target};
@@ -81,6 +81,9 @@ pub(crate) enum Command {
     Typing {
         target: Target,
         on: bool,
+    },
+    ForgetAlarm {
+        alarm: Alarm,
     },
     Target {
         conversation: ConversationId,

@@ -267,6 +267,7 @@ impl Driver {
                 let _ = reply.send(self.core.install_recovery_key(key, current));
             }
             Some(Command::Typing { target, on }) => self.core.typing(&target, on, self.clock.now()),
+            Some(Command::ForgetAlarm { alarm }) => self.core.forget_alarm(&alarm),
             Some(Command::Target { conversation, reply }) => {
                 let _ = reply.send(self.core.target(conversation));
             }

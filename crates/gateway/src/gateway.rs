@@ -74,14 +74,15 @@ impl Gateway {
         let codec = EventCodec::new(user.clone(), options.device.clone());
         let builder =
             Client::builder(options).start_encrypting(true).read_attempts(GATEWAY_READ_ATTEMPTS_MAX);
-        let (client, events) = builder.connect().await?;
+        let (client, events) = builder.keep_alarms(true).connect().await?;
         let (inputs, queue) = mpsc::channel(QUERIES_MAX);
         let device = Arc::new(Device::new(inputs));
         // The client reports a loss once, and the last start may have ended before it was in the journal.
         device.tell(Command::Losses).await;
         let sends = Arc::new(Sends::new(client.clone(), user.clone(), store.clone()));
         let rule = InvitationRule { bot: user.clone(), accept_from };
-        let (recorder, intake) = Recorder::new(Arc::clone(&device), Arc::clone(&sends), store.clone(), rule);
+        let (recorder, intake) =
+            Recorder::new(client.clone(), Arc::clone(&device), Arc::clone(&sends), store.clone(), rule);
 
         let mut tasks = JoinSet::new();
         tasks.spawn(recorder.run());

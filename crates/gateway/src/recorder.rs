@@ -2,13 +2,13 @@
 //!
 //! The loop of commands confirms an event only once its record is committed. Events that the client never repeats cannot wait
 //! for that. Losses are therefore read again at each start, and after each report of one.
-//! An alarm is lost if the process dies before the next commit.
+//! The client keeps each alarm, and raises it again at each start, until the recorder has committed it.
 
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use anyhow::Result;
-use iris_client::{ClientEvent, MessageId, Update};
+use iris_client::{Alarm, Client, ClientEvent, EncryptionEvent, MessageId, Update};
 use iris_client_commands::Output;
 use iris_server_files::wall;
 use redb::WriteTransaction;
@@ -30,6 +30,17 @@ const NOT_APPROVED: &str = "the gateway is not approved, because its bot has oth
 enum Record {
     Event(Event),
     Answer(MessageId, Answer),
+    /// Follows the event of this alarm.
+    Alarm(Alarm),
+}
+
+/// The steps that follow a commit of records.
+#[derive(Default)]
+struct Recorded {
+    /// Messages that have got an answer, for which requests may wait.
+    answered: Vec<MessageId>,
+    /// Alarms that the client need no longer keep.
+    alarms: Vec<Alarm>,
 }
 
 /// The records that wait for their commit. The client's limits on unconfirmed events bound them.
@@ -50,6 +61,8 @@ pub(crate) struct Intake {
     device: Arc<Device>,
     sends: Arc<Sends>,
     backlog: Arc<Backlog>,
+    /// The alarm whose event is written next.
+    alarm: Option<Alarm>,
     written: u64,
     committed: watch::Receiver<u64>,
     extent: watch::Receiver<Extent>,
@@ -57,6 +70,7 @@ pub(crate) struct Intake {
 
 /// The task that commits the records of an [`Intake`].
 pub(crate) struct Recorder {
+    client: Client,
     store: Store,
     sends: Arc<Sends>,
     rule: Arc<InvitationRule>,
@@ -66,6 +80,7 @@ pub(crate) struct Recorder {
 
 impl Recorder {
     pub(crate) fn new(
+        client: Client,
         device: Arc<Device>,
         sends: Arc<Sends>,
         store: Store,
@@ -77,11 +92,12 @@ impl Recorder {
             device,
             sends: Arc::clone(&sends),
             backlog: Arc::clone(&backlog),
+            alarm: None,
             written: 0,
             committed: committed.subscribe(),
             extent: store.extent(),
         };
-        (Self { store, sends, rule: Arc::new(rule), backlog, committed }, intake)
+        (Self { client, store, sends, rule: Arc::new(rule), backlog, committed }, intake)
     }
 
     /// Commits records until the database fails.
@@ -94,23 +110,22 @@ impl Recorder {
             }
             let count = records.len() as u64;
             let rule = Arc::clone(&self.rule);
-            let answered = self.store.write(move |transaction| record(transaction, records, &rule)).await?;
+            let recorded = self.store.write(move |transaction| record(transaction, records, &rule)).await?;
             self.committed.send_modify(|committed| *committed += count);
-            for id in answered {
+            for id in recorded.answered {
                 self.sends.answered(id);
+            }
+            for alarm in recorded.alarms {
+                // A client that is closing raises the alarm again at the next start.
+                let _ = self.client.forget_alarm(alarm).await;
             }
         }
     }
 }
 
-/// Writes records, and returns the ids of the messages that have got an answer.
-fn record(
-    transaction: &WriteTransaction,
-    records: Vec<Record>,
-    rule: &InvitationRule,
-) -> Result<Vec<MessageId>> {
+fn record(transaction: &WriteTransaction, records: Vec<Record>, rule: &InvitationRule) -> Result<Recorded> {
     let now = wall();
-    let mut answered = Vec::new();
+    let mut recorded = Recorded::default();
     for record in records {
         match record {
             Record::Event(event) => {
@@ -128,11 +143,12 @@ fn record(
                     tracing::warn!(%id, code = error["name"].as_str(), "a message that has waited has failed");
                     journal::append(transaction, Event::failed(error, now), now)?;
                 }
-                answered.push(id);
+                recorded.answered.push(id);
             }
+            Record::Alarm(alarm) => recorded.alarms.push(alarm),
         }
     }
-    Ok(answered)
+    Ok(recorded)
 }
 
 impl Intake {
@@ -180,6 +196,9 @@ impl Intake {
                 if let Some(event) = Event::of_client(name, fields, wall()) {
                     self.push(Record::Event(event));
                 }
+                if let Some(alarm) = self.alarm.take() {
+                    self.push(Record::Alarm(alarm));
+                }
             }
         }
     }
@@ -221,6 +240,11 @@ impl Output for Intake {
             }
             Update::Event(iris_client::Event::Machine(ClientEvent::Refused(refusal))) => {
                 tracing::info!(%refusal, "the gateway is refused for the moment");
+            }
+            Update::Event(iris_client::Event::Machine(ClientEvent::Encryption(EncryptionEvent::Alarm(
+                alarm,
+            )))) => {
+                self.alarm = Some(alarm.clone());
             }
             _ => {}
         }

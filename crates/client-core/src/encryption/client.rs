@@ -6,7 +6,8 @@ use iris_types::limits::{ONE_TIME_PREKEYS_MAX, QUERIES_MAX};
 use iris_types::request::{Answer, Attached};
 use iris_types::{ErrorCode, Offset, Refusal};
 
-use super::api::{EncryptionConfig, EncryptionEvent, EncryptionQuery, EncryptionStatus};
+use super::alarms::KeptAlarms;
+use super::api::{Alarm, EncryptionConfig, EncryptionEvent, EncryptionQuery, EncryptionStatus};
 use super::conversations::{ConversationKeys, KeptMessages};
 use super::decrypted::DecryptedEvents;
 use super::requests::{KeyRequests, Tag, Ticket};
@@ -41,6 +42,7 @@ impl ClientCore {
             requests: KeyRequests::default(),
             random: Random::from_seed(keys_seed),
             decrypted: DecryptedEvents::restore(&mut stored, &mut core.outputs),
+            alarms: KeptAlarms::restore(&mut stored),
             kept,
             timers: Timers::restore(&stored.take_all(timers::PREFIX)),
             waiting_drafts: Vec::new(),
@@ -72,6 +74,30 @@ impl ClientCore {
             encryption.users.waits_for_old_clients = waits;
         }
         self
+    }
+
+    /// With `keeps`, the client stores each [`Alarm`], and raises it again at each start until [`Self::forget_alarm`]. Call it
+    /// once, before the first turn. Otherwise a crash can lose an alarm.
+    #[must_use]
+    pub fn keeping_alarms(mut self, keeps: bool) -> Self {
+        if keeps && let Some(encryption) = &mut self.encryption {
+            encryption.alarms.turn_on(&mut self.outputs);
+        }
+        self
+    }
+
+    /// Deletes a stored alarm, because the application has recorded it.
+    pub fn forget_alarm(&mut self, alarm: &Alarm) {
+        if let Some(encryption) = &mut self.encryption {
+            encryption.alarms.forget(alarm, &mut self.outputs);
+        }
+    }
+
+    /// Stores the new alarms, if the application has asked for that. It comes before each store of a turn.
+    pub(crate) fn keep_alarms(&mut self) {
+        if let Some(encryption) = &mut self.encryption {
+            encryption.alarms.keep_raised(&mut self.outputs);
+        }
     }
 
     /// Adds bytes from the operating system's generator, so that a thief of the client's memory cannot compute the keys

@@ -3,11 +3,12 @@
 //! - `api/`: settings, queries and events for applications.
 //! - `users/`: this device's keys, the device lists of all users, and the key backup.
 //! - `conversations/`: key logs, MLS groups and messages.
-//! - `requests.rs`, `stored.rs`, `decrypted.rs`: requests to the server, stored values, and events that last.
+//! - `requests.rs`, `stored.rs`, `decrypted.rs`, `alarms.rs`: requests to the server, stored values, and events that last.
 //! - `context.rs`: the means by which `users/` and `conversations/` act.
 //! - `old_server.rs`: a server that cannot encrypt.
 //! - `client.rs`: the connection of these parts to the rest of the client.
 
+mod alarms;
 pub(crate) mod api;
 mod client;
 mod context;
@@ -21,6 +22,7 @@ mod users;
 use iris_e2ee::{DeviceList, Random};
 use iris_types::Monotonic;
 
+use self::alarms::KeptAlarms;
 use self::api::{DecryptedNumber, EncryptionQuery};
 use self::context::Context;
 pub(crate) use self::conversations::{Arrival, Outbound, placeholder};
@@ -43,6 +45,7 @@ pub(crate) struct Encryption {
     requests: KeyRequests,
     random: Random,
     decrypted: DecryptedEvents,
+    alarms: KeptAlarms,
     pub(crate) kept: KeptMessages,
     pub(crate) timers: Timers,
     /// Drafts of the outbox that wait until the timeline has found their targets.

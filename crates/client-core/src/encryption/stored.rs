@@ -1,7 +1,7 @@
 //! The values about keys in the local database, as the client finds them at its start.
 //!
-//! Names begin with `u/` in `users/`, with `c/` in `conversations/`, with `d/` in `decrypted.rs`, with
-//! `s/` in `old_server.rs`, with `t/` in `content/timers.rs`, and with `j/` in the journal.
+//! Names begin with `u/` in `users/`, with `c/` in `conversations/`, with `d/` in `decrypted.rs`, with `a/` in
+//! `alarms.rs`, with `s/` in `old_server.rs`, with `t/` in `content/timers.rs`, and with `j/` in the journal.
 
 use std::collections::BTreeMap;
 

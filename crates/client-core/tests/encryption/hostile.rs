@@ -11,7 +11,7 @@ use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Ro
 
 use super::account::{device, device_key, list};
 use super::chat::*;
-use crate::world::{World, user};
+use crate::world::{Death, World, user};
 
 /// Returns a `CREATED` of the device `by` that admits `users`, and has Welcomes for their devices. It follows the
 /// last signed admissions up to the key event `after`.
@@ -126,6 +126,30 @@ fn plain_changed_and_repeated_messages_are_rejected() {
     let forged = |seq| Alarm::ForgedMessage { conversation, seq: Seq(seq), from: from.clone() };
     let plain = Alarm::PlainText { conversation, seq: Seq(2), from: from.clone() };
     assert_eq!(world.devices[1].alarms(), [plain, forged(3), forged(4)]);
+}
+
+#[test]
+fn kept_alarm_outlasts_a_crash_after_its_store_and_ends_when_it_is_forgotten() {
+    let mut world = world_of(&["alice", "bob"]);
+    say(&mut world, 0, &to("bob"), "real");
+    world.devices[1].keeps_alarms = true;
+    world.restart(1);
+    world.calm();
+    world.devices[1].dies = Some(Death::AfterStore(world.devices[1].stores_seen() + 1));
+    inject(&mut world, "alice", &to("bob"), None, BodyKind::TEXT, b"plain");
+    world.calm();
+    let alarm = Alarm::PlainText { conversation: direct(), seq: Seq(2), from: user("alice") };
+    assert_eq!(world.devices[1].deaths, 1);
+    assert_eq!(world.devices[1].alarms(), std::slice::from_ref(&alarm));
+
+    world.restart(1);
+    world.calm();
+    assert_eq!(world.devices[1].alarms().len(), 2);
+    world.devices[1].core.forget_alarm(&alarm);
+    world.drain();
+    world.restart(1);
+    world.calm();
+    assert_eq!(world.devices[1].alarms().len(), 2);
 }
 
 #[test]

@@ -76,6 +76,8 @@ pub(crate) struct Device {
     pub(crate) has_timeline: bool,
     /// Number of attempts for a read. A change takes effect at the next start.
     pub(crate) read_attempts: Option<u32>,
+    /// `true` if the device stores its alarms. A change takes effect at the next start.
+    pub(crate) keeps_alarms: bool,
     pub(crate) invitation: Option<iris_client_core::InvitationSecret>,
     /// `true` if the application reports each event as processed at once.
     pub(crate) reports_events: bool,
@@ -177,6 +179,7 @@ impl World {
             waits_for_old_clients: false,
             has_timeline: self.has_timelines,
             read_attempts: None,
+            keeps_alarms: false,
             invitation: None,
             reports_events: true,
             holds_stores: false,

@@ -61,6 +61,9 @@ pub const ENTROPY_INTERVAL_MS: u64 = 60_000;
 /// oldest are dropped, presence and typing first. The number is twice that of the users whose presence a connection can
 /// watch.
 pub const DROPPABLE_EVENTS_MAX: usize = 512;
+/// Maximum number of alarms that a client stores until its application has recorded them. With more, the oldest are dropped,
+/// as in the queue of events.
+pub const KEPT_ALARMS_MAX: usize = DROPPABLE_EVENTS_MAX;
 /// Number of items of the open conversation that the full screen holds. Half of them fill the tallest terminal.
 pub const SCREEN_MESSAGES_MAX: usize = 256;
 /// Maximum number of warnings that the full-screen terminal client keeps until the user dismisses them.

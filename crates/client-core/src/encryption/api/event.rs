@@ -10,7 +10,7 @@ use crate::{MessageNumber, QueryNumber};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct DecryptedNumber(pub u64);
 
-/// Event about encryption. Only `Decrypted` is delivered again after a restart.
+/// Event about encryption. Only `Decrypted` is delivered again after a restart, and `Alarm` if the application asks for that.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EncryptionEvent {
     /// The status of this device. Occurs at the start and after each change.
