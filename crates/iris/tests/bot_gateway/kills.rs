@@ -3,19 +3,16 @@
 //! Each of alice's messages has to reach the receiver, in order. Each request, however often it is repeated, has to give bob one
 //! message.
 
-use std::fs::File;
-use std::io::{BufRead as _, BufReader};
-use std::path::{Path, PathBuf};
+use std::io::PipeWriter;
 use std::process::{Child, Command};
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Condvar, Mutex, mpsc};
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
 use super::gateway::{exchange_on, server_in};
 use super::webhooks::start_with_webhook;
-use crate::support::{PATIENCE, reserve};
+use crate::support::{PATIENCE, lines_of, reserve};
 
 /// Time without progress after which the test fails. A client that has lost its server often may wait a minute.
 const SILENCE: Duration = Duration::from_secs(120);
@@ -23,51 +20,64 @@ const SILENCE: Duration = Duration::from_secs(120);
 const AHEAD: usize = 40;
 const CALLERS: usize = 3;
 
-/// The process of `receiver.py`, and the events that it has written to a file.
+/// The process of `receiver.py`, and the events that it has printed.
 struct Receiver {
     port: u16,
-    file: PathBuf,
+    /// The pipe that all its processes share. An event fits one atomic write, so a kill leaves no part of a line.
+    output: PipeWriter,
     child: Child,
-    reader: BufReader<File>,
-    line: String,
+    lines: mpsc::Receiver<String>,
     /// The id of the event with each of alice's numbers so far.
     ids: Vec<Value>,
     repeats: usize,
 }
 
 impl Receiver {
-    fn start(folder: &Path, port: u16) -> Self {
-        let file = folder.join("events");
-        let child = Self::spawn(&file, port);
-        let reader = BufReader::new(File::open(&file).unwrap());
-        Self { port, file, child, reader, line: String::new(), ids: Vec::new(), repeats: 0 }
+    fn start(port: u16) -> Self {
+        let (reader, output) = std::io::pipe().unwrap();
+        let child = Self::spawn(&output, port);
+        Self { port, output, child, lines: lines_of(reader), ids: Vec::new(), repeats: 0 }
     }
 
-    fn spawn(file: &Path, port: u16) -> Child {
-        let output = File::options().create(true).append(true).open(file).unwrap();
+    fn spawn(output: &PipeWriter, port: u16) -> Child {
         let mut python = Command::new("python3");
-        python.args(["-c", include_str!("receiver.py"), &port.to_string()]).stdout(output).spawn().unwrap()
+        python.args(["-c", include_str!("receiver.py"), &port.to_string()]);
+        python.stdout(output.try_clone().unwrap()).spawn().unwrap()
     }
 
     fn restart(&mut self) {
         self.child.kill().unwrap();
         self.child.wait().unwrap();
-        self.child = Self::spawn(&self.file, self.port);
+        self.child = Self::spawn(&self.output, self.port);
     }
 
-    /// Checks the new events. Each is the next one, or repeats the last one under the same id.
-    fn check(&mut self) {
-        while self.reader.read_line(&mut self.line).unwrap() > 0 && self.line.ends_with('\n') {
-            let event: Value = serde_json::from_str(&std::mem::take(&mut self.line)).unwrap();
-            let number: usize =
-                event["data"]["text"].as_str().unwrap_or_else(|| panic!("{event}")).parse().unwrap();
-            if number + 1 == self.ids.len() {
-                assert_eq!(event["id"], self.ids[number]);
-                self.repeats += 1;
-            } else {
-                assert_eq!(number, self.ids.len(), "lost or out of order");
-                self.ids.push(event["id"].clone());
+    /// Waits for a new event, and checks all that have arrived. Returns `false` after [`SILENCE`].
+    fn advance(&mut self) -> bool {
+        let known = self.ids.len();
+        let deadline = Instant::now() + SILENCE;
+        while self.ids.len() == known {
+            match self.lines.recv_timeout(deadline.saturating_duration_since(Instant::now())) {
+                Ok(line) => self.check(&line),
+                Err(_) => return false,
             }
+        }
+        while let Ok(line) = self.lines.try_recv() {
+            self.check(&line);
+        }
+        true
+    }
+
+    /// Checks that an event is the next one, or repeats the last one under the same id.
+    fn check(&mut self, line: &str) {
+        let event: Value = serde_json::from_str(line).unwrap();
+        let number: usize =
+            event["data"]["text"].as_str().unwrap_or_else(|| panic!("{event}")).parse().unwrap();
+        if number + 1 == self.ids.len() {
+            assert_eq!(event["id"], self.ids[number]);
+            self.repeats += 1;
+        } else {
+            assert_eq!(number, self.ids.len(), "lost or out of order");
+            self.ids.push(event["id"].clone());
         }
     }
 }
@@ -83,9 +93,9 @@ impl Drop for Receiver {
 struct BackEnd {
     address: Mutex<String>,
     token: String,
-    /// Number of messages that each caller may have sent by now.
-    allowed: Mutex<usize>,
-    has_ended: AtomicBool,
+    /// Number of messages that each caller may have sent by now. `None` ends the callers.
+    allowed: Mutex<Option<usize>>,
+    allowed_changed: Condvar,
 }
 
 /// Ends the callers, also when the test fails.
@@ -93,20 +103,28 @@ struct EndOnDrop<'a>(&'a BackEnd);
 
 impl Drop for EndOnDrop<'_> {
     fn drop(&mut self) {
-        self.0.has_ended.store(true, Ordering::Relaxed);
+        self.0.allow(None);
     }
 }
 
 impl BackEnd {
+    fn allow(&self, count: Option<usize>) {
+        *self.allowed.lock().unwrap() = count;
+        self.allowed_changed.notify_all();
+    }
+
+    /// Waits until a caller that has sent this number of messages may send another. Returns `false` at the end.
+    fn may_go_on(&self, sent: usize) -> bool {
+        let allowed = self.allowed.lock().unwrap();
+        let has_to_wait = |allowed: &mut Option<usize>| allowed.is_some_and(|count| sent >= count);
+        self.allowed_changed.wait_while(allowed, has_to_wait).unwrap().is_some()
+    }
+
     /// Sends messages until the end, each until it has had the same 201 twice. Returns their number, and that of failed attempts.
     fn call(&self, caller: usize) -> (usize, usize) {
         let mut failures = 0;
         let mut sent = 0;
-        while !self.has_ended.load(Ordering::Relaxed) {
-            if sent >= *self.allowed.lock().unwrap() {
-                std::thread::sleep(Duration::from_millis(5)); // poll
-                continue;
-            }
+        while self.may_go_on(sent) {
             let text = format!("{caller} {sent}");
             assert_eq!(self.send(&text, &mut failures), self.send(&text, &mut failures));
             sent += 1;
@@ -148,15 +166,15 @@ fn survive_kills(events: usize, interval: usize, seed: u64) {
     let reservation = reserve("127.0.0.1:0".parse().unwrap()).unwrap();
     let port =
         std::net::SocketAddr::try_from(rustix::net::getsockname(&reservation).unwrap()).unwrap().port();
-    let mut receiver = Receiver::start(folder.path(), port);
+    let mut receiver = Receiver::start(port);
     let mut gateway = start_with_webhook(&server, port, "");
     server.introduce("bob", "b");
     let mut alice = server.chat("alice", "a");
     let back_end = BackEnd {
         address: Mutex::new(gateway.address.clone()),
         token: gateway.token.clone(),
-        allowed: Mutex::new(0),
-        has_ended: AtomicBool::new(false),
+        allowed: Mutex::new(Some(0)),
+        allowed_changed: Condvar::new(),
     };
     let mut kills = [0; 3];
     let calls = std::thread::scope(|scope| {
@@ -166,9 +184,7 @@ fn survive_kills(events: usize, interval: usize, seed: u64) {
         let mut victims = Vec::new();
         let mut written = 0;
         let mut kill_at = random.usize(interval / 2..interval * 3 / 2);
-        let mut progress = (0, Instant::now());
         while receiver.ids.len() < events.max(written) || kills.contains(&0) {
-            receiver.check();
             let arrived = receiver.ids.len();
             let goal = if kills.contains(&0) { usize::MAX } else { events };
             while written < goal.min(arrived + AHEAD) {
@@ -177,7 +193,7 @@ fn survive_kills(events: usize, interval: usize, seed: u64) {
             }
             // The callers begin just before each kill, so that it meets requests at all their stages.
             if arrived + AHEAD / 8 >= kill_at {
-                *back_end.allowed.lock().unwrap() = 3 * (kills.iter().sum::<usize>() + 1);
+                back_end.allow(Some(3 * (kills.iter().sum::<usize>() + 1)));
             }
             if arrived >= kill_at && arrived < goal {
                 if victims.is_empty() {
@@ -201,11 +217,7 @@ fn survive_kills(events: usize, interval: usize, seed: u64) {
                 kills[victim] += 1;
                 kill_at = arrived + random.usize(interval / 2..interval * 3 / 2);
             }
-            if arrived > progress.0 {
-                progress = (arrived, Instant::now());
-            }
-            assert!(progress.1.elapsed() < SILENCE, "seed {seed}: stuck at {arrived}\n{}", gateway.log());
-            std::thread::sleep(Duration::from_millis(5)); // poll
+            assert!(receiver.advance(), "seed {seed}: stuck at {arrived}\n{}", gateway.log());
         }
         drop(end);
         callers.into_iter().map(|caller| caller.join().unwrap()).collect::<Vec<_>>()
