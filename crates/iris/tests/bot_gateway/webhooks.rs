@@ -1,10 +1,14 @@
 //! The delivery of events to a receiver that the test answers for.
 
-use std::io::{BufRead as _, BufReader, Read as _, Write as _};
-use std::net::{TcpListener, TcpStream};
+use std::io::{self, BufRead as _, BufReader, Read, Write};
+use std::net::TcpListener;
+use std::sync::Arc;
 use std::sync::mpsc::{Receiver, channel};
 use std::time::{Duration, Instant};
 
+use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair};
+use rustls::{ServerConfig, ServerConnection, StreamOwned};
+use rustls_pki_types::PrivateKeyDer;
 use serde_json::{Value, json};
 
 use super::gateway::{Gateway, output, server_in};
@@ -15,13 +19,56 @@ use crate::support::{DevServer, PATIENCE};
 struct Delivery {
     id: String,
     event: Value,
-    stream: TcpStream,
+    stream: Box<dyn Write + Send>,
 }
 
 impl Delivery {
+    fn read(stream: impl Read + Write + Send + 'static) -> io::Result<Self> {
+        let mut reader = BufReader::new(stream);
+        let mut head = String::new();
+        while !head.ends_with("\r\n\r\n") {
+            if reader.read_line(&mut head)? == 0 {
+                return Err(io::ErrorKind::UnexpectedEof.into());
+            }
+        }
+        let header = |name: &str| head.lines().find_map(|line| line.strip_prefix(name)).unwrap().to_owned();
+        let mut body = vec![0; header("content-length: ").parse().unwrap()];
+        reader.read_exact(&mut body)?;
+        let event = serde_json::from_slice(&body).unwrap();
+        Ok(Self { id: header("webhook-id: "), event, stream: Box::new(reader.into_inner()) })
+    }
+
     fn answer(mut self, status: &str) -> Value {
-        write!(self.stream, "HTTP/1.1 {status}\r\nContent-Length: 6\r\n\r\nHidden").unwrap();
+        let answer = format!("HTTP/1.1 {status}\r\nContent-Length: 6\r\n\r\nHidden");
+        self.stream.write_all(answer.as_bytes()).unwrap();
+        self.stream.flush().unwrap();
         self.event
+    }
+}
+
+/// A certificate authority that no system trusts.
+struct Authority {
+    pem: String,
+    issuer: Issuer<'static, KeyPair>,
+}
+
+impl Authority {
+    fn new(name: &str) -> Self {
+        let mut params = CertificateParams::new(Vec::new()).unwrap();
+        params.distinguished_name.push(DnType::CommonName, name);
+        params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+        let key = KeyPair::generate().unwrap();
+        let pem = params.self_signed(&key).unwrap().pem();
+        Self { pem, issuer: Issuer::new(params, key) }
+    }
+
+    /// Returns the settings of a receiver with a certificate for `host`.
+    fn certify(&self, host: &str) -> Arc<ServerConfig> {
+        let key = KeyPair::generate().unwrap();
+        let params = CertificateParams::new(vec![host.to_owned()]).unwrap();
+        let chain = vec![params.signed_by(&key, &self.issuer).unwrap().der().clone()];
+        let key = PrivateKeyDer::Pkcs8(key.serialize_der().into());
+        Arc::new(ServerConfig::builder().with_no_client_auth().with_single_cert(chain, key).unwrap())
     }
 }
 
@@ -37,22 +84,21 @@ pub(super) fn start_with_webhook(server: &DevServer, port: u16, more: &str) -> G
     gateway
 }
 
-/// Listens on loopback, and returns the port and the requests.
-fn receive() -> (u16, Receiver<Delivery>) {
+/// Listens on loopback, with or without TLS, and returns the port and the requests.
+fn receive(tls: Option<Arc<ServerConfig>>) -> (u16, Receiver<Delivery>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     let (sender, deliveries) = channel();
     std::thread::spawn(move || {
-        for stream in listener.incoming() {
-            let mut reader = BufReader::new(stream.unwrap());
-            let head: Vec<String> =
-                reader.by_ref().lines().map(Result::unwrap).take_while(|line| !line.is_empty()).collect();
-            let header =
-                |name: &str| head.iter().find_map(|line| line.strip_prefix(name)).unwrap().to_owned();
-            let mut body = vec![0; header("content-length: ").parse().unwrap()];
-            reader.read_exact(&mut body).unwrap();
-            let event = serde_json::from_slice(&body).unwrap();
-            let _ = sender.send(Delivery { id: header("webhook-id: "), event, stream: reader.into_inner() });
+        for socket in listener.incoming().map(Result::unwrap) {
+            let delivery = match tls.clone() {
+                Some(tls) => Delivery::read(StreamOwned::new(ServerConnection::new(tls).unwrap(), socket)),
+                None => Delivery::read(socket),
+            };
+            // A gateway that refuses the certificate sends no request.
+            if let Ok(delivery) = delivery {
+                let _ = sender.send(delivery);
+            }
         }
     });
     (port, deliveries)
@@ -66,7 +112,7 @@ fn status(gateway: &Gateway) -> Value {
 fn event_is_retried_paused_skipped_and_replayed_in_order() {
     let folder = tempfile::tempdir().unwrap();
     let server = server_in(folder.path());
-    let (port, deliveries) = receive();
+    let (port, deliveries) = receive(None);
     let next = || deliveries.recv_timeout(PATIENCE).unwrap();
     let mut gateway = start_with_webhook(&server, port, "");
     let mut alice = server.chat("alice", "a");
@@ -115,6 +161,35 @@ fn event_is_retried_paused_skipped_and_replayed_in_order() {
     assert!(!shown.contains("Hidden"), "the path or the receiver's body is shown: {shown}");
 }
 
+#[test]
+fn event_goes_over_https_only_to_a_receiver_whose_certificate_is_trusted_and_names_it() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = server_in(folder.path());
+    let authority = Authority::new("own authority");
+    let (port, deliveries) = receive(Some(authority.certify("127.0.0.1")));
+    let (misnamed_port, to_misnamed) = receive(Some(authority.certify("app.test")));
+    let (stranger_port, to_stranger) = receive(Some(Authority::new("stranger").certify("127.0.0.1")));
+    let webhooks = [("app", port), ("misnamed", misnamed_port), ("stranger", stranger_port)].map(|(name, port)| {
+        format!("[[webhook]]\nname = \"{name}\"\nurl = \"https://127.0.0.1:{port}/\"\nsecret_file = \"secret\"\n")
+    });
+    let config =
+        format!("own_services = [\"127.0.0.1\"]\nwebhook_ca_file = \"own.pem\"\n{}", webhooks.concat());
+    let mut gateway = Gateway::new(&server, &config);
+    output(&mut gateway.command("secret secret"));
+    std::fs::write(gateway.folder.join("own.pem"), &authority.pem).unwrap();
+    gateway.restart();
+
+    gateway.json("POST groups", &json!({"name": "Tea"}));
+    let event = deliveries.recv_timeout(PATIENCE).unwrap().answer("200 OK");
+    assert_eq!([&event["type"], &event["data"]["change"]], ["group.changed", "created"]);
+    wait_until(|| status(&gateway)["cursor"] == event["cursor"]);
+    for (name, deliveries) in [("misnamed", to_misnamed), ("stranger", to_stranger)] {
+        let (_, test) = gateway.json(&format!("POST webhooks/{name}/test"), &Value::Null);
+        assert!(test["error"].as_str().unwrap().contains("invalid peer certificate"), "{name}: {test}");
+        assert!(deliveries.try_recv().is_err(), "{name}");
+    }
+}
+
 mod long {
     use iris_types::limits::UNDELIVERED_ENTRIES_MAX;
 
@@ -124,7 +199,7 @@ mod long {
     fn full_journal_leaves_events_on_the_server_and_messages_are_still_sent() {
         let folder = tempfile::tempdir().unwrap();
         let server = server_in(folder.path());
-        let (port, deliveries) = receive();
+        let (port, deliveries) = receive(None);
         let next = || deliveries.recv_timeout(PATIENCE).unwrap();
         let gateway = start_with_webhook(&server, port, "journal_mib = 1\n");
         let mut alice = server.chat("alice", "a");
