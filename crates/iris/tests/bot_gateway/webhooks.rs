@@ -191,6 +191,8 @@ fn event_goes_over_https_only_to_a_receiver_whose_certificate_is_trusted_and_nam
 }
 
 mod long {
+    use std::ops::Range;
+
     use iris_types::limits::UNDELIVERED_ENTRIES_MAX;
 
     use super::*;
@@ -203,15 +205,21 @@ mod long {
         let next = || deliveries.recv_timeout(PATIENCE).unwrap();
         let gateway = start_with_webhook(&server, port, "journal_mib = 1\n");
         let mut alice = server.chat("alice", "a");
-        let mut send = |text: String| alice.ask("send", json!({"to": "robot", "text": text}), "sent");
-        for number in 0..40 {
-            send(format!("{number} {}", "a".repeat(30_000)));
-        }
+        // The messages of one call share the commits of client and server.
+        let mut send = |numbers: Range<usize>, padding: &str| {
+            for number in numbers.clone() {
+                alice.send("robot", &format!("{number} {padding}"));
+            }
+            for _ in numbers {
+                alice.wait_for("sent");
+            }
+        };
+        send(0..40, &"a".repeat(30_000));
         let first = next().answer("410 Gone")["cursor"].as_u64().unwrap();
         wait_until(|| gateway.get("/readyz").body.contains("journal is full"));
         let total = 40 + UNDELIVERED_ENTRIES_MAX + 1_500;
-        for number in 40..total {
-            send(number.to_string());
+        for start in (40..total).step_by(100) {
+            send(start..total.min(start + 100), "");
         }
         assert_eq!(gateway.json("POST messages", &json!({"to": "alice", "text": "Still here"})).0, 201);
         let recorded = status(&gateway)["last_cursor"].as_u64().unwrap() - first + 1;
