@@ -107,7 +107,9 @@ impl Config {
         // The parser's own report repeats the line, in which a URL may have a secret.
         let config: Self = toml::from_str(&text).map_err(|error| {
             let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
-            anyhow!("line {}: {}", before.matches('\n').count() + 1, without_value(error.message()))
+            let index = before.matches('\n').count();
+            let advice = text.lines().nth(index).and_then(advice_on_lookalike).unwrap_or_default();
+            anyhow!("line {}: {}{advice}", index + 1, without_value(error.message()))
         })?;
         config.check()?;
         Ok(config)
@@ -158,9 +160,19 @@ fn without_value(message: &str) -> String {
     let quotes_value =
         ["invalid type", "invalid value", "unknown variant"].iter().any(|start| message.starts_with(*start));
     match message.rsplit_once(", expected ") {
+        Some((_, "u32")) if quotes_value => "expected a whole number from 1, without quotes".to_owned(),
         Some((_, expected)) if quotes_value => format!("expected {expected}"),
         _ => message.to_owned(),
     }
+}
+
+/// Names a space, dash or quotation mark in a line that only looks like that of TOML, as after copying from a web page.
+fn advice_on_lookalike(line: &str) -> Option<String> {
+    let is_lookalike = |letter: &char| {
+        !letter.is_ascii() && (pasted::is_separator(*letter) || ('\u{2018}'..='\u{201f}').contains(letter))
+    };
+    let letter = line.chars().find(is_lookalike)?;
+    Some(format!("; the line has the character U+{:04X}: type the line anew", u32::from(letter)))
 }
 
 #[cfg(test)]
@@ -199,6 +211,9 @@ mod tests {
             ("accept_from = [\"Anna Schmidt\"]".to_owned(), "accept_from"),
             ("webhook = \"https://app.test/hidden\"".to_owned(), "line 1: expected a sequence"),
             ("journal_mib = 0".to_owned(), "journal_mib"),
+            ("journal_mib = \"1024\"".to_owned(), "line 1: expected a whole number"),
+            ("\nurl\u{a0}= \"https://app.test/hidden\"".to_owned(), "U+00A0"),
+            ("url = \u{201c}https://app.test/hidden\u{201d}".to_owned(), "U+201C"),
         ] {
             let error = format!("{:#}", Config::parse(text.as_bytes()).err().unwrap());
             assert!(error.contains(expected) && !error.contains("hidden"), "{error}");

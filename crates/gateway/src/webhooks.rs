@@ -4,7 +4,7 @@ mod courier;
 mod destination;
 mod signature;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use bytes::Bytes;
 use http_body_util::Full;
 use hyper::Request;
@@ -36,6 +36,10 @@ impl Webhook {
             return Ok(Vec::new());
         }
         let own = config.webhook_ca_file.as_deref().map(read_authorities).transpose()?.unwrap_or_default();
+        ensure!(
+            config.webhook_ca_file.is_none() || !own.is_empty(),
+            "`webhook_ca_file` has no certificate in PEM form: one begins with -----BEGIN CERTIFICATE-----"
+        );
         let tls = connector([own, system_authorities()].concat());
         let read = |section: &WebhookSection| {
             Self::read(section, &config.own_services, tls.clone())

@@ -115,7 +115,8 @@ fn serve(arguments: &Gateway) -> Result<()> {
     let mut config = arguments.config.as_deref().map(Config::read).transpose()?.unwrap_or_default();
     config.listen = arguments.listen.unwrap_or(config.listen);
     let url = arguments.url.as_ref().or(config.url.as_ref());
-    let server = server_address(url.context("give --url, like https://chat.example.org")?)?;
+    let server =
+        server_address(url.context("give --url, or `url` in --config, like https://chat.example.org")?)?;
     let trust = trust(arguments.ca.as_ref().or(config.ca_file.as_ref()).map(PathBuf::as_path))?;
     let (user, token) = credentials(arguments, &config, &server, &trust)?;
     let gateway = iris_gateway::Gateway::open(&config, state)?;
@@ -156,7 +157,7 @@ fn credentials(
     trust: &Trust,
 ) -> Result<(UserId, TokenSource)> {
     if let Some(file) = &arguments.key_file {
-        let key = ApiKey::read(file)?;
+        let key = ApiKey::read(file).with_context(|| format!("--key-file {}", file.display()))?;
         let bot = key.user().clone();
         return Ok((bot, TokenSource::api_key(server, trust, key, &arguments.device)?));
     }

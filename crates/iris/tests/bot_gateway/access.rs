@@ -162,7 +162,10 @@ fn gateway_with_an_api_key_writes_as_its_bot_until_the_key_is_revoked() {
     write_private(&gateway.folder.join("shop.key"), format!("\u{feff}{key}\r\n").as_bytes());
     gateway.key_file = Some("robot.token");
     let (code, _, errors) = run(&mut gateway.serving());
-    assert!(code == Some(1) && errors.contains("not an API key"), "{errors}");
+    assert!(
+        code == Some(1) && errors.contains("not an API key") && errors.contains("robot.token"),
+        "{errors}"
+    );
 
     gateway.key_file = Some("shop.key");
     gateway.restart();

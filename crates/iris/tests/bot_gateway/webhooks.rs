@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::gateway::{Gateway, output, server_in};
 use crate::support::pages::wait_until;
-use crate::support::{DevServer, PATIENCE};
+use crate::support::{DevServer, PATIENCE, run};
 
 /// A request of the gateway, which waits for its answer.
 struct Delivery {
@@ -176,6 +176,9 @@ fn event_goes_over_https_only_to_a_receiver_whose_certificate_is_trusted_and_nam
         format!("own_services = [\"127.0.0.1\"]\nwebhook_ca_file = \"own.pem\"\n{}", webhooks.concat());
     let mut gateway = Gateway::new(&server, &config);
     output(&mut gateway.command("secret secret"));
+    std::fs::write(gateway.folder.join("own.pem"), "not PEM").unwrap();
+    let (code, _, errors) = run(&mut gateway.serving());
+    assert!(code == Some(1) && errors.contains("`webhook_ca_file` has no certificate"), "{errors}");
     std::fs::write(gateway.folder.join("own.pem"), &authority.pem).unwrap();
     gateway.restart();
 
