@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Follows the README to a first chat, runs every block of commands in docs/operations.md on fresh Debian systems, and checks
-# what the page promises.
+# what the page promises. Also runs a gateway as a service, as docs/develop/gateway.md describes.
 # `cargo xtask operations` calls it as root: operations.sh PACKAGE SYSTEM, where SYSTEM is a Debian root as a tar file.
 set -euo pipefail
 package=$1 system=$2 here=$(dirname "$(realpath "$0")")
@@ -16,7 +16,7 @@ if [[ $# == 2 ]]; then
 fi
 cgroup=$3
 source "$here/machines.sh"
-trap 'status=$?; ((status == 0)) || { cat boot.log; inside "journalctl --unit iris --lines 40"; }; exit $status' EXIT
+trap 'status=$?; ((status == 0)) || { cat boot.log; inside "journalctl --unit iris --unit iris-gateway@shop --lines 40"; }; exit $status' EXIT
 
 # Each block becomes a file that is named after its section and its number there.
 mkdir blocks done
@@ -43,6 +43,12 @@ logged() { inside 'journalctl --unit iris' | grep -c "$1" >/dev/null; }
 serves_browsers() { inside "curl --silent --fail https://$NAME/" | grep -c '<html' >/dev/null; }
 serial() { openssl s_client -connect $NAME:443 </dev/null 2>/dev/null | openssl x509 -noout -serial; }
 fails() { ! "$@"; }
+gateway_ready() { inside 'curl --silent --fail http://127.0.0.1:7446/readyz'; }
+# Has the gateway write to carol. A repetition with the same text sends nothing more.
+gateway_sends() {
+    inside "curl --silent --fail-with-body http://127.0.0.1:7446/api/v2/messages -H \"Authorization: Bearer \$(<checkout.token)\" \
+        -H 'Idempotency-Key: $1' -d '{\"to\": \"carol\", \"text\": \"$1\"}'" | grep -c '"state":"sent"' >/dev/null
+}
 
 start_authority
 new_machine
@@ -120,6 +126,15 @@ send 'after the full disk'
 before=$(serial)
 documented 'Certificate 1'
 documented 'Watch 1'
+echo "--- a gateway as a service, at $SECONDS s"
+inside 'iris admin bot create shop --scope chat --config /etc/iris/iris.toml >shop.key'
+inside "$(sed -n '/^### As a service/,/^```$/p' "$here/../../docs/develop/gateway.md" | sed '1,/^```sh$/d; $d')"
+[[ -z $(inside 'systemd-analyze verify iris-gateway@shop.service 2>&1') ]]
+eventually gateway_ready
+eventually gateway_sends 'before the boot'
+[[ $(inside 'stat -c "%U %a" /var/lib/iris-gateway/shop{,/recovery-key}') == $'iris-gateway 700\niris-gateway 600' ]]
+inside 'systemctl stop iris-gateway@shop'
+fails inside 'systemctl is-failed --quiet iris-gateway@shop'
 echo "--- a kill, and a new boot, at $SECONDS s"
 inside 'systemctl kill --signal=KILL iris'
 eventually inside '[[ $(systemctl show --value --property NRestarts iris) == 1 ]] && systemctl is-active iris'
@@ -127,12 +142,15 @@ power_off
 boot
 eventually ready
 [[ $(serial) == "$before" ]]
+eventually gateway_sends 'after the boot'
 history | grep -c 'after the full disk' >/dev/null
 documented 'Back up 2'
 cp -r machine/var/backups/iris backups
 cp machine/srv/iris-secrets.tar machine/srv/carol.recovery-key .
 inside 'apt purge --yes iris >/dev/null 2>&1; test -e /etc/iris/master.key -a -e /var/lib/iris/data/keys'
 fails serves_browsers
+fails inside 'systemctl is-active --quiet iris-gateway@shop'
+inside 'test -e /var/lib/iris-gateway/shop/recovery-key -a ! -L /etc/systemd/system/multi-user.target.wants/iris-gateway@shop.service'
 
 new_machine
 mv backups machine/var/backups/iris
