@@ -3,6 +3,7 @@
 use std::fs::{self, File};
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdout, Command, Stdio};
 use std::time::Duration;
@@ -13,6 +14,8 @@ use iris_bench::process::resident_bytes;
 use iris_bench::report::Report;
 use iris_bench::target::OwnServer;
 use iris_server_files::{Ready, write_private};
+use iris_stdio::print_error;
+use iris_types::limits::KEY_EVENTS_BURST;
 use serde_json::{Value, json};
 
 use crate::options;
@@ -25,6 +28,8 @@ const TEXT_BYTES: usize = 200;
 /// Number of rounds and of starts, of which the median counts.
 const REPEATS: usize = 3;
 const START_SECONDS: f64 = 600.0;
+/// Number of groups that the bot makes between two starts of the server. Each takes one key event, or two with a re-key.
+const GROUPS_AT_ONCE: u32 = KEY_EVENTS_BURST / 2;
 
 /// A process that is killed when this value is dropped.
 struct Process {
@@ -95,7 +100,7 @@ struct Caller<'a> {
 
 pub(crate) fn run(options: &options::Gateway, iris: &Path) -> Result<()> {
     let mut server = OwnServer::of_program(iris.to_owned(), "")?;
-    let site = Site { iris, ready: server.start()?, directory: server.directory() };
+    let mut site = Site { iris, ready: server.start()?, directory: server.directory() };
     // The recipient has keys, and is then offline, so that its work counts for neither sender.
     site.chat("reader")?;
     let mut report = Report::new("gateway");
@@ -105,9 +110,7 @@ pub(crate) fn run(options: &options::Gateway, iris: &Path) -> Result<()> {
     let mut costs = Vec::new();
     for groups in [0..options.groups / 10, options.groups / 10..options.groups] {
         let count = groups.end;
-        let gateway = site.gateway("member")?;
-        gateway.in_parallel(groups, options.window, Caller::fill_group)?;
-        gateway.process.stop()?;
+        make_groups(&mut server, &mut site, groups, options.window)?;
         let (seconds, bytes) = cost_of_a_start(&site)?;
         report.put(&format!("start_ms_with_{count}_groups"), (seconds * 1e3).round());
         report.put(&format!("resident_bytes_with_{count}_groups"), bytes.round());
@@ -158,6 +161,23 @@ fn rates(site: &Site<'_>, options: &options::Gateway) -> Result<(f64, f64)> {
         of_gateway.push(f64::from(count) / clock.seconds());
     }
     Ok((median(&mut of_chat[1..]), median(&mut of_gateway[1..])))
+}
+
+/// Has the bot make the groups with these numbers.
+///
+/// After a burst, the server takes only a few key events a second from one user, so 10,000 groups would take half an hour. It
+/// counts them in memory, and is therefore started anew for each burst.
+fn make_groups(server: &mut OwnServer, site: &mut Site<'_>, numbers: Range<u32>, window: u32) -> Result<()> {
+    for first in numbers.clone().step_by(GROUPS_AT_ONCE as usize) {
+        server.stop()?;
+        site.ready = server.start()?;
+        let end = numbers.end.min(first.saturating_add(GROUPS_AT_ONCE));
+        let gateway = site.gateway("member")?;
+        gateway.in_parallel(first..end, window, Caller::fill_group)?;
+        gateway.process.stop()?;
+        print_error!("the bot has {end} groups");
+    }
+    Ok(())
 }
 
 /// Returns the seconds until the gateway with the groups is ready, and its memory then.
@@ -242,7 +262,7 @@ impl Gateway {
     /// Does `work` for each number, with `window` callers at once.
     fn in_parallel<'a>(
         &'a self,
-        numbers: std::ops::Range<u32>,
+        numbers: Range<u32>,
         window: u32,
         work: impl Fn(&mut Caller<'a>, u32) -> Result<()> + Sync,
     ) -> Result<()> {
