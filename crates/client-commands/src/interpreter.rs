@@ -174,6 +174,10 @@ impl<O: Output> Script<O> {
                     self.writer.error(bad, reference.as_ref())?;
                 }
                 Some(Input::Barrier(reference)) => self.writer.done(Some(&reference))?,
+                Some(Input::HistoryPage { query, reference }) => {
+                    let asked = self.client.ask(iris_client::Query::History(query)).await;
+                    self.expect(asked, reference)?;
+                }
                 Some(Input::CreateGroup { id, group, reference }) => {
                     let asked = self.client.create_group_with_id(id, group).await;
                     self.expect(asked, reference)?;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use iris_client::{ConversationId, MessageId, NewGroup, Query};
+use iris_client::{ConversationId, HistoryQuery, MessageId, NewGroup, Query};
 use iris_client_commands::Input;
 use iris_client_json::{Command, Line};
 use iris_types::limits::{CLIENT_BUSY_RETRY_AFTER_MS, GATEWAY_ANSWER_MS_MAX, GATEWAY_CHANGES_MAX};
@@ -91,6 +91,11 @@ impl Device {
         };
         let command = Ok(Command::Ask(query));
         self.call(subject, |reference| Line { command, reference }.into()).await?.accepted()
+    }
+
+    /// Reads one page of a history, in ascending order.
+    pub(crate) async fn history(&self, query: HistoryQuery) -> Result<Reply, Problem> {
+        self.call(None, |reference| Input::HistoryPage { query, reference }).await?.accepted()
     }
 
     /// Creates a group. The reply may be a refusal.

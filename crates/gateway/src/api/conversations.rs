@@ -94,7 +94,7 @@ async fn list_messages(
         (None, Some(seq)) => HistoryFrom::After(Seq(seq)),
         (Some(_), Some(_)) => return Err(Problem::field("after", "it excludes `before`")),
     };
-    let reply = service.device.ask(iris_client::Query::History(HistoryQuery { with, from, limit })).await?;
+    let reply = service.device.history(HistoryQuery { with, from, limit }).await?;
     let edge = if after.is_some() { reply.history.last() } else { reply.history.first() };
     let next = edge.and_then(|message| message["seq"].as_u64()).filter(|_| reply.fields["more"] == true);
     Ok(Json(MessagePage { items: reply.history, next }))

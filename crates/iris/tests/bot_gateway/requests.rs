@@ -190,6 +190,11 @@ fn post_of_an_incoming_webhook_is_a_notice_and_no_message() {
         gateway.wait_for_event(|event| event["data"]["change"] == "webhook_added")["type"],
         "group.changed"
     );
-    let history = gateway.read(&format!("conversations/{}/messages?limit=1", group.as_str().unwrap()));
-    assert_eq!(history["items"][0]["type"], "notice");
+    // A page keeps its limit also if it has no message.
+    let messages = format!("conversations/{}/messages?limit=1", group.as_str().unwrap());
+    let newest = gateway.read(&messages);
+    assert_eq!(newest["items"].as_array().unwrap().len(), 1);
+    assert_eq!(newest["items"][0]["type"], "notice");
+    let older = gateway.read(&format!("{messages}&before={}", newest["next"]));
+    assert_eq!(older["items"][0]["type"], "webhook_added");
 }
