@@ -43,7 +43,7 @@ async fn check(service: &Service, user: &UserId) -> Result<(), Problem> {
     let Some(provider) = status.id.as_ref().and_then(|id| Provider::find(&service.providers, &id.issuer))
     else {
         tracing::warn!(%user, "the provider of this user is not in the configuration");
-        return tell(service, user, SignOnCall::GiveUpCheck { check }).await.map(drop);
+        return tell(service, user, SignOnCall::GiveUpCheck { check, is_refused: false }).await.map(drop);
     };
     match provider.refresh(&refresh_token.0).await {
         Ok(tokens) => {
@@ -58,11 +58,12 @@ async fn check(service: &Service, user: &UserId) -> Result<(), Problem> {
             tracing::info!(%user, "signed out everywhere, because {} has refused the refresh token", provider.name());
         }
         Err(error) => {
+            let is_refused = !error.is_general();
             // A general failure is logged once for all users.
-            if !error.is_general() {
+            if is_refused {
                 tracing::warn!(%user, "the leaver check at {} has no result: {error}", provider.name());
             }
-            tell(service, user, SignOnCall::GiveUpCheck { check }).await?;
+            tell(service, user, SignOnCall::GiveUpCheck { check, is_refused }).await?;
         }
     }
     Ok(())

@@ -145,7 +145,14 @@ impl Client {
 
     /// Uses a refresh token. If the answer has another one, the first may have ended.
     pub async fn refresh(&self, refresh_token: &str) -> Result<Tokens, Error> {
-        self.ask_for_tokens(&[("grant_type", "refresh_token"), ("refresh_token", refresh_token)]).await
+        let fields = [("grant_type", "refresh_token"), ("refresh_token", refresh_token)];
+        match self.ask_for_tokens(&fields).await {
+            // Not every provider keeps to the standard's code. Dex answers a revoked token with `invalid_request`.
+            Err(Error::Refused(code)) if code == "invalid_request" || code == "access_denied" => {
+                Err(Error::Grant)
+            }
+            answer => answer,
+        }
     }
 
     /// Returns the present claims of `subject` after a refresh, or `None` if the answer was without an ID token.

@@ -61,6 +61,26 @@ fn silent_provider_is_tolerated_for_seven_days_and_ends_no_session() {
 }
 
 #[test]
+fn refusal_with_another_code_ends_the_sessions_at_once_or_after_seven_days() {
+    let mut site = Site::start("create = true");
+    let [mut anna, mut ben, mut carl] = ["anna", "ben", "carl"].map(|name| {
+        let mut browser = site.browser();
+        browser.sign_in(&person(name)).unwrap();
+        site.provider.state().deleted.insert(name.to_owned());
+        browser
+    });
+    site.restart_at(25);
+    for (browser, code) in [(&mut anna, "invalid_request"), (&mut ben, "access_denied")] {
+        site.provider.state().refusal = Some(code);
+        assert_eq!(browser.renew(), refused("no_session"), "{code}");
+    }
+    site.provider.state().refusal = Some("unknown_reason");
+    assert_eq!(carl.renew(), Ok(()));
+    site.restart_at(7 * 24 + 1);
+    assert_eq!(carl.renew(), refused("no_session"));
+}
+
+#[test]
 fn sign_in_without_a_refresh_token_lasts_the_configured_days() {
     let mut site = Site::start("create = true\nsession_days = 3");
     site.provider.state().gives_no_refresh_token = true;

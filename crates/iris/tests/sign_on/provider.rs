@@ -41,6 +41,8 @@ pub(super) struct State {
     pub(super) is_down: bool,
     pub(super) gives_no_refresh_token: bool,
     pub(super) deleted: BTreeSet<String>,
+    /// The error code for a refused grant, instead of `invalid_grant`.
+    pub(super) refusal: Option<&'static str>,
     /// The present claims of each subject. Only userinfo has them.
     pub(super) people: BTreeMap<String, Value>,
     /// For each unused code: the parameters of its request, the subject and the ID token.
@@ -140,7 +142,7 @@ impl Provider {
             "/token" if authorization != client => (401, json!({"error": "invalid_client"})),
             "/token" => match self.redeem(state, form) {
                 Some(tokens) => (200, tokens),
-                None => (400, json!({"error": "invalid_grant"})),
+                None => (400, json!({"error": state.refusal.unwrap_or("invalid_grant")})),
             },
             _ => (404, Value::Null),
         }

@@ -53,9 +53,12 @@ pub enum SignOnCall {
     FailCheck {
         check: [u8; 16],
     },
-    /// Reports that the provider has not answered. The user gets in until the next check, unless the last answer is too old.
+    /// Reports that the check has no result. The user gets in until the next check, unless the last result is too old.
     GiveUpCheck {
         check: [u8; 16],
+        /// `true` if the provider works, but has refused this token for an unknown reason. If the last result is too old,
+        /// the check then fails, because only a new sign-in can replace the token.
+        is_refused: bool,
     },
 }
 

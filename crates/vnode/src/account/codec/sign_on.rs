@@ -31,5 +31,5 @@ variants!(SignOnCall:
     6 BeginCheck { check },
     7 PassCheck { check, refresh_token },
     8 FailCheck { check },
-    9 GiveUpCheck { check }
+    9 GiveUpCheck { check, is_refused }
 );

@@ -42,11 +42,15 @@ impl Deciding<'_> {
                 }
                 Ok(done(()))
             }
-            SignOnCall::GiveUpCheck { check } => {
+            SignOnCall::GiveUpCheck { check, is_refused } => {
                 if let Some(sign_on) = self.checked_by(check) {
                     sign_on.check = None;
                     sign_on.unanswered_at = Some(now);
-                    self.store_account();
+                    if is_refused && sign_on.check_access(now) == Err(AccountRefusal::ProviderSilent) {
+                        self.leave();
+                    } else {
+                        self.store_account();
+                    }
                 }
                 Ok(done(()))
             }

@@ -32,7 +32,7 @@ pub(crate) fn sample_events() -> Vec<Event> {
     anna.sign_on(SignOnCall::SetAdministrator { id: id("1"), is_administrator: true }).unwrap();
     anna.now += LEAVER_CHECK_MS;
     anna.begin_check(1).unwrap();
-    anna.sign_on(SignOnCall::GiveUpCheck { check: [1; 16] }).unwrap();
+    anna.sign_on(SignOnCall::GiveUpCheck { check: [1; 16], is_refused: false }).unwrap();
     anna.now += LEAVER_CHECK_PAUSE_MS;
     anna.begin_check(2).unwrap();
     vec![
@@ -114,10 +114,24 @@ fn check_without_an_answer_is_tolerated_until_the_last_answer_is_too_old() {
     for expected in [Ok(()), Err(AccountRefusal::ProviderSilent)] {
         assert_eq!(anna.begin_check(1), Ok(token("first")));
         assert_eq!(anna.renew(1), Err(AccountRefusal::LeaverCheckDue));
-        anna.sign_on(SignOnCall::GiveUpCheck { check: [1; 16] }).unwrap();
+        anna.sign_on(SignOnCall::GiveUpCheck { check: [1; 16], is_refused: false }).unwrap();
         assert_eq!(anna.renew(1).map(drop), expected);
         anna.now += LEAVER_CHECK_PAUSE_MS;
     }
+}
+
+#[test]
+fn unknown_refusal_is_tolerated_as_long_as_silence_and_then_asks_for_a_sign_in() {
+    let mut anna = Anna::connected();
+    anna.now += PROVIDER_SILENCE_MS_MAX - LEAVER_CHECK_PAUSE_MS;
+    for expected in [Ok(()), Err(AccountRefusal::NoSession)] {
+        assert_eq!(anna.begin_check(1), Ok(token("first")));
+        anna.sign_on(SignOnCall::GiveUpCheck { check: [1; 16], is_refused: true }).unwrap();
+        assert_eq!(anna.renew(1).map(drop), expected);
+        anna.now += LEAVER_CHECK_PAUSE_MS;
+    }
+    assert_eq!(anna.sign_in(session("phone", 2), None), Err(AccountRefusal::ProviderRequired));
+    assert_eq!(anna.sign_in_as("1", 3), Ok(()));
 }
 
 #[test]
