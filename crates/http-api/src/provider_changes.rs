@@ -76,10 +76,18 @@ pub(crate) async fn follow_groups(
         _ => return Ok(()),
     };
     let call = SignOnCall::SetAdministrator { id: external_id(provider, person), is_administrator };
-    audited(service, provider, user, Action::set_role(role.name()), call).await?;
-    if is_administrator {
-        // A promotion ends the management by a bot, which may have kept the user out of the directory.
-        management::list(service, user).await?;
+    match audited(service, provider, user, Action::set_role(role.name()), call).await {
+        Ok(()) if is_administrator => {
+            // A promotion ends the management by a bot, which may have kept the user out of the directory.
+            management::list(service, user).await?;
+        }
+        Err(Problem::LastCredential) => tracing::warn!(
+            %user,
+            "not promoted by {}, because that would end a password or passkey that goes back to a bot's link: \
+             let the user write down the recovery key, then run `iris admin recover`",
+            provider.name()
+        ),
+        changed => changed?,
     }
     Ok(())
 }

@@ -25,7 +25,8 @@ pub enum SignOnCall {
         by: ConnectBy,
     },
     /// Makes a standard user an administrator, or takes that role from one who has got it in this way. A promotion may end
-    /// all sessions, so it comes before the sign-in.
+    /// all sessions, so it comes before the sign-in. One that would end a password or a passkey is left to a person, and
+    /// refused with [`super::AccountRefusal::LastCredential`].
     SetAdministrator {
         id: ExternalId,
         is_administrator: bool,

@@ -120,6 +120,10 @@ impl Deciding<'_> {
             return self.set_role(Role::Standard);
         }
         if is_administrator && status.role == Role::Standard {
+            // The promotion would end these credentials, and with their wraps perhaps the only way to the history.
+            if account.is_opened_by_bot && !account.credentials.is_empty() {
+                return Err(AccountRefusal::LastCredential);
+            }
             // A promotion ends all that a bot may have set up. This connection stays, because the role is meant for its holder.
             let mut sign_on = account.sign_on.take();
             self.set_role(Role::Administrator)?;

@@ -189,6 +189,21 @@ fn connection_by_the_link_of_a_bot_outlasts_only_a_promotion_by_its_provider() {
 }
 
 #[test]
+fn provider_promotes_nobody_who_would_lose_a_password() {
+    let mut anna = Anna::new();
+    anna.call(AccountCall::Bot(account::BotCall::SetManager { bot: Some(user("app")) })).unwrap();
+    let call = ManagerCall::MakeLink { link: LINK, key_created_at: Timestamp(1) };
+    anna.call(AccountCall::AsManager { bot: user("app"), call }).unwrap();
+    anna.call(use_link(LINK, session("laptop", 2))).unwrap();
+    anna.connect("1", ConnectBy::Session { secret: session("laptop", 2).secret }).unwrap();
+    let before = anna.state().account;
+    let promotion = SignOnCall::SetAdministrator { id: id("1"), is_administrator: true };
+    assert_eq!(anna.sign_on(promotion), Err(AccountRefusal::LastCredential));
+    assert_eq!(anna.state().account, before);
+    assert_eq!(anna.sign_in_as("1", 3), Ok(()));
+}
+
+#[test]
 fn bot_is_never_connected() {
     let mut bot = Anna { rows: BTreeMap::new(), ..Anna::new() };
     let key = account::NewKey {
