@@ -58,6 +58,8 @@ pub struct SignOn {
     pub has_left: bool,
     /// The account's `role_at` when the provider has made the user an administrator.
     pub promoted_at: Option<Timestamp>,
+    /// `true` from a connection by a link until the sign-in that completes it.
+    pub is_completing_link: bool,
 }
 
 /// The result of a user's visit to a provider, which the edge has checked.
@@ -111,6 +113,7 @@ impl SignOn {
             unanswered_at: None,
             has_left: false,
             promoted_at: None,
+            is_completing_link: false,
         }
     }
 

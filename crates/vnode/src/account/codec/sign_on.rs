@@ -2,7 +2,8 @@
 //!
 //! ```text
 //! sign-on  issuer · subject · connected-at · confirmed-at · optional refresh token · session days ·
-//!          optional check: its id 16 · date; optional unanswered-at · has left 1 · optional promoted-at
+//!          optional check: its id 16 · date; optional unanswered-at · has left 1 · optional promoted-at ·
+//!          is completing link 1
 //! ```
 
 use bytes::BufMut;
@@ -17,7 +18,8 @@ value!(Box<SignOn>, |value, into| SignOn::put(value, into), |reader| SignOn::rea
 
 record!(ExternalId: issuer, subject);
 record!(SignOn:
-    id, connected_at, confirmed_at, refresh_token, session_days, check, unanswered_at, has_left, promoted_at);
+    id, connected_at, confirmed_at, refresh_token, session_days, check, unanswered_at, has_left, promoted_at,
+    is_completing_link);
 record!(Confirmation: id, refresh_token, session_days, authenticated_at);
 record!(SignOnStatus: id, role, is_promoted);
 

@@ -86,6 +86,7 @@ impl Deciding<'_> {
     fn connect(&mut self, confirmation: Confirmation, by: ConnectBy) -> Decided<()> {
         let now = self.now;
         let is_repeated = self.connected(&confirmation.id).is_ok();
+        let is_completing_link = matches!(by, ConnectBy::Link { .. });
         match by {
             ConnectBy::Link { link } if self.account_of_link(link).is_ok() => {
                 self.check_person()?;
@@ -107,7 +108,8 @@ impl Deciding<'_> {
             }
         }
         let account = self.active_account()?;
-        account.sign_on = Some(Box::new(SignOn::new(confirmation, account.next_change(now), now)));
+        let sign_on = SignOn::new(confirmation, account.next_change(now), now);
+        account.sign_on = Some(Box::new(SignOn { is_completing_link, ..sign_on }));
         self.store_account();
         Ok(())
     }
@@ -141,10 +143,15 @@ impl Deciding<'_> {
         if let Some(session) = self.session(new.secret) {
             return self.grant(&session); // The call is repeated.
         }
-        self.connected(&confirmation.id)?;
-        self.check_ended_sessions()?;
+        if self.connected(&confirmation.id)?.is_completing_link {
+            // The link is used up, so an intruder must not prevent this session by ended sessions or connected devices.
+            self.situation.is_connected = &|_| false;
+        } else {
+            self.check_ended_sessions()?;
+        }
         self.is_vouched_for = true;
         let session = self.admit(new, confirmation.authenticated_at.min(self.now))?;
+        self.connected(&confirmation.id)?.is_completing_link = false;
         self.note_confirmation(confirmation)?;
         self.store_account();
         self.grant(&session)

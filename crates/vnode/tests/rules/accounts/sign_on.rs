@@ -171,6 +171,22 @@ fn link_ends_the_connection_and_its_role_also_after_a_restore() {
 }
 
 #[test]
+fn link_gives_one_sign_in_despite_ended_sessions_and_connected_devices() {
+    let mut anna = Anna { are_devices_connected: true, ..Anna::new() };
+    for number in 2..=DEVICES_PER_USER_MAX as u16 {
+        anna.sign_in(session(&format!("d{number}"), number), None).unwrap();
+    }
+    for number in 100..100 + SESSIONS_ENDED_MAX as u16 {
+        anna.sign_in(session("phone", number), None).unwrap();
+    }
+    anna.connect("1", ConnectBy::Link { link: LINK }).unwrap();
+    assert_eq!(anna.sign_in_as("1", 1_000), Ok(()));
+    // A repeated call gives no further one.
+    anna.connect("1", ConnectBy::Link { link: LINK }).unwrap();
+    assert_eq!(anna.sign_in_as("1", 1_001), Err(Refusal::new(ErrorCode::RateLimited).into()));
+}
+
+#[test]
 fn connection_by_the_link_of_a_bot_outlasts_only_a_promotion_by_its_provider() {
     let mut anna = Anna::new();
     anna.call(AccountCall::Bot(account::BotCall::SetManager { bot: Some(user("app")) })).unwrap();
