@@ -174,6 +174,12 @@ test('an account is connected in the settings, and then only the provider signs 
   await authenticate(ben, '1002');
   await ben.waitForSelector('text=Your account is connected');
 
+  // With a provider, a new password does not need the old one, although that has the only wrap.
+  await ben.click('[aria-label="Settings"]');
+  await ben.click('button:has-text("Change the password")');
+  await ben.click('button:text-is("I do not have it any more")');
+  await ben.waitForSelector('dialog[aria-label="New password"]');
+
   await provider.restartServer('only = true');
   await other.click('text=Back to Iris');
   await other.waitForSelector('text=Sign in as an owner');

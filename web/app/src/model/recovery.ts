@@ -103,7 +103,9 @@ export class Recovery {
     await this.#step(() => this.#ring.refresh().then(() => this.#ring.tryKeys()));
     const credentials = this.#app.keys.isOn ? this.wrapped.value : (this.state.value?.wrapped ?? []);
     if (this.#ring.key === undefined && credentials.length > 0) {
-      const hasOthers = (this.account.value?.passkeys.length ?? 0) + Number(this.account.value?.password) > credentials.length;
+      const account = this.account.value;
+      // A provider opens no wrap, but it makes the session fresh, like a credential without one.
+      const hasOthers = account?.provider !== undefined || (account?.passkeys.length ?? 0) + Number(account?.password) > credentials.length;
       await this.#prove({ credentials, skip: hasOthers ? skip : undefined });
     }
     return this.#ring.key !== undefined;
