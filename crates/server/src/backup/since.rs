@@ -4,9 +4,14 @@
 //! Its files are written only once, so they need no lock, and damage of one harms no other.
 //! `revoked-MILLISECONDS-RANDOM` is a list of revocations, encrypted with the data key. `generation-NUMBER` is empty.
 //!
+//! Version 0.2 reads the files `revoked-…`, and refuses a whole list for one kind that it does not know. So a list with a later
+//! kind is written to `full-revoked-…`, which 0.2 ignores. The file of the same name without `full-` then has only what 0.2
+//! can repeat, and later versions skip it.
+//!
 //! `key-HEX` is the wrapped key ring under which revocations were written. A backup from before a rotation needs it to
 //! read the revocations after that rotation.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -19,10 +24,11 @@ use iris_store::keys::{DataKey, KeyEpoch};
 use iris_store_local::{Disk as _, RealDisk};
 use iris_types::Timestamp;
 use iris_types::limits::REVOCATIONS_MARGIN_MS;
-use iris_worker::{Cell, Generation, Revocation};
+use iris_worker::{Cell, Generation, Revocation, Revoked};
 
 const SINCE: &str = "since";
 const REVOKED: &str = "revoked-";
+const FULL: &str = "full-";
 const KEY: &str = "key-";
 const GENERATION: &str = "generation-";
 
@@ -70,8 +76,8 @@ impl Since {
         if self.exists() { Ok(()) } else { self.make() }
     }
 
-    /// Writes revocations durably to a new encrypted file in the folder. Does not create a missing folder but fails,
-    /// because the backup disk may not be mounted.
+    /// Writes revocations durably to one or two new encrypted files in the folder. Does not create a missing folder but
+    /// fails, because the backup disk may not be mounted.
     pub(super) fn add(&self, revocations: &[Revocation], open: &OpenRing) -> Result<()> {
         // The end of a wrapped ring is a part of its tag, which tells it from all others.
         let tag = open.wrapped.last_chunk::<8>().context("the wrapped key is too short")?;
@@ -82,7 +88,16 @@ impl Since {
         let key = &open.ring.current;
         let newest = revocations.iter().map(|revocation| revocation.at).max().unwrap_or_default();
         let name = format!("{REVOKED}{}-{}", newest.0, hexadecimal(&*random::<8>()?).as_str());
-        let bytes = encrypt_file(key, &name, *random::<12>()?, &Revocation::encode_all(revocations))?;
+        let known: Vec<Revocation> = revocations.iter().filter_map(as_known_to_0_2).collect();
+        // The full list comes first, so that a crash in between leaves no partial list that passes for a whole one.
+        if known != revocations {
+            self.write_list(&format!("{FULL}{name}"), revocations, key)?;
+        }
+        if known.is_empty() { Ok(()) } else { self.write_list(&name, &known, key) }
+    }
+
+    fn write_list(&self, name: &str, revocations: &[Revocation], key: &DataKey) -> Result<()> {
+        let bytes = encrypt_file(key, name, *random::<12>()?, &Revocation::encode_all(revocations))?;
         write_private(&self.folder.join(name), &bytes)
     }
 
@@ -99,7 +114,9 @@ impl Since {
         let rings = std::iter::once(ring.clone()).chain(recorded.map(|open| open.ring));
         let keys: Vec<DataKey> =
             rings.flat_map(|ring| std::iter::once(ring.current).chain(ring.previous)).collect();
-        for name in names.iter().filter(|name| is_contained(name, made) == Some(false)) {
+        let partial: BTreeSet<&str> = names.iter().filter_map(|name| name.strip_prefix(FULL)).collect();
+        let whole = names.iter().filter(|name| !partial.contains(name.as_str()));
+        for name in whole.filter(|name| is_contained(name, made) == Some(false)) {
             let file = self.folder.join(name);
             match read_revocations(&file, name, &keys, ring.oldest_epoch()) {
                 Ok(revocations) => found.revocations.extend(revocations),
@@ -151,6 +168,23 @@ impl Since {
     }
 }
 
+/// Returns the revocation in a form that version 0.2 reads. Returns `None` if the data of 0.2 lack what it withdraws.
+fn as_known_to_0_2(revocation: &Revocation) -> Option<Revocation> {
+    let revoked = match &revocation.revoked {
+        Revoked::AllTokens
+        | Revoked::Token { .. }
+        | Revoked::Device(_)
+        | Revoked::Link
+        | Revoked::Credentials
+        | Revoked::Account
+        | Revoked::RolesAbove(_)
+        | Revoked::Erased => revocation.revoked.clone(),
+        Revoked::RetiredDevice(device) => Revoked::Device(device.clone()),
+        Revoked::ApiKey(_) | Revoked::Manager | Revoked::Provider | Revoked::Hook { .. } => return None,
+    };
+    Some(Revocation { user: revocation.user.clone(), at: revocation.at, revoked })
+}
+
 /// Reads the file with this `name`. Several of `keys` may have its epoch, because a restore begins another history.
 ///
 /// Returns nothing if no key has the file's epoch, and the backup's `oldest` key is a later one. The backup was then made
@@ -174,6 +208,7 @@ fn read_revocations(file: &Path, name: &str, keys: &[DataKey], oldest: KeyEpoch)
 /// Returns `Some(true)` if a backup made at the time `made` certainly contains all revocations in the file `name`, and
 /// `Some(false)` if it may not. Returns `None` if `name` is not a completely written file of revocations.
 fn is_contained(name: &str, made: Timestamp) -> Option<bool> {
+    let name = name.strip_prefix(FULL).unwrap_or(name);
     let (newest, rest) = name.strip_prefix(REVOKED)?.split_once('-')?;
     let newest = Timestamp(newest.parse().ok()?);
     (!rest.contains('.')).then_some(made.millis_since(newest) > REVOCATIONS_MARGIN_MS)
@@ -184,8 +219,9 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use iris_store::keys::MasterKey;
-    use iris_types::UserId;
-    use iris_worker::Revoked;
+    use iris_types::hook::HookHash;
+    use iris_types::{ConversationId, DeviceId, UserId};
+    use iris_worker::account::KeyId;
 
     use super::*;
 
@@ -201,6 +237,42 @@ mod tests {
 
     fn of(at: u64) -> [Revocation; 1] {
         [Revocation { user: UserId::new("bob").unwrap(), at: Timestamp(at), revoked: Revoked::AllTokens }]
+    }
+
+    #[test]
+    fn version_0_2_finds_only_kinds_that_it_knows_and_this_version_finds_each_revocation_once() {
+        let folder = tempfile::tempdir().unwrap();
+        let key = ring(1);
+        let since = Since::of(folder.path());
+        since.make().unwrap();
+        let of_bob = |revoked| Revocation { user: UserId::new("bob").unwrap(), at: Timestamp(5), revoked };
+        let stolen = Revoked::Device(DeviceId::new("stolen").unwrap());
+        let old = DeviceId::new("old").unwrap();
+        let all = [
+            Revoked::Hook { group: ConversationId([1; 16]), hash: HookHash([2; 32]) },
+            stolen.clone(),
+            Revoked::RetiredDevice(old.clone()),
+            Revoked::ApiKey(KeyId([3; 8])),
+            Revoked::Manager,
+            Revoked::AllTokens,
+            Revoked::Provider,
+        ]
+        .map(of_bob);
+        since.add(&all, &key).unwrap();
+
+        let mut read_by_0_2 = Vec::new();
+        for name in since.names().unwrap().iter().filter(|name| name.starts_with("revoked-")) {
+            let encrypted = fs::read(since.folder.join(name)).unwrap();
+            let plain = decrypt_file(&key.ring.current, name, encrypted).unwrap();
+            read_by_0_2.extend(Revocation::decode_all(plain.into()).unwrap());
+        }
+        assert_eq!(read_by_0_2, [stolen, Revoked::Device(old), Revoked::AllTokens].map(of_bob));
+        let found = since.after(Timestamp(0), &key.ring, &masters(1));
+        assert_eq!(found.revocations, all);
+        assert!(found.unreadable.is_empty(), "{:?}", found.unreadable);
+
+        since.prune(Timestamp(6 + REVOCATIONS_MARGIN_MS)).unwrap();
+        assert!(since.names().unwrap().iter().all(|name| name.starts_with(KEY)), "both lists are removed");
     }
 
     #[test]
