@@ -33,6 +33,7 @@ mod role;
 mod shard;
 mod sign_on;
 mod sign_on_call;
+mod sign_on_index;
 mod state;
 mod summary;
 mod weights;

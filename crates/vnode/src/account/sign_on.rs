@@ -1,32 +1,19 @@
-//! The connection of an account to a provider of single sign-on, and the index that leads from the provider's user to it.
+//! The connection of an account to a provider of single sign-on.
 //!
 //! The edge talks to the provider. The vnode remembers when the provider has last vouched for the user, and grants no token
 //! once that is too long ago.
-//!
-//! The index is at the vnode of [`super::DIRECTORY_HOME`], in the table UserKeys. A row is written before its account is
-//! connected, and is never removed. So it counts only if the account agrees:
-//!
-//! ```text
-//! key    `&`, 2, SHA-256 of issuer, 0, subject
-//! value  user
-//! ```
 
 use std::fmt;
-use std::ops::Range;
 
-use bytes::Bytes;
+use iris_types::Timestamp;
 use iris_types::limits::{
     LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, LEAVER_CHECK_PAUSE_MS, PROVIDER_SILENCE_MS_MAX,
 };
-use iris_types::{Timestamp, UserId};
-use sha2::{Digest as _, Sha256};
 
 use super::refusal::AccountRefusal;
 use super::role::Role;
 use super::state::Account;
-use crate::Event;
 
-const INDEX_PREFIX: &[u8] = b"&\x02";
 const DAY_MS: u64 = 24 * 3_600_000; // layout
 
 /// A user as a provider knows them. Accounts are never found by a name or an e-mail address, which can pass to somebody else.
@@ -81,23 +68,6 @@ pub struct SignOnStatus {
     pub role: Role,
     /// `true` if the provider has given the present role.
     pub is_promoted: bool,
-}
-
-impl ExternalId {
-    /// Returns a range that begins with the key of this user's row in the index, and has no other.
-    #[must_use]
-    pub fn index_keys(&self) -> Range<Bytes> {
-        let hash = Sha256::digest([self.issuer.as_bytes(), &[0], self.subject.as_bytes()].concat());
-        let key = [INDEX_PREFIX, &hash[..]].concat();
-        let end = [&key[..], &[0]].concat();
-        key.into()..end.into()
-    }
-
-    /// Returns the event that lets the index lead to `user`.
-    #[must_use]
-    pub fn index(&self, user: &UserId) -> Event {
-        Event::KeyRow { key: self.index_keys().start, value: Bytes::copy_from_slice(user.as_bytes()) }
-    }
 }
 
 impl SignOn {
