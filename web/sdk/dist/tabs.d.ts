@@ -4,7 +4,8 @@
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
  *
- * A client in the background leads only if the lock is free, tells the others nothing, and gives way when one of them comes.
+ * A client in the background waits for the lock like a tab. While it leads it tells the others nothing, and it gives way to any
+ * tab that waits.
  */
 import { type Calls, type HostOptions } from './host.js';
 import type { Load } from './notices.js';

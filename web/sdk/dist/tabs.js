@@ -4,7 +4,8 @@
  * gets the lock. No event is lost or delivered twice, because every tab knows the offset of its last entry, and the
  * entries after it are in the shared database. Only the leader has keys: the others get texts.
  *
- * A client in the background leads only if the lock is free, tells the others nothing, and gives way when one of them comes.
+ * A client in the background waits for the lock like a tab. While it leads it tells the others nothing, and it gives way to any
+ * tab that waits.
  */
 import { asIrisError, IrisError } from './error.js';
 import { entryEvent } from './entries.js';
@@ -22,6 +23,7 @@ export class Tab {
     #lastCall = 0;
     /** Another tab has joined while this client in the background has the lock. */
     #isWanted = false;
+    #hasHadLock = false;
     #leader;
     #host;
     #state = { status: 'connecting', reason: null, leads: false, encryption: null };
@@ -32,7 +34,7 @@ export class Tab {
     #led = Promise.resolve();
     constructor(options) {
         this.#options = options;
-        const { channel, locks, database } = options;
+        const { channel, locks } = options;
         if (channel)
             channel.onmessage = ({ data }) => this.#hear(data);
         this.#say({ kind: 'join' });
@@ -40,9 +42,7 @@ export class Tab {
             this.#led = this.#lead();
             return;
         }
-        const name = database.heritage.tabs;
-        const how = options.isBackground ? { ifAvailable: true } : { signal: this.#leaving.signal };
-        this.#led = locks.request(name, how, (lock) => lock && this.#lead()).catch((error) => {
+        this.#led = this.#leadWithLock(locks).catch((error) => {
             // The tab was closed before it was its turn.
             if (!this.#leaving.signal.aborted)
                 void this.#stopped(asIrisError(error));
@@ -58,7 +58,7 @@ export class Tab {
         if (this.#leaving.signal.aborted)
             return Promise.reject(new IrisError('closed', 'the client was closed'));
         if (this.#host)
-            return this.#host.call(name, given);
+            return this.#callHost(this.#host, name, given);
         if (this.#state.status === 'stopped' && this.#state.leads)
             return Promise.reject(this.#reason());
         if (this.#calls.size >= CALLS_MAX) {
@@ -94,11 +94,21 @@ export class Tab {
         await this.#options.emit({ name: 'state', value: this.#state });
         return unsettled;
     }
-    /** Leads until this tab is closed. */
+    /** Waits for the lock, and leads. A client that has given way waits again, because the other tab may be closed before it. */
+    async #leadWithLock(locks) {
+        const name = this.#options.database.heritage.tabs;
+        const hasGivenWay = await locks.request(name, { signal: this.#leaving.signal }, () => this.#lead());
+        if (hasGivenWay)
+            await this.#leadWithLock(locks);
+    }
+    /** Leads until this tab is closed. Returns `true` if it has given way before that. */
     async #lead() {
         if (this.#leaving.signal.aborted)
-            return;
+            return false;
         this.#leader = this.#id;
+        this.#hasHadLock = true;
+        if (this.#options.isBackground)
+            this.#say({ kind: 'background' });
         // The last events of the former leader come first.
         await this.#hearing;
         // The level belonged to the former leader's connection.
@@ -113,14 +123,17 @@ export class Tab {
         }
         catch (error) {
             await this.#stopped(asIrisError(error));
-            return;
+            this.#leader = undefined;
+            return false;
         }
-        if (this.#leaving.signal.aborted)
-            return this.#host.stop();
+        if (this.#leaving.signal.aborted) {
+            await this.#host.stop();
+            return false;
+        }
         this.#announce();
         const host = this.#host;
         for (const call of this.#calls.values()) {
-            host.call(call.name, call.given).then(call.resolve, (error) => call.reject(asIrisError(error)));
+            this.#callHost(host, call.name, call.given).then(call.resolve, (error) => call.reject(asIrisError(error)));
         }
         this.#calls.clear();
         this.#options.leaderChanged();
@@ -130,10 +143,23 @@ export class Tab {
                 resolve();
         });
         if (!this.#isWanted || this.#leaving.signal.aborted)
-            return;
+            return false;
+        this.#isWanted = false;
         this.#host = undefined;
         this.#leader = undefined;
         await host.stop();
+        return true;
+    }
+    /** Runs a call in this tab. If a client in the background gives way before the answer, the next leader gets the call. */
+    #callHost(host, name, given) {
+        const result = host.call(name, given);
+        if (!this.#options.isBackground)
+            return result;
+        return result.catch((error) => {
+            if (this.#host === host)
+                throw error;
+            return this.call(name, given);
+        });
     }
     async #stopped(error) {
         const stopped = { status: 'stopped', reason: error.plain(), leads: true, encryption: null };
@@ -170,6 +196,10 @@ export class Tab {
                 this.#announce();
                 this.#giveWay();
                 break;
+            case 'background':
+                if (!this.#options.isBackground && !this.#hasHadLock)
+                    this.#say({ kind: 'join' });
+                break;
             case 'leader':
                 this.#follow(said);
                 break;
@@ -193,7 +223,8 @@ export class Tab {
         this.#release?.();
     }
     #follow({ leader, state, offset, load = NO_LOAD }) {
-        if (this.#leader === leader || this.#host)
+        // The former leader's announcement can arrive after this tab has got the lock.
+        if (this.#leader === leader || this.#leader === this.#id)
             return;
         this.#leader = leader;
         // A tab that joins now does not get earlier events. One that was here before gets what it missed.
@@ -214,7 +245,8 @@ export class Tab {
     }
     #enqueue(heard) {
         this.#heard.push(heard);
-        this.#hearing ??= this.#tellHeard();
+        // Called directly, it could end and clear `#hearing` before this assignment, and would never be called again.
+        this.#hearing ??= Promise.resolve().then(() => this.#tellHeard());
     }
     async #tellHeard() {
         for (let next = this.#heard.shift(); next; next = this.#heard.shift()) {
