@@ -20,6 +20,7 @@ use crate::{process, tools};
 /// optimisation.
 const DAMAGED_DISKS: &str = "(binary_id(iris-core-runtime::rot) & not test(/^formats/))";
 const LONG: &str = "test(/(^|::)long::/)";
+const GATEWAY: &str = "test(/^bot_gateway::/)";
 const PREVIOUS_RELEASE: &str = "test(/(^|::)previous_release::/)";
 const END_TO_END: &str = "binary_id(iris::end_to_end)";
 /// Tests that need SeaweedFS. Without it they are left out, and the step that installs it is reported as skipped.
@@ -58,9 +59,15 @@ pub(crate) fn run(root: &Path, tier: Tier) -> Result<Outcome> {
     process::run(nextest(root, &format!("not ({})", left_out.join(" | ")))?, LIMIT)
 }
 
-/// Runs the tests in modules `long`.
+/// Runs the tests in modules `long`, except those of the gateway.
 pub(crate) fn long(root: &Path) -> Result<Outcome> {
-    process::run(nextest(root, &format!("{LONG} & not ({DAMAGED_DISKS} | {PREVIOUS_RELEASE})"))?, LIMIT)
+    let filter = format!("{LONG} & not ({DAMAGED_DISKS} | {PREVIOUS_RELEASE} | {GATEWAY})");
+    process::run(nextest(root, &filter)?, LIMIT)
+}
+
+/// Runs the gateway's tests in modules `long`. They keep all processors busy, which would starve the other long tests.
+pub(crate) fn long_of_gateway(root: &Path) -> Result<Outcome> {
+    process::run(nextest(root, &format!("{LONG} & {GATEWAY}"))?, LIMIT)
 }
 
 /// Runs the tests that upgrade the latest release to this tree.

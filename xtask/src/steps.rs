@@ -70,6 +70,7 @@ const PHASES: &[Phase] = &[
             Step { name: "sdk under node", from: Standard, work: Scaled(web_tests::node) },
             Step { name: "browser", from: Standard, work: Scaled(web_tests::browser) },
             Step { name: "long tests", from: Full, work: Fixed(rust_tests::long) },
+            Step { name: "long tests of the gateway", from: Full, work: Fixed(rust_tests::long_of_gateway) },
             Step { name: "openapi descriptions", from: Full, work: Fixed(openapi::run) },
             Step { name: "a week in browsers", from: Full, work: Fixed(web_tests::week) },
             Step { name: "firefox", from: Full, work: Fixed(web_tests::firefox) },
