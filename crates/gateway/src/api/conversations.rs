@@ -66,14 +66,14 @@ async fn list_conversations(
 
 /// Read the messages of a conversation
 ///
-/// Returns the last ones, or those before or after a `seq`.
+/// Returns the last ones, or those before or after a `seq`. With both, returns the first ones between them.
 #[utoipa::path(
     get,
     path = "/api/v2/conversations/{id}/messages",
     params(
         ("id" = inline(ConversationName), Path),
         ("before" = Option<u64>, Query, maximum = 9_007_199_254_740_991_u64),
-        ("after" = Option<u64>, Query, maximum = 9_007_199_254_740_991_u64, description = "Excludes `before`."),
+        ("after" = Option<u64>, Query, maximum = 9_007_199_254_740_991_u64),
         ("limit" = Option<u32>, Query, minimum = 1, maximum = 100),
     ),
     responses((status = 200, description = "A page.", body = MessagePage)),
@@ -91,13 +91,17 @@ async fn list_messages(
     let from = match (before, after) {
         (None, None) => HistoryFrom::Latest,
         (Some(seq), None) => HistoryFrom::Before(Seq(seq)),
-        (None, Some(seq)) => HistoryFrom::After(Seq(seq)),
-        (Some(_), Some(_)) => return Err(Problem::field("after", "it excludes `before`")),
+        (_, Some(seq)) => HistoryFrom::After(Seq(seq)),
     };
     let reply = service.device.history(HistoryQuery { with, from, limit }).await?;
-    let edge = if after.is_some() { reply.history.last() } else { reply.history.first() };
-    let next = edge.and_then(|message| message["seq"].as_u64()).filter(|_| reply.fields["more"] == true);
-    Ok(Json(MessagePage { items: reply.history, next }))
+    let seq_of = |message: &Value| message["seq"].as_u64();
+    let mut items = reply.history;
+    let count = items.len();
+    items.retain(|message| before.is_none() || seq_of(message) < before);
+    let has_more = reply.fields["more"] == true && items.len() == count;
+    let edge = if after.is_some() { items.last() } else { items.first() };
+    let next = edge.and_then(seq_of).filter(|_| has_more);
+    Ok(Json(MessagePage { items, next }))
 }
 
 /// Returns the user or group by which queries name a conversation.

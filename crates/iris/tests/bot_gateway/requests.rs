@@ -167,6 +167,9 @@ mod long {
         let items = older["items"].as_array().unwrap();
         assert_eq!([&items[0]["change"], &items.last().unwrap()["text"]], ["created", "one"]);
         assert_eq!(older["next"], Value::Null);
+        let between = format!("after={}&before={}", items[0]["seq"], newest["next"]);
+        let between = gateway.read(&format!("conversations/{id}/messages?{between}"));
+        assert_eq!(between, json!({"items": items[1..], "next": null}));
         assert_eq!(gateway.read(&format!("events?after={old_cursor}"))["items"][0]["type"], "gap");
         let unknown = gateway.json(&format!("GET conversations/{}/messages", "0".repeat(32)), &Value::Null);
         assert_eq!((unknown.0, &unknown.1["code"]), (404, &json!("unknown_conversation")));
