@@ -60,7 +60,7 @@ export class BrowserDatabase implements Database {
     const { storageKey } = await this.#lead();
     const transaction = this.#transaction(STORES, 'readonly');
     const store = (name: (typeof STORES)[number]) => transaction.objectStore(name);
-    const [cursor, fingerprint, base, lastNumber, unsent, settled, waiting, targets, readMarks, keys] = await Promise.all([
+    const [cursor, fingerprint, base, lastNumber, unsent, settled, waiting, targets, readMarks, keys, former] = await Promise.all([
       answer<number | undefined>(store('counters').get('cursor')),
       answer<number | null | undefined>(store('counters').get('fingerprint')),
       answer<number | undefined>(store('counters').get('base')),
@@ -71,8 +71,9 @@ export class BrowserDatabase implements Database {
       entries<With>(store('targets')),
       entries<number>(store('readMarks')),
       entries<StoredKey>(store('keys')),
+      answer(store('former').getAllKeys(null, 1)),
     ]);
-    this.#hasFormer = base !== undefined;
+    this.#hasFormer = former.length > 0;
     const undelivered = await Promise.all(
       waiting.map(async (entry): Promise<Undelivered> => {
         if ('event' in entry) return entry;
@@ -135,7 +136,7 @@ export class BrowserDatabase implements Database {
     for (const operation of operations) {
       if (operation.type === 'put_keys') continue;
       await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, operation));
-      if (operation.type === 'start_over') this.#hasFormer = true;
+      if (operation.type === 'start_over' || operation.type === 'erase') this.#hasFormer = true;
       if (operation.type === 'put_received' && this.#hasFormer) await skipFormer(transaction, operation, found.repeated);
     }
   }

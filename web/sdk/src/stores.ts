@@ -71,8 +71,7 @@ export function applyOne(transaction: IDBTransaction, operation: Exclude<StoreOp
       break;
     }
     case 'settle':
-      settle(transaction, operation.settled);
-      break;
+      return settle(transaction, operation.settled);
     case 'drop_settled':
       store('settled').delete(operation.number);
       break;
@@ -212,7 +211,7 @@ export async function skipFormer(transaction: IDBTransaction, { offset, event }:
 }
 
 /** Moves a send from the outbox to the outcomes. One that has failed is also kept to be sent again. */
-function settle(transaction: IDBTransaction, settled: Settled): void {
+function settle(transaction: IDBTransaction, settled: Settled): Promise<void> | undefined {
   const { number, event } = settled;
   const unsent = transaction.objectStore('unsent');
   if ('error' in event) {
@@ -231,7 +230,7 @@ function settle(transaction: IDBTransaction, settled: Settled): void {
   const key = keyOfSettled(settled);
   const sends = transaction.objectStore('sends');
   if (key !== undefined) sends.put({ number, key, outcome: event } satisfies KnownSend);
-  if (number > SETTLED_KEYS_MAX) forgetSends(sends, number - SETTLED_KEYS_MAX);
+  return number > SETTLED_KEYS_MAX ? forgetSends(sends, number - SETTLED_KEYS_MAX) : undefined;
 }
 
 /** Returns the key that a settled send has got from its tab. */
@@ -240,14 +239,10 @@ export function keyOfSettled({ event }: Settled): string | undefined {
 }
 
 /** Removes the settled sends up to a number. */
-function forgetSends(sends: IDBObjectStore, upTo: number): void {
-  const request = sends.openCursor(IDBKeyRange.upperBound(upTo));
-  request.onsuccess = () => {
-    const cursor = request.result;
-    if (!cursor) return;
-    if ((cursor.value as KnownSend).outcome) cursor.delete();
-    cursor.continue();
-  };
+async function forgetSends(sends: IDBObjectStore, upTo: number): Promise<void> {
+  for (const { number, outcome } of await answer<KnownSend[]>(sends.getAll(IDBKeyRange.upperBound(upTo)))) {
+    if (outcome) sends.delete(number);
+  }
 }
 
 function raise(counters: IDBObjectStore, name: string, value: number): void {
