@@ -99,7 +99,6 @@ mod long {
         let mut dave = server.chat("dave", "d");
         dave.wait_for("synced");
         dave.send("robot", "Here I am");
-        assert_eq!(dave.wait_for_text("Welcome")["id"], waiting["id"]);
         wait_until(|| {
             gateway.read(&format!("messages/{}", waiting["id"].as_str().unwrap()))["state"] == "sent"
         });
@@ -107,6 +106,9 @@ mod long {
         gateway.json("POST messages", &json!({"to": "dave", "text": "last"}));
         dave.wait_for_text("last");
         assert_eq!(dave.texts(), ["Welcome", "last"]);
+        // This message may have come before `synced`.
+        let welcome = dave.seen.iter().find_map(|event| event.get("message")).unwrap();
+        assert_eq!(welcome["id"], waiting["id"]);
     }
 
     #[test]
