@@ -40,7 +40,7 @@ export class BrowserDatabase {
         const { storageKey } = await this.#lead();
         const transaction = this.#transaction(STORES, 'readonly');
         const store = (name) => transaction.objectStore(name);
-        const [cursor, fingerprint, base, lastNumber, unsent, settled, waiting, targets, readMarks, keys] = await Promise.all([
+        const [cursor, fingerprint, base, lastNumber, unsent, settled, waiting, targets, readMarks, keys, former] = await Promise.all([
             answer(store('counters').get('cursor')),
             answer(store('counters').get('fingerprint')),
             answer(store('counters').get('base')),
@@ -51,8 +51,9 @@ export class BrowserDatabase {
             entries(store('targets')),
             entries(store('readMarks')),
             entries(store('keys')),
+            answer(store('former').getAllKeys(null, 1)),
         ]);
-        this.#hasFormer = base !== undefined;
+        this.#hasFormer = former.length > 0;
         const undelivered = await Promise.all(waiting.map(async (entry) => {
             if ('event' in entry)
                 return entry;
@@ -117,7 +118,7 @@ export class BrowserDatabase {
             if (operation.type === 'put_keys')
                 continue;
             await (isRead(operation) ? read(transaction, operation, found) : applyOne(transaction, operation));
-            if (operation.type === 'start_over')
+            if (operation.type === 'start_over' || operation.type === 'erase')
                 this.#hasFormer = true;
             if (operation.type === 'put_received' && this.#hasFormer)
                 await skipFormer(transaction, operation, found.repeated);

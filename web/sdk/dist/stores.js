@@ -40,8 +40,7 @@ export function applyOne(transaction, operation) {
             break;
         }
         case 'settle':
-            settle(transaction, operation.settled);
-            break;
+            return settle(transaction, operation.settled);
         case 'drop_settled':
             store('settled').delete(operation.number);
             break;
@@ -200,24 +199,18 @@ function settle(transaction, settled) {
     const sends = transaction.objectStore('sends');
     if (key !== undefined)
         sends.put({ number, key, outcome: event });
-    if (number > SETTLED_KEYS_MAX)
-        forgetSends(sends, number - SETTLED_KEYS_MAX);
+    return number > SETTLED_KEYS_MAX ? forgetSends(sends, number - SETTLED_KEYS_MAX) : undefined;
 }
 /** Returns the key that a settled send has got from its tab. */
 export function keyOfSettled({ event }) {
     return ('error' in event ? event.error : 'sent' in event ? event.sent : event.accepted).ref?.key;
 }
 /** Removes the settled sends up to a number. */
-function forgetSends(sends, upTo) {
-    const request = sends.openCursor(IDBKeyRange.upperBound(upTo));
-    request.onsuccess = () => {
-        const cursor = request.result;
-        if (!cursor)
-            return;
-        if (cursor.value.outcome)
-            cursor.delete();
-        cursor.continue();
-    };
+async function forgetSends(sends, upTo) {
+    for (const { number, outcome } of await answer(sends.getAll(IDBKeyRange.upperBound(upTo)))) {
+        if (outcome)
+            sends.delete(number);
+    }
 }
 function raise(counters, name, value) {
     const request = counters.get(name);
