@@ -107,9 +107,12 @@ impl EventCodec {
         let (with, group) = target_fields(source.with);
         let group_name = source.title.map(str::to_owned);
         let origin = source.origin.filter(|_| self.tells_origins).map(ToString::to_string);
-        let (seq, sent_at, history) = (source.seq.0, source.sent_at.0, source.is_history);
+        let seq = source.seq.0;
+        let sent_at = source.sent_at.0;
+        let history = source.is_history;
         if let (Some(group), Ok(change)) = (&group, Change::from_body(source.body)) {
-            let (by, change) = (source.from.to_string(), change_fields(source.from, &change));
+            let by = source.from.to_string();
+            let change = change_fields(source.from, &change);
             let group = group.clone();
             return Event::Member(Member {
                 id,

@@ -189,7 +189,8 @@ mod tests {
     }
 
     fn end() -> Event {
-        let (query, refusal) = (QueryNumber(1), iris_types::ErrorCode::NotMember.into());
+        let query = QueryNumber(1);
+        let refusal = iris_types::ErrorCode::NotMember.into();
         Event::Machine(ClientEvent::QueryFailed { query, refusal })
     }
 
