@@ -10,7 +10,7 @@
 //! - [`MlsGroup`]: the devices of a conversation. Each key event makes a [`NewEpoch`] of it.
 //! - [`Admissions`], [`EpochHeader`]: the users who may be in an MLS group, and the signature under them.
 //! - [`KeysRequested`], [`KeysShared`]: a device asks for old root keys, and gets them.
-//! - [`KeyEpoch`]: encrypts and decrypts messages. [`RootKey`] decrypts the history.
+//! - [`KeyEpoch`]: encrypts and decrypts messages. [`RootKey`] and [`DerivedKeys`] decrypt the history.
 //! - [`KeyBackup`], [`RecoveryKey`]: root keys for a user's later devices.
 //! - [`UserKey`], [`Invitation`]: keys to which a key event encrypts its root key, in a box for each member.
 //! - [`PartSealer`], [`PartOpener`]: encrypt and decrypt files.
@@ -28,6 +28,7 @@ mod cipher_suite;
 mod codec;
 mod collect_tree;
 mod crypto;
+mod derived_keys;
 mod device_key;
 mod device_list;
 mod device_list_entry;
@@ -60,6 +61,7 @@ pub use approval_code::{ApprovalCode, ApprovalProofs};
 pub use codec::{Malformed, Reader, Stored, Writer};
 pub use collect_tree::CollectTree;
 pub use crypto::{PublicKey, Random};
+pub use derived_keys::DerivedKeys;
 pub use device_key::{Credential, DeviceKey, Member};
 pub use device_list::{AppendError, DeviceList, DeviceLists, IdentityHash, Signer};
 pub use device_list_entry::{ListChange, Withdrawal};

@@ -72,12 +72,23 @@ impl RootKey {
     }
 
     /// Decrypts a message of the history. It does not notice a message that is repeated.
+    ///
+    /// [`DerivedKeys`](crate::DerivedKeys) is faster for several messages.
     pub fn decrypt(&self, incoming: Incoming<'_>) -> Result<Decrypted, DecryptError> {
+        self.decrypt_with(incoming, |header| self.sender_key(header.leaf).at(header.generation))
+    }
+
+    /// Decrypts a message with the key that `sender_key` returns for its header.
+    pub(crate) fn decrypt_with(
+        &self,
+        incoming: Incoming<'_>,
+        sender_key: impl FnOnce(Header) -> Option<SenderKey>,
+    ) -> Result<Decrypted, DecryptError> {
         let header = Header::of(incoming.body)?;
         if header.last_key_event < self.key_event {
             return Err(DecryptError::WrongKey);
         }
-        let key = self.sender_key(header.leaf).at(header.generation).ok_or(DecryptError::KeyDeleted)?;
+        let key = sender_key(header).ok_or(DecryptError::KeyDeleted)?;
         message::decrypt(&key, self.conversation, header, incoming)
     }
 

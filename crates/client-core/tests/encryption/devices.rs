@@ -1,11 +1,12 @@
 //! Conversations of users whose devices come, go and lose their state, and of a server that is restored.
 
 use iris_client_core::{EncryptionConfig, EncryptionQuery, IdentityChanges, StoreOperation, WaitReason};
+use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
 use iris_types::{GroupChange, Policy};
 
 use super::account::{add, device};
 use super::chat::*;
-use crate::world::user;
+use crate::world::{message, user};
 
 #[test]
 fn new_device_reads_the_history_from_the_key_backup_and_is_added_before_the_next_message() {
@@ -25,6 +26,25 @@ fn new_device_reads_the_history_from_the_key_backup_and_is_added_before_the_next
         assert_eq!(read(&world, at, direct()), ["one", "two", "three", "four"]);
     }
     assert!(!world.server.key_log(direct()).kinds().contains(&SHARED));
+    assert_quiet(&world);
+}
+
+#[test]
+fn new_device_reads_a_long_history_without_deriving_keys_anew_for_each_message() {
+    // Derived anew, these keys would use up several turns, between which the clock moves on.
+    let count = 4 * DERIVATIONS_PER_TURN_MAX.isqrt();
+    let texts: Vec<String> = (0..count).map(|number| number.to_string()).collect();
+    let mut world = world_of(&["alice", "bob"]);
+    world.server.page_items = texts.len();
+    for text in &texts {
+        world.send(0, message("bob", text));
+    }
+    world.calm();
+    let laptop = approved(&mut world, 1, "laptop");
+    world.calm();
+    let began = world.now;
+    assert_eq!(history(&mut world, laptop, &to("alice")), texts);
+    assert_eq!(world.now, began);
     assert_quiet(&world);
 }
 

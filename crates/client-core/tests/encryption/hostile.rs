@@ -1,12 +1,9 @@
 //! A server that forges, repeats, drops and withholds.
 
-use std::num::NonZeroU64;
-
 use bytes::Bytes;
-use iris_client_core::{Alarm, ClientEvent, HistoryQuery};
+use iris_client_core::Alarm;
 use iris_e2ee::{Admission, Admissions, EpochHeader, ListMark, MlsGroup, Prekey, Prepared, Random, Slot};
 use iris_types::limits::TRANSCRIPT_MARKS_MAX;
-use iris_types::request::HistoryFrom;
 use iris_types::{BodyKind, ConversationId, ErrorCode, KeyEventNumber, Policy, Role, Seq};
 
 use super::account::{device, device_key, list};
@@ -232,19 +229,33 @@ fn refusals_without_a_new_key_event_do_not_make_the_client_spin() {
     assert_eq!(read(&world, 1, direct()), ["one", "two"]);
 }
 
-#[test]
-fn history_with_the_greatest_generations_is_spread_over_turns() {
+/// Reads a page of history whose messages have these leaves and the greatest generation, and returns the number of stores.
+/// No key decrypts them, so each turn stores those that it has tried as waiting.
+fn turns_for_the_greatest_generations(leaves: &[u32]) -> usize {
     let mut world = world_of(&["alice", "bob"]);
     say(&mut world, 0, &to("bob"), "real");
     let mut costly = world.server.sends[0].body.bytes().to_vec();
     costly[13..17].copy_from_slice(&4_095_u32.to_be_bytes());
     world.turn_off(1);
-    (0..12).for_each(|_| inject(&mut world, "bob", &to("alice"), None, BodyKind::ENCRYPTED, &costly));
+    for leaf in leaves {
+        costly[9..13].copy_from_slice(&leaf.to_be_bytes());
+        inject(&mut world, "bob", &to("alice"), None, BodyKind::ENCRYPTED, &costly);
+    }
     world.calm();
     world.server.page_items = 100;
-    let query = HistoryQuery { with: to("bob"), from: HistoryFrom::Latest, limit: NonZeroU64::MAX };
-    world.devices[0].core.history(query).unwrap();
-    world.run_until(|world| world.devices[0].core.deadline() == Some(world.now.plus_millis(1)));
-    world.run_for_ms(10);
-    assert_eq!(world.devices[0].count(|event| matches!(event, ClientEvent::HistoryEnd { count: 13, .. })), 1);
+    let before = world.devices[0].stores_seen();
+    assert_eq!(history(&mut world, 0, &to("bob")).len(), 1 + leaves.len());
+    world.devices[0].stores_seen() - before
+}
+
+#[test]
+fn history_with_the_greatest_generations_is_spread_over_turns() {
+    let leaves: Vec<u32> = (0..20).collect();
+    assert!(turns_for_the_greatest_generations(&leaves) >= turns_for_the_greatest_generations(&[0]) + 3);
+}
+
+#[test]
+fn senders_who_take_turns_are_not_derived_again_after_an_interruption() {
+    let leaves: Vec<u32> = (0..6).cycle().take(60).collect();
+    assert_eq!(turns_for_the_greatest_generations(&leaves), turns_for_the_greatest_generations(&leaves[..6]));
 }

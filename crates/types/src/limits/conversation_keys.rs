@@ -8,6 +8,8 @@ pub const HELD_ENTRIES_MAX: usize = 4 * super::PUSH_WINDOW_ENTRIES_MAX;
 pub const HELD_BYTES_MAX: usize = 64 * super::PUSH_WINDOW_BYTES_MAX;
 /// Maximum number of sender keys that are derived for messages in one turn, because authors choose the generations.
 pub const DERIVATIONS_PER_TURN_MAX: u32 = 4 * super::GENERATIONS_MAX;
+/// Maximum number of senders whose keys stay in memory while messages are decrypted with root keys. Each takes up to 6 KB.
+pub const DERIVED_RATCHETS_MAX: usize = 1_024;
 
 /// Maximum number of key epochs of a conversation whose sender keys a device keeps for its inbox.
 pub const KEPT_EPOCHS_MAX: usize = 16;

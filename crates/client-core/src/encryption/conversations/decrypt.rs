@@ -1,7 +1,7 @@
 //! Decrypts one message: with the sender keys if the device has them, otherwise with a root key.
 
 use bytes::Bytes;
-use iris_e2ee::{ContentKind, DecryptError, Decrypted, Header, Incoming, RootKey};
+use iris_e2ee::{ContentKind, DecryptError, Decrypted, DerivedKeys, Header, Incoming, RootKey};
 use iris_types::hook::is_hook_change;
 use iris_types::limits::DERIVATIONS_PER_TURN_MAX;
 use iris_types::planted::{Bug, is_planted};
@@ -43,7 +43,7 @@ impl Conversation {
         if let Some(epoch) = number.and_then(|number| self.epochs.get_mut(&number)) {
             let steps = epoch.keys.steps_to(header);
             let keys = Keys::Sender { has_withdrawn_leaf: epoch.withdrawn.contains(message.from) };
-            let attempt = with_lists(w, message, (since, steps), |incoming| epoch.keys.decrypt(incoming))?;
+            let attempt = with_lists(w, message, (since, steps), |_, incoming| epoch.keys.decrypt(incoming))?;
             // A message that waits is tried in every turn. It must store nothing, because each store causes a turn.
             self.unsaved.epochs.extend(number.filter(|_| attempt.is_ok()));
             let is_repeated = || {
@@ -70,7 +70,8 @@ impl Conversation {
                 };
             let Some(root) = root.filter(|root: &RootKey| tried < Some(root.key_event())) else { continue }; // No newer root key is there.
             tried = Some(root.key_event());
-            match with_lists(w, message, (since, header.generation), |incoming| root.decrypt(incoming))? {
+            let steps = w.derived.from_roots.steps_to(&root, header);
+            match with_lists(w, message, (since, steps), |keys, incoming| keys.decrypt(&root, incoming))? {
                 // The device was in the key epoch that the message names, so no other root key can be the right one.
                 Err(DecryptError::WrongKey) if number == tried && self.known_roots.is_from_mls(&root) => {
                     let is_unread = source == (Source::Inbox { has_read_log: false });
@@ -161,15 +162,17 @@ fn with_lists(
     w: &mut Work<'_>,
     message: &Encrypted<'_>,
     (since, steps): (Moment, u32),
-    mut decrypt: impl FnMut(Incoming<'_>) -> Result<Decrypted, DecryptError>,
+    mut decrypt: impl FnMut(&mut DerivedKeys, Incoming<'_>) -> Result<Decrypted, DecryptError>,
 ) -> Step<Attempt> {
-    if w.derived >= DERIVATIONS_PER_TURN_MAX {
+    if w.derived.count >= DERIVATIONS_PER_TURN_MAX {
+        w.derived.is_interrupted = true;
         return Err(w.next_turn());
     }
     let mut failure = None;
     for author in lists_of(w.users, message.from).into_iter().rev() {
-        w.derived += steps.min(DERIVATIONS_PER_TURN_MAX / 4);
-        match decrypt(Incoming { id: message.id, author, body: message.body.bytes() }) {
+        w.derived.count += steps.min(DERIVATIONS_PER_TURN_MAX / 4);
+        let incoming = Incoming { id: message.id, author, body: message.body.bytes() };
+        match decrypt(&mut w.derived.from_roots, incoming) {
             Ok(message) => return Ok(Ok(Verified { message, identity: author.identity() })),
             Err(
                 error @ (DecryptError::DeviceListBehind { .. }

@@ -7,7 +7,7 @@
 
 use iris_types::{KeyEventNumber, Target};
 
-use super::state::{Conversation, Work};
+use super::state::{Conversation, Derived, Work};
 use crate::{ClientCore, Now};
 
 impl Conversation {
@@ -27,7 +27,8 @@ impl ClientCore {
     pub(in crate::encryption) fn check_key_logs(&mut self, now: Now) {
         let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
         let (users, keys, cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        let mut w = Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: 0 };
+        let mut w =
+            Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: Derived::default() };
         for conversation in keys.all.values_mut() {
             conversation.check.has_answer = false;
             let is_unsafe = conversation.record.witnessed < conversation.last();

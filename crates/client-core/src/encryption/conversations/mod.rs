@@ -66,7 +66,7 @@ pub(crate) use self::held::Arrival;
 use self::held::{HeldInbox, HeldPage};
 pub(crate) use self::kept::KeptMessages;
 pub(crate) use self::send::Outbound;
-use self::state::Conversation;
+use self::state::{Conversation, Derived};
 pub(crate) use self::tag::Tag;
 use super::stored::StoredKeys;
 use crate::{MessageNumber, QueryNumber, UnsentMessage, WaitReason};
@@ -89,8 +89,7 @@ pub(crate) struct ConversationKeys {
     touched: BTreeSet<ConversationId>,
     /// Number of changes of device lists and of trust.
     version: u64,
-    /// Number of sender keys that were derived in this turn.
-    derived: u32,
+    derived: Derived,
     /// The last time at which the inbox has had a gap.
     gap_at: Timestamp,
     /// The ciphertexts of messages in the outbox.

@@ -8,7 +8,7 @@ use super::ConversationKeys;
 use super::halt::{Halt, Step};
 use super::state::epoch::Epoch;
 use super::state::roster::Roster;
-use super::state::{Conversation, Progress, Work};
+use super::state::{Conversation, Derived, Progress, Work};
 use super::tag::{Asked, Tag};
 use crate::encryption::users::Change;
 use crate::{ClientCore, EncryptionStatus, Now, WaitReason};
@@ -26,8 +26,8 @@ impl ClientCore {
         work: impl FnOnce(&mut Conversation, &mut Work<'_>) -> T,
     ) -> Option<T> {
         let (users, keys, cx) = self.encryption.as_mut()?.split(&mut self.outputs, &self.clock, now);
-        let mut w =
-            Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: keys.derived };
+        let derived = std::mem::take(&mut keys.derived);
+        let mut w = Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived };
         let conversation = keys.conversation(target.conversation(w.me), target);
         let result = work(conversation, &mut w);
         conversation.report_resets(&mut w);
@@ -51,7 +51,6 @@ impl ClientCore {
         let (_, keys, mut cx) = encryption.split(&mut self.outputs, &self.clock, now);
         keys.unused.drain(..).for_each(|name| cx.delete(name));
         keys.due.extend(keys.timers.extract_if(.., |_, at| *at <= now.monotonic).map(|(id, _)| id));
-        keys.derived = 0;
         while let Some(change) =
             self.encryption.as_mut().and_then(|encryption| encryption.users.next_change())
         {
@@ -64,6 +63,9 @@ impl ClientCore {
             while let Some(target) = self.next_due(now) {
                 has_progressed |= self.step(&target, now);
             }
+        }
+        if let Some(keys) = self.conversation_keys() {
+            keys.derived.end_turn();
         }
         self.save_conversations(now);
     }
@@ -124,7 +126,8 @@ impl ClientCore {
     fn users_changed(&mut self, change: &Change, now: Now) {
         let Some(encryption) = &mut self.encryption else { return }; // The client does not encrypt.
         let (users, keys, cx) = encryption.split(&mut self.outputs, &self.clock, now);
-        let mut w = Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: 0 };
+        let mut w =
+            Work { users, cx, me: &self.config.user, jitter: &mut self.random, derived: Derived::default() };
         if let Change::RootKeys(id) = change {
             return keys.due.extend(keys.halted.contains_key(id).then_some(*id));
         }

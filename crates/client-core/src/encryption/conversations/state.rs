@@ -15,7 +15,7 @@ pub(super) mod writing;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use iris_e2ee::{Admissions, KeysRequested, ListMark, Member, MlsGroup, RootKey, Slot};
+use iris_e2ee::{Admissions, DerivedKeys, KeysRequested, ListMark, Member, MlsGroup, RootKey, Slot};
 use iris_types::keys::{KeyEventKind, KeyRequest};
 use iris_types::limits::SEND_POLL_MS_MAX;
 use iris_types::request::Request;
@@ -47,8 +47,27 @@ pub(super) struct Work<'a> {
     pub(super) cx: Context<'a>,
     pub(super) me: &'a UserId,
     pub(super) jitter: &'a mut fastrand::Rng,
+    pub(super) derived: Derived,
+}
+
+/// The derivation of sender keys, which is bounded in each turn.
+#[derive(Debug, Default)]
+pub(super) struct Derived {
     /// Number of sender keys that were derived in this turn.
-    pub(super) derived: u32,
+    pub(super) count: u32,
+    /// `true` if a message has to wait for the next turn.
+    pub(super) is_interrupted: bool,
+    pub(super) from_roots: DerivedKeys,
+}
+
+impl Derived {
+    /// Drops the keys, so that they do not outlive their root keys. Only interrupted work keeps them for the next turn.
+    pub(super) fn end_turn(&mut self) {
+        let ended = std::mem::take(self);
+        if ended.is_interrupted {
+            self.from_roots = ended.from_roots;
+        }
+    }
 }
 
 impl Work<'_> {
