@@ -70,7 +70,7 @@ pub use calls::copy::{CopiedVnode, read_run, vnodes_without_logs};
 pub use calls::directory::{named_runs, runs, unowned_entry};
 pub use calls::execute::execute;
 pub use calls::isolation::{Isolation, Lift, RequestIdentity};
-pub use calls::member_names::member_index;
+pub use calls::member_names::{member_has_left, member_index};
 pub use calls::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_plan};
 pub use calls::messages::{FoundMessage, MessagesSince};
 pub use calls::rotation::{Rotation, RotationProgress};

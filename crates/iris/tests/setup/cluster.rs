@@ -338,11 +338,12 @@ mod long {
         let mut second = node(two, "");
         make_due(&second, &core, now() - PATIENCE);
         second.start();
-        assert_eq!([second.stop(), edge.stop()], [Some(0); 2]);
+        assert_eq!([edge.stop(), second.stop()], [Some(0); 2]);
+        // At once, as a script would.
+        succeeds(admin(&core, "node remove core-2"));
         fs::remove_file(edge.file("state/renewed-edge-1.pem")).unwrap();
         let (_, _, errors) = run(&mut edge.command());
         assert!(errors.contains("expired") && errors.contains("iris setup --join"), "{errors}");
-        succeeds(admin(&core, "node remove core-2"));
         let (_, _, errors) = run(&mut second.command());
         assert!(errors.contains("core-2 was removed"), "{errors}");
         crate::support::pages::wait_until(|| !succeeds(admin(&core, "status")).contains("edge-1"));

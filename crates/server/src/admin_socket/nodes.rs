@@ -8,6 +8,7 @@ use iris_admin::messages::nodes::{NodeRequest, TokenParts};
 use iris_link_tls::NodeNames;
 use iris_store::{Engine, StoreError};
 use iris_types::limits::CERTIFICATES_READ_MS;
+use iris_worker::member_has_left;
 
 use super::unchanged::Unchanged;
 use crate::config::{NODE_NAME_RULE, Role};
@@ -29,7 +30,7 @@ pub(super) async fn act(
         let service = service.context("this server has no [cluster], and so no other nodes")?;
         match request {
             NodeRequest::Token { node, role, secret_hash } => {
-                token(service, health, node, &role, secret_hash)
+                token(service, health, &engine, node, &role, secret_hash).await
             }
             NodeRequest::Remove { node, undo: false } => remove(service, health, engine, node).await,
             NodeRequest::Remove { node, undo: true } => {
@@ -53,16 +54,17 @@ pub(super) fn action(request: &NodeRequest) -> Action {
     }
 }
 
-fn token(
+async fn token(
     service: &JoinService,
     health: &Health,
+    engine: &Engine,
     node: String,
     role: &str,
     secret_hash: [u8; 32],
 ) -> Result<String> {
     let role: Role = serde_json::from_value(role.into())?;
     ensure!(
-        running_role(service, health, &node).is_none(),
+        running_role(service, health, engine, &node).await?.is_none(),
         "a node with the name {node} is running\n  take another name"
     );
     let authority = service.add_token(secret_hash, Grant { node, role, machine: None })?;
@@ -73,7 +75,7 @@ fn token(
 async fn remove(service: &JoinService, health: &Health, engine: Engine, node: String) -> Result<String> {
     ensure!(NodeNames::is_valid(&node), "`{node}` is not the name of a node: {NODE_NAME_RULE}");
     let is_known = service.cores().iter().any(|core| core.name == node);
-    let note = match running_role(service, health, &node).as_deref() {
+    let note = match running_role(service, health, &engine, &node).await?.as_deref() {
         Some("edge") => "",
         Some(_) => bail!("{node} is a running core\n  first run `iris admin drain {node}`, and stop it"),
         None if is_known => "",
@@ -84,12 +86,25 @@ async fn remove(service: &JoinService, health: &Health, engine: Engine, node: St
 }
 
 /// Returns the role of the node with this name, or `None` if it does not run.
-fn running_role(service: &JoinService, health: &Health, node: &str) -> Option<String> {
+async fn running_role(
+    service: &JoinService,
+    health: &Health,
+    engine: &Engine,
+    node: &str,
+) -> Result<Option<String>> {
     // The report of a node outlasts its stop by some seconds, so the registers count for the cores of this cluster.
-    match service.cores().into_iter().find(|core| core.name == node) {
-        Some(core) => core.is_running.then(|| "core".to_owned()),
-        None => health.nodes().into_iter().find(|other| other.name == node).map(|other| other.role),
-    }
+    let Some(core) = service.cores().into_iter().find(|core| core.name == node) else {
+        return Ok(health.nodes().into_iter().find(|other| other.name == node).map(|other| other.role));
+    };
+    let is_running = core.is_running && !has_just_left(engine.clone(), core.name).await?;
+    Ok(is_running.then(|| "core".to_owned()))
+}
+
+/// Asks the store. A core that misses the other's last message learns of the stop only with its next heartbeat.
+async fn has_just_left(engine: Engine, core: String) -> Result<bool> {
+    #[allow(clippy::disallowed_methods, reason = "the call waits for the store, and ends by itself")]
+    let answer = tokio::task::spawn_blocking(move || member_has_left(&engine, &core)).await?;
+    Ok(answer?)
 }
 
 /// Makes a change in the store, and waits until all cores know it.

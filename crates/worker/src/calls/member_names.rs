@@ -45,14 +45,25 @@ pub fn member_index(engine: &Engine, name: &str, now: Timestamp) -> Result<Worke
     }
 }
 
+/// Returns `true` if the member with this name has said in its register that it has left.
+///
+/// # Errors
+/// Any [`StoreError`].
+pub fn member_has_left(engine: &Engine, name: &str) -> Result<bool, StoreError> {
+    Ok(read_members(engine)?.records.values().any(|(_, record)| record.name == name && has_left(record)))
+}
+
+/// Returns `false` also for a name whose process is about to write its first heartbeat.
+fn has_left(record: &MemberRecord) -> bool {
+    record.state == MemberState::Left && record.log != NO_LOG
+}
+
 /// Returns `true` if a new name may take the register of this member. None may while there are few records, so that a member
 /// that returns usually finds its pins and its drain mark.
 fn may_be_taken(registers: &MemberRegisters, index: WorkerIndex, now: Timestamp) -> bool {
-    let has_left =
-        |(_, record): &(_, MemberRecord)| record.state == MemberState::Left && record.log != NO_LOG;
     let is_silent = |at: &Timestamp| now.millis_since(*at) >= MEMBER_GONE_MS;
     registers.records.len() >= MEMBER_RECORDS_KEPT
-        && (registers.records.get(&index).is_some_and(has_left)
+        && (registers.records.get(&index).is_some_and(|(_, record)| has_left(record))
             || registers.written_at.get(&index).is_some_and(is_silent))
 }
 
@@ -138,6 +149,15 @@ mod tests {
         join(&engine, "core-7", MemberState::Left, 0);
         let indexes = ["core-7", "a", "b"].map(|name| member_index(&engine, name, Timestamp(1)).unwrap().0);
         assert_eq!(indexes, [7, 64, 65]);
+    }
+
+    #[test]
+    fn only_a_member_that_has_said_so_has_left() {
+        let engine = active_members();
+        member_index(&engine, "starting", Timestamp(1)).unwrap();
+        join(&engine, "core-7", MemberState::Left, 1);
+        let names = ["core-7", "core-8", "starting", "unknown"];
+        assert_eq!(names.map(|name| member_has_left(&engine, name).unwrap()), [true, false, false, false]);
     }
 
     #[test]
