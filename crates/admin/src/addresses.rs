@@ -5,8 +5,8 @@
 
 use std::fmt;
 
+use iris_server_limits::{ADDRESSES_MAX, FORMER_ADDRESS_MS};
 use iris_types::Timestamp;
-use iris_types::limits::{ADDRESSES_MAX, FORMER_ADDRESS_MS};
 
 /// The server's addresses, the oldest first. Each is a name, with its port unless that is 443.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

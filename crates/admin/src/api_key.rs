@@ -7,8 +7,8 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_edge::token::{API_KEY_JTI_PREFIX, token_id};
 use iris_server_files::{random, wall};
+use iris_server_limits::API_KEY_DAYS_MAX;
 use iris_types::UserId;
-use iris_types::limits::API_KEY_DAYS_MAX;
 use iris_vnode::account::{KeyId, NewKey, Scope, SecretHash};
 use zeroize::Zeroizing;
 

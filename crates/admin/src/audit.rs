@@ -10,7 +10,7 @@ use std::fmt::Display;
 
 use futures_util::future::join_all;
 use iris_server_files::{random, wall};
-use iris_types::limits::{AUDIT_PAGE_ENTRIES_MAX, AUDIT_PAGES_SEARCHED_MAX};
+use iris_server_limits::{AUDIT_PAGE_ENTRIES_MAX, AUDIT_PAGES_SEARCHED_MAX};
 use iris_types::{CellId, ErrorCode, UserId};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, AuditEntry, AuditId, AuditText, CellCall, Outcome,

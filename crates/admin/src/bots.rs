@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use iris_server_files::wall;
-use iris_types::UserId;
-use iris_types::limits::{
+use iris_server_limits::{
     CELL_ANSWER_MS_MAX, DIRECTORY_ANSWER_USERS_MAX, KEY_REVOCATION_STEP_MS, SERVER_API_PAGE_USERS_MAX,
 };
+use iris_types::UserId;
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, BotCall, DisplayName, KeyDetails, KeyId, NewKey, Scope,
 };

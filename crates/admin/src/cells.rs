@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use iris_types::limits::CELL_ANSWER_MS_MAX;
+use iris_server_limits::CELL_ANSWER_MS_MAX;
 use iris_types::placement::Cells;
 use iris_types::{CellId, ErrorCode, UserId};
 use iris_vnode::account::{AccountAnswer, AccountRefusal, CellCall, DIRECTORY_HOME};

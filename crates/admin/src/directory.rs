@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeSet, VecDeque};
 
 use futures_util::future::join_all;
-use iris_types::limits::{
+use iris_server_limits::{
     DIRECTORY_ANSWER_USERS_MAX, SEARCH_CALL_ROWS_MAX, SEARCH_FIRST_ROWS, SEARCH_WORD_ROWS_MAX,
     SEARCH_WORDS_MAX,
 };

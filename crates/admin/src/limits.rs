@@ -31,7 +31,7 @@ pub struct Limits {
 
 impl Default for Limits {
     fn default() -> Self {
-        use iris_types::limits;
+        use iris_server_limits as limits;
         Self {
             connections_per_minute: limits::CONNECTIONS_PER_MINUTE,
             logins_per_minute: limits::LOGINS_PER_MINUTE,
@@ -49,15 +49,15 @@ impl Default for Limits {
 impl Limits {
     /// Very high limits for development and benchmarks, where all clients connect from the same IP address.
     pub const HIGH: Self = Self {
-        connections_per_minute: iris_types::limits::RATE_MAX,
-        logins_per_minute: iris_types::limits::RATE_MAX,
-        failed_logins_per_hour: iris_types::limits::RATE_MAX,
+        connections_per_minute: limits::RATE_MAX,
+        logins_per_minute: limits::RATE_MAX,
+        failed_logins_per_hour: limits::RATE_MAX,
         messages_per_minute: Rate::GENEROUS.per_minute,
         bot_messages_per_minute: Rate::GENEROUS.per_minute,
         messages_burst: Rate::GENEROUS.burst,
-        group_members: iris_types::limits::GROUP_MEMBERS_MAX as u32,
-        file_mib_per_user_day: iris_types::limits::FILE_MIB_PER_USER_DAY,
-        file_mib_per_conversation: iris_types::limits::FILE_MIB_PER_CONVERSATION,
+        group_members: limits::GROUP_MEMBERS_MAX as u32,
+        file_mib_per_user_day: limits::FILE_MIB_PER_USER_DAY,
+        file_mib_per_conversation: limits::FILE_MIB_PER_CONVERSATION,
     };
 
     pub const fn messages(self) -> Rate {

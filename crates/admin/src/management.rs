@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures_util::future::{join_all, join3};
 use iris_server_files::{random, wall};
-use iris_types::limits::TOKEN_AHEAD_MS_MAX;
+use iris_server_limits::TOKEN_AHEAD_MS_MAX;
 use iris_types::{ErrorCode, MessageId, Timestamp, UserId};
 use iris_vnode::account::{AccountCall, AccountRefusal, CellCall, DirectoryEntry};
 

@@ -5,9 +5,8 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use iris_types::limits::{
-    FILE_QUOTA_MIB_MAX, GROUP_MEMBERS_HARD_MAX, RATE_MAX, RETENTION_DAYS_MAX, RETENTION_DAYS_MIN,
-};
+use iris_server_limits::{FILE_QUOTA_MIB_MAX, RATE_MAX, RETENTION_DAYS_MAX, RETENTION_DAYS_MIN};
+use iris_types::limits::GROUP_MEMBERS_HARD_MAX;
 use iris_vnode::account::{AccountCall, AccountRefusal, DisplayName, HandleKey, InvalidDisplayName, Setting};
 use serde::{Deserialize, Deserializer, Serialize};
 

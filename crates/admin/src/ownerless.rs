@@ -5,7 +5,8 @@
 
 use futures_util::future::join_all;
 use iris_server_files::{hexadecimal, random, wall};
-use iris_types::limits::{GROUP_SEARCH_READS_MAX, GROUP_SEARCH_STEPS_MAX, PAGE_ITEMS_MAX};
+use iris_server_limits::{GROUP_SEARCH_READS_MAX, GROUP_SEARCH_STEPS_MAX};
+use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::{ConversationId, ErrorCode, MessageId, UserId};
 use iris_vnode::account::{AccountCall, AccountRefusal, GroupCursor, GroupOverview};
 use serde::{Deserialize, Serialize};

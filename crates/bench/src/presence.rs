@@ -2,7 +2,7 @@
 
 use anyhow::{Result, bail};
 use iris_client_core::{ClientEvent, NewMessage, Restored};
-use iris_types::limits::TYPING_INTERVAL_MS;
+use iris_server_limits::TYPING_INTERVAL_MS;
 use iris_types::request::Request;
 use iris_types::{PresenceState, PresenceTarget, Target as To};
 use serde_json::json;

@@ -6,9 +6,8 @@ use iris_client_core::{
     Content, ContentError, Draft, FileError, FileInfo, FileOpener, FileSealer, MessageNumber, Piece,
     Reference, mentions, pieces,
 };
-use iris_types::limits::{
-    BODY_BYTES_MAX, FILE_BYTES_MAX, FILE_PART_BYTES, FILE_PARTS_MAX, FORMAT_MARKERS_MAX,
-};
+use iris_server_limits::FILE_PARTS_MAX;
+use iris_types::limits::{BODY_BYTES_MAX, FILE_BYTES_MAX, FILE_PART_BYTES, FORMAT_MARKERS_MAX};
 use iris_types::{BodyKind, MessageId};
 
 use crate::world::user;

@@ -4,13 +4,13 @@ use std::path::Path;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use iris_server_limits::RECOVER_BYTES_MAX;
 use iris_store::encryption::encrypt;
 use iris_store::{Change, Compared, Engine, NewRun};
 use iris_store_local::{Disk as _, LocalEngine, RealDisk};
 use iris_tables::{
     BlockError, BlockKind, Blocks, Manifest, MemTable, RunMeta, RunSet, Table, Window, unpack,
 };
-use iris_types::limits::RECOVER_BYTES_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::{BlockRef, RunName, Timestamp, VnodeId};
 use iris_vnode::stream_ends::StreamEnds;

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use iris_link::{AccountBytes, RestartedVnodes, Routed, ToCore, ToEdge};
-use iris_types::limits::INTAKE_PAUSE_MS_MAX;
+use iris_server_limits::INTAKE_PAUSE_MS_MAX;
 use iris_types::load::Level;
 use iris_types::request::ConnectionId;
 use iris_types::{ErrorCode, Monotonic, Timestamp, UserId};

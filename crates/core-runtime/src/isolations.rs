@@ -8,8 +8,8 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
+use iris_server_limits::{ISOLATIONS_MAX, ISOLATIONS_READ_MS};
 use iris_store::{Engine, StoreError};
-use iris_types::limits::{ISOLATIONS_MAX, ISOLATIONS_READ_MS};
 use iris_worker::{Isolation, Lift, Revocation};
 
 use crate::CoreState;

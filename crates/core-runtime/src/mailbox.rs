@@ -175,8 +175,8 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use iris_link::AccountBytes;
+    use iris_server_limits::LINK_BYTES_MAX;
     use iris_types::UserId;
-    use iris_types::limits::LINK_BYTES_MAX;
     use iris_types::request::ConnectionId;
 
     use super::*;

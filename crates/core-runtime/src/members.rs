@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
-use iris_types::limits::WAITING_PACKETS_BYTES_MAX;
+use iris_server_limits::WAITING_PACKETS_BYTES_MAX;
 use iris_worker::peer_messages::packet::{PacketWriter, read_packet};
 use iris_worker::{ClusterStatus, MemberConfig, MemberState, MemberStatus, WorkerIndex, WorkerMessage};
 

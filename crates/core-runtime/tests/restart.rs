@@ -8,9 +8,9 @@ use std::time::Duration;
 use bytes::Bytes;
 use iris_core_runtime::{Core, CoreConfig, CoreEvent, IsolationReply};
 use iris_link::{CoreLink, EdgeLink, ToCore, ToEdge};
+use iris_server_limits::DEFECTS_MAX;
 use iris_store::memory::{DoubtOutcome, MemoryEngine};
 use iris_store::{Change, Compared, Doubt, Engine, Registers, StoreError, Value};
-use iris_types::limits::DEFECTS_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::request::{
     Answer, ConnectionId, CursorCheck, HistoryFrom, Login, ReadHistory, Request, RequestId, SendMessage,

@@ -12,7 +12,7 @@ use rustix::net::{SocketFlags, accept_with, sockopt};
 use crate::web::Service;
 
 /// Milliseconds for which no connection is accepted after the process ran out of file descriptors or memory.
-const PAUSE_MS: u64 = iris_types::limits::ACCEPT_PAUSE_MS;
+const PAUSE_MS: u64 = iris_server_limits::ACCEPT_PAUSE_MS;
 
 /// A listening socket of one event loop. epoll reports new connections on it only while the loop can accept more.
 pub(crate) struct Acceptor {

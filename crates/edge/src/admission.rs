@@ -18,7 +18,7 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use iris_types::limits::{
+use iris_server_limits::{
     CONNECTIONS_PER_MINUTE, FAILED_LOGINS_PER_HOUR, LOGIN_TRIAL_MS_MAX, LOGINS_PER_MINUTE,
     RATE_TRIALS_FACTOR, RATE_VISITS_FACTOR, VISITS_PER_PAGE,
 };

@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use iris_http::ApiRequest;
-use iris_types::limits::{KNOWN_ADDRESS_MS, RATE_VISITS_FACTOR, WRONG_PASSWORDS_FACTOR};
+use iris_server_limits::{KNOWN_ADDRESS_MS, RATE_VISITS_FACTOR, WRONG_PASSWORDS_FACTOR};
 use iris_types::{Monotonic, Refusal, UserId};
 
 use crate::admission::{AddressKey, AdmissionLimits, HOUR_MS, MINUTE_MS, rate_limited};

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use iris_http::websocket::{CloseReason, WebSocket};
 use iris_http::{AllowedOrigins, HttpConnection, Site};
 use iris_protocol::DrainHint;
-use iris_types::limits::{HTTP_WRITE_BYTES, OUTPUT_BYTES_MAX};
+use iris_server_limits::HTTP_WRITE_BYTES;
+use iris_types::limits::OUTPUT_BYTES_MAX;
 use iris_types::request::ConnectionId;
 use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal};
 

@@ -8,7 +8,7 @@ use rustls::ConnectionTrafficSecrets;
 
 /// Number of cipher contexts (encryption keys, prepared for use) that one event loop keeps, a power of two. They take
 /// 2.4 MiB if all are in use, and nothing if the loop is idle.
-const CONTEXTS_MAX: usize = iris_types::limits::CIPHER_CONTEXTS_MAX;
+const CONTEXTS_MAX: usize = iris_server_limits::CIPHER_CONTEXTS_MAX;
 
 /// Identifier of a TLS key in the event loop's cache of cipher contexts. Each direction of a connection has its own
 /// key, and an event loop never reuses an identifier.

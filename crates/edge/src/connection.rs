@@ -9,7 +9,7 @@ use std::os::fd::{AsFd, BorrowedFd, OwnedFd};
 
 use iris_link::ToEdge;
 use iris_protocol::DrainHint;
-use iris_types::limits::{DEFERRABLE_REQUESTS_MIN, LINGER_MS_MAX};
+use iris_server_limits::{DEFERRABLE_REQUESTS_MIN, LINGER_MS_MAX};
 use iris_types::request::{Answer, ConnectionId};
 use iris_types::{ErrorCode, Monotonic};
 use rustix::event::epoll::EventFlags;

@@ -8,7 +8,7 @@ use iris_types::Monotonic;
 const PARTS: u64 = 4;
 /// Interval in milliseconds between two scans for expired deadlines. Each scan covers a quarter of an event loop's
 /// connections.
-const PART_MS: u64 = iris_types::limits::DEADLINE_SCAN_PART_MS;
+const PART_MS: u64 = iris_server_limits::DEADLINE_SCAN_PART_MS;
 
 /// Schedule by which an event loop scans its connections for expired deadlines, a quarter of them at a time.
 #[derive(Debug)]

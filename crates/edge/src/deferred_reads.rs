@@ -10,8 +10,8 @@
 
 use std::collections::VecDeque;
 
+use iris_server_limits::DEFERRED_READ_MS_MAX;
 use iris_types::Monotonic;
-use iris_types::limits::DEFERRED_READ_MS_MAX;
 
 use crate::slab::Key;
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use iris_protocol::DrainHint;
-use iris_types::limits::{
+use iris_server_limits::{
     DRAIN_GRACE_MS, DRAIN_SPREAD_MS_MAX, RECONNECT_AFTER_MS, RECONNECT_PERIOD_MS_MAX, RECONNECT_PERIOD_MS_MIN,
 };
 

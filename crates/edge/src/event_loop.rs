@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use iris_link::overload::LoopLoad;
 use iris_link::{CoreLink, RestartedVnodes, ToCore, ToEdge};
-use iris_types::limits::LINK_ITEMS_MAX;
+use iris_server_limits::LINK_ITEMS_MAX;
 use iris_types::request::ConnectionId;
 use iris_types::{CellId, ErrorCode};
 use rustix::event::Timespec;
@@ -43,7 +43,7 @@ use crate::web::Service;
 /// Greatest number of sockets that one turn processes.
 const EVENTS_PER_TURN: usize = 1_024;
 /// Milliseconds until the event loop tries again to pass on messages for which the core had no room.
-const CORE_RETRY_MS: u64 = iris_types::limits::CORE_RETRY_MS;
+const CORE_RETRY_MS: u64 = iris_server_limits::CORE_RETRY_MS;
 
 /// epoll token that stands for the [`EdgeInbox`], the queue of messages from the core. Listeners have tokens from 1 on,
 /// and connections have tokens of at least 2^32.

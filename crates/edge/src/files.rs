@@ -5,10 +5,10 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use iris_http::{FileGate, FileRequest};
 use iris_link::ToEdge;
+use iris_server_limits::FILE_TICKET_MS;
 use iris_types::Timestamp;
 use iris_types::files::{FileGrant, FileRefusal};
 use iris_types::keys::KeyAnswer;
-use iris_types::limits::FILE_TICKET_MS;
 use iris_types::request::Answer;
 
 use crate::reply::ApiReply;

@@ -1,6 +1,6 @@
 //! The server's side of a TLS handshake. It uses the unbuffered API of rustls, so the buffers belong to the event loop.
 
-use iris_types::limits::HANDSHAKE_BYTES_MAX;
+use iris_server_limits::HANDSHAKE_BYTES_MAX;
 use rustls::server::UnbufferedServerConnection;
 use rustls::unbuffered::{ConnectionState, UnbufferedStatus};
 
@@ -10,7 +10,7 @@ use crate::tls::TlsConfig;
 
 /// Greatest number of calls to rustls with which the edge tries to get the TLS alert for the client after a failed
 /// handshake.
-const ALERT_STEPS_MAX: usize = iris_types::limits::ALERT_STEPS_MAX;
+const ALERT_STEPS_MAX: usize = iris_server_limits::ALERT_STEPS_MAX;
 
 /// A handshake in progress.
 pub(crate) struct Handshake {

@@ -6,8 +6,8 @@
 
 use std::collections::VecDeque;
 
+use iris_server_limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, HELLO_READS_MAX};
 use iris_types::Monotonic;
-use iris_types::limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, HELLO_READS_MAX};
 
 use crate::slab::{Key, Slab};
 

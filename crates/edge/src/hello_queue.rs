@@ -5,8 +5,8 @@
 
 use std::collections::VecDeque;
 
+use iris_server_limits::{HELLO_IN_ORDER_MS_MAX, HELLO_WAIT_MS_MAX, HELLOS_WAITING_MAX};
 use iris_types::Monotonic;
-use iris_types::limits::{HELLO_IN_ORDER_MS_MAX, HELLO_WAIT_MS_MAX, HELLOS_WAITING_MAX};
 
 use crate::slab::Key;
 

@@ -105,7 +105,7 @@ mod tests {
     #![allow(clippy::unwrap_used, clippy::panic)]
 
     use bytes::Bytes;
-    use iris_types::limits::LINK_ITEMS_MAX;
+    use iris_server_limits::LINK_ITEMS_MAX;
     use iris_types::{
         Body, BodyKind, ConversationId, ErrorCode, InboxEntry, InboxItem, InboxMessage, MessageId, Offset,
         Presence, PresenceState, Seq, Timestamp, Typing, UserId,

@@ -22,7 +22,7 @@ use crate::tls::TlsConfig;
 
 /// Size in bytes of an event loop's input buffer. It bounds one read from a socket, together with the incomplete TLS
 /// record left from earlier reads.
-const INPUT_BYTES: usize = iris_types::limits::SOCKET_READ_BYTES;
+const INPUT_BYTES: usize = iris_server_limits::SOCKET_READ_BYTES;
 
 /// Data that the connections of one event loop share. The loop lends it to each connection that it processes.
 pub(crate) struct LoopContext {

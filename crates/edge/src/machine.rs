@@ -11,7 +11,8 @@ use std::sync::Arc;
 use iris_link::{RestartedVnodes, ToCore, ToEdge};
 use iris_protocol::DrainHint;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST, ServerConfig, ServerConnection, ServerEvent};
-use iris_types::limits::{BUSY_RETRY_AFTER_MS, DEFERRABLE_REQUESTS_MIN, HOME_REDIRECTS_MAX};
+use iris_server_limits::{DEFERRABLE_REQUESTS_MIN, HOME_REDIRECTS_MAX};
+use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::load::{Level, Load};
 use iris_types::request::{
     Answer, Attached, ConnectionId, Login, Registration, Request, RequestId, TokenInfo,

@@ -7,7 +7,7 @@
 
 use std::time::{Duration, Instant};
 
-use iris_types::limits::{HANDSHAKE_TURN_MS, LOOP_REST_MS_MAX, LOOP_REST_MS_MIN};
+use iris_server_limits::{HANDSHAKE_TURN_MS, LOOP_REST_MS_MAX, LOOP_REST_MS_MIN};
 use iris_types::load::Level;
 use rustix::event::{Timespec, poll};
 use rustix::time::{ClockId, clock_gettime};

@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_server_limits::RATE_ENTRIES_MAX;
 use iris_types::Monotonic;
-use iris_types::limits::RATE_ENTRIES_MAX;
 
 /// A rate limit: the number of uses that are allowed in a period, all at once or spread over the period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

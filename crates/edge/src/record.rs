@@ -25,9 +25,9 @@ const PLAINTEXT_BYTES_MAX: usize = 16_384; // layout
 pub(crate) const CIPHERTEXT_BYTES_MAX: usize = PLAINTEXT_BYTES_MAX + 256;
 const TAG_BYTES: usize = 16;
 /// Greatest number of TLS records that are encrypted with one key. RFC 8446 section 5.5 allows 2^24.5 for AES-GCM.
-const RECORDS_PER_KEY_MAX: u64 = iris_types::limits::RECORDS_PER_KEY_MAX;
+const RECORDS_PER_KEY_MAX: u64 = iris_server_limits::RECORDS_PER_KEY_MAX;
 /// Greatest number of TLS key updates that a client may send without data between them.
-const KEY_UPDATES_IN_A_ROW_MAX: u8 = iris_types::limits::KEY_UPDATES_IN_A_ROW_MAX;
+const KEY_UPDATES_IN_A_ROW_MAX: u8 = iris_server_limits::KEY_UPDATES_IN_A_ROW_MAX;
 
 const ALERT: u8 = 21;
 const HANDSHAKE: u8 = 22;

@@ -8,8 +8,8 @@ use std::sync::{Mutex, PoisonError};
 
 use iris_http::proxy::{ForwardedError, ProxyHeaderError};
 use iris_link::ToEdge;
+use iris_server_limits::REFUSAL_REASONS_MAX;
 use iris_types::ErrorCode;
-use iris_types::limits::REFUSAL_REASONS_MAX;
 use iris_types::request::Answer;
 
 use crate::machine::EdgeMachine;

@@ -9,7 +9,8 @@
 use std::fmt;
 
 use aws_lc_rs::{digest, hmac};
-use iris_types::limits::{TOKEN_AHEAD_MS_MAX, TOKEN_BYTES_MAX, TOKEN_LIFETIME_S_MAX, TOKEN_SECRET_BYTES_MIN};
+use iris_server_limits::{TOKEN_AHEAD_MS_MAX, TOKEN_LIFETIME_S_MAX, TOKEN_SECRET_BYTES_MIN};
+use iris_types::limits::TOKEN_BYTES_MAX;
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header, Validation};

@@ -7,7 +7,7 @@ use std::net::TcpStream;
 use iris_edge::AdmissionLimits;
 use iris_protocol::client::ClientEvent;
 use iris_protocol::{ServerFrame, Versions};
-use iris_types::limits::{
+use iris_server_limits::{
     CONNECTIONS_PER_MINUTE, FAILED_LOGINS_PER_HOUR, LOGIN_TRIAL_MS_MAX, LOGINS_PER_MINUTE,
     RATE_TRIALS_FACTOR, RATE_VISITS_FACTOR,
 };

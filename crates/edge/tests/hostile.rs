@@ -7,10 +7,10 @@ use std::net::{Shutdown, TcpStream};
 use iris_protocol::Versions;
 use iris_protocol::client::ClientEvent;
 use iris_protocol::server::ServerConfig;
+use iris_server_limits::{HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, LINGER_MS_MAX};
 use iris_types::ErrorCode;
 use iris_types::limits::{
-    HANDSHAKE_MS_MAX, HANDSHAKES_IN_FLIGHT_MAX, HELLO_MS_MIN, IDLE_MS_MAX, LINGER_MS_MAX,
-    LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, PARTIAL_FRAME_MS_MAX,
+    HANDSHAKE_MS_MAX, IDLE_MS_MAX, LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, PARTIAL_FRAME_MS_MAX,
 };
 use rustls::crypto::aws_lc_rs::default_provider;
 

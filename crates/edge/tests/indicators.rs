@@ -7,7 +7,7 @@ use std::sync::atomic::Ordering;
 use iris_edge::{Clock, IndicatorCounts};
 use iris_link::{RestartedVnodes, ToEdge};
 use iris_protocol::Versions;
-use iris_types::limits::{
+use iris_server_limits::{
     DELIVERY_TARGET_MS, MEASURED_WAIT_AGE_MS_MAX, OVERDUE_SENDS_SCAN_MS, REGION_DELIVERY_TARGET_MS,
     SEND_ANSWER_TARGET_MS,
 };

@@ -7,8 +7,8 @@ use std::net::{IpAddr, Ipv4Addr, TcpStream};
 use iris_edge::{AdmissionLimits, ProxyFault, RefusalReason};
 use iris_http::proxy::{Proxies, ProxyHeaderError};
 use iris_protocol::Versions;
+use iris_server_limits::RATE_TRIALS_FACTOR;
 use iris_types::ErrorCode;
-use iris_types::limits::RATE_TRIALS_FACTOR;
 use rustls::crypto::aws_lc_rs;
 
 use crate::support::client::{TlsClient, connect, read_to_close, tls_config};

@@ -10,7 +10,7 @@ use iris_link::{CoreLink, ToCore};
 use iris_protocol::client::{ClientEvent, Entry};
 use iris_protocol::server::ServerConfig;
 use iris_protocol::{Capabilities, DrainHint, Versions};
-use iris_types::limits::{DEFERRABLE_REQUESTS_MIN, DEFERRED_READ_MS_MAX};
+use iris_server_limits::{DEFERRABLE_REQUESTS_MIN, DEFERRED_READ_MS_MAX};
 use iris_types::request::RequestId;
 use iris_types::{ErrorCode, Format, InboxEntry, InboxItem, Offset};
 use rustls::HandshakeKind;

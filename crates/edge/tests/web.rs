@@ -6,10 +6,8 @@ use std::net::{Shutdown, TcpListener};
 
 use iris_protocol::client::{ClientEvent, Entry};
 use iris_protocol::{DrainHint, Versions};
-use iris_types::limits::{
-    HTTP_CONNECTION_MS_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_RESPONSES_MAX, IDLE_MS_MAX,
-    LINGER_MS_MAX, LOGIN_MS_MAX, PARTIAL_FRAME_MS_MAX,
-};
+use iris_server_limits::{HTTP_CONNECTION_MS_MAX, HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX, LINGER_MS_MAX};
+use iris_types::limits::{HTTP_HEAD_MS_MAX, IDLE_MS_MAX, LOGIN_MS_MAX, PARTIAL_FRAME_MS_MAX};
 use iris_types::{ErrorCode, InboxEntry, InboxItem, Offset};
 use tungstenite::protocol::CloseFrame;
 use tungstenite::protocol::frame::coding::CloseCode;

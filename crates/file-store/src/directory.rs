@@ -5,7 +5,7 @@ use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use iris_types::limits::FILE_LOOK_MS;
+use iris_server_limits::FILE_LOOK_MS;
 use object_store::local::LocalFileSystem;
 
 use crate::FileStoreError;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use hyper::Uri;
 use iris_http_client::{Proxy, TlsConnector, exchange, host_and_port, send};
-use iris_types::limits::{FILE_STORE_MS_MAX, S3_RESPONSE_BYTES_MAX};
+use iris_server_limits::{FILE_STORE_MS_MAX, S3_RESPONSE_BYTES_MAX};
 use object_store::aws::{AmazonS3, AmazonS3Builder};
 use object_store::client::{
     HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpResponseBody,

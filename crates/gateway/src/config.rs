@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, ensure};
 use hyper::http::uri::Authority;
-use iris_types::limits::{GATEWAY_JOURNAL_MIB, GATEWAY_WEBHOOKS_MAX, NAME_BYTES_MAX};
+use iris_server_limits::{GATEWAY_JOURNAL_MIB, GATEWAY_WEBHOOKS_MAX};
+use iris_types::limits::NAME_BYTES_MAX;
 use iris_types::{UserId, pasted};
 use serde::Deserialize;
 

@@ -7,7 +7,8 @@ use std::time::Duration;
 use iris_client::{ConversationId, HistoryQuery, MessageId, NewGroup, Query};
 use iris_client_commands::Input;
 use iris_client_json::{Command, Line};
-use iris_types::limits::{CLIENT_BUSY_RETRY_AFTER_MS, GATEWAY_ANSWER_MS_MAX, GATEWAY_CHANGES_MAX};
+use iris_server_limits::{GATEWAY_ANSWER_MS_MAX, GATEWAY_CHANGES_MAX};
+use iris_types::limits::CLIENT_BUSY_RETRY_AFTER_MS;
 use serde_json::Value;
 use tokio::sync::{Notify, mpsc, oneshot, watch};
 

@@ -11,7 +11,7 @@ use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
 use iris_http_client::{Stream, read_authorities};
 use iris_server_files::read_private_pem;
-use iris_types::limits::{
+use iris_server_limits::{
     ACCEPT_PAUSE_MS, GATEWAY_CONNECTIONS_MAX, GATEWAY_HEAD_BYTES_MAX, GATEWAY_READ_MS_MAX,
 };
 use rustls::ServerConfig;

@@ -10,7 +10,7 @@ use std::time::Duration;
 use axum::http::StatusCode;
 use iris_client::{Client, ConversationId, MessageId, NewMessage, UserId};
 use iris_server_files::{random, wall};
-use iris_types::limits::{GATEWAY_ANSWER_MS_MAX, GATEWAY_REQUESTS_MAX};
+use iris_server_limits::{GATEWAY_ANSWER_MS_MAX, GATEWAY_REQUESTS_MAX};
 use serde_json::Value;
 use tokio::sync::{OnceCell, watch};
 

@@ -17,8 +17,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use iris_server_files::wall;
+use iris_server_limits::{GATEWAY_CACHE_BYTES, GATEWAY_EXPIRY_INTERVAL_MS, GATEWAY_WRITES_MAX};
 use iris_types::Timestamp;
-use iris_types::limits::{GATEWAY_CACHE_BYTES, GATEWAY_EXPIRY_INTERVAL_MS, GATEWAY_WRITES_MAX};
 use redb::{
     Database, DatabaseError, ReadTransaction, ReadableDatabase as _, ReadableTable as _, TableDefinition,
     WriteTransaction,

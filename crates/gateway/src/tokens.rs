@@ -13,8 +13,8 @@ use std::str::FromStr;
 use anyhow::{Context, Result, bail, ensure};
 use aws_lc_rs::digest::{SHA256, digest};
 use iris_server_files::{hexadecimal, random, wall, write_private};
+use iris_server_limits::GATEWAY_TOKENS_MAX;
 use iris_types::DeviceLabel;
-use iris_types::limits::GATEWAY_TOKENS_MAX;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 

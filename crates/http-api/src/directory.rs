@@ -6,7 +6,7 @@ use iris_admin::cells;
 use iris_admin::directory::{Found, Search};
 use iris_admin::operator::Operator as _;
 use iris_edge::Clock as _;
-use iris_types::limits::{
+use iris_server_limits::{
     DIRECTORY_ANSWER_USERS_MAX, DIRECTORY_COPY_MS, DIRECTORY_ENTRIES_MAX, DIRECTORY_PAGE_ENTRIES_MAX,
     DOUBTFUL_ACCOUNT_MS_MAX,
 };

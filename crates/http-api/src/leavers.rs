@@ -7,7 +7,7 @@ use std::time::Duration;
 use iris_edge::Clock as _;
 use iris_oidc::{Error, Tokens};
 use iris_server_files::random;
-use iris_types::limits::{LEAVER_CHECK_POLL_MS, PROVIDER_ANSWER_MS_MAX};
+use iris_server_limits::{LEAVER_CHECK_POLL_MS, PROVIDER_ANSWER_MS_MAX};
 use iris_types::{ErrorCode, Refusal, UserId};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AccountRefusal, RefreshToken, SignOnCall, SignOnStatus,

@@ -7,7 +7,7 @@ use axum::extract::State;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use iris_edge::Clock as _;
-use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
+use iris_server_limits::SUBSCRIPTION_URL_BYTES_MAX;
 use iris_vnode::account::{
     AccountAnswer, AccountCall, NotificationCall, NotificationOutcome as Outcome, SecretHash, Subscription,
 };

@@ -13,8 +13,8 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_admin::secret::sha256;
 use iris_server_files::random;
+use iris_server_limits::{PASSKEY_CHALLENGE_MS, PASSKEY_FIELD_BYTES_MAX};
 use iris_types::Timestamp;
-use iris_types::limits::{PASSKEY_CHALLENGE_MS, PASSKEY_FIELD_BYTES_MAX};
 use iris_vnode::account::{Credential, Passkey, PasskeyAlgorithm};
 use serde::Deserialize;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use iris_server_limits::{PASSWORD_CHARACTERS_MAX, PASSWORD_CHARACTERS_MIN};
 use iris_types::UserId;
-use iris_types::limits::{PASSWORD_CHARACTERS_MAX, PASSWORD_CHARACTERS_MIN};
 
 /// Common passwords that are long enough, one in each line, in small letters.
 const COMMON: &str = include_str!("common_passwords.txt");

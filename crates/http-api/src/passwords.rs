@@ -11,11 +11,11 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_admin::secret::sha256;
 use iris_server_files::random;
-use iris_types::UserId;
-use iris_types::limits::{
+use iris_server_limits::{
     PASSWORD_DERIVATION_KIB, PASSWORD_DERIVATION_PASSES, PASSWORD_HASH_KIB, PASSWORD_HASH_PASSES,
     PASSWORDS_WAITING_MAX,
 };
+use iris_types::UserId;
 use iris_vnode::account::PasswordHash;
 use serde::Deserialize;
 use tokio::sync::oneshot;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use iris_oidc::{Client, Error, Tokens};
-use iris_types::limits::{PROVIDER_WAITING_SIGN_INS_MAX, PROVIDER_WATCH_FAILING_MS, PROVIDER_WATCH_MS};
+use iris_server_limits::{PROVIDER_WAITING_SIGN_INS_MAX, PROVIDER_WATCH_FAILING_MS, PROVIDER_WATCH_MS};
 use serde::Serialize;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::MissedTickBehavior;

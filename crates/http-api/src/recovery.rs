@@ -9,7 +9,7 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use bytes::Bytes;
 use iris_admin::operator::Operator as _;
-use iris_types::limits::{PASSKEYS_MAX, WRAP_BYTES_MAX};
+use iris_server_limits::{PASSKEYS_MAX, WRAP_BYTES_MAX};
 use iris_types::{ErrorCode, UserId};
 use iris_vnode::account::{AccountAnswer, AccountCall, Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 use serde::{Deserialize, Serialize};

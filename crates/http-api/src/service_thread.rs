@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use iris_admin::limits::Limits;
 use iris_edge::{AddressKey, ApiHandler, ApiLimits, ApiReply, CoreLink, FailureHandler, SystemClock};
 use iris_http::{ApiRequest, ApiResponse};
-use iris_types::limits::{API_REQUESTS_MAX, OVERVIEW_SAMPLE_MS};
+use iris_server_limits::{API_REQUESTS_MAX, OVERVIEW_SAMPLE_MS};
 use iris_types::placement::Cells;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;

@@ -14,7 +14,7 @@ use axum::response::AppendHeaders;
 use iris_admin::secret::{Secret, sha256};
 use iris_edge::Clock as _;
 use iris_server_files::hexadecimal;
-use iris_types::limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
+use iris_server_limits::{DEVICE_CODE_MS, SESSION_COOKIE_S, SESSION_TOKEN_S};
 use iris_types::{Timestamp, UserId};
 use iris_vnode::account::{AccountAnswer, AccountCall, Role, SecretHash};
 use serde::{Deserialize, Serialize};

@@ -6,8 +6,9 @@ use axum::Json;
 use axum::extract::State;
 use futures_util::future::join_all;
 use iris_admin::directory::Search;
+use iris_server_limits::{DISPLAY_NAME_BYTES_MAX, USERS_FOUND_MAX};
 use iris_types::UserId;
-use iris_types::limits::{DISPLAY_NAME_BYTES_MAX, PROFILES_MAX, USERS_FOUND_MAX};
+use iris_types::limits::PROFILES_MAX;
 use iris_vnode::account::{AccountAnswer, AccountCall, Words};
 use serde::{Deserialize, Serialize};
 

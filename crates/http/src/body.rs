@@ -7,7 +7,7 @@
 //! Extensions and trailers are checked and dropped. Every line has to end with CR LF, because a proxy that finds the end of
 //! a body elsewhere than this server would let requests be smuggled.
 
-use iris_types::limits::HTTP_CHUNK_METADATA_BYTES_MAX;
+use iris_server_limits::HTTP_CHUNK_METADATA_BYTES_MAX;
 
 use crate::head::is_header;
 

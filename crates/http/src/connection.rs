@@ -7,7 +7,8 @@ use std::collections::VecDeque;
 use std::fmt;
 
 use bytes::{Buf as _, Bytes};
-use iris_types::limits::{API_CALL_MS_MAX, HTTP_CONNECTION_MS_MAX, HTTP_HEAD_MS_MAX, HTTP_RESPONSES_MAX};
+use iris_server_limits::{HTTP_CONNECTION_MS_MAX, HTTP_RESPONSES_MAX};
+use iris_types::limits::{API_CALL_MS_MAX, HTTP_HEAD_MS_MAX};
 use iris_types::{Monotonic, Timestamp};
 
 use self::files::Files;

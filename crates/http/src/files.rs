@@ -2,8 +2,8 @@
 
 use std::fmt;
 
+use iris_server_limits::FILE_RETRY_AFTER_MS;
 use iris_types::files::FileGrant;
-use iris_types::limits::FILE_RETRY_AFTER_MS;
 use iris_types::{FileId, Timestamp};
 
 use crate::body::Framing;

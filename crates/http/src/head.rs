@@ -4,10 +4,9 @@
 use std::fmt;
 use std::ops::Range;
 
+use iris_server_limits::{API_BODY_BYTES_MAX, API_V2_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEADERS_MAX};
 use iris_types::Monotonic;
-use iris_types::limits::{
-    API_BODY_BYTES_MAX, API_V2_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX,
-};
+use iris_types::limits::HTTP_HEAD_MS_MAX;
 
 use crate::body::Framing;
 use crate::{API_PATH, API_V2_PATH, FILES_PATH};

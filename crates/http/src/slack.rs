@@ -5,7 +5,7 @@
 
 mod markup;
 
-use iris_types::limits::NOTICE_TEXT_BYTES_MAX;
+use iris_server_limits::NOTICE_TEXT_BYTES_MAX;
 use serde_json::Value;
 
 /// End of a text that was too long.

@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 use iris_http::slack::{SlackError, text};
-use iris_types::limits::NOTICE_TEXT_BYTES_MAX;
+use iris_server_limits::NOTICE_TEXT_BYTES_MAX;
 use serde_json::{Value, json};
 
 fn of(post: &Value) -> String {

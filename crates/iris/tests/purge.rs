@@ -8,11 +8,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, UNIX_EPOCH};
 
+use iris_server_limits::DATABASE_WAIT_MS_MAX;
 use iris_store::Engine;
 use iris_store_local::{BackupTarget, Disk as _, LocalEngine, SimDisk};
 use iris_store_postgres::{PostgresEngine, ServerAddress};
 use iris_testkit::postgres::PostgresServer;
-use iris_types::limits::DATABASE_WAIT_MS_MAX;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::request::{
     Answer, ConnectionId, HistoryFrom, ReadHistory, Request, RequestId, SendMessage, Sent,

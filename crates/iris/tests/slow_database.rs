@@ -37,8 +37,9 @@ fn core_that_is_short_of_connections_does_not_join() {
 mod long {
     use std::time::{Duration, Instant};
 
+    use iris_server_limits::DATABASE_CONNECTIONS_MAX;
     use iris_testkit::relay::Relay;
-    use iris_types::limits::{ANSWER_MS_MAX, DATABASE_CONNECTIONS_MAX, RETRY_CAP_MS};
+    use iris_types::limits::{ANSWER_MS_MAX, RETRY_CAP_MS};
     use serde_json::json;
 
     use super::*;

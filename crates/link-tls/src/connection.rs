@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use iris_link::LinkError;
 use iris_link::gateways::LinkKind;
-use iris_types::Monotonic;
-use iris_types::limits::{
+use iris_server_limits::{
     LINK_CONNECT_MS_MAX, LINK_GREETING_MS_MAX, LINK_READ_BYTES, LINK_REFUSED_RETRY_MS, LINK_RETRY_MS_MAX,
 };
+use iris_types::Monotonic;
 use rustls::ClientConfig;
 use rustls::server::Acceptor;
 use rustls_pki_types::ServerName;

@@ -9,11 +9,11 @@ use std::time::Duration;
 use iris_link::frame::hello::Hello;
 use iris_link::gateways::LinkKind;
 use iris_link::{BetweenCores, CoreEnd, LinkError, LinkedCore, Routed, SharedWindows, ToEdge};
-use iris_types::Monotonic;
-use iris_types::limits::{
+use iris_server_limits::{
     ACCEPT_PAUSE_MS, EDGES_MAX, HEALTH_NODES_MAX, INCOMING_CORES_MAX, LINK_HANDSHAKES_MAX,
     LINK_REFUSAL_LOG_MS, LOST_EDGE_MS_MAX,
 };
+use iris_types::Monotonic;
 use iris_types::placement::VnodeCount;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{Notify, Semaphore};

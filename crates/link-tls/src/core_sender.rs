@@ -5,8 +5,8 @@ use std::io;
 use std::sync::{Arc, Mutex};
 
 use iris_link::{BetweenCores, LinkError};
+use iris_server_limits::{CORE_MESSAGE_BYTES_MAX, CORE_QUEUE_BYTES_MAX, CORES_MAX};
 use iris_types::Monotonic;
-use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, CORE_QUEUE_BYTES_MAX, CORES_MAX};
 use tokio::sync::Notify;
 
 use crate::connection::{self, End, PeerError, Retries, Stream};

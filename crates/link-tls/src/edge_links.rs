@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use iris_link::frame::hello::Hello;
 use iris_link::{CoreLink, EdgeEnd, EdgeLink, LinkError, LinkId, Routes, ToCore, ToEdge, WithRoutes};
-use iris_types::limits::{CORES_MAX, LINK_HEARTBEAT_MS};
+use iris_server_limits::{CORES_MAX, LINK_HEARTBEAT_MS};
 use iris_types::load::Load;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::{CellId, Format, Monotonic};

@@ -7,7 +7,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
-use iris_types::limits::{JOIN_ANSWER_BYTES_MAX, JOIN_EXCHANGE_MS_MAX, JOIN_REQUEST_BYTES_MAX};
+use iris_server_limits::{JOIN_ANSWER_BYTES_MAX, JOIN_EXCHANGE_MS_MAX, JOIN_REQUEST_BYTES_MAX};
 use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::crypto::CryptoProvider;

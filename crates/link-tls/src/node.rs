@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::thread::JoinHandle;
 
 use iris_link::frame::hello::{Greeter, Hello};
-use iris_types::limits::LINK_CLOCK_SKEW_MS_MAX;
+use iris_server_limits::LINK_CLOCK_SKEW_MS_MAX;
 use iris_types::{Monotonic, Timestamp};
 use tokio::runtime::Handle;
 use tokio::sync::oneshot;

@@ -8,7 +8,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
-use iris_types::limits::{CORE_QUESTION_BYTES_MAX, CORE_QUESTION_MS_MAX};
+use iris_server_limits::{CORE_QUESTION_BYTES_MAX, CORE_QUESTION_MS_MAX};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::time::timeout;
 

@@ -4,7 +4,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
-use iris_types::limits::{ACCEPT_PAUSE_MS, REJOIN_QUESTIONS_MAX};
+use iris_server_limits::{ACCEPT_PAUSE_MS, REJOIN_QUESTIONS_MAX};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Semaphore;
 

@@ -1,7 +1,7 @@
 //! Gathers the output of a busy link into fewer writes.
 
+use iris_server_limits::{LINK_LARGE_WRITE_BYTES, LINK_WRITE_BURST, LINK_WRITE_INTERVAL_MS};
 use iris_types::Monotonic;
-use iris_types::limits::{LINK_LARGE_WRITE_BYTES, LINK_WRITE_BURST, LINK_WRITE_INTERVAL_MS};
 
 /// Token bucket for the small writes to one link. A link with little traffic writes at once. A busy one writes every
 /// [`LINK_WRITE_INTERVAL_MS`]. Large writes are not counted, so the link's bandwidth is not limited.

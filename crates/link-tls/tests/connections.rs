@@ -15,7 +15,7 @@ use iris_link_tls::{
     CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Identity, Node, NodeNames, NodeRole, Versions,
     ask, exchange_reports,
 };
-use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, CORE_QUESTION_BYTES_MAX};
+use iris_server_limits::{CORE_MESSAGE_BYTES_MAX, CORE_QUESTION_BYTES_MAX};
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Request, RequestId};
 use iris_types::{DeviceId, Epoch, Format, Monotonic, Timestamp, UserId, VnodeId};

@@ -1,7 +1,7 @@
 //! One end of a connection between two cores. It carries opaque messages, in order.
 
 use iris_protocol::wire::Reader;
-use iris_types::limits::{CORE_MESSAGE_BYTES_MAX, LINK_OUTPUT_BYTES_MAX};
+use iris_server_limits::{CORE_MESSAGE_BYTES_MAX, LINK_OUTPUT_BYTES_MAX};
 use iris_types::{Monotonic, Timestamp};
 
 use crate::frame::hello::{Greeter, Hello};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use iris_server_limits::LINK_ITEMS_MAX;
 use iris_types::UserId;
-use iris_types::limits::LINK_ITEMS_MAX;
 use iris_types::request::ConnectionId;
 
 use crate::ToEdge;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use iris_types::limits::{BUSY_RETRY_AFTER_MS, CORE_RETRY_MS, EDGE_SESSIONS_MAX};
+use iris_server_limits::{CORE_RETRY_MS, EDGE_SESSIONS_MAX};
+use iris_types::limits::BUSY_RETRY_AFTER_MS;
 use iris_types::placement::VnodeCount;
 use iris_types::request::{Answer, ConnectionId, Login, Registration, Request, RequestId};
 use iris_types::{Epoch, ErrorCode, Monotonic, Refusal, Timestamp, UserId, VnodeId};

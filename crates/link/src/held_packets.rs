@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use iris_types::limits::{HELD_PACKET_MS_MAX, HELD_PACKETS_BYTES_MAX};
+use iris_server_limits::{HELD_PACKET_MS_MAX, HELD_PACKETS_BYTES_MAX};
 use iris_types::{CellId, Monotonic};
 
 /// Progress of a recovery copy, in positions of the engine's own log.

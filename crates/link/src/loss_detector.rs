@@ -7,7 +7,7 @@
 //! - The copy has to have been up to date when the silence began. A region that lives on without its copy may give it up, and
 //!   the copy would not know.
 
-use iris_types::limits::STANDBY_LOOK_GAP_MS_MAX;
+use iris_server_limits::STANDBY_LOOK_GAP_MS_MAX;
 use iris_types::{CellId, Monotonic};
 
 /// The result of one look at the copy and at the cores of all regions.

@@ -6,7 +6,7 @@
 
 use iris_protocol::DecodeError;
 use iris_protocol::wire::{Reader, put_u32};
-use iris_types::limits::{
+use iris_server_limits::{
     CORE_MESSAGE_BYTES_MAX, LINK_FRAME_BYTES_MAX, LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS,
     LINK_OUTPUT_BYTES_MAX, LINK_SILENCE_MS_MAX,
 };

@@ -5,7 +5,7 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use iris_types::limits::{LINK_WINDOW_BYTES, LINK_WINDOW_BYTES_MIN, SHARED_WINDOW_BYTES};
+use iris_server_limits::{LINK_WINDOW_BYTES, LINK_WINDOW_BYTES_MIN, SHARED_WINDOW_BYTES};
 
 /// The budget of the windows of all edges at one core. Clones share it.
 #[derive(Clone, Debug, Default)]
@@ -74,7 +74,7 @@ impl Drop for Window {
 
 #[cfg(test)]
 mod tests {
-    use iris_types::limits::EDGES_MAX;
+    use iris_server_limits::EDGES_MAX;
 
     use super::*;
 

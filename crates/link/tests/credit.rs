@@ -4,7 +4,7 @@
 use iris_link::frame::hello::{Hello, VERSIONS};
 use iris_link::frame::{kind, put_frame, split};
 use iris_link::{BetweenCores, CoreEnd, LinkError, ToEdge};
-use iris_types::limits::LINK_WINDOW_BYTES;
+use iris_server_limits::LINK_WINDOW_BYTES;
 use iris_types::placement::VnodeCount;
 use iris_types::{Monotonic, Timestamp};
 

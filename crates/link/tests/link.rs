@@ -10,7 +10,7 @@ use iris_link::frame::{kind, put_frame};
 use iris_link::{
     BetweenCores, CoreEnd, EdgeEnd, LinkError, LinkId, RestartedVnodes, Routed, Routes, ToCore, ToEdge,
 };
-use iris_types::limits::{
+use iris_server_limits::{
     CORE_MESSAGE_BYTES_MAX, LINK_GREETING_MS_MAX, LINK_HEARTBEAT_MS, LINK_SILENCE_MS_MAX, LINK_WINDOW_BYTES,
 };
 use iris_types::load::{Level, Load, LoadReport};

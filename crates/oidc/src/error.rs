@@ -53,7 +53,7 @@ impl Error {
             "invalid_client" => Self::Client,
             _ => {
                 let letters = code.chars().filter(|letter| letter.is_ascii_alphanumeric() || *letter == '_');
-                Self::Refused(letters.take(iris_types::limits::PROVIDER_ERROR_BYTES_MAX).collect())
+                Self::Refused(letters.take(iris_server_limits::PROVIDER_ERROR_BYTES_MAX).collect())
             }
         }
     }

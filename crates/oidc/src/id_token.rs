@@ -1,7 +1,7 @@
 //! Checks an ID token (OpenID Connect Core 1.0, section 3.1.3.7).
 
+use iris_server_limits::{PROVIDER_CLOCK_SKEW_MS_MAX, PROVIDER_SUBJECT_BYTES_MAX};
 use iris_types::Timestamp;
-use iris_types::limits::{PROVIDER_CLOCK_SKEW_MS_MAX, PROVIDER_SUBJECT_BYTES_MAX};
 use jsonwebtoken::{Algorithm, Validation};
 use serde::Deserialize;
 use serde_json::{Map, Value};

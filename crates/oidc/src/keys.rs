@@ -2,7 +2,7 @@
 
 use hyper::Request;
 use iris_http_client::TlsConnector;
-use iris_types::limits::PROVIDER_KEYS_MAX;
+use iris_server_limits::PROVIDER_KEYS_MAX;
 use jsonwebtoken::jwk::{Jwk, PublicKeyUse};
 use jsonwebtoken::{DecodingKey, Header};
 use serde::Deserialize;

@@ -8,8 +8,8 @@ use hyper::header::{ACCEPT, DATE, USER_AGENT};
 use hyper::http::request::Builder;
 use hyper::{Request, StatusCode};
 use iris_http_client::{Proxy, TlsConnector, exchange, host_and_port};
+use iris_server_limits::{PROVIDER_ANSWER_BYTES_MAX, PROVIDER_ANSWER_MS_MAX};
 use iris_types::Timestamp;
-use iris_types::limits::{PROVIDER_ANSWER_BYTES_MAX, PROVIDER_ANSWER_MS_MAX};
 use serde::de::DeserializeOwned;
 use tokio::net::TcpStream;
 

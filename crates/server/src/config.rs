@@ -239,13 +239,13 @@ impl Default for Worker {
         Self {
             workers: 1,
             vnodes: 256,
-            flush_bytes: limits::FLUSH_BYTES,
-            flush_interval_ms: limits::FLUSH_INTERVAL_MS,
-            dirty_bytes: limits::DIRTY_BYTES_MAX,
-            log_tail_bytes: limits::LOG_TAIL_BYTES_MAX,
-            state_cache_bytes: limits::STATE_CACHE_BYTES,
-            block_cache_bytes: limits::BLOCK_CACHE_BYTES,
-            index_cache_bytes: limits::INDEX_CACHE_BYTES,
+            flush_bytes: iris_server_limits::FLUSH_BYTES,
+            flush_interval_ms: iris_server_limits::FLUSH_INTERVAL_MS,
+            dirty_bytes: iris_server_limits::DIRTY_BYTES_MAX,
+            log_tail_bytes: iris_server_limits::LOG_TAIL_BYTES_MAX,
+            state_cache_bytes: iris_server_limits::STATE_CACHE_BYTES,
+            block_cache_bytes: iris_server_limits::BLOCK_CACHE_BYTES,
+            index_cache_bytes: iris_server_limits::INDEX_CACHE_BYTES,
             linger_ms: 0,
             critical_direct_conversations: false,
         }
@@ -342,7 +342,7 @@ impl Config {
             ("logins_per_minute", self.limits.logins_per_minute),
             ("failed_logins_per_hour", self.limits.failed_logins_per_hour),
         ];
-        let most = iris_types::limits::RATE_MAX;
+        let most = iris_server_limits::RATE_MAX;
         if let Some((key, _)) = rates.into_iter().find(|(_, rate)| !(1..=most).contains(rate)) {
             return Err((key, format!("1 to {most}")));
         }
@@ -390,7 +390,7 @@ impl Config {
         if iris_types::placement::VnodeCount::new(self.worker.vnodes).is_none() {
             return Err(("vnodes", "1 to 65536".to_owned()));
         }
-        let most = iris_types::limits::LOGS_MAX;
+        let most = iris_server_limits::LOGS_MAX;
         if !(1..=most).contains(&usize::from(self.worker.workers))
             || u32::from(self.worker.workers) > self.worker.vnodes
         {

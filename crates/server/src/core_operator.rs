@@ -8,7 +8,7 @@ use iris_admin::operator::{Operator, UNAVAILABLE};
 use iris_admin::organisation::Settings;
 use iris_admin::weights::{Cell, Layout, Progress};
 use iris_core_runtime::Core;
-use iris_types::limits::HOME_ANSWER_MS_MAX;
+use iris_server_limits::HOME_ANSWER_MS_MAX;
 use iris_types::placement::Cells;
 use iris_types::{CellId, ErrorCode, Refusal, UserId};
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, CellCall, CellRow};

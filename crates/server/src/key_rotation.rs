@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use anyhow::{Result, anyhow, ensure};
 use iris_core_runtime::Core;
+use iris_server_limits::ROTATION_ROUND_MS;
 use iris_store::encryption::{EncryptedStore, RotationError};
 use iris_store::keys::MasterKey;
-use iris_types::limits::ROTATION_ROUND_MS;
 use iris_types::{Format, LogId};
 use iris_worker::{Cell, Rotation, RotationProgress};
 

@@ -21,7 +21,7 @@ use std::sync::Arc;
 use anyhow::{Context, Result};
 use iris_core_runtime::{Core, NotificationWork};
 use iris_edge::FailureHandler;
-use iris_types::limits::ARRIVALS_MAX;
+use iris_server_limits::ARRIVALS_MAX;
 use iris_types::{ErrorCode, Refusal};
 use iris_worker::account::{AccountAnswer, NotificationOutcome as Outcome};
 use tokio::sync::mpsc;

@@ -31,7 +31,7 @@ use crate::{Disk, DiskError, Finding, Reason};
 /// Temporary name of a run file's copy while it is being written.
 const NEW: &str = "runs/new";
 /// Number of bytes of a file that a backup reads or writes with one call.
-const READ_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
+const READ_BYTES: usize = iris_server_limits::RUN_FILE_WRITE_BYTES;
 
 /// A file that belongs to a backup, with its checksum.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,8 +3,8 @@
 //! Two kinds of files waste space. A *sparse* file consists mostly of dropped runs. In a *small* file, the minimum of
 //! parity, which every file costs, is more than a quarter of the needed runs.
 
+use iris_server_limits::{COMPACT_BYTES, COMPACT_WASTE_DIVISOR, SMALL_RUN_FILES_MAX};
 use iris_store::StoreError;
-use iris_types::limits::{COMPACT_BYTES, COMPACT_WASTE_DIVISOR, SMALL_RUN_FILES_MAX};
 
 use crate::engine::Shared;
 use crate::parity::PAGE_BYTES;

@@ -1,6 +1,6 @@
 //! Configuration of the engine on files.
 
-use iris_types::limits;
+use iris_server_limits as limits;
 
 use crate::parity::PARITY_PAGES_MIN;
 

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 
+use iris_server_limits::LOGS_MAX;
 use iris_store::{Engine, StoreError};
-use iris_types::limits::LOGS_MAX;
 use iris_types::{LogId, Position};
 
 use crate::durable::{Health, lock};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_server_limits::RUN_FILES_READ_AHEAD;
 use iris_types::LogId;
-use iris_types::limits::RUN_FILES_READ_AHEAD;
 
 use crate::found_log::{Depth, FoundLog};
 use crate::journal::{FoundJournal, REGISTERS};

@@ -2,8 +2,9 @@
 
 use std::sync::{Arc, PoisonError};
 
+use iris_server_limits as limits;
 use iris_store::{Appended, Copies, Doubt, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
-use iris_types::{ChunkId, LogId, Position, limits};
+use iris_types::{ChunkId, LogId, Position};
 
 use crate::durable::{self, lock};
 use crate::engine::{LocalEngine, Shared};

@@ -24,8 +24,8 @@
 
 use std::sync::Arc;
 
+use iris_server_limits::LOGS_MAX;
 use iris_types::LogId;
-use iris_types::limits::LOGS_MAX;
 
 use crate::block::{self, BLOCK_BYTES, Owner};
 use crate::durable;

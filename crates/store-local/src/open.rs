@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, RwLock};
 
+use iris_server_limits::LOGS_MAX;
 use iris_types::LogId;
-use iris_types::limits::LOGS_MAX;
 
 use crate::block::{self, BLOCK_BYTES};
 use crate::durable::{self, Health};

@@ -35,9 +35,9 @@ pub(crate) const PARITY_PAGES_MIN: u16 = 257; // layout
 const CHECKSUM_BYTES: usize = PAGE_BYTES - 4;
 const CHECKSUMS: u64 = CHECKSUM_BYTES as u64 / 4;
 /// Number of bytes of a new run file that are collected in memory and then written with one call.
-const WRITE_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
+const WRITE_BYTES: usize = iris_server_limits::RUN_FILE_WRITE_BYTES;
 /// Number of pages after which a new run file is synced while it is written.
-const UNSYNCED_PAGES_MAX: u64 = iris_types::limits::UNSYNCED_BYTES_MAX / PAGE;
+const UNSYNCED_PAGES_MAX: u64 = iris_server_limits::UNSYNCED_BYTES_MAX / PAGE;
 
 /// Division of a run file into its three parts, as numbers of pages: contents (header, index and runs), checksums of
 /// these pages, and parity.

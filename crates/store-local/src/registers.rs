@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
+use iris_server_limits as limits;
 use iris_store::{Change, Compared, Registers, StoreError, Value};
-use iris_types::limits;
 
 use crate::durable::lock;
 use crate::engine::LocalEngine;

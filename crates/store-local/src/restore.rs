@@ -11,7 +11,7 @@ use crate::sha256::Sha256;
 use crate::{Disk, DiskError};
 
 /// Number of bytes of a file that a restore reads from the backup and writes with one call.
-const COPY_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
+const COPY_BYTES: usize = iris_server_limits::RUN_FILE_WRITE_BYTES;
 
 /// An existing backup that can be checked or restored: its directories and the list of its files.
 pub struct Backup<'a> {

@@ -39,10 +39,10 @@ const MAGIC: &[u8; 4] = b"IRSR";
 /// Length of a run file's header in bytes.
 pub(crate) const HEADER_BYTES: usize = 56;
 /// Number of bytes that a start reads from each run file. In most files they contain the whole header and index.
-const FIRST_READ_BYTES: u64 = iris_types::limits::RUN_FILE_FIRST_READ_BYTES;
+const FIRST_READ_BYTES: u64 = iris_server_limits::RUN_FILE_FIRST_READ_BYTES;
 /// Maximum length in bytes of a run file's index, which lists the runs in the file. It is enough for half a million
 /// runs, and a flush writes far fewer.
-const INDEX_BYTES_MAX: usize = iris_types::limits::RUN_FILE_INDEX_BYTES_MAX;
+const INDEX_BYTES_MAX: usize = iris_server_limits::RUN_FILE_INDEX_BYTES_MAX;
 
 /// Length in bytes of the checksum that follows each block in a run file.
 pub(crate) const CHECKSUM_BYTES: u32 = 4; // layout

@@ -16,7 +16,7 @@ use crate::{Disk, DiskError, Finding, Reason};
 /// Temporary name of a repaired run file while it is being written.
 pub(crate) const COPY: &str = "runs/repaired";
 /// Number of bytes that are written and synced at a time while a run file is copied.
-const WRITE_BYTES: usize = iris_types::limits::RUN_FILE_WRITE_BYTES;
+const WRITE_BYTES: usize = iris_server_limits::RUN_FILE_WRITE_BYTES;
 
 /// Numbers of the run files that are known to be damaged.
 #[derive(Default)]

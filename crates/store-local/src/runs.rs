@@ -16,7 +16,7 @@ use crate::run_file::{self, CHECKSUM_BYTES, INDEX_ENTRY_BYTES, IndexedRun, NEW, 
 use crate::{Disk, DiskError, DiskFile};
 
 /// Maximum number of run files that are kept open.
-const OPEN_FILES_MAX: usize = iris_types::limits::RUN_FILES_OPEN_MAX;
+const OPEN_FILES_MAX: usize = iris_server_limits::RUN_FILES_OPEN_MAX;
 
 /// The engine's in-memory list of run files and of *live* runs, which are those that were not dropped. Reads use it to
 /// find the file and offset of a run.

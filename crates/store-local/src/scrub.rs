@@ -5,7 +5,8 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use iris_types::{Monotonic, limits};
+use iris_server_limits as limits;
+use iris_types::Monotonic;
 
 use crate::DiskError;
 use crate::engine::LocalEngine;

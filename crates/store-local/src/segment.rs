@@ -34,7 +34,7 @@ const HEADER_BYTES: usize = 52;
 /// this size, so that only its bad sectors are lost.
 const SECTOR_BYTES: usize = 4_096; // layout
 /// Number of bytes that are written at a time when a segment is created.
-const STRIDE_BYTES: usize = iris_types::limits::SEGMENT_STRIDE_BYTES;
+const STRIDE_BYTES: usize = iris_server_limits::SEGMENT_STRIDE_BYTES;
 
 /// Header of a log segment, which is its first block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -151,7 +151,7 @@ pub(crate) fn prewrite(disk: &dyn Disk, name: &str, blocks: u32) -> Result<Arc<d
         block::write_blank(bytes, number);
         file.write_at(offset(number), bytes)?;
         number += count;
-        if number == blocks || offset(number).is_multiple_of(iris_types::limits::UNSYNCED_BYTES_MAX) {
+        if number == blocks || offset(number).is_multiple_of(iris_server_limits::UNSYNCED_BYTES_MAX) {
             file.sync_data()?;
         }
     }

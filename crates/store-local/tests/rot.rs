@@ -7,11 +7,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use iris_server_limits::LOGS_MAX;
 use iris_store_local::{
     Config, Disk as _, LocalEngine, OpenError, QuarantineError, Reason, SimDisk, quarantine, verify,
 };
 use iris_types::LogId;
-use iris_types::limits::LOGS_MAX;
 
 use crate::script;
 use crate::script::{FIRST, Model, SECOND, STORE};

@@ -5,11 +5,11 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use iris_server_limits::{REPAIR_INTERVAL_MS, REPAIR_RETRY_MS, SCRUB_BYTES_PER_S, SCRUB_ROUND_MS_MIN};
 use iris_store::{NewRun, StoreError};
 use iris_store_local::{
     Config, Damage, Disk as _, DiskError, LocalEngine, Scrub, SimDisk, simulated::Call, verify,
 };
-use iris_types::limits::{REPAIR_INTERVAL_MS, REPAIR_RETRY_MS, SCRUB_BYTES_PER_S, SCRUB_ROUND_MS_MIN};
 use iris_types::{Monotonic, RunName, VnodeId};
 
 const BLOCKS: u32 = 40;

@@ -6,9 +6,9 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use iris_server_limits::SMALL_RUN_FILES_MAX;
 use iris_store::{Engine, NewRun};
 use iris_store_local::{Config, Damage, DiskError, LocalEngine, Scrub, SimDisk};
-use iris_types::limits::SMALL_RUN_FILES_MAX;
 use iris_types::{Monotonic, RunName, VnodeId};
 
 const MIB: u64 = 1 << 20;

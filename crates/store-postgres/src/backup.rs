@@ -3,8 +3,8 @@
 //! Runs never change, so most of them are read without a transaction. Only the logs, the registers and the newest runs need
 //! a snapshot, which has to be short: it keeps PostgreSQL from reusing the space of deleted chunks.
 
+use iris_server_limits::DATABASE_BATCH_BYTES;
 use iris_store::{Item, LogEnd, NewRun, RunInfo, StoreError};
-use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{ChunkId, LogId, Position};
 use tokio_postgres::Row;
 use tokio_postgres::types::Type;

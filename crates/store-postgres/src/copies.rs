@@ -6,8 +6,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use iris_server_limits::COPIES_WAIT_MS_MAX;
 use iris_store::{Copies, StoreError};
-use iris_types::limits::COPIES_WAIT_MS_MAX;
 use iris_types::{LogId, Position};
 use tokio_postgres::types::Type;
 

@@ -3,11 +3,11 @@
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use iris_store::{Engine, StoreError};
-use iris_types::limits::{
+use iris_server_limits::{
     DATABASE_CONNECTIONS_AHEAD, DATABASE_READERS_PER_WORKER, DATABASE_WORKERS_MAX,
     DATABASE_WRITERS_PER_WORKER,
 };
+use iris_store::{Engine, StoreError};
 
 use crate::activity::Activities;
 use crate::check::History;

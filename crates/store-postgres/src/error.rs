@@ -1,9 +1,9 @@
 //! Errors of connecting to PostgreSQL and of running SQL statements.
 
-use iris_store::StoreError;
-use iris_types::limits::{
+use iris_server_limits::{
     DATABASE_CONNECTIONS_MAX, DATABASE_CONNECTIONS_PER_WORKER, DATABASE_OPTIONAL_CONNECTIONS,
 };
+use iris_store::StoreError;
 use tokio_postgres::error::{Severity, SqlState};
 
 use crate::check::Problem;

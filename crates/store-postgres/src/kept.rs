@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
-use iris_types::limits::DATABASE_KEPT_BYTES_MAX;
+use iris_server_limits::DATABASE_KEPT_BYTES_MAX;
 use iris_types::{ChunkId, LogId, Position};
 
 use crate::check::WalPosition;

@@ -1,8 +1,8 @@
 //! Implementation of the `Logs` trait on PostgreSQL. Each log is a row of `iris.log`, and each chunk a row of
 //! `iris.chunk`.
 
+use iris_server_limits::DATABASE_BATCH_BYTES;
 use iris_store::{Appended, Copies, LogChunk, LogEnd, LogInfo, Logs, Resolved, StoreError};
-use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{ChunkId, LogId, Position};
 use tokio_postgres::Row;
 use tokio_postgres::types::Type;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use iris_server_limits::DATABASE_BATCH_BYTES;
 use iris_store::{Change, Compared, Registers, StoreError, Value, Version};
-use iris_types::limits::DATABASE_BATCH_BYTES;
 use tokio_postgres::Row;
 use tokio_postgres::error::SqlState;
 use tokio_postgres::types::Type;

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
+use iris_server_limits::DATABASE_BATCH_BYTES;
 use iris_store::{NewRun, RunInfo, Runs, StoreError};
-use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{BlockRef, RunName, VnodeId};
 use tokio_postgres::Row;
 use tokio_postgres::error::SqlState;

@@ -2,11 +2,11 @@
 #![allow(clippy::unwrap_used)]
 
 use bytes::Bytes;
+use iris_server_limits::DATABASE_BATCH_BYTES;
 use iris_store::memory::MemoryEngine;
 use iris_store::{Appended, Change, Engine, Item, NewRun, StoreError};
 use iris_store_postgres::BackupReader;
 use iris_testkit::postgres::PostgresServer;
-use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{ChunkId, LogId, Position, RunName, VnodeId};
 
 use crate::support::{config, open};

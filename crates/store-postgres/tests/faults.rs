@@ -320,7 +320,7 @@ fn connections_are_opened_ahead_without_logins_to_the_standby() {
     engine.connect_ahead().unwrap();
     let open = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'iris test'";
     // The monitor has one more if an answer was overdue.
-    let ahead = iris_types::limits::DATABASE_CONNECTIONS_AHEAD;
+    let ahead = iris_server_limits::DATABASE_CONNECTIONS_AHEAD;
     primary.wait_until(&format!("SELECT ({open}) - {ahead} IN (0, 1)"), "t");
     // A session is counted when it ends. That of the first connection, which had to search, may have been late.
     assert!(logins() <= before + 1);

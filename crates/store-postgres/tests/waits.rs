@@ -3,11 +3,11 @@
 
 use std::time::{Duration, Instant};
 
+use iris_server_limits::DATABASE_WRITERS_PER_WORKER;
 use iris_store::{Appended, Copies, Doubt, NewRun, Resolved};
 use iris_store_postgres::{Config, Lease, OpenError, PostgresEngine, ServerAddress};
 use iris_testkit::postgres::{DEFAULT_PORT, PostgresServer, wait_for};
 use iris_testkit::relay::Relay;
-use iris_types::limits::DATABASE_WRITERS_PER_WORKER;
 use iris_types::{Position, RunName, VnodeId};
 
 use crate::faults::{LOG, append, append_all, check, chunk, quorum, safe};

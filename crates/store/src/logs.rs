@@ -30,7 +30,7 @@ pub trait Logs: Send + Sync {
 
     /// Waits until every copy that the deployment names has the committed chunk at position `at`, and everything else
     /// that the engine had made durable before this call, in any log or run. An append waits only for a quorum of the
-    /// copies. This call waits for about [`iris_types::limits::COPIES_WAIT_MS_MAX`] at most, and delays no other call.
+    /// copies. This call waits for about [`iris_server_limits::COPIES_WAIT_MS_MAX`] at most, and delays no other call.
     ///
     /// # Errors
     /// [`StoreError::NoSuchLog`], [`StoreError::NoSuchPosition`] if the log ends before `at`, or any other

@@ -1,7 +1,7 @@
 //! Builds runs from sorted rows.
 
 use bytes::Bytes;
-use iris_types::limits::RUN_BYTES_MAX;
+use iris_server_limits::RUN_BYTES_MAX;
 use iris_types::{BlockRef, RunName};
 
 use crate::block::BlockWriter;

@@ -7,7 +7,7 @@
 //! ```
 
 use bytes::Bytes;
-use iris_types::limits::COMPRESSED_BLOCK_BYTES_MAX;
+use iris_server_limits::COMPRESSED_BLOCK_BYTES_MAX;
 
 use crate::BlockError;
 

@@ -7,7 +7,7 @@
 use std::iter::{repeat, repeat_n};
 
 use bytes::Bytes;
-use iris_types::limits::{READ_AHEAD_RUNS, RUNS_OPENED_ALONE};
+use iris_server_limits::{READ_AHEAD_RUNS, RUNS_OPENED_ALONE};
 
 use crate::cursor::{Cursor, KeyRange, Range};
 use crate::run::open_together;

@@ -7,7 +7,7 @@
 
 use std::sync::Arc;
 
-use iris_types::limits::{
+use iris_server_limits::{
     CONVERSATION_FILTER_BITS_PER_PREFIX, FILTER_BITS_PER_PREFIX, NEWER_FILTER_BITS_PER_PREFIX,
 };
 

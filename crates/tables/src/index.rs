@@ -11,8 +11,8 @@
 //! ```
 
 use bytes::Bytes;
+use iris_server_limits::INDEX_BLOCK_BYTES;
 use iris_types::BlockRef;
-use iris_types::limits::INDEX_BLOCK_BYTES;
 
 use crate::block::{BlockWriter, Malformed};
 use crate::codec::{Reader, put_prefixed, put_varint};

@@ -10,11 +10,11 @@
 //! - In *appended* tables a row is written once. When a time window is over, its sequences are merged into a few large
 //!   ones. The size of such a merge is limited, because its result needs disk space before the inputs are deleted.
 
-use iris_types::RunName;
-use iris_types::limits::{
+use iris_server_limits::{
     APPENDED_MERGE_RUNS_MIN, CLOSED_MERGE_RATIO_MAX, MERGE_BYTES_MAX, MERGE_RUNS_MAX, POINT_BLOCK_BYTES,
     REPLACED_MERGE_RATIO_MAX, REPLACED_MERGE_RUNS_MIN, RUN_BYTES_MAX,
 };
+use iris_types::RunName;
 
 use crate::sequence::continues;
 use crate::{Manifest, RunMeta, Table, Window};

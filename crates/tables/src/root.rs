@@ -12,8 +12,8 @@
 //! ```
 
 use bytes::Bytes;
+use iris_server_limits::{REPLACED_ROOT_FILTER_BYTES_MAX, ROOT_FILTER_BYTES_MAX, ROOT_INDEX_BYTES_MAX};
 use iris_types::BlockRef;
-use iris_types::limits::{REPLACED_ROOT_FILTER_BYTES_MAX, ROOT_FILTER_BYTES_MAX, ROOT_INDEX_BYTES_MAX};
 
 use crate::RunMeta;
 use crate::block::{Malformed, Rows};

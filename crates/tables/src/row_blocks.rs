@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 
 use bytes::Bytes;
+use iris_server_limits::READ_AHEAD_BLOCKS;
 use iris_types::BlockRef;
-use iris_types::limits::READ_AHEAD_BLOCKS;
 
 use crate::block::{Malformed, Rows};
 use crate::cursor::{KeyRange, Range};

@@ -1,7 +1,7 @@
 //! The tables, and the time windows of their rows.
 
+use iris_server_limits::{POINT_BLOCK_BYTES, SCAN_BLOCK_BYTES};
 use iris_types::Timestamp;
-use iris_types::limits::{POINT_BLOCK_BYTES, SCAN_BLOCK_BYTES};
 
 const DAY_MS: u64 = 24 * 3_600_000; // layout
 

@@ -1,7 +1,8 @@
 //! Decides a login, and registers the device that logs in.
 
+use iris_server_limits::{LOGIN_SKEW_MS_MAX, NONCES_STORED_MAX};
 use iris_types::hook::NOTICE_AUTHOR;
-use iris_types::limits::{DEVICES_PER_USER_MAX, LOGIN_SKEW_MS_MAX, NONCES_STORED_MAX};
+use iris_types::limits::DEVICES_PER_USER_MAX;
 use iris_types::request::{Login, TokenInfo};
 use iris_types::{DeviceId, ErrorCode, Offset, Timestamp, UserId};
 

@@ -1,7 +1,7 @@
 //! Rules for the attributes of a message: the right to set the timer, the time of expiry, and the comparison of retries.
 
+use iris_server_limits::RETENTION_DAYS_MAX;
 use iris_tables::Window;
-use iris_types::limits::RETENTION_DAYS_MAX;
 use iris_types::{Body, BodyKind, ErrorCode, Role, Stub, Timer, Timestamp};
 
 use crate::conversation::{Author, Conversation, Members};

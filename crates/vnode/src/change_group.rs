@@ -1,6 +1,7 @@
 //! Decides changes of a group: members, roles, title, description and policy.
 
-use iris_types::limits::{GROUP_ROSTER_MAX, MEMBERSHIP_PERIODS_MAX};
+use iris_server_limits::MEMBERSHIP_PERIODS_MAX;
+use iris_types::limits::GROUP_ROSTER_MAX;
 use iris_types::request::Sent;
 use iris_types::{
     Change, ChangeGroup, ErrorCode, GroupChange, GroupDescription, GroupTitle, MembershipStatus, MessageId,

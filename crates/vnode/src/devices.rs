@@ -9,7 +9,8 @@
 //! otherwise 1 and 4 bytes). Both rows are written in one chunk when a device is added or removed.
 
 use bytes::{BufMut, Bytes};
-use iris_types::limits::{LOGIN_SKEW_MS_MAX, NONCE_BYTES, REVOKED_TOKENS_KEPT_MS, TOKEN_AHEAD_MS_MAX};
+use iris_server_limits::{LOGIN_SKEW_MS_MAX, REVOKED_TOKENS_KEPT_MS, TOKEN_AHEAD_MS_MAX};
+use iris_types::limits::NONCE_BYTES;
 use iris_types::request::TokenInfo;
 use iris_types::{Cursor, DeviceId, DeviceLabel, Fingerprint, Offset, Timestamp};
 

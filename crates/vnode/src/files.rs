@@ -4,11 +4,12 @@
 //! memory, so that neither an upload nor a message waits for a read.
 
 use bytes::Bytes;
-use iris_types::files::{CreateFile, FileRefusal, StoredFile};
-use iris_types::limits::{
-    FILE_MIB_PER_CONVERSATION, FILE_MIB_PER_USER_DAY, FILE_PART_BYTES, FILE_PARTS_MAX, UNBOUND_FILES_MAX,
+use iris_server_limits::{
+    FILE_MIB_PER_CONVERSATION, FILE_MIB_PER_USER_DAY, FILE_PARTS_MAX, UNBOUND_FILES_MAX,
     UNBOUND_FILES_PER_USER_MAX,
 };
+use iris_types::files::{CreateFile, FileRefusal, StoredFile};
+use iris_types::limits::FILE_PART_BYTES;
 use iris_types::{Body, ErrorCode, FileId, Seq, Timestamp, UserId};
 
 use crate::conversation::Direct;

@@ -1,7 +1,7 @@
 //! Incoming webhooks of a group: their list, its changes, and the notices that they post.
 
+use iris_server_limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
 use iris_types::hook::{ChangeHook, Hook, HookChange, HookHash, HookRefusal, notice_author};
-use iris_types::limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
 use iris_types::{Body, ConversationId, ErrorCode, HookName, MessageId, Monotonic, Role, Timestamp, UserId};
 
 use crate::ChunkNumber;

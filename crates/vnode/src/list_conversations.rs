@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_types::limits::LIST_ITEMS_MAX;
+use iris_server_limits::LIST_ITEMS_MAX;
 use iris_types::request::{ConversationPage, ListConversations};
 use iris_types::{
     BodyKind, ConversationId, ConversationSummary, ConversationTitle, ErrorCode, Flags, Preview, Seq, Target,

@@ -2,7 +2,8 @@
 
 use std::collections::VecDeque;
 
-use iris_types::limits::{LOGIN_SKEW_MS_MAX, NONCE_BYTES, NONCES_PER_USER_MAX};
+use iris_server_limits::{LOGIN_SKEW_MS_MAX, NONCES_PER_USER_MAX};
+use iris_types::limits::NONCE_BYTES;
 use iris_types::{Monotonic, UserId};
 
 use crate::Map;

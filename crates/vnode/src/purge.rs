@@ -6,8 +6,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use iris_server_limits::{PURGE_DELAY_DAYS, REMOVAL_ROWS_MAX};
 use iris_tables::{RunMeta, Table, Window};
-use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX, PURGE_DELAY_DAYS, REMOVAL_ROWS_MAX};
+use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
 use iris_types::{Attributes, ConversationId, RemovedMessage, Timestamp};
 
 use crate::removal::{Redaction, Removals};

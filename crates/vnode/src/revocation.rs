@@ -7,9 +7,9 @@
 //! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider.
 
 use bytes::{BufMut, Bytes};
+use iris_server_limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::hook::HookHash;
 use iris_types::keys::RevocationCause;
-use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::request::TokenInfo;
 use iris_types::{ConversationId, DeviceId, Timestamp, UserId};
 

@@ -1,6 +1,6 @@
 //! Decides the revocation of tokens by an operator.
 
-use iris_types::limits::TOKEN_AHEAD_MS_MAX;
+use iris_server_limits::TOKEN_AHEAD_MS_MAX;
 use iris_types::{Timestamp, UserId};
 
 use crate::events::Event;

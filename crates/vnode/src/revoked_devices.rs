@@ -4,8 +4,8 @@
 //! They are not in the row of the registered devices, because that row is written with each login.
 
 use bytes::Bytes;
+use iris_server_limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX, TOKEN_LIFETIME_S_MAX};
 use iris_types::keys::RevocationCause;
-use iris_types::limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX, TOKEN_LIFETIME_S_MAX};
 use iris_types::{DeviceId, ErrorCode, Timestamp};
 
 use crate::Times;

@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use iris_types::limits::HOT_RECIPIENT_SAMPLES;
+use iris_server_limits::HOT_RECIPIENT_SAMPLES;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Position, UserId};
 

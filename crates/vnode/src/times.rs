@@ -5,8 +5,8 @@
 //! change cannot be compared with dates from after it. So earlier times are remembered on the monotonic clock, and
 //! converted to dates of the current clock when they are needed.
 
+use iris_server_limits::CLOCK_STEP_MS;
 use iris_types::Timestamp;
-use iris_types::limits::CLOCK_STEP_MS;
 
 /// The current time, the worker's start, and the last time the clock was set back. Decisions check the dates of logins
 /// and of stored data against them. All three are expressed in the server's clock as it is set now.

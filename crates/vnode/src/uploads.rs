@@ -1,8 +1,8 @@
 //! The state of a conversation's files that is loaded with it. [`crate::files`] has the rules.
 
 use bytes::{BufMut, Bytes};
+use iris_server_limits::UNBOUND_FILE_MS;
 use iris_types::files::StoredFile;
-use iris_types::limits::UNBOUND_FILE_MS;
 use iris_types::{ConversationId, FileId, Timestamp, UserId};
 
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};

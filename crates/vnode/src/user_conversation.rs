@@ -9,7 +9,7 @@
 //! that follow the first. Tagged field 1: seq of the last quiet message.
 
 use bytes::{BufMut, Bytes};
-use iris_types::limits::OWN_RANGES_MAX;
+use iris_server_limits::OWN_RANGES_MAX;
 use iris_types::{Flags, Seq};
 
 use crate::codec::{Malformed, Reader, put_tagged, put_varint};

@@ -1,6 +1,6 @@
 //! State of a user in memory: the range of offsets in the inbox, the devices, and the settings.
 
-use iris_types::limits::TOKEN_AHEAD_MS_MAX;
+use iris_server_limits::TOKEN_AHEAD_MS_MAX;
 use iris_types::request::TokenInfo;
 use iris_types::{Cursor, DeviceId, ErrorCode, Fingerprint, Offset, Settings, Timestamp, UserId};
 

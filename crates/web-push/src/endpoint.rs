@@ -1,7 +1,7 @@
 //! The endpoint of a subscription, which is a URL at a push service.
 
 use hyper::Uri;
-use iris_types::limits::SUBSCRIPTION_URL_BYTES_MAX;
+use iris_server_limits::SUBSCRIPTION_URL_BYTES_MAX;
 
 const HTTPS_PORT: u16 = 443;
 

@@ -7,8 +7,8 @@ use aws_lc_rs::rand::SystemRandom;
 use aws_lc_rs::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
+use iris_server_limits::{VAPID_REUSE_S, VAPID_SIGNATURE_S, VAPID_SIGNATURES_MAX};
 use iris_types::Timestamp;
-use iris_types::limits::{VAPID_REUSE_S, VAPID_SIGNATURE_S, VAPID_SIGNATURES_MAX};
 use serde_json::json;
 
 /// The parts of a request that its signature depends on.

@@ -1,6 +1,6 @@
 //! The worker's view of the wall clock and the monotonic clock, whose times the driver passes with each input.
 
-use iris_types::limits::CLOCK_STEP_MS;
+use iris_server_limits::CLOCK_STEP_MS;
 use iris_types::{Monotonic, Timestamp};
 use iris_vnode::Times;
 

@@ -1,11 +1,11 @@
 //! Configuration of a worker.
 
-use iris_types::VnodeId;
-use iris_types::limits::{
+use iris_server_limits::{
     ACKNOWLEDGE_INTERVAL_MS_MIN, BODY_COPIES_BYTES_MAX, CELL_QUEUE_BYTES_MAX, CHUNK_BYTES_MAX,
     DIRTY_BYTES_MAX, EXPIRY_CAUTION_MS, FLUSH_BYTES, FLUSH_INTERVAL_MS, GROUP_MEMBERS_MAX,
     LOG_TAIL_BYTES_MAX, MESSAGE_READS_MAX, STATE_CACHE_BYTES, UNCOMMITTED_BYTES_MAX,
 };
+use iris_types::VnodeId;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_vnode::files::FileQuota;
 use iris_vnode::token_bucket::Rate;
@@ -71,7 +71,7 @@ pub struct MemberConfig {
     pub name: String,
     /// Host and port at which edges and other cores reach the member.
     pub address: String,
-    /// Relative weight of this member, from 1 to [`iris_types::limits::MEMBER_WEIGHT_MAX`]. Members get vnodes in
+    /// Relative weight of this member, from 1 to [`iris_server_limits::MEMBER_WEIGHT_MAX`]. Members get vnodes in
     /// proportion to their weights.
     pub weight: u8,
     /// Milliseconds between two heartbeats. All members need the same value.
@@ -134,11 +134,11 @@ pub struct WorkerLimits {
     /// The same rate for a bot.
     pub bot_messages: Rate,
     /// Milliseconds during which acknowledgements and receipt markers of one user are combined into one event. While
-    /// acknowledgements continue, the interval grows up to [`iris_types::limits::ACKNOWLEDGE_INTERVAL_MS_MAX`].
+    /// acknowledgements continue, the interval grows up to [`iris_server_limits::ACKNOWLEDGE_INTERVAL_MS_MAX`].
     pub acknowledge_interval_ms: u64,
     /// Milliseconds for which no stored data is deleted as expired after the wall clock has jumped ahead, because the
     /// new time may be wrong. Expiry also pauses after a start, for at most
-    /// [`iris_types::limits::EXPIRY_START_CAUTION_MS`].
+    /// [`iris_server_limits::EXPIRY_START_CAUTION_MS`].
     pub expiry_caution_ms: u64,
     /// `true` if all direct conversations are critical, like groups with [`iris_types::Policy::CRITICAL`].
     pub critical_direct_conversations: bool,
@@ -188,7 +188,7 @@ impl Default for WorkerLimits {
             has_files: true,
             file_quota: FileQuota::default(),
             has_hooks: true,
-            home_kept_ms: iris_types::limits::HOME_KEPT_MS,
+            home_kept_ms: iris_server_limits::HOME_KEPT_MS,
             first_keys: None,
         }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use iris_types::limits::{
+use iris_server_limits::{
     CONVERSATION_STOPPERS_MAX, DEFECT_WINDOW_MS, DEFECTS_MAX, DEFECTS_REMEMBERED_MAX, FORWARD_STOPS_MAX,
     REQUEST_STOPS_MAX, USER_STOPS_MAX,
 };

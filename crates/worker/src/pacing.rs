@@ -8,13 +8,13 @@
 //! All vnodes fill at the same rate, so their flushes and merges become due together. Pauses are therefore long at first,
 //! and shrink as the work falls behind. This spreads such a wave over the time until the next one.
 
-use iris_types::Monotonic;
-use iris_types::limits::{
+use iris_server_limits::{
     BUSY_LOG_BYTES_PER_SECOND, DATABASE_APPEND_INTERVAL_MS, DATABASE_BUSY_CHUNK_BYTES,
     DATABASE_CACHED_RUN_BYTES_MAX, DATABASE_FLUSH_BYTES, DATABASE_MERGE_BYTES, DATABASE_PAUSE_FACTOR,
     FLUSH_CYCLE_BYTES_MAX, LARGE_DECISION_BYTES, LARGE_ROWS_PER_CHUNK_BYTES, LATE_MERGE_RUNS,
     MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGED_PER_LOGGED_BYTE, PAUSE_MS_MAX,
 };
+use iris_types::Monotonic;
 
 /// Sizes of a worker's writes to the engine, and the pauses between them.
 #[derive(Clone, Copy, Debug)]

@@ -29,10 +29,10 @@ use crate::storage::manifests::log_tail_bytes;
 use crate::worker::Worker;
 
 /// Greatest number of bytes of rows in memory while the tails of logs are replayed.
-const RECOVER_BYTES_MAX: usize = iris_types::limits::RECOVER_BYTES_MAX;
+const RECOVER_BYTES_MAX: usize = iris_server_limits::RECOVER_BYTES_MAX;
 
 /// Size in bytes up to which a sealed log counts as trimmed already. A start trims larger ones, if no vnode needs them.
-const TRIMMED_LOG_BYTES: u64 = iris_types::limits::TRIMMED_LOG_BYTES;
+const TRIMMED_LOG_BYTES: u64 = iris_server_limits::TRIMMED_LOG_BYTES;
 
 /// State of a takeover: its current step, and what the earlier steps have read from the store.
 #[derive(Debug, Default)]

@@ -14,8 +14,8 @@ use iris_bench::process::resident_bytes;
 use iris_bench::report::Report;
 use iris_bench::target::OwnServer;
 use iris_server_files::{Ready, write_private};
+use iris_server_limits::KEY_EVENTS_BURST;
 use iris_stdio::print_error;
-use iris_types::limits::KEY_EVENTS_BURST;
 use serde_json::{Value, json};
 
 use crate::options;

@@ -1,4 +1,4 @@
-//! Checks that all limits are in `limits.rs` or its folder.
+//! Checks that all limits are in `iris_types::limits` or `iris-server-limits`.
 //!
 //! A constant elsewhere that looks like a limit is in the wrong place, unless it describes a data layout. Then the
 //! comment `// layout` has to be on the same line or above it. A constant may be derived from a limit: `const PAUSE_MS:
@@ -14,13 +14,14 @@ const ENDINGS: &[&str] = &["_MAX", "_MS", "_CAPACITY"];
 const LAYOUT_BYTES_UNDER: u64 = 4_096;
 const HOME: &str = "crates/types/src/limits.rs";
 const FOLDER: &str = "crates/types/src/limits/";
+const SERVER_FOLDER: &str = "crates/server-limits/src/";
 /// Crates with tools, whose settings are not limits of the product.
 const TOOLS: &[&str] = &["crates/bench/"];
 const MARK: &str = "// layout";
 
 pub(super) fn check(tree: &Tree) -> Vec<Finding> {
     let product = tree.ending(".rs").filter(|(path, _)| {
-        let is_home = *path == HOME || path.starts_with(FOLDER);
+        let is_home = *path == HOME || path.starts_with(FOLDER) || path.starts_with(SERVER_FOLDER);
         path.starts_with("crates/") && !is_home && !TOOLS.iter().any(|tool| path.starts_with(tool))
     });
     product.flat_map(|(path, text)| bounds(path, text)).collect()
@@ -32,7 +33,8 @@ fn bounds(path: &str, text: &str) -> Vec<Finding> {
     for line in rust_lines(path, text) {
         let marked = line.text.contains(MARK) || above.contains(MARK);
         if let Some(name) = bound(line.text).filter(|_| !line.is_test && !marked) {
-            let message = format!("{name} is a bound: move it to {HOME}, or mark it `{MARK}`");
+            let message =
+                format!("{name} is a bound: move it to {HOME} or {SERVER_FOLDER}, or mark it `{MARK}`");
             findings.push(Finding::new(path, line.number, message));
         }
         above = line.text;
@@ -83,7 +85,7 @@ mod tests {
         assert_eq!(found("// layout: what a u16 holds\npub const LENGTH_MAX: usize = 65_535;"), 0);
         assert_eq!(found("#[cfg(test)]\nmod tests {\n    const A_MAX: u64 = 1;\n}\n"), 0);
         assert_eq!(found("const NAME: &str = \"A_MAX: u64\";"), 0);
-        for path in [HOME, "crates/types/src/limits/clients.rs"] {
+        for path in [HOME, "crates/types/src/limits/clients.rs", "crates/server-limits/src/runs.rs"] {
             assert_eq!(errors(check, &[(path, "pub const QUEUE_MAX: usize = 10;")]), [""; 0]);
         }
     }

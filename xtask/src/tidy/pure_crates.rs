@@ -10,6 +10,7 @@ use super::tree::{Tree, code, is_test_file, rust_lines};
 /// The pure crates, which get bytes, time and random numbers as arguments.
 pub(super) const PURE: &[&str] = &[
     "crates/types",
+    "crates/server-limits",
     "crates/protocol",
     "crates/http",
     "crates/tables",

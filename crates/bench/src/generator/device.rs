@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use iris_client_core::{ClientCore, Now};
 use iris_edge::TokenSecret;
-use iris_types::limits::TOKEN_LIFETIME_S_MAX;
+use iris_server_limits::TOKEN_LIFETIME_S_MAX;
 use iris_types::{DeviceId, Monotonic, UserId};
 
 use crate::frames::Frames;

@@ -1,6 +1,6 @@
 //! Compares a planned deployment with the fixed limits of Iris.
 
-use iris_types::limits::{CORES_MAX, EDGE_SESSIONS_MAX, EDGES_MAX, MEMBERS_MAX};
+use iris_server_limits::{CORES_MAX, EDGE_SESSIONS_MAX, EDGES_MAX, MEMBERS_MAX};
 
 use super::text::whole;
 

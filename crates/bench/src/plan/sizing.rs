@@ -1,7 +1,7 @@
 //! Computes from measurements how many machines a load needs. Each machine runs an edge and a core.
 
 use anyhow::{Context, Result, ensure};
-use iris_types::limits::{BLOCK_CACHE_BYTES, DIRTY_BYTES_MAX, INDEX_CACHE_BYTES, STATE_CACHE_BYTES};
+use iris_server_limits::{BLOCK_CACHE_BYTES, DIRTY_BYTES_MAX, INDEX_CACHE_BYTES, STATE_CACHE_BYTES};
 
 use super::estimate::{Estimate, round_up};
 use super::exceeded::Deployment;

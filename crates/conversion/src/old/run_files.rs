@@ -9,9 +9,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
+use iris_server_limits::RUN_FILE_INDEX_BYTES_MAX;
 use iris_store::{NewRun, RunInfo, Runs, StoreError};
 use iris_store_local::{Disk as _, DiskError, DiskFile, RealDisk};
-use iris_types::limits::RUN_FILE_INDEX_BYTES_MAX;
 use iris_types::{BlockRef, RunName, VnodeId};
 use iris_vnode::Malformed;
 use iris_vnode::codec::Reader;

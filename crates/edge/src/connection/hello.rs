@@ -1,6 +1,6 @@
 //! The reads that bring a ClientHello. They wait for their turn, because the answer is expensive.
 
-use iris_types::limits::HELLO_READS_MAX;
+use iris_server_limits::HELLO_READS_MAX;
 
 use super::Connection;
 use crate::loop_context::LoopContext;

@@ -1,6 +1,6 @@
 //! The output of a connection: it is encrypted, written to the socket, and kept while the socket is full.
 
-use iris_types::limits::HTTP_TURN_BYTES_MAX;
+use iris_server_limits::HTTP_TURN_BYTES_MAX;
 use rustix::io::Errno;
 use rustix::net::{SendFlags, Shutdown};
 

@@ -4,8 +4,8 @@
 use std::io;
 use std::os::fd::AsFd as _;
 
+use iris_server_limits::HANDSHAKES_IN_FLIGHT_MAX;
 use iris_types::ErrorCode;
-use iris_types::limits::HANDSHAKES_IN_FLIGHT_MAX;
 use rustix::event::epoll::{self, EventData, EventFlags};
 
 use super::EventLoop;

@@ -2,7 +2,7 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use iris_types::limits::ARRIVAL_TIMES_MAX;
+use iris_server_limits::ARRIVAL_TIMES_MAX;
 use iris_types::{MessageId, Timestamp};
 
 /// Number of a place's low bits that hold the time. They last until the year 2527.

@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use iris_types::limits::{DELIVERY_TARGET_MS, MEASURED_WAIT_AGE_MS_MAX, REGION_DELIVERY_TARGET_MS};
+use iris_server_limits::{DELIVERY_TARGET_MS, MEASURED_WAIT_AGE_MS_MAX, REGION_DELIVERY_TARGET_MS};
 use iris_types::placement::Cells;
 use iris_types::{ConversationTitle, InboxMessage, MessageId, Monotonic, Timestamp};
 

@@ -1,7 +1,7 @@
 //! The sends that wait for their answers, and how each of them ends.
 
 use foldhash::HashMap;
-use iris_types::limits::{OVERDUE_SENDS_SCAN_MS, SEND_ANSWER_TARGET_MS};
+use iris_server_limits::{OVERDUE_SENDS_SCAN_MS, SEND_ANSWER_TARGET_MS};
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{ErrorCode, MessageId, Monotonic};
 

@@ -15,7 +15,7 @@ use iris_edge::{
 };
 use iris_http::proxy::Proxies;
 use iris_protocol::server::ServerConfig;
-use iris_types::limits::RATE_MAX;
+use iris_server_limits::RATE_MAX;
 use iris_types::placement::Cells;
 use iris_types::{Monotonic, Timestamp, UserId};
 use rustls_pki_types::CertificateDer;
@@ -71,7 +71,7 @@ impl Default for Setup {
     fn default() -> Self {
         Self {
             connections_max: usize::MAX,
-            output_bytes_max: iris_types::limits::ALL_OUTPUT_BYTES_MAX,
+            output_bytes_max: iris_server_limits::ALL_OUTPUT_BYTES_MAX,
             event_loops: 1,
             protocol: ServerConfig::default(),
             web: Vec::new(),

@@ -1,6 +1,6 @@
 //! The OpenAPI description: that of the routes, and all that they have in common.
 
-use iris_types::limits::GATEWAY_IDEMPOTENCY_KEY_BYTES_MAX;
+use iris_server_limits::GATEWAY_IDEMPOTENCY_KEY_BYTES_MAX;
 use serde_json::{Value, json};
 use utoipa::PartialSchema as _;
 use utoipa::openapi::OpenApi;

@@ -7,7 +7,7 @@ use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
 use iris_server_files::wall;
-use iris_types::limits::GATEWAY_POLL_S_MAX;
+use iris_server_limits::GATEWAY_POLL_S_MAX;
 use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;

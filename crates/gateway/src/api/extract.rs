@@ -11,7 +11,7 @@ use axum::http::request::Parts;
 use bytes::Bytes;
 use http_body_util::{BodyExt as _, LengthLimitError, Limited};
 use iris_client_core::replace_lone_surrogates;
-use iris_types::limits::{
+use iris_server_limits::{
     GATEWAY_BODY_BYTES_MAX, GATEWAY_IDEMPOTENCY_KEY_BYTES_MAX, GATEWAY_PAGE_ITEMS_MAX, GATEWAY_READ_MS_MAX,
 };
 use serde::de::DeserializeOwned;

@@ -6,7 +6,7 @@ use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
 use iris_server_files::wall;
-use iris_types::limits::GATEWAY_WEBHOOK_STUCK_MS;
+use iris_server_limits::GATEWAY_WEBHOOK_STUCK_MS;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;

@@ -1,8 +1,8 @@
 //! The journal: all events in their order. Long polls and webhooks are cursors in it.
 
 use anyhow::Result;
+use iris_server_limits::{GATEWAY_EXPIRY_ROWS_MAX, GATEWAY_JOURNAL_KEPT_MS};
 use iris_types::Timestamp;
-use iris_types::limits::{GATEWAY_EXPIRY_ROWS_MAX, GATEWAY_JOURNAL_KEPT_MS};
 use redb::{ReadTransaction, ReadableTable, TableDefinition, WriteTransaction};
 
 use super::progress;

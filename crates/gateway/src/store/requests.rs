@@ -1,7 +1,7 @@
 //! The requests that send a message or create a group, each with its idempotency key and its answer.
 
 use anyhow::Result;
-use iris_types::limits::{GATEWAY_EXPIRY_ROWS_MAX, GATEWAY_REQUEST_KEPT_MS};
+use iris_server_limits::{GATEWAY_EXPIRY_ROWS_MAX, GATEWAY_REQUEST_KEPT_MS};
 use iris_types::{MessageId, Timestamp};
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata as _, TableDefinition, WriteTransaction};
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
 //! Tests of the journal and of the remembered requests, with the time as an argument.
 #![allow(clippy::unwrap_used)]
 
+use iris_server_limits::{GATEWAY_JOURNAL_KEPT_MS, GATEWAY_REQUEST_KEPT_MS};
 use iris_types::MessageId;
-use iris_types::limits::{GATEWAY_JOURNAL_KEPT_MS, GATEWAY_REQUEST_KEPT_MS};
 use serde_json::json;
 use tempfile::TempDir;
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::Result;
 use hyper::StatusCode;
 use iris_server_files::{random, wall};
-use iris_types::limits::{
+use iris_server_limits::{
     GATEWAY_PAGE_ITEMS_MAX, GATEWAY_WEBHOOK_COMMANDS_MAX, GATEWAY_WEBHOOK_RETRY_MS,
     GATEWAY_WEBHOOK_RETRY_MS_MAX, GATEWAY_WEBHOOK_SKIPPED_MAX, GATEWAY_WEBHOOK_STUCK_MS,
 };

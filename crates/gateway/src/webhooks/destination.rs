@@ -14,7 +14,7 @@ use hyper::{Request, StatusCode, Uri};
 use iris_http_client::destination::{is_link_local, is_public};
 use iris_http_client::{TlsConnector, exchange, host_and_port, retry_after_ms, send};
 use iris_server_files::wall;
-use iris_types::limits::{
+use iris_server_limits::{
     GATEWAY_WEBHOOK_ANSWER_BYTES_MAX, GATEWAY_WEBHOOK_ATTEMPT_MS_MAX, GATEWAY_WEBHOOK_CONNECT_MS_MAX,
 };
 use tokio::net::TcpStream;

@@ -4,9 +4,9 @@ use axum::Json;
 use iris_admin::management;
 use iris_admin::operation::Operation;
 use iris_admin::secret::Secret;
+use iris_server_limits::RECOVERY_LINK_MS;
 use iris_types::UserId;
 use iris_types::keys::RevocationCause;
-use iris_types::limits::RECOVERY_LINK_MS;
 use iris_vnode::account::Role;
 use serde::{Deserialize, Serialize};
 

@@ -12,10 +12,9 @@ use iris_admin::operation::Operation;
 use iris_admin::operator::Operator as _;
 use iris_admin::secret::Secret;
 use iris_admin::{invitation, management};
+use iris_server_limits::{CONSOLE_USERS_MAX, INVITATION_LINK_MS, RECOVERY_LINK_MS};
 use iris_types::UserId;
-use iris_types::limits::{
-    CONSOLE_USERS_MAX, INVITATION_LINK_MS, NAME_BYTES_MAX, RECOVERY_LINK_MS, USER_KEY_BYTES_MAX,
-};
+use iris_types::limits::{NAME_BYTES_MAX, USER_KEY_BYTES_MAX};
 use iris_vnode::account::{AccountCall, AccountRefusal, Role};
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization as _;

@@ -3,8 +3,8 @@
 use axum::Json;
 use futures_util::future::join_all;
 use iris_admin::directory::{Found, Search};
+use iris_server_limits::{CONSOLE_USERS_MAX, DISPLAY_NAME_BYTES_MAX};
 use iris_types::UserId;
-use iris_types::limits::{CONSOLE_USERS_MAX, DISPLAY_NAME_BYTES_MAX};
 use iris_vnode::account::{DeviceDetails, Summary, Words};
 use serde::{Deserialize, Serialize};
 

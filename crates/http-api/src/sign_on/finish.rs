@@ -10,7 +10,7 @@ use axum::response::{AppendHeaders, IntoResponse as _, Response};
 use iris_admin::management;
 use iris_edge::Clock as _;
 use iris_oidc::{Error, Person};
-use iris_types::limits::{PROVIDER_CLOCK_SKEW_MS_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_server_limits::{PROVIDER_CLOCK_SKEW_MS_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 use iris_vnode::account::{AccountCall, Confirmation, ConnectBy, RefreshToken, SecretHash, SignOnCall};
 use serde::{Deserialize, Serialize};

@@ -12,7 +12,7 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use iris_edge::Clock as _;
 use iris_oidc::Authorization;
 use iris_server_files::random;
-use iris_types::limits::PROVIDER_VISIT_MS;
+use iris_server_limits::PROVIDER_VISIT_MS;
 use serde::{Deserialize, Serialize};
 
 use crate::problem::Problem;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::http::Uri;
 use axum::response::Redirect;
-use iris_types::limits::PROVIDER_CALLBACK_BYTES_MAX;
+use iris_server_limits::PROVIDER_CALLBACK_BYTES_MAX;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use iris_types::limits::{FILE_PROGRESS_BYTES, FILE_STALL_MS_MAX};
+use iris_server_limits::{FILE_PROGRESS_BYTES, FILE_STALL_MS_MAX};
 use iris_types::{Monotonic, Timestamp};
 
 use super::{ApiExchange, CONTINUE, HttpConnection, Pending, Style};

@@ -9,7 +9,7 @@
 
 use core::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-use iris_types::limits::PROXY_HEADER_BYTES_MAX;
+use iris_server_limits::PROXY_HEADER_BYTES_MAX;
 
 const TEXT_BEGINS: &[u8] = b"PROXY ";
 /// Greatest length in bytes of a PROXY protocol header of version 1: one line of text, including its line break.

@@ -8,8 +8,9 @@
 //! ```
 
 use iris_protocol::frame::{HEADER_BYTES, split};
+use iris_server_limits::WEBSOCKET_MESSAGE_BYTES_MAX;
 use iris_types::Monotonic;
-use iris_types::limits::{FRAME_PAYLOAD_BYTES_MAX, WEBSOCKET_MESSAGE_BYTES_MAX};
+use iris_types::limits::FRAME_PAYLOAD_BYTES_MAX;
 
 use super::CloseCode;
 

@@ -19,8 +19,9 @@ mod upgrade;
 
 use std::fmt;
 
+use iris_server_limits::WEBSOCKET_PONG_BYTES_MAX;
 use iris_types::Monotonic;
-use iris_types::limits::{PARTIAL_FRAME_MS_MAX, WEBSOCKET_PONG_BYTES_MAX};
+use iris_types::limits::PARTIAL_FRAME_MS_MAX;
 
 use self::frame::{Control, Opcode, Reader, ReceivedBytes};
 

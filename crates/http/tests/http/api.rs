@@ -1,7 +1,8 @@
 //! Requests to the HTTP API: their bodies, and the responses that come later.
 
 use iris_http::{AllowedOrigins, ApiResponse, HttpConnection, Site};
-use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_CONNECTION_MS_MAX, HTTP_HEAD_MS_MAX};
+use iris_server_limits::{API_BODY_BYTES_MAX, HTTP_CONNECTION_MS_MAX};
+use iris_types::limits::HTTP_HEAD_MS_MAX;
 
 use super::{NOW, WALL, answered, get, site};
 

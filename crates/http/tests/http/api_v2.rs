@@ -1,7 +1,8 @@
 //! The rules of the transport that differ under `/api/v2/`.
 
 use iris_http::{ApiResponse, HttpConnection};
-use iris_types::limits::{API_V2_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX};
+use iris_server_limits::{API_V2_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX};
+use iris_types::limits::HTTP_HEAD_MS_MAX;
 use serde_json::Value;
 
 use super::{NOW, WALL, get, site};

@@ -2,7 +2,7 @@
 
 use iris_http::websocket::UpgradeError;
 use iris_http::{BodyError, HeadError, HttpConnection};
-use iris_types::limits::{API_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX};
+use iris_server_limits::{API_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX};
 
 use super::{NOW, WALL, answered, site};
 

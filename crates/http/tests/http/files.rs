@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use iris_http::{ApiResponse, FileAction, FileGate, FileProblem, HttpConnection, PartMemory};
+use iris_server_limits::{FILE_PROGRESS_BYTES, FILE_STALL_MS_MAX, HTTP_CONNECTION_MS_MAX};
 use iris_types::files::FileGrant;
-use iris_types::limits::{FILE_PART_BYTES, FILE_PROGRESS_BYTES, FILE_STALL_MS_MAX, HTTP_CONNECTION_MS_MAX};
+use iris_types::limits::FILE_PART_BYTES;
 use iris_types::{Monotonic, Timestamp};
 
 use super::{NOW, WALL, WEBSOCKET, site};

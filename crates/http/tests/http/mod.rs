@@ -13,9 +13,8 @@ use bytes::Bytes;
 use iris_http::proxy::{ForwardedError, Proxies};
 use iris_http::websocket::UpgradeError;
 use iris_http::{AllowedOrigins, Asset, Assets, HttpConnection, Site};
-use iris_types::limits::{
-    HTTP_CONNECTION_MS_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX, HTTP_RESPONSES_MAX,
-};
+use iris_server_limits::{HTTP_CONNECTION_MS_MAX, HTTP_HEAD_BYTES_MAX, HTTP_HEADERS_MAX, HTTP_RESPONSES_MAX};
+use iris_types::limits::HTTP_HEAD_MS_MAX;
 use iris_types::{Monotonic, Timestamp};
 
 const NOW: Monotonic = Monotonic(1_000);

@@ -2,7 +2,7 @@
 //! contain complete Iris frames.
 
 use iris_http::websocket::CloseCode::{InvalidPayload, MessageTooBig, ProtocolError, UnsupportedData};
-use iris_types::limits::WEBSOCKET_MESSAGE_BYTES_MAX;
+use iris_server_limits::WEBSOCKET_MESSAGE_BYTES_MAX;
 
 use super::{BINARY, CLOSE, FIRST, LAST, MORE, Outcome, PING, PONG, TEXT, check, frame, iris};
 

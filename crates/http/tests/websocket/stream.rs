@@ -1,7 +1,8 @@
 //! Time limits, memory, output, and random bytes.
 
 use iris_http::websocket::{CloseCode, CloseReason, WebSocket};
-use iris_types::limits::{PARTIAL_FRAME_MS_MAX, WEBSOCKET_MESSAGE_BYTES_MAX, WEBSOCKET_PONG_BYTES_MAX};
+use iris_server_limits::{WEBSOCKET_MESSAGE_BYTES_MAX, WEBSOCKET_PONG_BYTES_MAX};
+use iris_types::limits::PARTIAL_FRAME_MS_MAX;
 
 use super::{BINARY, CLOSE, FIRST, LAST, MORE, NOW, PING, PONG, frame, iris, told};
 

@@ -2,7 +2,8 @@
 
 use iris_http::websocket::{Upgrade, UpgradeError as U};
 use iris_http::{HeadError as H, HeadReader, RequestHead};
-use iris_types::limits::{HTTP_HEAD_BYTES_MAX, HTTP_HEAD_MS_MAX, HTTP_HEADERS_MAX};
+use iris_server_limits::{HTTP_HEAD_BYTES_MAX, HTTP_HEADERS_MAX};
+use iris_types::limits::HTTP_HEAD_MS_MAX;
 
 use super::NOW;
 

@@ -23,9 +23,9 @@ use iris_admin::messages::{AccountChange, AdminRequest};
 use iris_server::node::plain_web::PlainWeb;
 use iris_server::node::{self, Serving};
 use iris_server_files::{DevFiles, FurtherEdge, Ready, ReadyGateway};
+use iris_server_limits::TOKEN_LIFETIME_S_MAX;
 use iris_stdio::print_line;
 use iris_types::UserId;
-use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 
 use self::arguments::Dev;
 use self::configuration::configuration;

@@ -13,9 +13,9 @@ use clap::Args;
 use iris_client::{Client, Events, Options, TokenSource};
 use iris_server::serve_probe_metrics;
 use iris_server_files::read_token_secret;
+use iris_server_limits::{REGION_DELIVERY_TARGET_MS, SEND_ANSWER_TARGET_MS, TOKEN_LIFETIME_S_MAX};
 use iris_stdio::print_line;
 use iris_terminal::trust::trust;
-use iris_types::limits::{REGION_DELIVERY_TARGET_MS, SEND_ANSWER_TARGET_MS, TOKEN_LIFETIME_S_MAX};
 use iris_types::{DeviceId, UserId};
 
 use self::rounds::Rounds;

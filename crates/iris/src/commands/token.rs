@@ -8,8 +8,8 @@ use iris_server::tls::credentials::UNTRIMMED_SECRET;
 use iris_server_files::{
     DevFiles, hexadecimal, random, read_token_secret, read_untrimmed_token_secret, wall,
 };
+use iris_server_limits::TOKEN_LIFETIME_S_MAX;
 use iris_stdio::print_error;
-use iris_types::limits::TOKEN_LIFETIME_S_MAX;
 use iris_types::{DeviceId, UserId};
 
 #[derive(Debug, Args)]

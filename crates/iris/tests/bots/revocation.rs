@@ -4,7 +4,7 @@ use std::io::{BufRead as _, BufReader, Write as _};
 use std::os::unix::net::UnixListener;
 
 use iris_admin::messages::AdminResponse;
-use iris_types::limits::DIRECTORY_ANSWER_USERS_MAX;
+use iris_server_limits::DIRECTORY_ANSWER_USERS_MAX;
 use serde_json::json;
 
 use super::{ALL_SCOPES, World, assert_revoked, connected, refused};

@@ -2,8 +2,8 @@
 
 use std::sync::mpsc::sync_channel;
 
+use iris_server_limits::PROVIDER_WAITING_SIGN_INS_MAX;
 use iris_testkit::postgres::PostgresServer;
-use iris_types::limits::PROVIDER_WAITING_SIGN_INS_MAX;
 use serde_json::{Value, json};
 
 use super::browser::{Browser, Edge};

@@ -7,8 +7,8 @@ use std::time::Duration;
 use iris_link::LinkError;
 use iris_link::frame::hello::Hello;
 use iris_link::gateways::{CellSet, LinkKind, LinkState, Peer};
+use iris_server_limits::REGION_LINK_POLL_MS;
 use iris_types::Monotonic;
-use iris_types::limits::REGION_LINK_POLL_MS;
 use tokio::sync::Notify;
 use tokio::task::AbortHandle;
 

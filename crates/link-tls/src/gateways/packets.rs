@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use iris_link::LinkError;
 use iris_link::frame::hello::Hello;
 use iris_link::gateways::{CellSet, Duties, LinkKind, LinkState, PacketEnd, PacketPaths, address_packet};
-use iris_types::limits::CORE_MESSAGE_BYTES_MAX;
+use iris_server_limits::CORE_MESSAGE_BYTES_MAX;
 use iris_types::{CellId, Monotonic};
 use tokio::sync::Notify;
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use iris_link_tls::{Identity, JoinConnection, JoinError, NodeNames, NodeRole, answer_join};
-use iris_types::limits::JOIN_REQUEST_BYTES_MAX;
+use iris_server_limits::JOIN_REQUEST_BYTES_MAX;
 use rcgen::{BasicConstraints, Certificate, CertificateParams, DnType, IsCa, Issuer, KeyPair};
 use tokio::net::TcpListener;
 

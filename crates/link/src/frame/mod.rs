@@ -16,7 +16,7 @@ pub mod to_edge;
 
 use iris_protocol::DecodeError;
 use iris_protocol::wire::{Reader, put_u16, put_u32};
-use iris_types::limits::LINK_FRAME_BYTES_MAX;
+use iris_server_limits::LINK_FRAME_BYTES_MAX;
 use iris_types::request::ConnectionId;
 
 use crate::AccountBytes;

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use iris_protocol::wire::{Reader, put_name, put_u16, put_u32, put_u64};
 use iris_protocol::{DecodeError, relay};
-use iris_types::limits::{CORES_MAX, LINK_SHARED_BODY_BYTES};
+use iris_server_limits::{CORES_MAX, LINK_SHARED_BODY_BYTES};
 use iris_types::load::{Level, Load, LoadReport};
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{Body, BodyKind, CellId, Epoch, ErrorCode, Format, InboxEntry, InboxItem, VnodeId};

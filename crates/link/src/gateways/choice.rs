@@ -4,7 +4,7 @@
 //! because it cannot tell a failed cell from a gateway with a broken network. It returns to its preferred gateway once that
 //! works, so that after any failure the links are again those of the [`super::Topology`].
 
-use iris_types::limits::{GATEWAY_PATIENCE_MS, GATEWAY_RETURN_MS};
+use iris_server_limits::{GATEWAY_PATIENCE_MS, GATEWAY_RETURN_MS};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{CellId, Monotonic};
 

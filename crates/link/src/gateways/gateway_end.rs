@@ -5,7 +5,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use iris_types::limits::{CELLS_MAX, CORES_MAX};
+use iris_server_limits::CORES_MAX;
+use iris_types::limits::CELLS_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::request::{ConnectionId, RequestId};
 use iris_types::{CellId, Monotonic, Timestamp};

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use iris_types::limits::{LOST_EDGE_MS_MAX, RELAYED_EDGES_MAX};
+use iris_server_limits::{LOST_EDGE_MS_MAX, RELAYED_EDGES_MAX};
 use iris_types::placement::VnodeCount;
 use iris_types::{CellId, Monotonic, Timestamp};
 

@@ -8,10 +8,10 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use iris_types::CellId;
-use iris_types::limits::{
+use iris_server_limits::{
     CORES_MAX, EDGES_MAX, RELAY_QUEUE_BYTES, RELAY_QUEUES_BYTES_MAX, RELAYED_EDGES_MAX,
 };
+use iris_types::CellId;
 use iris_types::placement::VnodeCount;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{ConnectionId, Request, RequestId};

@@ -2,7 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 use bytes::Bytes;
-use iris_types::limits::{
+use iris_server_limits::{
     GATEWAY_PATIENCE_MS, GATEWAY_RETURN_MS, LINK_LOSS_MS_MAX, RELAY_QUEUE_BYTES, RELAY_QUEUES_BYTES_MAX,
 };
 use iris_types::placement::VnodeCount;

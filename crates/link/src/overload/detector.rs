@@ -3,10 +3,10 @@
 //! The queue also has to be long throughout the interval. A slow disk or a process that was descheduled makes a few
 //! requests wait, but shedding would not help them. An interval ends with an observation, so a stall counts only once.
 
-use iris_types::Monotonic;
-use iris_types::limits::{
+use iris_server_limits::{
     BULK_STANDING_MIN, BULK_WAIT_MS_MAX, INTERACTIVE_STANDING_MIN, INTERACTIVE_WAIT_MS_MAX, LOAD_INTERVAL_MS,
 };
+use iris_types::Monotonic;
 use iris_types::load::Level;
 use iris_types::planted::{Bug, is_planted};
 

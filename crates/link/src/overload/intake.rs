@@ -2,8 +2,8 @@
 
 use std::collections::VecDeque;
 
+use iris_server_limits::{BULK_CAPACITY_MIN, BULK_WAIT_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 use iris_types::Monotonic;
-use iris_types::limits::{BULK_CAPACITY_MIN, BULK_WAIT_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 use iris_types::load::{Level, Load, LoadStatus};
 
 use super::detector::{Detector, Interval};

@@ -3,11 +3,11 @@
 //! The queue says nothing about the work that is shed, so only a fall shows if the overload has ended. After each fall
 //! that has come too early, the next one from that level waits longer.
 
-use iris_types::Monotonic;
-use iris_types::limits::{
+use iris_server_limits::{
     LEVEL_HOLD_FACTOR, LEVEL_HOLD_MS_MAX, LEVEL_HOLD_MS_MIN, LEVEL_RELAPSE_MS, LEVEL_RISE_INTERVALS,
     REFUSED_GROWTH_PERCENT, REFUSED_PERCENT_MAX,
 };
+use iris_types::Monotonic;
 use iris_types::load::{Level, Load};
 use iris_types::planted::{Bug, is_planted};
 

@@ -6,8 +6,8 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, VecDeque};
 
+use iris_server_limits::BULK_TURN_DIVISOR;
 use iris_types::Monotonic;
-use iris_types::limits::BULK_TURN_DIVISOR;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::ConnectionId;
 

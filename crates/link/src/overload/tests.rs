@@ -2,8 +2,8 @@
 
 use std::collections::VecDeque;
 
+use iris_server_limits::{BULK_CAPACITY_MIN, INTERACTIVE_STANDING_MIN, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 use iris_types::Monotonic;
-use iris_types::limits::{BULK_CAPACITY_MIN, INTERACTIVE_STANDING_MIN, LINK_BYTES_MAX, LINK_ITEMS_MAX};
 use iris_types::load::{Level, Load};
 use iris_types::request::ConnectionId;
 

@@ -4,8 +4,8 @@
 //! core instead. Each connection may still have a few requests there, which serve as probes: the first answer closes
 //! the breaker. So a request that is slow for reasons of its own holds nobody up.
 
+use iris_server_limits::{LINK_STALL_FACTOR, LINK_STALL_MS_MIN};
 use iris_types::Monotonic;
-use iris_types::limits::{LINK_STALL_FACTOR, LINK_STALL_MS_MIN};
 
 /// The recent answers of one link.
 #[derive(Clone, Copy, Debug, Default)]

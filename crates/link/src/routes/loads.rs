@@ -1,7 +1,7 @@
 //! The load and room of the cores, as an edge knows them from their reports.
 
+use iris_server_limits::REPORTED_ROOM_MS_MAX;
 use iris_types::Monotonic;
-use iris_types::limits::REPORTED_ROOM_MS_MAX;
 use iris_types::load::{Load, LoadReport};
 
 use super::{LinkId, Routes};

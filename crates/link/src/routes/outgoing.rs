@@ -6,9 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST};
-use iris_types::limits::{
-    HELD_REQUEST_MS_MAX, LINK_BYTES_MAX, LINK_ITEMS_MAX, LINK_PROBES_MAX, LINK_WINDOW_BYTES,
-};
+use iris_server_limits::{LINK_BYTES_MAX, LINK_ITEMS_MAX, LINK_PROBES_MAX, LINK_WINDOW_BYTES};
+use iris_types::limits::HELD_REQUEST_MS_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::{Answer, AnswerKind, ConnectionId, Request, RequestId};
 use iris_types::{Monotonic, VnodeId};

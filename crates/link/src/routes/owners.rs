@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use iris_types::limits::{LINK_HEARTBEAT_MS, LINK_LOSS_MS_MAX, LINK_SILENCE_MS_MAX, RELAY_HOPS};
+use iris_server_limits::{LINK_HEARTBEAT_MS, LINK_LOSS_MS_MAX, LINK_SILENCE_MS_MAX, RELAY_HOPS};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Epoch, Monotonic, VnodeId};
 

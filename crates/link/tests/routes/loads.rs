@@ -1,7 +1,7 @@
 //! The load and room that cores report.
 
 use iris_link::{ToCore, ToEdge};
-use iris_types::limits::REPORTED_ROOM_MS_MAX;
+use iris_server_limits::REPORTED_ROOM_MS_MAX;
 use iris_types::load::{Level, Load, LoadReport};
 use iris_types::request::{Request, RequestId};
 

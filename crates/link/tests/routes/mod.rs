@@ -8,9 +8,8 @@ mod stalls;
 
 use iris_link::{AccountBytes, LinkId, Routes, ToCore, ToEdge};
 use iris_protocol::server::SYNC_REQUEST;
-use iris_types::limits::{
-    CUT_OFF_HEARTBEATS, HEARTBEAT_MS, HELD_REQUEST_MS_MAX, LINK_ITEMS_MAX, LINK_LOSS_MS_MAX,
-};
+use iris_server_limits::{CUT_OFF_HEARTBEATS, HEARTBEAT_MS, LINK_ITEMS_MAX, LINK_LOSS_MS_MAX};
+use iris_types::limits::HELD_REQUEST_MS_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::request::{
     Answer, Attached, ConnectionId, CursorCheck, InboxPage, Login, Registration, Request, RequestId,

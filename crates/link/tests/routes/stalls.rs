@@ -1,6 +1,6 @@
 //! A core that keeps its link but stops answering.
 
-use iris_types::limits::{LINK_PROBES_MAX, LINK_STALL_FACTOR, LINK_STALL_MS_MIN};
+use iris_server_limits::{LINK_PROBES_MAX, LINK_STALL_FACTOR, LINK_STALL_MS_MIN};
 use iris_types::request::RevokeDevice;
 
 use super::*;

@@ -13,9 +13,9 @@ use iris_protocol::ping::Ping;
 use iris_protocol::refusal::Refused;
 use iris_protocol::server::{ACKNOWLEDGE_REQUEST, SYNC_REQUEST, ServerConfig, ServerConnection, ServerEvent};
 use iris_protocol::{Capabilities, ClientFrame, DecodeError, ServerFrame, Versions, opcode};
+use iris_server_limits::SOCKET_READ_BYTES;
 use iris_types::limits::{
     LOGIN_ANSWER_MS_MAX, LOGIN_MS_MAX, LOGIN_PAYLOAD_BYTES_MAX, OUTPUT_BYTES_MAX, PARTIAL_FRAME_MS_MAX,
-    SOCKET_READ_BYTES,
 };
 use iris_types::request::{
     CursorCheck, HistoryFrom, ListConversations, ReadHistory, RenameDevice, Request, RequestId, RevokeDevice,

@@ -5,8 +5,8 @@ use iris_admin::audit::Action;
 use iris_admin::messages::bots::{BotRequest, KeyRequest, RevocationReply};
 use iris_admin::operator::Operator as _;
 use iris_admin::{api_key, bots};
+use iris_server_limits::API_KEYS_MAX;
 use iris_types::UserId;
-use iris_types::limits::API_KEYS_MAX;
 use iris_worker::account::{AccountRefusal, NewKey, SecretHash};
 
 use super::AdminSocket;

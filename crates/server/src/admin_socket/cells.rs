@@ -12,11 +12,11 @@ use iris_admin::weights::{self, Cell, Layout, Progress, Rebalancing};
 use iris_admin::{cells, settings_copy};
 use iris_core_runtime::Core;
 use iris_server_files::wall;
-use iris_types::UserId;
-use iris_types::limits::{
+use iris_server_limits::{
     CELL_ANSWER_MS_MAX, CELL_CHECKS_MAX, CELL_WEIGHT_MAX, REBALANCE_POLL_MS, REBALANCE_USERS_PER_SECOND_MAX,
     SETTINGS_READ_MS,
 };
+use iris_types::UserId;
 use iris_worker::account::{AccountAnswer, AccountCall, CellCall, CellRow};
 
 use super::unchanged::Unchanged;

@@ -5,7 +5,7 @@ use futures_util::future::join_all;
 use iris_admin::audit::Action;
 use iris_admin::messages::homes::{HomeChange, HomeReport, HomesRequest};
 use iris_core_runtime::Core;
-use iris_types::limits::{HOME_MOVES_MAX, HOME_REQUEST_USERS_MAX};
+use iris_server_limits::{HOME_MOVES_MAX, HOME_REQUEST_USERS_MAX};
 use iris_types::{CellId, ErrorCode, UserId};
 use iris_worker::{HomeStatus, MoveOrder};
 

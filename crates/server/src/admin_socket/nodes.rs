@@ -6,8 +6,8 @@ use anyhow::{Context, Result, bail, ensure};
 use iris_admin::audit::Action;
 use iris_admin::messages::nodes::{NodeRequest, TokenParts};
 use iris_link_tls::NodeNames;
+use iris_server_limits::CERTIFICATES_READ_MS;
 use iris_store::{Engine, StoreError};
-use iris_types::limits::CERTIFICATES_READ_MS;
 use iris_worker::member_has_left;
 
 use super::unchanged::Unchanged;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use anyhow::{Result, bail};
 use iris_core_runtime::Core;
-use iris_types::limits::DRILL_SECONDS_MAX;
+use iris_server_limits::DRILL_SECONDS_MAX;
 use iris_types::load::Level;
 
 use super::unchanged::Unchanged;

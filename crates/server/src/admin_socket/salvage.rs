@@ -10,8 +10,8 @@ use iris_admin::audit::Action;
 use iris_admin::messages::salvage::{Fate, OldMessage, Recipient, SalvageReply, SalvageRequest};
 use iris_admin::operator::Operator as _;
 use iris_core_runtime::Core;
+use iris_server_limits::SALVAGE_ANSWER_MS_MAX;
 use iris_store::Engine;
-use iris_types::limits::SALVAGE_ANSWER_MS_MAX;
 use iris_types::request::SendMessage;
 use iris_types::{
     Body, BodyKind, ConversationId, Durability, ErrorCode, MessageId, Target, Timestamp, UserId,

@@ -6,10 +6,10 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail, ensure};
 use iris_server_files::wall;
+use iris_server_limits::BACKUP_MS_MAX;
 use iris_store::key_ring::{MasterKeys, OpenRing};
 use iris_store_local::{Backup, BackupFile, RealDisk};
 use iris_types::Timestamp;
-use iris_types::limits::BACKUP_MS_MAX;
 
 use super::chosen::check_engine;
 use super::database::opened::{OpenedBackup, damaged_runs};

@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
+use iris_server_limits::DATABASE_BATCH_BYTES;
 use iris_store::{Change, Compared, Engine, NewRun, RunInfo};
-use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_types::{BlockRef, RunName};
 use iris_worker::Cell;
 

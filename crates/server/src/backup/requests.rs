@@ -3,8 +3,8 @@
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread::Thread;
 
+use iris_server_limits::BACKUP_REQUEST_PAUSE_MS;
 use iris_types::Timestamp;
-use iris_types::limits::BACKUP_REQUEST_PAUSE_MS;
 
 /// The way from the console to the thread that makes backups.
 ///

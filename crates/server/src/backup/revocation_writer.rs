@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use anyhow::Result;
 use iris_server_files::wall;
+use iris_server_limits::{REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX};
 use iris_types::Timestamp;
-use iris_types::limits::{REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX};
 use iris_worker::{Revocation, Revoked};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, timeout_at};

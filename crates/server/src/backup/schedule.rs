@@ -12,7 +12,7 @@ use std::time::Duration;
 use anyhow::{Result, bail};
 use iris_edge::{Clock, SystemClock};
 use iris_server_files::wall;
-use iris_types::limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS, BACKUP_TURN_MS};
+use iris_server_limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS, BACKUP_TURN_MS};
 use iris_types::{Monotonic, Timestamp};
 
 use super::check;

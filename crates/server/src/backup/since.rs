@@ -18,12 +18,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use iris_server_files::{hexadecimal, random, write_private};
+use iris_server_limits::REVOCATIONS_MARGIN_MS;
 use iris_store::encryption::{decrypt_file, encrypt_file};
 use iris_store::key_ring::{KeyRing, MasterKeys, OpenRing};
 use iris_store::keys::{DataKey, KeyEpoch};
 use iris_store_local::{Disk as _, RealDisk};
 use iris_types::Timestamp;
-use iris_types::limits::REVOCATIONS_MARGIN_MS;
 use iris_worker::{Cell, Generation, Revocation, Revoked};
 
 const SINCE: &str = "since";

@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_edge::{Clock, SystemClock};
+use iris_server_limits::BACKUP_MS_MAX;
 use iris_store::Engine;
 use iris_store::encryption::StoreKeys;
 use iris_store_local::{BackupFile, BackupTarget, LocalEngine, RealDisk};
-use iris_types::limits::BACKUP_MS_MAX;
 use iris_worker::named_runs;
 
 use super::directory::{BackupDirectory, ListKeys, Owner};

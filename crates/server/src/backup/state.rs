@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use anyhow::Result;
 use iris_server_files::{date, write_new};
+use iris_server_limits::BACKUP_MS_MAX;
 use iris_types::Timestamp;
-use iris_types::limits::BACKUP_MS_MAX;
 
 use super::directory::BackupDirectory;
 use crate::config;

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use iris_server_files::write_private;
+use iris_server_limits::UPGRADE_BACKUPS_MAX;
 use iris_types::Format;
-use iris_types::limits::UPGRADE_BACKUPS_MAX;
 
 use super::directory::BackupDirectory;
 use super::source::{Source, listed};

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use anyhow::{Result, bail};
 use iris_link_tls::{NodeNames, NodeRole};
-use iris_store_postgres::Lease;
-use iris_types::limits::{
+use iris_server_limits::{
     CORES_MAX, DATABASE_WORKERS_MAX, MEMBER_WEIGHT_MAX, NODE_CERTIFICATE_DAYS, NODE_CERTIFICATE_MS_MIN,
 };
+use iris_store_postgres::Lease;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::Config;

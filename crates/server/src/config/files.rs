@@ -138,7 +138,7 @@ impl Config {
         {
             return Err(("[files.regions", format!("`{name}` is not among [[regions]]")));
         }
-        let most = iris_types::limits::FILE_QUOTA_MIB_MAX;
+        let most = iris_server_limits::FILE_QUOTA_MIB_MAX;
         for (key, quota) in [
             ("file_mib_per_user_day", self.limits.file_mib_per_user_day),
             ("file_mib_per_conversation", self.limits.file_mib_per_conversation),

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use iris_types::limits::{
+use iris_server_limits::{
     PROVIDER_ISSUER_BYTES_MAX, PROVIDER_SESSION_DAYS, PROVIDER_SESSION_DAYS_MAX, PROVIDERS_MAX,
 };
 use iris_worker::account::DisplayName;

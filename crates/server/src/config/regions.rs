@@ -1,8 +1,9 @@
 //! The sections `[[regions]]`: the cells of a deployment, and where their cores are.
 
 use iris_link_tls::NodeNames;
+use iris_server_limits::CORES_MAX;
 use iris_types::CellId;
-use iris_types::limits::{CELLS_MAX, CORES_MAX};
+use iris_types::limits::CELLS_MAX;
 use iris_types::placement::{Cells, VnodeCount, name_hash};
 use iris_worker::ClusterId;
 use serde::Deserialize;

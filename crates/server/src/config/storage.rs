@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
+use iris_server_limits::{TAKE_OVER_SECONDS_MAX, TAKE_OVER_SECONDS_MIN};
 use iris_store_postgres::ServerAddress;
-use iris_types::limits::{TAKE_OVER_SECONDS_MAX, TAKE_OVER_SECONDS_MIN};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
@@ -72,7 +72,7 @@ pub struct Postgres {
 }
 
 fn segment_bytes() -> u64 {
-    iris_types::limits::SEGMENT_BYTES
+    iris_server_limits::SEGMENT_BYTES
 }
 
 fn addresses<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<ServerAddress>, D::Error> {

@@ -19,7 +19,7 @@ fn the_printed_configuration_is_the_default() {
     assert_eq!(config.limits, Limits::default());
     assert_eq!((config.limits.connections_per_minute, config.limits.failed_logins_per_hour), (5, 10));
     assert_eq!(config.server.protocol_versions, both_versions());
-    assert_eq!(config.storage.segment_bytes, iris_types::limits::SEGMENT_BYTES);
+    assert_eq!(config.storage.segment_bytes, iris_server_limits::SEGMENT_BYTES);
 }
 
 #[test]

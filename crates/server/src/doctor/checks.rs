@@ -7,8 +7,8 @@ use std::path::Path;
 use std::time::{Duration, Instant, SystemTime};
 
 use iris_server_files::{date, wall};
+use iris_server_limits::{DESCRIPTORS_RESERVED, DISK_RESERVE_BYTES};
 use iris_store_postgres::{OpenError, PostgresEngine};
-use iris_types::limits::{DESCRIPTORS_RESERVED, DISK_RESERVE_BYTES};
 use rustix::process::{Resource, getrlimit};
 
 use super::advice::Advice;

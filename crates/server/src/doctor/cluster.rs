@@ -3,8 +3,8 @@
 use iris_admin::messages::cluster::Report;
 use iris_admin::problem::{Problem, Subject};
 use iris_server_files::read_pem;
+use iris_server_limits::{ADVISED_MEMBERS_MAX, DATABASE_CERTIFICATE_NOTICE_MS};
 use iris_types::Timestamp;
-use iris_types::limits::{ADVISED_MEMBERS_MAX, DATABASE_CERTIFICATE_NOTICE_MS};
 use x509_parser::pem::parse_x509_pem;
 
 use crate::config::Config;

@@ -1,10 +1,10 @@
 //! Checks that the database has enough free connections for a server that is about to start.
 
-use iris_store_postgres::{OpenError, PostgresEngine};
-use iris_types::limits::{
+use iris_server_limits::{
     DATABASE_CONNECTIONS_AHEAD, DATABASE_CONNECTIONS_MAX, DATABASE_CONNECTIONS_PER_WORKER,
     DATABASE_OPTIONAL_CONNECTIONS, DATABASE_WORKERS_MAX,
 };
+use iris_store_postgres::{OpenError, PostgresEngine};
 
 use super::advice::Advice;
 use super::finding::{Finding, Verdict};

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::Result;
 use iris_http::proxy::Proxies;
-use iris_types::limits::LINK_CONNECT_MS_MAX;
+use iris_server_limits::LINK_CONNECT_MS_MAX;
 
 use super::data;
 use super::finding::Finding;

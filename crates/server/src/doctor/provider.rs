@@ -4,8 +4,8 @@ use anyhow::Result;
 use iris_http_api::callback_target;
 use iris_oidc::{Client, Error, Metadata};
 use iris_server_files::wall;
+use iris_server_limits::PROVIDER_CLOCK_SKEW_MS_MAX;
 use iris_types::Timestamp;
-use iris_types::limits::PROVIDER_CLOCK_SKEW_MS_MAX;
 
 use super::advice::Advice;
 use super::finding::Finding;

@@ -9,7 +9,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, anyhow, bail};
 use iris_link_tls::{Identity, JoinConnection, NodeRole};
 use iris_server_files::{date, wall};
-use iris_types::limits::{CERTIFICATES_READ_MS, FIRST_NODE_CERTIFICATE_MS_MAX, RENEWAL_PAUSE_MS_MAX};
+use iris_server_limits::{CERTIFICATES_READ_MS, FIRST_NODE_CERTIFICATE_MS_MAX, RENEWAL_PAUSE_MS_MAX};
 use rcgen::{KeyPair, PublicKeyData as _};
 use x509_parser::pem::Pem;
 use zeroize::Zeroizing;

@@ -4,8 +4,8 @@
 use std::net::IpAddr;
 
 use anyhow::{Result, bail, ensure};
+use iris_server_limits::{JOIN_TOKEN_MS, JOIN_TOKENS_MAX};
 use iris_types::Timestamp;
-use iris_types::limits::{JOIN_TOKEN_MS, JOIN_TOKENS_MAX};
 
 use crate::config::Role;
 use crate::tls::cluster_authority::signer::sha256;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use anyhow::{Result, ensure};
 use iris_link_tls::Identity;
+use iris_server_limits::REMOVED_NODES_MAX;
 use iris_store::Engine;
-use iris_types::limits::REMOVED_NODES_MAX;
 use serde::{Deserialize, Serialize};
 
 use crate::storage::certificate_registers;

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use iris_link_tls::JoinConnection;
+use iris_server_limits::{CERTIFICATE_FETCH_MS, CERTIFICATES_READ_MS};
 use iris_store::Engine;
-use iris_types::limits::{CERTIFICATE_FETCH_MS, CERTIFICATES_READ_MS};
 use tokio::time::sleep;
 
 use super::client;

@@ -12,11 +12,11 @@ use iris_edge::{ApiReply, FileService, TokenError, sign_ticket, verify_ticket};
 use iris_file_store::{FileStore, FileStoreError};
 use iris_http::{ApiResponse, FileAction, FileGate, FileProblem, FileRequest, PartMemory};
 use iris_http_api::TokenSecrets as _;
-use iris_types::files::{FileGrant, FileRefusal};
-use iris_types::limits::{
+use iris_server_limits::{
     FILE_DISK_RESERVE_BYTES, FILE_LOOK_MS, FILE_PARTS_IN_MEMORY_MAX, FILE_PARTS_PER_USER_MAX,
     FILE_STORE_MS_MAX, FILE_THREADS_MAX,
 };
+use iris_types::files::{FileGrant, FileRefusal};
 use iris_types::{CellId, Timestamp};
 use tokio::runtime::Handle;
 

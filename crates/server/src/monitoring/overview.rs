@@ -11,8 +11,8 @@ use iris_edge::Edge;
 use iris_http_api::{
     BackupCheck, BackupsState, CertificateState, ClusterState, DiskState, Overview, ServerState,
 };
+use iris_server_limits::OVERVIEW_SAMPLE_MS;
 use iris_types::Timestamp;
-use iris_types::limits::OVERVIEW_SAMPLE_MS;
 
 use super::health::Health;
 use super::status::{Phase, Status};

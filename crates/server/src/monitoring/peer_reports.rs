@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use iris_admin::messages::cluster::NodeSummary;
 use iris_admin::problem::Problem;
+use iris_server_limits::{HEALTH_NODES_MAX, HEALTH_PROBLEMS_MAX, HEALTH_REPORT_MS_MAX, REACH_REPORT_MS_MAX};
 use iris_types::Monotonic;
-use iris_types::limits::{HEALTH_NODES_MAX, HEALTH_PROBLEMS_MAX, HEALTH_REPORT_MS_MAX, REACH_REPORT_MS_MAX};
 use serde::{Deserialize, Serialize};
 
 /// A node and its problems. Nodes of different versions exchange it as JSON, so all fields have defaults.

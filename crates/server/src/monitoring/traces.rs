@@ -16,7 +16,7 @@ use hyper::{Request, Uri};
 use iris_http_client::blocking::{Limits, exchange_over_tls, exchange_without_tls, status_line};
 use iris_http_client::{host_and_port, read_authorities, system_authorities};
 use iris_server_files::{random, read_private};
-use iris_types::limits::{
+use iris_server_limits::{
     COLLECTOR_ANSWER_BYTES_MAX, COLLECTOR_MS_MAX, SPAN_EXPORT_INTERVAL_MS, SPANS_PER_EXPORT_MAX,
     SPANS_WAITING_MAX,
 };

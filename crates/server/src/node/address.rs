@@ -7,7 +7,7 @@ use iris_admin::organisation::{Settings, store_addresses};
 use iris_core_runtime::Core;
 use iris_http_api::Api;
 use iris_server_files::wall;
-use iris_types::limits::SETTINGS_READ_MS;
+use iris_server_limits::SETTINGS_READ_MS;
 use iris_worker::account::AccountRefusal;
 
 use crate::address::{self, certificate_for};

@@ -15,8 +15,8 @@ use iris_link_tls::{
     CellLinks, CoreListener, CoreListenerConfig, CoreSender, EdgeLinks, Gateway, Node, RegionalNode, Versions,
 };
 use iris_server_files::{random, wall};
+use iris_server_limits::HEARTBEAT_MS;
 use iris_types::CellId;
-use iris_types::limits::HEARTBEAT_MS;
 use iris_worker::{Cell, MemberConfig, member_index};
 
 use super::parts::Parts;

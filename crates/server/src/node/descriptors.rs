@@ -1,7 +1,7 @@
 //! The operating system's limit of open files and sockets.
 
 use anyhow::{Result, bail};
-use iris_types::limits::DESCRIPTORS_RESERVED;
+use iris_server_limits::DESCRIPTORS_RESERVED;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
 /// Raises the limit of open files as far as possible. Returns the number of client connections for which it leaves

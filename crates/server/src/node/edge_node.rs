@@ -119,7 +119,7 @@ impl<'a> EdgeNode<'a> {
             protocol: Arc::new(protocol),
             clock: Arc::new(SystemClock::new()),
             connections_max,
-            output_bytes_max: iris_types::limits::ALL_OUTPUT_BYTES_MAX,
+            output_bytes_max: iris_server_limits::ALL_OUTPUT_BYTES_MAX,
             proxies: Arc::new(config.proxies.clone().into()),
             admission: config.limits.admission(),
             cells: config.cells(),

@@ -8,7 +8,7 @@ use iris_core_runtime::{Core, CoreConfig, CoreEvent, EventHandler};
 use iris_edge::EdgeLink;
 use iris_link_tls::QuestionHandler;
 use iris_server_files::random;
-use iris_types::limits::{APPEND_STALL_MS, MEMBER_LOG_TAIL_BYTES_MAX};
+use iris_server_limits::{APPEND_STALL_MS, MEMBER_LOG_TAIL_BYTES_MAX};
 use iris_types::traces::Tracer;
 use iris_worker::{StopReason, WorkerLimits};
 use tokio::sync::mpsc;

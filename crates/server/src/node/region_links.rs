@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use iris_core_runtime::Core;
-use iris_types::limits::{LINK_SILENCE_MS_MAX, REGION_LINK_POLL_MS};
+use iris_server_limits::{LINK_SILENCE_MS_MAX, REGION_LINK_POLL_MS};
 use iris_types::{CellId, Monotonic};
 
 use super::process::clock_of_the_core;

@@ -6,9 +6,9 @@
 
 use anyhow::{Result, bail};
 use bytes::{Buf as _, BufMut as _};
+use iris_server_limits::{RECOVERY_TIME_INTERVAL_MS, SALVAGE_MARGIN_MS};
 use iris_store::{Change, Compared, Engine};
 use iris_types::Timestamp;
-use iris_types::limits::{RECOVERY_TIME_INTERVAL_MS, SALVAGE_MARGIN_MS};
 use iris_worker::{Cell, Generation};
 
 const KEY: &str = "recovery";

@@ -10,9 +10,9 @@ use iris_admin::problem::{Problem, Subject};
 use iris_core_runtime::{CellSender, Core, CoreClock};
 use iris_link::{CopyProgress, Generations, HeldPackets};
 use iris_link_tls::{Gateway, RegionalNode};
+use iris_server_limits::{COPY_POLL_MS, GENERATIONS_INTERVAL_MS, HELD_PACKET_MS_MAX};
 use iris_store::Engine;
 use iris_store_postgres::RecoveryCopy;
-use iris_types::limits::{COPY_POLL_MS, GENERATIONS_INTERVAL_MS, HELD_PACKET_MS_MAX};
 use iris_types::{CellId, Monotonic};
 use iris_worker::{Cell, Generation};
 

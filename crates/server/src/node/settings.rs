@@ -8,7 +8,7 @@ use iris_admin::limits::Limits;
 use iris_admin::organisation::Settings;
 use iris_core_runtime::Core;
 use iris_http_api::SettingsRequests;
-use iris_types::limits::SETTINGS_READ_MS;
+use iris_server_limits::SETTINGS_READ_MS;
 use tokio::time::MissedTickBehavior;
 
 use super::edge_node::EdgeNode;

@@ -9,8 +9,8 @@ use iris_admin::problem::{Problem, Subject};
 use iris_link::{LossDetector, Observation, Verdict};
 use iris_link_tls::{CoreSender, Node, Versions};
 use iris_server_files::random;
+use iris_server_limits::{COPY_BEHIND_MS_MAX, STANDBY_LOOK_MS};
 use iris_store_postgres::{StandbyServer, StandbyState};
-use iris_types::limits::{COPY_BEHIND_MS_MAX, STANDBY_LOOK_MS};
 use tokio::signal::unix::{SignalKind, signal};
 
 use super::cluster::node_in;

@@ -12,7 +12,7 @@ use futures_util::future::{AbortHandle, Abortable, abortable, join_all};
 use futures_util::stream::FuturesUnordered;
 use iris_link_tls::{Identity, NodeRole, answer_join, to_evict};
 use iris_server_files::wall;
-use iris_types::limits::{
+use iris_server_limits::{
     ACCEPT_PAUSE_MS, CERTIFICATES_READ_MS, JOIN_TOKEN_MS, LINK_CONNECT_MS_MAX, LINK_HANDSHAKES_MAX,
     NEW_DATABASE_MS_MAX,
 };

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use iris_server_files::{hexadecimal, random, read_private, write_private};
-use iris_types::limits::DATABASE_CERTIFICATE_DAYS;
+use iris_server_limits::DATABASE_CERTIFICATE_DAYS;
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,

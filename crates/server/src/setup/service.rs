@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use iris_edge::{Clock, SystemClock};
-use iris_types::limits::{ACME_ORDER_MS_MAX, ACME_REQUEST_MS_MAX, NEW_DATABASE_MS_MAX};
+use iris_server_limits::{ACME_ORDER_MS_MAX, ACME_REQUEST_MS_MAX, NEW_DATABASE_MS_MAX};
 
 use crate::config::Config;
 use crate::monitoring::health::read_page;

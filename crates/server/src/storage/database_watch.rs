@@ -9,9 +9,9 @@ use std::time::Duration;
 
 use anyhow::Result;
 use iris_core_runtime::CoreClock;
+use iris_server_limits::{CUT_OFF_HEARTBEATS, HEARTBEAT_MS};
 use iris_store_postgres::{Commits, Lease, PostgresEngine, Replication};
 use iris_types::Monotonic;
-use iris_types::limits::{CUT_OFF_HEARTBEATS, HEARTBEAT_MS};
 
 use super::Maintenance;
 use crate::monitoring::status::{Phase, Status};

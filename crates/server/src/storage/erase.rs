@@ -3,9 +3,9 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use iris_server_limits::{ERASE_INTERVAL_MS, ERASE_PAUSE_MS, FIRST_ERASE_MS};
 use iris_store_local::LocalEngine;
 use iris_types::Monotonic;
-use iris_types::limits::{ERASE_INTERVAL_MS, ERASE_PAUSE_MS, FIRST_ERASE_MS};
 
 /// Erases once a day, until `stop` is `true`. Whoever sets `stop` has to unpark the thread.
 pub(super) fn run(local: &LocalEngine, now: impl Fn() -> Monotonic, stop: &AtomicBool) {

@@ -8,11 +8,11 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use iris_core_runtime::{Core, CoreClock};
 use iris_server_files::random;
+use iris_server_limits::{BACKUP_HANGS_MS, BACKUP_MS_MAX};
 use iris_store::StoreError;
 use iris_store::encryption::{EncryptedStore, RingStorage};
 use iris_store_local::{LocalEngine, RealDisk, Scrub};
 use iris_types::Monotonic;
-use iris_types::limits::{BACKUP_HANGS_MS, BACKUP_MS_MAX};
 
 use super::{Maintenance, REPAIR, conversion, data_key, directory_owner, encrypt, master_keys};
 use crate::config;

@@ -5,8 +5,8 @@ mod given;
 
 use iris_admin::problem::{Problem, Severity, Subject};
 use iris_server_files::date;
+use iris_server_limits::CERTIFICATE_NOTICE_MS;
 use iris_types::Timestamp;
-use iris_types::limits::CERTIFICATE_NOTICE_MS;
 
 pub(crate) use self::chain::Chain;
 pub(crate) use self::given::{GivenCertificate, RENEW, expected_name};

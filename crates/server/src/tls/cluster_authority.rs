@@ -16,8 +16,8 @@ use std::time::{Duration, UNIX_EPOCH};
 use anyhow::{Context, Result, bail};
 use iris_link_tls::{NodeNames, NodeRole};
 use iris_server_files::{hexadecimal, random, read_pem, read_private_pem, wall, write_new, write_private};
+use iris_server_limits::AUTHORITY_DAYS;
 use iris_types::Timestamp;
-use iris_types::limits::AUTHORITY_DAYS;
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,

@@ -12,8 +12,8 @@ use iris_link_tls::Identity;
 use iris_server_files::{
     date, read_pem, read_private_pem, read_token_secret, read_untrimmed_token_secret, wall,
 };
+use iris_server_limits::CERTIFICATE_NOTICE_MS;
 use iris_types::Timestamp;
-use iris_types::limits::CERTIFICATE_NOTICE_MS;
 use tokio::sync::Notify;
 
 use super::certificate::{Chain, GivenCertificate, RENEW, Validity, expected_name};

@@ -21,9 +21,9 @@ use anyhow::{Context, Result, bail};
 use instant_acme::CertificateIdentifier;
 use iris_edge::{Clock as _, SystemClock, TlsConfig};
 use iris_server_files::{date, random, wall, write_private};
+use iris_server_limits::{RENEWAL_INFO_MS_MAX, RENEWAL_PAUSE_MS_MAX, RENEWAL_RETRY_MS, RENEWAL_RETRY_MS_MAX};
 use iris_store::Engine;
 use iris_types::Monotonic;
-use iris_types::limits::{RENEWAL_INFO_MS_MAX, RENEWAL_PAUSE_MS_MAX, RENEWAL_RETRY_MS, RENEWAL_RETRY_MS_MAX};
 use rustls_pki_types::PrivatePkcs8KeyDer;
 use zeroize::Zeroizing;
 

@@ -7,11 +7,11 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail, ensure};
 use iris_core_runtime::Core;
 use iris_link_tls::{Node, QuestionHandler};
+use iris_server_limits::FORMAT_READ_MS;
 use iris_store::Engine;
 use iris_store::encryption::StoreKeys;
 use iris_store_postgres::{Migration, PostgresEngine};
 use iris_types::Format;
-use iris_types::limits::FORMAT_READ_MS;
 use iris_worker::{Cell, CellError, MemberState, MemberStatus};
 
 use super::question::{Answer, Description, Member, Process, Question};

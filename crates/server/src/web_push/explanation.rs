@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use hyper::{Response, Uri};
-use iris_types::limits::WEB_PUSH_REASON_CHARACTERS_MAX;
+use iris_server_limits::WEB_PUSH_REASON_CHARACTERS_MAX;
 
 /// Headers in which Microsoft's service explains a refusal. The others use the body.
 const HEADERS: [&str; 2] = ["x-wns-error-description", "x-wns-status"];

@@ -4,7 +4,8 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use iris_core_runtime::{Core, TestReply};
-use iris_types::limits::{API_CALL_MS_MAX, SENDER_NAME_MS_MAX, WEB_PUSH_TEST_WAIT_MS_MAX};
+use iris_server_limits::{SENDER_NAME_MS_MAX, WEB_PUSH_TEST_WAIT_MS_MAX};
+use iris_types::limits::API_CALL_MS_MAX;
 use iris_types::{ConversationTitle, UserId};
 use iris_worker::Arrival;
 use iris_worker::account::{

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use iris_types::limits::WEB_PUSH_REASONS_MAX;
+use iris_server_limits::WEB_PUSH_REASONS_MAX;
 use iris_worker::account::NotificationOutcome as Outcome;
 
 /// Numbers of notifications, by the outcome of their last attempt.

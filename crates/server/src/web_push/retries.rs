@@ -5,11 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use iris_types::Monotonic;
-use iris_types::limits::{
+use iris_server_limits::{
     ARRIVALS_OF_USER_MAX, NOTIFICATION_INTERVAL_MS, WEB_PUSH_ATTEMPTS_MAX, WEB_PUSH_RETRIES_MAX,
     WEB_PUSH_RETRY_MS, WEB_PUSH_RETRY_MS_MAX, WEB_PUSH_RETRY_MS_MIN,
 };
+use iris_types::Monotonic;
 use iris_worker::Arrival;
 
 use super::sender::Recipient;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_types::limits::{
+use iris_server_limits::{
     ARRIVALS_MAX, ARRIVALS_OF_USER_MAX, NOTIFICATION_DELAY_MS, NOTIFICATION_INTERVAL_MS,
 };
 use iris_types::{Monotonic, UserId};

@@ -16,12 +16,12 @@ use iris_http_client::{
     Authorities, Proxy, connector, exchange, read_authorities, retry_after_ms, system_authorities,
 };
 use iris_server_files::{random, wall};
-use iris_types::UserId;
-use iris_types::limits::{
+use iris_server_limits::{
     NOTIFICATION_PADDED_BYTES, NOTIFICATION_TTL_S, WEB_PUSH_ANSWER_BYTES_MAX, WEB_PUSH_CONNECT_MS_MAX,
     WEB_PUSH_CONNECTIONS_MAX, WEB_PUSH_CONNECTIONS_OF_HOST_MAX, WEB_PUSH_CONNECTIONS_OF_USER_MAX,
     WEB_PUSH_REQUEST_MS_MAX, WEB_PUSH_WAITING_FACTOR, WEB_PUSH_WAITING_OF_USER_MAX,
 };
+use iris_types::UserId;
 use iris_web_push::encryption::{Ephemeral, encrypt};
 use iris_web_push::endpoint::Endpoint;
 use iris_web_push::vapid::{Claims, Signatures};

@@ -9,7 +9,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_types::limits::{ARRIVALS_MAX, WEB_PUSH_TOPIC_MS, WEB_PUSH_TOPICS_MAX};
+use iris_server_limits::{ARRIVALS_MAX, WEB_PUSH_TOPIC_MS, WEB_PUSH_TOPICS_MAX};
 use iris_types::{ConversationId, Monotonic};
 
 use super::sender::Recipient;

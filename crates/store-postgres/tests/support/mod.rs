@@ -4,10 +4,10 @@
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
+use iris_server_limits::DATABASE_WAIT_MS_MAX;
 use iris_store_postgres::{Config, PostgresEngine, ServerAddress};
 use iris_testkit::postgres::PostgresServer;
 use iris_types::Timestamp;
-use iris_types::limits::DATABASE_WAIT_MS_MAX;
 
 /// Returns the configuration for a database on these servers. It accepts a database without standbys.
 pub fn config(servers: &[&PostgresServer]) -> Config {

@@ -50,7 +50,7 @@ pub(super) struct Subkey {
 type Subkeys = Mutex<BTreeMap<[u8; 16], Arc<Subkey>>>;
 
 /// Maximum number of ciphers that a `Subkeys` cache holds. A full cache is emptied. Each cipher takes about 600 bytes.
-const SUBKEYS_MAX: usize = iris_types::limits::CIPHERS_MAX;
+const SUBKEYS_MAX: usize = iris_server_limits::CIPHERS_MAX;
 
 struct KeyLength;
 

@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use bytes::Bytes;
 use fastrand::Rng;
+use iris_server_limits::{MERGE_BYTES_MAX, MERGE_RUNS_MAX, RUN_BYTES_MAX};
 use iris_tables::{
     Direction, Manifest, MemTable, MergePlan, RunMeta, RunSet, Table, Window, expired, plan_merges,
 };
 use iris_types::RunName;
-use iris_types::limits::{MERGE_BYTES_MAX, MERGE_RUNS_MAX, RUN_BYTES_MAX};
 
 use crate::store::{ALL, Store, meta, row, seed};
 

@@ -1,8 +1,8 @@
 //! Tests of snapshots and memory tables, and of the number of blocks that a read needs.
 
 use bytes::Bytes;
+use iris_server_limits::{INDEX_BLOCK_BYTES, READ_AHEAD_BLOCKS, ROOT_FILTER_BYTES_MAX};
 use iris_tables::{Direction, Limit, Manifest, MemTable, RunSet, Table, Window, WrittenRun};
-use iris_types::limits::{INDEX_BLOCK_BYTES, READ_AHEAD_BLOCKS, ROOT_FILTER_BYTES_MAX};
 use iris_types::{RunName, Timestamp};
 
 use crate::store::{ALL, Row, Store, row, run_of};

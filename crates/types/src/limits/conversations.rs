@@ -15,10 +15,6 @@ pub const REACTION_BYTES_MAX: usize = 64;
 pub const TIMER_SECONDS_MIN: u32 = 3_600;
 /// Longest timer for disappearing messages, in seconds (90 days).
 pub const TIMER_SECONDS_MAX: u32 = 90 * 24 * 3_600;
-/// Shortest retention that an organisation can set, in days. Inbox entries live that long.
-pub const RETENTION_DAYS_MIN: u32 = 30;
-/// Maximum number of removal rows of one vnode, which are kept in memory. The purge starts at half of it.
-pub const REMOVAL_ROWS_MAX: usize = 16_384;
 
 /// Maximum size in bytes of a file before it is encrypted (100 MiB).
 pub const FILE_BYTES_MAX: u64 = 100 * 1_024 * 1_024;

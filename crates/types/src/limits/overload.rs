@@ -1,48 +1,6 @@
 //! Limits by which workers and event loops detect overload, and change their level.
 
-use super::REQUESTS_IN_FLIGHT_MAX;
-
-/// Milliseconds of an interval in which the smallest waiting time of a queue is measured. A burst is gone within it.
-pub const LOAD_INTERVAL_MS: u64 = 100;
-/// Milliseconds of waiting in the interactive queue, or of an event loop's turn, above which it is behind.
-pub const INTERACTIVE_WAIT_MS_MAX: u64 = 20;
-/// Least number of interactive requests that have to wait during a whole interval for their queue to be behind. If fewer
-/// wait long, the machine is slow, and shedding would gain little.
-pub const INTERACTIVE_STANDING_MIN: usize = 256;
-/// Milliseconds of waiting in the bulk queue above which it is behind. It has room for the work of this time.
-pub const BULK_WAIT_MS_MAX: u64 = 200;
-/// Least number of bulk requests that have to wait during a whole interval for their queue to be behind. One connection
-/// cannot have so many.
-pub const BULK_STANDING_MIN: usize = 2 * REQUESTS_IN_FLIGHT_MAX;
-/// Number of requests for which the bulk queue has room, however few the worker has taken recently.
-pub const BULK_CAPACITY_MIN: usize = 2 * BULK_STANDING_MIN;
-/// Divisor of a turn's length that gives the part which is reserved for bulk requests: a quarter.
-pub const BULK_TURN_DIVISOR: usize = 4;
-/// Number of intervals in a row in which a queue has to be behind before the level rises by one.
-pub const LEVEL_RISE_INTERVALS: u32 = 3;
-/// Milliseconds without a queue that is behind after which the level falls by one.
-pub const LEVEL_HOLD_MS_MIN: u64 = 5_000;
-/// Milliseconds after a fall within which a return to the level shows that the fall came too early.
-pub const LEVEL_RELAPSE_MS: u64 = 60_000;
-/// Factor by which the time before a fall grows after each fall that came too early. With it, steady overload causes at
-/// most three such falls in ten minutes.
-pub const LEVEL_HOLD_FACTOR: u64 = 8;
-/// Greatest time in milliseconds before a fall.
-pub const LEVEL_HOLD_MS_MAX: u64 = 300_000;
-/// Percentage of the admitted users that is refused in addition after each interval that is behind at the highest level.
-pub const REFUSED_GROWTH_PERCENT: u8 = 5;
-/// Greatest percentage of the users whose sends are refused because of measured overload.
-pub const REFUSED_PERCENT_MAX: u8 = 99;
 /// Greatest time in milliseconds that a client is told to wait after its request was shed.
 pub const OVERLOAD_RETRY_AFTER_MS_MAX: u32 = 5_000;
-/// Milliseconds for which an edge goes by the room that a core has reported. Afterwards only the link's credit limits it.
-pub const REPORTED_ROOM_MS_MAX: u64 = 1_000;
 /// Milliseconds after which other users are chosen for the share whose sends are refused.
 pub const SHED_USERS_INTERVAL_MS: u64 = 10_000;
-/// Milliseconds for which receipts are gathered at the levels that delay them.
-pub const DELAYED_RECEIPTS_MS: u64 = 30_000;
-/// Milliseconds over which a worker spreads delayed receipts and renewals of watches once its level has fallen. All at
-/// once, they could raise the level again.
-pub const CATCH_UP_MS: u64 = 1_000;
-/// Greatest duration in seconds of a drill (1 hour), so that a forgotten one ends by itself.
-pub const DRILL_SECONDS_MAX: u64 = 3_600;

@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_types::limits::{AUDIT_KEPT_MS, AUDIT_TEXT_BYTES_MAX};
+use iris_server_limits::{AUDIT_KEPT_MS, AUDIT_TEXT_BYTES_MAX};
 use iris_types::{Timestamp, UserId};
 
 const PREFIX: &[u8] = b"%\0";

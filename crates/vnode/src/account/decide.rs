@@ -13,12 +13,12 @@ mod recovery;
 mod roles;
 mod sign_on;
 
-use iris_types::hook::NOTICE_AUTHOR;
-use iris_types::limits::{
+use iris_server_limits::{
     DEVICE_CODE_MS, ERASURE_DELAY_MS, INVITATION_LINK_MS, LOGIN_SKEW_MS_MAX, RECOVERY_LINK_MS,
     SESSION_IDLE_MS_MAX, SESSION_USE_INTERVAL_MS, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX,
     TOKEN_AHEAD_MS_MAX,
 };
+use iris_types::hook::NOTICE_AUTHOR;
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp, UserId};
 

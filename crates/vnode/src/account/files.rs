@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use bytes::Bytes;
+use iris_server_limits::FILE_SCAN_ROWS_MAX;
 use iris_types::files::StoredFile;
-use iris_types::limits::FILE_SCAN_ROWS_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::{UserId, VnodeId};
 

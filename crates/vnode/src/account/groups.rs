@@ -3,7 +3,8 @@
 use std::ops::{Bound, Range};
 
 use bytes::Bytes;
-use iris_types::limits::{GROUP_SCAN_ROWS_MAX, PAGE_ITEMS_MAX};
+use iris_server_limits::GROUP_SCAN_ROWS_MAX;
+use iris_types::limits::PAGE_ITEMS_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::{ConversationId, GroupTitle, Role, UserId, VnodeId};
 

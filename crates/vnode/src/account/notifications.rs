@@ -2,7 +2,7 @@
 //!
 //! A subscription is a part of a session, so everything that ends the session ends it, too.
 
-use iris_types::limits::SESSION_IDLE_MS_MAX;
+use iris_server_limits::SESSION_IDLE_MS_MAX;
 use iris_types::{ConversationId, DeviceId, Flags, Offset, Seq, Timestamp, UserId};
 
 use super::state::{Account, SecretHash, Subscription};

@@ -23,10 +23,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_types::UserId;
-use iris_types::limits::{
+use iris_server_limits::{
     DIRECTORY_ANSWER_USERS_MAX, DIRECTORY_KEY_WORD_BYTES, DIRECTORY_SHARDS, SEARCH_CALL_ROWS_MAX,
 };
+use iris_types::UserId;
 use iris_types::placement::name_hash;
 
 use super::words::Words;

@@ -5,10 +5,10 @@
 
 use std::fmt;
 
-use iris_types::Timestamp;
-use iris_types::limits::{
+use iris_server_limits::{
     LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, LEAVER_CHECK_PAUSE_MS, PROVIDER_SILENCE_MS_MAX,
 };
+use iris_types::Timestamp;
 
 use super::refusal::AccountRefusal;
 use super::role::Role;

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use bytes::Bytes;
-use iris_types::limits::{
+use iris_server_limits::{
     DISPLAY_NAME_BYTES_MAX, FRESH_SESSION_MS, INVITATION_KEY_OFFERED_MS, INVITATION_LINK_MS,
     LOGIN_SKEW_MS_MAX,
 };

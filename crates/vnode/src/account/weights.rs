@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_types::limits::{DIRECTORY_PAGE_ENTRIES_MAX, USER_SCAN_ROWS_MAX};
+use iris_server_limits::{DIRECTORY_PAGE_ENTRIES_MAX, USER_SCAN_ROWS_MAX};
 use iris_types::placement::name_hash;
 use iris_types::{CellId, UserId};
 

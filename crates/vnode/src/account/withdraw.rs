@@ -1,6 +1,6 @@
 //! Ends sessions, and collects the events and revocations of a change.
 
-use iris_types::limits::{SESSION_TOKEN_S, TOKEN_AHEAD_MS_MAX};
+use iris_server_limits::{SESSION_TOKEN_S, TOKEN_AHEAD_MS_MAX};
 use iris_types::{Timestamp, UserId};
 
 use super::state::Session;

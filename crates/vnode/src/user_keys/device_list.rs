@@ -1,11 +1,9 @@
 //! Appends to a user's device list, and reads it.
 
 use bytes::Bytes;
+use iris_server_limits::{DEVICE_LIST_PAGE_MAX, DEVICE_SETUP_MS};
 use iris_types::keys::{AppendDeviceList, DeviceListPage, KeyAnswer, ReadDeviceList, USER_KEY_VALUE};
-use iris_types::limits::{
-    DEVICE_LIST_DEVICES_MAX, DEVICE_LIST_ENTRIES_MAX, DEVICE_LIST_PAGE_MAX, DEVICE_SETUP_MS,
-    USER_KEY_BYTES_MAX,
-};
+use iris_types::limits::{DEVICE_LIST_DEVICES_MAX, DEVICE_LIST_ENTRIES_MAX, USER_KEY_BYTES_MAX};
 use iris_types::{ErrorCode, Offset, Timestamp};
 
 use super::invitation::{self, Offer};

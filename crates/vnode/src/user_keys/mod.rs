@@ -14,8 +14,8 @@ mod shared_values;
 mod state;
 
 use bytes::Bytes;
+use iris_server_limits::KEY_ROWS_ERASED_MAX;
 use iris_types::keys::{KeyAnswer, KeyRequest};
-use iris_types::limits::KEY_ROWS_ERASED_MAX;
 use iris_types::{DeviceId, ErrorCode, Monotonic, Refusal, Timestamp, UserId};
 
 pub use invitation::{FirstKeys, InvitationOf};

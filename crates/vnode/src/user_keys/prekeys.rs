@@ -4,11 +4,11 @@
 use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
-use iris_types::keys::{ClaimPrekeys, ClaimedPrekey, KeyAnswer, PrekeyCount, PutPrekeys};
-use iris_types::limits::{
-    DEVICE_IDLE_MS, DEVICE_LIST_DEVICES_MAX, ONE_TIME_PREKEYS_MAX, PREKEY_CLAIM_COUNTED_MS,
-    PREKEY_CLAIMS_MAX, PREKEY_CLAIMS_PER_USER_MAX,
+use iris_server_limits::{
+    DEVICE_IDLE_MS, PREKEY_CLAIM_COUNTED_MS, PREKEY_CLAIMS_MAX, PREKEY_CLAIMS_PER_USER_MAX,
 };
+use iris_types::keys::{ClaimPrekeys, ClaimedPrekey, KeyAnswer, PrekeyCount, PutPrekeys};
+use iris_types::limits::{DEVICE_LIST_DEVICES_MAX, ONE_TIME_PREKEYS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{DeviceId, ErrorCode, Timestamp, UserId};
 use sha2::{Digest, Sha256};

@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use bytes::{BufMut, Bytes};
-use iris_types::limits::{KEY_WRITES_BURST_KIB, KEY_WRITES_KIB_PER_MINUTE};
+use iris_server_limits::{KEY_WRITES_BURST_KIB, KEY_WRITES_KIB_PER_MINUTE};
 use iris_types::{DeviceId, Monotonic, UserId};
 
 use crate::ChunkNumber;

@@ -8,10 +8,10 @@ pub(crate) mod sign_on;
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use iris_types::limits::{
-    DEVICE_CODE_MS, DEVICES_PER_USER_MAX, RECOVERY_LINK_MS, SESSION_IDLE_MS_MAX, SESSIONS_ENDED_KEPT_MAX,
-    SESSIONS_ENDED_MAX,
+use iris_server_limits::{
+    DEVICE_CODE_MS, RECOVERY_LINK_MS, SESSION_IDLE_MS_MAX, SESSIONS_ENDED_KEPT_MAX, SESSIONS_ENDED_MAX,
 };
+use iris_types::limits::DEVICES_PER_USER_MAX;
 use iris_types::request::TokenInfo;
 use iris_types::{ErrorCode, Refusal, Timestamp};
 use iris_vnode::account::{

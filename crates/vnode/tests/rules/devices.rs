@@ -2,8 +2,9 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use iris_server_limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::keys::RevocationCause;
-use iris_types::limits::{DEVICES_PER_USER_MAX, REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_types::limits::DEVICES_PER_USER_MAX;
 use iris_types::request::{Login, RenameDevice, TokenInfo};
 use iris_types::{DeviceId, DeviceLabel, ErrorCode, Offset, Timestamp};
 use iris_vnode::{

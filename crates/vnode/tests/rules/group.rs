@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
+use iris_server_limits::GROUP_MEMBERS_MAX;
 use iris_tables::Table;
-use iris_types::limits::GROUP_MEMBERS_MAX;
 use iris_types::request::SendMessage;
 use iris_types::{
     ChangeGroup, ConversationId, CreateGroup, Durability, Epoch, ErrorCode, GroupChange, GroupDescription,

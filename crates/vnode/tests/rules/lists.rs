@@ -1,7 +1,8 @@
 //! Pages of a user's conversation list, with up to two rows per conversation.
 
 use bytes::Bytes;
-use iris_types::limits::{LIST_ITEMS_MAX, PREVIEW_BYTES_MAX};
+use iris_server_limits::LIST_ITEMS_MAX;
+use iris_types::limits::PREVIEW_BYTES_MAX;
 use iris_types::request::{ConversationPage, ListConversations};
 use iris_types::{
     Body, BodyKind, ConversationId, ConversationTitle, ErrorCode, Flags, GroupTitle, MembershipStatus,

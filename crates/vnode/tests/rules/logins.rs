@@ -1,6 +1,6 @@
 //! Logins, cursors and pages of the inbox.
 
-use iris_types::limits::{NONCES_PER_USER_MAX, NONCES_STORED_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_server_limits::{NONCES_PER_USER_MAX, NONCES_STORED_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::request::{CursorCheck, Login, TokenInfo};
 use iris_types::{Cursor, ErrorCode, Fingerprint, Monotonic, Offset, Timestamp};
 use iris_vnode::{

@@ -1,6 +1,7 @@
 //! Users who join groups, leave them and return.
 
-use iris_types::limits::{GROUP_ROSTER_MAX, MEMBERSHIP_PERIODS_MAX};
+use iris_server_limits::MEMBERSHIP_PERIODS_MAX;
+use iris_types::limits::GROUP_ROSTER_MAX;
 use iris_types::{ErrorCode, Policy, Role, Seq};
 use iris_vnode::group::{Member, Membership};
 

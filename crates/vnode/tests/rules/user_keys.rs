@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use bytes::Bytes;
+use iris_server_limits::*;
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyRequest, PrekeyCount,
     PutPrekeys, ReadDeviceList, ReadKeyBackup, RevocationCause, SharedValue,
@@ -471,7 +472,7 @@ fn user_lacks_encryption_if_a_device_is_in_use_without_a_device_list() {
     anna.state.devices.as_mut().unwrap().list[0].has_synced = true;
     assert!(anna.list(None).lacks_encryption);
     anna.log_in("phone");
-    anna.now += iris_types::limits::DEVICE_SETUP_MS;
+    anna.now += iris_server_limits::DEVICE_SETUP_MS;
     assert!(anna.list(None).lacks_encryption);
     anna.requires_encryption = true;
     assert!(!anna.list(None).lacks_encryption);

@@ -1,6 +1,6 @@
 //! Limits of the work that the worker accepts.
 
-use iris_types::limits::WAITING_BYTES_MAX;
+use iris_server_limits::WAITING_BYTES_MAX;
 use iris_types::shedding::Class;
 use iris_types::{ErrorCode, Refusal};
 
@@ -9,7 +9,7 @@ use crate::context::Context;
 /// Milliseconds after which a client should repeat a request that was refused with `busy`.
 pub(crate) const BUSY_RETRY_MS: u32 = iris_types::limits::BUSY_RETRY_AFTER_MS;
 
-const STORAGE_FULL_RETRY_MS: u32 = iris_types::limits::STORAGE_FULL_RETRY_AFTER_MS;
+const STORAGE_FULL_RETRY_MS: u32 = iris_server_limits::STORAGE_FULL_RETRY_AFTER_MS;
 
 /// Returns `true`, and counts the case, if the worker's level of overload sheds work of `class`.
 pub(crate) fn sheds(cx: &mut Context, class: Class) -> bool {
@@ -28,7 +28,7 @@ pub(crate) fn has_room_to_wait(cx: &Context) -> bool {
 /// too many events wait for their commit. `None` if the change is accepted.
 pub(crate) fn change_refusal(cx: &Context) -> Option<Refusal> {
     if cx.admission.is_disk_full {
-        return Some(Refusal::after(ErrorCode::StorageFull, iris_types::limits::STORAGE_FULL_RETRY_AFTER_MS));
+        return Some(Refusal::after(ErrorCode::StorageFull, iris_server_limits::STORAGE_FULL_RETRY_AFTER_MS));
     }
     let is_busy = cx.log.is_full(&cx.config.limits);
     is_busy.then_some(Refusal::after(ErrorCode::Busy, iris_types::limits::BUSY_RETRY_AFTER_MS))

@@ -6,7 +6,7 @@
 //! from one conversation after the other. Small messages of other conversations then do not wait for a whole burst.
 //! The release of a vnode drops its waiting commands, and the edges repeat them at the next owner.
 
-use iris_types::limits::{FREE_MEMORY_DIVISOR, LONG_QUEUE_COMMANDS, WAITING_BYTES_MAX};
+use iris_server_limits::{FREE_MEMORY_DIVISOR, LONG_QUEUE_COMMANDS, WAITING_BYTES_MAX};
 use iris_vnode::EntryBody;
 use iris_vnode::events::ENTRY_ROWS_BYTES;
 

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_types::limits::{SEND_QUOTA_AHEAD, SEND_QUOTA_UNIT_BYTES};
+use iris_server_limits::{SEND_QUOTA_AHEAD, SEND_QUOTA_UNIT_BYTES};
 use iris_types::{ErrorCode, Refusal, UserId, VnodeId};
 
 use crate::context::Context;
@@ -17,7 +17,7 @@ use crate::tasks::Task;
 /// Greatest number of other workers' users for whom this worker keeps permits. At the limit, it forgets all such users
 /// who have no message waiting for a permit. Their unused permits are lost, so these users may send fewer messages for
 /// a short time.
-const LEASES_MAX: usize = iris_types::limits::SEND_QUOTA_GRANTS_MAX;
+const LEASES_MAX: usize = iris_server_limits::SEND_QUOTA_GRANTS_MAX;
 
 /// Result of checking a user's send quota for one message.
 pub(crate) enum QuotaDecision {

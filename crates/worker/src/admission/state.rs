@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use iris_types::limits::SEND_QUOTA_RETRY_MS;
+use iris_server_limits::SEND_QUOTA_RETRY_MS;
 use iris_types::load::Level;
 use iris_types::{Monotonic, UserId};
 use iris_vnode::{ChunkNumber, Map};

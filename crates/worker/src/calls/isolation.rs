@@ -11,8 +11,8 @@ use std::borrow::Cow;
 use std::fmt;
 
 use bytes::{BufMut, Bytes};
+use iris_server_limits::ISOLATIONS_MAX;
 use iris_store::{Change, Compared, Engine, StoreError};
-use iris_types::limits::ISOLATIONS_MAX;
 use iris_types::{ConversationId, MessageId, UserId};
 use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 

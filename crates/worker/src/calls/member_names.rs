@@ -5,8 +5,8 @@
 
 use std::sync::Arc;
 
+use iris_server_limits::{MEMBER_GONE_MS, MEMBER_RECORDS_KEPT, MEMBERS_MAX};
 use iris_store::{Compared, Engine, StoreError};
-use iris_types::limits::{MEMBER_GONE_MS, MEMBER_RECORDS_KEPT, MEMBERS_MAX};
 use iris_types::{LogId, Timestamp};
 
 use crate::calls::members::{MemberRecord, MemberRegisters, MemberState, read_members};

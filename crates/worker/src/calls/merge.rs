@@ -1,8 +1,8 @@
 //! Carries out merges: reads runs, and writes the merged ones.
 
+use iris_server_limits::MERGE_BATCH_BYTES;
 use iris_store::{Engine, NewRun, StoreError};
 use iris_tables::{BuiltRun, RowFate, RunMerger, Table, WrittenRun};
-use iris_types::limits::MERGE_BATCH_BYTES;
 use iris_types::{RunName, VnodeId};
 use iris_vnode::account::AuditId;
 

@@ -3,9 +3,9 @@
 use std::collections::VecDeque;
 
 use bytes::Bytes;
+use iris_server_limits::{SALVAGE_CACHE_BYTES, SALVAGE_PAGE_BYTES};
 use iris_store::{Engine, StoreError};
 use iris_tables::{Blocks, Direction, Limit, Manifest, RunSet, Table};
-use iris_types::limits::{SALVAGE_CACHE_BYTES, SALVAGE_PAGE_BYTES};
 use iris_types::{ConversationId, HistoryEntry, Target, Timestamp};
 use iris_vnode::purge::{Cutoff, PurgeRows};
 use iris_vnode::removal::Redaction;

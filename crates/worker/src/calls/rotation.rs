@@ -15,11 +15,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use iris_server_limits::ROTATION_ROUND_RUNS_MAX;
 use iris_store::encryption::{EncryptedStore, RotationError};
 use iris_store::keys::KeyEpoch;
 use iris_store::{Change, Engine, StoreError, Value};
 use iris_tables::RunMeta;
-use iris_types::limits::ROTATION_ROUND_RUNS_MAX;
 use iris_types::{LogId, RunName};
 
 use crate::calls::directory::{self, Entry};

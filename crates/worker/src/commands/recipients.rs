@@ -9,7 +9,7 @@
 
 use std::collections::VecDeque;
 
-use iris_types::limits::RECIPIENT_CHECKS_MAX;
+use iris_server_limits::RECIPIENT_CHECKS_MAX;
 use iris_types::request::{Answer, RequestId};
 use iris_types::{ChangeGroup, ErrorCode, GroupChange, Refusal, UserId};
 use iris_vnode::{Author, Conversation, Side, recipients};

@@ -1,6 +1,6 @@
 //! Decides the commands of a conversation in order, as soon as their state is loaded.
 
-use iris_types::limits::CRITICAL_READS_MAX;
+use iris_server_limits::CRITICAL_READS_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{CellId, ErrorCode, Format, Refusal, Seq, Timestamp, UserId};
 use iris_vnode::ChunkNumber;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use iris_types::limits::{
+use iris_server_limits::{
     PARKED_BYTES_MAX, PARKED_FOR_SAME_ROWS_BYTES_MAX, PARKED_FOR_SAME_ROWS_MAX, UNREADABLE_AFTER_MS,
     UNREADABLE_RETRY_MS,
 };

@@ -24,14 +24,14 @@ use crate::routing::send_to_cell;
 use crate::tasks::{Effect, Task};
 
 /// Greatest number of forwards in one frame.
-const FRAME_FORWARDS_MAX: usize = iris_types::limits::STREAM_FRAME_FORWARDS_MAX;
+const FRAME_FORWARDS_MAX: usize = iris_server_limits::STREAM_FRAME_FORWARDS_MAX;
 
 /// Milliseconds after which unconfirmed forwards are sent again.
-const RESEND_MS: u64 = iris_types::limits::STREAM_RESEND_MS;
+const RESEND_MS: u64 = iris_server_limits::STREAM_RESEND_MS;
 
 /// Greatest number of forwards of one stream that may wait at the destination to be applied. Further ones are dropped
 /// on arrival, and the source sends them again later.
-const INCOMING_MAX: usize = iris_types::limits::STREAM_INCOMING_MAX;
+const INCOMING_MAX: usize = iris_server_limits::STREAM_INCOMING_MAX;
 
 /// Text of the defect that is reported if a forward is to be sent from a vnode that is not on this worker.
 const NO_SOURCE: &str = "a stream whose source is not on this worker";
@@ -415,7 +415,7 @@ pub(crate) fn forget_streams(cx: &mut Context, vnode: &Vnode) {
 /// Returns the time by which `destination` has to confirm forwards that are sent now.
 fn confirm_due(cx: &Context, destination: VnodeId) -> Monotonic {
     let is_remote = cx.config.cells.behind(destination).is_some();
-    cx.clocks.mono.plus_millis(if is_remote { iris_types::limits::CELL_RESEND_MS } else { RESEND_MS })
+    cx.clocks.mono.plus_millis(if is_remote { iris_server_limits::CELL_RESEND_MS } else { RESEND_MS })
 }
 
 /// Counts `bytes` of new forwards of a stream. Those for other cells have a limit of their own, so that a cut link does

@@ -1,7 +1,7 @@
 //! The daily quota of users. Each worker counts the uploads to its own conversations, in memory.
 
+use iris_server_limits::FILE_QUOTA_USERS_MAX;
 use iris_types::files::FileRefusal;
-use iris_types::limits::FILE_QUOTA_USERS_MAX;
 use iris_types::{Monotonic, UserId};
 use iris_vnode::Map;
 

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use iris_types::limits::{
-    KEY_EVENT_KIB_BURST, KEY_EVENT_KIB_PER_MINUTE, KEY_EVENT_PART_BYTES, KEY_EVENT_PARTS_BYTES_MAX,
-    KEY_EVENT_PARTS_KEPT_MS, KEY_EVENT_PARTS_PER_USER_BYTES_MAX, KEY_EVENT_QUOTAS_MAX, KEY_EVENTS_BURST,
-    KEY_EVENTS_PER_MINUTE,
+use iris_server_limits::{
+    KEY_EVENT_KIB_BURST, KEY_EVENT_KIB_PER_MINUTE, KEY_EVENT_PARTS_BYTES_MAX, KEY_EVENT_PARTS_KEPT_MS,
+    KEY_EVENT_PARTS_PER_USER_BYTES_MAX, KEY_EVENT_QUOTAS_MAX, KEY_EVENTS_BURST, KEY_EVENTS_PER_MINUTE,
 };
+use iris_types::limits::KEY_EVENT_PART_BYTES;
 use iris_types::{ConversationId, ErrorCode, KeyEventNumber, Monotonic, Refusal, UserId};
 use iris_vnode::Map;
 use iris_vnode::token_bucket::{Rate, TokenBucket};

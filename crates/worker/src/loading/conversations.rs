@@ -1,8 +1,9 @@
 //! Loading of conversations from memory tables and runs. One range of keys contains the state of a conversation: its
 //! head row, either the state of its two members or the roster of the group, and the end of its key log.
 
+use iris_server_limits::GROUP_ROSTER_BYTES_MAX;
 use iris_tables::{Direction, Limit, Table, TableError};
-use iris_types::limits::{GROUP_ROSTER_BYTES_MAX, GROUP_ROSTER_MAX};
+use iris_types::limits::GROUP_ROSTER_MAX;
 use iris_types::{ConversationId, ErrorCode, Target, UserId, VnodeId};
 use iris_vnode::page::Row;
 use iris_vnode::rows::StoredHomes;

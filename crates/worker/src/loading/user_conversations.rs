@@ -1,8 +1,8 @@
 //! Loading, caching and changing of user conversations. One is loaded when it is needed, for example when the user
 //! writes a message in it, moves its read marker or sets a flag.
 
+use iris_server_limits::{USER_CONVERSATIONS_CACHED_MAX, USER_CONVERSATIONS_WHILE_READING_MAX};
 use iris_tables::{Limit, Table, TableError};
-use iris_types::limits::{USER_CONVERSATIONS_CACHED_MAX, USER_CONVERSATIONS_WHILE_READING_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{ConversationId, ErrorCode, MembershipStatus, Seq};
 use iris_vnode::events::BorrowedUserConversation;

@@ -2,9 +2,9 @@
 //!
 //! A worker warms up one vnode at a time, while it serves. Errors are left to the requests that need the rows.
 
+use iris_server_limits::INDEX_BLOCK_BYTES;
 use iris_tables::Table;
 use iris_types::VnodeId;
-use iris_types::limits::INDEX_BLOCK_BYTES;
 
 use crate::calls::call::Work;
 use crate::context::Context;

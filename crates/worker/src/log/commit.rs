@@ -16,7 +16,7 @@ use crate::pending_calls::CallPurpose;
 
 /// Delay in milliseconds before the worker tries again to settle an append that is in doubt, by repeating it or by
 /// asking the engine if the chunk was written.
-const DOUBT_RETRY_MS: u64 = iris_types::limits::DOUBT_RETRY_MS;
+const DOUBT_RETRY_MS: u64 = iris_server_limits::DOUBT_RETRY_MS;
 
 /// Smallest size of a chunk on disk, in bytes.
 const CHUNK_BYTES_MIN: usize = 512; // layout

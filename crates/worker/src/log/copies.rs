@@ -1,7 +1,7 @@
 //! Asks the engine if every copy has the guaranteed messages, and answers their senders.
 
+use iris_server_limits::{GUARANTEE_WAIT_MS_MAX, GUARANTEED_SENDS_MAX, NOT_REPLICATED_RETRY_AFTER_MS};
 use iris_store::{Copies, StoreError};
-use iris_types::limits::{GUARANTEE_WAIT_MS_MAX, GUARANTEED_SENDS_MAX, NOT_REPLICATED_RETRY_AFTER_MS};
 use iris_types::request::{Answer, Sent};
 use iris_types::{Durability, ErrorCode, Refusal};
 use iris_vnode::ChunkNumber;

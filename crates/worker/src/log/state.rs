@@ -160,7 +160,7 @@ impl CommitLog {
 
     /// Returns the number of the chunk for the next decision. Opens a new chunk if the current one is full. All events
     /// of a decision are in one chunk, so a chunk may exceed `chunk_bytes_max` by
-    /// [`iris_types::limits::DECISION_BYTES_MAX`].
+    /// [`iris_server_limits::DECISION_BYTES_MAX`].
     pub(crate) fn open_chunk(&mut self, limits: &WorkerLimits) -> ChunkNumber {
         if self.open.writer.len() >= limits.chunk_bytes_max {
             let full = self.replace_open();

@@ -1,6 +1,7 @@
 //! Typing notices that a user's vnode has passed on recently. They limit how many a user can cause in one conversation.
 
-use iris_types::limits::{TYPING_INTERVAL_MS, TYPING_MS, TYPING_SENT_MAX};
+use iris_server_limits::TYPING_INTERVAL_MS;
+use iris_types::limits::{TYPING_MS, TYPING_SENT_MAX};
 use iris_types::{ConversationId, Monotonic};
 
 /// The conversations in which a user has typed within the last [`TYPING_MS`], at most [`TYPING_SENT_MAX`].

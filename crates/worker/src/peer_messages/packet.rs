@@ -18,7 +18,7 @@
 //! a message to a large group is in a packet once, and not once for each vnode.
 
 use bytes::{BufMut, Bytes};
-use iris_types::limits::WORKER_PACKET_BYTES;
+use iris_server_limits::WORKER_PACKET_BYTES;
 use iris_types::{Body, CellId, Position, RunName};
 use iris_vnode::QueuedForward;
 use iris_vnode::codec::{Malformed, Reader, put_body, put_sized, put_varint};

@@ -1,6 +1,6 @@
 //! Reads the presence of several users once, without watching them.
 
-use iris_types::limits::{PRESENCE_QUERIES_MAX, PRESENCE_QUERY_MS_MAX};
+use iris_server_limits::{PRESENCE_QUERIES_MAX, PRESENCE_QUERY_MS_MAX};
 use iris_types::request::Answer;
 use iris_types::{ErrorCode, PresenceTarget};
 use iris_vnode::ChunkNumber;

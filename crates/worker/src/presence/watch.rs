@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_types::limits::{
+use iris_server_limits::{
     CATCH_UP_MS, HIDDEN_WATCHERS_MAX, PRESENCE_QUERY_MS_MAX, REGISTRATION_MS_MAX, WATCH_LEASE_MS,
     WATCHERS_MAX,
 };

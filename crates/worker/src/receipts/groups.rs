@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_types::limits::{UNSENT_RECEIPT_LOADS_MAX, UNSENT_RECEIPT_LOADS_MS};
+use iris_server_limits::{UNSENT_RECEIPT_LOADS_MAX, UNSENT_RECEIPT_LOADS_MS};
 use iris_types::{InboxItem, Offset, VnodeId};
 use iris_vnode::receipts;
 use iris_vnode::rows::UnsentReceipts;

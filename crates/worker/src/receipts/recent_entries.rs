@@ -4,7 +4,7 @@
 
 use std::collections::VecDeque;
 
-use iris_types::limits::RECENT_ENTRIES_PER_USER_MAX;
+use iris_server_limits::RECENT_ENTRIES_PER_USER_MAX;
 use iris_types::{ConversationId, InboxItem, Offset, Seq, Target, UserId};
 use iris_vnode::receipts::DeliveredUpTo;
 use iris_vnode::{StoredItem, receipts};

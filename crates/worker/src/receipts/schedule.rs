@@ -1,6 +1,6 @@
 //! Sets the timers for sending receipts and for committing acknowledgements.
 
-use iris_types::limits::{CATCH_UP_MS, DELAYED_RECEIPTS_MS, GROUP_RECEIPT_INTERVAL_MS};
+use iris_server_limits::{CATCH_UP_MS, DELAYED_RECEIPTS_MS, GROUP_RECEIPT_INTERVAL_MS};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::shedding::Class;
 use iris_types::{Monotonic, VnodeId};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_types::limits::ACKNOWLEDGE_INTERVAL_MS_MAX;
+use iris_server_limits::ACKNOWLEDGE_INTERVAL_MS_MAX;
 use iris_types::{ConversationId, Monotonic, ReceiptMarkers, Target};
 use iris_vnode::rows::UnsentReceipts;
 
@@ -85,7 +85,7 @@ impl AckTimer {
 
 #[cfg(test)]
 mod tests {
-    use iris_types::limits::ACKNOWLEDGE_INTERVAL_MS_MIN;
+    use iris_server_limits::ACKNOWLEDGE_INTERVAL_MS_MIN;
 
     use super::*;
     use crate::memory::refs::UserKind;

@@ -3,7 +3,7 @@
 
 use std::task::Poll;
 
-use iris_types::limits::{FETCHED_MESSAGES_MAX, REFERENCES_ATTEMPTS_MAX, REFERENCES_WAIT_MS_MAX};
+use iris_server_limits::{FETCHED_MESSAGES_MAX, REFERENCES_ATTEMPTS_MAX, REFERENCES_WAIT_MS_MAX};
 use iris_types::{UserId, VnodeId};
 use iris_vnode::page::MessageKey;
 use iris_vnode::rows::MessageRow;

@@ -5,8 +5,8 @@
 use std::collections::VecDeque;
 
 use bytes::Bytes;
+use iris_server_limits::REFERENCES_WAIT_MS_MAX;
 use iris_tables::{Table, TableError};
-use iris_types::limits::REFERENCES_WAIT_MS_MAX;
 use iris_types::{RunName, VnodeId};
 use iris_vnode::page::MessageKey;
 use iris_vnode::removal::Redaction;
@@ -25,7 +25,7 @@ use crate::tasks::Task;
 
 /// Greatest number of queries for referenced messages that may wait because too many messages are being read from runs.
 /// Further queries are dropped, and the workers that sent them ask again.
-const HELD_QUERIES_MAX: usize = iris_types::limits::HELD_QUERIES_MAX;
+const HELD_QUERIES_MAX: usize = iris_server_limits::HELD_QUERIES_MAX;
 
 /// Handles a query for the messages to which a page refers. Messages that are in memory tables are sent to the asking
 /// worker at once. The others are read from runs, as soon as fewer than `message_reads_max` reads are under way, and

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_types::limits::{REFERENCES_ATTEMPTS_MAX, REFERENCES_WAIT_MS_MAX};
+use iris_server_limits::{REFERENCES_ATTEMPTS_MAX, REFERENCES_WAIT_MS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::request::Answer;
 use iris_types::{ErrorCode, RunName, Target, UserId, VnodeId};

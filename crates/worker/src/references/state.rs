@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use iris_types::limits::UNREADABLE_RETRY_MS;
+use iris_server_limits::UNREADABLE_RETRY_MS;
 use iris_types::placement::VnodeCount;
 use iris_types::{Monotonic, RunName, VnodeId};
 use iris_vnode::list_conversations::ConversationsDraft;

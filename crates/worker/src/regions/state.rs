@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_types::limits::PASSED_ON_BYTES_MAX;
+use iris_server_limits::PASSED_ON_BYTES_MAX;
 use iris_types::{CellId, VnodeId};
 
 use crate::config::WorkerLimits;

@@ -7,9 +7,9 @@ mod page;
 use std::ops::Range;
 
 use bytes::Bytes;
+use iris_server_limits::REJOIN_SCAN_ROWS;
 use iris_store::{Compared, Engine, StoreError};
 use iris_tables::Table;
-use iris_types::limits::REJOIN_SCAN_ROWS;
 use iris_types::placement::{Cells, VnodeCount};
 use iris_types::{CellId, Timestamp, VnodeId};
 use iris_vnode::rows;

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use iris_server_limits::REJOIN_USERS_MAX;
 use iris_store::StoreError;
 use iris_tables::Table;
-use iris_types::limits::REJOIN_USERS_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{
     Change, ConversationId, ConversationTitle, GroupTitle, MembershipStatus, MessageId, Role, Seq, Timestamp,

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
+use iris_server_limits::RECOVER_BYTES_MAX;
 use iris_store::StoreError;
 use iris_tables::{MemTable, Table, Window};
-use iris_types::limits::RECOVER_BYTES_MAX;
 use iris_types::{CellId, ConversationId, UserId, VnodeId};
 use iris_vnode::home::HomeRow;
 use iris_vnode::rows::{self, ConversationListRow, ListRowKind};

@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_server_limits::{HOME_KEPT_MS, REJOIN_USERS_MAX};
 use iris_store::StoreError;
 use iris_tables::Table;
-use iris_types::limits::{HOME_KEPT_MS, REJOIN_USERS_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{CellId, UserId};
 use iris_vnode::account::{Account, CellCall, Shard, Words};

@@ -26,7 +26,7 @@ mod question;
 mod restored_cell;
 mod streams;
 
-use iris_types::limits::ERAS_MAX;
+use iris_server_limits::ERAS_MAX;
 use iris_types::{CellId, Timestamp};
 
 pub use self::answer::Answerer;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_types::limits::REJOIN_USERS_MAX;
+use iris_server_limits::REJOIN_USERS_MAX;
 use iris_types::{CellId, ConversationId, ConversationTitle, UserId};
 use iris_vnode::UserConversation;
 use iris_vnode::rows::{self, ConversationListRow, LastMessage, ListRowKind};

@@ -1,7 +1,7 @@
 //! The ways in which a rejoin ends.
 
+use iris_server_limits::ERAS_MAX;
 use iris_store::StoreError;
-use iris_types::limits::ERAS_MAX;
 use iris_types::{CellId, UserId};
 
 /// The findings of a rejoin.

@@ -15,8 +15,8 @@
 //! A cursor is the number of a range (4), and a key behind its length.
 
 use bytes::{BufMut, Bytes};
+use iris_server_limits::{ERAS_MAX, REJOIN_USERS_MAX};
 use iris_tables::Table;
-use iris_types::limits::{ERAS_MAX, REJOIN_USERS_MAX};
 use iris_types::{ConversationId, Timestamp, UserId, VnodeId};
 use iris_vnode::codec::{Malformed, Reader, put_name, put_sized, put_varint};
 use iris_vnode::stream_ends::StreamEnd;

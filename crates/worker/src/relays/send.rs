@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use iris_types::limits::{RELAY_MS_MAX, RELAY_RESEND_MS, RELAYS_MAX};
+use iris_server_limits::{RELAY_MS_MAX, RELAY_RESEND_MS, RELAYS_MAX};
 use iris_types::request::Answer;
 use iris_types::{CellId, ErrorCode, ReceiptPage, Refusal, UserId, VnodeId};
 use iris_vnode::ChunkNumber;

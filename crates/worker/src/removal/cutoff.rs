@@ -1,6 +1,6 @@
 //! The times by which a worker hides and deletes expired messages.
 
-use iris_types::limits::RETENTION_CAUTION_MS;
+use iris_server_limits::RETENTION_CAUTION_MS;
 use iris_types::{Format, Timestamp};
 use iris_vnode::purge::Cutoff;
 use iris_vnode::removal::Redaction;

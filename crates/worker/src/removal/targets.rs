@@ -1,8 +1,8 @@
 //! Looks up the messages that a deletion names, so that its conversation can check the sender's right to remove them.
 
 use bytes::Bytes;
+use iris_server_limits::REMOVAL_ROWS_MAX;
 use iris_tables::{Table, TableError};
-use iris_types::limits::REMOVAL_ROWS_MAX;
 use iris_types::{ErrorCode, RemovedMessage};
 use iris_vnode::removal::RemovalTarget;
 use iris_vnode::rows::{self, MessageRow};

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use bytes::Bytes;
+use iris_server_limits::RECOVER_BYTES_MAX;
 use iris_store::{Change, Engine, StoreError, Version};
 use iris_tables::{
     Direction, Limit, Manifest, MemTable, RunMeta, RunSet, Table, TableError, Window, salvage,
 };
-use iris_types::limits::RECOVER_BYTES_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::{ConversationId, LogId, Position, RunName, Timestamp, UserId, VnodeId};
 use iris_vnode::Malformed;

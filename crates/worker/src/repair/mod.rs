@@ -46,7 +46,7 @@ impl GiveUp {
         damaged: &BTreeSet<RunName>,
         (seed, now): ([u8; 32], Timestamp),
     ) -> Result<Self, StoreError> {
-        let cache = SharedCache::new(iris_types::limits::BLOCK_CACHE_BYTES);
+        let cache = SharedCache::new(iris_server_limits::BLOCK_CACHE_BYTES);
         let mut draft = Draft::read(engine, &cache, count, IdGenerator::new(seed), now)?;
         draft.replay_logs()?;
         draft.salvage(damaged)?;

@@ -1,6 +1,6 @@
 //! Logins and the end of connections.
 
-use iris_types::limits::LAST_SEEN_INTERVAL_MS;
+use iris_server_limits::LAST_SEEN_INTERVAL_MS;
 use iris_types::request::{ConnectionId, Login};
 use iris_types::shedding::Class;
 use iris_types::{DeviceId, ErrorCode, UserId};

@@ -3,11 +3,11 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-use iris_tables::{Direction, Limit, Table, TableError};
-use iris_types::limits::{
+use iris_server_limits::{
     AUDIT_PAGE_ENTRIES_MAX, DIRECTORY_ANSWER_USERS_MAX, DIRECTORY_PAGE_ENTRIES_MAX, FILE_SCAN_ROWS_MAX,
     GROUP_SCAN_ROWS_MAX, SETTINGS_MAX, USER_SCAN_ROWS_MAX,
 };
+use iris_tables::{Direction, Limit, Table, TableError};
 use iris_types::{ErrorCode, VnodeId};
 use iris_vnode::account::{
     AccountAnswer, AuditEntry, AuditId, CellRow, DirectoryEntry, Setting, Shard, UserCursor,

@@ -4,9 +4,10 @@
 //! of those before it are committed, because reads find only committed rows.
 
 use bytes::Bytes;
+use iris_server_limits::KEY_REQUESTS_WAITING_MAX;
 use iris_tables::{Direction, Limit, Table, TableError, overlay};
 use iris_types::keys::{KeyNotice, KeyRequest};
-use iris_types::limits::{DEVICES_PER_USER_MAX, KEY_REQUESTS_IN_FLIGHT_MAX, KEY_REQUESTS_WAITING_MAX};
+use iris_types::limits::{DEVICES_PER_USER_MAX, KEY_REQUESTS_IN_FLIGHT_MAX};
 use iris_types::request::Answer;
 use iris_types::{DeviceId, ErrorCode, Format, InboxItem, Refusal, UserId};
 use iris_vnode::user_keys::{self, FirstKeys, KeyRows, NeededKeyRows, Situation, Undecided};

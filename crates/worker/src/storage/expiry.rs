@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use iris_server_limits::{EXPIRY_START_CAUTION_MS, INBOX_TTL_MS, MERGE_BATCH_BYTES};
 use iris_store::StoreError;
 use iris_tables::{RunMeta, Table, TableError, Window, WrittenRun, expired};
-use iris_types::limits::{DEDUP_WINDOW_MS, EXPIRY_START_CAUTION_MS, INBOX_TTL_MS, MERGE_BATCH_BYTES};
+use iris_types::limits::DEDUP_WINDOW_MS;
 use iris_types::{Monotonic, Offset, Timestamp, UserId, VnodeId};
 
 use crate::calls::call::{Expire, ExpireVnode, ExpiredRuns, Trimmed, Work};
@@ -19,7 +20,7 @@ const DAY_MS: u64 = 24 * 3_600_000; // layout
 
 /// Milliseconds by which the wall clock may gain on the monotonic clock between two readings. A greater gain counts as
 /// a jump.
-const CLOCK_JUMP_MS: u64 = iris_types::limits::CLOCK_JUMP_MS;
+const CLOCK_JUMP_MS: u64 = iris_server_limits::CLOCK_JUMP_MS;
 
 /// Detector of forward jumps of the wall clock. Expiry pauses for a while after a jump, because rows that were deleted
 /// due to a wrong clock cannot be restored.

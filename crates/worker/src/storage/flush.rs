@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use iris_server_limits::{FLUSH_CYCLE_BYTES_MAX, QUIET_FLUSH_BYTES, QUIET_MS};
 use iris_store::StoreError;
 use iris_tables::{MemTable, Table, Window, WrittenRun};
-use iris_types::limits::{FLUSH_CYCLE_BYTES_MAX, QUIET_FLUSH_BYTES, QUIET_MS};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Monotonic, Offset, Position, UserId, VnodeId};
 use iris_vnode::rows;
@@ -25,7 +25,7 @@ use crate::storage::Storage;
 use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 
 /// Milliseconds until a failed flush is repeated.
-const RETRY_MS: u64 = iris_types::limits::FLUSH_RETRY_MS;
+const RETRY_MS: u64 = iris_server_limits::FLUSH_RETRY_MS;
 
 /// Text of the defect that is reported if a step of a flush is taken while no flush is running.
 const NO_FLUSH: &str = "a step of a flush while none is running";

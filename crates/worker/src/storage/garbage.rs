@@ -11,7 +11,7 @@ use crate::output::StopReason;
 use crate::pending_calls::CallPurpose;
 
 /// Milliseconds until a failed deletion of runs is repeated.
-const DROP_RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
+const DROP_RETRY_MS: u64 = iris_server_limits::MERGE_RETRY_MS;
 
 /// Runs that no manifest names, and that wait for their deletion.
 #[derive(Debug, Default)]

@@ -21,10 +21,10 @@ use crate::pending_calls::CallPurpose;
 use crate::storage::Storage;
 
 /// Milliseconds until the directory is read to find out if a compare-and-set with an unknown result was carried out.
-const RETRY_MS: u64 = iris_types::limits::DIRECTORY_RETRY_MS;
+const RETRY_MS: u64 = iris_server_limits::DIRECTORY_RETRY_MS;
 
 /// Bytes of the largest directory entry that an engine accepts.
-const ENTRY_BYTES_MAX: usize = iris_types::limits::DIRECTORY_ENTRY_BYTES_MAX;
+const ENTRY_BYTES_MAX: usize = iris_server_limits::DIRECTORY_ENTRY_BYTES_MAX;
 
 /// Text of the defect that is reported if the vnode of a changed directory entry is not on this worker.
 const NOT_HERE: &str = "a directory entry of a vnode that is not on this worker";

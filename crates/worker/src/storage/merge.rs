@@ -6,11 +6,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use iris_store::StoreError;
-use iris_tables::{MergePlan, Table, TableError, Window, plan_merges_rewriting};
-use iris_types::limits::{
+use iris_server_limits::{
     APPENDED_MERGE_RUNS_MIN, MERGE_BATCH_BYTES, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE, OVERDUE_MERGE_RUNS,
 };
+use iris_store::StoreError;
+use iris_tables::{MergePlan, Table, TableError, Window, plan_merges_rewriting};
 use iris_types::{Monotonic, RunName, VnodeId};
 
 use crate::calls::call::{Merge, Merged, Work};
@@ -25,11 +25,11 @@ use crate::storage::manifests::{ManifestChange, ManifestEdit, log_tail_bytes};
 use crate::storage::rekey::Rekey;
 
 /// Interval in milliseconds at which the worker checks for a new day, on which expiry is due.
-const LOOK_MS: u64 = iris_types::limits::EXPIRY_CHECK_INTERVAL_MS;
+const LOOK_MS: u64 = iris_server_limits::EXPIRY_CHECK_INTERVAL_MS;
 
 /// Milliseconds until a merge or an expiry is repeated that failed because the disk was full or did not answer. An idle
 /// worker waits up to [`LOOK_MS`] longer.
-const RETRY_MS: u64 = iris_types::limits::MERGE_RETRY_MS;
+const RETRY_MS: u64 = iris_server_limits::MERGE_RETRY_MS;
 
 /// One call of merges in this many follows the rotation of [`MergeOrder`]. Such calls are rare, because under full load a
 /// merge costs less per run if it waits.

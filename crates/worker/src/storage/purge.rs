@@ -11,11 +11,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_store::{RunInfo, StoreError};
-use iris_tables::{Table, Window};
-use iris_types::limits::{
+use iris_server_limits::{
     ERASE_INTERVAL_MS, EXPIRY_CHECK_INTERVAL_MS, PURGE_CHECK_INTERVAL_MS, PURGE_DELAY_DAYS,
 };
+use iris_store::{RunInfo, StoreError};
+use iris_tables::{Table, Window};
 use iris_types::{Monotonic, Position, RunName, Timestamp, VnodeId};
 use iris_vnode::Event;
 use iris_vnode::purge::{Cutoff, PurgePlan};

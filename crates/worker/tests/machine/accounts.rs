@@ -1,8 +1,8 @@
 //! Calls about accounts, as far as the worker adds to the rules of the vnode.
 
+use iris_server_limits::DIRECTORY_PAGE_ENTRIES_MAX;
 use iris_store::Doubt;
 use iris_store::memory::DoubtOutcome;
-use iris_types::limits::DIRECTORY_PAGE_ENTRIES_MAX;
 use iris_types::{DeviceId, Timestamp};
 use iris_vnode::account::{
     AccountAnswer, AccountCall, AuditEntry, AuditId, AuditText, Credential, DirectoryEntry, NewSession,

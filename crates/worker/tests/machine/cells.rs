@@ -9,7 +9,8 @@ mod rejoins;
 mod removals;
 mod weights;
 
-use iris_types::limits::{ID_AHEAD_MS_MAX, WATCH_LEASE_MS};
+use iris_server_limits::WATCH_LEASE_MS;
+use iris_types::limits::ID_AHEAD_MS_MAX;
 use iris_types::request::{
     Answer, BlockUser, HistoryFrom, MarkRead, ReadHistory, ReadReceipts, Request, SendMessage,
 };

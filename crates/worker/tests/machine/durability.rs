@@ -1,9 +1,9 @@
 //! Best-effort and guaranteed messages, and critical conversations.
 
+use iris_server_limits::{CRITICAL_READS_MAX, GUARANTEE_WAIT_MS_MAX};
 use iris_store::StoreError;
 use iris_store::memory::Operation;
 use iris_types::keys::{KeyLogFrom, KeyRequest, ReadKeyLog};
-use iris_types::limits::{CRITICAL_READS_MAX, GUARANTEE_WAIT_MS_MAX};
 use iris_types::request::{
     Answer, BlockUser, HistoryFrom, ReadHistory, ReadReceipts, ReadRoster, Request, RequestId, SendMessage,
 };

@@ -1,6 +1,6 @@
+use iris_server_limits::EXPIRY_START_CAUTION_MS;
 use iris_store::{Runs, StoreError};
 use iris_types::RunName;
-use iris_types::limits::EXPIRY_START_CAUTION_MS;
 
 use crate::world::*;
 

@@ -1,8 +1,8 @@
 //! Tickets for files, their quotas, and their release.
 
+use iris_server_limits::{FILE_PARTS_MAX, UNBOUND_FILE_MS, UNBOUND_FILES_PER_USER_MAX};
 use iris_types::files::{CreateFile, FileGrant, FileRefusal, OpenFile};
 use iris_types::keys::{KeyAnswer, KeyRequest};
-use iris_types::limits::{FILE_PARTS_MAX, UNBOUND_FILE_MS, UNBOUND_FILES_PER_USER_MAX};
 use iris_types::request::{Answer, Request, SendMessage, Sent};
 use iris_types::{ErrorCode, FileId, Policy, RemovedMessage, Target, Timer};
 use iris_vnode::account::{AccountAnswer, AccountCall, FileCursor, ListedFile};

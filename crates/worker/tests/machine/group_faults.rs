@@ -1,7 +1,8 @@
 //! Groups under faults: members not in memory, lost frames, restarts, full streams, the largest messages.
 
 use bytes::Bytes;
-use iris_types::limits::{BODY_BYTES_MAX, CHUNK_BYTES_MAX, DECISION_BYTES_MAX, STORED_CHUNK_BYTES_MAX};
+use iris_server_limits::{CHUNK_BYTES_MAX, DECISION_BYTES_MAX, STORED_CHUNK_BYTES_MAX};
+use iris_types::limits::BODY_BYTES_MAX;
 use iris_types::request::{Answer, Request};
 use iris_types::{Body, BodyKind, ChangeGroup, ConversationId, ErrorCode, InboxItem, Policy, Target};
 use iris_vnode::Event;

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use iris_server_limits::OWN_RANGES_MAX;
 use iris_store::Doubt;
 use iris_store::memory::DoubtOutcome;
-use iris_types::limits::OWN_RANGES_MAX;
 use iris_types::request::{Answer, HistoryFrom, MarkRead, ReadHistory, Request, RequestId};
 use iris_types::{
     Change, ChangeGroup, ConversationId, ConversationTitle, GroupTitle, HistoryEntry, InboxItem,

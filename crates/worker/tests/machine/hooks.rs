@@ -1,8 +1,8 @@
 //! Webhooks of groups: who changes them, and what becomes of their posts.
 
+use iris_server_limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
 use iris_types::hook::{ChangeHook, HookHash, HookRefusal, notice_author};
 use iris_types::keys::{KeyAnswer, KeyRequest};
-use iris_types::limits::{GROUP_HOOKS_MAX, HOOK_POSTS_PER_MINUTE};
 use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request};
 use iris_types::{ConversationId, ErrorCode, HookName, MessageId, Policy, Refusal, Target, Timer};
 use iris_vnode::account::AccountCall;

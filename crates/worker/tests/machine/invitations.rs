@@ -1,10 +1,11 @@
 //! The keys that come with a device list: the user key, the key of an invitation link, and first keys that the server holds.
 
 use bytes::Bytes;
-use iris_types::keys::{HELD_SECRET_VALUE, KeyAnswer, KeyRequest, ReadDeviceList, USER_KEY_VALUE};
-use iris_types::limits::{
-    DEVICE_LIST_PAGE_MAX, INVITATION_KEY_OFFERED_MS, INVITATION_LINK_MS, KEY_EVENTS_BURST, USER_KEY_BYTES_MAX,
+use iris_server_limits::{
+    DEVICE_LIST_PAGE_MAX, INVITATION_KEY_OFFERED_MS, INVITATION_LINK_MS, KEY_EVENTS_BURST,
 };
+use iris_types::keys::{HELD_SECRET_VALUE, KeyAnswer, KeyRequest, ReadDeviceList, USER_KEY_VALUE};
+use iris_types::limits::USER_KEY_BYTES_MAX;
 use iris_types::request::{Answer, Request};
 use iris_types::{ErrorCode, Format, Timestamp};
 use iris_vnode::account::{

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use iris_server_limits::{CHUNK_BYTES_MAX, KEY_EVENT_PARTS_KEPT_MS, KEY_EVENTS_BURST};
 use iris_store::Engine;
 use iris_tables::Table;
 use iris_types::keys::{
@@ -11,8 +12,7 @@ use iris_types::keys::{
     ReadKeyLog,
 };
 use iris_types::limits::{
-    CHUNK_BYTES_MAX, ENCRYPTED_BODY_BYTES_MAX, KEY_EVENT_BYTES_MAX, KEY_EVENT_HEAD_BYTES_MAX,
-    KEY_EVENT_PART_BYTES, KEY_EVENT_PARTS_KEPT_MS, KEY_EVENTS_BURST,
+    ENCRYPTED_BODY_BYTES_MAX, KEY_EVENT_BYTES_MAX, KEY_EVENT_HEAD_BYTES_MAX, KEY_EVENT_PART_BYTES,
 };
 use iris_types::request::{Answer, BlockUser, ListConversations, Request, SendMessage};
 use iris_types::{

@@ -1,6 +1,6 @@
 //! Requests load only the state that they need.
 
-use iris_types::limits::USER_CONVERSATIONS_CACHED_MAX;
+use iris_server_limits::USER_CONVERSATIONS_CACHED_MAX;
 use iris_types::request::{Answer, BlockUser, Request};
 use iris_types::{ConversationId, ErrorCode, Flags};
 use iris_worker::WorkerLimits;

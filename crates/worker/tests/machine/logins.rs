@@ -1,4 +1,4 @@
-use iris_types::limits::TOKEN_AHEAD_MS_MAX;
+use iris_server_limits::TOKEN_AHEAD_MS_MAX;
 use iris_types::request::{Answer, CursorCheck, Request};
 use iris_types::{ErrorCode, Offset, Timestamp};
 use iris_worker::{AdminAnswer, AdminCommand, Input, WorkerLimits};

@@ -1,7 +1,7 @@
 //! Reads of messages for pages that refer to them, and the room for these reads.
 
+use iris_server_limits::{REFERENCES_ATTEMPTS_MAX, REFERENCES_WAIT_MS_MAX};
 use iris_types::ErrorCode;
-use iris_types::limits::{REFERENCES_ATTEMPTS_MAX, REFERENCES_WAIT_MS_MAX};
 use iris_types::request::RequestId;
 use iris_worker::{Input, WorkerLimits};
 

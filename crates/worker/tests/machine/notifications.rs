@@ -1,6 +1,6 @@
 //! Messages that are reported for notifications, and the devices that are selected for them.
 
-use iris_types::limits::SESSION_IDLE_MS_MAX;
+use iris_server_limits::SESSION_IDLE_MS_MAX;
 use iris_types::request::{Answer, BlockUser, MarkRead, Request, SetFlags};
 use iris_types::{Flags, Policy, RemovedMessage, Seq, Target};
 use iris_vnode::account::{

@@ -1,8 +1,8 @@
 //! Pacing of appends, flushes and merges.
 
+use iris_server_limits::{MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE};
 use iris_store::StoreError;
 use iris_store::memory::Operation;
-use iris_types::limits::{MERGE_BATCH_BYTES, MERGE_PAUSE_MS_MAX, MERGE_RUNS_MAX, MERGED_PER_NEW_BYTE};
 use iris_types::{BlockRef, ErrorCode, RunName};
 use iris_worker::{CallQueue, Input, Pacing, WorkerLimits};
 

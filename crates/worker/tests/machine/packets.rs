@@ -1,7 +1,7 @@
 //! Messages between workers as bytes. All other tests with several workers send theirs through the same code.
 
 use bytes::Bytes;
-use iris_types::limits::WORKER_PACKET_BYTES;
+use iris_server_limits::WORKER_PACKET_BYTES;
 use iris_types::{Position, VnodeId};
 use iris_vnode::QueuedForward;
 use iris_worker::peer_messages::packet::{PacketWriter, read_packet};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use iris_server_limits::{PARKED_FOR_SAME_ROWS_MAX, UNREADABLE_AFTER_MS, UNREADABLE_RETRY_MS};
 use iris_store::{NewRun, RunInfo, Runs, StoreError};
-use iris_types::limits::{PARKED_FOR_SAME_ROWS_MAX, UNREADABLE_AFTER_MS, UNREADABLE_RETRY_MS};
 use iris_types::request::{Answer, MarkRead, Request};
 use iris_types::{
     BlockRef, ConversationId, ErrorCode, InboxItem, Policy, RemovedMessage, RunName, Seq, VnodeId,

@@ -1,6 +1,7 @@
 //! PRE-1 to PRE-4: presence and typing notices, for users who ask for them and may see them.
 
-use iris_types::limits::{USER_CONVERSATIONS_CACHED_MAX, WATCH_LEASE_MS, WATCHED_MAX};
+use iris_server_limits::{USER_CONVERSATIONS_CACHED_MAX, WATCH_LEASE_MS};
+use iris_types::limits::WATCHED_MAX;
 use iris_types::request::{Answer, BlockUser, Request, SetFlags};
 use iris_types::{Audience, Flags, Policy, PresenceState, PresenceTarget, SettingsChange, Target};
 use iris_worker::{Input, WorkerLimits};

@@ -1,6 +1,6 @@
 //! MSG-9: receipts reach the author soon, but not more often than necessary.
 
-use iris_types::limits::{
+use iris_server_limits::{
     ACKNOWLEDGE_INTERVAL_MS_MAX, ACKNOWLEDGE_INTERVAL_MS_MIN, RECENT_ENTRIES_PER_USER_MAX,
 };
 use iris_types::request::{Answer, MarkRead, Request};

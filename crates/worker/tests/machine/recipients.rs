@@ -1,6 +1,6 @@
 //! The refusal `unknown_user`.
 
-use iris_types::limits::{RECIPIENT_CHECKS_MAX, RELAY_MS_MAX};
+use iris_server_limits::{RECIPIENT_CHECKS_MAX, RELAY_MS_MAX};
 use iris_types::request::{Request, SendMessage};
 use iris_types::{ErrorCode, Policy};
 use iris_vnode::account::{AccountCall, SecretHash};

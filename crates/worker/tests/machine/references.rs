@@ -1,6 +1,6 @@
 //! Messages whose bodies are stored only in their conversations, and pages and pushes that need them.
 
-use iris_types::limits::{
+use iris_server_limits::{
     BODY_COPIES_BYTES_MAX, REFERENCES_ATTEMPTS_MAX, REFERENCES_WAIT_MS_MAX, STREAM_FRAME_FORWARDS_MAX,
 };
 use iris_types::request::{Answer, CursorCheck, ListConversations, Request, RequestId};

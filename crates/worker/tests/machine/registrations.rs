@@ -1,6 +1,6 @@
 //! Connections that stayed open at their edge while the worker did not know them.
 
-use iris_types::limits::REGISTRATION_MS_MAX;
+use iris_server_limits::REGISTRATION_MS_MAX;
 use iris_types::request::{Answer, ConnectionId, Registration, Request, RevokeDevice};
 use iris_types::{ErrorCode, Offset, PresenceState, PresenceTarget, Timestamp};
 use iris_worker::{AdminCommand, Input, WorkerLimits};

@@ -1,9 +1,10 @@
 //! Removal of messages by deletions, timers and retention, and the purge of their bytes.
 
+use iris_server_limits::REMOVAL_ROWS_MAX;
 use iris_store::NewRun;
 use iris_tables::Table;
 use iris_types::keys::{KeyEventKind, KeyRequest, PutKeyEvent};
-use iris_types::limits::{REMOVAL_ROWS_MAX, REMOVES_MAX};
+use iris_types::limits::REMOVES_MAX;
 use iris_types::request::{Answer, HistoryFrom, ReadHistory, Request, SendMessage, Sent};
 use iris_types::{
     Body, BodyKind, ErrorCode, InboxItem, KeyEventNumber, Policy, RemovedMessage, RunName, Seq, Target,

@@ -1,6 +1,6 @@
 //! ARC-8: overload drops typing notices, pauses presence and delays receipts. Afterwards everything is right again.
 
-use iris_types::limits::{CATCH_UP_MS, DELAYED_RECEIPTS_MS, RECENT_ENTRIES_PER_USER_MAX, WATCH_LEASE_MS};
+use iris_server_limits::{CATCH_UP_MS, DELAYED_RECEIPTS_MS, RECENT_ENTRIES_PER_USER_MAX, WATCH_LEASE_MS};
 use iris_types::load::Level;
 use iris_types::request::{Answer, BlockUser, MarkRead, Request};
 use iris_types::shedding::Class;

@@ -1,6 +1,6 @@
 use std::sync::Arc;
 
-use iris_types::limits::{ACKNOWLEDGE_INTERVAL_MS_MAX, ACKNOWLEDGE_INTERVAL_MS_MIN};
+use iris_server_limits::{ACKNOWLEDGE_INTERVAL_MS_MAX, ACKNOWLEDGE_INTERVAL_MS_MIN};
 use iris_types::request::{Answer, MarkRead, Request};
 use iris_types::{ErrorCode, InboxEntry, InboxItem, Position, Seq, Target, VnodeId};
 use iris_worker::WorkerMessage;

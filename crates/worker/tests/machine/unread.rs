@@ -1,6 +1,6 @@
 //! Read markers and the unread counts of conversation lists.
 
-use iris_types::limits::USER_CONVERSATIONS_CACHED_MAX;
+use iris_server_limits::USER_CONVERSATIONS_CACHED_MAX;
 use iris_types::request::{Answer, MarkRead, Request, SetFlags};
 use iris_types::{
     ConversationId, ConversationTitle, ErrorCode, Flags, InboxItem, MembershipStatus, Policy, Seq, Target,

@@ -4,15 +4,13 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use bytes::Bytes;
+use iris_server_limits::{KEY_REQUESTS_WAITING_MAX, KEY_ROWS_ERASED_MAX};
 use iris_tables::Table;
 use iris_types::keys::{
     AppendDeviceList, ClaimPrekeys, DeviceListPage, KeyAnswer, KeyBackupRecord, KeyRequest, PutPrekeys,
     ReadDeviceList, ReadKeyBackup, RevocationCause, SharedValue,
 };
-use iris_types::limits::{
-    DEVICES_PER_USER_MAX, KEY_BACKUP_PAGE_MAX, KEY_REQUESTS_IN_FLIGHT_MAX, KEY_REQUESTS_WAITING_MAX,
-    KEY_ROWS_ERASED_MAX,
-};
+use iris_types::limits::{DEVICES_PER_USER_MAX, KEY_BACKUP_PAGE_MAX, KEY_REQUESTS_IN_FLIGHT_MAX};
 use iris_types::request::{Answer, Request, RevokeDevice};
 use iris_types::{ConversationId, ErrorCode, Format, KeyEventNumber, Timestamp};
 use iris_vnode::account::{AccountCall, Credential, NewSession, PasswordHash, SecretHash};

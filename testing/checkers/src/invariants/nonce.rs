@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use iris_types::limits::LOGIN_SKEW_MS_MAX;
+use iris_server_limits::LOGIN_SKEW_MS_MAX;
 
 use crate::index::Index;
 use crate::record::{Fact, LoginFact, Observation};

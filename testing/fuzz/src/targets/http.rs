@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_http::{AllowedOrigins, ApiResponse, Asset, Assets, HttpConnection, Site};
-use iris_types::limits::{
+use iris_server_limits::{
     API_V2_BODY_BYTES_MAX, HTTP_CHUNK_METADATA_BYTES_MAX, HTTP_HEAD_BYTES_MAX, HTTP_RESPONSES_MAX,
 };
 use iris_types::{Monotonic, Timestamp};

@@ -5,8 +5,8 @@ use std::net::{IpAddr, Ipv4Addr};
 
 use iris_http::HeadReader;
 use iris_http::proxy::{Forwarded, ForwardedError, Proxies, ProxyHeader};
+use iris_server_limits::PROXY_HEADER_BYTES_MAX;
 use iris_types::Monotonic;
-use iris_types::limits::PROXY_HEADER_BYTES_MAX;
 
 const PROXY: IpAddr = IpAddr::V4(Ipv4Addr::new(10, 0, 0, 1));
 /// The client's real address, which the proxy has added.

@@ -1,7 +1,7 @@
 //! Tests the reader of posts in Slack's format. Its text is never empty or too long, and a form gives the same as its JSON.
 
 use iris_http::slack::text;
-use iris_types::limits::NOTICE_TEXT_BYTES_MAX;
+use iris_server_limits::NOTICE_TEXT_BYTES_MAX;
 
 pub(crate) fn run(input: &[u8]) {
     let Ok(read) = text(input) else { return };

@@ -3,8 +3,8 @@
 
 use iris_http::websocket::{Upgrade, UpgradeError};
 use iris_http::{HeadError, HeadReader, RequestHead};
+use iris_server_limits::{HTTP_HEAD_BYTES_MAX, HTTP_HEADERS_MAX};
 use iris_types::Monotonic;
-use iris_types::limits::{HTTP_HEAD_BYTES_MAX, HTTP_HEADERS_MAX};
 
 const NOW: Monotonic = Monotonic(1_000);
 

@@ -5,8 +5,9 @@
 
 use iris_http::websocket::WebSocket;
 use iris_protocol::frame;
+use iris_server_limits::WEBSOCKET_PONG_BYTES_MAX;
 use iris_types::Monotonic;
-use iris_types::limits::{FRAME_PAYLOAD_BYTES_MAX, WEBSOCKET_PONG_BYTES_MAX};
+use iris_types::limits::FRAME_PAYLOAD_BYTES_MAX;
 
 use super::Script;
 

@@ -11,8 +11,9 @@ use iris_bench::progress::Progress;
 use iris_bench::recorder::CrashTally;
 use iris_bench::schedule::Schedule;
 use iris_checkers::Recording;
+use iris_server_limits::TOKEN_LIFETIME_S_MAX;
 use iris_types::Target;
-use iris_types::limits::{PING_INTERVAL_MS, TOKEN_LIFETIME_S_MAX};
+use iris_types::limits::PING_INTERVAL_MS;
 
 use super::timings::{Medians, Timed, Timings};
 use crate::options::Soak;

@@ -8,7 +8,7 @@ use iris_link::gateways::{
     PortId, Relay, RelayEnd, Topology, address_packet,
 };
 use iris_link::{BetweenCores, CoreEnd, LinkError, Routed, ToEdge};
-use iris_types::limits::LOST_EDGE_MS_MAX;
+use iris_server_limits::LOST_EDGE_MS_MAX;
 use iris_types::placement::VnodeCount;
 use iris_types::{CellId, Monotonic};
 use iris_worker::ServedVnodes;

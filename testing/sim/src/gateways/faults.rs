@@ -1,7 +1,7 @@
 //! The course of a seed: a start, some faults under traffic, and after each of them a return to the planned links.
 
 use iris_link::gateways::LinkKind;
-use iris_types::limits::{LINK_HEARTBEAT_MS, LINK_SILENCE_MS_MAX, MEMBER_GONE_MS, MEMBER_RECORDS_KEPT};
+use iris_server_limits::{LINK_HEARTBEAT_MS, LINK_SILENCE_MS_MAX, MEMBER_GONE_MS, MEMBER_RECORDS_KEPT};
 use iris_types::{CellId, Timestamp};
 use iris_worker::{AdminCommand, AdminId, Input, member_index};
 

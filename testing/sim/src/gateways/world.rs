@@ -304,7 +304,7 @@ impl World {
             },
             seed,
         };
-        let heartbeat_ms = iris_types::limits::HEARTBEAT_MS;
+        let heartbeat_ms = iris_server_limits::HEARTBEAT_MS;
         let member = MemberConfig { name: name.clone(), address: name.clone(), weight: 1, heartbeat_ms };
         let worker = Worker::join(config, member, wall(self.clock()), self.clock())
             .with_block_cache(self.cache.clone());

@@ -1,7 +1,7 @@
 //! The phase of the purge. The clocks jump by days, the power fails, and in the end the runs are searched for texts.
 
 use iris_checkers::Observation;
-use iris_types::limits::{EXPIRY_CHECK_INTERVAL_MS, PURGE_DELAY_DAYS};
+use iris_server_limits::{EXPIRY_CHECK_INTERVAL_MS, PURGE_DELAY_DAYS};
 
 use super::Purged;
 use crate::faults::{DAY_MS, Fault};

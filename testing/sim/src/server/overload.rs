@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 
 use iris_link::ToCore;
 use iris_link::overload::{Intake, Ticket};
-use iris_types::limits::LEVEL_RELAPSE_MS;
+use iris_server_limits::LEVEL_RELAPSE_MS;
 use iris_types::load::Level;
 use iris_types::request::ConnectionId;
 use iris_types::shedding::Class;

@@ -11,8 +11,8 @@ use iris_admin::messages::AdminRequest;
 use iris_admin::messages::bots::{BotRequest, KeyRequest};
 use iris_admin::table::table;
 use iris_server_files::date;
+use iris_server_limits::API_KEY_DAYS_MAX;
 use iris_stdio::{print, print_error};
-use iris_types::limits::API_KEY_DAYS_MAX;
 use iris_types::{Timestamp, UserId};
 use iris_worker::account::{DisplayName, KeyId, Scope};
 

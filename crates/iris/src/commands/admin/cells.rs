@@ -10,8 +10,8 @@ use iris_admin::messages::AdminRequest;
 use iris_admin::messages::cells::{CellReport, CellsRequest, RebalancingState};
 use iris_admin::table::table;
 use iris_server_files::wall;
+use iris_server_limits::{HOME_PATIENCE_MS, REBALANCE_USERS_PER_SECOND, SETTINGS_READ_MS};
 use iris_stdio::print_line;
-use iris_types::limits::{HOME_PATIENCE_MS, REBALANCE_USERS_PER_SECOND, SETTINGS_READ_MS};
 
 use crate::commands::selection::{ServerSelection, run_request};
 

@@ -8,8 +8,9 @@ use clap::{Args, Subcommand};
 use iris_server::config::Config;
 use iris_server::tls::cluster_authority::{NewAuthority, NodeFile, init, issue, renew, signer};
 use iris_server_files::date;
+use iris_server_limits::NODE_CERTIFICATE_DAYS;
 use iris_stdio::print_line;
-use iris_types::limits::{KEY_FILE_BYTES_MAX, NODE_CERTIFICATE_DAYS};
+use iris_types::limits::KEY_FILE_BYTES_MAX;
 
 use crate::commands::role::Role;
 

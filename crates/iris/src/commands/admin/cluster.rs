@@ -8,8 +8,8 @@ use clap::Args;
 use iris_admin::client::{self, ask};
 use iris_admin::messages::AdminRequest;
 use iris_admin::messages::cluster::{PlanChange, Report, VnodeReport, is_part_of};
+use iris_server_limits::HEARTBEAT_MS;
 use iris_stdio::print_line;
-use iris_types::limits::HEARTBEAT_MS;
 
 use super::report::{list, nodes_and_problems, summary};
 use crate::commands::selection::ServerSelection;

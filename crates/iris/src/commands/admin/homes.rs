@@ -11,9 +11,9 @@ use iris_admin::messages::AdminRequest;
 use iris_admin::messages::cells::CellsRequest;
 use iris_admin::messages::homes::{HomeChange, HomeReport, HomesRequest};
 use iris_server_files::wall;
+use iris_server_limits::{HOME_PATIENCE_MS, HOME_REQUEST_USERS_MAX};
 use iris_stdio::{print_error, print_line};
 use iris_types::UserId;
-use iris_types::limits::{HOME_PATIENCE_MS, HOME_REQUEST_USERS_MAX};
 
 use crate::commands::selection::ServerSelection;
 

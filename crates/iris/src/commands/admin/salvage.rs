@@ -14,9 +14,9 @@ use iris_admin::messages::salvage::{Fate, OldMessage, Recipient, SalvageReply, S
 use iris_server::backup::export::contents::StoppedServer;
 use iris_server::node::region_recovery::Replaced;
 use iris_server_files::{date, wall};
+use iris_server_limits::{SALVAGE_PATIENCE_MS, SALVAGE_REQUEST_BYTES, SALVAGE_REQUEST_MESSAGES_MAX};
 use iris_stdio::print_line;
 use iris_types::hook::is_hook_change;
-use iris_types::limits::{SALVAGE_PATIENCE_MS, SALVAGE_REQUEST_BYTES, SALVAGE_REQUEST_MESSAGES_MAX};
 use iris_types::{Body, BodyKind, ConversationId, Target, Timestamp};
 use iris_worker::{FoundMessage, Generation};
 

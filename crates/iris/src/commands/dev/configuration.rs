@@ -106,7 +106,7 @@ pub(crate) fn default_configuration(files: &DevFiles, listen: SocketAddr, web_li
             master_key_environment: None,
             previous_master_key_file: None,
             reserve_bytes: None,
-            segment_bytes: iris_types::limits::SEGMENT_BYTES,
+            segment_bytes: iris_server_limits::SEGMENT_BYTES,
         },
         file: None,
         files: Files::default(),

@@ -15,7 +15,7 @@ use iris_admin::messages::bots::{BotRequest, KeyRequest};
 use iris_client::{ApiKey, Options, TokenSource, Trust};
 use iris_gateway::{Config, Gateway, Scope, Tokens};
 use iris_server_files::{DevFiles, ReadyGateway, read_private, write_private};
-use iris_types::limits::TOKEN_LIFETIME_S_MAX;
+use iris_server_limits::TOKEN_LIFETIME_S_MAX;
 use iris_types::{DeviceId, UserId, pasted};
 use rustix::event::{PollFd, PollFlags, poll};
 

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use iris_types::limits::{LINK_READ_BYTES, LINK_WINDOW_BYTES};
+use iris_server_limits::{LINK_READ_BYTES, LINK_WINDOW_BYTES};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::net::{TcpListener, TcpStream};

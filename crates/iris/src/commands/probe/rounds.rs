@@ -10,8 +10,8 @@ use iris_client::{
 };
 use iris_edge::IndicatorCounts;
 use iris_server_files::wall;
+use iris_server_limits::SEND_ANSWER_TARGET_MS;
 use iris_types::UserId;
-use iris_types::limits::SEND_ANSWER_TARGET_MS;
 use tokio::time::{Instant, MissedTickBehavior, interval_at, sleep_until};
 
 const ANSWER_TARGET: Duration = Duration::from_millis(SEND_ANSWER_TARGET_MS);

@@ -7,10 +7,10 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, bail};
+use iris_server_limits::DATABASE_BATCH_BYTES;
 use iris_store::{Change, Engine, NewRun};
 use iris_store_postgres::PostgresEngine;
 use iris_types::RunName;
-use iris_types::limits::DATABASE_BATCH_BYTES;
 use iris_worker::Generation;
 
 use super::opened::{OpenedBackup, damaged_runs};

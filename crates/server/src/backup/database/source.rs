@@ -8,13 +8,13 @@ use std::sync::Arc;
 
 use anyhow::{Context, Result, ensure};
 use iris_edge::{Clock, SystemClock};
+use iris_server_limits::{BACKUP_MS_MAX, SNAPSHOT_MS_MAX, SNAPSHOT_RUN_BYTES};
 use iris_store::encryption::StoreKeys;
 use iris_store::memory::MemoryEngine;
 use iris_store::{Change, Engine, Item};
 use iris_store_local::{BackupFile, Disk as _, RealDisk};
 use iris_store_postgres::{BackupReader, PostgresEngine, StoredRun};
 use iris_types::Monotonic;
-use iris_types::limits::{BACKUP_MS_MAX, SNAPSHOT_MS_MAX, SNAPSHOT_RUN_BYTES};
 use iris_worker::{Cell, ClusterId, named_runs};
 
 use super::{items_file, run_file};

@@ -29,11 +29,11 @@ use bytes::Bytes;
 use iris_protocol::DecodeError;
 use iris_protocol::wire::Reader;
 use iris_server_files::random;
+use iris_server_limits::REGISTER_BYTES_MAX;
 use iris_store::NewRun;
 use iris_store::encryption::{decrypt_file, encrypt_file};
 use iris_store::keys::{DataKey, KeyEpoch, MasterKey, WRAPPED_KEY_BYTES};
 use iris_types::files::StoredFile;
-use iris_types::limits::REGISTER_BYTES_MAX;
 use iris_types::{RunName, VnodeId};
 use iris_worker::{ClusterId, Generation};
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, anyhow, ensure};
 use bytes::Bytes;
 use iris_link_tls::Node;
-use iris_types::limits::{REJOIN_POLL_MS, REJOIN_QUIET_WAIT_MS, REJOIN_REMINDER_MS};
+use iris_server_limits::{REJOIN_POLL_MS, REJOIN_QUIET_WAIT_MS, REJOIN_REMINDER_MS};
 use iris_types::{CellId, Format, Monotonic};
 use iris_worker::Generation;
 use iris_worker::rejoin::Link;

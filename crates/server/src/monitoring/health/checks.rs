@@ -2,9 +2,9 @@
 
 use iris_admin::problem::{Problem, Severity, Subject};
 use iris_link_tls::LinkStatus;
+use iris_server_limits::{DISK_WARNING_RESERVES, HEALTH_PROBLEMS_MAX};
 use iris_store_local::FreeSpace;
 use iris_types::Timestamp;
-use iris_types::limits::{DISK_WARNING_RESERVES, HEALTH_PROBLEMS_MAX};
 use iris_worker::{ClusterStatus, MemberState};
 
 use super::{Health, database};

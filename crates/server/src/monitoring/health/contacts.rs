@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use iris_admin::problem::{Problem, Subject};
-use iris_types::limits::{
+use iris_server_limits::{
     HEALTH_EXCHANGE_MS, HEALTH_OLD_CORE_MS, HEALTH_REPORT_MS_MAX, LINK_CLOCK_SKEW_MS_MAX,
 };
 use iris_types::{Monotonic, Timestamp};

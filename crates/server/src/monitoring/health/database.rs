@@ -1,8 +1,8 @@
 //! The problems of the database and of its standbys.
 
 use iris_admin::problem::{Problem, Subject};
+use iris_server_limits::SLOW_COMMIT_MS;
 use iris_store_postgres::{CLOCK_DIFFERENCE_MS, Commits, Replication};
-use iris_types::limits::SLOW_COMMIT_MS;
 
 use crate::config::Config;
 use crate::monitoring::status::Phase;

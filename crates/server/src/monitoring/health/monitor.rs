@@ -8,7 +8,7 @@ use futures_util::stream::FuturesUnordered;
 use iris_admin::problem::{Problem, Subject};
 use iris_edge::{Clock as _, SystemClock};
 use iris_server_files::wall;
-use iris_types::limits::{HEALTH_CHECK_MS, LINK_CLOCK_SKEW_MS_MAX, REGION_QUEUE_STILL_MS_MAX};
+use iris_server_limits::{HEALTH_CHECK_MS, LINK_CLOCK_SKEW_MS_MAX, REGION_QUEUE_STILL_MS_MAX};
 use iris_types::{Monotonic, Timestamp};
 use tokio::time::MissedTickBehavior;
 

@@ -5,8 +5,8 @@
 
 use iris_admin::problem::{Problem, Subject};
 use iris_edge::DrainPace;
+use iris_server_limits::{PARTIAL_EDGE_MS_MAX, WHOLE_EDGE_MS_MIN};
 use iris_types::Monotonic;
-use iris_types::limits::{PARTIAL_EDGE_MS_MAX, WHOLE_EDGE_MS_MIN};
 
 use super::Health;
 use crate::monitoring::status::Phase;

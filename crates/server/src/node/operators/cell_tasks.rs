@@ -9,8 +9,8 @@ use std::time::Duration;
 use futures_util::future::{join_all, join3};
 use iris_admin::operator::Operator;
 use iris_admin::{cells, settings_copy};
+use iris_server_limits::{DIRECTORY_CONVERSION_PAUSE_MS, DIRECTORY_CONVERSION_RETRY_MS, SETTINGS_READ_MS};
 use iris_types::UserId;
-use iris_types::limits::{DIRECTORY_CONVERSION_PAUSE_MS, DIRECTORY_CONVERSION_RETRY_MS, SETTINGS_READ_MS};
 use iris_worker::account::{AccountCall, AccountRefusal, CellCall, CellRow, DIRECTORY_HOME};
 use tokio::time::MissedTickBehavior;
 

@@ -6,7 +6,7 @@
 use futures_util::future::join_all;
 use iris_admin::operator::{Operator as _, UNAVAILABLE};
 use iris_admin::weights::{Progress, Rebalancing};
-use iris_types::limits::{REBALANCE_USERS_PER_SECOND_MAX, SETTINGS_READ_MS};
+use iris_server_limits::{REBALANCE_USERS_PER_SECOND_MAX, SETTINGS_READ_MS};
 use iris_types::{CellId, ErrorCode, Refusal, UserId};
 use iris_worker::MoveOrder;
 use iris_worker::account::{AccountAnswer, AccountRefusal, CellCall, CellRow, UserCursor, Weights};

@@ -1,8 +1,8 @@
 //! Checks that a database fits a new cluster, before `iris setup` writes anything.
 
 use anyhow::{Context, Result, ensure};
+use iris_server_limits::{DATABASE_CONNECTIONS_MAX, DATABASE_OPTIONAL_CONNECTIONS};
 use iris_store_postgres::{Config, OpenError, Password, PostgresEngine};
-use iris_types::limits::{DATABASE_CONNECTIONS_MAX, DATABASE_OPTIONAL_CONNECTIONS};
 
 use super::{CHECK_TIME, login};
 use crate::config;

@@ -10,7 +10,7 @@ use std::time::Duration;
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use iris_admin::problem::{Problem, Subject};
-use iris_types::limits::CHAIN_CERTIFICATES_MAX;
+use iris_server_limits::CHAIN_CERTIFICATES_MAX;
 use iris_types::{Timestamp, pasted};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use rustls::server::ParsedCertificate;

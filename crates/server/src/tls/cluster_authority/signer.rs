@@ -9,7 +9,7 @@ use anyhow::{Context, Result, ensure};
 use aws_lc_rs::digest::{SHA256, digest};
 use iris_link_tls::{NodeNames, NodeRole};
 use iris_server_files::{read_pem, read_private_pem, wall, write_private};
-use iris_types::limits::NODE_CERTIFICATE_DAYS;
+use iris_server_limits::NODE_CERTIFICATE_DAYS;
 use iris_types::pasted;
 use rcgen::{Issuer, KeyPair, PKCS_ECDSA_P256_SHA256, PublicKeyData, SignatureAlgorithm};
 use rustix::fs::{Mode, OFlags};

@@ -10,7 +10,7 @@ use instant_acme::{
     OrderStatus, RetryPolicy,
 };
 use iris_server_files::{read_private_pem, write_private};
-use iris_types::limits::ACME_ORDER_MS_MAX;
+use iris_server_limits::ACME_ORDER_MS_MAX;
 use rcgen::{CertificateParams, CustomExtension, KeyPair};
 use rustls_pki_types::PrivatePkcs8KeyDer;
 use rustls_pki_types::pem::PemObject as _;

@@ -14,7 +14,7 @@ use iris_http_client::{
     Proxy, connector, host_and_port, read_authorities, retry_after_ms, system_authorities,
 };
 use iris_server_files::wall;
-use iris_types::limits::{ACME_ANSWER_BYTES_MAX, ACME_REQUEST_MS_MAX};
+use iris_server_limits::{ACME_ANSWER_BYTES_MAX, ACME_REQUEST_MS_MAX};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use anyhow::{Result, bail};
 use iris_server_files::wall;
+use iris_server_limits::{CHALLENGE_SPREAD_MS, RENEWAL_PAUSE_MS_MAX};
 use iris_store::Engine;
-use iris_types::limits::{CHALLENGE_SPREAD_MS, RENEWAL_PAUSE_MS_MAX};
 use iris_types::{Monotonic, Timestamp};
 use zeroize::Zeroizing;
 

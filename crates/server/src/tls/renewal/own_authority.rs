@@ -9,7 +9,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::{Context, Result, anyhow};
 use iris_server_files::{date, read_pem, read_private_pem, wall};
-use iris_types::limits::{OWN_AUTHORITY_DAYS, OWN_CERTIFICATE_DAYS};
+use iris_server_limits::{OWN_AUTHORITY_DAYS, OWN_CERTIFICATE_DAYS};
 use rcgen::{
     BasicConstraints, CertificateParams, CidrSubnet, DnType, ExtendedKeyUsagePurpose, GeneralSubtree, IsCa,
     Issuer, KeyPair, KeyUsagePurpose, NameConstraints,

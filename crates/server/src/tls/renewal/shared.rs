@@ -4,8 +4,8 @@
 
 use anyhow::Result;
 use iris_server_files::hexadecimal;
+use iris_server_limits::{ACME_ORDER_MS_MAX, ACME_REQUEST_MS_MAX};
 use iris_types::Timestamp;
-use iris_types::limits::{ACME_ORDER_MS_MAX, ACME_REQUEST_MS_MAX};
 use serde::{Deserialize, Serialize};
 
 use crate::config::Config;

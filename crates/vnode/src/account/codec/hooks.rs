@@ -1,8 +1,8 @@
 //! The post to a webhook as bytes: group 16 · hash of the secret 32 · id 16 · optional earlier id 16 · text.
 
 use bytes::{BufMut, Bytes};
+use iris_server_limits::NOTICE_TEXT_BYTES_MAX;
 use iris_types::hook::HookHash;
-use iris_types::limits::NOTICE_TEXT_BYTES_MAX;
 
 use super::Field;
 use crate::codec::{Malformed, Reader, put_sized};

@@ -1,6 +1,6 @@
 //! Decides calls about a bot and its API keys.
 
-use iris_types::limits::{API_KEY_TOKEN_S, API_KEY_USE_INTERVAL_MS, API_KEYS_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_server_limits::{API_KEY_TOKEN_S, API_KEY_USE_INTERVAL_MS, API_KEYS_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::request::TokenInfo;
 use iris_types::{DeviceId, ErrorCode, Refusal, Timestamp};
 

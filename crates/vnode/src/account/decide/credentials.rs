@@ -1,8 +1,8 @@
 //! Decides re-authentication, and a user's changes of the own password and passkeys.
 
 use bytes::Bytes;
+use iris_server_limits::PASSKEYS_MAX;
 use iris_types::Timestamp;
-use iris_types::limits::PASSKEYS_MAX;
 
 use super::recovery::check_wrap;
 use super::{Decided, Deciding};

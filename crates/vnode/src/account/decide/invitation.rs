@@ -1,7 +1,8 @@
 //! Decides calls about an invitation link that has not been used yet.
 
 use bytes::Bytes;
-use iris_types::limits::{INVITATION_LINK_MS, USER_KEY_BYTES_MAX};
+use iris_server_limits::INVITATION_LINK_MS;
+use iris_types::limits::USER_KEY_BYTES_MAX;
 use iris_types::{ErrorCode, Refusal};
 
 use super::{Decided, Deciding};

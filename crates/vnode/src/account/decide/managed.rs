@@ -1,6 +1,6 @@
 //! Decides the calls of a bot about the users whom it manages, and the beginning and the end of that management.
 
-use iris_types::limits::{INVITATION_LINK_MS, RECOVERY_LINK_MS};
+use iris_server_limits::{INVITATION_LINK_MS, RECOVERY_LINK_MS};
 use iris_types::{ErrorCode, Refusal, Timestamp, UserId};
 
 use super::{Decided, Deciding, Situation};

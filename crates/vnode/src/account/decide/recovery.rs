@@ -1,6 +1,6 @@
 //! Decides changes of wraps, and the conversion of a password of format 1.
 
-use iris_types::limits::WRAP_BYTES_MAX;
+use iris_server_limits::WRAP_BYTES_MAX;
 use iris_types::{ErrorCode, Refusal};
 
 use super::{Decided, Deciding};

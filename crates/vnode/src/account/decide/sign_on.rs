@@ -1,6 +1,6 @@
 //! Decides sign-ins through a provider, the connection of an account to one, and leaver checks.
 
-use iris_types::limits::LEAVER_CHECK_POLL_MS;
+use iris_server_limits::LEAVER_CHECK_POLL_MS;
 use iris_types::{ErrorCode, Refusal};
 
 use super::{Decided, Deciding};

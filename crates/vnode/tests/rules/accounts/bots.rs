@@ -1,6 +1,6 @@
 //! Bots, their API keys, and the users whom they manage.
 
-use iris_types::limits::API_KEYS_MAX;
+use iris_server_limits::API_KEYS_MAX;
 use iris_vnode::account::{
     BotCall, CredentialChange, KeyId, LinkMaker, ManagerCall, NewKey, Role, Scope, Shard,
 };

@@ -1,7 +1,7 @@
 //! Wraps end with their credentials, and only a fresh session that has seen the present ones changes them.
 
+use iris_server_limits::{FRESH_SESSION_MS, WRAP_BYTES_MAX};
 use iris_types::Format;
-use iris_types::limits::{FRESH_SESSION_MS, WRAP_BYTES_MAX};
 use iris_vnode::account::{CredentialChange, Recovery, RecoveryChange, RecoveryKeyState, Wrap};
 
 use super::*;

@@ -1,6 +1,6 @@
 //! Roles, fresh sessions, and a user's changes of the own credentials.
 
-use iris_types::limits::{FRESH_SESSION_MS, PASSKEYS_MAX};
+use iris_server_limits::{FRESH_SESSION_MS, PASSKEYS_MAX};
 use iris_vnode::account::{CredentialChange, Role};
 
 use super::*;

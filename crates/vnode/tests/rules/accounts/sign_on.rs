@@ -1,10 +1,10 @@
 //! A connected account gets no token once its provider has not vouched for it for too long.
 
-use iris_types::Format;
-use iris_types::limits::{
+use iris_server_limits::{
     LEAVER_CHECK_LEASE_MS, LEAVER_CHECK_MS, LEAVER_CHECK_PAUSE_MS, LEAVER_CHECK_POLL_MS,
     PROVIDER_SILENCE_MS_MAX,
 };
+use iris_types::Format;
 use iris_vnode::account::{Confirmation, ConnectBy, ExternalId, ManagerCall, RefreshToken, Role, SignOnCall};
 
 use super::*;

@@ -8,8 +8,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_server_limits::{CUT_OFF_HEARTBEATS, DOUBT_HEARTBEATS, REFUSING_HEARTBEATS, SUSPECT_HEARTBEATS};
 use iris_store::Version;
-use iris_types::limits::{CUT_OFF_HEARTBEATS, DOUBT_HEARTBEATS, REFUSING_HEARTBEATS, SUSPECT_HEARTBEATS};
 use iris_types::{LogId, Monotonic};
 
 use crate::calls::members::{MemberRecord, MemberState};

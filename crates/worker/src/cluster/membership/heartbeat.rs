@@ -5,9 +5,9 @@
 
 use std::sync::Arc;
 
+use iris_server_limits::{CUT_OFF_HEARTBEATS, DOUBT_HEARTBEATS, REFUSING_HEARTBEATS, SUSPECT_HEARTBEATS};
 use iris_store::StoreError;
 use iris_types::Monotonic;
-use iris_types::limits::{CUT_OFF_HEARTBEATS, DOUBT_HEARTBEATS, REFUSING_HEARTBEATS, SUSPECT_HEARTBEATS};
 
 use crate::calls::call::Work;
 use crate::calls::members::{Heartbeat, HeartbeatResult, MemberRecord, MemberState, ServedVnodes};

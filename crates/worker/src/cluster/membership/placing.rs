@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use iris_store::StoreError;
-use iris_types::VnodeId;
-use iris_types::limits::{
+use iris_server_limits::{
     COLLECT_HEARTBEATS, OFFER_HEARTBEATS, RANK_HEARTBEATS, RELEASES_MAX, SLOW_MOVE_HEARTBEATS,
     STABLE_HEARTBEATS,
 };
+use iris_store::StoreError;
+use iris_types::VnodeId;
 
 use crate::admission::send_quota::ask_new_owners;
 use crate::calls::call::Work;

@@ -7,9 +7,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use iris_server_limits::{CLAIM_PAUSE_MS, DIRECTORY_RETRY_MS, RECOVER_BYTES_MAX};
 use iris_store::{Change, Compared, StoreError, Value, Version};
 use iris_tables::{RunSet, TableError};
-use iris_types::limits::{CLAIM_PAUSE_MS, DIRECTORY_RETRY_MS, RECOVER_BYTES_MAX};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Epoch, LogId, Monotonic, Position, RunName, VnodeId};
 use iris_vnode::ChunkNumber;

@@ -8,7 +8,8 @@
 //!   know.
 //! - A conversation asks the vnodes of new members for their homes, so that even its first entries take the shortest way.
 
-use iris_types::limits::{CELL_RELAYS_MAX, CELLS_MAX, RECIPIENT_CHECKS_MAX};
+use iris_server_limits::{CELL_RELAYS_MAX, RECIPIENT_CHECKS_MAX};
+use iris_types::limits::CELLS_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{
     CellId, ChangeGroup, ConversationId, ErrorCode, GroupChange, Offset, Refusal, Target, UserId, VnodeId,

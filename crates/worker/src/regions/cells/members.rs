@@ -3,7 +3,8 @@
 //! Entries for a member who has moved are passed on by the old home, which tells the conversation. That sends a probe the same
 //! way. If it has sent the member nothing else when the answer comes, no entry is under way, and it takes the new home.
 
-use iris_types::limits::{GROUP_ROSTER_MAX, HOME_PROBE_MS_MAX};
+use iris_server_limits::HOME_PROBE_MS_MAX;
+use iris_types::limits::GROUP_ROSTER_MAX;
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{Target, UserId};
 use iris_vnode::events::CellEvent;

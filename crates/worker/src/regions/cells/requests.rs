@@ -1,8 +1,8 @@
 //! Passes requests on to the cell that decides them. Messages are queued. Everything else is a relay, which is refused with
 //! `unavailable` if that cell does not answer.
 
+use iris_server_limits::{CELL_RELAYS_MAX, LARGE_RELAY_BYTES, LARGE_RELAYS_MAX};
 use iris_types::keys::{KeyRequest, KeySubject};
-use iris_types::limits::{CELL_RELAYS_MAX, LARGE_RELAY_BYTES, LARGE_RELAYS_MAX};
 use iris_types::request::{Request, SendMessage};
 use iris_types::{
     CellId, ChangeGroup, Durability, ErrorCode, GroupChange, Refusal, Target, Timestamp, VnodeId,

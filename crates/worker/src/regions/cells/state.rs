@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_types::limits::{
+use iris_server_limits::{
     CELL_WINDOW_BYTES, STREAM_FRAME_FORWARDS_MAX, STREAM_INCOMING_MAX, WORKER_PACKET_BYTES,
 };
 use iris_types::request::ConnectionId;

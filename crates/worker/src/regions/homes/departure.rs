@@ -4,8 +4,8 @@
 use std::ops::ControlFlow::{self, Break, Continue};
 use std::task::Poll;
 
+use iris_server_limits::{HOME_MOVE_FORWARD_BYTES, HOME_MOVE_PAGE_ROWS, HOME_MOVE_WINDOW_BYTES};
 use iris_tables::{Table, Window};
-use iris_types::limits::{HOME_MOVE_FORWARD_BYTES, HOME_MOVE_PAGE_ROWS, HOME_MOVE_WINDOW_BYTES};
 use iris_types::planted::{Bug, is_planted};
 use iris_types::{CellId, ErrorCode, InboxItem, Offset, UserId};
 use iris_vnode::home::{Home, Transfer};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use iris_types::limits::HOMES_KEPT_MAX;
+use iris_server_limits::HOMES_KEPT_MAX;
 use iris_types::{Timestamp, UserId};
 
 /// The time at which the rows of each such user are deleted.

@@ -1,6 +1,6 @@
 //! Commands of operators about a user's home.
 
-use iris_types::limits::{HOME_MOVES_MAX, HOME_MOVES_WAITING_MAX};
+use iris_server_limits::{HOME_MOVES_MAX, HOME_MOVES_WAITING_MAX};
 use iris_types::{CellId, ErrorCode, Refusal, UserId};
 use iris_vnode::account::DIRECTORY_HOME;
 use iris_vnode::home::{HomeRow, Transfer};

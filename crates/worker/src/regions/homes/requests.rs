@@ -1,8 +1,8 @@
 //! Brings logins, requests and questions to the home of their user. They go to the user's vnode in the own cell first, which
 //! has heard of every move, or else knows the first home, which has.
 
+use iris_server_limits::HOME_REDIRECTS_MAX;
 use iris_types::ErrorCode;
-use iris_types::limits::HOME_REDIRECTS_MAX;
 use iris_types::request::Request;
 
 use crate::admin::{AdminAnswer, AdminCommand};

@@ -3,9 +3,9 @@
 use std::task::Poll;
 
 use bytes::Bytes;
+use iris_server_limits::{HOME_MOVE_PAGE_ROWS, HOME_MOVE_RETRY_MS};
 use iris_tables::{Direction, Limit, Table, Window};
 use iris_types::UserId;
-use iris_types::limits::{HOME_MOVE_PAGE_ROWS, HOME_MOVE_RETRY_MS};
 use iris_vnode::move_step::MovedRow;
 use iris_vnode::page::Row;
 use iris_vnode::{rows, spare};

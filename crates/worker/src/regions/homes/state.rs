@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
 use bytes::Bytes;
+use iris_server_limits::{HOME_MOVE_CHANGES_BYTES_MAX, HOME_MOVES_RUNNING_MAX};
 use iris_tables::{BatchRow, RowBatch, Table, TableError};
-use iris_types::limits::{HOME_MOVE_CHANGES_BYTES_MAX, HOME_MOVES_RUNNING_MAX};
 use iris_types::placement::VnodeCount;
 use iris_types::{CellId, Monotonic, Offset, UserId, VnodeId};
 use iris_vnode::ChunkNumber;

@@ -2,9 +2,9 @@
 //! lists should have. The rows have no previews, so no text leaves the cell.
 
 use bytes::Bytes;
+use iris_server_limits::{REJOIN_QUIET_MESSAGES_MAX, REJOIN_SCAN_ROWS};
 use iris_store::StoreError;
 use iris_tables::Table;
-use iris_types::limits::{REJOIN_QUIET_MESSAGES_MAX, REJOIN_SCAN_ROWS};
 use iris_types::{
     CellId, ConversationId, ConversationTitle, Flags, MembershipStatus, Seq, Timestamp, UserId, VnodeId,
 };

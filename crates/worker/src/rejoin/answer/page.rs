@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use bytes::Bytes;
+use iris_server_limits::{REJOIN_ANSWER_BYTES, REJOIN_ANSWER_WORK_MAX, REJOIN_READ_WORK, REJOIN_SCAN_ROWS};
 use iris_store::StoreError;
 use iris_tables::{Direction, Limit, RunSet, Table};
 use iris_types::VnodeId;
-use iris_types::limits::{REJOIN_ANSWER_BYTES, REJOIN_ANSWER_WORK_MAX, REJOIN_READ_WORK, REJOIN_SCAN_ROWS};
 use iris_vnode::page::Row;
 
 use super::Answerer;

@@ -78,7 +78,7 @@ fn user_moves_with_inbox_list_keys_and_revocations_and_leaves_no_rows_behind() {
     assert!(rows_in(&mut regions, 2) > 15);
     assert!(rows_in(&mut regions, 1) > 15, "for a restore of the new home");
     regions.cells[1].restart();
-    regions.step(iris_types::limits::HOME_KEPT_MS);
+    regions.step(iris_server_limits::HOME_KEPT_MS);
     regions.pass(1_000);
     assert_eq!(rows_in(&mut regions, 1), 1, "the row with the home");
 }

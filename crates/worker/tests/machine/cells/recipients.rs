@@ -1,6 +1,6 @@
 //! Queues of conversations whose recipient has to be asked in another cell.
 
-use iris_types::limits::{LONG_QUEUE_COMMANDS, RELAY_MS_MAX, RELAY_RESEND_MS};
+use iris_server_limits::{LONG_QUEUE_COMMANDS, RELAY_MS_MAX, RELAY_RESEND_MS};
 use iris_types::request::RequestId;
 
 use super::*;

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
+use iris_server_limits::{HOME_KEPT_MS, REJOIN_SCAN_ROWS};
 use iris_store::StoreError;
 use iris_store::memory::MemoryEngine;
 use iris_tables::Table;
-use iris_types::limits::{ERA_OFFSETS, HOME_KEPT_MS, REJOIN_SCAN_ROWS};
+use iris_types::limits::ERA_OFFSETS;
 use iris_types::request::{Answer, BlockUser, CursorCheck, Request};
 use iris_types::{
     CellId, ConversationId, ErrorCode, Flags, MembershipStatus, Offset, Seq, Target, Timestamp,

@@ -86,7 +86,7 @@ pub const CIPHERS_MAX: usize = 1_024;
 /// Milliseconds until a worker checks again if an append in doubt was written.
 pub const DOUBT_RETRY_MS: u64 = 1_000;
 /// Upper bound for the bytes that one decision adds to a chunk. The worst case is the creation of, or a message to, a
-/// group with [`super::GROUP_MEMBERS_HARD_MAX`] members in different vnodes. A test measures 722,776 bytes.
+/// group with [`iris_types::limits::GROUP_MEMBERS_HARD_MAX`] members in different vnodes. A test measures 722,776 bytes.
 pub const DECISION_BYTES_MAX: usize = 1_024 * 1_024;
 /// Milliseconds until a failed flush is tried again.
 pub const FLUSH_RETRY_MS: u64 = 1_000;

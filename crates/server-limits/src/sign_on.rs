@@ -30,7 +30,7 @@ pub const PROVIDER_ERROR_BYTES_MAX: usize = 40;
 pub const PROVIDER_CALLBACK_BYTES_MAX: usize = 8 * 1_024;
 /// Maximum length in bytes of a refresh token. A longer one counts as none.
 pub const REFRESH_TOKEN_BYTES_MAX: usize = 8 * 1_024;
-/// Milliseconds after which a provider is asked again if it still has a user. With [`super::SESSION_TOKEN_S`], a leaver is
+/// Milliseconds after which a provider is asked again if it still has a user. With [`crate::SESSION_TOKEN_S`], a leaver is
 /// out within 36 hours.
 pub const LEAVER_CHECK_MS: u64 = 24 * 3_600_000;
 /// Milliseconds for which one edge has the sole right to use a refresh token. It is longer than the requests of a check.

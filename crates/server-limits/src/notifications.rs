@@ -22,7 +22,7 @@ pub const SUBSCRIPTION_READS_MAX: usize = 256;
 /// Milliseconds for which a notification waits for the display name of its sender. Then it has the user name.
 pub const SENDER_NAME_MS_MAX: u64 = 2_000;
 
-/// Maximum number of connections of one process to push services. They count against [`super::DESCRIPTORS_RESERVED`].
+/// Maximum number of connections of one process to push services. They count against [`crate::DESCRIPTORS_RESERVED`].
 pub const WEB_PUSH_CONNECTIONS_MAX: usize = 128;
 /// The same limit for one push service, so that a slow one leaves room for the others.
 pub const WEB_PUSH_CONNECTIONS_OF_HOST_MAX: usize = 32;
@@ -32,7 +32,7 @@ pub const WEB_PUSH_CONNECTIONS_OF_USER_MAX: usize = 4;
 /// connections for the process or for one push service. Further ones are dropped.
 pub const WEB_PUSH_WAITING_FACTOR: usize = 128;
 /// Maximum number of one user's notifications that are being sent or wait for a connection: two for each device.
-pub const WEB_PUSH_WAITING_OF_USER_MAX: usize = 2 * super::DEVICES_PER_USER_MAX;
+pub const WEB_PUSH_WAITING_OF_USER_MAX: usize = 2 * iris_types::limits::DEVICES_PER_USER_MAX;
 /// Milliseconds for which a notification waits for a connection before it is dropped.
 pub const WEB_PUSH_WAIT_MS_MAX: u64 = 60_000;
 /// The same limit for a test, whose result a person waits for.

@@ -11,11 +11,11 @@ pub const REFUSING_HEARTBEATS: u64 = 2;
 /// ready. Without this rule all members would suspect each other after each fail-over of the database.
 pub const DOUBT_HEARTBEATS: u64 = 3;
 /// Number of heartbeats that a member may fail to write before it tells the edges that it serves no vnodes. The edges
-/// close the connections of these vnodes' users [`super::LINK_LOSS_MS_MAX`] later. A revocation that the next owner of
+/// close the connections of these vnodes' users [`crate::LINK_LOSS_MS_MAX`] later. A revocation that the next owner of
 /// a vnode accepts therefore takes effect within 30 s. On a slow database, the time of two commits is added.
 pub const CUT_OFF_HEARTBEATS: u64 = 12;
 /// Duration of a heartbeat, in intervals, from which on vnodes are not rebalanced. A move takes about eight commits, and
-/// has to end within [`super::HELD_REQUEST_MS_MAX`].
+/// has to end within [`iris_types::limits::HELD_REQUEST_MS_MAX`].
 pub const SLOW_MOVE_HEARTBEATS: u64 = 2;
 /// Delay in heartbeats between the members' attempts to claim a vnode without an owner. The members are ranked for each
 /// vnode. The first, the vnode's target, claims at once, and each further member waits this much longer.

@@ -15,7 +15,7 @@ pub const GATEWAY_ANSWER_MS_MAX: u64 = 10_000;
 pub const GATEWAY_READ_ATTEMPTS_MAX: u32 = 6;
 /// Maximum number of unanswered creations and changes of groups. They are repeated without end, so they must leave room for
 /// reads among the client's queries.
-pub const GATEWAY_CHANGES_MAX: usize = super::QUERIES_MAX / 2;
+pub const GATEWAY_CHANGES_MAX: usize = iris_types::limits::QUERIES_MAX / 2;
 /// Maximum number of seconds for which a long poll waits for an event.
 pub const GATEWAY_POLL_S_MAX: u64 = 60;
 /// Maximum number of items in one page of an answer.

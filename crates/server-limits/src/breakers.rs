@@ -44,5 +44,5 @@ pub const HELLO_READS_MAX: u8 = 4;
 /// Milliseconds that the oldest ClientHello may wait before an event loop answers the newest ones first.
 pub const HELLO_IN_ORDER_MS_MAX: u64 = 1_000;
 /// Milliseconds after which a waiting ClientHello is not answered, because too little of
-/// [`super::HANDSHAKE_MS_MAX`] is left for the rest of the handshake.
+/// [`iris_types::limits::HANDSHAKE_MS_MAX`] is left for the rest of the handshake.
 pub const HELLO_WAIT_MS_MAX: u64 = 4_000;
