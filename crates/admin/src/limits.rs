@@ -1,5 +1,6 @@
 //! The limits that an operator configures in `[limits]`, and that the organisation's settings can override.
 
+use iris_server_limits as limits;
 use iris_vnode::files::FileQuota;
 use iris_vnode::token_bucket::Rate;
 use serde::Deserialize;
@@ -31,7 +32,6 @@ pub struct Limits {
 
 impl Default for Limits {
     fn default() -> Self {
-        use iris_server_limits as limits;
         Self {
             connections_per_minute: limits::CONNECTIONS_PER_MINUTE,
             logins_per_minute: limits::LOGINS_PER_MINUTE,

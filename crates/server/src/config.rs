@@ -235,17 +235,17 @@ pub struct Worker {
 
 impl Default for Worker {
     fn default() -> Self {
-        use iris_types::limits;
+        use iris_server_limits as limits;
         Self {
             workers: 1,
             vnodes: 256,
-            flush_bytes: iris_server_limits::FLUSH_BYTES,
-            flush_interval_ms: iris_server_limits::FLUSH_INTERVAL_MS,
-            dirty_bytes: iris_server_limits::DIRTY_BYTES_MAX,
-            log_tail_bytes: iris_server_limits::LOG_TAIL_BYTES_MAX,
-            state_cache_bytes: iris_server_limits::STATE_CACHE_BYTES,
-            block_cache_bytes: iris_server_limits::BLOCK_CACHE_BYTES,
-            index_cache_bytes: iris_server_limits::INDEX_CACHE_BYTES,
+            flush_bytes: limits::FLUSH_BYTES,
+            flush_interval_ms: limits::FLUSH_INTERVAL_MS,
+            dirty_bytes: limits::DIRTY_BYTES_MAX,
+            log_tail_bytes: limits::LOG_TAIL_BYTES_MAX,
+            state_cache_bytes: limits::STATE_CACHE_BYTES,
+            block_cache_bytes: limits::BLOCK_CACHE_BYTES,
+            index_cache_bytes: limits::INDEX_CACHE_BYTES,
             linger_ms: 0,
             critical_direct_conversations: false,
         }
