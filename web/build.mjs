@@ -2,9 +2,9 @@
 // in `sdk/src/wasm`.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { LANGUAGES, catalogue, englishDefinition, problems } from './catalogues.mjs';
 import { emojiList } from './emoji.mjs';
@@ -87,14 +87,7 @@ await build({
   charset: 'utf8',
 });
 
-// Styles, scripts and the module go over the wire compressed. The server takes `x.gz` and `x.br` as variants of `x`.
-const assets = join(app, 'assets');
-for (const file of readdirSync(assets).filter((name) => /\.(css|js|json|txt|wasm)$/.test(name))) {
-  writeFileSync(join(assets, `${file}.gz`), gzipSync(readFileSync(join(assets, file)), { level: 9 }));
-}
-const module = join(assets, 'iris_client_web_bg.wasm');
-writeFileSync(`${module}.br`, brotliCompressSync(readFileSync(module)));
-
-const [brotli, gzip] = ['br', 'gz'].map((ending) => statSync(`${module}.${ending}`).size);
-console.log(`WebAssembly module: ${brotli} bytes with Brotli, of at most ${MODULE_BYTES_MAX}; ${gzip} with gzip`);
+// The build of the server makes the compressed copies that browsers load.
+const brotli = brotliCompressSync(readFileSync(join(app, 'assets/iris_client_web_bg.wasm'))).length;
+console.log(`WebAssembly module: ${brotli} bytes with Brotli, of at most ${MODULE_BYTES_MAX}`);
 if (brotli > MODULE_BYTES_MAX) process.exitCode = 1;

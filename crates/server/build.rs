@@ -1,38 +1,48 @@
-//! Writes a list of the web client's files in `web/app/dist`, so that they become part of the binary. The files `x.gz`
-//! and `x.br` contain the compressed contents of `x`.
+//! Compresses the web client's files in `web/app/dist`, and writes a list of them, so that they become part of the binary.
 
-use std::fmt::Write as _;
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-/// Endings of the files that are compressed with gzip and with Brotli.
-const ENDINGS: [&str; 2] = ["gz", "br"];
+use brotli::enc::BrotliEncoderParams;
+use flate2::Compression;
+use flate2::write::GzEncoder;
+
+/// Endings of the files in `assets/` that get a copy in gzip. Pictures are compressed already.
+const GZIP_ENDINGS: &[&str] = &["css", "js", "json", "txt", "wasm"];
+/// Endings of those that also get one in Brotli.
+const BROTLI_ENDINGS: &[&str] = &["wasm"];
 
 fn main() -> io::Result<()> {
     // Read when the script runs, because the compiled script may come from the target directory of another checkout.
-    let package =
-        env::var_os("CARGO_MANIFEST_DIR").ok_or_else(|| io::Error::other("no CARGO_MANIFEST_DIR"))?;
-    let folder = Path::new(&package).join("../../web/app/dist").canonicalize()?;
+    let folder = path_from_cargo("CARGO_MANIFEST_DIR")?.join("../../web/app/dist").canonicalize()?;
+    let out = path_from_cargo("OUT_DIR")?;
     println!("cargo:rerun-if-changed={}", folder.display());
     let mut files = Vec::new();
     collect(&folder, &mut files)?;
     files.sort();
-    let mut list = String::from("&[\n");
-    for file in files.iter().filter(|file| !is_variant(file)) {
-        let name = file.strip_prefix(&folder).map_err(io::Error::other)?.to_string_lossy().into_owned();
-        let [gzip, brotli] = ENDINGS.map(|ending| file.with_added_extension(ending));
-        if gzip.exists() {
-            check(file, &gzip)?;
-        }
-        let [gzip, brotli] = [gzip, brotli].map(|path| {
-            if path.exists() { format!("Some(include_bytes!({path:?}))") } else { "None".to_owned() }
-        });
-        writeln!(list, "    ({name:?}, include_bytes!({file:?}), {gzip}, {brotli}),")
-            .map_err(io::Error::other)?;
+    let mut list = String::new();
+    for file in &files {
+        let name = file.strip_prefix(&folder).map_err(io::Error::other)?;
+        let compressed_copy = |endings: &[&str], ending: &str, compress: fn(&[u8]) -> io::Result<Vec<u8>>| {
+            let has_ending = endings.iter().any(|wanted| name.extension() == Some(wanted.as_ref()));
+            if !name.starts_with("assets") || !has_ending {
+                return io::Result::Ok("None".to_owned());
+            }
+            let copy = out.join(name).with_added_extension(ending);
+            fs::create_dir_all(copy.parent().unwrap_or(&out))?;
+            fs::write(&copy, compress(&fs::read(file)?)?)?;
+            Ok(format!("Some(include_bytes!({copy:?}))"))
+        };
+        let gzip = compressed_copy(GZIP_ENDINGS, "gz", gzip)?;
+        let brotli = compressed_copy(BROTLI_ENDINGS, "br", brotli)?;
+        list += &format!("    ({name:?}, include_bytes!({file:?}), {gzip}, {brotli}),\n");
     }
-    list.push(']');
-    let out = env::var_os("OUT_DIR").ok_or_else(|| io::Error::other("no OUT_DIR: cargo sets it"))?;
-    fs::write(Path::new(&out).join("web_client.rs"), list)
+    fs::write(out.join("web_client.rs"), format!("&[\n{list}]"))
+}
+
+fn path_from_cargo(variable: &str) -> io::Result<PathBuf> {
+    env::var_os(variable).map(PathBuf::from).ok_or_else(|| io::Error::other(format!("no {variable}")))
 }
 
 fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> io::Result<()> {
@@ -47,18 +57,26 @@ fn collect(folder: &Path, files: &mut Vec<PathBuf>) -> io::Result<()> {
     Ok(())
 }
 
-fn is_variant(file: &Path) -> bool {
-    file.extension().is_some_and(|ending| ENDINGS.iter().any(|known| ending == *known))
-        && file.with_extension("").exists()
+/// Returns `true` in the profile `release` and those that inherit from it. The others compress quickly instead of well,
+/// because this script is not optimised there.
+fn is_release() -> bool {
+    env::var_os("PROFILE").is_some_and(|profile| profile == "release")
 }
 
-/// Checks that a file and its compressed variant come from the same build, by comparing lengths. A gzip file ends with
-/// the length of its uncompressed contents (RFC 1952).
-fn check(file: &Path, gzip: &Path) -> io::Result<()> {
-    let (plain, packed) = (fs::read(file)?, fs::read(gzip)?);
-    let length = packed.last_chunk::<4>().map(|length| u32::from_le_bytes(*length) as usize);
-    if packed.starts_with(&[0x1f, 0x8b]) && length == Some(plain.len()) {
-        return Ok(());
-    }
-    Err(io::Error::other(format!("{} is not {} compressed", gzip.display(), file.display())))
+fn gzip(plain: &[u8]) -> io::Result<Vec<u8>> {
+    let level = if is_release() { Compression::best() } else { Compression::fast() };
+    let mut encoder = GzEncoder::new(Vec::new(), level);
+    encoder.write_all(plain)?;
+    encoder.finish()
+}
+
+fn brotli(mut plain: &[u8]) -> io::Result<Vec<u8>> {
+    let quality = if is_release() { 11 } else { 1 };
+    let mut compressed = Vec::new();
+    brotli::BrotliCompress(
+        &mut plain,
+        &mut compressed,
+        &BrotliEncoderParams { quality, ..Default::default() },
+    )?;
+    Ok(compressed)
 }

@@ -46,9 +46,9 @@ impl Format {
     /// Groups have webhooks, which post notices.
     pub const HOOKS: Self = Self(2);
     /// The newest format that this program knows. New data begin with it.
-    pub const NEWEST: Self = Self::AUTHOR_IDS;
+    pub const NEWEST: Self = Self(3);
     /// The newest format that a release has written. It and all earlier ones never change.
-    pub const RELEASED: Self = Self::FIRST;
+    pub const RELEASED: Self = Self(2);
 
     /// Returns all formats that this program knows, oldest first.
     pub fn all() -> impl Iterator<Item = Self> {

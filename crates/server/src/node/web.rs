@@ -21,7 +21,25 @@ pub(crate) fn assets() -> Assets {
 
 #[cfg(test)]
 mod tests {
+    use std::io::Read;
+
     use super::*;
+
+    fn read(mut decoder: impl Read) -> Vec<u8> {
+        let mut plain = Vec::new();
+        decoder.read_to_end(&mut plain).unwrap();
+        plain
+    }
+
+    #[test]
+    fn compressed_copies_have_the_contents_of_their_files() {
+        for (path, bytes, gzip, brotli) in FILES {
+            assert!(gzip.is_none_or(|copy| read(flate2::read::GzDecoder::new(copy)) == *bytes), "{path}");
+            assert!(brotli.is_none_or(|copy| read(brotli::Decompressor::new(copy, 0)) == *bytes), "{path}");
+        }
+        let (_, module, gzip, brotli) = FILES.iter().find(|(path, ..)| path.ends_with(".wasm")).unwrap();
+        assert!(gzip.unwrap().len().max(brotli.unwrap().len()) < module.len() / 2);
+    }
 
     #[test]
     fn there_is_a_first_page() {
