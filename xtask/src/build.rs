@@ -5,7 +5,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
@@ -21,9 +20,7 @@ const OPTIMISED_PROFILE: &str = ".config/optimised.toml";
 pub(crate) const OPTIMISED: [&str; 6] =
     ["--config", OPTIMISED_PROFILE, "--workspace", "--test", "seeds", "--locked"];
 /// Commit of the latest release. Tests upgrade a cluster of that release to this tree.
-const PREVIOUS_RELEASE: &str = "dea595cf";
-
-const LIMIT: Duration = Duration::from_secs(1_800);
+const PREVIOUS_RELEASE: &str = "3b3ee10b";
 
 /// Set when [`product`] has succeeded. Asking cargo again would wait for any other build in the same directory.
 static IS_PRODUCT_BUILT: AtomicBool = AtomicBool::new(false);
@@ -34,8 +31,8 @@ pub(crate) fn product(root: &Path) -> Result<Outcome> {
         return Ok(Outcome::PASSED);
     }
     let mut command = tools::cargo(root);
-    command.args(["build", "--quiet", "--all-targets"]).args(PRODUCT);
-    let outcome = process::run(command, LIMIT)?;
+    command.args(["build", "--all-targets"]).args(PRODUCT);
+    let outcome = process::run_build(command)?;
     IS_PRODUCT_BUILT.store(!outcome.is_failed(), Ordering::Relaxed);
     Ok(outcome)
 }
@@ -43,8 +40,8 @@ pub(crate) fn product(root: &Path) -> Result<Outcome> {
 /// Builds the simulator with optimisation.
 pub(crate) fn optimised(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
-    command.args(["build", "--quiet", "--bin", "iris-sim"]).args(OPTIMISED);
-    process::run(command, LIMIT)
+    command.args(["build", "--bin", "iris-sim"]).args(OPTIMISED);
+    process::run_build(command)
 }
 
 /// Builds the binary of the latest release from its commit, with the libraries that it shares with the debug build.
@@ -57,7 +54,7 @@ fn previous(root: &Path) -> Result<Outcome> {
         let mut unpack = Command::new("bash");
         unpack.current_dir(root).args(["-o", "pipefail", "-c", r#"git archive "$0" | tar -x -C "$1""#]);
         unpack.arg(PREVIOUS_RELEASE).arg(&unfinished);
-        if process::run(unpack, LIMIT)?.is_failed() {
+        if process::run_build(unpack)?.is_failed() {
             bail!("this clone lacks the commit {PREVIOUS_RELEASE}: `git fetch --unshallow` brings it");
         }
         fs::rename(unfinished, &source)?;
@@ -65,35 +62,26 @@ fn previous(root: &Path) -> Result<Outcome> {
     let mut command = Command::new("cargo");
     command.current_dir(source).env("CARGO_BUILD_BUILD_DIR", &target).env("CARGO_INCREMENTAL", "0");
     // The test program is small, and gives the libraries the features that they have in the debug build.
-    command.args(["build", "--quiet", "--bin", "iris", "--test", "connections"]).args(PRODUCT);
+    command.args(["build", "--bin", "iris", "--test", "connections"]).args(PRODUCT);
     command.arg("--target-dir").arg(target.join("previous"));
-    process::run(command, LIMIT)
+    process::run_build(command)
 }
 
 /// Builds the release binary, and the scenarios of `testing/scenarios/` that measure it.
 fn shipped(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
-    command.args([
-        "build",
-        "--quiet",
-        "--release",
-        "--locked",
-        "--package",
-        "iris",
-        "--package",
-        "iris-scenarios",
-    ]);
-    process::run(command, LIMIT)
+    command.args(["build", "--release", "--locked", "--package", "iris", "--package", "iris-scenarios"]);
+    process::run_build(command)
 }
 
 /// Builds the examples whose instructions are counted, with the profile of releases.
 fn counted_examples(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
-    command.args(["build", "--quiet", "--release", "--locked", "--examples"]);
+    command.args(["build", "--release", "--locked", "--examples"]);
     command.args(["--package", "iris-worker", "--package", "iris-edge"]);
     // Without this feature rustix looks for the clock in a library of the kernel that valgrind has unmapped.
     command.args(["--features", "rustix/use-libc-auxv"]);
-    process::run(command, LIMIT)
+    process::run_build(command)
 }
 
 /// Builds the fuzz targets with libFuzzer. Only the crates of this repository get instrumentation. No other program may
@@ -101,9 +89,9 @@ fn counted_examples(root: &Path) -> Result<Outcome> {
 fn fuzz_targets(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
     command.env("RUSTC_WORKSPACE_WRAPPER", root.join("testing/fuzz/instrument.sh"));
-    command.args(["build", "--quiet", "--locked", "--config", OPTIMISED_PROFILE]);
+    command.args(["build", "--locked", "--config", OPTIMISED_PROFILE]);
     command.args(["--package", "iris-fuzz", "--bin", "iris-fuzz", "--features", "libfuzzer"]);
-    process::run(command, LIMIT)
+    process::run_build(command)
 }
 
 /// Writes the profile `dev` into `folder` as a configuration file of Cargo, and returns its path. With that, a build outside the

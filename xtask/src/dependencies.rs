@@ -2,14 +2,11 @@
 //! cargo-machete finds dependencies that are not used.
 
 use std::path::Path;
-use std::time::Duration;
 
 use anyhow::Result;
 
 use crate::outcome::Outcome;
 use crate::{process, tools, wheel};
-
-const LIMIT: Duration = Duration::from_secs(120);
 
 /// Checks the rules in `deny.toml`, and that every dependency is used. Needs no network.
 pub(crate) fn check(root: &Path) -> Result<Outcome> {
@@ -25,7 +22,7 @@ pub(crate) fn check(root: &Path) -> Result<Outcome> {
     python.args(["check", "bans", "licenses", "sources"]);
     let mut unused = tools::cargo(root);
     unused.args(["machete", "."]);
-    Ok(process::run(rules, LIMIT)?.and(process::run(python, LIMIT)?).and(process::run(unused, LIMIT)?))
+    Ok(process::run_build(rules)?.and(process::run_build(python)?).and(process::run_build(unused)?))
 }
 
 /// Checks the dependencies for known vulnerabilities. Needs the network.
@@ -36,5 +33,5 @@ pub(crate) fn advisories(root: &Path) -> Result<Outcome> {
     }
     let mut known = tools::cargo(root);
     known.args(["deny", "--locked", "check", "advisories"]);
-    process::run(known, LIMIT)
+    process::run_build(known)
 }

@@ -5,7 +5,6 @@
 
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::time::Duration;
 
 use anyhow::Result;
 
@@ -16,14 +15,13 @@ const FOLDER: &str = "crates/e2ee/differential";
 const VECTORS: &str = "crates/e2ee/tests/vectors/iris.json";
 /// Python code that fails if the library is too old for X-Wing.
 const PROBE: &str = "from cryptography.hazmat.primitives.hpke import MLKEM768X25519PrivateKey";
-const LIMIT: Duration = Duration::from_secs(1_800);
 
 pub(crate) fn run(root: &Path) -> Result<Outcome> {
     let mut groups = Command::new("cargo");
-    groups.current_dir(root).args(["test", "--quiet", "--locked", "--manifest-path"]);
+    groups.current_dir(root).args(["test", "--locked", "--manifest-path"]);
     groups.arg(format!("{FOLDER}/Cargo.toml")).arg("--target-dir");
     groups.arg(process::target_directory(root).join("differential"));
-    Ok(layouts(root)?.and(process::run(groups, LIMIT)?))
+    Ok(layouts(root)?.and(process::run_build(groups)?))
 }
 
 fn layouts(root: &Path) -> Result<Outcome> {
@@ -33,5 +31,5 @@ fn layouts(root: &Path) -> Result<Outcome> {
     }
     let mut command = Command::new("python3");
     command.current_dir(root).arg(format!("{FOLDER}/layouts.py")).arg(VECTORS);
-    process::run(command, LIMIT)
+    process::run_build(command)
 }

@@ -4,7 +4,6 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::Duration;
 
 use anyhow::{Context, Result};
 
@@ -17,9 +16,6 @@ const EXEMPT: &str = ".config/lint-exempt.txt";
 /// Packages with the tools for Python.
 const PYTHON_TOOLS: [&str; 2] = ["ruff==0.16.9", "mypy==2.3.0"];
 const BIOME: &str = "web/node_modules/@biomejs/biome/bin/biome";
-const LIMIT: Duration = Duration::from_secs(1_200);
-/// Clippy runs beside the Rust tests with a lower priority. On two cores it hardly advances until they have ended.
-const CLIPPY_LIMIT: Duration = Duration::from_secs(2_700);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Language {
@@ -35,14 +31,14 @@ pub(crate) fn format(root: &Path) -> Result<Outcome> {
     command.args(["fmt", "--all", "--check"]);
     let mut python = tools::cargo(root);
     python.args(["fmt", "--check", "--manifest-path", wheel::MANIFEST]);
-    Ok(process::run(command, LIMIT)?.and(process::run(python, LIMIT)?))
+    Ok(process::run_build(command)?.and(process::run_build(python)?))
 }
 
 /// Checks all Rust code with Clippy.
 pub(crate) fn clippy(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
-    command.args(["clippy", "--workspace", "--all-targets", "--locked", "--quiet", "--", "-D", "warnings"]);
-    process::run(command, CLIPPY_LIMIT)
+    command.args(["clippy", "--workspace", "--all-targets", "--locked", "--", "-D", "warnings"]);
+    process::run_build(command)
 }
 
 /// Checks the files in other languages than Rust that are not exempt.
@@ -90,9 +86,9 @@ pub(crate) fn install_python_packages(root: &Path, packages: &[&str]) -> Result<
     if !directory.exists() {
         let unfinished = directory.with_file_name(format!("{name}-unfinished"));
         let mut pip = Command::new("python3");
-        pip.args(["-m", "pip", "install", "--quiet", "--upgrade", "--no-compile", "--target"]);
+        pip.args(["-m", "pip", "install", "--upgrade", "--no-compile", "--target"]);
         pip.arg(&unfinished).args(packages);
-        if process::run(pip, LIMIT)?.is_failed() {
+        if process::run_build(pip)?.is_failed() {
             return Ok(None);
         }
         fs::rename(unfinished, &directory).context("cannot keep the tools for Python")?;
@@ -106,7 +102,7 @@ fn run_on(root: &Path, mut tool: Command, files: &[&str]) -> Result<Outcome> {
         return Ok(Outcome::NOTHING);
     }
     tool.current_dir(root).args(files);
-    process::run(tool, LIMIT)
+    process::run_build(tool)
 }
 
 /// Returns the files in a language that are neither exempt nor built from others.

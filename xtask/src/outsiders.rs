@@ -3,7 +3,6 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 
@@ -16,19 +15,18 @@ const INSTALL: &str = r#"cargo install --locked --git "$REPOSITORY" iris"#;
 /// Targets for which the Rust SDK has to compile. Each has a section in [`SETTINGS`].
 const OTHER_SYSTEMS: [&str; 2] = ["aarch64-apple-darwin", "x86_64-pc-windows-msvc"];
 const SETTINGS: &str = ".config/other-systems.toml";
-const LIMIT: Duration = Duration::from_secs(1_800);
 
 /// Checks the types of the Rust SDK for macOS and Windows.
 pub(crate) fn other_systems(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
-    command.args(["check", "--quiet", "--locked", "--package", "iris-client", "--config", SETTINGS]);
+    command.args(["check", "--locked", "--package", "iris-client", "--config", SETTINGS]);
     for target in OTHER_SYSTEMS {
         if let skipped @ Outcome::Skipped(_) = prerequisites::install_target(root, target) {
             return Ok(skipped);
         }
         command.args(["--target", target]);
     }
-    process::run(command, LIMIT)
+    process::run_build(command)
 }
 
 /// Installs the program from the last commit with the document's command, and lets the client in Python chat through it.
@@ -38,12 +36,12 @@ pub(crate) fn install_from_git(root: &Path) -> Result<Outcome> {
     let target = process::target_directory(root);
     let place = target.join("installed");
     let mut command = Command::new("sh");
-    command.args(["-c", &format!("{INSTALL} --debug --force --quiet")]).current_dir(root);
+    command.args(["-c", &format!("{INSTALL} --debug --force")]).current_dir(root);
     command.env("REPOSITORY", format!("file://{}", root.display())).env("CARGO_INSTALL_ROOT", &place);
     command.env("CARGO_TARGET_DIR", place.join("target")).env("CARGO_BUILD_BUILD_DIR", &target);
     command.env("CARGO_INCREMENTAL", "0");
     command.env("RUSTC_WORKSPACE_WRAPPER", wrapper_of_commit(root, &place)?);
-    let installed = process::run(command, LIMIT)?;
+    let installed = process::run_build(command)?;
     if installed.is_failed() {
         return Ok(installed);
     }
@@ -65,7 +63,7 @@ pub(crate) fn sdk_from_git(root: &Path) -> Result<Outcome> {
     let target = process::target_directory(root);
     let place = target.join("outsider");
     let script = format!(
-        "cargo init --quiet --vcs none --name outsider; {}; cargo build --quiet --config \"$0\"",
+        "cargo init --vcs none --name outsider; {}; cargo build --config \"$0\"",
         additions.join("; ")
     );
     let mut command = Command::new("sh");
@@ -73,7 +71,7 @@ pub(crate) fn sdk_from_git(root: &Path) -> Result<Outcome> {
     command.env("REPOSITORY", format!("file://{}", root.display()));
     command.env("CARGO_TARGET_DIR", &place).env("CARGO_BUILD_BUILD_DIR", &target);
     command.env("CARGO_INCREMENTAL", "0");
-    let outcome = process::run(command, LIMIT);
+    let outcome = process::run_build(command);
     fs::remove_dir_all(project)?;
     outcome
 }

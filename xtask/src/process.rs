@@ -5,22 +5,24 @@ use std::fs;
 use std::io::{BufRead, BufReader, PipeReader, pipe};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::sync::OnceLock;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 
+use crate::descendants::Descendants;
 use crate::outcome::{Outcome, counted};
 use crate::processor_time;
+use crate::watchdog::{Limit, Watchdog};
 
 /// Maximum number of output lines that wait to be printed.
 const LINES_WAITING_MAX: usize = 1_024;
 /// Number of a failed command's lines that are kept.
 const FAILURE_LINES_MAX: usize = 30;
-
-/// Time at which all commands have to be finished. The test command sets it once.
-static DEADLINE: OnceLock<Instant> = OnceLock::new();
+/// Time between two looks at a command's processes.
+const CHECK_INTERVAL: Duration = Duration::from_secs(2);
+/// Time without output after which a line shows that a command still runs.
+const SILENCE_MAX: Duration = Duration::from_secs(30);
 
 thread_local! {
     /// Name of the step that this thread runs. It is printed before each line of output, because several steps run at
@@ -33,12 +35,6 @@ thread_local! {
 /// Returns and forgets the last command of this thread that has failed, with the end of its output.
 pub(crate) fn take_failure() -> Option<String> {
     FAILURE.take()
-}
-
-/// Ends all commands that are still running after `limit`.
-#[allow(clippy::disallowed_methods, reason = "a tool: the whole run is bounded in time")]
-pub(crate) fn end_all_after(limit: Duration) {
-    DEADLINE.get_or_init(|| Instant::now() + limit);
 }
 
 /// Sets the name that is printed before each line of output of the commands that this thread runs.
@@ -56,10 +52,19 @@ pub(crate) fn yield_to_others() -> Result<()> {
     status.success().then_some(()).context("renice failed")
 }
 
+/// Runs a test, which may take `limit` by the clock.
+pub(crate) fn run(command: Command, limit: Duration) -> Result<Outcome> {
+    run_within(command, Limit::Clock(limit))
+}
+
+/// Runs a build, a download or an installation, for as long as it works.
+pub(crate) fn run_build(command: Command) -> Result<Outcome> {
+    run_within(command, Limit::WhileWorking)
+}
+
 /// Runs a command and prints its output. Returns the number of tests in the output, or counts the command itself as one
-/// test. If the command takes longer than `limit`, ends it with all processes that it has started, and returns a
-/// failure.
-pub(crate) fn run(mut command: Command, limit: Duration) -> Result<Outcome> {
+/// test. If the command passes its limit, ends it with all processes that it has started, and returns an error.
+pub(crate) fn run_within(mut command: Command, limit: Limit) -> Result<Outcome> {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     let shown = words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ");
     print_labelled(&format!("$ {shown}"));
@@ -70,21 +75,18 @@ pub(crate) fn run(mut command: Command, limit: Duration) -> Result<Outcome> {
     // `command` keeps the writing end of the pipe open until it is dropped.
     drop(command);
     let mut output = String::new();
-    let outcome = match show(&lines_of(reader), limit, &mut output) {
-        Ok(()) => judge(counted(&output), processor_time::wait(&mut child)?.success()),
-        Err(TooLong) => {
-            end_with_descendants(&child);
-            let _ = processor_time::wait(&mut child);
-            let reason = format!("ended because it took too long: {shown}");
-            print_labelled(&reason);
-            output.push_str(&reason);
-            Outcome::FAILED
-        }
-    };
+    let reason_to_end = show(&lines_of(reader), &child, limit, &mut output);
+    if reason_to_end.is_some() {
+        Descendants::of(child.id()).kill();
+    }
+    let outcome = judge(counted(&output), processor_time::wait(&mut child)?.success());
     if outcome.is_failed() {
         FAILURE.set(Some(format!("$ {shown}\n{}", about_failure(&output))));
     }
-    Ok(outcome)
+    match reason_to_end {
+        Some(reason) => bail!("ended because {reason}: {shown}"),
+        None => Ok(outcome),
+    }
 }
 
 /// Returns the lines that tell why a command has failed. Node reports a failed test in its place, and others do at the end.
@@ -123,8 +125,6 @@ pub(crate) fn is_present(program: &str, argument: &str) -> bool {
     quiet.is_ok_and(|status| status.success())
 }
 
-struct TooLong;
-
 fn judge((passed, failed): (u64, u64), success: bool) -> Outcome {
     match (passed + failed, success) {
         (0, true) => Outcome::PASSED,
@@ -146,44 +146,47 @@ fn lines_of(reader: PipeReader) -> Receiver<String> {
     receiver
 }
 
+/// Prints and collects the lines of a command until they end, or until it passes its limit. Then returns the reason to end it.
 #[allow(clippy::disallowed_methods, reason = "a tool: steps are bounded in time")]
-fn show(lines: &Receiver<String>, limit: Duration, output: &mut String) -> Result<(), TooLong> {
-    let own_end = Instant::now() + limit;
-    let end = DEADLINE.get().map_or(own_end, |all| own_end.min(*all));
+fn show(lines: &Receiver<String>, child: &Child, limit: Limit, output: &mut String) -> Option<String> {
+    let start = Instant::now();
+    let mut watchdog = Watchdog::new(limit);
+    let mut next_check = CHECK_INTERVAL;
+    let mut last_printed = Duration::ZERO;
     loop {
-        match lines.recv_timeout(end.saturating_duration_since(Instant::now())) {
+        match lines.recv_timeout(CHECK_INTERVAL) {
             Ok(line) => {
+                last_printed = start.elapsed();
+                watchdog.note_line(last_printed, &line);
                 print_labelled(&line);
                 output.push_str(&line);
                 output.push('\n');
             }
-            Err(RecvTimeoutError::Disconnected) => return Ok(()),
-            Err(RecvTimeoutError::Timeout) => return Err(TooLong),
+            Err(RecvTimeoutError::Disconnected) => return None,
+            Err(RecvTimeoutError::Timeout) => {}
+        }
+        let now = start.elapsed();
+        if now < next_check {
+            continue;
+        }
+        next_check = now + CHECK_INTERVAL;
+        let processes = Descendants::of(child.id());
+        if let Some(reason) = watchdog.check(now, processes.work()) {
+            return Some(reason);
+        }
+        if now >= last_printed + SILENCE_MAX {
+            last_printed = now;
+            print_progress(now, &processes);
         }
     }
 }
 
-fn end_with_descendants(child: &Child) {
-    let mut processes = vec![child.id()];
-    let mut next = 0;
-    while let Some(&parent) = processes.get(next) {
-        processes.extend(children_of(parent));
-        next += 1;
-    }
-    let _ = Command::new("kill").arg("-KILL").args(processes.iter().map(u32::to_string)).status();
-}
-
-/// Returns all processes whose parent is the process `parent`, according to `/proc/N/stat`.
-fn children_of(parent: u32) -> Vec<u32> {
-    let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
-    entries
-        .filter_map(|entry| {
-            let process: u32 = entry.file_name().to_str()?.parse().ok()?;
-            let stat = fs::read_to_string(entry.path().join("stat")).ok()?;
-            let mut fields = stat.rsplit_once(") ")?.1.split(' ');
-            (fields.nth(1)?.parse::<u32>().ok()? == parent).then_some(process)
-        })
-        .collect()
+fn print_progress(taken: Duration, processes: &Descendants) {
+    let crates = processes.crates();
+    let activity =
+        if crates.is_empty() { "running".to_owned() } else { format!("compiling {}", crates.join(", ")) };
+    let used = processes.work().processor_time.as_secs();
+    print_labelled(&format!("still {activity} after {} s, with {used} s of processor time", taken.as_secs()));
 }
 
 #[cfg(test)]
@@ -198,11 +201,11 @@ mod tests {
     }
 
     #[test]
-    fn a_command_that_takes_too_long_is_ended_with_what_it_started() -> Result<()> {
+    fn a_command_that_takes_too_long_is_ended_with_what_it_started() {
         let mut command = Command::new("sh");
         command.args(["-c", "sleep 1000 & wait"]);
-        assert_eq!(run(command, Duration::from_millis(200))?, Outcome::FAILED);
-        Ok(())
+        let error = run(command, Duration::from_secs(1)).unwrap_err();
+        assert_eq!(error.to_string(), "ended because it has run for 1 s: sh -c sleep 1000 & wait");
     }
 
     #[test]

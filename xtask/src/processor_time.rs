@@ -10,7 +10,7 @@ use std::time::Duration;
 use std::{fs, io};
 
 /// Unit of the times in `/proc/self/stat`.
-const TICK: Duration = Duration::from_millis(10);
+pub(crate) const TICK: Duration = Duration::from_millis(10);
 
 /// Locked while a thread waits for a child, so that it does not count the children of other threads.
 static WAITING: Mutex<()> = Mutex::new(());

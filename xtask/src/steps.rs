@@ -1,7 +1,7 @@
 //! The steps of `cargo xtask test`, and the order in which they run.
 
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use anyhow::{Context, Result};
 
@@ -111,11 +111,6 @@ const PHASES: &[Phase] = &[
 pub(crate) const COMMANDS: &[&str] =
     &["figures", "bench gateway", "bench soak", "bench hot-recipient", "bench overload", "bench reconnect"];
 
-/// Time after which all steps are ended. The speed of a shared machine varies twofold.
-const ALL_LIMIT: Duration = Duration::from_secs(85 * 60);
-/// The same for a full run, which has about three times the work.
-const FULL_LIMIT: Duration = Duration::from_secs(240 * 60);
-
 fn all_steps() -> impl Iterator<Item = &'static Step> {
     PHASES.iter().flat_map(|phase| phase.waiting.iter().chain(phase.computing))
 }
@@ -129,7 +124,6 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
 #[allow(clippy::disallowed_methods, reason = "a tool: the whole run is timed")]
 pub(crate) fn test(root: &Path, tier: Tier) -> Outcome {
     let start = Instant::now();
-    process::end_all_after(tier.choose(ALL_LIMIT, FULL_LIMIT));
     let finished = PHASES.iter().flat_map(|phase| run_phase(phase, root, tier)).collect();
     report::print(finished, start.elapsed())
 }

@@ -5,7 +5,6 @@ use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::time::Duration;
 
 use anyhow::Result;
 
@@ -13,8 +12,6 @@ use crate::outcome::Outcome;
 use crate::process;
 
 const TOOLS: [&str; 3] = ["cargo-deny", "cargo-machete", "cargo-nextest"];
-/// Time limit for installing the tools. Compiling them takes minutes if no packages are available.
-const INSTALL_LIMIT: Duration = Duration::from_secs(1_200);
 
 /// Installs the missing tools: as packages of conda-forge if `micromamba` is available, and otherwise from their
 /// source.
@@ -25,20 +22,16 @@ pub(crate) fn install(root: &Path) -> Result<Outcome> {
     }
     if process::is_present("micromamba", "--version") {
         let mut packages = Command::new("micromamba");
-        packages.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
+        packages.args(["create", "--yes", "--channel", "conda-forge", "--prefix"]);
         packages.arg(directory(root)).args(TOOLS);
-        if process::run(packages, INSTALL_LIMIT)? == Outcome::PASSED {
+        if process::run_build(packages)? == Outcome::PASSED {
             return Ok(Outcome::PASSED);
         }
     }
     let mut source = Command::new("cargo");
     source.current_dir(root).args(["install", "--locked", "--root"]).arg(directory(root)).args(&missing);
     let by_hand = format!("cargo install --locked {}", missing.join(" "));
-    Ok(if process::run(source, INSTALL_LIMIT)?.is_failed() {
-        Outcome::Skipped(by_hand)
-    } else {
-        Outcome::PASSED
-    })
+    Ok(if process::run_build(source)?.is_failed() { Outcome::Skipped(by_hand) } else { Outcome::PASSED })
 }
 
 /// Installs `otel-tui`, which contains the OpenTelemetry Collector, unless it is there. Debian has no collector.
@@ -84,10 +77,10 @@ pub(crate) fn install_kubernetes(root: &Path) -> Result<Outcome> {
 fn install_package(package: &str, directory: &Path, is_there: impl Fn() -> bool) -> Result<Outcome> {
     if !is_there() && process::is_present("micromamba", "--version") {
         let mut command = Command::new("micromamba");
-        command.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
+        command.args(["create", "--yes", "--channel", "conda-forge", "--prefix"]);
         command.arg(directory).args(package.split(' '));
         // The next look tells if it has worked.
-        let _ = process::run(command, INSTALL_LIMIT)?;
+        let _ = process::run_build(command)?;
     }
     Ok(if is_there() {
         Outcome::PASSED

@@ -2,7 +2,6 @@
 //! suite.
 
 use std::path::Path;
-use std::time::Duration;
 
 use anyhow::{Result, bail};
 
@@ -10,7 +9,6 @@ use crate::outcome::Outcome;
 use crate::{process, tools};
 
 const FILES: [&str; 2] = ["rfc9180.json", "rfc9420.json"];
-const LIMIT: Duration = Duration::from_secs(900);
 
 pub(crate) fn run(root: &Path, directory: &Path) -> Result<Outcome> {
     if let Some(file) = FILES.iter().find(|file| !directory.join(file).is_file()) {
@@ -21,7 +19,7 @@ pub(crate) fn run(root: &Path, directory: &Path) -> Result<Outcome> {
     }
     let mut command = tools::cargo(root);
     command.env("IRIS_VECTORS", std::path::absolute(directory)?);
-    command.args(["test", "--quiet", "--locked", "--package", "iris-e2ee", "--lib"]);
+    command.args(["test", "--locked", "--package", "iris-e2ee", "--lib"]);
     command.args(["--", "--ignored", "cipher_suite::published_tests::"]);
-    process::run(command, LIMIT)
+    process::run_build(command)
 }

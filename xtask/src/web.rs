@@ -11,7 +11,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
 
 use anyhow::{Context, Result};
 
@@ -22,7 +21,6 @@ use crate::{build as rust, process, web_inputs};
 /// Directories in `web/` with built files that are committed.
 const BUILT: &[&str] = &["sdk/dist", "app/dist"];
 const MODULE: &str = "iris_client_web.wasm";
-const BUILD_LIMIT: Duration = Duration::from_secs(900);
 /// Folder of the WebAssembly module and its JavaScript, which the sources of the SDK import. It is not committed.
 const MODULE_FOLDER: &str = "web/sdk/src/wasm";
 /// TypeScript projects, whose types are checked.
@@ -35,11 +33,9 @@ pub(crate) fn build(root: &Path, check: bool) -> Result<Outcome> {
         return Ok(missing);
     }
     let out = if check { root.join("target/web/check") } else { root.join("web") };
-    let made = packages(root)?.and(module(root, &[], &root.join(MODULE_FOLDER))?).and(node(
-        root,
-        &["web/build.mjs", &out.to_string_lossy()],
-        BUILD_LIMIT,
-    )?);
+    let made = packages(root)?
+        .and(module(root, &[], &root.join(MODULE_FOLDER))?)
+        .and(node(root, &["web/build.mjs", &out.to_string_lossy()])?);
     if made.is_failed() {
         return Ok(made);
     }
@@ -67,7 +63,7 @@ pub(crate) fn types(root: &Path) -> Result<Outcome> {
     fs::copy(root.join("web/sdk/dist/wasm").join(declarations), root.join(MODULE_FOLDER).join(declarations))?;
     let mut all = packages(root)?;
     for project in PROJECTS {
-        all = all.and(node(root, &[TSC, "--noEmit", "--project", project], BUILD_LIMIT)?);
+        all = all.and(node(root, &[TSC, "--noEmit", "--project", project])?);
     }
     Ok(all)
 }
@@ -76,7 +72,7 @@ pub(crate) fn types(root: &Path) -> Result<Outcome> {
 pub(crate) fn screenshots(root: &Path) -> Result<Outcome> {
     match missing().or_else(no_browser) {
         Some(missing) => Ok(missing),
-        None => Ok(packages(root)?.and(node(root, &["web/tests/screenshots.mjs"], BUILD_LIMIT)?)),
+        None => Ok(packages(root)?.and(node(root, &["web/tests/screenshots.mjs"])?)),
     }
 }
 
@@ -117,7 +113,7 @@ pub(crate) fn packages(root: &Path) -> Result<Outcome> {
     }
     let mut command = Command::new("npm");
     command.current_dir(root.join("web")).args(["ci", "--ignore-scripts"]);
-    process::run(command, BUILD_LIMIT)
+    process::run_build(command)
 }
 
 /// Locked while the WebAssembly module is built. Two steps may need it with different features, but there is only one
@@ -132,20 +128,20 @@ pub(crate) fn module(root: &Path, features: &[&str], out: &Path) -> Result<Outco
     compile
         .current_dir(root)
         .env("RUSTFLAGS", remapped(root)?)
-        .args(["build", "--quiet", "--locked", "--package", "iris-client-web", "--profile", "web"])
+        .args(["build", "--locked", "--package", "iris-client-web", "--profile", "web"])
         .args(["--target", WASM_TARGET, "--target-dir"])
         .arg(&target)
         .args(features);
-    let compiled = process::run(compile, BUILD_LIMIT)?;
+    let compiled = process::run_build(compile)?;
     let mut bind = Command::new("cargo");
     bind.current_dir(root)
-        .args(["run", "--quiet", "--locked", "--manifest-path", "web/bindgen/Cargo.toml", "--target-dir"])
+        .args(["run", "--locked", "--manifest-path", "web/bindgen/Cargo.toml", "--target-dir"])
         .arg(root.join("target/web/bindgen"))
         .arg("--")
         .arg(target.join(WASM_TARGET).join("web").join(MODULE))
         .arg(out);
     fs::create_dir_all(out)?;
-    Ok(compiled.and(process::run(bind, BUILD_LIMIT)?))
+    Ok(compiled.and(process::run_build(bind)?))
 }
 
 /// Returns compiler options that replace the paths of this machine by fixed names.
@@ -160,8 +156,8 @@ fn remapped(root: &Path) -> Result<String> {
     Ok(flags.collect::<Vec<_>>().join(" "))
 }
 
-fn node(root: &Path, arguments: &[&str], limit: Duration) -> Result<Outcome> {
-    process::run(node_command(root, arguments), limit)
+fn node(root: &Path, arguments: &[&str]) -> Result<Outcome> {
+    process::run_build(node_command(root, arguments))
 }
 
 pub(crate) fn node_command(root: &Path, arguments: &[&str]) -> Command {
@@ -170,17 +166,14 @@ pub(crate) fn node_command(root: &Path, arguments: &[&str]) -> Command {
     command
 }
 
-/// Returns the names of the files that differ between the committed and the new build. Compressed files are not
-/// compared, because they depend on the version of the compression library. `web/build.mjs` makes them together,
-/// and the build of the server checks that those of gzip have the right length.
+/// Returns the names of the files that differ between the committed and the new build.
 fn differences(committed: &Path, built: &Path) -> Result<Vec<String>> {
     let (mut one, mut other) = (BTreeMap::new(), BTreeMap::new());
     for directory in BUILT {
         read(committed, Path::new(directory), &mut one)?;
         read(built, Path::new(directory), &mut other)?;
     }
-    let all = one.keys().chain(other.keys().filter(|name| !one.contains_key(*name)));
-    let names = all.filter(|name| !name.ends_with(".gz") && !name.ends_with(".br"));
+    let names = one.keys().chain(other.keys().filter(|name| !one.contains_key(*name)));
     Ok(names.filter(|name| one.get(*name) != other.get(*name)).cloned().collect())
 }
 
