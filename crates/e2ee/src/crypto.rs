@@ -44,6 +44,7 @@ impl Label {
     pub(crate) const BACKUP_VALUE: Self = Self("iris key backup value 1");
     pub(crate) const BOX: Self = Self("iris box 1");
     pub(crate) const CREDENTIAL: Self = Self("iris device credential 1");
+    pub(crate) const ENDORSEMENT: Self = Self("iris endorsement 1");
     pub(crate) const INVITATION_KEY: Self = Self("iris invitation key 1");
     pub(crate) const KEY_EVENT: Self = Self("iris key event 1");
     pub(crate) const LIST_ENTRY: Self = Self("iris device list entry 1");

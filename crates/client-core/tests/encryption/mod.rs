@@ -33,3 +33,4 @@ mod removal;
 mod repair;
 mod restores;
 mod shared_ids;
+mod unfinished_list;

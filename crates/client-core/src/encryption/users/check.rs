@@ -69,7 +69,7 @@ pub(super) struct Check {
     /// `true` once a check of this connection has read the device list.
     pub(super) has_read: bool,
     /// `true` if the checks cannot bring about what messages wait for, so that those leave without it.
-    is_stuck: bool,
+    pub(super) is_stuck: bool,
 }
 
 impl Check {

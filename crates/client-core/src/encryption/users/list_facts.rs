@@ -1,6 +1,6 @@
 //! Facts about the user's own device list that follow from the order of its entries.
 
-use iris_e2ee::{DeviceKey, DeviceList, ListChange, PublicKey, RecoveryKey};
+use iris_e2ee::{DeviceKey, DeviceList, ListChange, Member, PublicKey, RecoveryKey};
 
 /// Chance that somebody outside the device list knows the secrets of the key backup that it names.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,8 +58,13 @@ impl ListFacts {
 
 /// Returns the key that has signed the first entry of the list.
 pub(super) fn first_key(list: &DeviceList) -> Option<PublicKey> {
+    first_member(list).map(|member| member.key)
+}
+
+/// Returns the device that has begun the list.
+pub(super) fn first_member(list: &DeviceList) -> Option<Member> {
     if let Some((ListChange::Create(first), _)) = list.changes().next() {
-        Some(first.member().key)
+        Some(first.member().clone())
     } else {
         None
     }

@@ -136,9 +136,7 @@ impl Users {
     /// Returns the entry that brings a key of this device into the list, if the device can sign that itself.
     pub(super) fn enter_list(&mut self, view: &View, cx: &mut Context<'_>) -> Option<KeyRequest> {
         if self.own_list().is_none() {
-            // Whoever finds the device list has to find prekeys, too.
-            let key = self.keys.key().filter(|_| self.prekeys.has_signed)?;
-            return self.begin_identity(&DeviceList::create(key, cx.time));
+            return self.begin_first_list(view, cx);
         }
         if self.membership.must_renew {
             return self.renew(cx);

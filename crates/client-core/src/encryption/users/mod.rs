@@ -8,6 +8,7 @@
 //! |---|---|
 //! | `chain.rs`, `lists.rs`, `list_records.rs` | device lists of all users |
 //! | `trust.rs`, `comparisons.rs`, `strict.rs`, `strict_setting.rs` | compared safety numbers, and the strict behaviour |
+//! | `first_list.rs` | the beginning of the user's first device list |
 //! | `list_repair.rs` | the own device list after a restore of the server |
 //! | `own_keys.rs`, `membership.rs`, `removal.rs` | this device's keys, and the ways into and out of the device list |
 //! | `backup_secrets.rs`, `recovery.rs`, `shared_values.rs` | the key backup's secrets, and their ways to other devices |
@@ -21,6 +22,7 @@ mod backup_secrets;
 mod chain;
 mod check;
 mod comparisons;
+mod first_list;
 mod invitation;
 mod list_facts;
 mod list_records;

@@ -1,7 +1,8 @@
 //! The recovery key: makes it, and approves this device with it.
 //!
 //! Two entries install it. The first names it. The second is signed by it, and comes after its copy of the key backup's
-//! secrets is at the server. A device uses the key only on a list with such a signature.
+//! secrets is at the server. A device uses the key only on a list with such a signature, or with the key's endorsement:
+//! see `first_list.rs`.
 
 use iris_e2ee::{DeviceList, KeyBackup, RecoveryKey, Signer};
 use iris_types::keys::KeyRequest;
@@ -37,8 +38,8 @@ impl ClientCore {
 }
 
 impl Users {
-    /// Takes the key backup's secrets from the copy for `key`. Returns the entry that approves this device, `None` if the
-    /// list has it.
+    /// Takes the key backup's secrets from the copy for `key`. Returns the next entry on the way to this device's approval,
+    /// `None` if the list has the device.
     pub(super) fn recover(
         &mut self,
         key: &RecoveryKey,
@@ -46,9 +47,10 @@ impl Users {
         cx: &mut Context<'_>,
     ) -> Result<Option<KeyRequest>, EncryptionFailure> {
         if !self.own_list().is_some_and(DeviceList::has_recovery_key) {
-            return Err(EncryptionFailure::NoRecoveryKey);
+            return self.endorsed_entry(Some(key), view).map(Some).ok_or(EncryptionFailure::NoRecoveryKey);
         }
-        if !view.facts.belongs_to(key) {
+        let is_own = view.facts.belongs_to(key) || view.facts.names(key) && self.is_endorsed_by(key, view);
+        if !is_own {
             return Err(EncryptionFailure::WrongRecoveryKey);
         }
         let had_entry = self.has_entry();
@@ -123,6 +125,9 @@ impl Users {
     /// Returns the entry that names the configured recovery key, in a list that this device has begun.
     pub(super) fn name_recovery_key(&mut self, view: &View, cx: &mut Context<'_>) -> Option<KeyRequest> {
         let own = self.own()?;
+        if let Some(entry) = self.endorsed_entry(self.config.recovery_key.as_ref(), view) {
+            return Some(entry);
+        }
         let key = self.installed_key(view).or(self.config.recovery_key.as_ref())?;
         if view.facts.names(key) {
             if !own.list.is_recovery_x_wing_key(&self.keys.state.recovery_x_wing_key) {
@@ -151,7 +156,7 @@ impl Users {
     }
 
     /// Returns `true` while this device has yet to name or sign with the recovery key of its application. Messages wait for
-    /// that, because the key opens nothing before its signature.
+    /// that, because the signature comes after the key's copy of the secrets.
     pub(crate) fn is_installing_recovery_key(&self) -> bool {
         if self.installs_chosen_key() {
             return true;

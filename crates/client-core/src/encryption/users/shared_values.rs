@@ -8,6 +8,7 @@
 //! recovery/copy  copy of the secrets for the recovery key 4+n · tag. A replaced one can stay as recovery/copy/NUMBER
 //! user/key       the signed user key, which the server gives to everybody with the device list
 //! compared       compared contacts, encrypted
+//! endorsement/NAME  the recovery key's endorsement of the list that this device begins
 //! ```
 //!
 //! Anybody with the user's token can overwrite them, so every check repairs them. Only its recipient can decrypt a copy,
@@ -30,12 +31,17 @@ use crate::encryption::context::Context;
 const DEVICE: &str = "device/";
 const ANSWER: &str = "answer/";
 const COPY: &str = "copy/";
+const ENDORSEMENT: &str = "endorsement/";
 const RECOVERY_KEY: &str = "recovery/key";
 const RECOVERY_COPY: &str = "recovery/copy";
 const COMPARED: &str = "compared";
 
 pub(super) fn copy_name(device: &DeviceId) -> String {
     format!("{COPY}{device}")
+}
+
+pub(super) fn endorsement_name(device: &DeviceId) -> String {
+    format!("{ENDORSEMENT}{device}")
 }
 
 /// Returns the copy in a value, without its tag.
@@ -177,9 +183,13 @@ impl Users {
     fn superfluous_values(&self, view: &View) -> Vec<KeyRequest> {
         let Some(list) = self.own_list() else { return Vec::new() }; // Nothing tells which values are needed.
         let is_full = view.values.len() >= SHARED_VALUES_MAX;
+        // An endorsement is needed until the recovery key has signed, even if its device is gone.
+        let endorsements = view.facts.is_signed_by_recovery_key.then_some(ENDORSEMENT);
         let is_superfluous = |name: &&Bytes| {
-            let device =
-                [DEVICE, ANSWER, COPY].iter().find_map(|prefix| name.strip_prefix(prefix.as_bytes()));
+            let device = [DEVICE, ANSWER, COPY]
+                .into_iter()
+                .chain(endorsements)
+                .find_map(|prefix| name.strip_prefix(prefix.as_bytes()));
             match device.map(DeviceId::from_bytes) {
                 Some(Ok(device)) => {
                     list.device(&device).is_none() && !view.has_session(&device) && device != self.device
