@@ -142,9 +142,14 @@ class Client:
         """Sets all of this user's reactions to a message."""
         return await self._enqueue("react", {**_pointer(message), "emoji": emoji})
 
-    async def send_file(self, path: Path, text: str | None = None, *, to: str | None = None, group: str | None = None) -> Sent:
-        """Uploads a file of at most 100 MiB, and waits until the server has its message."""
-        fields = _given(to=to, group=group, text=text, file={"path": os.path.abspath(path)})
+    async def send_file(
+        self, path: Path, text: str | None = None, *, to: str | None = None, group: str | None = None, as_file: bool = False
+    ) -> Sent:
+        """Uploads a file of at most 100 MiB, and waits until the server has its message.
+
+        A picture or video loses its location, or fails with `metadata_unremovable`. With `as_file` it keeps all its bytes.
+        """
+        fields = _given(to=to, group=group, text=text, file={"path": os.path.abspath(path), "as_file": as_file})
         return await Sending(await self._connection().ask("send", fields)).sent()
 
     async def download(self, message: Message, path: Path) -> str:

@@ -138,6 +138,9 @@ class ClientTest(unittest.IsolatedAsyncioTestCase):
         self.assertEqual(Path(await ben.download(message, self.folder / "copy")).read_bytes(), bytes(range(256)))
         await ben.react(message, "👍")
         self.assertEqual((await reactions.get())["emoji"], ["👍"])
+        (self.folder / "photo.raf").write_bytes(b"FUJIFILMCCD-RAW 0201")
+        await ann.send_file(self.folder / "photo.raf", group=group, as_file=True)
+        self.assertEqual(Path(await ben.download(await messages.get(), self.folder / "raw")).read_bytes(), b"FUJIFILMCCD-RAW 0201")
 
         async def names(command: str, fields: Any) -> list[str]:
             return [event.name for event in await ann.request(command, fields)]

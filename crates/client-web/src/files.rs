@@ -1,4 +1,4 @@
-//! JavaScript API for the encryption of files. Its errors are sentences for people.
+//! JavaScript API for the encryption of files and the removal of their metadata. Its errors are sentences for people.
 
 #![allow(unreachable_pub, reason = "what is exported to JavaScript is public")]
 
@@ -14,6 +14,34 @@ const FINISHED: &str = "the file is finished already";
 #[must_use]
 pub fn safe_media_type(bytes: &[u8], claimed: &str) -> String {
     iris_client_core::safe_media_type(bytes, claimed).to_owned()
+}
+
+/// Returns the size of the largest file.
+#[wasm_bindgen(js_name = fileBytesMax)]
+#[must_use]
+pub fn file_bytes_max() -> f64 {
+    iris_types::limits::FILE_BYTES_MAX as f64
+}
+
+/// Returns the number of bytes that `isMedia` needs.
+#[wasm_bindgen(js_name = signatureBytes)]
+#[must_use]
+pub fn signature_bytes() -> usize {
+    iris_media::SIGNATURE_BYTES
+}
+
+/// Returns `true` if a file that begins with `start` can be a picture or video with metadata.
+#[wasm_bindgen(js_name = isMedia)]
+#[must_use]
+pub fn is_media(start: &[u8]) -> bool {
+    iris_media::is_media(start)
+}
+
+/// Returns a picture or video without its metadata, and nothing if a location could remain.
+#[wasm_bindgen(js_name = withoutMetadata)]
+#[must_use]
+pub fn without_metadata(file: Vec<u8>) -> Option<Vec<u8>> {
+    iris_media::without_metadata(file).ok()
 }
 
 /// Encrypts a file part by part.

@@ -182,6 +182,30 @@ fn rotated_picture_arrives_upright_without_its_location_unless_it_is_sent_as_a_f
 }
 
 #[test]
+fn file_that_is_not_encoded_again_loses_its_location_or_is_refused() {
+    let mut world = World::start();
+    let video = b"\0\0\0\x0cftypisom\0\0\0\x16moov\0\0\0\x0eudta52.52N\0\0\0\x0emdatframes";
+    let gif = |size: &[u8]| {
+        [b"GIF89a", size, b"\x80\0\0frames!\xfe\x0652.52N\0,\0\0\0\0\x01\0\x01\0\0\x02\x02\x44\x01\0;"]
+            .concat()
+    };
+    for (name, bytes) in
+        [("video.txt", video.to_vec()), ("small.gif", gif(&[1, 0, 1, 0])), ("huge.gif", gif(&[0x7f; 4]))]
+    {
+        std::fs::write(world.path(name), bytes).unwrap();
+        let message = world.send(world.file(name));
+        let arrived = world.read(&message).escape_ascii().to_string();
+        assert!(arrived.contains("frames") && !arrived.contains("52.52N"), "{name}: {arrived}");
+    }
+    std::fs::write(world.path("cut.mp4"), &video[..40]).unwrap();
+    let mut cut = world.file("cut.mp4");
+    assert_eq!(world.alice.ask("send", cut.clone(), "sent")["name"], "metadata_unremovable");
+    cut["file"]["as_file"] = json!(true);
+    let message = world.send(cut);
+    assert_eq!(world.read(&message), video[..40]);
+}
+
+#[test]
 fn each_failure_has_its_name_and_reason_and_saves_nothing() {
     let mut world = World::start();
     std::fs::File::create(world.path("huge")).unwrap().set_len(100 * MIB as u64 + 1).unwrap();

@@ -177,12 +177,13 @@ receipts-of-own = Bestätigungen gibt es für deine eigenen Nachrichten, sobald 
 
 ## Files
 
-keeps-metadata = Die Datei wird unverändert gesendet. Ein Bild behält seinen Aufnahmeort.
+keeps-metadata = Die Datei wird unverändert gesendet. Ein Bild oder Video behält seinen Aufnahmeort.
 transfer-preparing = wird vorbereitet
 transfer-running = {$percent} % von {$size}
 transfer-interrupted = unterbrochen, neuer Versuch: {$reason}
 transfer-cancel = /cancel bricht ab
 transfer-failed = {$name}: {$reason}
+transfer-keeps-location = {$name} wurde nicht gesendet: Ein Aufnahmeort darin lässt sich nicht entfernen. /original sendet die Datei unverändert.
 transfer-as-file = {$name} lässt sich nicht als Bild senden. /original sendet die Datei unverändert, mit Metadaten.
 saved = Gespeichert als {$path}
 no-transfer = Gerade wird keine Datei gesendet oder gespeichert.
@@ -278,7 +279,7 @@ command-react = auf die letzte Nachricht reagieren, oder das zurücknehmen
 command-edit = deine letzte Nachricht ändern
 command-delete = deine letzte Nachricht für alle löschen
 command-forward = die letzte Nachricht an einen Chat der Liste senden
-command-file = eine Datei senden; ein Bild verliert seinen Aufnahmeort
+command-file = eine Datei senden; Bilder und Videos ohne Aufnahmeort
 command-original = eine Datei unverändert senden
 command-save = die letzte Datei speichern
 command-cancel = Senden oder Speichern einer Datei abbrechen

@@ -168,12 +168,13 @@ receipts-of-own = Receipts are shown for your own messages, once they are sent.
 
 ## Files
 
-keeps-metadata = The file is sent as it is. A picture keeps its location.
+keeps-metadata = The file is sent as it is. A picture or video keeps its location.
 transfer-preparing = preparing
 transfer-running = {$percent} % of {$size}
 transfer-interrupted = interrupted, trying again: {$reason}
 transfer-cancel = /cancel stops it
 transfer-failed = {$name}: {$reason}
+transfer-keeps-location = {$name} was not sent: it may have a location that cannot be removed. /original sends it as it is.
 transfer-as-file = {$name} cannot be sent as a picture. /original sends it as it is, with its metadata.
 saved = Saved as {$path}
 no-transfer = No file is being sent or saved.
@@ -269,7 +270,7 @@ command-react = react to the last message, or take that back
 command-edit = edit your last message
 command-delete = delete your last message for everybody
 command-forward = send the last message to a conversation of the list
-command-file = send a file; a picture loses its location
+command-file = send a file; a picture or video loses its location
 command-original = send a file as it is
 command-save = save the last file
 command-cancel = stop sending or saving a file

@@ -42,6 +42,10 @@ pub enum TransferError {
     Cancelled,
     #[error("the transfer broke off because of a defect")]
     Panicked,
+    #[error(
+        "the picture or video may have a location that cannot be removed: it can be sent as a file, with its metadata"
+    )]
+    MetadataUnremovable,
 }
 
 impl TransferError {
@@ -55,6 +59,7 @@ impl TransferError {
             Self::TooLarge => "file_too_large",
             Self::Undecodable => "picture_undecodable",
             Self::TooManyPixels => "picture_too_large",
+            Self::MetadataUnremovable => "metadata_unremovable",
             Self::Damaged => "file_damaged",
             Self::Storage(refusal) => refusal.name(),
             Self::Refused(refusal) => refusal.code.name(),

@@ -19,7 +19,7 @@ const THUMBNAIL_SIDES: [u32; 3] = [320, 200, 96];
 
 /// A picture that is ready to be sent.
 pub(super) struct Picture {
-    /// The new encoding. `None` for a GIF, which keeps its bytes because it may be an animation.
+    /// The new encoding. `None` for a GIF, which keeps its frames because it may be an animation.
     pub(super) bytes: Option<Vec<u8>>,
     pub(super) format: ImageFormat,
     pub(super) width: u32,

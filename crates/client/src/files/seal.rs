@@ -1,11 +1,12 @@
 //! Encrypts a file into the state directory. This happens once, so that no changed file is encrypted under the same key.
 
 use std::fs::{self, File};
-use std::io::{self, BufReader, Read, Seek as _, Write as _};
+use std::io::{self, Cursor, Read, Seek as _, Write as _};
 use std::path::Path;
 
 use image::ImageFormat;
 use iris_client_core::{Draft, FileInfo, FileSealer, safe_media_type};
+use iris_media::{SIGNATURE_BYTES, is_media, without_metadata};
 use iris_types::limits::FILE_BYTES_MAX;
 
 use super::error::TransferError;
@@ -14,37 +15,51 @@ use super::picture;
 use super::transfer::NewFile;
 use crate::clock::random;
 
-/// Number of bytes at the start of a file by which its type is recognised.
-const SIGNATURE_BYTES: u64 = 32;
-
 /// Returns the description of the file for its message, and its durable encrypted copy. Blocks.
 pub(super) fn seal(new: &NewFile, folder: &Folder) -> Result<(FileInfo, Scratch), TransferError> {
-    let (mut source, size, start) = open(&new.path).map_err(TransferError::unreadable(&new.path))?;
+    let (source, size, start) = open(&new.path).map_err(TransferError::unreadable(&new.path))?;
     if size > FILE_BYTES_MAX {
         return Err(TransferError::TooLarge);
     }
-    let name = new.clean_name();
-    let (file, copy) = match picture::format_of(&start).filter(|_| !new.as_file) {
-        Some(format) => {
-            let picture = picture::prepare(BufReader::new(&source), format)?;
-            let name = with_ending(name, picture.format);
-            let media_type = picture.format.to_mime_type();
-            let (mut file, copy) = match &picture.bytes {
-                Some(bytes) => encrypt(bytes.as_slice(), bytes.len() as u64, &name, media_type, new, folder)?,
-                None => {
-                    source.rewind().map_err(TransferError::unreadable(&new.path))?;
-                    encrypt(source, size, &name, media_type, new, folder)?
-                }
-            };
-            file.width = Some(picture.width);
-            file.height = Some(picture.height);
-            file.thumbnail = picture.thumbnail.map(Into::into);
-            (file, copy)
-        }
-        None => encrypt(source, size, &name, safe_media_type(&start, ""), new, folder)?,
+    let (file, copy) = if new.as_file || !is_media(&start) {
+        encrypt(source, size, &new.clean_name(), safe_media_type(&start, ""), new, folder)?
+    } else {
+        let mut original = Vec::with_capacity(size as usize);
+        source.take(size).read_to_end(&mut original).map_err(TransferError::unreadable(&new.path))?;
+        seal_media(original, new, folder)?
     };
     // A caption that is too long fails now, and not after the upload.
     Draft::message(&new.text, new.reply_to.clone(), Some(file.clone()))?;
+    Ok((file, copy))
+}
+
+/// Encrypts a picture or video without its metadata.
+fn seal_media(
+    original: Vec<u8>,
+    new: &NewFile,
+    folder: &Folder,
+) -> Result<(FileInfo, Scratch), TransferError> {
+    let encrypt_as = |name: &str, bytes: &[u8]| {
+        encrypt(bytes, bytes.len() as u64, name, safe_media_type(bytes, ""), new, folder)
+    };
+    let cleaned = |original, error| without_metadata(original).or(Err(error));
+    let name = new.clean_name();
+    let picture =
+        match picture::format_of(&original).map(|format| picture::prepare(Cursor::new(&original), format)) {
+            None => return encrypt_as(&name, &cleaned(original, TransferError::MetadataUnremovable)?),
+            Some(Err(error @ TransferError::TooManyPixels)) => {
+                return encrypt_as(&name, &cleaned(original, error)?);
+            }
+            Some(prepared) => prepared?,
+        };
+    let bytes = match picture.bytes {
+        Some(encoded) => encoded,
+        None => cleaned(original, TransferError::MetadataUnremovable)?,
+    };
+    let (mut file, copy) = encrypt_as(&with_ending(name, picture.format), &bytes)?;
+    file.width = Some(picture.width);
+    file.height = Some(picture.height);
+    file.thumbnail = picture.thumbnail.map(Into::into);
     Ok((file, copy))
 }
 
@@ -56,7 +71,7 @@ fn open(path: &Path) -> io::Result<(File, u64, Vec<u8>)> {
     }
     let mut file = File::open(path)?;
     let mut start = Vec::new();
-    (&file).take(SIGNATURE_BYTES).read_to_end(&mut start)?;
+    (&file).take(SIGNATURE_BYTES as u64).read_to_end(&mut start)?;
     file.rewind()?;
     let size = file.metadata()?.len();
     Ok((file, size, start))

@@ -20,8 +20,9 @@ pub struct NewFile {
     /// The caption. It may be empty.
     pub text: String,
     pub reply_to: Option<Reference>,
-    /// `true` keeps the bytes of a picture, including its location. Otherwise a JPEG, PNG or WebP is turned upright and
-    /// encoded again without its metadata, and gets a thumbnail. A GIF only gets the thumbnail.
+    /// `true` keeps the bytes of a picture or video, including its location. Otherwise it loses its metadata, or fails with
+    /// [`TransferError::MetadataUnremovable`]. A JPEG, PNG or WebP of up to 50 megapixels is also turned upright and encoded
+    /// again, and gets a thumbnail. A GIF gets the thumbnail, too.
     pub as_file: bool,
     /// Data for the application, as in [`crate::NewMessage`]. Each [`Transfer`] and the message's result repeat it.
     pub reference: Option<Bytes>,

@@ -18,8 +18,8 @@ pub(super) const COMMANDS: [(&str, &str, &str); 10] = [
     ("edit", "TEXT", "replace the text of your latest message"),
     ("delete", "", "delete that message for everybody"),
     ("timer", "TIME", "make new messages disappear: 8h, 7d, or off"),
-    ("file", "PATH", "send a file; a picture loses its location"),
-    ("original", "PATH", "send a file as it is, a picture with its location"),
+    ("file", "PATH", "send a file; a picture or video loses its location"),
+    ("original", "PATH", "send a file as it is, with its location"),
     ("save", "[PATH]", "save the latest file, here or there"),
     ("cancel", "", "end all uploads and downloads"),
     ("search", "TEXT", "search all chats on this device"),
@@ -84,7 +84,8 @@ impl Commands<'_> {
                 self.tally.transfers.insert(client.download(self.target()?, file, path).await?);
             }
             "cancel" => {
-                for number in &self.tally.transfers {
+                // The last one first, because the end of a transfer starts the next.
+                for number in self.tally.transfers.iter().rev() {
                     client.cancel_transfer(*number).await?;
                 }
             }

@@ -4,7 +4,7 @@
 
 use iris_client::{
     Body, ClientEvent, Content, Details, EncryptionEvent, Event, Item, ItemKind, Notice, Reference, Target,
-    Timestamp, Transfer, TransferState, Update,
+    Timestamp, Transfer, TransferError, TransferState, Update,
 };
 
 use super::text::{excerpt, indented};
@@ -102,7 +102,13 @@ pub(super) fn transfer(transfer: &Transfer) -> Option<String> {
         TransferState::Saved(path) => format!("* saved as {}", indented(&path.to_string_lossy())),
         TransferState::Failed(error) => {
             let verb = if transfer.is_upload { "sent" } else { "saved" };
-            format!("! {name} was not {verb}: {}", indented(&error.to_string()))
+            let command = match **error {
+                TransferError::Undecodable
+                | TransferError::TooManyPixels
+                | TransferError::MetadataUnremovable => " (/original)",
+                _ => "",
+            };
+            format!("! {name} was not {verb}: {}{command}", indented(&error.to_string()))
         }
         _ => return None,
     })

@@ -37,6 +37,7 @@ impl App {
                 TransferError::Undecodable | TransferError::TooManyPixels => {
                     t!("transfer-as-file", name = transfer.name)
                 }
+                TransferError::MetadataUnremovable => t!("transfer-keeps-location", name = transfer.name),
                 _ => t!("transfer-failed", name = transfer.name, reason = describe_transfer_error(error)),
             }),
             _ => {}
