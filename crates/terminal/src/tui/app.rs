@@ -53,6 +53,8 @@ pub(super) struct App {
     pub(super) view: View,
     /// Conversations whose newest item has to be read for the list.
     stale_previews: BTreeSet<ConversationId>,
+    /// Items that may have changed since the search or an edit has copied them, by conversation and key.
+    stale_copies: BTreeSet<(Target, String)>,
     pub(super) search: Option<Search>,
     /// Uploads and downloads that are under way.
     pub(super) transfers: BTreeMap<TransferNumber, Transfer>,
@@ -146,6 +148,7 @@ impl App {
             draft_aside: None,
             view: View::default(),
             stale_previews: BTreeSet::new(),
+            stale_copies: BTreeSet::new(),
             search: None,
             transfers: BTreeMap::new(),
             page: 0,

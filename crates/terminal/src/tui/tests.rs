@@ -183,7 +183,7 @@ impl TestScreen {
         let conversation = read.with.conversation(&user("alice"));
         let all = self.timeline.get(&conversation).map_or(&[][..], Vec::as_slice);
         let anchor = all.iter().position(|item| read.at == Anchor::Around(item.key.clone()));
-        let end = anchor.map_or(all.len(), |at| (at + read.limit / 2).min(all.len()));
+        let end = anchor.map_or(all.len(), |at| (at + read.limit.div_ceil(2)).min(all.len()));
         let start = end.saturating_sub(read.limit);
         let mut page = TimelinePage::new(read.with.clone(), conversation, all[start..end].to_vec());
         page.anchor = anchor.map(|at| all[at].key.clone());

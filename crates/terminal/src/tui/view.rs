@@ -34,8 +34,16 @@ pub(super) struct Read {
     pub(super) with: Target,
     pub(super) at: Anchor,
     pub(super) limit: usize,
-    /// `true` if the page is for the list, and `false` if it is for the view.
-    pub(super) is_preview: bool,
+    pub(super) reader: Reader,
+}
+
+/// The part of the screen for which a page is read.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Reader {
+    View,
+    List,
+    /// The copies of the item with this key: a hit of the search, and the text that is being edited.
+    Copies(String),
 }
 
 impl View {

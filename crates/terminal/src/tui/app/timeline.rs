@@ -1,19 +1,19 @@
 //! Reads the timeline for the open conversation, the list and the search.
 
-use iris_client::{Anchor, QueryNumber, TimelineNotice, TimelinePage};
+use iris_client::{Anchor, QueryNumber, Target, TimelineNotice, TimelinePage};
 use iris_types::limits::{SCREEN_MESSAGES_MAX, SCREEN_PREVIEW_READS_MAX};
 use ratatui::crossterm::event::KeyCode;
 
 use super::super::effect::Effect;
 use super::super::search::Search;
 use super::super::thread::Thread;
-use super::super::view::{Position, Read};
-use super::{App, Focus, RenderResult};
+use super::super::view::{Position, Read, Reader};
+use super::{App, Focus, RenderResult, Writing};
 use crate::words::t;
 
 impl App {
     pub(crate) fn has_reads(&self) -> bool {
-        self.view.is_stale || !self.stale_previews.is_empty()
+        self.view.is_stale || !self.stale_previews.is_empty() || !self.stale_copies.is_empty()
     }
 
     /// Returns the pages to read before the next drawing. The caller passes each to [`Self::page_read`].
@@ -23,7 +23,12 @@ impl App {
             && let Some(thread) = self.thread()
         {
             let with = thread.target.clone();
-            reads.push(Read { with, at: self.view.anchor(), limit: SCREEN_MESSAGES_MAX, is_preview: false });
+            reads.push(Read {
+                with,
+                at: self.view.anchor(),
+                limit: SCREEN_MESSAGES_MAX,
+                reader: Reader::View,
+            });
         }
         for id in std::iter::from_fn(|| self.stale_previews.pop_first()).take(SCREEN_PREVIEW_READS_MAX) {
             if let Some(thread) = self.threads.get(&id) {
@@ -31,20 +36,55 @@ impl App {
                     with: thread.target.clone(),
                     at: Anchor::Latest,
                     limit: 1,
-                    is_preview: true,
+                    reader: Reader::List,
                 });
             }
+        }
+        for (with, key) in std::iter::from_fn(|| self.stale_copies.pop_first()).take(SCREEN_PREVIEW_READS_MAX)
+        {
+            reads.push(Read { with, at: Anchor::Around(key.clone()), limit: 1, reader: Reader::Copies(key) });
         }
         reads
     }
 
     pub(in super::super) fn page_read(&mut self, read: &Read, page: TimelinePage) {
-        if read.is_preview {
-            if let Some(thread) = self.threads.get_mut(&page.conversation) {
-                thread.set_preview(page.items.last(), &self.me);
+        match &read.reader {
+            Reader::View => self.show_page(read, page),
+            Reader::List => {
+                if let Some(thread) = self.threads.get_mut(&page.conversation) {
+                    thread.set_preview(page.items.last(), &self.me);
+                }
             }
-            return;
+            Reader::Copies(key) => self.update_copies(key, &page),
         }
+    }
+
+    /// Returns the conversation and the key of the message that is being edited.
+    fn edited(&self) -> Option<(&Target, &String)> {
+        let key = self.view.selected.as_ref().filter(|_| matches!(self.writing, Writing::Edit(_)))?;
+        Some((&self.thread()?.target, key))
+    }
+
+    fn mark_copies_stale(&mut self, has_changed: impl Fn(&Target, &String) -> bool) {
+        let hits = self.search.iter().flat_map(|search| &search.hits).map(|hit| (&hit.with, &hit.item.key));
+        let changed = hits.chain(self.edited()).filter(|(with, key)| has_changed(with, key));
+        let changed: Vec<_> = changed.map(|(with, key)| (with.clone(), key.clone())).collect();
+        self.stale_copies.extend(changed);
+    }
+
+    /// Makes the copies of an item follow it, so that no deleted or expired text stays on the screen.
+    fn update_copies(&mut self, key: &String, page: &TimelinePage) {
+        let item = page.items.iter().find(|item| item.key == *key);
+        if let Some(search) = &mut self.search {
+            search.update(page.conversation, key, item);
+        }
+        if self.edited() == Some((&page.with, key)) && item.is_none_or(|item| item.message().is_none()) {
+            self.end_writing();
+            self.show_notice(t!("message-gone"));
+        }
+    }
+
+    fn show_page(&mut self, read: &Read, page: TimelinePage) {
         if self.view.jump.is_some() {
             match page.anchor.clone() {
                 Some(key) => self.arrive_at(key),
@@ -91,12 +131,16 @@ impl App {
 
     pub(super) fn timeline_notice(&mut self, notice: &TimelineNotice) {
         match notice {
-            TimelineNotice::Changed { with, conversation, .. } => {
+            TimelineNotice::Changed { with, conversation, keys, gone } => {
+                self.mark_copies_stale(|place, key| {
+                    place == with && (keys.contains(key) || gone.contains(key))
+                });
                 self.thread_of(with);
                 self.stale_previews.insert(*conversation);
                 self.view.is_stale |= self.open == Some(*conversation);
             }
             TimelineNotice::Stale => {
+                self.mark_copies_stale(|_, _| true);
                 self.stale_previews.extend(self.threads.keys());
                 self.view.is_stale = true;
             }

@@ -101,6 +101,40 @@ fn hit_of_a_search_opens_its_conversation_at_that_message() {
 }
 
 #[test]
+fn removed_or_expired_text_leaves_the_hits_and_the_input_line() {
+    let changed = |keys, gone| TimelineNotice::Changed {
+        with: user("bob").into(),
+        conversation: direct("bob"),
+        keys,
+        gone,
+    };
+    let key = || vec!["3".to_owned()];
+    for (notice, has_placeholder) in
+        [(changed(key(), vec![]), true), (changed(vec![], key()), false), (TimelineNotice::Stale, false)]
+    {
+        let mut editing = two_messages();
+        editing.key(KeyCode::Up);
+        let mut searching = two_messages();
+        searching.line("/search e");
+        let query = QueryNumber(999);
+        searching.app.searching(Some(query));
+        let mut batch = SearchBatch::default();
+        let hit = |item: &Item| Hit::new(user("bob").into(), direct("bob"), item.clone());
+        batch.hits.extend(searching.timeline[&direct("bob")].iter().map(hit));
+        searching.app.client_notice(&Notice::Timeline(TimelineNotice::Found { query, batch }));
+        for screen in [&mut editing, &mut searching] {
+            assert!(screen.shows("helo"));
+            let items = screen.timeline.get_mut(&direct("bob")).unwrap();
+            items[0].kind = ItemKind::Removed;
+            items.retain(|item| has_placeholder || item.message().is_some());
+            screen.app.client_notice(&Notice::Timeline(notice.clone()));
+            assert!(!screen.shows("helo"), "{notice:?}: {:#?}", screen.rows());
+        }
+        assert!(searching.shows("1 found") && !editing.shows("Editing"));
+    }
+}
+
+#[test]
 fn arrow_up_edits_the_last_own_message_and_escape_cancels() {
     let mut screen = two_messages();
     screen.key(KeyCode::Up);
