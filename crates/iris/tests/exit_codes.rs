@@ -6,6 +6,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
+use crate::encryption::synced;
 use crate::support::{DevServer, iris, run, write_private};
 
 const UNKNOWN_GROUP: &str = "80000000000000000000000000000001";
@@ -107,6 +108,41 @@ fn refused_command_fails_only_with_the_flag() {
         assert_eq!(pipe(&mut chat(&server, "--fail"), refused).code, Some(1), "{refused}");
     }
     assert_eq!(pipe(&mut chat(&server, "--lines"), "/lsit").code, Some(0));
+}
+
+#[test]
+fn literal_text_arrives_whole_and_is_not_obeyed() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut bob = synced(server.chat("bob", "b"));
+    // A timer takes room in each message.
+    assert_eq!(pipe(&mut chat(&server, "--fail --to bob"), "/timer 90d").code, Some(0));
+    let text = format!("/to carol\n/file Cargo.toml\n\n/quit\n//{}!", "x".repeat(270_000));
+    let ended =
+        pipe(&mut chat(&server, "--literal --to bob"), &format!("\u{feff}{}", text.replace('\n', "\r\n")));
+    assert_eq!(ended.code, Some(0), "{ended:?}");
+    bob.wait_until_any(&["message", "decrypted"], |it| {
+        it["text"].as_str().is_some_and(|text| text.ends_with('!'))
+    });
+    assert_eq!(bob.texts().len(), 9);
+    assert!(bob.texts().concat() == text);
+}
+
+#[test]
+fn piped_line_that_is_no_command_is_sent_or_reported() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut bob = synced(server.chat("bob", "b"));
+    let input = format!(
+        "/to bob\n/dev/sda1 99%\n  /var/log\n//quit\n/recovr secret\n/list of disks\n{}\nend",
+        "x".repeat(40_000)
+    );
+    let ended = pipe(&mut chat(&server, "--lines"), &input);
+    bob.wait_for_text("end");
+    assert_eq!(bob.texts(), ["/dev/sda1 99%", "  /var/log", "/quit", "end"]);
+    for report in ["line 5: /recovr is not a command", "line 6: the words behind", "line 7: not sent"] {
+        assert!(ended.errors.contains(report), "{ended:?}");
+    }
 }
 
 #[test]

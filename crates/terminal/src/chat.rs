@@ -3,14 +3,14 @@
 use std::io::IsTerminal as _;
 use std::process::ExitCode;
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 use iris_client::{BotFinder, Client, EncryptionMode, Options};
 use iris_client_commands::Ended;
 
 use crate::bots::Bots;
 use crate::ending::conclude;
 use crate::settings::{Mode, Settings};
-use crate::{invitation_file, json, lines, sign_out};
+use crate::{invitation_file, json, lines, literal, sign_out};
 
 /// Runs a chat until its user ends it, or the server refuses the device for good. The exit code is 1 after such a refusal,
 /// or if a message or a command got no answer. With [`Settings::fail`] it is also 1 if one of them was refused.
@@ -20,10 +20,16 @@ pub fn run(options: Options, settings: &Settings) -> Result<ExitCode> {
 
 fn converse(options: Options, settings: &Settings) -> Result<Ended> {
     let invitation = settings.invitation_file.as_deref().map(invitation_file::read_secret).transpose()?;
+    // The device is not locked while another program takes its time to write the text.
+    let texts = match settings.mode {
+        Mode::Literal => literal::read(std::io::stdin()).context("nothing was sent")?,
+        _ => Vec::new(),
+    };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
         let state_dir = options.state_dir.clone();
-        let has_person = settings.mode != Mode::Json && std::io::stdin().is_terminal();
+        let has_person =
+            !matches!(settings.mode, Mode::Json | Mode::Literal) && std::io::stdin().is_terminal();
         let bots = Bots::new(BotFinder::new(&options)?, &options.user);
         let mut builder = Client::builder(options);
         if settings.strict {
@@ -43,6 +49,7 @@ fn converse(options: Options, settings: &Settings) -> Result<Ended> {
             #[cfg(feature = "tui")]
             Mode::FullScreen => crate::tui::run(settings, &state_dir, client, events, bots).await,
             Mode::Lines => lines::run(settings, client, events, bots).await,
+            Mode::Literal => lines::send_texts(settings, client, events, texts).await,
             Mode::Json => json::run(settings, client, events).await,
             Mode::SignOut => sign_out::run(&settings.device, &state_dir, client, events).await,
         }

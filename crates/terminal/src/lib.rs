@@ -17,6 +17,7 @@ mod input;
 mod invitation_file;
 mod json;
 mod lines;
+mod literal;
 mod local_time;
 mod losses;
 mod names;

@@ -8,14 +8,15 @@ mod typed;
 mod updates;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io::IsTerminal as _;
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 use iris_client::{
     Client, ClientEvent, Contact, DeviceId, EncryptionStatus, Event, Events, QueryNumber, Reference, Target,
     Update, UserId,
 };
 use iris_client_commands::{Ended, QUIT_TIME_LIMIT, Tally, is_progress};
-use iris_stdio::print_line;
+use iris_stdio::{print_error, print_line};
 use tokio::time::{Instant, timeout_at};
 
 pub(crate) use self::text::{indented, printable};
@@ -31,29 +32,9 @@ pub(crate) async fn run(
     mut events: Events,
     mut bots: Bots,
 ) -> Result<Ended> {
-    let mut screen = Screen {
-        user: settings.user.clone(),
-        device: settings.device.clone(),
-        to: settings.to.clone(),
-        connected: false,
-        is_server_busy: false,
-        local: LocalTime::of_machine(),
-        known: BTreeSet::new(),
-        told: BTreeMap::new(),
-        asked: None,
-        corrected: None,
-        encrypts: !settings.plain,
-        has_recovery_file: settings.has_recovery_file,
-        status: None,
-        contact: None,
-        quotes: BTreeMap::new(),
-        tally: Tally::default(),
-    };
+    let mut screen = Screen::new(settings);
     screen.welcome();
-    if let Some(news) = encryption::kept_plain(client.encryption_mode()) {
-        print_line!("* {news}");
-    }
-    client.losses().await?.iter().for_each(losses::print);
+    show_state(&client).await?;
     let mut lines = input::lines();
     while screen.tally.refusal.is_none() {
         bots.note(&screen.to);
@@ -73,7 +54,7 @@ pub(crate) async fn run(
                 None => break,
             },
             found = bots.next_found() => found.iter().for_each(answers::show_bot),
-            line = lines.recv() => match line {
+            line = lines.recv() => match line.inspect(|_| screen.line_number += 1) {
                 Some(input::Line::Text(text)) => {
                     if screen.line(&client, text.trim_end()).await? {
                         break;
@@ -94,6 +75,51 @@ pub(crate) async fn run(
         screen.tally.accept_own_revocation();
     }
     Ok(Ended { closed, tally: screen.tally })
+}
+
+/// Sends the texts of `iris chat --literal`. Nothing in them is a command.
+pub(crate) async fn send_texts(
+    settings: &Settings,
+    client: Client,
+    mut events: Events,
+    texts: Vec<String>,
+) -> Result<Ended> {
+    let mut screen = Screen::new(settings);
+    let to = screen.to.take().context("give --to USER")?;
+    show_state(&client).await?;
+    if texts.is_empty() {
+        print_error!("iris: the input is empty, so no message was sent");
+    }
+    let mut unsettled = BTreeSet::new();
+    for (index, text) in texts.iter().enumerate() {
+        let number = client.send_text(&to, text).await;
+        unsettled.insert(
+            number.with_context(|| format!("only {index} of {} messages are in the outbox", texts.len()))?,
+        );
+    }
+    // A long text may take as long as it advances. Closing waits for its last message.
+    let mut deadline = Instant::now() + QUIT_TIME_LIMIT;
+    while unsettled.len() > 1
+        && screen.tally.refusal.is_none()
+        && let Ok(Some(update)) = timeout_at(deadline, events.next_update()).await
+    {
+        if let Update::Event(Event::Machine(ClientEvent::Settled(settled))) = &update {
+            unsettled.remove(&settled.number);
+            deadline = Instant::now() + QUIT_TIME_LIMIT;
+        }
+        screen.update(update)?;
+    }
+    let closed = crate::ending::close(client, events, |update| screen.update(update)).await?;
+    Ok(Ended { closed, tally: screen.tally })
+}
+
+/// Says whether the device still writes plain text, and what the server has lost.
+async fn show_state(client: &Client) -> Result<()> {
+    if let Some(news) = encryption::kept_plain(client.encryption_mode()) {
+        print_line!("* {news}");
+    }
+    client.losses().await?.iter().for_each(losses::print);
+    Ok(())
 }
 
 struct Screen {
@@ -121,9 +147,36 @@ struct Screen {
     /// The messages to which the current update refers, each in a few words.
     quotes: BTreeMap<Reference, String>,
     tally: Tally,
+    /// Number of the current line of the input.
+    line_number: u64,
+    /// `true` if the input comes from a script, which may not read the output.
+    is_piped: bool,
 }
 
 impl Screen {
+    fn new(settings: &Settings) -> Self {
+        Self {
+            user: settings.user.clone(),
+            device: settings.device.clone(),
+            to: settings.to.clone(),
+            connected: false,
+            is_server_busy: false,
+            local: LocalTime::of_machine(),
+            known: BTreeSet::new(),
+            told: BTreeMap::new(),
+            asked: None,
+            corrected: None,
+            encrypts: !settings.plain,
+            has_recovery_file: settings.has_recovery_file,
+            status: None,
+            contact: None,
+            quotes: BTreeMap::new(),
+            tally: Tally::default(),
+            line_number: 0,
+            is_piped: !std::io::stdin().is_terminal(),
+        }
+    }
+
     fn welcome(&self) {
         match &self.to {
             Some(to) => print_line!("You are {}; what you type goes to {to}. /help shows more.", self.user),

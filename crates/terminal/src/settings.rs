@@ -41,6 +41,8 @@ pub enum Mode {
     FullScreen,
     /// Reads and writes plain lines.
     Lines,
+    /// Sends all of standard input as text, and writes plain lines.
+    Literal,
     /// Reads one command and writes one event per line, as JSON.
     Json,
     /// Ends the device for ever instead of chatting.
@@ -58,6 +60,6 @@ impl Mode {
     }
 
     pub const fn is_full_screen(self) -> bool {
-        !matches!(self, Self::Lines | Self::Json | Self::SignOut)
+        !matches!(self, Self::Lines | Self::Literal | Self::Json | Self::SignOut)
     }
 }

@@ -27,6 +27,9 @@ pub(crate) struct Chat {
     /// Read and write plain lines, also on a terminal
     #[arg(long, conflicts_with = "json")]
     pub(crate) lines: bool,
+    /// Send all of standard input as text, in as few messages as fit, and obey no command in it. It implies --fail
+    #[arg(long, requires = "to", conflicts_with_all = ["json", "sign_out"])]
+    pub(crate) literal: bool,
     /// Directory of a server that was started with `iris dev`
     #[arg(long, default_value = "iris-dev", conflicts_with = "server")]
     pub(crate) dir: PathBuf,
@@ -96,6 +99,8 @@ impl Chat {
             Mode::SignOut
         } else if self.json {
             Mode::Json
+        } else if self.literal {
+            Mode::Literal
         } else if self.lines || self.fail {
             Mode::Lines
         } else {
@@ -114,7 +119,7 @@ pub(crate) fn run(arguments: &Chat) -> Result<ExitCode> {
         mode: arguments.mode(),
         confirm: arguments.confirm,
         changes: arguments.changes,
-        fail: arguments.fail,
+        fail: arguments.fail || arguments.literal,
         plain: arguments.plain,
         // A recovery key has no use without encryption.
         encrypt: arguments.encrypt || arguments.recovery_file.is_some(),

@@ -7,7 +7,7 @@ use anyhow::Result;
 use iris_client::{
     Client, DeviceId, DeviceLabel, EncryptionQuery, HistoryFrom, HistoryQuery, Target, UserId,
 };
-use iris_stdio::print_line;
+use iris_stdio::{print_error, print_line};
 
 use super::commands::Commands;
 use super::{Screen, commands};
@@ -23,6 +23,7 @@ const HELP: &str = concat!(
     "  /revoke DEVICE  end one that you no longer use; else /lost\n",
     "  /resend         send again what the server has lost\n",
     "  /discard        forget it\n",
+    "  //TEXT          send a text that begins with a slash\n",
     "  /quit           leave; what is not sent yet waits for you",
 );
 
@@ -32,6 +33,13 @@ const HISTORY: NonZeroU64 = NonZeroU64::MIN.saturating_add(19);
 impl Screen {
     /// Executes a typed line. Returns `true` if it is `/quit`.
     pub(super) async fn line(&mut self, client: &Client, text: &str) -> Result<bool> {
+        if let Some(text) = text_with_slash(text) {
+            self.send(client, text).await?;
+            return Ok(false);
+        }
+        if has_surplus_words(text) {
+            self.warn("the words behind this command are not sent; // before a text or --literal sends it");
+        }
         if let Some(command) = text.strip_prefix('/').and_then(encryption::parse) {
             let open = self.to.as_ref().map(Target::from);
             match command.and_then(|command| command.action(self.encrypts, open, self.contact.as_ref())) {
@@ -87,7 +95,10 @@ impl Screen {
                 None => self.refuse("/revoke takes a device"),
             },
             (Some(word), _) if word.starts_with('/') => {
-                self.refuse(format!("{word} is not a command.\n{HELP}"))
+                self.refuse(format!(
+                    "{word} is not a command. It was not sent: write /{word}, or give --literal."
+                ));
+                print_line!("{HELP}");
             }
             _ => self.send(client, text).await?,
         }
@@ -97,7 +108,14 @@ impl Screen {
     /// Says why a typed line is not carried out.
     pub(super) fn refuse(&mut self, why: impl Display) {
         self.tally.refused_commands += 1;
+        self.warn(why);
+    }
+
+    fn warn(&self, why: impl Display) {
         print_line!("! {why}");
+        if self.is_piped {
+            print_error!("iris: line {}: {why}", self.line_number);
+        }
     }
 
     /// Sets the user to whom typed lines are sent. If a known name differs only in letter case, uses the known name,
@@ -160,5 +178,26 @@ impl Screen {
             None => self.refuse("choose whom with /to USER first"),
         }
         Ok(())
+    }
+}
+
+/// Returns the text of a line that begins with two slashes or with a path. Any other word behind a slash can be a mistyped
+/// command, whose argument may be a secret.
+fn text_with_slash(line: &str) -> Option<&str> {
+    if line.starts_with("//") {
+        return line.strip_prefix('/');
+    }
+    line.split_whitespace().next()?.strip_prefix('/')?.contains('/').then_some(line)
+}
+
+/// Returns `true` if a line has more words than its command takes.
+fn has_surplus_words(line: &str) -> bool {
+    let mut words = line.split_whitespace();
+    match words.next() {
+        Some("/quit" | "/help" | "/list" | "/resend" | "/discard" | "/devices" | "/cancel") => {
+            words.count() > 0
+        }
+        Some("/to" | "/history" | "/revoke") => words.count() > 1,
+        _ => false,
     }
 }
