@@ -7,6 +7,7 @@ mod databases;
 mod edges;
 mod gateway;
 mod network;
+mod ports;
 mod processes;
 mod regions;
 mod writeback;
@@ -137,8 +138,8 @@ fn announce(
     else {
         bail!("the web client is not served")
     };
-    let web_links = links(files, web_address)?;
-    let shown: String = web_links.iter().map(|(user, link)| format!("    {user:<6} {link}\n")).collect();
+    let web_links = links(files, &format!("http://{web_address}"))?;
+    let shown = list_links(&web_links);
     let edges: String =
         further_edges.iter().map(|edge| format!("A further edge is at {}\n", edge.address)).collect();
     let curl_lines = gateway.as_ref().map(gateway::examples).unwrap_or_default();
@@ -177,16 +178,32 @@ fn announce(
         serving.admin_address,
         me = own_name(),
     );
+    announce_to_host(files, web_https_address)
+}
+
+/// Prints links with TLS if the web client listens on all addresses, as in a container. The others do not leave the container.
+fn announce_to_host(files: &DevFiles, https: SocketAddr) -> Result<()> {
+    if https.ip().is_unspecified() {
+        print_line!(
+            "\nIf this server runs in a container, open two of these links on its host instead.\n\
+             The browser warns of the certificate, because this server has signed it itself.\n\n{}",
+            list_links(&links(files, &format!("https://localhost:{}", https.port()))?)
+        );
+    }
     Ok(())
+}
+
+fn list_links(links: &BTreeMap<String, String>) -> String {
+    links.iter().map(|(user, link)| format!("    {user:<6} {link}\n")).collect()
 }
 
 /// Returns for each demo user a link to the web client. The token and the recovery key are in the fragment of the link,
 /// which browsers do not send to the server.
-fn links(files: &DevFiles, web: SocketAddr) -> Result<BTreeMap<String, String>> {
+fn links(files: &DevFiles, origin: &str) -> Result<BTreeMap<String, String>> {
     let link = |name: &str| {
         let token = super::token::mint(&files.secret(), &UserId::new(name)?, None, TOKEN_LIFETIME_S_MAX)?;
         let recovery = iris_terminal::recovery_file::read_or_create(&files.recovery_key(name))?.reveal();
-        Ok((name.to_owned(), format!("http://{web}/#user={name}&recovery={}&token={token}", *recovery)))
+        Ok((name.to_owned(), format!("{origin}/#user={name}&recovery={}&token={token}", *recovery)))
     };
     DEMO_USERS.into_iter().map(|(name, _)| link(name)).collect()
 }

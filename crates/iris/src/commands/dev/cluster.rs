@@ -8,7 +8,6 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
@@ -24,6 +23,7 @@ use iris_stdio::print_line;
 use toml::{Table, toml};
 
 use super::databases;
+use super::ports;
 use super::processes::{Process, bound_to_this_thread, run};
 use super::writeback::Writeback;
 use crate::commands::admin::report::summary;
@@ -35,8 +35,6 @@ const PAUSE: Duration = Duration::from_millis(500);
 const LOOKS_UNTIL_RESTART: u32 = 30;
 /// Node name of the `iris dev` process, which is the edge of the development cluster.
 const EDGE: &str = "edge";
-/// Number of attempts to find consecutive ports that are all free.
-const PORT_ATTEMPTS: u32 = 100;
 
 /// The cores and databases of a development cluster. They are stopped when this value is dropped.
 pub(super) struct DevCluster {
@@ -80,10 +78,8 @@ impl DevCluster {
         print_line!("Starting three PostgreSQL servers and {cores} cores in {}", directory(files).display());
         let names: Vec<String> = (1..=cores).map(|number| format!("core-{number}")).collect();
         // Each core keeps its port, so that the edge finds the cluster again even if all of them are killed.
-        let sockets =
-            names.iter().map(|_| reserve_ports(config.worker.workers)).collect::<Result<Vec<_>, _>>()?;
-        let addresses: Vec<String> =
-            sockets.iter().map(|one| Ok(one[0].local_addr()?.to_string())).collect::<Result<_>>()?;
+        let reserve = |_| Ok(ports::reserve(config.worker.workers)?.to_string());
+        let addresses: Vec<String> = names.iter().map(reserve).collect::<Result<_>>()?;
         let overrides = overrides_of_cores(overrides)?;
         for (name, address) in names.iter().zip(&addresses) {
             let (home, mut table) =
@@ -95,7 +91,7 @@ impl DevCluster {
         become_edge(config, files, addresses, None);
         let ((show, is_shown), (report, started)) = (sync_channel(1), sync_channel(1));
         let files = DevFiles::new(&files.directory)?;
-        let supervise = move || match Supervisor::start(files, &names, sockets) {
+        let supervise = move || match Supervisor::start(files, &names) {
             Ok(supervisor) => drop(report.send(Ok(())).map(|()| supervisor.run(&is_shown))),
             Err(error) => drop(report.send(Err(error))),
         };
@@ -118,17 +114,6 @@ impl Drop for DevCluster {
         // A panic of the thread is printed already.
         self.supervisor.take().into_iter().for_each(|thread| _ = thread.join());
     }
-}
-
-/// Opens sockets on `count` consecutive ports, one for each worker of a core, and at least one.
-fn reserve_ports(count: u16) -> Result<Vec<TcpListener>> {
-    let attempt = || {
-        let first = TcpListener::bind("127.0.0.1:0")?;
-        let port = first.local_addr()?.port();
-        let others = (1..count).map(|worker| TcpListener::bind(("127.0.0.1", port.saturating_add(worker))));
-        [Ok(first)].into_iter().chain(others).collect::<std::io::Result<Vec<_>>>()
-    };
-    (0..PORT_ATTEMPTS).find_map(|_| attempt().ok()).context("this machine has no free ports for the cores")
 }
 
 /// Returns the paths of three files: the CA certificate, the certificate of `node`, and its private key.
@@ -258,15 +243,13 @@ pub(super) fn start_core(files: &DevFiles, name: &str) -> Result<Process> {
 }
 
 impl Supervisor {
-    /// Starts the databases and the cores, and waits until the cores have joined the cluster. Each of `sockets`
-    /// reserves the port of a core until that core starts.
-    fn start(files: DevFiles, names: &[String], sockets: Vec<Vec<TcpListener>>) -> Result<Self> {
+    /// Starts the databases and the cores, and waits until the cores have joined the cluster.
+    fn start(files: DevFiles, names: &[String]) -> Result<Self> {
         issue_certificates(&files, names)?;
         let databases = databases::start(&directory(&files))?;
         let mut supervisor =
             Self { files, cores: Vec::new(), databases, ended: BTreeMap::new(), shown: Vec::new() };
-        for (name, socket) in names.iter().zip(sockets) {
-            drop(socket);
+        for name in names {
             supervisor.cores.push(start_core(&supervisor.files, name)?);
         }
         for core in &mut supervisor.cores {

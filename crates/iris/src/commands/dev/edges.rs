@@ -6,7 +6,7 @@
 //! ```
 
 use std::fs;
-use std::net::{SocketAddr, TcpListener};
+use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result};
@@ -17,6 +17,7 @@ use iris_server_files::{DevFiles, FurtherEdge};
 use toml::{Table, toml};
 
 use super::cluster::{directory, issue_certificate, node_files, node_section, renew_authority};
+use super::ports;
 use super::processes::{PAUSE, Process, bound_to_this_thread};
 
 /// Node name of the `iris dev` process.
@@ -36,32 +37,18 @@ pub(super) struct DevEdge {
 pub(super) fn start_all(files: &DevFiles, count: u8, config: &mut Config) -> Result<Vec<DevEdge>> {
     renew_authority(files)?;
     issue_certificate(files, "all", SERVER)?;
-    // All ports are reserved together, so that no two are equal.
-    let core_socket = reserve_port()?;
-    let sockets = (2..=count).map(|_| Ok([reserve_port()?, reserve_port()?])).collect::<Result<Vec<_>>>()?;
-    let core = core_socket.local_addr()?;
+    let core = ports::reserve(config.worker.workers)?;
     let mut section = node_section(files, SERVER);
     section.listen = Some(core);
     config.cluster = Some(section);
-    let start = |(number, sockets)| DevEdge::start(files, format!("edge-{number}"), sockets, core, config);
-    (2..=count).zip(sockets).map(start).collect()
-}
-
-fn reserve_port() -> Result<TcpListener> {
-    TcpListener::bind("127.0.0.1:0").context("this machine has no free ports for the edges")
+    (2..=count).map(|number| DevEdge::start(files, format!("edge-{number}"), core, config)).collect()
 }
 
 impl DevEdge {
-    /// Starts an edge at the ports of `sockets`: one for clients, and one for operators.
-    fn start(
-        files: &DevFiles,
-        name: String,
-        sockets: [TcpListener; 2],
-        core: SocketAddr,
-        config: &Config,
-    ) -> Result<Self> {
-        let address = sockets[0].local_addr()?;
-        let pages = sockets[1].local_addr()?;
+    /// Starts an edge with a port for clients, and one for operators.
+    fn start(files: &DevFiles, name: String, core: SocketAddr, config: &Config) -> Result<Self> {
+        let address = ports::reserve(1)?;
+        let pages = ports::reserve(1)?;
         let home = directory(files).join(&name);
         fs::create_dir_all(&home).with_context(|| format!("cannot create {}", home.display()))?;
         let table = configuration(files, &name, [address, pages, core], config);
@@ -70,7 +57,6 @@ impl DevEdge {
 
         let mut command = bound_to_this_thread(&[], "KILL", &std::env::current_exe()?);
         command.args(["serve", "--role", "edge", "--config"]).arg(home.join("iris.toml"));
-        drop(sockets);
         Ok(Self { process: Process::start(name, command, home.join("log"))?, address, pages })
     }
 

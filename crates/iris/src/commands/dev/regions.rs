@@ -28,6 +28,7 @@ use super::cluster::{
     become_edge, core_configuration, directory, issue_certificates, overrides_of_cores, start_core,
 };
 use super::network::{Condition, proxy};
+use super::ports;
 use super::processes::Process;
 use crate::commands::admin::homes::{ask_about, move_to};
 
@@ -68,13 +69,13 @@ impl DevRegions {
     pub(super) fn start(files: &DevFiles, count: u8, arguments: &Dev, config: &mut Config) -> Result<Self> {
         let names: Vec<String> = NAMES.iter().take(count.into()).map(|name| (*name).to_owned()).collect();
         print_line!("Starting the regions {} in {}", names.join(", "), directory(files).display());
-        let reserve =
-            || names.iter().map(|_| TcpListener::bind("127.0.0.1:0")).collect::<Result<Vec<_>, _>>();
+        let listen = || names.iter().map(|_| TcpListener::bind("127.0.0.1:0")).collect::<Result<Vec<_>, _>>();
         let addresses = |sockets: &[TcpListener]| {
             sockets.iter().map(TcpListener::local_addr).collect::<Result<Vec<_>, _>>()
         };
-        let reserved = [reserve()?, reserve()?];
-        let (cores, pages) = (addresses(&reserved[0])?, addresses(&reserved[1])?);
+        let reserve = |count| names.iter().map(|_| ports::reserve(count)).collect::<Result<Vec<_>>>();
+        let cores = reserve(config.worker.workers)?;
+        let pages = reserve(1)?;
         let regions = |cores: &[SocketAddr]| {
             let region = |(name, address): (&String, &SocketAddr)| Region {
                 name: name.clone(),
@@ -86,7 +87,7 @@ impl DevRegions {
         };
         let (mut links, mut proxies) = (BTreeMap::new(), Vec::new());
         for own in 0..names.len() {
-            let sockets = reserve()?;
+            let sockets = listen()?;
             let mut table =
                 configuration(files, config, &regions(&addresses(&sockets)?), own, (cores[own], pages[own]));
             table.extend(overrides_of_cores(arguments.overrides.as_deref())?);
@@ -108,7 +109,7 @@ impl DevRegions {
         start_network(proxies)?;
         let ((orders, received), (report, started)) = (sync_channel(1), sync_channel(1));
         let files = DevFiles::new(&files.directory)?;
-        let supervisor = spawn("supervisor", move || match supervisor.start(&files, reserved) {
+        let supervisor = spawn("supervisor", move || match supervisor.start(&files) {
             Ok(supervisor) => drop(report.send(Ok(())).map(|()| supervisor.run(&received))),
             Err(error) => drop(report.send(Err(error))),
         })?;
@@ -197,10 +198,9 @@ fn read_page(pages: SocketAddr, path: &str) -> Option<String> {
 }
 
 impl Supervisor {
-    /// Starts the regions, and waits until they serve. The sockets in `reserved` keep their ports free until then.
-    fn start(mut self, files: &DevFiles, reserved: [Vec<TcpListener>; 2]) -> Result<Self> {
+    /// Starts the regions, and waits until they serve.
+    fn start(mut self, files: &DevFiles) -> Result<Self> {
         issue_certificates(files, &self.names)?;
-        drop(reserved);
         self.cores = self.names.iter().map(|name| start_core(files, name)).collect::<Result<_>>()?;
         for (core, pages) in self.cores.iter_mut().zip(&self.pages) {
             core.wait_until(false, || read_page(*pages, "/readyz").is_some())?;
