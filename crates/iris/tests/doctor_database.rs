@@ -4,6 +4,7 @@
 
 use std::os::unix::fs::PermissionsExt as _;
 
+use iris_testkit::port::ReservedPort;
 use iris_testkit::postgres::PostgresServer;
 use serde_json::json;
 
@@ -123,7 +124,8 @@ fn advice_about_a_managed_service_helps() {
 #[test]
 fn advice_about_tls_helps() {
     let folder = tempfile::tempdir().unwrap();
-    let port = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    let reserved = ReservedPort::any();
+    let port = reserved.address.port();
     let mut database = PostgresServer::start("ssl_max_protocol_version = 'TLSv1.2'");
     let mut server = server_on(&database, &folder, &format!("{SINGLE}\nca_file = \"trusted.pem\""));
     server.reconfigure(database.socket().to_str().unwrap(), &format!("localhost:{port}"));

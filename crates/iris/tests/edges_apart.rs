@@ -8,15 +8,18 @@ use std::time::{Duration, Instant, SystemTime};
 
 use iris_link_tls::{ALPN_OF_CORES, ALPN_OF_EDGES, NodeNames, NodeRole};
 use rcgen::{CertificateParams, DnType, Issuer, KeyPair};
+use rustix::io::Errno;
+use rustix::net::{RecvFlags, recv};
 use rustix::process::Signal;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer};
 
 use crate::support;
 use crate::support::cluster::Cluster;
+use crate::support::waiting::idle_time;
 use crate::support::{Chat, iris, run};
 
-/// Time within which a stranger's connection has to end.
+/// Time within which a stranger's connection has to end, without the time in which the nodes work.
 const REFUSAL: Duration = Duration::from_secs(5);
 
 fn send(from: &mut Chat, to: &str, numbers: std::ops::Range<usize>) {
@@ -150,7 +153,7 @@ fn renewed_certificates_are_used_without_a_restart() {
     }
     assert!(shown() != before && shown() == files_of(&cluster, "core-1").0);
     assert_eq!(cluster.edges[0].page("/readyz"), (200, "ready\n".to_owned()));
-    assert_eq!(cluster.edges[0].log().matches("linked to the core").count(), 1);
+    cluster.edges[0].check_link_kept(&cluster.core);
 
     cluster.execute("cp edge-1/node.pem edge-1/node.key core-1/");
     cluster.core.signal(Signal::HUP);
@@ -187,9 +190,9 @@ fn forge(cluster: &Cluster, authority: &str, names: &NodeNames, ends_at: SystemT
 
 /// Returns `true` if the other end sends anything, and `false` if it ends the connection.
 fn gets_something(stream: &mut impl Read) -> bool {
-    let read = stream.read(&mut [0]);
+    let (read, idle) = idle_time(|| stream.read(&mut [0]));
     assert!(
-        !read.as_ref().is_err_and(|error| error.kind() == ErrorKind::WouldBlock),
+        idle < REFUSAL && !read.as_ref().is_err_and(|error| error.kind() == ErrorKind::WouldBlock),
         "the connection stays open"
     );
     read.is_ok_and(|length| length > 0)
@@ -197,7 +200,7 @@ fn gets_something(stream: &mut impl Read) -> bool {
 
 fn connect(address: SocketAddr) -> TcpStream {
     let socket = TcpStream::connect(address).unwrap();
-    socket.set_read_timeout(Some(REFUSAL)).unwrap();
+    socket.set_read_timeout(Some(support::PATIENCE)).unwrap();
     socket
 }
 
@@ -247,6 +250,30 @@ fn core_gives_nothing_to_strangers() {
     cluster.core.wait_for_log("refused a connection from", 1);
 }
 
+/// Accepts the edge's next attempt at a link, and answers its first message. Passes over its connections for health reports,
+/// and those that it has given up while they waited here.
+fn accept_link(
+    listener: &TcpListener,
+    config: rustls::ServerConfig,
+) -> rustls::StreamOwned<rustls::ServerConnection, TcpStream> {
+    loop {
+        let (mut socket, _) = listener.accept().unwrap();
+        socket.set_read_timeout(Some(support::PATIENCE)).unwrap();
+        let mut acceptor = rustls::server::Acceptor::default();
+        let mut hello = None;
+        while hello.is_none() && acceptor.read_tls(&mut socket).is_ok_and(|length| length > 0) {
+            hello = acceptor.accept().map_err(|(error, _)| error).unwrap();
+        }
+        let is_open = recv(&socket, &mut [0], RecvFlags::PEEK | RecvFlags::DONTWAIT) == Err(Errno::AGAIN);
+        if let Some(hello) = hello.filter(|_| is_open)
+            && hello.client_hello().alpn().into_iter().flatten().any(|protocol| protocol == ALPN_OF_EDGES)
+        {
+            let tls = hello.into_connection(Arc::new(config)).map_err(|(error, _)| error).unwrap();
+            return rustls::StreamOwned::new(tls, socket);
+        }
+    }
+}
+
 #[test]
 fn edge_gives_nothing_to_a_false_core() {
     let folder = tempfile::tempdir().unwrap();
@@ -272,9 +299,6 @@ fn edge_gives_nothing_to_a_false_core() {
         let builder = rustls::ServerConfig::builder().with_no_client_auth();
         let mut config = builder.with_single_cert(vec![certificate], key).unwrap();
         config.alpn_protocols = vec![ALPN_OF_EDGES.to_vec()];
-        let (socket, _) = listener.accept().unwrap();
-        socket.set_read_timeout(Some(REFUSAL)).unwrap();
-        let tls = rustls::ServerConnection::new(Arc::new(config)).unwrap();
-        assert_eq!(gets_something(&mut rustls::StreamOwned::new(tls, socket)), is_greeted, "{case}");
+        assert_eq!(gets_something(&mut accept_link(&listener, config)), is_greeted, "{case}");
     }
 }

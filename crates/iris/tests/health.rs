@@ -3,7 +3,7 @@
 
 use std::net::SocketAddr;
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use iris_testkit::postgres::query_at;
 use rustix::process::{Pid, Signal, kill_process};
@@ -13,6 +13,7 @@ use crate::support::api::Api;
 use crate::support::cluster::Cluster;
 use crate::support::findings::{advice, wrong_clock};
 use crate::support::pages::{metric, page, wait_for_metric};
+use crate::support::waiting::Deadline;
 use crate::support::{DevServer, PATIENCE, iris, run};
 
 /// Runs a command with a configuration. Returns its exit code and its output.
@@ -24,13 +25,13 @@ fn command(words: &str, configuration: &Path) -> (Option<i32>, String) {
 /// Waits until the text of `/readyz` passes `test`, and returns its status code.
 #[track_caller]
 fn wait_for_readiness(address: SocketAddr, test: impl Fn(&str) -> bool) -> u16 {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Deadline::after(PATIENCE);
     loop {
         let (code, text) = page(address, "/readyz");
         if test(&text) {
             return code;
         }
-        assert!(Instant::now() < deadline, "{text}");
+        assert!(!deadline.has_passed(), "{text}");
         std::thread::sleep(Duration::from_millis(100)); // poll
     }
 }
@@ -101,6 +102,9 @@ fn failed_core_and_missing_standby_are_in_all_five_lists_until_they_are_mended()
 #[test]
 fn wrong_clock_of_an_edge_is_reported_by_edge_and_core() {
     const PROBLEM: &str = "the clock of edge-1 is 9 s behind that of core-1";
+    // A node names the least difference that fits its last exchange, which is less after a slow one.
+    let names_clock =
+        |text: &str| (1..=9).any(|seconds| text.contains(&PROBLEM.replace('9', &seconds.to_string())));
     let folder = tempfile::tempdir().unwrap();
     let mut cluster = Cluster::new(folder.path());
     let [edge, _] = &mut cluster.edges;
@@ -109,7 +113,8 @@ fn wrong_clock_of_an_edge_is_reported_by_edge_and_core() {
     let pages = [&*edge, &cluster.core].map(|node| *node.addresses.last().unwrap());
     // It is not known which clock is wrong, so no node leaves the load balancer.
     assert_eq!(pages.map(|node| wait_for_readiness(node, |text| text.contains(PROBLEM))), [200; 2]);
-    edge.wait_for_log(PROBLEM, 1);
+    edge.wait_for_log(" s behind that of core-1", 1);
+    assert!(names_clock(&edge.log()), "{}", edge.log());
     wait_for_metric(pages[0], &gauge("clock", "critical"), |count| count == 1.0);
     let running = edge
         .configuration
@@ -117,7 +122,7 @@ fn wrong_clock_of_an_edge_is_reported_by_edge_and_core() {
     std::fs::write(edge.file("iris.toml"), running).unwrap();
     for node in [&*edge, &cluster.core] {
         let (code, findings) = command("doctor", &node.file("iris.toml"));
-        assert!(code == Some(1) && findings.contains(PROBLEM), "{findings}");
+        assert!(code == Some(1) && names_clock(&findings), "{findings}");
         advice(&findings, "clock", "run NTP");
     }
 

@@ -1,14 +1,23 @@
 //! Tests of presence and typing, with a real server and `iris chat --json`.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, clippy::indexing_slicing)]
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 
+use crate::support::waiting::idle_time;
 use crate::support::{Chat, DevServer};
 
-/// Maximum time until a presence or typing notification arrives.
+/// Maximum time for which server and clients may hold a presence or typing notification back. `cargo xtask figures` checks
+/// the whole time, which depends on the machine.
 const SOON: Duration = Duration::from_secs(2);
+
+#[track_caller]
+fn soon(wait: impl FnOnce() -> Value) -> Value {
+    let (event, idle) = idle_time(wait);
+    assert!(idle < SOON, "{idle:?}");
+    event
+}
 
 /// Makes two users contacts by a message in each direction. Returns the conversation.
 fn acquaint(one: &mut Chat, other: &mut Chat, names: [&str; 2]) -> Value {
@@ -32,15 +41,11 @@ fn a_contact_comes_and_goes() {
         let asked = alice.ask("presence", json!({"users": ["bob"], "watch": true}), "presence");
         assert_eq!((&asked["user"], &asked["online"]), (&json!("bob"), &json!(true)));
         bob.kill();
-        let left = Instant::now();
-        let gone = alice.wait_until("presence", |presence| presence["online"] == false);
-        assert!(left.elapsed() < SOON, "{:?}", left.elapsed());
+        let gone = soon(|| alice.wait_until("presence", |presence| presence["online"] == false));
         let last_seen = gone["last_seen"].as_u64().unwrap();
         assert!(last_seen > 1_700_000_000_000);
         let mut bob = server.chat_in(version, "bob", "laptop");
-        let back = Instant::now();
-        alice.wait_until("presence", |presence| presence["online"] == true);
-        assert!(back.elapsed() < SOON, "{:?}", back.elapsed());
+        soon(|| alice.wait_until("presence", |presence| presence["online"] == true));
         bob.kill();
         alice.wait_until("presence", |presence| presence["online"] == false);
         server.kill();
@@ -92,11 +97,11 @@ fn typing_is_seen_and_ends() {
     let group = alice.ask("group_create", fields, "group")["group"].clone();
     bob.wait_until("member", |member| member["group"] == group);
     for conversation in [&direct, &group] {
-        let began = Instant::now();
-        bob.ask("typing", json!({"conversation": conversation, "on": true}), "done");
-        let seen = alice.wait_until("typing", |typing| typing["conversation"] == *conversation);
+        let seen = soon(|| {
+            bob.ask("typing", json!({"conversation": conversation, "on": true}), "done");
+            alice.wait_until("typing", |typing| typing["conversation"] == *conversation)
+        });
         assert_eq!((&seen["user"], &seen["on"]), (&json!("bob"), &json!(true)));
-        assert!(began.elapsed() < SOON, "{:?}", began.elapsed());
         bob.ask("typing", json!({"conversation": conversation, "on": false}), "done");
         alice.wait_until("typing", |typing| typing["on"] == false);
     }

@@ -193,7 +193,8 @@ mod long {
     /// OPS-1.
     #[test]
     fn real_collector_shows_the_spans_of_both_regions_in_one_trace() {
-        let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+        let reserved = iris_testkit::port::ReservedPort::any();
+        let address = reserved.address;
         let mut viewer = Viewer::start(address);
         // Only us has the first, and only eu the last.
         let names = ["mailbox", "edge", "load", "commit", "stream", "push"];

@@ -2,7 +2,6 @@
 #![allow(clippy::unwrap_used)]
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
 
 use iris_store::{Appended, Change, Compared, Copies, Doubt, Engine, LogEnd, NewRun, Resolved, StoreError};
 use iris_store_postgres::{Config, Lease};
@@ -10,6 +9,7 @@ use iris_testkit::postgres::{PostgresServer, wait_for};
 use iris_types::{ChunkId, LogId, Position, RunName, VnodeId};
 
 use crate::support::{config, open};
+use crate::waits::{answered, impatient};
 
 pub(crate) const LOG: LogId = LogId([1; 16]);
 
@@ -81,8 +81,10 @@ pub(crate) fn safe(servers: &[&PostgresServer]) -> Config {
 #[test]
 fn append_is_in_doubt_until_a_standby_has_it() {
     let (primary, [standby]) = quorum();
-    let engine = open(Config { wait_max: Duration::from_secs(1), ..safe(&[&primary]) }).engine();
-    engine.logs.create(LOG).unwrap();
+    let patient = open(safe(&[&primary])).engine();
+    patient.logs.create(LOG).unwrap();
+    let engine =
+        answered(|| iris_store_postgres::PostgresEngine::open(impatient(safe(&[&primary])))).engine();
     append_all(&engine, 1..=1);
     standby.freeze();
     assert_eq!(append(&engine, 2), Appended::InDoubt(Doubt::NoAnswer));
@@ -90,7 +92,7 @@ fn append_is_in_doubt_until_a_standby_has_it() {
     assert!(engine.logs.resolve(LOG, Position(2), chunk(2)).is_err(), "the primary alone proves nothing");
     standby.resume();
     append_all(&engine, 2..=3);
-    check(&engine, 3);
+    check(&patient, 3);
 }
 
 #[test]

@@ -1,10 +1,10 @@
 //! Databases that are refused, with the reason and the way out.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
-use std::net::TcpListener;
 use std::sync::Arc;
 
 use iris_store_postgres::{Config, Lease, OpenError, PostgresEngine, Problem, ServerAddress};
+use iris_testkit::port::ReservedPort;
 use iris_testkit::postgres::PostgresServer;
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
 use rustls::RootCertStore;
@@ -39,8 +39,9 @@ fn database_that_could_lose_data_is_refused() {
     let least = 60_000 - wall().millis_since(began);
     assert!(matches!(found, Problem::Clock(ms) if (least..=60_000).contains(&ms)), "{found:?}");
     open(config(&[&server]));
-    server.query("UPDATE iris.version SET version = 3");
-    assert_eq!(problem(config(&[&server])), Problem::OtherVersion { found: 3, wanted: 2 });
+    let wanted = i32::from(iris_types::Format::NEWEST.0);
+    server.query(&format!("UPDATE iris.version SET version = {}", wanted + 1));
+    assert_eq!(problem(config(&[&server])), Problem::OtherVersion { found: wanted + 1, wanted });
 }
 
 #[test]
@@ -123,7 +124,8 @@ fn server_needs_a_certificate_of_a_trusted_authority() {
     let key = KeyPair::generate().unwrap();
     let params = CertificateParams::new(vec!["localhost".to_owned()]).unwrap();
     let certificate = params.signed_by(&key, &authority.0).unwrap();
-    let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    let reserved = ReservedPort::any();
+    let port = reserved.address.port();
     let mut server = PostgresServer::start("");
     server.kill();
     server.listen(port, &certificate.pem(), &key.serialize_pem());

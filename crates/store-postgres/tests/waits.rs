@@ -16,7 +16,7 @@ use crate::support::{config, open};
 const SESSIONS: &str = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'iris test'";
 const WAITING: &str = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
 
-fn impatient(config: Config) -> Config {
+pub(crate) fn impatient(config: Config) -> Config {
     Config { wait_max: Duration::from_secs(1), ..config }
 }
 
@@ -48,7 +48,7 @@ fn slow_commit_is_awaited_and_does_not_wait_for_later_ones() {
 }
 
 /// Repeats a call of an impatient engine until it has an answer. On a busy machine, a healthy database can miss its limit.
-fn answered<T, E: ToString>(call: impl Fn() -> Result<T, E>) -> T {
+pub(crate) fn answered<T, E: ToString>(call: impl Fn() -> Result<T, E>) -> T {
     let mut answer = None;
     wait_for(|| call().map(|value| answer = Some(value)).map_err(|error| error.to_string()));
     answer.unwrap()
@@ -57,10 +57,10 @@ fn answered<T, E: ToString>(call: impl Fn() -> Result<T, E>) -> T {
 #[test]
 fn commits_do_not_pile_up_while_the_standby_is_away() {
     let (primary, [standby]) = quorum();
+    open(safe(&[&primary])).engine().logs.create(LOG).unwrap();
     let opened = answered(|| PostgresEngine::open(impatient(safe(&[&primary]))));
     let engine = opened.engine();
     assert_eq!(answered(|| opened.hold_lease(Lease::Exclusive)), None);
-    engine.logs.create(LOG).unwrap();
     standby.freeze();
     for _ in 0..5 {
         assert_eq!(append(&engine, 1), Appended::InDoubt(Doubt::NoAnswer));
@@ -75,14 +75,14 @@ fn commits_do_not_pile_up_while_the_standby_is_away() {
     standby.resume();
     primary.wait_until(WAITING, "0");
     assert_eq!(answered(|| engine.logs.resolve(LOG, Position(1), chunk(1))), Resolved::Committed);
-    check(&engine, 1);
+    check(&open(safe(&[&primary])).engine(), 1);
 }
 
 #[test]
 fn statements_behind_a_lock_keep_to_their_share_of_connections() {
     let server = PostgresServer::start("max_prepared_transactions = 1");
+    open(config(&[&server])).engine().logs.create(LOG).unwrap();
     let engine = answered(|| PostgresEngine::open(impatient(config(&[&server])))).engine();
-    engine.logs.create(LOG).unwrap();
     server.query("BEGIN; LOCK TABLE iris.log; PREPARE TRANSACTION 'operator'");
     std::thread::scope(|scope| {
         for _ in 0..DATABASE_WRITERS_PER_WORKER {

@@ -16,7 +16,7 @@ use iris_types::request::Answer;
 use iris_types::{Monotonic, Offset, Timestamp};
 use rustls_pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
 use tokio_rustls::TlsAcceptor;
@@ -29,6 +29,8 @@ pub(crate) fn user(name: &str) -> UserId {
 pub(crate) struct Served {
     pub(crate) dir: tempfile::TempDir,
     address: std::net::SocketAddr,
+    /// Keeps other tests off the port while the server is down. It is bound, and does not listen.
+    reservation: TcpSocket,
     acceptor: TlsAcceptor,
     domain: Arc<Mutex<Server>>,
     task: Option<JoinHandle<()>>,
@@ -47,11 +49,20 @@ impl Served {
                 .with_no_client_auth()
                 .with_single_cert(vec![made.cert.der().clone()], key)
                 .unwrap();
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let address = listener.local_addr().unwrap();
+        let reservation = TcpSocket::new_v4().unwrap();
+        reservation.set_reuseaddr(true).unwrap();
+        reservation.bind(([127, 0, 0, 1], 0).into()).unwrap();
+        let address = reservation.local_addr().unwrap();
+        let listener = TcpListener::bind(address).await.unwrap();
         let domain = Arc::new(Mutex::new(Server::new(wall(), 3)));
-        let mut served =
-            Self { dir, address, acceptor: TlsAcceptor::from(Arc::new(tls)), domain, task: None };
+        let mut served = Self {
+            dir,
+            address,
+            reservation,
+            acceptor: TlsAcceptor::from(Arc::new(tls)),
+            domain,
+            task: None,
+        };
         served.listen(listener);
         served
     }

@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use crate::support::curl::Reply;
 use crate::support::pages::wait_until;
+use crate::support::waiting::Deadline;
 use crate::support::{DevServer, PATIENCE, iris, lines_of, run, wait, write_private};
 
 /// A process that runs `iris gateway`. It is killed when this value is dropped.
@@ -86,7 +87,7 @@ impl Gateway {
         let mut child = self.serving().stdout(Stdio::piped()).stderr(log).spawn().unwrap();
         let lines = lines_of(child.stdout.take().unwrap());
         self.child = Some(child);
-        let line = lines.recv_timeout(PATIENCE).unwrap_or_else(|_| panic!("{}", self.log()));
+        let line = Deadline::after(PATIENCE).receive(&lines).unwrap_or_else(|_| panic!("{}", self.log()));
         line.split_once("://").unwrap().1.split_once(';').unwrap().0.clone_into(&mut self.address);
     }
 

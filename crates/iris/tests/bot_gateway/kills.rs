@@ -8,11 +8,12 @@ use std::process::{Child, Command};
 use std::sync::{Condvar, Mutex, mpsc};
 use std::time::{Duration, Instant};
 
+use iris_testkit::port::ReservedPort;
 use serde_json::{Value, json};
 
 use super::gateway::{exchange_on, server_in};
 use super::webhooks::start_with_webhook;
-use crate::support::{PATIENCE, lines_of, reserve};
+use crate::support::{PATIENCE, lines_of};
 
 /// Time without progress after which the test fails. A client that has lost its server often may wait a minute.
 const SILENCE: Duration = Duration::from_secs(120);
@@ -163,9 +164,8 @@ fn survive_kills(events: usize, interval: usize, seed: u64) {
     let mut random = fastrand::Rng::with_seed(seed);
     let folder = tempfile::tempdir().unwrap();
     let mut server = server_in(folder.path());
-    let reservation = reserve("127.0.0.1:0".parse().unwrap()).unwrap();
-    let port =
-        std::net::SocketAddr::try_from(rustix::net::getsockname(&reservation).unwrap()).unwrap().port();
+    let reserved = ReservedPort::any();
+    let port = reserved.address.port();
     let mut receiver = Receiver::start(port);
     let mut gateway = start_with_webhook(&server, port, "");
     server.introduce("bob", "b");

@@ -1,13 +1,12 @@
 //! A real S3 service on this machine. `cargo xtask test` installs it.
 
 use std::fs::File;
-use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
+use iris_testkit::port::ReservedPort;
 use rcgen::{CertificateParams, KeyPair};
-use rustix::net::{self, AddressFamily, SocketFlags, SocketType, sockopt};
 use serde_json::json;
 
 use crate::support::{PATIENCE, run, write_private};
@@ -21,18 +20,9 @@ pub(super) const SECRET: &str = "secret-of-the-test";
 /// A process that runs SeaweedFS. It is killed when this value is dropped.
 pub(super) struct SeaweedFs {
     directory: PathBuf,
-    /// For each of [`SERVICES`], its ports for HTTP and gRPC. The sockets keep other tests off them.
-    ports: [[(u16, OwnedFd); 2]; 4],
+    /// For each of [`SERVICES`], its ports for HTTP and gRPC.
+    ports: [[ReservedPort; 2]; 4],
     child: Option<Child>,
-}
-
-fn reserved_port() -> (u16, OwnedFd) {
-    let socket =
-        net::socket_with(AddressFamily::INET, SocketType::STREAM, SocketFlags::CLOEXEC, None).unwrap();
-    sockopt::set_socket_reuseaddr(&socket, true).unwrap();
-    net::bind(&socket, &std::net::SocketAddr::from(([127, 0, 0, 1], 0))).unwrap();
-    let address = std::net::SocketAddr::try_from(net::getsockname(&socket).unwrap()).unwrap();
-    (address.port(), socket)
 }
 
 impl SeaweedFs {
@@ -50,7 +40,7 @@ impl SeaweedFs {
         let params = CertificateParams::new(vec!["127.0.0.1".to_owned()]).unwrap();
         std::fs::write(directory.join(CERTIFICATE), params.self_signed(&key).unwrap().pem()).unwrap();
         write_private(&directory.join("s3.key"), key.serialize_pem().as_bytes());
-        let ports = SERVICES.map(|_| [reserved_port(), reserved_port()]);
+        let ports = SERVICES.map(|_| [ReservedPort::any(), ReservedPort::any()]);
         let mut service = Self { directory, ports, child: None };
         write_private(&service.secret_file(), format!("{SECRET}\n").as_bytes());
         service.spawn();
@@ -75,7 +65,8 @@ impl SeaweedFs {
         command.args(["-volume.max=64", "-volume.minFreeSpace=0", "-filer", "-filer.localSocket=filer.sock"]);
         command.args(["-s3", "-s3.config=s3.json", "-s3.localSocket=s3.sock", "-s3.port.iceberg=0"]);
         command.args([&format!("-s3.cert.file={CERTIFICATE}"), "-s3.key.file=s3.key"]);
-        for (service, [(http, _), (grpc, _)]) in SERVICES.iter().zip(&self.ports) {
+        for (service, ports) in SERVICES.iter().zip(&self.ports) {
+            let [http, grpc] = ports.each_ref().map(|port| port.address.port());
             command.args([format!("-{service}.port={http}"), format!("-{service}.port.grpc={grpc}")]);
         }
         command.stderr(File::create(self.directory.join(LOG)).unwrap());
@@ -108,7 +99,8 @@ impl SeaweedFs {
             let _ = child.wait();
         }
         // No option moves these sockets to another place.
-        for (service, [_, (grpc, _)]) in SERVICES.iter().zip(&self.ports) {
+        for (service, [_, grpc]) in SERVICES.iter().zip(&self.ports) {
+            let grpc = grpc.address.port();
             let _ = std::fs::remove_file(format!("/tmp/seaweedfs-{service}-grpc-{grpc}.sock"));
         }
     }
@@ -140,7 +132,7 @@ impl SeaweedFs {
     }
 
     fn endpoint(&self) -> String {
-        format!("https://127.0.0.1:{}", self.ports[3][0].0)
+        format!("https://127.0.0.1:{}", self.ports[3][0].address.port())
     }
 
     /// Returns the body of the response, `None` if the request has failed. `options` are for curl.

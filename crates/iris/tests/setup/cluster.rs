@@ -325,7 +325,7 @@ mod long {
         core.wait_for_log(RENEWED, 1);
         edge.wait_for_log(RENEWED, 1);
         wait_beyond(end);
-        assert_eq!(edge.log().matches("linked to the core").count(), 1);
+        edge.check_link_kept(&core);
         assert_eq!(edge.page("/readyz"), (200, "ready\n".to_owned()));
         let mut bob = chat(&core, &core, "bob");
         alice.send("bob", "still here");

@@ -8,6 +8,7 @@ use std::sync::mpsc::Receiver;
 use rustix::process::{Pid, Signal, kill_process};
 
 use super::configured::Configured;
+use super::waiting::Deadline;
 use super::watch::Watch;
 use super::{Chat, PATIENCE, iris, lines_of, run, this_program, wait};
 
@@ -171,7 +172,7 @@ impl Node {
     }
 
     pub fn wait_until_ready(&mut self) {
-        let line = self.child.as_ref().unwrap().1.recv_timeout(PATIENCE);
+        let line = Deadline::after(PATIENCE).receive(&self.child.as_ref().unwrap().1);
         let line = line.unwrap_or_else(|error| panic!("{error}: {}", self.log()));
         self.addresses = line.split([' ', ';', '/']).filter_map(|word| word.parse().ok()).collect();
     }
@@ -191,6 +192,15 @@ impl Node {
         while self.log().matches(text).count() < times {
             assert!(watch.next(child), "`{text}` is not in the log: {}", self.log());
         }
+    }
+
+    /// Checks that this edge has kept its link to `core`. Only silence may have ended it, as a node causes that gets no processor.
+    #[track_caller]
+    pub fn check_link_kept(&self, core: &Self) {
+        let log = self.log();
+        let links = log.matches("linked to the core").count();
+        let silences = [&log, &core.log()].map(|log| log.matches("no sign of life").count());
+        assert!((1..=1 + silences[0] + silences[1]).contains(&links), "{log}");
     }
 
     /// Returns status code and text of a page for operators.

@@ -10,6 +10,7 @@ use std::time::{Duration, SystemTime};
 use iris_testkit::postgres::PostgresServer;
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair, SanType};
 
+use super::waiting::Deadline;
 use super::watch::Watch;
 use super::{Chat, PATIENCE, iris, lines_of, reserve, run, this_program, wait, write_private};
 
@@ -164,7 +165,7 @@ impl Configured {
     /// Starts the server and waits until it is ready. Then writes its ports into the configuration, for `iris doctor`.
     pub fn start(&mut self) {
         let lines = self.launch();
-        let line = lines.recv_timeout(PATIENCE);
+        let line = Deadline::after(PATIENCE).receive(&lines);
         let line = line.unwrap_or_else(|error| panic!("{error}: {}", self.log()));
         let words = line.split([' ', ';', '/']).filter_map(|word| word.parse().ok());
         self.addresses = words.collect::<Vec<_>>().try_into().unwrap_or_else(|_| panic!("{line}"));

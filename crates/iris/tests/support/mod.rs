@@ -12,6 +12,7 @@ pub mod guide;
 pub mod pages;
 pub mod regions;
 pub mod relay;
+pub mod waiting;
 pub mod watch;
 
 use std::io::{BufRead, BufReader, Write};
@@ -20,12 +21,14 @@ use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use rustix::net::{self, AddressFamily, SocketFlags, SocketType, sockopt};
 use serde_json::{Value, json};
 
-/// Maximum time to wait for a single event.
+use self::waiting::Deadline;
+
+/// Maximum time to wait for a single event. A [`Deadline`] extends it on a busy machine.
 pub const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Test modules whose [`Chat::with`] gives `--plain`. They are about the server's storage and operation, and write to
@@ -172,9 +175,9 @@ impl DevServer {
 
     pub fn wait_until_ready(&mut self) {
         let lines = self.lines.as_ref().unwrap();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Deadline::after(PATIENCE);
         loop {
-            match lines.recv_timeout(deadline.saturating_duration_since(Instant::now())) {
+            match deadline.receive(lines) {
                 Ok(line) if line.starts_with("Iris is ready") => return,
                 Ok(_) => {}
                 Err(RecvTimeoutError::Timeout) => panic!("the server was not ready in {PATIENCE:?}"),
@@ -186,8 +189,8 @@ impl DevServer {
     /// Reads the server's output until a line ends with `end`.
     pub fn wait_for_line(&self, end: &str) {
         let lines = self.lines.as_ref().unwrap();
-        let deadline = Instant::now() + PATIENCE;
-        while let Ok(line) = lines.recv_timeout(deadline.saturating_duration_since(Instant::now())) {
+        let deadline = Deadline::after(PATIENCE);
+        while let Ok(line) = deadline.receive(lines) {
             if line.ends_with(end) {
                 return;
             }
@@ -340,9 +343,9 @@ impl Chat {
 
     /// Waits for an event that has one of these names and for which `test` returns `true`.
     pub fn wait_until_any(&mut self, names: &[&str], test: impl Fn(&Value) -> bool) -> Value {
-        let deadline = Instant::now() + self.patience;
+        let deadline = Deadline::after(self.patience);
         loop {
-            let Ok(line) = self.lines.recv_timeout(deadline.saturating_duration_since(Instant::now())) else {
+            let Ok(line) = deadline.receive(&self.lines) else {
                 panic!("none of {names:?} in {:?}; seen: {:#?}", self.patience, self.seen);
             };
             let event: Value = serde_json::from_str(&line).unwrap();
@@ -400,7 +403,7 @@ impl Chat {
     pub fn end(mut self) -> (Vec<Value>, Option<i32>) {
         drop(self.input.take());
         let mut events = Vec::new();
-        while let Ok(line) = self.lines.recv_timeout(PATIENCE) {
+        while let Ok(line) = Deadline::after(PATIENCE).receive(&self.lines) {
             events.push(serde_json::from_str(&line).unwrap());
         }
         let code = self.child.wait().unwrap().code();
@@ -442,13 +445,13 @@ pub fn lines_of(stream: impl std::io::Read + Send + 'static) -> Receiver<String>
 }
 
 pub fn wait(mut child: Child) -> Option<i32> {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Deadline::after(PATIENCE);
     // The standard library cannot wait with a time limit. So a helper thread kills the process if it takes too long.
     let pid = rustix::process::Pid::from_raw(i32::try_from(child.id()).unwrap()).unwrap();
     let (done, ended) = channel::<()>();
     #[allow(clippy::disallowed_methods)]
     let guard = std::thread::spawn(move || {
-        if ended.recv_timeout(deadline.saturating_duration_since(Instant::now())).is_err() {
+        if deadline.receive(&ended).is_err() {
             let _ = rustix::process::kill_process(pid, rustix::process::Signal::KILL);
         }
     });

@@ -2,9 +2,10 @@
 
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use super::PATIENCE;
+use super::waiting::Deadline;
 
 /// Returns status code and text of a page.
 pub fn page(address: SocketAddr, path: &str) -> (u16, String) {
@@ -25,9 +26,9 @@ pub fn metric(address: SocketAddr, name: &str) -> Option<f64> {
 /// Waits until a sample exists and `test` accepts its value. Threads publish their counters after they have acted.
 #[track_caller]
 pub fn wait_for_metric(address: SocketAddr, name: &str, test: impl Fn(f64) -> bool) {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Deadline::after(PATIENCE);
     while !metric(address, name).is_some_and(&test) {
-        assert!(Instant::now() < deadline, "{name} is not as expected: {}", page(address, "/metrics").1);
+        assert!(!deadline.has_passed(), "{name} is not as expected: {}", page(address, "/metrics").1);
         std::thread::sleep(Duration::from_millis(20)); // poll
     }
 }
@@ -35,9 +36,9 @@ pub fn wait_for_metric(address: SocketAddr, name: &str, test: impl Fn(f64) -> bo
 /// Waits until `is_done`, which looks at another process, returns `true`.
 #[track_caller]
 pub fn wait_until(is_done: impl Fn() -> bool) {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Deadline::after(PATIENCE);
     while !is_done() {
-        assert!(Instant::now() < deadline, "not in time");
+        assert!(!deadline.has_passed(), "not in time");
         std::thread::sleep(Duration::from_millis(100)); // poll
     }
 }
