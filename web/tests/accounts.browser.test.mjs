@@ -82,8 +82,10 @@ test('an open page replaces its expired token by itself', LIMIT, async (t) => {
   const [device] = (await server.admin('devices', '--user', 'carl')).split(' ');
   // The first token lasts three seconds, although the page believes in twelve hours.
   await page.route('**/api/v1/token', (route) => route.fulfill({ json: { device, token: server.deviceToken('carl', device, 3), expires_in_s: 43_200 } }), { times: 1 });
-  await Promise.all([page.waitForResponse('**/api/v1/token'), page.reload()]);
-  const renewed = await page.waitForResponse('**/api/v1/token');
+  // The second token can come before the reload has ended.
+  let tokens = 0;
+  const isSecondToken = (response) => response.url().endsWith('/api/v1/token') && ++tokens === 2;
+  const [renewed] = await Promise.all([page.waitForResponse(isSecondToken), page.reload()]);
   assert.equal((await renewed.json()).device, device);
   await enter(page, '[aria-label="New chat"]');
   await enter(page, '[aria-label="Name of a person"]', 'carl');

@@ -39,8 +39,11 @@ test(`${SCROLLED} are scrolled: the page stays small, and what one reads stays w
   const page = await browser.open(profile, server, 'long-alice');
   await openChat(page, 'long-bob');
   await page.waitForSelector('.timeline [data-seq]');
-  await page.click('[aria-label="To the newest message"]', { timeout: 2_000 }).catch(() => undefined);
-  await page.locator(`[data-seq="${MESSAGES}"]`).waitFor();
+  const toNewest = page.locator('[aria-label="To the newest message"]');
+  const newest = page.locator(`[data-seq="${MESSAGES}"]`);
+  await toNewest.or(newest).first().waitFor();
+  await toNewest.evaluateAll(([button]) => button?.click());
+  await newest.waitFor();
   const found = await page.evaluate(async (goal) => {
     const box = document.querySelector('.timeline');
     const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));

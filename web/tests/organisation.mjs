@@ -2,10 +2,10 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { reservePort } from './ports.mjs';
 import { BINARY, clockAhead } from './server.mjs';
 
 const DAY_S = 86_400;
@@ -75,14 +75,14 @@ export class Organisation {
   }
 
   async #setUp() {
-    const port = await freePort();
+    const port = await reservePort();
     this.origin = `https://localhost:${port}`;
     const lines = [
       'name = "localhost"',
       `state_directory = "${this.directory}/state"`,
       '[own_authority]',
       `[server]\nlisten = "127.0.0.1:${port}"`,
-      `[admin]\nlisten = "127.0.0.1:${await freePort()}"`,
+      `[admin]\nlisten = "127.0.0.1:${await reservePort()}"`,
     ];
     writeFileSync(this.#config, lines.join('\n'));
     mkdirSync(this.#backups, { mode: 0o700 });
@@ -115,13 +115,4 @@ export class Organisation {
   #environment() {
     return { ...process.env, ...(this.aheadS !== 0 && clockAhead(this.aheadS)) };
   }
-}
-
-async function freePort() {
-  const listener = createServer().listen(0, '127.0.0.1');
-  await once(listener, 'listening');
-  const { port } = listener.address();
-  listener.close();
-  await once(listener, 'close');
-  return port;
 }

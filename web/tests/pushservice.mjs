@@ -56,7 +56,8 @@ export class PushService {
     const device = this.#devices.get(request.url);
     const body = await buffer(request);
     device.take(request, body);
-    if (device.status !== undefined) response.writeHead(device.status, device.headers).end();
+    if (device.status === undefined) response.on('close', () => (device.abandoned += 1));
+    else response.writeHead(device.status, device.headers).end();
   }
 }
 
@@ -66,6 +67,8 @@ class PushDevice extends EventEmitter {
   /** The service's answer. Without a status it never answers. */
   status = 201;
   headers = {};
+  /** Number of unanswered requests that the server has given up. */
+  abandoned = 0;
   /** Everything that has come, decrypted. */
   received = [];
 

@@ -6,6 +6,7 @@ import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, watch, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { reservePort } from './ports.mjs';
 
 export const BINARY = process.env.IRIS_BINARY ?? new URL('../../target/release/iris', import.meta.url).pathname;
 const START_MS_MAX = 30_000;
@@ -48,8 +49,9 @@ export class Server {
 
   /** Starts it, or starts it again where it was. */
   async start() {
-    const { address = '127.0.0.1:0', web_address, web_https_address = '127.0.0.1:0' } = this.ready ?? {};
-    const ports = ['--listen', address, '--web-listen', web_https_address, '--http-port', web_address?.split(':').at(-1) ?? '0'];
+    const reserved = async () => `127.0.0.1:${await reservePort()}`;
+    const { address = await reserved(), web_address = await reserved(), web_https_address = await reserved() } = this.ready ?? {};
+    const ports = ['--listen', address, '--web-listen', web_https_address, '--http-port', web_address.split(':').at(-1)];
     this.#child = spawn(BINARY, ['dev', '--dir', this.directory, ...ports, ...this.more], { stdio: ['ignore', 'ignore', 'inherit'], env: { ...process.env, ...this.environment } });
     this.#endsWithUs ??= process.on('exit', () => this.#child.kill('SIGKILL'));
     this.ready = await this.#announced();

@@ -43,9 +43,24 @@ test('a connection that died in silence is noticed when somebody looks', LIMIT, 
   relay.freeze();
   await say(bob, 'while you slept');
   await waitForTicks(bob, 'sent', 2);
-  await alice.evaluate(() => dispatchEvent(new Event('focus')));
+  // The page counts the time in ticks, of which a busy machine gives it fewer.
+  const untilNewSocketMs = await alice.evaluate(
+    () =>
+      new Promise((resolve) => {
+        let ms = 0;
+        setInterval(() => (ms += 100), 100);
+        self.WebSocket = class extends WebSocket {
+          constructor(url) {
+            super(url);
+            resolve(ms);
+          }
+        };
+        dispatchEvent(new Event('focus'));
+      }),
+  );
   // Far less than a regular sign of life takes.
-  await alice.waitForSelector('.chat-row:has-text("while you slept")', { timeout: 8_000 });
+  assert.ok(untilNewSocketMs < 8_000, `${untilNewSocketMs} ms`);
+  await alice.waitForSelector('.chat-row:has-text("while you slept")');
   await Promise.all([own, other].map((profile) => profile.close()));
   relay.close();
 });
