@@ -20,34 +20,15 @@ fi
 cgroups=$3 top=$PWD
 # shellcheck source=/dev/null
 source "$here/machines.sh"
+# shellcheck source=/dev/null
+source "$here/several-machines.sh"
 
 COMMANDS_MAX=12
 # Seconds for which the certificates of nodes and the one for clients are valid.
 NODE_LIFE=60 certificate_life=120
 # Seconds for which a step may take. A fail-over alone takes 30.
 patience=240 disk=2G
-declare -A inits machines
 commands=0 sent=0
-
-# Makes the functions of machines.sh work on the machine with this number.
-select_machine() {
-    cd "$top/$1"
-    address=10.0.0.$1 cgroup=$cgroups/$1 init=${inits[$1]-} machine=${machines[$1]-}
-}
-
-# Runs a function of machines.sh that starts or ends the machine with this number.
-operate() {
-    mkdir -p "$top/$1" "$cgroups/$1"
-    cp hosts ca.pem pebble.pem "$top/$1"
-    select_machine "$1"
-    "$2"
-    inits[$1]=$init machines[$1]=$machine
-    cd "$top"
-}
-
-on() { (select_machine "$1" && inside "$2"); }
-step() { echo "--- $1, at $SECONDS s"; }
-fails() { ! "$@"; }
 
 # Prints a block of commands of a document: block FILE HEADING NUMBER.
 block() {
@@ -91,25 +72,8 @@ send() {
     grep -q '"sent"' events
 }
 
-admin() { on "$1" "iris admin $2 --config /etc/iris/iris.toml"; }
 serial() { openssl s_client -connect "10.0.0.$1:443" -CAfile pebble.pem -verify_return_error </dev/null 2>/dev/null | openssl x509 -noout -serial; }
-leader() { on "$1" 'iris-patronictl list --format tsv' | awk -F '\t' '$4 == "Leader" && $5 == "running" { print substr($2, 4) }' | grep .; }
-has_standbys() { [[ $(on "$1" 'iris-patronictl list' | grep -c 'Quorum Standby *| streaming') == "$2" ]]; }
-has_cores() { [[ $(admin "$1" status | grep -c '^core-.* active ') == "$2" ]]; }
-is_whole() { has_standbys "$1" 2 && has_cores "$1" 3; }
 has_ended() { ! openssl x509 -noout -checkend 0 -in "$1"; }
-
-show_logs() {
-    local number
-    for number in "${!inits[@]}"; do
-        echo "--- machine $number"
-        on "$number" 'for unit in iris-etcd iris-patroni iris; do journalctl --quiet --unit $unit --lines 25; done' | cut -c -260 || true
-    done
-    tail -n 30 "$top/first.log" "$top/output"
-}
-# A command may fail while the output goes to a file.
-exec 3>&1
-trap '(($? == 0)) || { echo "failed: $BASH_COMMAND"; show_logs; } >&3' EXIT
 
 start_authority
 ip address add 10.0.0.254/24 dev lan
@@ -120,7 +84,7 @@ echo "load_module /usr/lib/nginx/modules/ngx_stream_module.so; daemon off; maste
 nginx -p "$PWD" -c balancer.conf -e balancer.log &
 dpkg-deb --fsys-tarfile "$packages"/iris_*.deb | tar --extract --strip-components=3 ./usr/bin/iris
 # Debian's own servers would only take processor time.
-empty_machine() { new_machine && inside 'systemctl disable --quiet --now etcd postgresql'; }
+empty_machine() { cp ../{hosts,ca.pem,pebble.pem} . && new_machine && inside 'systemctl disable --quiet --now etcd postgresql'; }
 for number in 1 2 3; do operate $number empty_machine; done
 
 step 'the guide'

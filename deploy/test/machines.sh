@@ -1,4 +1,4 @@
-# Functions for operations.sh and cluster.sh: fresh Debian systems with systemd as their first process, and a stand-in for Let's Encrypt.
+# Functions for the tests beside it: fresh Debian systems with systemd as their first process, and a stand-in for Let's Encrypt.
 # The caller runs in namespaces of its own for mounts, network and processes, in an empty directory.
 
 NAME=chat.example.org

@@ -83,9 +83,9 @@ pub(crate) fn install_patroni(root: &Path) -> Result<Option<PathBuf>> {
     if !directory.exists() {
         let (unfinished, mut pip) =
             (directory.with_file_name("patroni-unfinished"), Command::new("/usr/bin/python3"));
-        pip.args(["-m", "pip", "install", "--quiet", "--upgrade", "--root-user-action=ignore", "--target"]);
+        pip.args(["-m", "pip", "install", "--upgrade", "--root-user-action=ignore", "--target"]);
         pip.arg(&unfinished).arg(format!("patroni[etcd3]=={PATRONI}"));
-        if process::run(pip, LIMIT)?.is_failed() {
+        if process::run_build(pip)?.is_failed() {
             return Ok(None);
         }
         std::fs::rename(unfinished, &directory)?;

@@ -1,15 +1,16 @@
 //! Follows the guides for several machines: with the Debian packages, and with the Helm chart.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
 use anyhow::Result;
 
 use crate::outcome::Outcome;
+use crate::package::{DEBIAN_12, DEBIAN_13};
 use crate::{build, package, process, tools};
 
-/// Further programs that both tests need, each with an argument that shows if it is installed, and its Debian package.
+/// Further programs that these tests need, each with an argument that shows if it is installed, and its Debian package.
 const PROGRAMS: &[(&str, &str, &str)] = &[
     ("ls", "/usr/bin/pebble", "pebble"),
     ("ip", "-Version", "iproute2"),
@@ -23,8 +24,6 @@ const FOR_PACKAGES: &[(&str, &str, &str)] = &[
 ];
 const FOR_CHART: &[(&str, &str, &str)] =
     &[("pg_lsclusters", "--help", "postgresql"), ("etcd", "--version", "etcd-server")];
-/// The dependencies of the package `iris-database`. The test's machines reach no mirror, so they have these already.
-const DATABASE_DEPENDENCIES: &str = "postgresql-15,etcd-server,etcd-client,python3,python3-psycopg2";
 const LIMIT: Duration = Duration::from_secs(1_500);
 
 /// Runs `deploy/test/cluster.sh`.
@@ -32,18 +31,53 @@ pub(crate) fn cluster(root: &Path) -> Result<Outcome> {
     if let skipped @ Outcome::Skipped(_) = package::prepare_test(&[PROGRAMS, FOR_PACKAGES].concat())? {
         return Ok(skipped);
     }
-    let Some(system) = package::debian_system(root, "debian-12-database.tar", DATABASE_DEPENDENCIES)? else {
-        return Ok(Outcome::Skipped("a minimal Debian 12, which mmdebstrap could not download".to_owned()));
+    // The test's machines reach no mirror, so they have these already.
+    let dependencies = dependencies(&std::fs::read_to_string(root.join("deploy/database/control"))?);
+    let Some(system) = package::debian_system(root, DEBIAN_12, &dependencies)? else {
+        return Ok(Outcome::Skipped(package::NO_DEBIAN.to_owned()));
     };
-    let directory = process::target_directory(root).join("package-cluster-test");
-    let package =
-        package::write(root, &build::program(root, "iris")?, &directory, package::TEST_COMPRESSION)?;
-    if package::write_database(root, &package)?.is_none() {
+    let Some(packages) = write_packages(root, None, "package-cluster-test")? else {
         return Ok(Outcome::Skipped(package::NO_PATRONI.to_owned()));
-    }
+    };
     let mut script = Command::new(root.join("deploy/test/cluster.sh"));
-    script.arg(directory).arg(system);
+    script.arg(packages).arg(system);
     process::run(script, LIMIT)
+}
+
+/// Runs `deploy/test/install.sh`, which installs both packages in a fresh Debian 12 and 13. They have `binary`, or else a build
+/// without optimisation.
+pub(crate) fn fresh_debian(root: &Path, binary: Option<&Path>) -> Result<Outcome> {
+    if let skipped @ Outcome::Skipped(_) = package::prepare_test(&[PROGRAMS, FOR_PACKAGES].concat())? {
+        return Ok(skipped);
+    }
+    let Some(packages) = write_packages(root, binary, "package-install-test")? else {
+        return Ok(Outcome::Skipped(package::NO_PATRONI.to_owned()));
+    };
+    let mut script = Command::new(root.join("deploy/test/install.sh"));
+    script.arg(packages);
+    for release in [DEBIAN_12, DEBIAN_13] {
+        let Some(system) = package::debian_system(root, release, "")? else {
+            return Ok(Outcome::Skipped(package::NO_DEBIAN.to_owned()));
+        };
+        script.arg(system);
+    }
+    // Most of its time goes to apt, and each of its waits has a limit of its own.
+    process::run_build(script)
+}
+
+/// Writes both packages into `folder` of the target directory, and returns its path. Returns `None` without Patroni.
+fn write_packages(root: &Path, binary: Option<&Path>, folder: &str) -> Result<Option<PathBuf>> {
+    let binary = binary.map_or_else(|| build::program(root, "iris"), |binary| Ok(binary.to_owned()))?;
+    let directory = process::target_directory(root).join(folder);
+    let package = package::write(root, &binary, &directory, package::TEST_COMPRESSION)?;
+    Ok(package::write_database(root, &package)?.map(|_| directory))
+}
+
+/// Returns the packages that a control file depends on, with commas between them. Of alternatives it takes the first.
+fn dependencies(control: &str) -> String {
+    let all =
+        control.lines().filter_map(|line| line.strip_prefix("Depends:")).flat_map(|line| line.split(','));
+    Vec::from_iter(all.filter_map(|dependency| dependency.split_whitespace().next())).join(",")
 }
 
 /// Runs `deploy/test/chart.py`.

@@ -1,6 +1,7 @@
 //! Builds the Debian packages from the files in `deploy/`, and tries that of the server on fresh Debian systems.
 
 use std::fs;
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -52,8 +53,14 @@ const DATABASE_CONTENTS: &[(&str, &str)] = &[
     ("deploy/systemd/iris-etcd.service", "lib/systemd/system/iris-etcd.service"),
     ("deploy/systemd/iris-patroni.service", "lib/systemd/system/iris-patroni.service"),
 ];
+/// Beginnings of the names that the package takes from an installation of Patroni. They are plain Python. The other libraries
+/// come from Debian, so that they fit its version of Python and get its updates.
+const FROM_PYPI: [&str; 2] = ["patroni", "ydiff"];
 /// The cause for which that package is not built.
 pub(crate) const NO_PATRONI: &str = "Patroni from PyPI, which pip could not install";
+pub(crate) const NO_DEBIAN: &str = "a minimal Debian, which mmdebstrap could not download";
+pub(crate) const DEBIAN_12: &str = "bookworm";
+pub(crate) const DEBIAN_13: &str = "trixie";
 /// Succeeds if this user can create the namespaces and the control group in which systemd runs.
 const PROBE: &str = "unshare --mount --net --pid --cgroup --fork true \
                      && test -w \"$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)\"";
@@ -93,8 +100,8 @@ pub(crate) fn operations(root: &Path, binary: Option<&Path>) -> Result<Outcome> 
     if let skipped @ Outcome::Skipped(_) = prepare_test(TRYING)? {
         return Ok(skipped);
     }
-    let Some(system) = debian_system(root, "debian-12.tar", "")? else {
-        return Ok(Outcome::Skipped("a minimal Debian 12, which mmdebstrap could not download".to_owned()));
+    let Some(system) = debian_system(root, DEBIAN_12, "")? else {
+        return Ok(Outcome::Skipped(NO_DEBIAN.to_owned()));
     };
     let binary = binary.map_or_else(|| build::program(root, "iris"), |binary| Ok(binary.to_owned()))?;
     let package =
@@ -117,17 +124,18 @@ pub(crate) fn prepare_test(programs: &[(&str, &str, &str)]) -> Result<Outcome> {
     Ok(prerequisites::install_programs(&[BUILDING, programs].concat()))
 }
 
-/// Returns the tar file `name` with a minimal Debian system and further `packages`, which is downloaded once. Returns `None`
-/// if that fails.
-pub(crate) fn debian_system(root: &Path, name: &str, packages: &str) -> Result<Option<PathBuf>> {
-    let file = process::target_directory(root).join(name);
+/// Returns a tar file with a minimal Debian system and further `packages`, which is downloaded once. Returns `None` if that
+/// fails.
+pub(crate) fn debian_system(root: &Path, release: &str, packages: &str) -> Result<Option<PathBuf>> {
+    let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one(packages);
+    let file = process::target_directory(root).join(format!("debian-{release}-{hash:016x}.tar"));
     if !file.exists() {
-        let (unfinished, mut command) =
-            (file.with_file_name("debian-unfinished.tar"), Command::new("mmdebstrap"));
-        command.args(["--quiet", "--variant=minbase"]);
-        command.arg(format!("--include=systemd,ca-certificates,curl,{packages}")).arg("bookworm");
+        let unfinished = file.with_extension("unfinished.tar");
+        let mut command = Command::new("mmdebstrap");
+        command.args(["--verbose", "--variant=minbase"]);
+        command.arg(format!("--include=systemd,ca-certificates,curl,{packages}")).arg(release);
         command.arg(&unfinished).arg("http://deb.debian.org/debian");
-        if process::run(command, LIMIT)?.is_failed() {
+        if process::run_build(command)?.is_failed() {
             return Ok(None);
         }
         fs::rename(unfinished, &file)?;
@@ -167,7 +175,11 @@ pub(crate) fn write_database(root: &Path, package: &Path) -> Result<Option<PathB
     let Some(patroni) = chaos::install_patroni(root)? else { return Ok(None) };
     let tree = package.with_file_name("tree");
     DATABASE_CONTENTS.iter().try_for_each(|(from, to)| copy(&root.join(from), &tree.join(to)))?;
-    copy(&patroni, &tree.join("usr/lib/iris-database"))?;
+    let names = fs::read_dir(&patroni)?.flatten().filter_map(|entry| entry.file_name().into_string().ok());
+    let libraries = names.filter(|name| FROM_PYPI.iter().any(|start| name.starts_with(start)));
+    for name in libraries.chain(["bin/patroni", "bin/patronictl"].map(str::to_owned)) {
+        copy(&patroni.join(&name), &tree.join("usr/lib/iris-database").join(name))?;
+    }
     // Compiled files name the directory of this build.
     output(Command::new("find").arg(&tree).args([
         "-name",

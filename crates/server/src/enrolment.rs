@@ -14,6 +14,7 @@ pub(crate) mod messages;
 pub(crate) mod node_files;
 pub(crate) mod node_renewal;
 pub(crate) mod open_tokens;
+pub(crate) mod postgresql_version;
 pub(crate) mod removed;
 pub(crate) mod service;
 pub mod token;

@@ -7,6 +7,7 @@ use std::net::IpAddr;
 
 use serde::{Deserialize, Serialize};
 
+use super::postgresql_version::{Installed, Version};
 use crate::config::Role;
 use crate::tls::renewal::shared::SharedCertificate;
 
@@ -24,6 +25,8 @@ pub(crate) enum Request {
         /// Name and role of the node that the machine is already, if any. The token has to be for the same.
         #[serde(default)]
         former: Option<(String, Role)>,
+        #[serde(default)]
+        postgresql: Installed,
     },
     /// Asks for a new certificate in place of the one that the sender shows.
     Renew { public_key: Vec<u8> },
@@ -58,10 +61,12 @@ pub(crate) struct Admission {
     pub(crate) database: Option<DatabaseSecrets>,
 }
 
-/// The addresses, certificates and passwords that all servers of a database share.
+/// The addresses, version, certificates and passwords that all servers of a database share.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct DatabaseSecrets {
     pub(crate) machines: Vec<IpAddr>,
+    #[serde(default)]
+    pub(crate) postgresql: Version,
     pub(crate) authority: String,
     pub(crate) certificate: String,
     pub(crate) key: String,

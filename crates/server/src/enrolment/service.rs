@@ -106,7 +106,7 @@ impl JoinService {
         let sender = sender.context("this request needs the certificate of a node");
         match request {
             Request::Hello => Ok(Answer::Hello),
-            Request::Join { secret, attempt, machine, public_key, former } => {
+            Request::Join { secret, attempt, machine, public_key, former, postgresql } => {
                 // A repetition has to be for the same key, or one token would give certificates to many machines.
                 let attempt = [sha256(&attempt), sha256(&public_key)].concat();
                 let claim = Claim { secret: &secret, attempt: &attempt, machine };
@@ -117,6 +117,9 @@ impl JoinService {
                          the node's name and role, or move its configuration away",
                         grant.node
                     );
+                    if let Some(database) = self.database.as_ref().filter(|_| grant.machine.is_some()) {
+                        postgresql.check(database.postgresql)?;
+                    }
                     self.admit(grant, machine, &public_key)
                 })
             }

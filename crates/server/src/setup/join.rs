@@ -21,6 +21,7 @@ use crate::enrolment::client::{self, Refused};
 use crate::enrolment::messages::{Admission, Answer, Request};
 use crate::enrolment::node_files::{NODE_CERTIFICATE, NODE_KEY};
 use crate::enrolment::node_renewal::fingerprints;
+use crate::enrolment::postgresql_version::Installed;
 use crate::enrolment::token::JoinToken;
 use crate::tls::cluster_authority::signer::sha256;
 use crate::tls::node_certificate::read_identity;
@@ -54,7 +55,10 @@ pub fn write(token: &JoinToken, address: Option<IpAddr>, file: &Path) -> Result<
     let connection = runtime.block_on(connect(token))?;
     let machine = address.map_or_else(|| connection.local_address(), Ok)?;
     let kept_database = patroni::read(file)?;
-    kept_database.iter().try_for_each(|secrets| patroni::number(secrets, machine).map(drop))?;
+    if let Some(secrets) = &kept_database {
+        patroni::number(secrets, machine)?;
+        Installed::here().check(secrets.postgresql)?;
+    }
 
     let new_directory = file.parent().filter(|directory| !directory.exists());
     let _lock = files::lock_directory(file)?;
@@ -150,6 +154,7 @@ async fn ask(
         machine,
         public_key: key.der_bytes().to_vec(),
         former: former.map(|cluster| (cluster.node.clone(), cluster.role)),
+        postgresql: Installed::here(),
     };
     match client::ask(connection, &request).await? {
         Answer::Joined(admission) => Ok(*admission),

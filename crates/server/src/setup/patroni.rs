@@ -17,6 +17,7 @@ use rcgen::{
 
 use super::files::{give_to_group, write_secret};
 use crate::enrolment::messages::DatabaseSecrets;
+use crate::enrolment::postgresql_version::Installed;
 use crate::tls::cluster_authority::set_validity;
 
 /// Name of the group in which the servers of the database run.
@@ -87,6 +88,7 @@ pub(super) fn new_secrets(machines: &[IpAddr]) -> Result<DatabaseSecrets> {
     let password = || anyhow::Ok(hexadecimal(&*random::<24>()?).as_str().to_owned());
     Ok(DatabaseSecrets {
         machines: machines.to_vec(),
+        postgresql: Installed::here().choose(),
         authority: authority.self_signed(&authority_key)?.pem(),
         certificate: server.signed_by(&key, &Issuer::new(authority, authority_key))?.pem(),
         key: key.serialize_pem(),
@@ -98,6 +100,7 @@ pub(super) fn new_secrets(machines: &[IpAddr]) -> Result<DatabaseSecrets> {
 
 /// Writes the missing files for the machine with the address `own`, beside the configuration `file`.
 pub(super) fn write(file: &Path, secrets: &DatabaseSecrets, own: IpAddr, entry: Entry) -> Result<()> {
+    Installed::here().check(secrets.postgresql)?;
     let directory = directory(file);
     let values = values(&directory, secrets, own, entry)?;
     let fill = |template: &str| {
@@ -145,7 +148,7 @@ fn values(
     secrets: &DatabaseSecrets,
     own: IpAddr,
     entry: Entry,
-) -> Result<[(&'static str, String); 9]> {
+) -> Result<[(&'static str, String); 10]> {
     let host =
         |address: &IpAddr| if address.is_ipv6() { format!("[{address}]") } else { address.to_string() };
     let machines = || secrets.machines.iter();
@@ -166,6 +169,7 @@ fn values(
     Ok([
         ("@NAME@", format!("db-{}", number(secrets, own)?)),
         ("@HOST@", host(&own)),
+        ("@PROGRAMS@", secrets.postgresql.programs()),
         ("@STATE@", state.to_owned()),
         ("@ETCD_MEMBERS@", members.join(",")),
         ("@ETCD_HOSTS@", serde_json::to_string(&hosts)?),
@@ -179,6 +183,16 @@ fn values(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn database_of_release_0_3_stays_on_postgresql_15() -> Result<()> {
+        let own = IpAddr::from([10, 0, 0, 1]);
+        let mut stored = serde_json::to_value(new_secrets(&[own])?)?;
+        stored.as_object_mut().and_then(|fields| fields.remove("postgresql")).context("no version")?;
+        let values = values(Path::new("/etc"), &serde_json::from_value(stored)?, own, Entry::AsReplacement)?;
+        assert!(values.contains(&("@PROGRAMS@", "/usr/lib/postgresql/15/bin".to_owned())));
+        Ok(())
+    }
 
     #[test]
     fn path_that_would_not_stay_text_is_refused() {

@@ -8,6 +8,7 @@ use x509_parser::pem::parse_x509_pem;
 
 use super::*;
 use crate::config::Role;
+use crate::enrolment::postgresql_version::Installed;
 use crate::tls::cluster_authority::{self, signer};
 use crate::tls::node_certificate::read_identity;
 
@@ -122,8 +123,14 @@ fn token_gives_its_own_role_unless_its_node_is_removed_meanwhile() {
     add(Role::Edge).unwrap();
     let join = |public_key: Vec<u8>| {
         let machine = [10, 0, 0, 2].into();
-        let request =
-            Request::Join { secret: b"secret".into(), attempt: vec![1], machine, public_key, former: None };
+        let request = Request::Join {
+            secret: b"secret".into(),
+            attempt: vec![1],
+            machine,
+            public_key,
+            former: None,
+            postgresql: Installed::default(),
+        };
         outcome(&core, None, request)
     };
     for (name, role) in [("edge-2", Role::Edge), ("edge-1", Role::All)] {
@@ -133,6 +140,7 @@ fn token_gives_its_own_role_unless_its_node_is_removed_meanwhile() {
             machine: [10, 0, 0, 2].into(),
             public_key: key(),
             former: Some((name.to_owned(), role)),
+            postgresql: Installed::default(),
         };
         assert!(outcome(&core, None, request).contains("another name or role"));
         assert!(!core.has_joined("edge-1"));

@@ -21,7 +21,7 @@ ctl:
 # This section counts only for a new database. Later, `iris-patronictl edit-config` changes what is below `dcs`.
 bootstrap:
   initdb: [data-checksums, encoding: UTF8, locale: C]
-  post_bootstrap: /usr/lib/postgresql/15/bin/psql --no-psqlrc --set ON_ERROR_STOP=1 --file "@DIRECTORY@/create.sql" --dbname
+  post_bootstrap: @PROGRAMS@/psql --no-psqlrc --set ON_ERROR_STOP=1 --file "@DIRECTORY@/create.sql" --dbname
   dcs:
     synchronous_mode: quorum
     synchronous_mode_strict: true
@@ -34,7 +34,7 @@ bootstrap:
       parameters:
         max_connections: 300
 postgresql:
-  bin_dir: /usr/lib/postgresql/15/bin
+  bin_dir: @PROGRAMS@
   data_dir: /var/lib/iris-database/postgresql
   pgpass: /var/lib/iris-database/pgpass
   listen: "@HOST@:5432"
