@@ -5,7 +5,25 @@ use std::fmt;
 
 use bytes::Bytes;
 
-use crate::RequestHead;
+use crate::{API_PATH, API_V2_PATH, RequestHead};
+
+/// A version of the HTTP API.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ApiVersion {
+    One,
+    Two,
+}
+
+impl ApiVersion {
+    /// Returns the version that answers at `path`, or `None` outside the API. Version 1 refuses all unknown versions.
+    pub(crate) fn of_path(path: &[u8]) -> Option<Self> {
+        if path.starts_with(API_V2_PATH.as_bytes()) {
+            Some(Self::Two)
+        } else {
+            path.starts_with(API_PATH.as_bytes()).then_some(Self::One)
+        }
+    }
+}
 
 /// A complete request to the HTTP API.
 pub struct ApiRequest {

@@ -12,6 +12,7 @@ use iris_types::limits::{API_CALL_MS_MAX, HTTP_HEAD_MS_MAX};
 use iris_types::{Monotonic, Timestamp};
 
 use self::files::Files;
+use crate::api::ApiVersion;
 use crate::assets::Response;
 use crate::body::BodyReader;
 use crate::proxy::Forwarded;
@@ -66,8 +67,8 @@ struct ApiExchange {
 struct Style {
     /// `true` if the response must not have a body.
     is_head: bool,
-    /// `true` if a refusal has problem details instead of plain text.
-    has_problems: bool,
+    /// Version of the API whose problem details a refusal has. Outside the API it is plain text.
+    api: Option<ApiVersion>,
 }
 
 /// Result of [`HttpConnection::receive`].
@@ -273,7 +274,10 @@ impl HttpConnection {
         let is_last = is_full || head.is_old() || head.lists("connection", "close");
         if head.is_for_files() {
             self.begin_file_request(&head, host, site, wall, is_last)?;
-        } else if head.is_for_api_v2() || (head.is_for_api() && !self.files.is_only_service) {
+        } else if head.is_for_api() {
+            if self.files.is_only_service && !head.is_for_api_v2() {
+                return Err(UpgradeError::OtherListener);
+            }
             let origin =
                 head.single("origin")?.map(str::from_utf8).transpose().map_err(|_| UpgradeError::Origin)?;
             if origin.is_some() && head.is_for_api_v2() {
@@ -334,7 +338,7 @@ impl HttpConnection {
 
     /// Returns the style of the request that is being read.
     fn style(&self) -> Style {
-        let of_head = Style { is_head: false, has_problems: self.head.is_for_api_v2() };
+        let of_head = Style { is_head: false, api: self.head.api() };
         self.api.as_ref().map_or(of_head, |exchange| exchange.style)
     }
 
@@ -348,11 +352,14 @@ impl HttpConnection {
 
 impl Style {
     fn of(head: &RequestHead) -> Self {
-        Self { is_head: head.method() == "HEAD", has_problems: head.is_for_api_v2() }
+        Self { is_head: head.method() == "HEAD", api: ApiVersion::of_path(head.path().as_bytes()) }
     }
 
     fn refusal(self, error: UpgradeError) -> Bytes {
-        if self.has_problems { error.problem(self.is_head) } else { error.response(self.is_head) }.into()
+        match self.api {
+            Some(version) => error.problem(version, self.is_head).into(),
+            None => error.response(self.is_head).into(),
+        }
     }
 }
 

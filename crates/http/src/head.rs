@@ -8,6 +8,7 @@ use iris_server_limits::{API_BODY_BYTES_MAX, API_V2_BODY_BYTES_MAX, HTTP_HEAD_BY
 use iris_types::Monotonic;
 use iris_types::limits::HTTP_HEAD_MS_MAX;
 
+use crate::api::ApiVersion;
 use crate::body::Framing;
 use crate::{API_PATH, API_V2_PATH, FILES_PATH};
 
@@ -19,8 +20,8 @@ pub struct HeadReader {
     lines: usize,
     /// `true` if an empty line has come before the request line, which is ignored once (RFC 9112 section 2.2).
     has_skipped_line: bool,
-    /// `true` if the request line is complete, and its path is under [`API_V2_PATH`].
-    is_for_api_v2: bool,
+    /// Version of the API that the complete request line names, if any.
+    api: Option<ApiVersion>,
     opened_at: Monotonic,
 }
 
@@ -98,7 +99,7 @@ impl HeadReader {
             line_begins: 0,
             lines: 0,
             has_skipped_line: false,
-            is_for_api_v2: false,
+            api: None,
             opened_at: now,
         }
     }
@@ -137,9 +138,13 @@ impl HeadReader {
         !self.bytes.is_empty()
     }
 
-    /// Returns `true` if the incomplete or refused head is known to be for version 2 of the API.
-    pub(crate) fn is_for_api_v2(&self) -> bool {
-        self.is_for_api_v2
+    /// Returns the version of the API that the incomplete or refused head is for, if any. The request line may be malformed,
+    /// or lack its end.
+    pub(crate) fn api(&self) -> Option<ApiVersion> {
+        if self.lines > 0 {
+            return self.api;
+        }
+        ApiVersion::of_path(self.bytes.split(|byte| *byte == b' ').nth(1)?)
     }
 
     #[must_use]
@@ -175,10 +180,7 @@ impl HeadReader {
             }
             (true, _) => return Ok(true),
             (false, lines) if lines > HTTP_HEADERS_MAX => return Err(HeadError::TooManyHeaders),
-            (false, 0) => {
-                let target = RequestLine::parse(&self.bytes).and_then(|line| self.bytes.get(line.target));
-                self.is_for_api_v2 = target.is_some_and(|target| target.starts_with(API_V2_PATH.as_bytes()));
-            }
+            (false, 0) => self.api = self.api(),
             (false, _) => {}
         }
         self.lines += 1;

@@ -45,3 +45,19 @@ fn both_listeners_answer_and_refuse_with_problems() {
         assert_eq!(long.problem(), (413, "too_large".to_owned()));
     }
 }
+
+#[test]
+fn edge_refuses_requests_of_version_1_with_problems_too() {
+    let directory = tempfile::tempdir().unwrap();
+    let mut server = Configured::new(directory.path(), &[]);
+    server.start();
+    let [frames, browsers, _] = server.addresses.map(|address| address.port());
+    let request = |port: u16| {
+        Curl::new(&format!("https://localhost:{port}/api/v1/token")).trusting(&server.file("ca.pem"))
+    };
+    let long = request(browsers).header("Expect: 100-continue").data(&"x".repeat(16_385)).send();
+    assert_eq!(long.problem(), (413, "too_large".to_owned()));
+    let foreign = request(browsers).header("Origin: https://other.example").data("{}").send();
+    assert_eq!(foreign.problem(), (403, "foreign_origin".to_owned()));
+    assert_eq!(request(frames).data("{}").send().problem(), (404, "not_found".to_owned()));
+}

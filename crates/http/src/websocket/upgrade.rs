@@ -6,6 +6,7 @@ use iris_types::limits::HTTP_HEAD_MS_MAX;
 use serde_json::json;
 use sha1::{Digest as _, Sha1};
 
+use crate::api::ApiVersion;
 use crate::proxy::ForwardedError;
 use crate::{BodyError, HeadError, RequestHead};
 
@@ -50,6 +51,8 @@ pub enum UpgradeError {
     Forbidden,
     #[error("it has an `Origin`, but this path is for programs, and not for web pages")]
     FromPage,
+    #[error("this port has only version 2 of the API, and the port of the web client has version 1")]
+    OtherListener,
     /// The client asked for a WebSocket while responses to its earlier requests on this connection were still unsent.
     #[error("answers to earlier requests are still to be sent")]
     Pipelined,
@@ -121,6 +124,7 @@ impl UpgradeError {
             | Self::Key
             | Self::Pipelined => (400, "Bad Request"),
             Self::Forbidden | Self::FromPage => (403, "Forbidden"),
+            Self::OtherListener => (404, "Not Found"),
             Self::Method => (405, "Method Not Allowed"),
             Self::NotAnUpgrade | Self::Version => (426, "Upgrade Required"),
         }
@@ -138,10 +142,13 @@ impl UpgradeError {
     }
 
     /// Does the same as [`Self::response`], with problem details (RFC 9457) like those of the API.
-    pub(crate) fn problem(self, is_head: bool) -> String {
+    pub(crate) fn problem(self, version: ApiVersion, is_head: bool) -> String {
         let (status, title) = self.status();
         let code = match status {
+            // In version 1, clients explain `not_allowed` as a missing role.
+            403 if version == ApiVersion::One => "foreign_origin",
             403 => "not_allowed",
+            404 => "not_found",
             413 | 431 => "too_large",
             _ => "bad_request",
         };

@@ -1,4 +1,4 @@
-//! The rules of the transport that differ under `/api/v2/`.
+//! The rules of the transport that differ under `/api/v2/`, and the refusals that it shares with the rest of `/api/`.
 
 use iris_http::{ApiResponse, HttpConnection};
 use iris_server_limits::{API_V2_BODY_BYTES_MAX, HTTP_HEAD_BYTES_MAX};
@@ -65,6 +65,33 @@ fn refusals_of_the_transport_are_problems() {
         let mut slow = receiving(&sent);
         slow.handle_deadline(NOW.plus_millis(HTTP_HEAD_MS_MAX));
         assert_eq!(problem_status(&mut slow), 408, "{sent}");
+    }
+}
+
+#[test]
+fn refusals_are_problems_everywhere_under_the_api() {
+    for path in ["/api/v1/token", "/api/v2/a", "/api/other"] {
+        let post = |more: &str| get(path, more).replace("GET", "POST");
+        let too_long = API_V2_BODY_BYTES_MAX + 1;
+        for (sent, status) in [
+            (post(&format!("Content-Length: {too_long}\r\n")), 413),
+            (format!("{}{too_long:x}\r\n", post(CHUNKED)), 413),
+            (post("Content-Length: many\r\n"), 400),
+            (post("").replace("HTTP/1.1", "HTTP/7"), 400),
+            (post("").replace('\r', ""), 400),
+            (post("Origin: https://other.example\r\n"), 403),
+            (post("Expect: more\r\n"), 417),
+            (post(&"X: y\r\n".repeat(1_000)), 431),
+            (get(&format!("{path}?{}", "x".repeat(HTTP_HEAD_BYTES_MAX)), ""), 431),
+            (post("Transfer-Encoding: gzip, chunked\r\n"), 501),
+        ] {
+            assert_eq!(problem_status(&mut receiving(&sent)), status, "{sent}");
+        }
+        for sent in [format!("POST {path}"), post("Content-Length: 2\r\n")] {
+            let mut slow = receiving(&sent);
+            slow.handle_deadline(NOW.plus_millis(HTTP_HEAD_MS_MAX));
+            assert_eq!(problem_status(&mut slow), 408, "{sent}");
+        }
     }
 }
 

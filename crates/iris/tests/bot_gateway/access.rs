@@ -103,7 +103,8 @@ fn wrong_requests_are_refused_with_their_field_and_without_their_values() {
     let saved = format!("\u{feff}{message}\r\n");
     let longest = format!("{saved}{}", " ".repeat(256 * 1_024 - saved.len()));
     assert_eq!(gateway.call("POST /api/v2/messages", "", &longest).status, 201);
-    assert_eq!(gateway.call("POST /api/v2/messages", "", &(longest + " ")).status, 413);
+    let too_long = gateway.call("POST /api/v2/messages", "", &(longest + " "));
+    assert_eq!((too_long.status, too_long.json()["code"].as_str()), (413, Some("too_large")));
     assert_eq!(gateway.call("POST /api/v2/messages", "", "{\"to\": Hidden").json()["code"], "bad_request");
     assert_eq!(gateway.json("GET events?after=9007199254740991", &Value::Null).1["code"], "cursor_ahead");
     assert_eq!(gateway.get("/api/v2/nothing").json()["code"], "not_found");
