@@ -43,6 +43,14 @@ fn old_node_is_refused_only_after_the_upgrade_is_finished() {
 }
 
 #[test]
+fn node_of_0_3_is_accepted_up_to_its_format() {
+    let old = Hello { versions: (1, 2), ..greeting_of(Format::FIRST) };
+    assert_eq!(greet(Format::FIRST, old), Ok(()));
+    assert_eq!(greet(Format(2), old), Ok(()));
+    assert_eq!(greet(Format::NEWEST, old), Err(LinkError::Version { lowest: 1, highest: 2 }));
+}
+
+#[test]
 fn upgraded_cores_accept_each_other_while_only_one_has_finished() {
     assert_eq!(greet(Format::FIRST, greeting_of(Format::NEWEST)), Ok(()));
     assert_eq!(greet(Format::NEWEST, greeting_of(Format::FIRST)), Ok(()));

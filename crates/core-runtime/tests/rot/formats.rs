@@ -27,7 +27,8 @@ use crate::{
 };
 
 /// Hash of the examples of each released format.
-const RELEASED: [(Format, u64); 1] = [(Format::FIRST, 2_025_891_254_502_064_576)];
+const RELEASED: [(Format, u64); 2] =
+    [(Format::FIRST, 2_025_891_254_502_064_576), (Format(2), 12_151_149_365_777_313_186)];
 const USERS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 /// Text of the messages whose ids another author has used before in their conversation.
 const SHARED_ID: &str = "with the id of another";

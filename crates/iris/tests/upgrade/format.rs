@@ -17,8 +17,12 @@ use crate::support::cluster::Cluster;
 use crate::support::configured::Configured;
 use crate::support::{iris, run, this_program};
 
-const FINISHED: &str = "The data have format 2.\nNothing remains to do.\n";
 const UNFINISHED: &str = "The data have format 1.\n";
+
+/// Returns the end of the report of `iris upgrade` after the finish.
+fn finished() -> String {
+    format!("The data have format {}.\nNothing remains to do.\n", Format::NEWEST)
+}
 
 /// Writes the first format into the register `cell` of a data directory that no server uses.
 fn lower_format(data: &Path) {
@@ -56,7 +60,7 @@ fn single_server_raises_the_format_after_a_backup_that_keeps_the_old_one() {
     // The format alone shows that this is an upgrade.
     std::fs::remove_file(server.file("data/version")).unwrap();
     server.start();
-    check_report(&server, FINISHED);
+    check_report(&server, &finished());
     assert_eq!(server.stop(), Some(0));
 
     std::fs::rename(server.file("data"), server.file("upgraded")).unwrap();
@@ -85,7 +89,7 @@ fn server_without_room_for_a_backup_serves_the_old_format_until_it_has_one() {
     back_up(&server, &server.file("backups"));
     assert_eq!(server.stop(), Some(0));
     server.start();
-    check_report(&server, FINISHED);
+    check_report(&server, &finished());
     assert_eq!(names(&server.file("backups")).len(), 2);
     assert_eq!(texts(&server), ["first", "second"]);
 }
@@ -111,7 +115,7 @@ fn core_with_edges_keeps_the_format_until_the_command() {
     assert!(lines[2].contains(env!("CARGO_PKG_VERSION")) && report.contains(UNFINISHED), "{report}");
     for _ in 0..2 {
         assert_eq!(upgrade(&["--finish"]).0, Some(0));
-        assert!(upgrade(&[]).1.ends_with(FINISHED));
+        assert!(upgrade(&[]).1.ends_with(&finished()));
     }
     assert_eq!(reuse_id()["seq"], 2, "the workers write the new format without a restart");
     assert!(!cluster.core.log().contains("has ended"), "the edge keeps its link: {}", cluster.core.log());
@@ -169,17 +173,23 @@ fn import_keeps_the_format_and_the_finish_waits_for_migrations_that_the_role_may
     assert_eq!(code, Some(0), "{text}");
     server.start();
     check_report(&server, UNFINISHED);
+    for rotation in ["rotate-master", "rotate-data"] {
+        assert!(command(&server, &["admin", "keys", rotation]).1.contains("finish the upgrade first"));
+    }
+    let retention = ["admin", "settings", "--set", "retention_days=30"];
+    assert!(command(&server, &retention).1.contains("only after `iris upgrade --finish`"));
 
     let (code, refusal) = command(&server, &["upgrade", "--finish"]);
     assert_eq!((code, database.query("SELECT version FROM iris.version")), (Some(1), "1".to_owned()));
     database.query(refusal.split_once("as its owner:").unwrap().1);
     assert_eq!(command(&server, &["upgrade", "--finish"]).0, Some(0));
-    check_report(&server, FINISHED);
+    check_report(&server, &finished());
     assert_eq!(texts(&server), ["first"]);
+    assert_eq!(command(&server, &retention).0, Some(0));
 
     // This is what a kill between the two writes of the finish leaves.
     server.kill();
     database.query("UPDATE iris.version SET version = 1");
     server.start();
-    assert_eq!(database.query("SELECT version FROM iris.version"), "2");
+    assert_eq!(database.query("SELECT version FROM iris.version"), Format::NEWEST.to_string());
 }

@@ -50,7 +50,7 @@ impl Anna {
 
     fn sign_on(&mut self, call: SignOnCall) -> Result<AccountAnswer, AccountRefusal> {
         let call = AccountCall::SignOn(call);
-        assert!(call.format() > Format::RELEASED);
+        assert_eq!(call.format(), Format::SIGN_ON);
         self.call(call)
     }
 
