@@ -11,6 +11,9 @@ export const releases = readdirSync(RELEASES)
   .filter((name) => /^\d/.test(name))
   .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
 
+/** The releases from 0.3 on. They have timelines, files and state directories. */
+export const laterReleases = releases.slice(2);
+
 /** Returns the patterns of the breaks of a release's SDK that are accepted. */
 export function acceptedBreaks(release) {
   const file = fileOf(release, 'typescript/accepted-breaks.txt');

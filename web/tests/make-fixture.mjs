@@ -3,6 +3,7 @@
 //     IRIS_BINARY=RELEASE/iris node web/tests/make-fixture.mjs RELEASE/web/sdk/dist releases/0.3/browser/storage.json
 //
 // Alice uses the web client. Bob and Carol use the SDK in the same profile; Carol's program never finishes an event.
+// From 0.3 on, Dave also edits, reacts, deletes, sets a timer and sends files. No message expires.
 // `releases.test.mjs` and `releases.browser.test.mjs` expect this story of every release.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -78,6 +79,22 @@ await carol.evaluate(async () => {
 await stored(carol, 'iris:carol', 'waiting', (row) => row.includes('"delivered"'));
 await stored(alice, 'iris:alice', 'messages', (row) => row.includes('at five'));
 
+const dave = await program('dave');
+await dave.evaluate(async () => {
+  const { iris } = window;
+  const notes = { group: await iris.groups.create({ name: 'Notes', members: [] }) };
+  const sent = async (sending) => ({ from: 'dave', id: (await (await sending).done).sent.id });
+  const first = await sent(iris.send({ ...notes, text: 'at four' }));
+  await sent(iris.edit(notes, first, 'at five'));
+  await sent(iris.react(notes, first, ['👍']));
+  await sent(iris.delete(notes, await sent(iris.send({ ...notes, text: 'a mistake' }))));
+  const uploaded = new Promise((resolve) => iris.timeline(notes).subscribe(({ items }) => items.some(({ file, seq }) => file && seq) && resolve()));
+  await iris.files.upload({ ...notes, blob: new Blob(['Sencha']), name: 'menu.txt', text: 'the menu', reply_to: first });
+  await uploaded;
+  await sent(iris.setTimer(notes, 3_600));
+  window.notes = notes;
+});
+
 // The first message gets its id and is sent, but the server does not answer. The second one is written offline.
 server.freeze();
 await say(alice, 'on its way');
@@ -92,6 +109,7 @@ const { layout } = (await alice.evaluate(dumpStorage)).databases['iris-app'];
 await stored(alice, 'iris-app', layout === 1 ? 'chats' : 'drafts', isDraft);
 await bob.evaluate(() => void window.iris.read({ to: 'alice' }, 1));
 await stored(bob, 'iris:bob', 'readMarks', () => true);
+await dave.evaluate(() => window.iris.files.upload({ ...window.notes, blob: new Blob(['Boil water']), name: 'plan.txt' }));
 
 const dump = await alice.evaluate(dumpStorage);
 // A token expires. The tests sign in with a new one, which keeps the device.

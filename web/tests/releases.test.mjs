@@ -6,7 +6,7 @@ import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { BrowserDatabase } from '../sdk/dist/browser-database.js';
 import { Iris } from '../sdk/dist/index.js';
 import { CONVERSION_ROWS_MAX } from '../sdk/dist/limits.js';
-import { deviceOf, fixture, releases, rowsOf } from './fixtures.mjs';
+import { deviceOf, fixture, laterReleases, releases, rowsOf } from './fixtures.mjs';
 import { next } from './sdkclient.mjs';
 import { dumpStorage, loadStorage } from './storage.mjs';
 
@@ -36,7 +36,7 @@ async function storedLines(iris, dump) {
 }
 
 test('there are fixtures', () => {
-  assert.deepEqual(releases.slice(0, 2), ['0.1', '0.2']);
+  assert.deepEqual(releases.slice(0, 3), ['0.1', '0.2', '0.3']);
 });
 
 for (const release of releases) {
@@ -67,13 +67,6 @@ for (const release of releases) {
     if (iris.encryption.isOn) assert.equal((await iris.encryption.summary()).status, 'ready');
   });
 
-  test(`${release}: a client in the background leaves the database as it is`, LIMIT, async (t) => {
-    const profile = await profileOf(fixture(release), 'alice');
-    const before = await dumpStorage(profile.indexedDB);
-    await assert.rejects(open(t, profile, { background: true }), { code: 'unsupported' });
-    assert.deepEqual(await dumpStorage(profile.indexedDB), before);
-  });
-
   test(`${release}: a failed send and a read mark are kept`, LIMIT, async (t) => {
     const profile = await profileOf(fixture(release), 'bob');
     const database = await BrowserDatabase.open(profile.indexedDB, 'bob', profile.device);
@@ -92,6 +85,29 @@ for (const release of releases) {
     const [sent, state, settings, receipt] = await Promise.all(['sent', 'conversation', 'settings', 'receipt'].map((name) => next(iris, name)));
     assert.deepEqual(lines, ['bob: not processed', 'bob created Tea', 'bob role alice', 'bob renamed Tea 🍵', 'bob: at five', 'bob: 00ff']);
     assert.deepEqual([sent.to, sent.seq, state.pinned, settings.typing, receipt.user, receipt.delivered], ['bob', 3, true, false, 'bob', 3]);
+  });
+}
+
+// These releases have an earlier layout.
+for (const release of ['0.1', '0.2']) {
+  test(`${release}: a client in the background leaves the database as it is`, LIMIT, async (t) => {
+    const profile = await profileOf(fixture(release), 'alice');
+    const before = await dumpStorage(profile.indexedDB);
+    await assert.rejects(open(t, profile, { background: true }), { code: 'unsupported' });
+    assert.deepEqual(await dumpStorage(profile.indexedDB), before);
+  });
+}
+
+for (const release of laterReleases) {
+  test(`${release}: edits, reactions, deletions, the timer, a file and an unfinished upload are kept`, LIMIT, async (t) => {
+    const iris = await open(t, await profileOf(fixture(release), 'dave'));
+    const [{ group }] = await iris.chats();
+    const { items, timer } = await iris.items({ group });
+    assert.deepEqual(items.map(({ text, type }) => text ?? type), ['change', 'at five', 'deleted', 'the menu', 'timer']);
+    const [, first, , menu] = items;
+    assert.deepEqual([first.edited, first.reactions, menu.reply_to.text, timer], [true, [{ emoji: '👍', users: ['dave'] }], 'at five', 3_600]);
+    assert.equal(await (await iris.files.download({ group }, menu)).text(), 'Sencha');
+    assert.deepEqual((await iris.files.uploads()).map(({ name, error }) => [name, error]), [['plan.txt', undefined]]);
   });
 }
 

@@ -7,13 +7,15 @@
 mod program_0_1;
 #[path = "../../../releases/0.2/rust/program.rs"]
 mod program_0_2;
+#[path = "../../../releases/0.3/rust/program.rs"]
+mod program_0_3;
 
 use std::path::Path;
 
 use iris_client::{DeviceId, Encryption, Options, TokenSource, Trust, UserId};
 use iris_interface::Releases;
 
-use crate::support::{DevServer, PATIENCE, iris};
+use crate::support::{DevServer, PATIENCE, iris, write_private};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
@@ -69,5 +71,17 @@ async fn rust_program_of_0_2_runs() {
     let directory = tempfile::tempdir().unwrap();
     let server = DevServer::start(directory.path());
     let program = tokio::spawn(program_0_2::run(options(&server, "alice"), options(&server, "bob")));
+    tokio::time::timeout(PATIENCE, program).await.unwrap().unwrap().unwrap();
+}
+
+#[tokio::test]
+async fn rust_program_of_0_3_runs() {
+    let directory = tempfile::tempdir().unwrap();
+    let server = DevServer::start(directory.path());
+    let folder = directory.path().to_owned();
+    let create = ["admin", "bot", "create", "robot", "--scope", "chat", "--dir"];
+    write_private(&folder.join("bot.key"), &iris().args(create).arg(&folder).output().unwrap().stdout);
+    let [alice, bot] = ["alice", "robot"].map(|user| options(&server, user));
+    let program = tokio::spawn(async move { program_0_3::run(alice, bot, &folder).await });
     tokio::time::timeout(PATIENCE, program).await.unwrap().unwrap().unwrap();
 }

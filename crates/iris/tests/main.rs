@@ -50,6 +50,7 @@ mod purge;
 mod receipts;
 mod reference;
 mod regions;
+mod released_organisations;
 mod released_terminals;
 mod repeats;
 mod restored_regions;

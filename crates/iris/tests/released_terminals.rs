@@ -9,11 +9,16 @@ use std::process::{Command, Stdio};
 use serde_json::{Value, json};
 
 use crate::conversations::{texts, timeline_when};
+use crate::encryption::{hear, history, say};
+use crate::support::fixture::clock_after;
 use crate::support::{Chat, DevServer, iris, run};
 
 /// Starts a server whose directory has the state directories of a release.
 fn server_with_clients_of(release: &str, folder: &Path) -> DevServer {
-    let server = DevServer::start(&folder.join("dev"));
+    with_clients_of(release, DevServer::start(&folder.join("dev")))
+}
+
+fn with_clients_of(release: &str, server: DevServer) -> DevServer {
     let releases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../releases");
     let mut tar = Command::new("tar");
     tar.arg("-xzf").arg(releases.join(release).join("terminal/clients.tar.gz"));
@@ -110,10 +115,39 @@ fn state_of_0_2_opens_whole_with_its_keys() {
     assert_eq!(alice.ask("contact", json!({"user": "bob"}), "contact")["safety_number"], before);
 }
 
+/// Devices repeat only recent messages, so all programs run on the day of the fixture.
 #[test]
-fn messages_of_both_releases_are_in_the_timeline_without_a_connection() {
+fn state_of_0_3_opens_whole_and_repeats_what_the_server_lacks() {
+    const MADE_AT: i64 = 1_798_893_520;
+    let clock = clock_after(MADE_AT);
+    let variables = Vec::from_iter(clock.iter().map(|(name, value)| format!("{name}={value}")));
+    let env = Vec::from_iter(["env"].into_iter().chain(variables.iter().map(String::as_str)));
+    let folder = tempfile::tempdir().unwrap();
+    let server = with_clients_of("0.3", DevServer::new(&folder.path().join("dev")).under(&env).started());
+    let mut bob = synced(laptop(&server, "bob").envs(clock.clone()));
+    // This is answered once the device has given its device list to the new server.
+    bob.ask("device_keys", json!({}), "device_keys");
+    let mut alice = synced(laptop(&server, "alice").envs(clock));
+    hear(&mut alice, "not processed");
+    for reference in ["not processed", "unsent one", "unsent two"] {
+        find(&mut alice, "sent", "ref", &json!(reference));
+    }
+    say(&mut bob, &json!({"to": "alice"}), "new");
+    hear(&mut alice, "new");
+    hear(&mut bob, "unsent two");
+    // The two devices repeat at the same time, so the order between them varies.
+    let mut texts = history(&mut alice, &json!({"with": "bob"}));
+    texts.sort();
+    assert_eq!(texts, ["new", "not processed", "processed", "sent", "unsent one", "unsent two"]);
+    let before = std::fs::read_to_string(server.directory().join("clients/safety-number")).unwrap();
+    assert_eq!(alice.ask("contact", json!({"user": "bob"}), "contact")["safety_number"], before);
+}
+
+#[test]
+fn messages_of_all_releases_are_in_the_timeline_without_a_connection() {
     let unsent = ["unsent one", "unsent two"];
-    for (release, sent) in [("0.1", &["processed"][..]), ("0.2", &["processed", "not processed", "sent"])] {
+    let all = ["processed", "not processed", "sent"];
+    for (release, sent) in [("0.1", &all[..1]), ("0.2", &all), ("0.3", &all)] {
         let folder = tempfile::tempdir().unwrap();
         let mut server = server_with_clients_of(release, folder.path());
         server.kill();

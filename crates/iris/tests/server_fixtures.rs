@@ -5,6 +5,8 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
+use iris_types::Format;
+
 use crate::support::fixture::Fixture;
 use crate::support::{DevServer, run, write_private};
 
@@ -264,24 +266,44 @@ fn data_and_configuration_of_0_2_accept_unbound_tokens_only_with_the_key() {
     assert!(!accepts_unbound_tokens(&mut new));
 }
 
-#[test]
-fn data_of_0_2_open_whole() {
+fn assert_data_open_whole(release: &str) {
     for (state, expected) in
         [("stopped", "contents.json"), ("killed", "contents.json"), ("torn", "torn.json")]
     {
-        let mut fixture = Fixture::new("0.2").with(state);
+        let mut fixture = Fixture::new(release).with(state);
         fixture.server.start();
         fixture.assert_contents(expected);
+        let finished = format!("the upgrade is finished: the data have format {}", Format::NEWEST);
+        assert!(fixture.server.log().contains(&finished), "{}", fixture.server.log());
     }
 }
 
-#[test]
-fn backup_of_0_2_is_restored_whole() {
-    let mut fixture = Fixture::new("0.2").with("backup");
+fn assert_backup_is_restored_whole(release: &str) {
+    let mut fixture = Fixture::new(release).with("backup");
     let (code, text) = fixture.command("restore backups");
     assert_eq!(code, Some(0), "{text}");
     fixture.server.start();
     fixture.assert_contents("contents.json");
+}
+
+#[test]
+fn data_of_0_2_open_whole() {
+    assert_data_open_whole("0.2");
+}
+
+#[test]
+fn backup_of_0_2_is_restored_whole() {
+    assert_backup_is_restored_whole("0.2");
+}
+
+#[test]
+fn data_of_0_3_open_whole() {
+    assert_data_open_whole("0.3");
+}
+
+#[test]
+fn backup_of_0_3_is_restored_whole() {
+    assert_backup_is_restored_whole("0.3");
 }
 
 mod long {

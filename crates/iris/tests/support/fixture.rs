@@ -30,8 +30,7 @@ impl Fixture {
         write_private(&server.file("server.key"), made.signing_key.serialize_pem().as_bytes());
         let facts: serde_json::Value =
             serde_json::from_slice(&std::fs::read(release.join("fixture.json")).unwrap()).unwrap();
-        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs().cast_signed();
-        server.environment = wrong_clock(&format!("{:+}", facts["made_at"].as_i64().unwrap() + 600 - now));
+        server.environment = clock_after(facts["made_at"].as_i64().unwrap());
         Self { server, release, _folder: folder }
     }
 
@@ -89,6 +88,12 @@ impl Fixture {
         }
         files
     }
+}
+
+/// Returns the environment variables for a clock that shows ten minutes after `made_at`, in seconds since 1970.
+pub fn clock_after(made_at: i64) -> Vec<(&'static str, String)> {
+    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs().cast_signed();
+    wrong_clock(&format!("{:+}", made_at + 600 - now))
 }
 
 fn repository() -> &'static Path {
