@@ -5,14 +5,14 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use super::previous;
+use super::release::{Release, from_each_release};
 use crate::encryption::{client_of, done, group, hear, history, say, start, synced};
 use crate::hooks::{add_hook, post};
 use crate::support::api::Api;
 use crate::support::{Chat, DevServer, iris, run, write_private};
 
-pub(super) fn start_old(server: &DevServer, user: &str, device: &str) -> Chat {
-    Chat::spawn(client_of(Command::new(previous()), server, user, device).arg("--json"))
+pub(super) fn start_old(release: Release, server: &DevServer, user: &str, device: &str) -> Chat {
+    Chat::spawn(client_of(Command::new(release.program()), server, user, device).arg("--json"))
 }
 
 /// Waits until a device asks for approval, and returns its code.
@@ -61,12 +61,18 @@ pub(super) fn assert_calm(chats: &[&Chat]) {
 mod long {
     use super::*;
 
-    #[test]
-    fn old_and_new_devices_approve_each_other_and_share_conversations_with_an_invited_member() {
+    from_each_release!(
+        old_and_new_devices_approve_each_other_and_share_conversations_with_an_invited_member,
+        state_and_recovery_key_of_the_release_go_on_working_and_then_get_boxes,
+    );
+
+    fn old_and_new_devices_approve_each_other_and_share_conversations_with_an_invited_member(
+        release: Release,
+    ) {
         let folder = tempfile::tempdir().unwrap();
         let server = DevServer::start(&folder.path().join("dev"));
         let mut alice_new = synced(start(&server, "alice", "new"));
-        let mut bob_old = synced(start_old(&server, "bob", "old"));
+        let mut bob_old = synced(start_old(release, &server, "bob", "old"));
         let invite = ["admin", "invite", "--user", "carol", "--dir"];
         let link = run(iris().args(invite).arg(server.directory())).1;
         let tea = group(&mut alice_new, &["bob", "carol"]);
@@ -79,7 +85,7 @@ mod long {
         let mut direct =
             talk(&mut [("bob", &mut bob_old, &to_alice), ("alice", &mut alice_new, &to_bob)], "2");
 
-        let mut alice_old = approved(start_old(&server, "alice", "old"), &mut alice_new);
+        let mut alice_old = approved(start_old(release, &server, "alice", "old"), &mut alice_new);
         let mut bob_new = approved(start(&server, "bob", "new"), &mut bob_old);
         let mut devices = [
             ("alice old", &mut alice_old, &to_bob),
@@ -103,8 +109,8 @@ mod long {
         hear(&mut carol, "welcome");
         hear(&mut carol, "alice new 4");
 
-        let mut alice_old = synced(start_old(&server, "alice", "old"));
-        let mut bob_old = synced(start_old(&server, "bob", "old"));
+        let mut alice_old = synced(start_old(release, &server, "alice", "old"));
+        let mut bob_old = synced(start_old(release, &server, "bob", "old"));
         let mut bob_new = synced(start(&server, "bob", "new"));
         let devices = [
             ("bob old", &mut bob_old),
@@ -120,11 +126,12 @@ mod long {
     }
 
     #[test]
-    fn old_device_gets_a_gap_for_a_deleted_message_and_raises_no_alarm() {
+    fn device_of_0_2_gets_a_gap_for_a_deleted_message_and_raises_no_alarm() {
+        let release = Release::V0_2;
         let folder = tempfile::tempdir().unwrap();
         let server = DevServer::start(&folder.path().join("dev"));
         let mut alice = synced(start(&server, "alice", "new"));
-        let mut bob = synced(start_old(&server, "bob", "old"));
+        let mut bob = synced(start_old(release, &server, "bob", "old"));
         let tea = group(&mut alice, &["bob"]);
         let mut texts = talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "1");
         assert_calm(&[&bob]);
@@ -133,7 +140,7 @@ mod long {
         let sent = alice.ask("send", json!({"group": tea["group"], "text": "a password"}), "sent");
         let message = json!({"from": "alice", "id": sent["id"]});
         alice.ask("delete", json!({"group": tea["group"], "message": message}), "sent");
-        let mut bob = synced(start_old(&server, "bob", "old"));
+        let mut bob = synced(start_old(release, &server, "bob", "old"));
         texts.extend(talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "2"));
         assert!(bob.seen.iter().any(|event| event.get("gap").is_some()), "{:?}", bob.seen);
         assert_eq!(history(&mut alice, &tea), texts);
@@ -143,11 +150,12 @@ mod long {
     }
 
     #[test]
-    fn old_device_raises_no_alarm_for_a_webhook_and_takes_no_notice_for_a_text() {
+    fn device_of_0_2_raises_no_alarm_for_a_webhook_and_takes_no_notice_for_a_text() {
+        let release = Release::V0_2;
         let folder = tempfile::tempdir().unwrap();
         let server = DevServer::start(&folder.path().join("dev"));
         let mut alice = synced(start(&server, "alice", "new"));
-        let mut bob = synced(start_old(&server, "bob", "old"));
+        let mut bob = synced(start_old(release, &server, "bob", "old"));
         let tea = group(&mut alice, &["bob"]);
         talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "1");
         let url = add_hook(&mut alice, &tea, "CI");
@@ -162,12 +170,11 @@ mod long {
         assert_calm(&[&alice, &bob]);
     }
 
-    #[test]
-    fn state_and_recovery_key_of_the_release_go_on_working_and_then_get_boxes() {
+    fn state_and_recovery_key_of_the_release_go_on_working_and_then_get_boxes(release: Release) {
         let folder = tempfile::tempdir().unwrap();
         let server = DevServer::start(&folder.path().join("dev"));
-        let mut alice = synced(start_old(&server, "alice", "phone"));
-        let mut bob = synced(start_old(&server, "bob", "phone"));
+        let mut alice = synced(start_old(release, &server, "alice", "phone"));
+        let mut bob = synced(start_old(release, &server, "bob", "phone"));
         let key = alice.ask("recovery_create", json!({}), "recovery_key")["key"].clone();
         let tea = group(&mut alice, &["bob"]);
         let mut texts = talk(&mut [("alice", &mut alice, &tea), ("bob", &mut bob, &tea)], "1");
@@ -193,7 +200,7 @@ mod long {
         assert_eq!(tablet.ask("contact", json!({"user": "bob"}), "contact")["safety_number"], number);
 
         // The release reads what this version has put into the key backup.
-        let mut desk = recovered(start_old(&server, "alice", "desk"), &key);
+        let mut desk = recovered(start_old(release, &server, "alice", "desk"), &key);
         assert_eq!(history(&mut desk, &tea), texts);
         assert_eq!(history(&mut desk, &json!({"with": "bob"})), ["boxed"]);
         assert_calm(&[&tablet, &desk]);

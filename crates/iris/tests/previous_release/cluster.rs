@@ -7,7 +7,8 @@ use iris_testkit::postgres::PostgresServer;
 use rustix::process::Signal;
 use tempfile::TempDir;
 
-use super::{Traffic, command, documented, previous};
+use super::release::{Release, from_each_release};
+use super::{NEWEST, Traffic, command, documented};
 use crate::support::cluster::Node;
 use crate::support::configured::Configured;
 use crate::support::{run, this_program};
@@ -21,6 +22,7 @@ const FAILURE_OF_CORE_2: &str = "the core core-2 writes no heartbeats";
 
 /// A cluster that the release has created, and its users.
 struct Cluster {
+    release: Release,
     traffic: Traffic,
     nodes: [Node; 4],
     database: PostgresServer,
@@ -28,7 +30,13 @@ struct Cluster {
 }
 
 /// Prepares a node with the release's own commands. Nodes listen on fixed ports of an address that no other test has.
-fn node(index: usize, folder: &Path, secrets: &Configured, database: &PostgresServer) -> Node {
+fn node(
+    release: Release,
+    index: usize,
+    folder: &Path,
+    secrets: &Configured,
+    database: &PostgresServer,
+) -> Node {
     let name = NAMES[index];
     let host = secrets.proxy;
     let role = if index < EDGE_1 { "core" } else { "edge" };
@@ -49,9 +57,12 @@ fn node(index: usize, folder: &Path, secrets: &Configured, database: &PostgresSe
         )
     };
     let mut node = Node::new(folder.join(name), role, format!("admin.socket = 'admin.sock'\n{common}{own}"));
-    node.program = previous();
+    node.configuration += &release.files_section("../files");
+    // At the default rate, the first user would wait for minutes.
+    node.configuration += "[limits]\nmessages_per_minute = 6000\n";
+    node.program = release.program();
     let issue = ["admin", "certs", "issue", "--role", role, "--node", name, "--dir"];
-    assert_eq!(run(Command::new(previous()).args(issue).arg(folder.join("certs"))).0, Some(0));
+    assert_eq!(run(Command::new(release.program()).args(issue).arg(folder.join("certs"))).0, Some(0));
     for file in ["tokens.secret", "master.key", "server.pem", "server.key"] {
         std::fs::copy(secrets.file(file), node.file(file)).unwrap();
     }
@@ -59,18 +70,23 @@ fn node(index: usize, folder: &Path, secrets: &Configured, database: &PostgresSe
 }
 
 impl Cluster {
-    fn start() -> Self {
+    fn start(release: Release) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let database = PostgresServer::start("");
         let secrets = Configured::new(&folder.path().join("secrets"), &[]);
         let init = ["admin", "certs", "init", "--dir"];
-        assert_eq!(run(Command::new(previous()).args(init).arg(folder.path().join("certs"))).0, Some(0));
-        let mut nodes = std::array::from_fn(|index| node(index, folder.path(), &secrets, &database));
+        assert_eq!(
+            run(Command::new(release.program()).args(init).arg(folder.path().join("certs"))).0,
+            Some(0)
+        );
+        let mut nodes = std::array::from_fn(|index| node(release, index, folder.path(), &secrets, &database));
         nodes.iter_mut().for_each(Node::start);
         let edges = [EDGE_1, EDGE_2].map(|edge| nodes[edge].addresses[0]);
-        let traffic = Traffic::start(&secrets, &["alice", "bob", "carol", "dave"], &edges);
-        let mut cluster = Self { traffic, nodes, database, _folder: folder };
-        cluster.settle(CORE_1);
+        let configuration = nodes[CORE_1].file("iris.toml");
+        documented("admin status --until-settled", &configuration).unwrap();
+        let traffic =
+            Traffic::start(release, &secrets, &configuration, &["alice", "bob", "carol", "dave"], &edges);
+        let mut cluster = Self { release, traffic, nodes, database, _folder: folder };
         cluster.traffic.check();
         cluster
     }
@@ -107,37 +123,48 @@ impl Cluster {
     /// Checks that the upgrade cannot be finished because of exactly these nodes.
     fn check_old(&self, names: &str) {
         let refusal = self.finish().unwrap_err();
-        assert!(refusal.trim_end().ends_with(&format!("do not know format 2: {names}")), "{refusal}");
-        assert_eq!(self.database.query("SELECT version FROM iris.version"), "1");
+        assert!(refusal.trim_end().ends_with(&format!("do not know format {NEWEST}: {names}")), "{refusal}");
+        assert_eq!(self.database.query("SELECT version FROM iris.version"), self.release.format.to_string());
     }
 }
 
-#[test]
-fn cluster_is_upgraded_taken_back_upgraded_again_and_finished_under_traffic() {
-    let mut cluster = Cluster::start();
-    assert!(cluster.finish().unwrap_err().contains("still runs a version without this command"));
+fn cluster_is_upgraded_taken_back_upgraded_again_and_finished_under_traffic(release: Release) {
+    let mut cluster = Cluster::start(release);
+    if release == Release::V0_2 {
+        assert!(cluster.finish().unwrap_err().contains("still runs a version without this command"));
+    } else {
+        assert!(cluster.finish().unwrap().contains(&format!("the data have format {}", release.format)));
+    }
 
     // The cores go first.
     cluster.replace(&[CORE_1], &this_program());
     cluster.check_old("core-2, edge-1, edge-2");
-    for rotation in ["rotate-master", "rotate-data"] {
-        let refused = command(&this_program(), &["admin", "keys", rotation], &cluster.configuration(CORE_1));
-        assert!(refused.unwrap_err().contains("finish the upgrade first"));
+    let rotate = |key| command(&this_program(), &["admin", "keys", key], &cluster.configuration(CORE_1));
+    if release == Release::V0_2 {
+        for key in ["rotate-master", "rotate-data"] {
+            assert!(rotate(key).unwrap_err().contains("finish the upgrade first"));
+        }
+    } else {
+        // Cores of both versions take part in this rotation.
+        rotate("rotate-data").unwrap();
+        let refusal = command(&release.program(), &["upgrade", "--finish"], &cluster.configuration(CORE_2));
+        assert!(refusal.unwrap_err().contains(&format!("do not know format {NEWEST}")));
     }
     cluster.replace(&[CORE_2, EDGE_1], &this_program());
     cluster.check_old("edge-2");
     cluster.replace(&[EDGE_2], &this_program());
     let report = documented("upgrade", &cluster.configuration(CORE_2)).unwrap();
     assert!(
-        report.contains("The data have format 1.") && report.contains("All nodes know format 2"),
+        report.contains(&format!("The data have format {}.", release.format))
+            && report.contains(&format!("All nodes know format {NEWEST}")),
         "{report}"
     );
     assert_eq!(report.matches(env!("CARGO_PKG_VERSION")).count(), NAMES.len(), "{report}");
 
     // A node that is taken back counts as old again.
-    cluster.replace(&[EDGE_1, CORE_2], &previous());
+    cluster.replace(&[EDGE_1, CORE_2], &release.program());
     cluster.check_old("core-2, edge-1");
-    cluster.replace(&[CORE_1, EDGE_2], &previous());
+    cluster.replace(&[CORE_1, EDGE_2], &release.program());
 
     // The edges go first.
     cluster.replace(&[EDGE_1, EDGE_2, CORE_1], &this_program());
@@ -146,27 +173,29 @@ fn cluster_is_upgraded_taken_back_upgraded_again_and_finished_under_traffic() {
     cluster.traffic.send();
     cluster.finish().unwrap();
     cluster.traffic.check();
-    assert_eq!(cluster.database.query("SELECT version FROM iris.version"), "2");
+    assert_eq!(cluster.database.query("SELECT version FROM iris.version"), NEWEST.to_string());
     let report = documented("upgrade", &cluster.configuration(CORE_2)).unwrap();
-    assert!(report.ends_with("The data have format 2.\nNothing remains to do.\n"), "{report}");
+    assert!(
+        report.ends_with(&format!("The data have format {NEWEST}.\nNothing remains to do.\n")),
+        "{report}"
+    );
 
     for index in [CORE_2, EDGE_2] {
         assert_eq!(cluster.nodes[index].stop(), Some(0));
-        cluster.nodes[index].program = previous();
+        cluster.nodes[index].program = release.program();
     }
-    let refusal =
-        command(&previous(), &["serve", "--role", "core"], &cluster.configuration(CORE_2)).unwrap_err();
+    let refusal = command(&release.program(), &["serve", "--role", "core"], &cluster.configuration(CORE_2))
+        .unwrap_err();
     assert!(refusal.contains("are for another version of Iris"), "{refusal}");
     cluster.nodes[EDGE_2].launch();
-    cluster.nodes[EDGE_2].wait_for_log("speaks only the versions 2 to 2", 1);
+    cluster.nodes[EDGE_2].wait_for_log(&format!("speaks only the versions {NEWEST} to {NEWEST}"), 1);
     cluster.traffic.check();
     cluster.traffic.check_history();
 }
 
 /// A frozen node has passed all checks of its start, like one that starts in the moment in which the upgrade is finished.
-#[test]
-fn old_nodes_that_the_check_has_missed_are_shut_out() {
-    let mut cluster = Cluster::start();
+fn old_nodes_that_the_check_has_missed_are_shut_out(release: Release) {
+    let mut cluster = Cluster::start(release);
     cluster.replace(&[CORE_1, EDGE_1], &this_program());
     cluster.traffic.send();
     for index in [CORE_2, EDGE_2] {
@@ -180,8 +209,12 @@ fn old_nodes_that_the_check_has_missed_are_shut_out() {
 
     cluster.nodes.iter().for_each(|node| node.signal(Signal::CONT));
     cluster.traffic.send();
-    cluster.nodes[CORE_2].wait_for_log("member/65535: malformed record of a member", 1);
-    cluster.nodes[EDGE_2].wait_for_log("speaks only the versions 2 to 2", 1);
+    let refusal = match release {
+        Release::V0_2 => "member/65535: malformed record of a member".to_owned(),
+        _ => format!("the data have format {NEWEST}"),
+    };
+    cluster.nodes[CORE_2].wait_for_log(&refusal, 1);
+    cluster.nodes[EDGE_2].wait_for_log(&format!("speaks only the versions {NEWEST} to {NEWEST}"), 1);
     // Until it gives them up, the old edge holds the requests of its clients.
     cluster.nodes[EDGE_2].kill();
     cluster.traffic.check();
@@ -190,9 +223,8 @@ fn old_nodes_that_the_check_has_missed_are_shut_out() {
     cluster.traffic.check_history();
 }
 
-#[test]
-fn upgraded_core_that_misses_the_command_reads_the_format_from_the_data() {
-    let mut cluster = Cluster::start();
+fn upgraded_core_that_misses_the_command_reads_the_format_from_the_data(release: Release) {
+    let mut cluster = Cluster::start(release);
     cluster.replace(&[EDGE_1, EDGE_2, CORE_1, CORE_2], &this_program());
     let failures = cluster.nodes[CORE_1].log().matches(FAILURE_OF_CORE_2).count();
     cluster.nodes[CORE_2].signal(Signal::STOP);
@@ -203,3 +235,9 @@ fn upgraded_core_that_misses_the_command_reads_the_format_from_the_data() {
     cluster.settle(CORE_2);
     cluster.traffic.check();
 }
+
+from_each_release!(
+    cluster_is_upgraded_taken_back_upgraded_again_and_finished_under_traffic,
+    old_nodes_that_the_check_has_missed_are_shut_out,
+    upgraded_core_that_misses_the_command_reads_the_format_from_the_data,
+);

@@ -6,20 +6,49 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use super::clients::{assert_calm, start_old};
+use super::features::{Features, ServerApi};
+use super::release::Release;
 use crate::bot::{Bot, answer};
 use crate::conversations::{at, event, post, start, texts, timeline_when};
 use crate::encryption::{client_of, group, hear, say, synced};
 use crate::support::{Chat, DevServer, iris, run};
 
-/// The bot as Iris 0.2 has it, in the form of `git show`.
+/// The bot as Iris 0.2 and 0.3 have it, in the form of `git show`.
 const RELEASED_BOT: &str = "dea595cf:examples/bot/bot.py";
 
 #[test]
-fn client_of_the_release_chats_along_without_an_alarm_and_sees_all_after_its_upgrade() {
+fn clients_of_the_latest_release_and_of_this_version_read_all_that_the_other_writes() {
     let folder = tempfile::tempdir().unwrap();
     let server = DevServer::start(&folder.path().join("dev"));
-    let mut bob = synced(start_old(&server, "bob", "old"));
-    assert_eq!(synced(start_old(&server, "carol", "old")).quit().1, Some(0));
+    let client = |program, user| {
+        synced(Chat::spawn(client_of(program, &server, user, "d").args(["--json", "--changes"])))
+    };
+    let create = ["admin", "bot", "create", "shop", "--scope", "users:write", "--dir"];
+    let key = run(iris().args(create).arg(server.directory())).1;
+    let api = || ServerApi {
+        address: server.ready()["address"].as_str().unwrap().parse().unwrap(),
+        authority: server.directory().join("ca.pem"),
+        key: key.clone(),
+    };
+    let mut alice = client(iris(), "alice");
+    let mut bob = client(Command::new(Release::LATEST.program()), "bob");
+    Features::start(&mut bob, "bob", "alice", api()).check(&mut bob, &mut alice);
+    let mut of_alice = Features::start(&mut alice, "alice", "bob", api());
+    of_alice.check(&mut alice, &mut bob);
+    assert_calm(&[&alice, &bob]);
+
+    assert_eq!(bob.quit().1, Some(0));
+    let mut bob = client(iris(), "bob");
+    of_alice.check(&mut alice, &mut bob);
+    assert_calm(&[&alice, &bob]);
+}
+
+#[test]
+fn client_of_0_2_chats_along_without_an_alarm_and_sees_all_after_its_upgrade() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = DevServer::start(&folder.path().join("dev"));
+    let mut bob = synced(start_old(Release::V0_2, &server, "bob", "old"));
+    assert_eq!(synced(start_old(Release::V0_2, &server, "carol", "old")).quit().1, Some(0));
     let mut alice = synced(start(&server, "alice", "new"));
     let tea = group(&mut alice, &["bob", "carol"]);
     let first = post(&mut alice, "alice", "send", at(&tea, json!({"text": "**Tea**, @bob?"})));
@@ -47,7 +76,7 @@ fn client_of_the_release_chats_along_without_an_alarm_and_sees_all_after_its_upg
     hear(&mut bob, "last");
 
     // Carol was away, so she gets only the stub of the deleted message.
-    let mut carol = synced(start_old(&server, "carol", "old"));
+    let mut carol = synced(start_old(Release::V0_2, &server, "carol", "old"));
     hear(&mut carol, "last");
     say(&mut carol, &tea, "back");
     for chat in [&mut alice, &mut bob] {

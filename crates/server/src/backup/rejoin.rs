@@ -135,7 +135,7 @@ pub(super) fn check_format(cell: &Cell) -> Result<()> {
     ensure!(
         cell.format >= Format::REJOINS,
         "a region cannot be restored from this backup, because the other regions record what it needs only after `iris \
-         upgrade --finish`: use a backup from after that"
+         upgrade --finish` has ended the upgrade from 0.2: use a backup from after that"
     );
     Ok(())
 }
