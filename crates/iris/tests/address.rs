@@ -10,6 +10,7 @@ use crate::support::api::PASSWORD;
 use crate::support::configured::Configured;
 use crate::support::curl::Curl;
 use crate::support::findings::{advice, check_ok};
+use crate::support::waiting::CURL_SECONDS_MAX;
 use crate::support::{iris, run};
 
 /// The name that replaces `localhost`.
@@ -19,7 +20,16 @@ const NEW: &str = "new.test";
 fn post(server: &Configured, name: &str, path: &str, secret: &Value, body: &Value) -> Option<Value> {
     let port = server.addresses[1].port();
     let mut curl = Command::new("curl");
-    curl.args(["--silent", "--fail", "--max-time", "30", "--noproxy", "*", "--json", &body.to_string()]);
+    curl.args([
+        "--silent",
+        "--fail",
+        "--max-time",
+        CURL_SECONDS_MAX,
+        "--noproxy",
+        "*",
+        "--json",
+        &body.to_string(),
+    ]);
     curl.args(["--resolve", &format!("{name}:{port}:127.0.0.1"), "--cacert"]).arg(server.file("ca.pem"));
     curl.args(["--header", &format!("Authorization: Bearer {}", secret.as_str().unwrap_or("none"))]);
     let (code, text, _) = run(curl.arg(format!("https://{name}:{port}/api/v1/{path}")));

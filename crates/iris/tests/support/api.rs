@@ -1,10 +1,11 @@
 //! A client of the HTTP API of a development server.
 
-use std::io::{Read as _, Write as _};
+use std::io::Write as _;
 use std::net::TcpStream;
 
 use serde_json::{Value, json};
 
+use super::waiting::Deadline;
 use super::{DevServer, PATIENCE};
 
 pub const PASSWORD: &str = "green tea at five";
@@ -20,16 +21,16 @@ impl Api {
 
     /// Sends a request with these further header lines. Returns the head and the body of the response.
     pub fn exchange(&self, path: &str, headers: &str, body: &Value) -> (String, Value) {
-        let (mut stream, body, mut response) =
-            (TcpStream::connect(&self.address).unwrap(), body.to_string(), String::new());
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
+        let mut stream = TcpStream::connect(&self.address).unwrap();
+        let body = body.to_string();
         let (host, length) = (&self.address, body.len());
         write!(
             stream,
             "POST /api/v1/{path} HTTP/1.0\r\nHost: {host}\r\n{headers}Content-Length: {length}\r\n\r\n{body}"
         )
         .unwrap();
-        stream.read_to_string(&mut response).unwrap();
+        // The server hashes passwords at a low priority, so a busy machine delays a sign-in ten times as much as other requests.
+        let response = Deadline::after(PATIENCE).read_text(&stream).unwrap();
         let (head, body) = response.split_once("\r\n\r\n").unwrap();
         (head.to_owned(), serde_json::from_str(body).unwrap_or_default())
     }

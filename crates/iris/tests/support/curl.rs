@@ -6,6 +6,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use super::run;
+use super::waiting::CURL_SECONDS_MAX;
 
 /// A request that is not sent yet.
 pub struct Curl(Command);
@@ -20,7 +21,16 @@ pub struct Reply {
 impl Curl {
     pub fn new(url: &str) -> Self {
         let mut command = Command::new("curl");
-        command.args(["--silent", "--show-error", "--include", "--max-time", "30", "--noproxy", "*", url]);
+        command.args([
+            "--silent",
+            "--show-error",
+            "--include",
+            "--max-time",
+            CURL_SECONDS_MAX,
+            "--noproxy",
+            "*",
+            url,
+        ]);
         Self(command)
     }
 

@@ -3,12 +3,16 @@
 //! They follow from what Linux reports about the threads of all processes that this one has started.
 
 use std::fs;
+use std::io::{self, ErrorKind, Read as _};
+use std::net::TcpStream;
 use std::path::PathBuf;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 
 /// A wait ends after this multiple of its patience, however busy the machine is.
 const EXTENSION_MAX: u32 = 4;
+/// That longest wait, for a sign-in with curl, which cannot move its deadline.
+pub const CURL_SECONDS_MAX: &str = "120";
 /// Interval at which [`idle_time`] looks at the processes.
 const SAMPLE: Duration = Duration::from_millis(20);
 
@@ -32,6 +36,20 @@ impl Deadline {
 
     pub fn has_passed(&self) -> bool {
         self.left().is_none()
+    }
+
+    /// Reads until the other end closes the connection.
+    pub fn read_text(&self, mut stream: &TcpStream) -> io::Result<String> {
+        let mut bytes = Vec::new();
+        while let Some(left) = self.left() {
+            stream.set_read_timeout(Some(left.max(SAMPLE)))?;
+            match stream.read_to_end(&mut bytes) {
+                Ok(_) => return String::from_utf8(bytes).map_err(io::Error::other),
+                Err(error) if error.kind() == ErrorKind::WouldBlock => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Err(ErrorKind::TimedOut.into())
     }
 
     pub fn receive<T>(&self, from: &Receiver<T>) -> Result<T, RecvTimeoutError> {
