@@ -10,7 +10,8 @@ import { codeOf, emptyApp, ROOT } from '../../web/tests/outsider.mjs';
 import { closeAll, connect, next } from '../../web/tests/sdkclient.mjs';
 import { BINARY, Server } from '../../web/tests/server.mjs';
 
-const LIMIT = { timeout: 3_000_000 };
+/** Limit of each test. The installations have none, because they compile. */
+const LIMIT = { timeout: 900_000 };
 const ENVIRONMENT = { CHECKOUT: ROOT, PATH: `${dirname(BINARY)}:${process.env.PATH}`, PYTHONDONTWRITEBYTECODE: '1' };
 const code = (words) => codeOf('python.md', words);
 
@@ -65,13 +66,16 @@ async function runPythonTests({ folder, server }) {
   assert.equal(status, 0);
 }
 
-test('the wheel', LIMIT, async (t) => {
+test('the wheel', async (t) => {
   const app = await install(t, code('pip wheel'));
   assert.match(readdirSync(join(app.folder, 'wheels')).join(), /^iris_chat-[\d.]+-cp311-abi3-\w+\.whl$/, 'one wheel, which needs no other');
   assert.match(app.shell('.venv/bin/pip show --files iris-chat'), /iris_chat\/py\.typed/);
-  await t.test('runs the bot of the manual', (t) => runBot(t, app));
-  await t.test('runs the example bot', (t) => runExample(t, app));
-  await t.test('passes the tests in Python', () => runPythonTests(app));
+  await t.test('runs the bot of the manual', LIMIT, (t) => runBot(t, app));
+  await t.test('runs the example bot', LIMIT, (t) => runExample(t, app));
+  await t.test('passes the tests in Python', LIMIT, () => runPythonTests(app));
 });
 
-test('the bot of the manual works from a git URL', LIMIT, async (t) => runBot(t, await install(t, code('git+'))));
+test('the package from a git URL', async (t) => {
+  const app = await install(t, code('git+'));
+  await t.test('runs the bot of the manual', LIMIT, (t) => runBot(t, app));
+});

@@ -1,6 +1,7 @@
 //! Builds that the steps share. Cargo builds libraries again for each other selection of packages, because the packages
 //! decide together which features their libraries need. So all steps use one of these selections.
 
+use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -11,59 +12,90 @@ use anyhow::{Context, Result, bail};
 use crate::outcome::Outcome;
 use crate::{process, tools};
 
-/// Arguments of cargo that select all packages except the simulator. Only the simulator has the feature `planted-bugs`.
-pub(crate) const PRODUCT: [&str; 4] = ["--workspace", "--exclude", "iris-sim", "--locked"];
-/// Settings that optimise the crates of this repository in the profile `dev`.
-const OPTIMISED_PROFILE: &str = ".config/optimised.toml";
-/// Arguments of cargo that optimise the crates of this repository, and take the libraries from the debug build. They
-/// select all packages and a test program, because only then the libraries have the features of that build.
-pub(crate) const OPTIMISED: [&str; 6] =
-    ["--config", OPTIMISED_PROFILE, "--workspace", "--test", "seeds", "--locked"];
-/// Commit of the latest release. Tests upgrade a cluster of that release to this tree.
-const PREVIOUS_RELEASE: &str = "3b3ee10b";
+/// Arguments of cargo that select all packages.
+pub(crate) const PRODUCT: [&str; 2] = ["--workspace", "--locked"];
+/// Wrapper for rustc that optimises the busiest of our libraries.
+const OPTIMISER: &str = ".config/optimise.sh";
+/// Further arguments that select a small test program. Only with one do the libraries have the features of [`product`].
+const SMALL_TEST: [&str; 2] = ["--test", "connections"];
+/// Further arguments that select the simulator and its tests, with planted bugs.
+const PLANTED: [&str; 4] = ["--features", "iris-sim/planted-bugs", "--test", "seeds"];
+/// The releases that tests upgrade to this tree: the variable that names each binary, and its commit. Only 0.2 can show that
+/// format 1 is still written as it expects.
+pub(crate) const RELEASES: [(&str, &str); 2] =
+    [("IRIS_PREVIOUS", "3b3ee10b"), ("IRIS_RELEASE_0_2", "dea595cf")];
 
 /// Set when [`product`] has succeeded. Asking cargo again would wait for any other build in the same directory.
 static IS_PRODUCT_BUILT: AtomicBool = AtomicBool::new(false);
 
-/// Builds the product, its tests and the tools without optimisation, as developers do.
+/// Returns a command whose calls of cargo share the build of [`product`].
+pub(crate) fn command(root: &Path, program: impl Into<OsString>) -> Command {
+    let mut command = tools::command(root, program);
+    command.env("RUSTC_WORKSPACE_WRAPPER", root.join(OPTIMISER));
+    command
+}
+
+/// Builds the product, its tests, the simulator and the tools, with all assertions.
 pub(crate) fn product(root: &Path) -> Result<Outcome> {
-    if IS_PRODUCT_BUILT.load(Ordering::Relaxed) {
+    if is_product_built() {
         return Ok(Outcome::PASSED);
     }
-    let mut command = tools::cargo(root);
+    let mut command = command(root, "cargo");
     command.args(["build", "--all-targets"]).args(PRODUCT);
     let outcome = process::run_build(command)?;
     IS_PRODUCT_BUILT.store(!outcome.is_failed(), Ordering::Relaxed);
     Ok(outcome)
 }
 
-/// Builds the simulator with optimisation.
-pub(crate) fn optimised(root: &Path) -> Result<Outcome> {
-    let mut command = tools::cargo(root);
-    command.args(["build", "--bin", "iris-sim"]).args(OPTIMISED);
+pub(crate) fn is_product_built() -> bool {
+    IS_PRODUCT_BUILT.load(Ordering::Relaxed)
+}
+
+/// Returns a command of cargo for the simulator with planted bugs. Its programs have a folder of their own, so that none takes
+/// the place of the product's.
+pub(crate) fn planted_cargo(root: &Path, subcommand: &str) -> Command {
+    let target = process::target_directory(root);
+    let mut command = command(root, "cargo");
+    command.arg(subcommand).args(PRODUCT).args(PLANTED).arg("--target-dir").arg(target.join("planted"));
+    command.env("CARGO_BUILD_BUILD_DIR", target);
+    command
+}
+
+/// Builds the simulator and its tests so that bugs can be planted.
+pub(crate) fn with_planted_bugs(root: &Path) -> Result<Outcome> {
+    process::run_build(planted_cargo(root, "build"))
+}
+
+/// Builds only the simulator of [`product`].
+fn simulator_alone(root: &Path) -> Result<Outcome> {
+    if is_product_built() {
+        return Ok(Outcome::PASSED);
+    }
+    let mut command = command(root, "cargo");
+    command.args(["build", "--bin", "iris-sim"]).args(SMALL_TEST).args(PRODUCT);
     process::run_build(command)
 }
 
-/// Builds the binary of the latest release from its commit, with the libraries that it shares with the debug build.
-fn previous(root: &Path) -> Result<Outcome> {
+/// Builds the binary of a release from its commit, with the libraries that it shares with the debug build.
+fn previous(root: &Path, commit: &str) -> Result<Outcome> {
     let target = process::target_directory(root);
-    let source = target.join("previous/source").join(PREVIOUS_RELEASE);
+    let source = target.join("previous/source").join(commit);
     if !source.exists() {
         let unfinished = source.with_extension("unfinished");
         fs::create_dir_all(&unfinished)?;
         let mut unpack = Command::new("bash");
         unpack.current_dir(root).args(["-o", "pipefail", "-c", r#"git archive "$0" | tar -x -C "$1""#]);
-        unpack.arg(PREVIOUS_RELEASE).arg(&unfinished);
+        unpack.arg(commit).arg(&unfinished);
         if process::run_build(unpack)?.is_failed() {
-            bail!("this clone lacks the commit {PREVIOUS_RELEASE}: `git fetch --unshallow` brings it");
+            bail!("this clone lacks the commit {commit}: `git fetch --unshallow` brings it");
         }
         fs::rename(unfinished, &source)?;
     }
     let mut command = Command::new("cargo");
     command.current_dir(source).env("CARGO_BUILD_BUILD_DIR", &target).env("CARGO_INCREMENTAL", "0");
-    // The test program is small, and gives the libraries the features that they have in the debug build.
-    command.args(["build", "--bin", "iris", "--test", "connections"]).args(PRODUCT);
-    command.arg("--target-dir").arg(target.join("previous"));
+    command.args(["build", "--bin", "iris", "--exclude", "iris-sim"]).args(SMALL_TEST).args(PRODUCT);
+    command.arg("--target-dir").arg(target.join("previous").join(commit));
+    command.arg("--config").arg(write_debug_profile(root, &target.join("previous"))?);
     process::run_build(command)
 }
 
@@ -89,7 +121,7 @@ fn counted_examples(root: &Path) -> Result<Outcome> {
 fn fuzz_targets(root: &Path) -> Result<Outcome> {
     let mut command = tools::cargo(root);
     command.env("RUSTC_WORKSPACE_WRAPPER", root.join("testing/fuzz/instrument.sh"));
-    command.args(["build", "--locked", "--config", OPTIMISED_PROFILE]);
+    command.args(["build", "--locked"]);
     command.args(["--package", "iris-fuzz", "--bin", "iris-fuzz", "--features", "libfuzzer"]);
     process::run_build(command)
 }
@@ -114,7 +146,12 @@ pub(crate) fn program(root: &Path, name: &str) -> Result<PathBuf> {
 
 /// Returns the path of the simulator, and builds it if necessary.
 pub(crate) fn simulator(root: &Path) -> Result<PathBuf> {
-    built(root, optimised, "debug", "iris-sim")
+    built(root, simulator_alone, "debug", "iris-sim")
+}
+
+/// Returns the path of the simulator that can plant bugs, and builds it if necessary.
+pub(crate) fn planting_simulator(root: &Path) -> Result<PathBuf> {
+    built(root, with_planted_bugs, "planted/debug", "iris-sim")
 }
 
 /// Returns the path of the program with the fuzz targets, and builds it if necessary.
@@ -122,9 +159,9 @@ pub(crate) fn fuzzer(root: &Path) -> Result<PathBuf> {
     built(root, fuzz_targets, "debug", "iris-fuzz")
 }
 
-/// Returns the path of the latest release's binary, and builds it if necessary.
-pub(crate) fn previous_release(root: &Path) -> Result<PathBuf> {
-    built(root, previous, "previous/debug", "iris")
+/// Returns the path of a release's binary, and builds it if necessary.
+pub(crate) fn previous_release(root: &Path, commit: &str) -> Result<PathBuf> {
+    built(root, |root| previous(root, commit), &format!("previous/{commit}/debug"), "iris")
 }
 
 /// Returns the path of a program in its release build, and builds it if necessary.
@@ -137,7 +174,7 @@ pub(crate) fn counted_example(root: &Path, name: &str) -> Result<PathBuf> {
     built(root, counted_examples, "release/examples", name)
 }
 
-fn built(root: &Path, build: fn(&Path) -> Result<Outcome>, folder: &str, name: &str) -> Result<PathBuf> {
+fn built(root: &Path, build: impl Fn(&Path) -> Result<Outcome>, folder: &str, name: &str) -> Result<PathBuf> {
     if build(root)?.is_failed() {
         bail!("{name} does not build");
     }
@@ -150,8 +187,16 @@ mod tests {
 
     #[test]
     fn only_the_simulator_is_built_with_planted_bugs() {
-        assert!(PRODUCT.windows(2).any(|pair| pair == ["--exclude", "iris-sim"]));
-        // Without a target of its own this selection would also build the binary, in the place of the product's.
-        assert!(OPTIMISED.windows(2).any(|pair| pair == ["--test", "seeds"]));
+        let root = crate::repository_root();
+        let has_feature = |further: &[&str]| {
+            let mut tree = tools::cargo(&root);
+            tree.args(["tree", "--invert", "iris-types", "--depth", "0", "--format", "{f}"]);
+            let output = tree.args(PRODUCT).args(further).output().unwrap();
+            assert!(output.status.success());
+            String::from_utf8_lossy(&output.stdout).contains("planted-bugs")
+        };
+        assert!(!has_feature(&[]) && has_feature(&PLANTED[..2]));
+        // The binary of that build must not take the place of the product's.
+        assert!(planted_cargo(&root, "build").get_args().any(|argument| argument == "--target-dir"));
     }
 }

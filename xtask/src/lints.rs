@@ -41,6 +41,14 @@ pub(crate) fn clippy(root: &Path) -> Result<Outcome> {
     process::run_build(command)
 }
 
+/// Checks the workflows of GitHub Actions.
+pub(crate) fn workflows(root: &Path) -> Result<Outcome> {
+    match tools::install_actionlint(root)? {
+        skipped @ Outcome::Skipped(_) => Ok(skipped),
+        Outcome::Ran { .. } => process::run_build(tools::command(root, "actionlint")),
+    }
+}
+
 /// Checks the files in other languages than Rust that are not exempt.
 pub(crate) fn scripts(root: &Path) -> Result<Outcome> {
     let tree = Tree::read(root)?;

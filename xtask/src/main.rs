@@ -4,6 +4,7 @@
 //! skipped because something is missing. Then the command that installs it is printed.
 //!
 //! - [`steps`]: the steps of `cargo xtask test`. A new step is a line there.
+//! - [`record`] and [`inputs`]: the steps that have passed, and the files on which that depends.
 //! - [`tidy`]: checks of style and structure over the text of the repository.
 //! - [`build`]: builds that the steps share.
 
@@ -15,6 +16,7 @@ mod descendants;
 mod differential;
 mod figures;
 mod fuzz;
+mod inputs;
 mod instructions;
 mod interface;
 mod lints;
@@ -26,11 +28,13 @@ mod prerequisites;
 mod process;
 mod processor_time;
 mod python;
+mod record;
 mod report;
 mod rust_tests;
 mod seeds;
 mod soak;
 mod steps;
+mod test_run;
 mod tidy;
 mod tier;
 mod tools;
@@ -47,7 +51,6 @@ use std::process::{Command, ExitCode};
 use clap::{Parser, Subcommand};
 
 use outcome::Outcome;
-use tier::Tier;
 
 #[derive(Parser)]
 #[command(name = "cargo xtask", about = "Tasks of the repository")]
@@ -59,17 +62,7 @@ struct Arguments {
 #[derive(Subcommand)]
 enum Task {
     /// Run the checks and tests that every change has to pass.
-    Test {
-        /// Run only the checks, and the tests that start no server.
-        #[arg(long, conflicts_with = "full")]
-        quick: bool,
-        /// Run everything, as before a release. Some steps need root.
-        #[arg(long)]
-        full: bool,
-        /// Run only this step, or several. Their names are in the table at the end of the output.
-        #[arg(long)]
-        step: Vec<String>,
-    },
+    Test(test_run::Arguments),
     /// Check structure and style: dependencies between crates, limits, sizes of files, links, words, requirements.
     Tidy,
     /// Compare the public interface with that of each release, and with its listing in `releases/current/`.
@@ -154,17 +147,12 @@ fn main() -> ExitCode {
 
 fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
     match task {
-        Task::Test { quick, full, step } => {
-            let tier = match (quick, full) {
-                (true, _) => Tier::Quick,
-                (_, true) => Tier::Full,
-                _ => Tier::Standard,
-            };
-            if step.is_empty() { Ok(steps::test(root, tier)) } else { steps::test_some(root, tier, step) }
-        }
+        Task::Test(arguments) => test_run::run(root, arguments),
         Task::Tidy => tidy::run(root),
         Task::Interface { update } => interface::run(root, *update),
-        Task::Sim(passed) => run_program(&build::simulator(root)?, root, &passed.arguments),
+        Task::Sim(passed) => {
+            run_program(&seeds::simulator_for(root, &passed.arguments)?, root, &passed.arguments)
+        }
         Task::Fuzz(arguments) => fuzz::run(root, arguments),
         Task::Bench(passed) => bench(root, &passed.arguments),
         Task::Chaos(passed) => chaos::run(root, &passed.arguments),

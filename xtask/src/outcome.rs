@@ -24,10 +24,19 @@ impl Outcome {
             Self::Ran { failed: 0, .. } => ExitCode::SUCCESS,
             Self::Ran { .. } => ExitCode::from(1),
             Self::Skipped(missing) => {
-                eprintln!("skipped: {missing}");
+                eprintln!("Something is missing. This needs:\n{missing}");
                 ExitCode::from(2)
             }
         }
+    }
+
+    /// Turns the failure of an installation into a skip, which names what is `missing`.
+    pub(crate) fn or_skipped(self, missing: String) -> Self {
+        if self.is_failed() { Self::Skipped(missing) } else { self }
+    }
+
+    pub(crate) const fn is_passed(&self) -> bool {
+        matches!(self, Self::Ran { failed: 0, .. })
     }
 
     pub(crate) const fn is_failed(&self) -> bool {

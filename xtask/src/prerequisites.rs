@@ -1,12 +1,13 @@
-//! Installs programs that the tests need besides the Rust toolchain.
+//! Installs the Debian packages that the tests need, as root or with sudo. Without either it names the command that does so.
 
+use std::io::{self, IsTerminal};
 use std::path::Path;
 use std::process::Command;
 
 use anyhow::Result;
 
 use crate::outcome::Outcome;
-use crate::process::is_present;
+use crate::process::{self, is_present};
 use crate::tier::Tier;
 use crate::tools;
 
@@ -49,37 +50,34 @@ const FULL_PROGRAMS: &[(&str, &str, &str)] = &[
     ("python3", "-cimport ensurepip", "python3-venv"),
 ];
 
+/// Arguments of apt that install packages.
+const INSTALL: &[&str] = &["install", "--yes", "--no-install-recommends"];
 /// Compilation target for browsers.
 pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// Installs the missing programs. If that is not allowed, returns the command that installs them.
+/// Installs the missing programs of a tier. If that is not allowed, returns the command that installs them.
 pub(crate) fn install(root: &Path, tier: Tier) -> Result<Outcome> {
-    let programs = install_programs(&[PROGRAMS, tier.choose(&[], FULL_PROGRAMS)].concat());
-    let tools = tools::install(root)?.and(install_promtool(root)?);
-    let collector = if tier == Tier::Full { tools::install_collector(root)? } else { Outcome::PASSED };
-    let seaweedfs = if tier == Tier::Quick { Outcome::PASSED } else { tools::install_seaweedfs(root)? };
-    Ok(programs.and(install_target(root, WASM_TARGET)).and(tools).and(collector).and(seaweedfs))
+    match install_programs(&[PROGRAMS, tier.choose(&[], FULL_PROGRAMS)].concat()) {
+        skipped @ Outcome::Skipped(_) => Ok(skipped),
+        Outcome::Ran { .. } => install_promtool(root),
+    }
 }
 
 /// Unpacks `promtool` from its Debian package, unless it is there. Installing the package would start a Prometheus.
 fn install_promtool(root: &Path) -> Result<Outcome> {
-    if tools::is_present(root, "promtool") {
-        return Ok(Outcome::PASSED);
-    }
-    if is_root() {
-        let _ = apt(&["update", "--quiet"]);
-    }
-    let directory = tools::promtool_directory(root);
+    let directory = tools::directory(root, "promtool");
     std::fs::create_dir_all(&directory)?;
-    // Debian 12 has the program in the package of the server, and later versions in one of its own.
-    let script = "(apt-get download promtool || apt-get download prometheus) && \
-                  dpkg-deb --fsys-tarfile ./*.deb | tar --extract --strip-components=3 ./usr/bin/promtool; rm -f ./*.deb";
-    Command::new("sh").current_dir(directory).args(["-c", script]).status()?;
-    Ok(if tools::is_present(root, "promtool") {
-        Outcome::PASSED
-    } else {
-        Outcome::Skipped("sudo apt-get install --yes prometheus".to_owned())
-    })
+    let unpack = || {
+        // Debian 12 has the program in the package of the server, and later versions in one of its own.
+        let script = "(apt-get download promtool 2>/dev/null || apt-get download prometheus) && \
+                      dpkg-deb --fsys-tarfile ./*.deb | tar --extract --strip-components=3 ./usr/bin/promtool; rm -f ./*.deb";
+        let mut command = Command::new("sh");
+        command.current_dir(&directory).args(["-c", script]);
+        process::run_build(command).map(|_| tools::is_present(root, "promtool"))
+    };
+    // The download needs no root, unless the list of packages is outdated.
+    let is_there = tools::is_present(root, "promtool") || unpack()? || apt(&["update"]) && unpack()?;
+    Ok(if is_there { Outcome::PASSED } else { by_hand(&["prometheus"]) })
 }
 
 /// Installs those programs of a list like [`PROGRAMS`] that are missing.
@@ -93,22 +91,37 @@ pub(crate) fn install_programs(programs: &[(&str, &str, &str)]) -> Outcome {
 }
 
 fn install_packages(packages: &[&str]) -> Outcome {
-    let by_hand = format!("sudo apt-get install --yes {}", packages.join(" "));
-    if !is_root() {
-        return Outcome::Skipped(by_hand);
+    println!("These Debian packages are missing: {}", packages.join(" "));
+    if !may_install() {
+        return by_hand(packages);
     }
-    let _ = apt(&["update", "--quiet"]);
-    let arguments: Vec<&str> =
-        ["install", "--yes", "--no-install-recommends"].iter().chain(packages).copied().collect();
-    if apt(&arguments) { Outcome::PASSED } else { Outcome::Skipped(by_hand) }
+    // One unreachable source fails the update, although the others may have the packages.
+    let _ = apt(&["update"]);
+    if apt(&[INSTALL, packages].concat()) { Outcome::PASSED } else { by_hand(packages) }
 }
 
+fn by_hand(packages: &[&str]) -> Outcome {
+    Outcome::Skipped(format!(
+        "sudo apt-get update && sudo apt-get {}",
+        [INSTALL, packages].concat().join(" ")
+    ))
+}
+
+/// Returns `true` if this user may run apt. In a terminal, sudo can ask for the password.
+fn may_install() -> bool {
+    let mut sudo = Command::new("sudo");
+    sudo.args((!io::stdin().is_terminal()).then_some("--non-interactive")).arg("true");
+    is_present("apt-get", "--version") && (is_root() || sudo.status().is_ok_and(|status| status.success()))
+}
+
+/// Runs apt as root. It is never ended from outside, because that would leave the system half configured.
 fn apt(arguments: &[&str]) -> bool {
-    let status = Command::new("apt-get").env("DEBIAN_FRONTEND", "noninteractive").args(arguments).status();
-    status.is_ok_and(|status| status.success())
+    let mut command = Command::new(if is_root() { "env" } else { "sudo" });
+    command.args(["env", "DEBIAN_FRONTEND=noninteractive", "apt-get"]).args(arguments);
+    may_install() && command.status().is_ok_and(|status| status.success())
 }
 
-fn is_root() -> bool {
+pub(crate) fn is_root() -> bool {
     let answer = Command::new("id").arg("-u").output();
     answer.is_ok_and(|output| output.stdout.trim_ascii() == b"0")
 }

@@ -28,11 +28,11 @@ thread_local! {
     /// Name of the step that this thread runs. It is printed before each line of output, because several steps run at
     /// the same time.
     static LABEL: Cell<Option<&'static str>> = const { Cell::new(None) };
-    /// The last command of this thread that has failed, with the end of its output.
+    /// The commands of this thread that have failed, each with the end of its output.
     static FAILURE: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Returns and forgets the last command of this thread that has failed, with the end of its output.
+/// Returns and forgets the commands of this thread that have failed, each with the end of its output.
 pub(crate) fn take_failure() -> Option<String> {
     FAILURE.take()
 }
@@ -81,7 +81,8 @@ pub(crate) fn run_within(mut command: Command, limit: Limit) -> Result<Outcome> 
     }
     let outcome = judge(counted(&output), processor_time::wait(&mut child)?.success());
     if outcome.is_failed() {
-        FAILURE.set(Some(format!("$ {shown}\n{}", about_failure(&output))));
+        let failure = format!("$ {shown}\n{}", about_failure(&output));
+        FAILURE.set(Some(FAILURE.take().map(|earlier| earlier + "\n").unwrap_or_default() + &failure));
     }
     match reason_to_end {
         Some(reason) => bail!("ended because {reason}: {shown}"),

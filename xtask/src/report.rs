@@ -24,6 +24,7 @@ pub(crate) fn print(steps: Vec<Finished>, taken: Duration) -> Outcome {
 /// Describes a result in a few words.
 pub(crate) fn word(outcome: &Outcome) -> String {
     match outcome {
+        Outcome::Ran { passed: 0, failed: 0 } => "passed before".to_owned(),
         Outcome::Ran { passed, failed: 0 } => format!("{passed} ok"),
         Outcome::Ran { passed, failed } => format!("{passed} ok, {failed} FAILED"),
         Outcome::Skipped(missing) => format!("SKIPPED, needs: {missing}"),

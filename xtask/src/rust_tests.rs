@@ -1,106 +1,133 @@
 //! Runs the tests that are written in Rust.
 //!
 //! The name of a test's module decides its tier. Tests in a module `long` run only with `--full`. So do those in
-//! `previous_release`, which need the binary of the latest release.
+//! `previous_release`, which need the binaries of earlier releases.
 
-use std::fs::{self, File};
-use std::path::{Path, PathBuf};
+use std::collections::BTreeSet;
+use std::path::Path;
 use std::process::Command;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use anyhow::{Result, bail};
+use anyhow::Result;
 
-use crate::build::{self, OPTIMISED, PRODUCT};
+use crate::build::{self, PRODUCT};
+use crate::inputs::{self, Input, Package};
 use crate::outcome::Outcome;
+use crate::record::Record;
+use crate::tidy::Tree;
 use crate::tier::Tier;
+use crate::watchdog::Limit;
 use crate::{process, tools};
 
-/// Tests that damage a disk in many ways and start a server on each result. They run in [`many_worlds`], with
-/// optimisation.
+/// Tests that damage a disk in many ways and start a server on each result. They run in [`many_worlds`].
 const DAMAGED_DISKS: &str = "(binary_id(iris-core-runtime::rot) & not test(/^formats/))";
 const LONG: &str = "test(/(^|::)long::/)";
 const GATEWAY: &str = "test(/^bot_gateway::/)";
 const PREVIOUS_RELEASE: &str = "test(/(^|::)previous_release::/)";
 const END_TO_END: &str = "binary_id(iris::end_to_end)";
-/// Tests that need SeaweedFS. Without it they are left out, and the step that installs it is reported as skipped.
+/// Tests that need SeaweedFS, which Debian lacks.
 const S3: &str = "test(/^files::s3::/)";
 
-/// The tests need up to half an hour of processor time. nextest ends a single test that hangs much earlier.
-const LIMIT: Duration = Duration::from_secs(1_800);
-
-/// Set when [`list`] has succeeded.
-static IS_LISTED: AtomicBool = AtomicBool::new(false);
-
-/// Builds the test programs and writes their list, once. With it nextest does not call cargo, which would wait for the
-/// builds of other steps.
-pub(crate) fn list(root: &Path) -> Result<Outcome> {
-    if IS_LISTED.load(Ordering::Relaxed) {
-        return Ok(Outcome::PASSED);
-    }
-    fs::create_dir_all(process::target_directory(root))?;
-    let mut command = tools::cargo(root);
-    command.args(["nextest", "list", "--list-type", "binaries-only", "--message-format", "json"]);
-    command.arg("--cargo-quiet").args(PRODUCT).stdout(File::create(list_file(root))?);
-    process::forget_own_package(&mut command);
-    if !command.status()?.success() {
-        bail!("the test programs do not build");
-    }
-    IS_LISTED.store(true, Ordering::Relaxed);
-    Ok(Outcome::PASSED)
-}
+/// Limit of the tests that run without nextest, which itself ends a test that hangs.
+const LIMIT: Limit = Limit::Processor(Duration::from_secs(3_600));
 
 /// Runs the tests of a tier.
-pub(crate) fn run(root: &Path, tier: Tier) -> Result<Outcome> {
-    let left_out = match tier {
-        Tier::Quick => &[DAMAGED_DISKS, PREVIOUS_RELEASE, LONG, END_TO_END][..],
-        Tier::Standard | Tier::Full => &[DAMAGED_DISKS, PREVIOUS_RELEASE, LONG],
-    };
-    process::run(nextest(root, &format!("not ({})", left_out.join(" | ")))?, LIMIT)
+pub(crate) fn run(root: &Path, tier: Tier, record: &Record) -> Result<Outcome> {
+    let mut left_out = vec![DAMAGED_DISKS, PREVIOUS_RELEASE, LONG, S3];
+    if tier == Tier::Quick {
+        left_out.push(END_TO_END);
+    }
+    run_due(root, record, &format!("not ({})", left_out.join(" | ")), |_| Ok(Outcome::PASSED))
 }
 
-/// Runs the tests in modules `long`, except those of the gateway.
-pub(crate) fn long(root: &Path) -> Result<Outcome> {
-    let filter = format!("{LONG} & not ({DAMAGED_DISKS} | {PREVIOUS_RELEASE} | {GATEWAY})");
-    process::run(nextest(root, &filter)?, LIMIT)
+/// Runs the tests with a real S3 service.
+pub(crate) fn s3(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
+    run_due(root, record, S3, |_| tools::install_seaweedfs(root))
+}
+
+/// Runs the tests in modules `long`, except those that have steps of their own.
+pub(crate) fn long(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
+    let filter = format!("{LONG} & not ({DAMAGED_DISKS} | {PREVIOUS_RELEASE} | {GATEWAY} | {S3})");
+    run_due(root, record, &filter, |_| tools::install_collector(root))
 }
 
 /// Runs the gateway's tests in modules `long`. They keep all processors busy, which would starve the other long tests.
-pub(crate) fn long_of_gateway(root: &Path) -> Result<Outcome> {
-    process::run(nextest(root, &format!("{LONG} & {GATEWAY}"))?, LIMIT)
+pub(crate) fn long_of_gateway(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
+    run_due(root, record, &format!("{LONG} & {GATEWAY}"), |_| Ok(Outcome::PASSED))
 }
 
-/// Runs the tests that upgrade the latest release to this tree.
-pub(crate) fn previous_release(root: &Path) -> Result<Outcome> {
-    let mut command = nextest(root, PREVIOUS_RELEASE)?;
-    command.env("IRIS_PREVIOUS", build::previous_release(root)?);
-    process::run(command, LIMIT)
+/// Runs the tests that upgrade earlier releases to this tree.
+pub(crate) fn previous_release(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
+    run_due(root, record, PREVIOUS_RELEASE, |command| {
+        for (variable, commit) in build::RELEASES {
+            command.env(variable, build::previous_release(root, commit)?);
+        }
+        Ok(Outcome::PASSED)
+    })
 }
 
 /// Runs the examples in doc comments.
 pub(crate) fn examples(root: &Path) -> Result<Outcome> {
-    let mut command = tools::cargo(root);
+    let mut command = build::command(root, "cargo");
     command.args(["test", "--doc", "--quiet", "--no-fail-fast"]).args(PRODUCT);
-    process::run(command, LIMIT)
+    process::run_within(command, LIMIT)
 }
 
-/// Runs the tests of the simulator itself and those with damaged disks, with optimisation.
+/// Runs the tests of the simulator itself, and those with damaged disks.
 pub(crate) fn many_worlds(root: &Path) -> Result<Outcome> {
-    let mut command = tools::cargo(root);
-    command.args(["test", "--quiet", "--no-fail-fast", "--test", "rot"]).args(OPTIMISED);
-    process::run(command, LIMIT)
+    let mut disks = build::command(root, "cargo");
+    disks.args(["test", "--test", "rot"]).args(PRODUCT);
+    Ok(process::run_within(build::planted_cargo(root, "test"), LIMIT)?
+        .and(process::run_within(disks, LIMIT)?))
 }
 
-fn nextest(root: &Path, filter: &str) -> Result<Command> {
-    list(root)?;
-    let filter =
-        if tools::has_seaweedfs(root) { filter.to_owned() } else { format!("({filter}) & not {S3}") };
-    let mut command = tools::cargo(root);
-    command.args(["nextest", "run", "--no-fail-fast", "--status-level", "slow", "--filterset", &filter]);
-    command.arg("--binaries-metadata").arg(list_file(root));
-    Ok(command)
+/// Runs the tests that match `filter`, without the parts that the record lets this run leave out. `prepare` gets what they need.
+fn run_due(
+    root: &Path,
+    record: &Record,
+    filter: &str,
+    prepare: impl FnOnce(&mut Command) -> Result<Outcome>,
+) -> Result<Outcome> {
+    let mut due = Vec::new();
+    let mut passed = Vec::new();
+    for (part, input) in parts(record.tree()) {
+        let entry = record.entry(&format!("{filter} & {part}"), &[input]);
+        if entry.is_due() { due.push(entry) } else { passed.push(part) }
+    }
+    if due.is_empty() {
+        return Ok(Outcome::NOTHING);
+    }
+    let mut command = build::command(root, "cargo");
+    if let skipped @ Outcome::Skipped(_) = tools::install(root)?.and(prepare(&mut command)?) {
+        return Ok(skipped);
+    }
+    command.args(["nextest", "run", "--no-fail-fast", "--status-level", "slow"]).args(PRODUCT);
+    if passed.is_empty() {
+        command.args(["--filterset", filter]);
+    } else {
+        command.args([
+            "--no-tests=pass",
+            "--filterset",
+            &format!("({filter}) & not ({})", passed.join(" | ")),
+        ]);
+    }
+    let result = process::run_within(command, Limit::WhileWorking);
+    for entry in due {
+        entry.note(result.as_ref().is_ok_and(Outcome::is_passed))?;
+    }
+    result
 }
 
-fn list_file(root: &Path) -> PathBuf {
-    process::target_directory(root).join("test-programs.json")
+/// Returns the filter and the input of each part: of each package, and of each module of the end-to-end tests.
+fn parts(tree: &Tree) -> Vec<(String, Input<'_>)> {
+    let packages = Package::all(tree).into_iter();
+    let packages =
+        packages.map(|one| (format!("(package(={}) - {END_TO_END})", one.name), Input::TestsOf(one.folder)));
+    let modules: BTreeSet<&str> = (tree.paths_from(inputs::END_TO_END))
+        .filter_map(|path| path.strip_prefix(inputs::END_TO_END)?.split(['/', '.']).next())
+        .collect();
+    let modules = modules
+        .into_iter()
+        .map(|name| (format!("({END_TO_END} & test(/^{name}::/))"), Input::EndToEnd(name)));
+    packages.chain(modules).collect()
 }

@@ -1,7 +1,7 @@
-//! Runs the simulator as a step of the tests. Some seeds are always the same. The others depend on the id of the
-//! commit: nobody has run them before, and everybody who tests this commit runs the same ones.
+//! Runs the simulator as a step of the tests. Some seeds are always the same. A full run adds others that depend
+//! on the id of the commit: nobody has run them before, and everybody who tests this commit runs the same ones.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -9,6 +9,7 @@ use anyhow::{Context, Result};
 
 use crate::outcome::Outcome;
 use crate::tier::Tier;
+use crate::watchdog::Limit;
 use crate::{build, process};
 
 /// Number of simulator seeds that belong to each commit.
@@ -17,10 +18,10 @@ const SEEDS: u64 = 1_000;
 const FIRST: u64 = 1_000_000;
 /// First seed of the worlds with replies, edits, reactions and deletions.
 const CONTENT_FROM: &str = "900000000000000000";
-const LIMIT: Duration = Duration::from_secs(1_200);
+const LIMIT: Limit = Limit::Processor(Duration::from_secs(2_400));
 
 /// Runs the seeds that belong to the checked-out commit.
-pub(crate) fn of_commit(root: &Path, tier: Tier) -> Result<Outcome> {
+pub(crate) fn of_commit(root: &Path) -> Result<Outcome> {
     let from = match commit(root) {
         Some(commit) => {
             println!("the seeds of commit {commit}");
@@ -33,7 +34,7 @@ pub(crate) fn of_commit(root: &Path, tier: Tier) -> Result<Outcome> {
         }
     };
     println!("base seed {from}");
-    simulate(root, &["--from", &from.to_string(), "--seeds", &tier.choose(100, SEEDS).to_string()])
+    simulate(root, &["--from", &from.to_string(), "--seeds", &SEEDS.to_string()])
 }
 
 /// Runs the seeds that are the same for every commit.
@@ -113,9 +114,16 @@ fn simulate_each(root: &Path, runs: &[&[&str]]) -> Result<Outcome> {
 }
 
 fn simulate(root: &Path, arguments: &[&str]) -> Result<Outcome> {
-    let mut command = Command::new(build::simulator(root)?);
+    let mut command = Command::new(simulator_for(root, arguments)?);
     command.current_dir(root).args(arguments);
-    process::run(command, LIMIT)
+    process::run_within(command, LIMIT)
+}
+
+/// Returns the build of the simulator that these arguments need.
+pub(crate) fn simulator_for(root: &Path, arguments: &[impl AsRef<str>]) -> Result<PathBuf> {
+    let plants =
+        arguments.iter().map(AsRef::as_ref).any(|word| word == "--planted" || word.starts_with("--bug"));
+    if plants { build::planting_simulator(root) } else { build::simulator(root) }
 }
 
 /// Returns the id of the checked-out commit, or `None` without a git repository.

@@ -1,108 +1,130 @@
-//! The steps of `cargo xtask test`, and the order in which they run.
+//! The steps of `cargo xtask test`, their order, and the files on which they depend.
 
 use std::path::Path;
-use std::time::Instant;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
+use crate::inputs::IRIS;
+use crate::inputs::Input::{self, Below, Commit, Data, NodeTest, Program, Rust, Scripts, TestsOf};
 use crate::outcome::Outcome;
-use crate::report::{self, Finished};
+use crate::record::Record;
 use crate::tier::Tier::{self, Full, Quick, Standard};
 use crate::{
     build, chaos, dependencies, deployments, fuzz, instructions, interface, lints, openapi, outsiders,
-    package, prerequisites, process, processor_time, python, rust_tests, seeds, soak, tidy, web, web_tests,
-    wheel,
+    package, python, rust_tests, seeds, soak, tidy, tools, web, web_tests, wheel,
 };
 
+type Inputs = &'static [Input<'static>];
+
 /// Work that a step does. It limits the time of each command that it runs.
-enum Work {
+pub(crate) enum Work {
+    /// Work that no run leaves out, because it takes seconds when nothing has changed.
+    Always(fn(&Path, Tier) -> Result<Outcome>),
     /// The same work in every tier.
-    Fixed(fn(&Path) -> Result<Outcome>),
+    Fixed(fn(&Path) -> Result<Outcome>, Inputs),
     /// Work that grows with the tier.
-    Scaled(fn(&Path, Tier) -> Result<Outcome>),
+    Scaled(fn(&Path, Tier) -> Result<Outcome>, Inputs),
+    /// Work whose parts have inputs of their own.
+    InParts(fn(&Path, Tier, &Record) -> Result<Outcome>),
 }
 
-use Work::{Fixed, Scaled};
+use Work::{Always, Fixed, InParts, Scaled};
 
-struct Step {
-    name: &'static str,
+pub(crate) struct Step {
+    pub(crate) name: &'static str,
     /// The smallest tier that has this step.
-    from: Tier,
-    work: Work,
+    pub(crate) from: Tier,
+    pub(crate) work: Work,
 }
 
 /// Two lists of steps that run at the same time. The steps of each list run one after the other.
-struct Phase {
-    /// Steps that mostly wait: for downloads, servers or browsers.
-    waiting: &'static [Step],
-    /// Steps that only compute. They have a lower priority.
-    computing: &'static [Step],
+pub(crate) struct Phase {
+    pub(crate) main: &'static [Step],
+    pub(crate) beside: &'static [Step],
+    /// `true` if the main steps have servers with real clocks. Those beside them then get a lower priority, and compile nothing.
+    pub(crate) has_real_clocks: bool,
 }
+
+const SIMULATOR: Inputs = &[Program("testing/sim/")];
+const SCENARIOS: Inputs = &[IRIS, Program("testing/scenarios/"), Data];
+const DEPLOYMENTS: Inputs = &[IRIS, Below("deploy/"), NodeTest("web/tests/first-chat.mjs")];
+const FROM_GIT: Inputs = &[IRIS, Below("xtask/src/outsiders.rs"), Below("examples/"), Commit];
 
 /// All steps. A phase begins when the one before has ended. Steps that fail quickly come first.
 #[rustfmt::skip]
-const PHASES: &[Phase] = &[
+pub(crate) const PHASES: &[Phase] = &[
     Phase {
-        waiting: &[
-            Step { name: "prerequisites", from: Quick, work: Scaled(prerequisites::install) },
-            Step { name: "dependencies", from: Quick, work: Fixed(dependencies::check) },
-            Step { name: "typescript types", from: Quick, work: Fixed(web::types) },
-            Step { name: "lints of scripts", from: Quick, work: Fixed(lints::scripts) },
+        has_real_clocks: false,
+        main: &[
+            Step { name: "format", from: Quick, work: Fixed(lints::format, &[Rust]) },
+            Step { name: "tidy", from: Quick, work: Always(|root, _| tidy::run(root)) },
+            Step { name: "build", from: Quick, work: Always(|root, _| build::product(root)) },
+            Step { name: "clippy", from: Quick, work: Fixed(lints::clippy, &[Rust]) },
+            Step { name: "public interface", from: Standard, work: Fixed(|root| interface::run(root, false), &[IRIS, TestsOf("testing/interface/")]) },
+            Step { name: "examples in documentation", from: Standard, work: Fixed(rust_tests::examples, &[Rust]) },
         ],
-        computing: &[
-            Step { name: "format", from: Quick, work: Fixed(lints::format) },
-            Step { name: "tidy", from: Quick, work: Fixed(tidy::run) },
-            Step { name: "build", from: Quick, work: Fixed(build::product) },
-            Step { name: "public interface", from: Standard, work: Fixed(|root| interface::run(root, false)) },
-            Step { name: "examples in documentation", from: Standard, work: Fixed(rust_tests::examples) },
+        beside: &[
+            Step { name: "tools", from: Quick, work: Always(tools::install_all) },
+            Step { name: "dependencies", from: Quick, work: Fixed(dependencies::check, &[Rust, Below("python/Cargo.lock")]) },
+            Step { name: "typescript types", from: Quick, work: Fixed(web::types, &[Below("web/"), Data]) },
+            Step { name: "lints of scripts", from: Quick, work: Fixed(lints::scripts, &[Scripts]) },
+            Step { name: "workflows", from: Full, work: Fixed(lints::workflows, &[Below(".github/")]) },
         ],
     },
     Phase {
-        waiting: &[Step { name: "list of tests", from: Quick, work: Fixed(rust_tests::list) }],
-        computing: &[],
+        has_real_clocks: false,
+        main: &[Step { name: "build with planted bugs", from: Full, work: Always(|root, _| build::with_planted_bugs(root)) }],
+        beside: &[Step { name: "web client as committed", from: Full, work: Fixed(web::check, &[Program("crates/client-web/"), Below("web/")]) }],
     },
     Phase {
-        waiting: &[
-            Step { name: "tests", from: Quick, work: Scaled(rust_tests::run) },
-            Step { name: "python client", from: Standard, work: Fixed(python::run) },
-            Step { name: "kills under load", from: Standard, work: Scaled(soak::kills) },
-            Step { name: "typescript client", from: Standard, work: Fixed(web_tests::sdk) },
-            Step { name: "sdk under node", from: Standard, work: Scaled(web_tests::node) },
-            Step { name: "browser", from: Standard, work: Scaled(web_tests::browser) },
-            Step { name: "long tests", from: Full, work: Fixed(rust_tests::long) },
-            Step { name: "long tests of the gateway", from: Full, work: Fixed(rust_tests::long_of_gateway) },
-            Step { name: "openapi descriptions", from: Full, work: Fixed(openapi::run) },
-            Step { name: "a week in browsers", from: Full, work: Fixed(web_tests::week) },
-            Step { name: "firefox", from: Full, work: Fixed(web_tests::firefox) },
-            Step { name: "cuts between regions", from: Full, work: Fixed(soak::cuts) },
-            Step { name: "moves between regions", from: Full, work: Fixed(soak::moves) },
-            Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak) },
-            Step { name: "faults in a cluster", from: Full, work: Fixed(chaos::briefly) },
-            Step { name: "package on a fresh system", from: Full, work: Fixed(package::try_out) },
-            Step { name: "cluster from its guide", from: Full, work: Fixed(deployments::cluster) },
-            Step { name: "helm chart", from: Full, work: Fixed(deployments::chart) },
-            Step { name: "upgrade of the latest release", from: Full, work: Fixed(rust_tests::previous_release) },
+        has_real_clocks: true,
+        main: &[
+            Step { name: "tests", from: Quick, work: InParts(rust_tests::run) },
+            Step { name: "python client", from: Standard, work: Fixed(python::run, &[IRIS, Data]) },
+            Step { name: "kills under load", from: Standard, work: Scaled(soak::kills, SCENARIOS) },
+            Step { name: "typescript client", from: Standard, work: InParts(web_tests::sdk) },
+            Step { name: "sdk under node", from: Standard, work: InParts(web_tests::node) },
+            Step { name: "browser", from: Standard, work: InParts(web_tests::browser) },
+            Step { name: "files in s3", from: Full, work: InParts(rust_tests::s3) },
+            Step { name: "upgrade of earlier releases", from: Full, work: InParts(rust_tests::previous_release) },
+            Step { name: "long tests", from: Full, work: InParts(rust_tests::long) },
+            Step { name: "long tests of the gateway", from: Full, work: InParts(rust_tests::long_of_gateway) },
+            Step { name: "openapi descriptions", from: Full, work: Fixed(openapi::run, &[IRIS, Data]) },
+            Step { name: "a week in browsers", from: Full, work: InParts(web_tests::week) },
+            Step { name: "firefox", from: Full, work: InParts(web_tests::firefox) },
+            Step { name: "cuts between regions", from: Full, work: Fixed(soak::cuts, SCENARIOS) },
+            Step { name: "moves between regions", from: Full, work: Fixed(soak::moves, SCENARIOS) },
+            Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak, SCENARIOS) },
+            Step { name: "faults in a cluster", from: Full, work: Fixed(chaos::briefly, SCENARIOS) },
+            Step { name: "package on a fresh system", from: Full, work: Fixed(package::try_out, DEPLOYMENTS) },
+            Step { name: "packages on debian 12 and 13", from: Full, work: Fixed(|root| deployments::fresh_debian(root, None), DEPLOYMENTS) },
+            Step { name: "cluster from its guide", from: Full, work: Fixed(deployments::cluster, DEPLOYMENTS) },
+            Step { name: "helm chart", from: Full, work: Fixed(deployments::chart, DEPLOYMENTS) },
         ],
-        computing: &[
-            Step { name: "clippy", from: Quick, work: Fixed(lints::clippy) },
-            Step { name: "optimised build", from: Standard, work: Fixed(build::optimised) },
-            Step { name: "fixed seeds", from: Standard, work: Scaled(seeds::fixed) },
-            Step { name: "seeds of this commit", from: Standard, work: Scaled(seeds::of_commit) },
-            Step { name: "same seed, same trace", from: Standard, work: Scaled(seeds::determinism) },
-            Step { name: "seeds with encryption", from: Standard, work: Scaled(seeds::encryption) },
-            Step { name: "seeds with regions", from: Standard, work: Scaled(seeds::regions) },
-            Step { name: "seeds with overload", from: Standard, work: Scaled(seeds::overload) },
-            Step { name: "seeds with removals", from: Standard, work: Scaled(seeds::removals) },
-            Step { name: "planted bugs", from: Full, work: Fixed(seeds::planted_bugs) },
-            Step { name: "tests of many worlds", from: Full, work: Fixed(rust_tests::many_worlds) },
-            Step { name: "fuzz", from: Full, work: Fixed(fuzz::briefly) },
-            Step { name: "instructions", from: Full, work: Fixed(instructions::check) },
-            Step { name: "web client as committed", from: Full, work: Fixed(web::check) },
-            Step { name: "sdk for macos and windows", from: Full, work: Fixed(outsiders::other_systems) },
-            Step { name: "python package", from: Full, work: Fixed(wheel::test) },
-            Step { name: "install from git", from: Full, work: Fixed(outsiders::install_from_git) },
-            Step { name: "rust sdk from git", from: Full, work: Fixed(outsiders::sdk_from_git) },
+        beside: &[
+            Step { name: "fixed seeds", from: Standard, work: Scaled(seeds::fixed, SIMULATOR) },
+            Step { name: "same seed, same trace", from: Standard, work: Scaled(seeds::determinism, SIMULATOR) },
+            Step { name: "seeds with encryption", from: Standard, work: Scaled(seeds::encryption, SIMULATOR) },
+            Step { name: "seeds with regions", from: Standard, work: Scaled(seeds::regions, SIMULATOR) },
+            Step { name: "seeds with overload", from: Standard, work: Scaled(seeds::overload, SIMULATOR) },
+            Step { name: "seeds with removals", from: Standard, work: Scaled(seeds::removals, SIMULATOR) },
+            Step { name: "seeds of this commit", from: Full, work: Fixed(seeds::of_commit, SIMULATOR) },
+            Step { name: "planted bugs", from: Full, work: Fixed(seeds::planted_bugs, SIMULATOR) },
+            Step { name: "tests of many worlds", from: Full, work: Fixed(rust_tests::many_worlds, &[TestsOf("testing/sim/"), TestsOf("crates/core-runtime/")]) },
         ],
+    },
+    // Each of these steps has a build of its own.
+    Phase {
+        has_real_clocks: false,
+        main: &[
+            Step { name: "fuzz", from: Full, work: Fixed(fuzz::briefly, &[TestsOf("testing/fuzz/")]) },
+            Step { name: "instructions", from: Full, work: Fixed(instructions::check, &[TestsOf("crates/worker/"), TestsOf("crates/edge/")]) },
+            Step { name: "sdk for macos and windows", from: Full, work: Fixed(outsiders::other_systems, &[Program("crates/client/")]) },
+            Step { name: "python package", from: Full, work: Fixed(wheel::test, &[NodeTest(wheel::TEST)]) },
+            Step { name: "install from git", from: Full, work: Fixed(outsiders::install_from_git, FROM_GIT) },
+            Step { name: "rust sdk from git", from: Full, work: Fixed(outsiders::sdk_from_git, FROM_GIT) },
+        ],
+        beside: &[],
     },
 ];
 
@@ -111,71 +133,29 @@ const PHASES: &[Phase] = &[
 pub(crate) const COMMANDS: &[&str] =
     &["figures", "bench gateway", "bench soak", "bench hot-recipient", "bench overload", "bench reconnect"];
 
-fn all_steps() -> impl Iterator<Item = &'static Step> {
-    PHASES.iter().flat_map(|phase| phase.waiting.iter().chain(phase.computing))
+pub(crate) fn all() -> impl Iterator<Item = &'static Step> {
+    PHASES.iter().flat_map(|phase| phase.main.iter().chain(phase.beside))
 }
 
 /// Returns the names of all steps. A check compares them with the names in documents.
 pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-    all_steps().map(|step| step.name)
+    all().map(|step| step.name)
 }
 
-/// Runs all steps of a tier. Prints the time of each, and at the end a line `N passed, M failed`.
-#[allow(clippy::disallowed_methods, reason = "a tool: the whole run is timed")]
-pub(crate) fn test(root: &Path, tier: Tier) -> Outcome {
-    let start = Instant::now();
-    let finished = PHASES.iter().flat_map(|phase| run_phase(phase, root, tier)).collect();
-    report::print(finished, start.elapsed())
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-/// Runs the named steps one after the other, for example again after they have failed.
-#[allow(clippy::disallowed_methods, reason = "a tool: the whole run is timed")]
-pub(crate) fn test_some(root: &Path, tier: Tier, names: &[String]) -> Result<Outcome> {
-    let find = |name: &String| {
-        all_steps().find(|step| step.name == name).with_context(|| format!("no step is called {name}"))
-    };
-    let steps = names.iter().map(find).collect::<Result<Vec<_>>>()?;
-    let start = Instant::now();
-    let finished = steps.into_iter().map(|step| run(step, root, tier)).collect();
-    Ok(report::print(finished, start.elapsed()))
-}
-
-#[allow(clippy::disallowed_methods, reason = "a tool: two steps run side by side")]
-fn run_phase(phase: &Phase, root: &Path, tier: Tier) -> Vec<Finished> {
-    let run_all = |steps: &[Step]| -> Vec<Finished> {
-        steps.iter().filter(|step| step.from <= tier).map(|step| run(step, root, tier)).collect()
-    };
-    std::thread::scope(|scope| {
-        let computing = scope.spawn(|| {
-            if let Err(error) = process::yield_to_others() {
-                eprintln!("builds and the simulator run with full priority: {error:#}");
+    /// A path that has moved would select no file, and its step would never run again.
+    #[test]
+    fn the_inputs_of_each_step_exist() {
+        for step in all() {
+            let (Fixed(_, inputs) | Scaled(_, inputs)) = step.work else { continue };
+            for input in inputs {
+                if let Program(path) | Below(path) | TestsOf(path) | NodeTest(path) = input {
+                    assert!(crate::repository_root().join(path).exists(), "{}: {path}", step.name);
+                }
             }
-            run_all(phase.computing)
-        });
-        let mut finished = run_all(phase.waiting);
-        finished.extend(computing.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
-        finished
-    })
-}
-
-#[allow(clippy::disallowed_methods, reason = "a tool: each step is timed")]
-fn run(step: &Step, root: &Path, tier: Tier) -> Finished {
-    println!("\n=== {} ===", step.name);
-    process::label_lines(step.name);
-    let start = Instant::now();
-    let result = match step.work {
-        Fixed(work) => work(root),
-        Scaled(work) => work(root, tier),
-    };
-    let (outcome, failure) = match (result, process::take_failure()) {
-        (Ok(outcome), failure) if outcome.is_failed() => (outcome, failure),
-        (Ok(outcome), _) => (outcome, None),
-        (Err(error), failure) => {
-            eprintln!("{}: error: {error:#}", step.name);
-            (Outcome::FAILED, Some(format!("error: {error:#}\n{}", failure.unwrap_or_default())))
         }
-    };
-    let taken = start.elapsed();
-    println!("=== {}: {} in {:.1} s", step.name, report::word(&outcome), taken.as_secs_f64());
-    Finished { name: step.name, outcome, taken, processor_time: processor_time::take(), failure }
+    }
 }

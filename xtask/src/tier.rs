@@ -3,7 +3,7 @@
 /// Size of a run of `cargo xtask test`. Each contains everything of the one before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Tier {
-    /// `--quick`: the checks, and the tests that start no server.
+    /// `--quick`: the checks, and the Rust tests that do not start the binary.
     Quick,
     /// The run that every change has to pass.
     Standard,

@@ -1,148 +1,158 @@
-//! Installs the tools that some steps call: cargo-deny, cargo-machete and cargo-nextest. They are installed once, into
-//! a folder of the target directory.
+//! Installs the tools that Debian lacks. Each is installed once, without root, into a folder of the target directory.
+//!
+//! They come from conda-forge if `micromamba` is available. Otherwise cargo and npm bring those that the standard tier needs.
 
 use std::env;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::LazyLock;
 
 use anyhow::Result;
 
 use crate::outcome::Outcome;
 use crate::process;
+use crate::tier::Tier;
 
-const TOOLS: [&str; 3] = ["cargo-deny", "cargo-machete", "cargo-nextest"];
+/// Subcommands of cargo, with versions that the pinned compiler can build.
+const SUBCOMMANDS: [(&str, &str); 3] =
+    [("cargo-deny", "0.19.0"), ("cargo-machete", "0.9.1"), ("cargo-nextest", "0.9.132")];
+/// The oldest Node that the SDK supports with SQLite.
+const NODE: &str = "22.13";
+/// The npm that goes with it. That of Debian runs only under Debian's Node.
+const NPM: &str = "npm@10.9.2";
+/// Folders of the target directory that have programs.
+const FOLDERS: &[&str] = &["tools/bin", "promtool", "collector/bin", "seaweedfs/bin", "actionlint/bin"];
 
-/// Installs the missing tools: as packages of conda-forge if `micromamba` is available, and otherwise from their
-/// source.
+/// `true` if the system's Node can run the tests without SQLite. That of Debian 12 cannot.
+static IS_SYSTEM_NODE_ENOUGH: LazyLock<bool> = LazyLock::new(|| {
+    let script = "process.exitCode = process.features.require_module ? 0 : 1";
+    succeeds(Command::new("node").args(["--eval", script]))
+});
+
+/// Installs all tools of a tier at its start, so that one which cannot be had is named early.
+pub(crate) fn install_all(root: &Path, tier: Tier) -> Result<Outcome> {
+    let mut all = Outcome::NOTHING;
+    if tier == Tier::Full {
+        all = all.and(install_seaweedfs(root)?).and(install_collector(root)?).and(install_actionlint(root)?);
+    }
+    Ok(all.and(install_node_with_sqlite(root)?).and(install(root)?))
+}
+
+/// Installs the missing subcommands of cargo.
 pub(crate) fn install(root: &Path) -> Result<Outcome> {
-    let missing: Vec<&str> = TOOLS.into_iter().filter(|tool| !is_present(root, tool)).collect();
-    if missing.is_empty() {
+    let missing = || SUBCOMMANDS.into_iter().filter(|(name, _)| !is_present(root, name));
+    let folder = directory(root, "tools");
+    let packages = SUBCOMMANDS.map(|(name, version)| format!("{name}={version}")).join(" ");
+    if install_packages(&packages, &folder, || missing().count() == 0)?.is_passed() {
         return Ok(Outcome::PASSED);
     }
-    if process::is_present("micromamba", "--version") {
-        let mut packages = Command::new("micromamba");
-        packages.args(["create", "--yes", "--channel", "conda-forge", "--prefix"]);
-        packages.arg(directory(root)).args(TOOLS);
-        if process::run_build(packages)? == Outcome::PASSED {
-            return Ok(Outcome::PASSED);
-        }
-    }
-    let mut source = Command::new("cargo");
-    source.current_dir(root).args(["install", "--locked", "--root"]).arg(directory(root)).args(&missing);
-    let by_hand = format!("cargo install --locked {}", missing.join(" "));
-    Ok(if process::run_build(source)?.is_failed() { Outcome::Skipped(by_hand) } else { Outcome::PASSED })
+    let crates: Vec<String> = missing().map(|(name, version)| format!("{name}@{version}")).collect();
+    let mut command = Command::new("cargo");
+    // Optimising them would take longer than they run in years.
+    command.current_dir(root).args(["install", "--locked", "--debug", "--root"]).arg(folder).args(&crates);
+    command.env("CARGO_PROFILE_DEV_DEBUG", "false").env("CARGO_INCREMENTAL", "0");
+    Ok(process::run_build(command)?.or_skipped(format!("cargo install --locked {}", crates.join(" "))))
 }
 
-/// Installs `otel-tui`, which contains the OpenTelemetry Collector, unless it is there. Debian has no collector.
+/// Installs `otel-tui`, which contains the OpenTelemetry Collector.
 pub(crate) fn install_collector(root: &Path) -> Result<Outcome> {
-    install_package("otel-tui", &collector_directory(root), || is_present(root, "otel-tui"))
+    install_packages("otel-tui", &directory(root, "collector"), || is_present(root, "otel-tui"))
 }
 
-/// Installs SeaweedFS, a real S3 service for the tests of files, unless it is there. Debian does not have it.
+/// Installs SeaweedFS, a real S3 service. The tests start it with the options of this version.
 pub(crate) fn install_seaweedfs(root: &Path) -> Result<Outcome> {
-    // The tests start it with the options of this version.
-    install_package("seaweedfs=4.18", &seaweedfs_directory(root), || has_seaweedfs(root))
+    let is_there = || succeeds(command(root, "weed").arg("version"));
+    install_packages("seaweedfs=4.18", &directory(root, "seaweedfs"), is_there)
 }
 
-/// Installs the oldest Node that the SDK supports with SQLite, unless the system's has that module. That of Debian 12 lacks it.
-pub(crate) fn install_node(root: &Path) -> Result<Outcome> {
-    let has_sqlite = || {
-        let mut command = node(root);
-        command.args(["--eval", "require('node:sqlite')"]).stdout(Stdio::null()).stderr(Stdio::null());
-        command.status().is_ok_and(|status| status.success())
-    };
-    install_package("nodejs=22.13", &node_directory(root), has_sqlite)
+pub(crate) fn install_actionlint(root: &Path) -> Result<Outcome> {
+    install_packages("actionlint", &directory(root, "actionlint"), || is_present(root, "actionlint"))
 }
 
-/// Returns the command `node` of [`install_node`]. The programs that it starts find the same one.
-pub(crate) fn node(root: &Path) -> Command {
-    let mut path = node_directory(root).join("bin").into_os_string();
-    path.push(":");
-    path.push(env::var_os("PATH").unwrap_or_default());
-    let mut command = Command::new("node");
-    command.current_dir(root).env("PATH", path).env("NODE_NO_WARNINGS", "1");
-    command
-}
-
-/// Installs Helm and the servers of Kubernetes, unless they are there. Debian has neither.
+/// Installs Helm and the servers of Kubernetes.
 pub(crate) fn install_kubernetes(root: &Path) -> Result<Outcome> {
     let directory = kubernetes_directory(root);
     let is_there =
         || ["helm", "kubectl", "kube-apiserver"].iter().all(|name| directory.join("bin").join(name).exists());
-    install_package("kubernetes-server=1.34 kubernetes-client kubernetes-helm=4", &directory, is_there)
+    install_packages("kubernetes-server=1.34 kubernetes-client kubernetes-helm=4", &directory, is_there)
+}
+
+/// Installs a Node for [`command`], unless the system's is new enough.
+pub(crate) fn install_node(root: &Path) -> Result<Outcome> {
+    if *IS_SYSTEM_NODE_ENOUGH { Ok(Outcome::PASSED) } else { install_node_with_sqlite(root) }
+}
+
+/// Installs a Node for [`node_with_sqlite`], unless the system's has that module.
+pub(crate) fn install_node_with_sqlite(root: &Path) -> Result<Outcome> {
+    let folder = directory(root, "node");
+    let has_sqlite = || succeeds(node_with_sqlite(root).args(["--eval", "require('node:sqlite')"]));
+    if install_packages(&format!("nodejs={NODE}"), &folder, has_sqlite)?.is_passed() {
+        return Ok(Outcome::PASSED);
+    }
+    let architecture = if cfg!(target_arch = "aarch64") { "arm64" } else { "x64" };
+    let mut command = Command::new("npm");
+    command.args(["install", "--global", "--ignore-scripts", "--prefix"]).arg(folder);
+    command.args([&format!("node-linux-{architecture}@{NODE}.1"), NPM]);
+    Ok(process::run_build(command)?.or_skipped(format!("Node {NODE} or later")))
 }
 
 /// Installs packages of conda-forge, separated by spaces, into `directory`, unless their program `is_there`.
-fn install_package(package: &str, directory: &Path, is_there: impl Fn() -> bool) -> Result<Outcome> {
+fn install_packages(packages: &str, directory: &Path, is_there: impl Fn() -> bool) -> Result<Outcome> {
     if !is_there() && process::is_present("micromamba", "--version") {
         let mut command = Command::new("micromamba");
         command.args(["create", "--yes", "--channel", "conda-forge", "--prefix"]);
-        command.arg(directory).args(package.split(' '));
+        command.arg(directory).args(packages.split(' '));
         // The next look tells if it has worked.
         let _ = process::run_build(command)?;
     }
     Ok(if is_there() {
         Outcome::PASSED
     } else {
-        Outcome::Skipped(format!("install {package}, for example from conda-forge"))
+        Outcome::Skipped(format!("{packages}, or micromamba, which installs it from conda-forge"))
     })
 }
 
-/// Returns the command `cargo`, which finds the tools as its subcommands.
+/// Returns a command that runs in the repository, and finds the tools.
+pub(crate) fn command(root: &Path, program: impl Into<OsString>) -> Command {
+    command_with(root, program.into(), !*IS_SYSTEM_NODE_ENOUGH)
+}
+
 pub(crate) fn cargo(root: &Path) -> Command {
-    let mut command = Command::new("cargo");
-    command.current_dir(root).env("PATH", search_path(root));
+    command(root, "cargo")
+}
+
+/// Returns the command of a Node that has SQLite. The programs that it starts find the same one.
+pub(crate) fn node_with_sqlite(root: &Path) -> Command {
+    command_with(root, "node".into(), true)
+}
+
+fn command_with(root: &Path, program: OsString, has_own_node: bool) -> Command {
+    let mut path = OsString::new();
+    for folder in FOLDERS.iter().copied().chain(has_own_node.then_some("node/bin")) {
+        path.push(directory(root, folder));
+        path.push(":");
+    }
+    path.push(env::var_os("PATH").unwrap_or_default());
+    // Servers such as nginx are there, and Debian searches it only for root.
+    path.push(":/usr/sbin");
+    let mut command = Command::new(program);
+    command.current_dir(root).env("PATH", path).env("NODE_NO_WARNINGS", "1");
     command
 }
 
 pub(crate) fn is_present(root: &Path, tool: &str) -> bool {
-    succeeds(root, tool, "--version")
+    succeeds(command(root, tool).arg("--version"))
 }
 
-pub(crate) fn has_seaweedfs(root: &Path) -> bool {
-    succeeds(root, "weed", "version")
+fn succeeds(command: &mut Command) -> bool {
+    command.stdout(Stdio::null()).stderr(Stdio::null()).status().is_ok_and(|status| status.success())
 }
 
-fn succeeds(root: &Path, tool: &str, argument: &str) -> bool {
-    let mut command = Command::new(tool);
-    command.arg(argument).env("PATH", search_path(root)).stdout(Stdio::null()).stderr(Stdio::null());
-    command.status().is_ok_and(|status| status.success())
-}
-
-fn directory(root: &Path) -> PathBuf {
-    process::target_directory(root).join("tools")
-}
-
-pub(crate) fn promtool_directory(root: &Path) -> PathBuf {
-    process::target_directory(root).join("promtool")
+pub(crate) fn directory(root: &Path, name: &str) -> PathBuf {
+    process::target_directory(root).join(name)
 }
 
 pub(crate) fn kubernetes_directory(root: &Path) -> PathBuf {
-    process::target_directory(root).join("kubernetes")
-}
-
-fn node_directory(root: &Path) -> PathBuf {
-    process::target_directory(root).join("node")
-}
-
-fn collector_directory(root: &Path) -> PathBuf {
-    process::target_directory(root).join("collector")
-}
-
-fn seaweedfs_directory(root: &Path) -> PathBuf {
-    process::target_directory(root).join("seaweedfs")
-}
-
-fn search_path(root: &Path) -> OsString {
-    let mut path = directory(root).join("bin").into_os_string();
-    path.push(":");
-    path.push(promtool_directory(root));
-    path.push(":");
-    path.push(collector_directory(root).join("bin"));
-    path.push(":");
-    path.push(seaweedfs_directory(root).join("bin"));
-    path.push(":");
-    path.push(env::var_os("PATH").unwrap_or_default());
-    path
+    directory(root, "kubernetes")
 }

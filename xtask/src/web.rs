@@ -15,8 +15,8 @@ use std::sync::{Mutex, PoisonError};
 use anyhow::{Context, Result};
 
 use crate::outcome::Outcome;
-use crate::prerequisites::WASM_TARGET;
-use crate::{build as rust, process, web_inputs};
+use crate::prerequisites::{self, WASM_TARGET};
+use crate::{build as rust, process, tools, web_inputs};
 
 /// Directories in `web/` with built files that are committed.
 const BUILT: &[&str] = &["sdk/dist", "app/dist"];
@@ -36,7 +36,7 @@ pub(crate) fn build(root: &Path, check: bool) -> Result<Outcome> {
     let made = packages(root)?
         .and(module(root, &[], &root.join(MODULE_FOLDER))?)
         .and(node(root, &["web/build.mjs", &out.to_string_lossy()])?);
-    if made.is_failed() {
+    if !made.is_passed() {
         return Ok(made);
     }
     if !check {
@@ -105,13 +105,16 @@ pub(crate) fn no_browser() -> Option<Outcome> {
     (!is_there).then(|| Outcome::Skipped(CHROMIUM.to_owned()))
 }
 
-/// Installs the packages in `web/package-lock.json`, unless they are already installed.
+/// Installs Node and the packages in `web/package-lock.json`, unless they are already installed.
 pub(crate) fn packages(root: &Path) -> Result<Outcome> {
+    if let skipped @ Outcome::Skipped(_) = tools::install_node(root)? {
+        return Ok(skipped);
+    }
     let age = |path: &str| fs::metadata(root.join(path)).and_then(|data| data.modified()).ok();
     if age("web/node_modules/.package-lock.json") >= age("web/package-lock.json") {
         return Ok(Outcome::PASSED);
     }
-    let mut command = Command::new("npm");
+    let mut command = tools::command(root, "npm");
     command.current_dir(root.join("web")).args(["ci", "--ignore-scripts"]);
     process::run_build(command)
 }
@@ -122,6 +125,9 @@ static MODULE_IN_USE: Mutex<()> = Mutex::new(());
 
 /// Compiles the client's rules to WebAssembly, and generates the JavaScript around the module.
 pub(crate) fn module(root: &Path, features: &[&str], out: &Path) -> Result<Outcome> {
+    if let skipped @ Outcome::Skipped(_) = prerequisites::install_target(root, WASM_TARGET) {
+        return Ok(skipped);
+    }
     let _in_use = MODULE_IN_USE.lock().unwrap_or_else(PoisonError::into_inner);
     let target = root.join("target/web/web");
     let mut compile = Command::new("cargo");
@@ -161,8 +167,8 @@ fn node(root: &Path, arguments: &[&str]) -> Result<Outcome> {
 }
 
 pub(crate) fn node_command(root: &Path, arguments: &[&str]) -> Command {
-    let mut command = Command::new("node");
-    command.current_dir(root).env("NODE_NO_WARNINGS", "1").args(arguments);
+    let mut command = tools::command(root, "node");
+    command.args(arguments);
     command
 }
 

@@ -22,6 +22,7 @@ const INPUTS: &[&str] = &[
     "crates/client-web/src/",
     "crates/e2ee/src/",
     "crates/http-api/src/common_passwords.txt",
+    "crates/media/src/",
     "crates/protocol/src/",
     "crates/types/src/",
     "rust-toolchain.toml",

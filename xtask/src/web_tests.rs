@@ -6,9 +6,11 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
+use crate::inputs::Input;
 use crate::outcome::Outcome;
+use crate::record::Record;
 use crate::tier::Tier;
 use crate::{build, process, tools, web};
 
@@ -36,7 +38,7 @@ const STANDARD: &[(&str, &str)] = &[
     ("encryption.browser.test.mjs", "two browsers, a terminal and a bot talk"),
 ];
 /// Tests of the state directory. They need a Node with SQLite.
-const NODE: &[&str] = &["node/stores.test.mjs", "node/state-directory.test.mjs"];
+const NODE: &[&str] = &["node/stores.test.mjs", "node/state-directory.test.mjs", "node/releases.test.mjs"];
 /// Test of the manual's bot for Node, outside the checkout. Only a full run has it.
 const NODE_BOT: &str = "node/bot.test.mjs";
 /// Tests of the SDK that a full run repeats with SQLite in place of `IndexedDB`.
@@ -48,77 +50,66 @@ const BOTH_STORES: &[&str] = &[
     "timeline.test.mjs",
     "transfers.test.mjs",
 ];
+/// Browser test that loads the module of [`VECTORS`].
+const TABS: &str = "tabs.browser.test.mjs";
+/// Time limit of one file.
 const LIMIT: Duration = Duration::from_secs(900);
 const WEEK_LIMIT: Duration = Duration::from_secs(1_200);
 
+/// The way in which files of tests run. Each file is a part of its own in the record.
+struct Tests<'a> {
+    root: &'a Path,
+    tier: Tier,
+    record: &'a Record,
+    store: Store,
+}
+
+/// The place in which the clients keep their state.
+#[derive(Debug, PartialEq, Eq)]
+enum Store {
+    IndexedDb,
+    Sqlite,
+}
+
 /// Tests the SDK in Node.
-pub(crate) fn sdk(root: &Path) -> Result<Outcome> {
-    if let Some(missing) = web::missing() {
-        return Ok(missing);
-    }
+pub(crate) fn sdk(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
     let mut files = files_ending(root, TEST)?;
     files.retain(|file| !file.ends_with(BROWSER_TEST) && file != VECTORS && file != FIREFOX);
-    Ok(web::packages(root)?.and(run(root, Tier::Standard, &files, ".")?))
+    Tests { root, tier: Tier::Standard, record, store: Store::IndexedDb }.run_whole(&files)
 }
 
 /// Tests the SDK with its keys in SQLite.
-pub(crate) fn node(root: &Path, tier: Tier) -> Result<Outcome> {
-    let full = [NODE, BOTH_STORES, &[NODE_BOT]].concat();
-    with_sqlite(root, tier, tier.choose(NODE, &full))
-}
-
-/// Runs tests whose clients have state directories, under a Node that has SQLite.
-fn with_sqlite(root: &Path, tier: Tier, files: &[&str]) -> Result<Outcome> {
-    if let Some(missing) = web::missing() {
-        return Ok(missing);
-    }
-    if let skipped @ Outcome::Skipped(_) = tools::install_node(root)? {
+pub(crate) fn node(root: &Path, tier: Tier, record: &Record) -> Result<Outcome> {
+    if let skipped @ Outcome::Skipped(_) = tools::install_node_with_sqlite(root)? {
         return Ok(skipped);
     }
-    let files: Vec<String> = files.iter().map(|file| (*file).to_owned()).collect();
-    let mut command = with_tests(tools::node(root), root, tier, &files, ".")?;
-    command.env("IRIS_STORE", "sqlite");
-    Ok(web::packages(root)?.and(process::run(command, LIMIT)?))
+    let full = [NODE, BOTH_STORES, &[NODE_BOT]].concat();
+    Tests { root, tier, record, store: Store::Sqlite }.run_whole(tier.choose(NODE, &full))
 }
 
 /// Tests the SDK and the web client in Chromium.
-pub(crate) fn browser(root: &Path, tier: Tier) -> Result<Outcome> {
-    if let Some(missing) = web::missing().or_else(web::no_browser) {
-        return Ok(missing);
-    }
-    let mut all = web::packages(root)?;
+pub(crate) fn browser(root: &Path, tier: Tier, record: &Record) -> Result<Outcome> {
+    let tests = Tests { root, tier, record, store: Store::IndexedDb };
     if tier == Tier::Full {
-        all = all.and(web::module(root, &["--features", "vectors"], &root.join("target/web/vectors"))?);
-        all = all.and(run(root, tier, &[VECTORS.to_owned()], ".")?);
-        for file in files_ending(root, BROWSER_TEST)?.into_iter().filter(|file| file != WEEK) {
-            all = all.and(run(root, tier, &[file], ".")?);
-        }
-        return Ok(all);
+        let mut files = files_ending(root, BROWSER_TEST)?;
+        files.retain(|file| file != WEEK);
+        files.push(VECTORS.to_owned());
+        return tests.run_whole(&files);
     }
-    for (file, pattern) in STANDARD {
-        all = all.and(run(root, tier, &[(*file).to_owned()], pattern)?);
-    }
-    Ok(all)
+    STANDARD.iter().try_fold(Outcome::NOTHING, |all, (file, pattern)| Ok(all.and(tests.run(file, pattern)?)))
 }
 
 /// Lives a week with eight people in Chromium.
-pub(crate) fn week(root: &Path) -> Result<Outcome> {
-    if let Some(missing) = web::missing().or_else(web::no_browser) {
-        return Ok(missing);
-    }
-    let command = test_command(root, Tier::Full, &[WEEK.to_owned()], ".")?;
-    Ok(web::packages(root)?.and(process::run(command, WEEK_LIMIT)?))
+pub(crate) fn week(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
+    Tests { root, tier: Tier::Full, record, store: Store::IndexedDb }.run_whole(&[WEEK])
 }
 
 /// Tests the web client in Debian's Firefox.
-pub(crate) fn firefox(root: &Path) -> Result<Outcome> {
-    if let Some(missing) = web::missing() {
-        return Ok(missing);
-    }
+pub(crate) fn firefox(root: &Path, _: Tier, record: &Record) -> Result<Outcome> {
     if !process::is_present("firefox-esr", "--version") {
         return Ok(Outcome::Skipped("sudo apt-get install --yes firefox-esr".to_owned()));
     }
-    Ok(web::packages(root)?.and(run(root, Tier::Full, &[FIREFOX.to_owned()], ".")?))
+    Tests { root, tier: Tier::Full, record, store: Store::IndexedDb }.run_whole(&[FIREFOX])
 }
 
 /// Returns the sorted names of the files in [`FOLDER`] that have this ending.
@@ -132,29 +123,50 @@ fn files_ending(root: &Path, ending: &str) -> Result<Vec<String>> {
     Ok(names)
 }
 
-/// Runs those tests of the files whose names match `pattern`.
-fn run(root: &Path, tier: Tier, files: &[String], pattern: &str) -> Result<Outcome> {
-    process::run(test_command(root, tier, files, pattern)?, LIMIT)
-}
+impl Tests<'_> {
+    fn run_whole(&self, files: &[impl AsRef<str>]) -> Result<Outcome> {
+        files.iter().try_fold(Outcome::NOTHING, |all, file| Ok(all.and(self.run(file.as_ref(), ".")?)))
+    }
 
-fn test_command(root: &Path, tier: Tier, files: &[String], pattern: &str) -> Result<Command> {
-    with_tests(web::node_command(root, &[]), root, tier, files, pattern)
-}
+    /// Runs those tests of a file whose names match `pattern`.
+    fn run(&self, file: &str, pattern: &str) -> Result<Outcome> {
+        let Self { root, tier, record, store } = self;
+        let path = format!("{FOLDER}/{file}");
+        // Node passes when a pattern matches no test.
+        ensure!(
+            record.tree().text(&path).is_some_and(|text| text.contains(pattern)),
+            "{file} has no test {pattern}"
+        );
+        let needs_vectors = [VECTORS, TABS].contains(&file);
+        let mut inputs = vec![Input::NodeTest(&path)];
+        inputs.extend(needs_vectors.then_some(Input::TestsOf("crates/client-web/")));
+        record.run(&format!("{file} {pattern} {tier:?} {store:?}"), &inputs, || {
+            let mut prepared = web::packages(root)?;
+            if needs_vectors {
+                prepared = prepared.and(web::module(
+                    root,
+                    &["--features", "vectors"],
+                    &root.join("target/web/vectors"),
+                )?);
+            }
+            if !prepared.is_passed() {
+                return Ok(prepared);
+            }
+            process::run(self.command(&path, pattern)?, if file == WEEK { WEEK_LIMIT } else { LIMIT })
+        })
+    }
 
-/// Makes a command `node` run those tests of the files whose names match `pattern`.
-fn with_tests(
-    mut command: Command,
-    root: &Path,
-    tier: Tier,
-    files: &[String],
-    pattern: &str,
-) -> Result<Command> {
-    command.args(["--test", "--test-reporter=tap", "--test-concurrency=1"]);
-    command.arg(format!("--test-name-pattern={pattern}"));
-    command.args(files.iter().map(|file| format!("{FOLDER}/{file}")));
-    command.env("IRIS_BINARY", build::program(root, "iris")?);
-    command.env("IRIS_TEST_TIER", tier.choose("standard", "full"));
-    Ok(command)
+    fn command(&self, path: &str, pattern: &str) -> Result<Command> {
+        let mut command = web::node_command(self.root, &[]);
+        if self.store == Store::Sqlite {
+            command = tools::node_with_sqlite(self.root);
+            command.env("IRIS_STORE", "sqlite");
+        }
+        command.args(["--test", "--test-reporter=tap", &format!("--test-name-pattern={pattern}"), path]);
+        command.env("IRIS_BINARY", build::program(self.root, "iris")?);
+        command.env("IRIS_TEST_TIER", self.tier.choose("standard", "full"));
+        Ok(command)
+    }
 }
 
 #[cfg(test)]

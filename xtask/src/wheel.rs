@@ -1,7 +1,6 @@
 //! Builds the Python package as its page of the manual says, and tests it outside the checkout.
 
 use std::path::Path;
-use std::time::Duration;
 
 use anyhow::Result;
 
@@ -9,8 +8,7 @@ use crate::outcome::Outcome;
 use crate::{build, process, tools, web};
 
 pub(crate) const MANIFEST: &str = "python/Cargo.toml";
-const TEST: &str = "python/tests/package.test.mjs";
-const LIMIT: Duration = Duration::from_secs(3_600);
+pub(crate) const TEST: &str = "python/tests/package.test.mjs";
 
 /// Lints the native part, and runs the tests. The builds are not optimised, and take those libraries from the debug build that
 /// have the same features there.
@@ -23,7 +21,7 @@ pub(crate) fn test(root: &Path) -> Result<Outcome> {
     let profile = build::write_debug_profile(root, &place)?;
 
     let mut clippy = tools::cargo(root);
-    clippy.args(["clippy", "--locked", "--quiet", "--manifest-path", MANIFEST, "--config"]).arg(&profile);
+    clippy.args(["clippy", "--locked", "--manifest-path", MANIFEST, "--config"]).arg(&profile);
     clippy.args(["--", "-D", "warnings"]);
     let mut tests = web::node_command(root, &["--test", "--test-reporter=tap", TEST]);
     tests.env("IRIS_BINARY", build::program(root, "iris")?);
@@ -32,5 +30,5 @@ pub(crate) fn test(root: &Path) -> Result<Outcome> {
         command.env("CARGO_TARGET_DIR", &place).env("CARGO_BUILD_BUILD_DIR", &target);
         command.env("CARGO_INCREMENTAL", "0");
     }
-    Ok(web::packages(root)?.and(process::run(clippy, LIMIT)?).and(process::run(tests, LIMIT)?))
+    Ok(web::packages(root)?.and(process::run_build(clippy)?).and(process::run_build(tests)?))
 }

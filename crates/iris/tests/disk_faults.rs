@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
 use std::io::{BufRead, BufReader};
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
@@ -37,10 +38,19 @@ impl Drop for Strace {
     }
 }
 
+/// Starts a server to which strace may attach without root, also where the kernel's Yama allows that only to ancestors.
+fn traceable_server(directory: &Path) -> DevServer {
+    // `prctl(PR_SET_PTRACER, PR_SET_PTRACER_ANY)` outlasts the `exec`.
+    const SCRIPT: &str = "import ctypes, os, sys
+ctypes.CDLL(None).prctl(0x59616D61, ctypes.c_ulong(-1), 0, 0, 0)
+os.execv(sys.argv[1], sys.argv[1:])";
+    DevServer::new(directory).under(&["python3", "-c", SCRIPT]).started()
+}
+
 #[test]
 fn nothing_is_acknowledged_before_its_flush_returns() {
     let folder = tempfile::tempdir().unwrap();
-    let server = DevServer::start(&folder.path().join("dev"));
+    let server = traceable_server(&folder.path().join("dev"));
     let mut alice = server.chat("alice", "a");
     alice.wait_for("synced");
     let delay = Duration::from_secs(2);
@@ -55,7 +65,7 @@ fn nothing_is_acknowledged_before_its_flush_returns() {
 fn stalled_disk_is_reported_until_it_answers_and_loses_nothing() {
     const ALERTED: &str = "iris_problems{subject=\"disk\",severity=\"critical\"}";
     let folder = tempfile::tempdir().unwrap();
-    let server = DevServer::start(&folder.path().join("dev"));
+    let server = traceable_server(&folder.path().join("dev"));
     let pages = server.ready()["admin_address"].as_str().unwrap().parse().unwrap();
     let mut alice = server.plain_chat("alice", "a");
     let mut bob = server.plain_chat("bob", "b");
@@ -80,7 +90,7 @@ fn stalled_disk_is_reported_until_it_answers_and_loses_nothing() {
 #[test]
 fn a_failed_flush_ends_the_server_and_loses_nothing_acknowledged() {
     let folder = tempfile::tempdir().unwrap();
-    let mut server = DevServer::start(&folder.path().join("dev"));
+    let mut server = traceable_server(&folder.path().join("dev"));
     let mut alice = server.chat("alice", "a");
     alice.wait_for("synced");
     for number in 0..20 {

@@ -31,6 +31,7 @@ mod inventory;
 mod network;
 mod observed_logs;
 mod options;
+mod planted;
 mod quiet_phase;
 mod recorder;
 mod removals;

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use iris_checkers::{Account, Device, Fact, HistoryFact, Observation, SendFact, Violation, check_all};
 use iris_protocol::Versions;
 use iris_types::limits::{DEDUP_WINDOW_MS, PAGE_BYTES_MAX, PAGE_ITEMS_MAX};
-use iris_types::planted::{Bug, plant};
+use iris_types::planted::Bug;
 use iris_types::{Body, BodyKind, DeviceId, MessageId, Target, UserId};
 
 use crate::Options;
@@ -13,6 +13,7 @@ use crate::device::{DeviceProcess, user_name};
 use crate::faults::DAY_MS;
 use crate::inventory::{Inventory, Repeat};
 use crate::options::UNTIL_IDLE_MS_MAX;
+use crate::planted::plant;
 use crate::server::ServerCounters;
 use crate::steady_overload::Overload;
 use crate::world::{Event, World};

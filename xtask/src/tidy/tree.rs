@@ -64,6 +64,12 @@ impl Tree {
         self.files.iter().map(|(path, text)| (path.as_str(), text.as_str()))
     }
 
+    /// Returns the paths that begin with `prefix`.
+    pub(crate) fn paths_from<'a>(&'a self, prefix: &str) -> impl Iterator<Item = &'a str> {
+        let later = self.files.range(prefix.to_owned()..).map(|(path, _)| path.as_str());
+        later.take_while(move |path| path.starts_with(prefix))
+    }
+
     pub(crate) fn ending<'a>(&'a self, ending: &'a str) -> impl Iterator<Item = (&'a str, &'a str)> {
         self.files().filter(move |(path, _)| path.ends_with(ending))
     }

@@ -4,11 +4,12 @@ use std::hash::Hasher;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use iris_types::limits::BACKUP_SECRETS_WAIT_MS;
-use iris_types::planted::{Bug, plant};
+use iris_types::planted::Bug;
 
 use super::choices::Choices;
 use super::invitations::Arrival;
 use super::{Check, Report, Scenario, Server, rejoins};
+use crate::planted::plant;
 use crate::world::{Event, World};
 
 /// Maximum time in milliseconds until all devices rest after the last fault. It allows for several retries of 60 s.

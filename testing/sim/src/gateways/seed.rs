@@ -1,8 +1,9 @@
 //! Runs one seed with faults, and searches for planted bugs.
 
-use iris_types::planted::{Bug, plant};
+use iris_types::planted::Bug;
 
 use super::world::{Shape, World};
+use crate::planted::plant;
 
 /// Planted bugs that these worlds have to detect, each with a part of the problem that it has to cause.
 pub const BUGS: &[(Bug, &str)] = &[
