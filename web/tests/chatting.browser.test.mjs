@@ -26,6 +26,8 @@ async function pair(t, one, other, options) {
 
 const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
 const has = (page, selector, text) => page.locator(selector, { hasText: text }).first().waitFor();
+/** Waits until no part of the page has a text, including those for screen readers. */
+const isNowhere = (page, text) => page.waitForFunction((gone) => !document.documentElement.outerHTML.includes(gone), text);
 
 test('people reply, react, edit and delete, and a quote follows its message', LIMIT, async (t) => {
   const [alice, bob] = await pair(t, 'alice', 'bob');
@@ -63,11 +65,33 @@ test('people reply, react, edit and delete, and a quote follows its message', LI
   for (const page of [alice, bob]) {
     await has(page, '.bubble .quote', 'Deleted message');
     assert.deepEqual(await texts(page), ['Wrong chat?']);
-    // The live region still has what it has read out.
+    await isNowhere(page, 'tulip');
     assert.doesNotMatch(await page.innerHTML('.conversation'), /tulip/);
   }
   await bob.getByLabel('Search chats').fill('tulip');
   await has(bob, '.hits-note', 'Nothing found');
+  browser.assertNoErrors();
+});
+
+test('a deleted text leaves the live region, the list, the hits and every open view', LIMIT, async (t) => {
+  const [author, reader] = await pair(t, 'regret', 'witness');
+  await say(author, 'This stays');
+  const views = {
+    forward: (text) => choose(reader, text, 'Forward'),
+    menu: (text) => message(reader, text).press('Enter'),
+    hits: () => reader.getByLabel('Search chats').fill('secret').then(() => has(reader, '.hit', 'secret')),
+    closed: () => reader.getByLabel('Search chats').fill('').then(() => openChat(reader, 'somebody')),
+  };
+  for (const [name, show] of Object.entries(views)) {
+    const text = `tulip-${name}`;
+    await say(author, `The secret is ${text}`);
+    await has(reader, '[role=log]', text);
+    await show(text);
+    await choose(author, text, 'Delete for everybody');
+    await author.click('dialog button:text-is("Delete for everybody")');
+    for (const page of [author, reader]) await isNowhere(page, text);
+  }
+  await has(reader, '[role=log]', 'This stays');
   browser.assertNoErrors();
 });
 
@@ -238,7 +262,14 @@ test('a message disappears from chat, list and search when its time is over, als
   await has(karl, '.bubble:has(.bubble-timer)', 'This goes');
   assert.equal(await karl.locator('.change[data-key]').count(), 1);
   assert.deepEqual(await faults(jana, 'timer'), []);
+  await has(karl, '[role=log]', 'This goes');
+  await karl.getByLabel('Search chats').fill('goes');
+  await has(karl, '.hit', 'This goes');
+  await choose(karl, 'This goes', 'Reply');
   await karl.clock.fastForward('01:05:00');
+  await karl.waitForSelector('.hit', { state: 'detached' });
+  await karl.getByLabel('Search chats').fill('');
+  await isNowhere(karl, 'This goes');
   await message(karl, 'This goes').waitFor({ state: 'detached' });
   await karl.waitForSelector('.chat-row:has-text("This goes")', { state: 'detached' });
   await karl.getByLabel('Search chats').fill('this');

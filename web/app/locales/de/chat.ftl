@@ -80,6 +80,7 @@ chat-say-hello = Sag { $name } Hallo
 chat-beginning = Der Anfang deines Chats mit { $name }
 chat-beginning-of-group = Der Anfang von { $name }
 chat-unread-line = Neue Nachrichten
+chat-new-message = Neue Nachricht
 chat-new-messages = { $count } neue Nachrichten
 chat-to-newest = Zur neuesten Nachricht
 chat-fetching = Ältere Nachrichten werden geholt …

@@ -80,6 +80,7 @@ chat-say-hello = Say hello to { $name }
 chat-beginning = The beginning of your chat with { $name }
 chat-beginning-of-group = The beginning of { $name }
 chat-unread-line = New messages
+chat-new-message = New message
 chat-new-messages = { $count } new messages
 chat-to-newest = To the newest message
 chat-fetching = Fetching older messages…

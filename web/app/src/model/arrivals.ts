@@ -8,9 +8,9 @@ import type { Chat } from './chat.js';
 import { displayName } from './directory.js';
 import { authorOf, previewOf } from './entry.js';
 import { harmless } from './hidden.js';
-import { lineOf } from './items.js';
 import { isHeard } from './notices.js';
 import { hasReceived, notifyOf, type News } from './notify.js';
+import { Readout } from './readout.js';
 import { announce } from './voice.js';
 import { t } from './words.js';
 
@@ -18,20 +18,18 @@ import { t } from './words.js';
 const SHOW_MS = 30;
 /** Messages that come together and are read out one by one; of more, their number is. */
 const HEARD_MAX = 20;
-/** Characters that can begin formatting or a mention. */
-const FORMATTING = /[*_~`>@]/;
 
 type Arrival = Entry | WebhookNotice | WebhookChange;
 
 export class Arrivals {
   readonly #app: App;
   readonly #incoming: Arrival[] = [];
-  /** The end of the last announcement. The next one waits for it, so that messages are read out in their order. */
-  #announced = Promise.resolve();
+  readonly #readout: Readout;
   #showing: ReturnType<typeof setTimeout> | undefined;
 
   constructor(app: App) {
     this.#app = app;
+    this.#readout = new Readout(app);
   }
 
   /** Many may come at once: they are shown together, a few times a second. */
@@ -105,22 +103,12 @@ export class Arrivals {
   /** Screen readers are told of each message, the system of each chat that nobody looks at. */
   #tell(news: readonly News[]): void {
     const app = this.#app;
-    const sentences = news.length <= HEARD_MAX ? news.map((one) => sentenceOf(app, one)) : [t('chat-new-messages', { count: news.length })];
-    for (const sentence of sentences) this.#announced = this.#announced.then(async () => announce(await sentence));
+    if (news.length <= HEARD_MAX) this.#readout.add(news);
+    else announce(t('chat-new-messages', { count: news.length }));
     if (news.length > 0) hasReceived.value = true;
     const latest = new Map(news.map((one) => [one.chat, one]));
     for (const one of latest.values()) notifyOf(app, one);
   }
-}
-
-/** Returns the sentence that a screen reader reads for a message. Its entry has the text as it was typed, its item as it is shown. */
-async function sentenceOf(app: App, { chat, entry, title, text }: News): Promise<string> {
-  const isPlain = 'change' in entry || 'webhook' in entry || (entry.file === undefined && !FORMATTING.test(text));
-  // Reading the item of each plain message would slow down a device that catches up.
-  if (isPlain) return `${title}: ${text}`;
-  const page = await app.iris.items(chat.with, { around: { seq: entry.seq }, limit: 1 }).catch(() => undefined);
-  const item = page?.items.find(({ seq }) => seq === entry.seq);
-  return `${title}: ${item ? lineOf(item, app.user) : text}`;
 }
 
 /** What fails with one message, or with something extra, must not keep the others from being shown. */

@@ -23,22 +23,31 @@ type Batch = Omit<Results, 'isRunning'>;
 
 export class Search {
   readonly results = signal<Results>({ hits: [], isRunning: true, since: null });
+  readonly #iris: Iris;
   readonly #batches: () => AsyncIterable<Batch>;
   readonly #failed: (error: unknown) => void;
   readonly #stops: (() => void)[];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isOutdated = false;
+  /** Conversations that have changed during the run, whose hits it may have read before. */
+  readonly #changed = new Set<string>();
+  #isStale = false;
   #isClosed = false;
 
   constructor(iris: Iris, text: string, place: With | undefined, failed: (error: unknown) => void) {
+    this.#iris = iris;
     this.#batches = () => batchesOf(iris, text, place);
     this.#failed = failed;
     this.#stops = [
       iris.onNotice('fetching', () => this.results.value.hits.length < HITS_MAX && this.#repeat()),
       iris.onNotice('timeline_changed', ({ conversation, keys, gone }) => {
         const changed = new Set([...keys, ...gone]);
-        const hits = this.results.value.hits.filter(({ item }) => item.conversation === conversation && changed.has(item.key));
-        for (const hit of hits) this.#readAgain(iris, hit).catch(failed);
+        this.#changed.add(conversation);
+        this.#check(({ item }) => item.conversation === conversation && changed.has(item.key));
+      }),
+      iris.onNotice('timeline_stale', () => {
+        this.#isStale = true;
+        this.#check(() => true);
       }),
     ];
     this.#timer = setTimeout(() => void this.#run(), TYPING_MS);
@@ -50,15 +59,22 @@ export class Search {
     for (const stop of this.#stops) stop();
   }
 
+  #check(mayHaveChanged: (hit: Hit) => boolean): void {
+    const hits = this.results.value.hits.filter(mayHaveChanged);
+    // One after the other, because the client bounds its open reads.
+    const readAll = async (): Promise<void> => {
+      for (const hit of hits) if (!this.#isClosed) await this.#readAgain(hit);
+    };
+    readAll().catch(this.#failed);
+  }
+
   /** Replaces a hit that has changed, so that no deleted or edited text stays among them. */
-  async #readAgain(iris: Iris, hit: Hit): Promise<void> {
+  async #readAgain(hit: Hit): Promise<void> {
     const { key } = hit.item;
-    const { items } = await iris.items('with' in hit ? { with: hit.with } : { group: hit.group }, { around: key, limit: 1 });
-    const item = items.find((one) => one.key === key && one.type === 'message');
+    const { items } = await this.#iris.items('with' in hit ? { with: hit.with } : { group: hit.group }, { around: key, limit: 1 });
+    const item = items.find((one) => one.key === key && one.type === hit.item.type);
     const hits = this.results.value.hits.flatMap((one) => (isSame(one, hit) ? (item ? { ...one, item } : []) : one));
     this.results.value = { ...this.results.value, hits };
-    // A run that is under way may have passed the item before it changed.
-    if (this.#timer !== undefined) this.#isOutdated = true;
   }
 
   #repeat(): void {
@@ -71,16 +87,19 @@ export class Search {
     const { isRunning } = this.results.value;
     let results: Results = { hits: [], isRunning, since: null };
     this.#isOutdated = false;
+    this.#isStale = false;
+    this.#changed.clear();
     try {
       for await (const { hits, since } of this.#batches()) {
         if (this.#isClosed) return;
-        results = { hits: merged(results.hits, hits), isRunning, since };
+        results = { hits: merged((isRunning ? this.results.value : results).hits, hits), isRunning, since };
         if (isRunning) this.results.value = results;
       }
     } catch (error) {
       this.#failed(error);
     }
     this.results.value = { ...results, isRunning: false };
+    this.#check(({ item }) => this.#isStale || this.#changed.has(item.conversation));
     this.#timer = undefined;
     if (this.#isOutdated && !this.#isClosed) this.#repeat();
   }

@@ -3,7 +3,7 @@
 import { signal } from '@preact/signals';
 
 /** Announcements that stay in the page; each is read out when it comes, and never again. */
-const KEPT_MAX = 40;
+export const KEPT_MAX = 40;
 /** Characters of a message that are read out. */
 const HEARD_MAX = 200;
 
@@ -18,10 +18,19 @@ export const note = signal<Said | undefined>(undefined);
 
 let last = 0;
 
-/** Tells people who use a screen reader. */
+/** Tells people who use a screen reader. The text of a message goes through `readout.ts`, which takes it back. */
 export function announce(text: string): void {
   last += 1;
   announcements.value = [...announcements.value, { number: last, text: cut(text, HEARD_MAX) }].slice(-KEPT_MAX);
+}
+
+/** Does the same as {@link announce}, and returns a function that removes the text from the page. */
+export function announceRevocably(text: string): () => void {
+  announce(text);
+  const number = last;
+  return (): void => {
+    announcements.value = announcements.value.filter((said) => said.number !== number);
+  };
 }
 
 /** Shows a sentence for a moment; screen readers read it, too. */
