@@ -6,8 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { AXE, faults } from './axe.mjs';
+import { choose } from './hands.mjs';
 import { FIELD, openChat, say, waitForText } from './pages.mjs';
-import { LOCATION, asTurnedPhoto, drawPicture } from './pictures.mjs';
+import { LOCATION, asTurnedPhoto, commentedGif, drawPicture, video } from './pictures.mjs';
 import { LIMIT, browser, server } from './world.mjs';
 
 const PICKER = '.composer input[type=file]';
@@ -68,6 +69,96 @@ test('a turned photo arrives upright and without its location, and as a file wit
 
   await send(sender, photo, { asFile: true });
   assert.deepEqual((await saved(reader, saveButton(reader, 'IMG_1.jpeg'))).bytes, photo.buffer);
+  browser.assertNoErrors();
+});
+
+test('a file that is not drawn again loses its location, or the dialog says so', LIMIT, async (t) => {
+  const [sender, reader] = await pair(t, 'place');
+  const clip = { name: 'clip.mp4', mimeType: 'video/mp4', buffer: video() };
+  const cut = { ...clip, name: 'cut.mp4', buffer: video().subarray(0, -1) };
+  const untyped = { name: 'photo.dat', mimeType: 'text/plain', buffer: asTurnedPhoto(await drawPicture(sender, 60, 40, 'image/jpeg')) };
+  await sender.setInputFiles(PICKER, [clip, cut, untyped, { name: 'dot.gif', mimeType: 'image/gif', buffer: commentedGif() }]);
+  assert.equal(await sender.locator('.offered li', { hasText: 'may contain the location' }).locator('strong').textContent(), 'cut.mp4');
+  assert.match(await sender.innerText('.offered-warning'), /location may stay in: .?cut\.mp4/);
+  await sender.getByRole('button', { name: 'Send', exact: true }).click();
+  await reader.getByLabel('Open the picture dot.gif').click();
+  assert.ok(!(await saved(reader, reader.getByRole('button', { name: 'Save', exact: true }))).bytes.includes(LOCATION));
+  await reader.keyboard.press('Escape');
+  for (const { name, buffer } of [clip, untyped]) {
+    const { bytes } = await saved(reader, saveButton(reader, name));
+    assert.ok(!bytes.includes(LOCATION) && bytes.includes(buffer.subarray(-14)), name);
+  }
+  await send(sender, { ...clip, name: 'original.mp4' }, { asFile: true });
+  assert.deepEqual((await saved(reader, saveButton(reader, 'original.mp4'))).bytes, clip.buffer);
+  browser.assertNoErrors();
+});
+
+/** Lets a page read `passing` more blobs. The next reads set `isHeld`, and wait for `release`. */
+function holdReads(passing) {
+  const read = Blob.prototype.arrayBuffer;
+  const { promise, resolve } = Promise.withResolvers();
+  let reads = 0;
+  Object.assign(globalThis, { isHeld: false, release: resolve });
+  Blob.prototype.arrayBuffer = async function () {
+    reads += 1;
+    globalThis.isHeld = reads > passing;
+    if (globalThis.isHeld) await promise;
+    return read.call(this);
+  };
+  promise.then(() => Object.assign(Blob.prototype, { arrayBuffer: read }));
+}
+
+const note = (name) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(name) });
+const named = (page, name) => page.getByRole('button', { name, exact: true });
+
+/** Presses a button, and calls `interrupt` while the page reads the file behind the first `passing` ones. */
+async function interrupted(page, name, passing, interrupt) {
+  await named(page, name).waitFor();
+  await page.evaluate(holdReads, passing);
+  await named(page, name).click();
+  await page.waitForFunction(() => globalThis.isHeld);
+  await interrupt();
+  await page.evaluate(() => globalThis.release());
+}
+
+/** Sends a last file, which passes no other, and returns the names of all that have arrived. */
+async function arrivedFiles(sender, reader) {
+  await send(sender, note('last'));
+  await saveButton(reader, 'last').waitFor();
+  return reader.locator('.file-card strong').allTextContents();
+}
+
+test('every way out of the dialog stops the files that have not left', LIMIT, async (t) => {
+  let isHeld = true;
+  const [sender, reader] = await pair(t, 'cancel', (profile) => profile.route('**/files/*/*', (route) => isHeld || route.continue()));
+  const ways = [() => named(sender, 'Cancel').click(), () => named(sender, 'Close').click(), () => sender.keyboard.press('Escape'), () => sender.goBack()];
+  for (const leave of ways) {
+    await sender.setInputFiles(PICKER, ['uploading', 'being read', 'waiting'].map(note));
+    await interrupted(sender, 'Send', 1, () => leave().then(() => sender.waitForSelector('.offered', { state: 'detached' })));
+    await openChat(sender, 'cancel-reader');
+    await sender.waitForSelector('.upload', { state: 'detached' });
+  }
+  isHeld = false;
+  await sender.setInputFiles(PICKER, ['being read', 'kept', 'waiting'].map(note));
+  await interrupted(sender, 'Send', 0, async () => {
+    for (const name of ['being read', 'waiting']) await named(sender, `Leave out ${name}`).click();
+  });
+  await sender.waitForSelector('.offered', { state: 'detached' });
+  assert.deepEqual(await arrivedFiles(sender, reader), ['kept', 'last']);
+  browser.assertNoErrors();
+});
+
+test('a closed forwarding and a discarded voice note are not sent', LIMIT, async (t) => {
+  const [sender, reader] = await pair(t, 'regret');
+  await send(sender, note('plan'), { caption: 'The plan' });
+  await waitForText(reader, 'The plan');
+  await choose(sender, 'The plan', 'Forward');
+  await sender.getByRole('checkbox').check();
+  await interrupted(sender, 'Forward', 0, () => named(sender, 'Close').click().then(() => sender.waitForSelector('.forward', { state: 'detached' })));
+  await named(sender, 'Record a voice message').click();
+  await interrupted(sender, 'Send the voice message', 0, () => named(sender, 'Discard the recording').click());
+  assert.deepEqual(await arrivedFiles(sender, reader), ['plan', 'last']);
+  assert.equal(await reader.locator('.voice-note').count(), 0);
   browser.assertNoErrors();
 });
 
@@ -155,16 +246,18 @@ test('a text passes an upload, which goes on after a reload, and another one is 
   assert.equal(await sender.locator('.upload').count(), 0);
 });
 
-test('a browser whose canvas gives noise sends the original, and says so', LIMIT, async (t) => {
+test('a browser whose canvas gives noise sends the original pixels without the location, and says so', LIMIT, async (t) => {
   const blank = () => {
     OffscreenCanvasRenderingContext2D.prototype.getImageData = (_x, _y, width, height) => new ImageData(width, height);
   };
   const [sender, reader] = await pair(t, 'noise', (profile) => profile.addInitScript(blank));
   const buffer = await drawPicture(reader, 60, 40, 'image/png');
   await sender.setInputFiles(PICKER, { name: 'screen.png', mimeType: 'image/png', buffer });
-  await sender.getByText('Iris sends the original').waitFor();
+  await sender.getByText('arrives as a file to save').waitFor();
   await sender.getByLabel('Caption').press('Enter');
   assert.deepEqual((await saved(reader, saveButton(reader, 'screen.png'))).bytes, buffer);
+  await send(sender, { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: asTurnedPhoto(await drawPicture(reader, 60, 40, 'image/jpeg')) });
+  assert.ok(!(await saved(reader, saveButton(reader, 'photo.jpg'))).bytes.includes(LOCATION));
 });
 
 test('a voice note is recorded by keyboard, and plays on another device', LIMIT, async (t) => {

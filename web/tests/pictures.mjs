@@ -30,3 +30,16 @@ export function asTurnedPhoto(jpeg) {
   const exif = Buffer.concat([Buffer.from('Exif\0\0'), Buffer.from(`4d4d002a000000080002${description}${orientation}00000000`, 'hex'), text]);
   return Buffer.concat([jpeg.subarray(0, 2), Buffer.from([0xff, 0xe1, 0, exif.length + 2]), exif, jpeg.subarray(2)]);
 }
+
+/** Returns the boxes of a video that has `LOCATION` in its user data. */
+export function video() {
+  const box = (kind, body) => `\0\0\0${String.fromCharCode(body.length + 8)}${kind}${body}`;
+  return Buffer.from(box('ftyp', 'isom') + box('moov', box('udta', box('©xyz', LOCATION))) + box('mdat', 'frames'), 'latin1');
+}
+
+/** Returns a GIF of one pixel that has `LOCATION` in a comment. */
+export function commentedGif() {
+  const hex = (digits) => Buffer.from(digits, 'hex');
+  const comment = Buffer.from([0x21, 0xfe, LOCATION.length, ...Buffer.from(LOCATION), 0]);
+  return Buffer.concat([Buffer.from('GIF89a'), hex('01000100800000000000ffffff'), comment, hex('2c00000000010001000002024401003b')]);
+}

@@ -2,6 +2,7 @@
 import { bytesOf, hexadecimalOf } from './bytes.js';
 import { IrisError } from './error.js';
 import { asPicture, open, read, seal } from './files/cipher.js';
+import { removeMetadata } from './files/metadata.js';
 import { cancelled } from './files/remote.js';
 import { transferOf } from './files/uploader.js';
 import { THUMBNAIL_BYTES_MAX } from './limits.js';
@@ -27,14 +28,25 @@ export class Files {
      * Sends a file of at most 100 MiB, connected or not. When it resolves, the encrypted file is in the local database. The upload
      * goes on by itself, also after a reload, and reports by `transfer` notices. Then its message enters the outbox.
      *
-     * @throws `file_too_large`, `file_unreadable`, `busy` with 32 unfinished uploads, or `database_failed` without space.
+     * @throws `file_too_large`, `file_unreadable`, `busy` with 32 unfinished uploads, `cancelled`, or `database_failed` without space.
      */
-    async upload(given) {
-        const stored = this.#sealed.then(() => this.#storeUpload(given));
+    async upload(given, { signal } = {}) {
+        const stored = this.#sealed.then(() => this.#storeUpload(given, signal));
         this.#sealed = stored.catch(() => undefined);
         const upload = await stored;
         await this.#call('uploads', {});
+        if (signal?.aborted)
+            await this.cancel(upload.file.id);
         return transferOf(upload);
+    }
+    /**
+     * Returns a copy of a picture or video without its location and other metadata. Pixels and orientation stay. The format is
+     * recognised by the bytes, and any other file is returned itself.
+     *
+     * @throws `metadata_unremovable` if a location could remain, `file_too_large` or `file_unreadable`.
+     */
+    withoutMetadata(blob) {
+        return removeMetadata(blob);
     }
     /** Returns the uploads of all tabs that have not ended, the oldest first. */
     uploads() {
@@ -99,7 +111,7 @@ export class Files {
         await this.#store.putPart(exchange.id, part, bytes, 'relaxed').catch(() => undefined);
         return bytes;
     }
-    async #storeUpload(given) {
+    async #storeUpload(given, signal) {
         const { blob, text, reply_to, ref } = given;
         const target = 'to' in given ? { to: given.to } : { group: given.group };
         const message = { ...(text && { text: wellFormed(text) }), ...(reply_to && { reply_to: pointerOf(reply_to) }), ref };
@@ -109,10 +121,14 @@ export class Files {
         try {
             const sealed = await seal(blob, wellFormed(given.name ?? blob.name ?? ''), (file, part, bytes) => {
                 id = file;
+                if (signal?.aborted)
+                    throw cancelled();
                 return this.#store.putPart(file, part, bytes, 'strict');
             });
             const upload = { ...sealed, file: { ...sealed.file, ...details }, target, message, order };
             checkSend({ ...target, ...message, file: upload.file });
+            if (signal?.aborted)
+                throw cancelled();
             await this.#store.putUpload(upload);
             return upload;
         }

@@ -4,6 +4,7 @@ import { bytesOf, hexadecimalOf } from './bytes.js';
 import { IrisError } from './error.js';
 import type { FileInfo, With } from './events.js';
 import { asPicture, open, read, seal } from './files/cipher.js';
+import { removeMetadata } from './files/metadata.js';
 import { cancelled, type Exchange, type Remote } from './files/remote.js';
 import type { FileStore, Upload } from './files/store.js';
 import { transferOf } from './files/uploader.js';
@@ -12,7 +13,7 @@ import { THUMBNAIL_BYTES_MAX } from './limits.js';
 import { checkSend } from './machine.js';
 import { pointerOf } from './pointer.js';
 import { wellFormed } from './text.js';
-import type { DownloadOptions, NewFile, Transfer } from './transfers.js';
+import type { DownloadOptions, NewFile, Transfer, UploadOptions } from './transfers.js';
 
 /** Uploads and downloads. Texts never wait for them. */
 export class Files {
@@ -35,14 +36,25 @@ export class Files {
    * Sends a file of at most 100 MiB, connected or not. When it resolves, the encrypted file is in the local database. The upload
    * goes on by itself, also after a reload, and reports by `transfer` notices. Then its message enters the outbox.
    *
-   * @throws `file_too_large`, `file_unreadable`, `busy` with 32 unfinished uploads, or `database_failed` without space.
+   * @throws `file_too_large`, `file_unreadable`, `busy` with 32 unfinished uploads, `cancelled`, or `database_failed` without space.
    */
-  async upload(given: NewFile): Promise<Transfer> {
-    const stored = this.#sealed.then(() => this.#storeUpload(given));
+  async upload(given: NewFile, { signal }: UploadOptions = {}): Promise<Transfer> {
+    const stored = this.#sealed.then(() => this.#storeUpload(given, signal));
     this.#sealed = stored.catch(() => undefined);
     const upload = await stored;
     await this.#call('uploads', {});
+    if (signal?.aborted) await this.cancel(upload.file.id);
     return transferOf(upload);
+  }
+
+  /**
+   * Returns a copy of a picture or video without its location and other metadata. Pixels and orientation stay. The format is
+   * recognised by the bytes, and any other file is returned itself.
+   *
+   * @throws `metadata_unremovable` if a location could remain, `file_too_large` or `file_unreadable`.
+   */
+  withoutMetadata(blob: Blob): Promise<Blob> {
+    return removeMetadata(blob);
   }
 
   /** Returns the uploads of all tabs that have not ended, the oldest first. */
@@ -105,7 +117,7 @@ export class Files {
     return bytes;
   }
 
-  async #storeUpload(given: NewFile): Promise<Upload> {
+  async #storeUpload(given: NewFile, signal: AbortSignal | undefined): Promise<Upload> {
     const { blob, text, reply_to, ref } = given;
     const target = 'to' in given ? { to: given.to } : { group: given.group };
     const message = { ...(text && { text: wellFormed(text) }), ...(reply_to && { reply_to: pointerOf(reply_to) }), ref };
@@ -115,10 +127,12 @@ export class Files {
     try {
       const sealed = await seal(blob, wellFormed(given.name ?? (blob as Partial<File>).name ?? ''), (file, part, bytes) => {
         id = file;
+        if (signal?.aborted) throw cancelled();
         return this.#store.putPart(file, part, bytes, 'strict');
       });
       const upload = { ...sealed, file: { ...sealed.file, ...details }, target, message, order };
       checkSend({ ...target, ...message, file: upload.file });
+      if (signal?.aborted) throw cancelled();
       await this.#store.putUpload(upload);
       return upload;
     } catch (error) {

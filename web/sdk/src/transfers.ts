@@ -6,7 +6,7 @@ import type { MessagePointer } from './items.js';
 
 /** A file to send, and its message. */
 export type NewFile = Target & {
-  /** Its bytes are sent as they are. */
+  /** Its bytes are sent as they are. `iris.files.withoutMetadata` removes the location from a picture or video. */
   blob: Blob;
   /** The default is the name of a `File`. */
   name?: string;
@@ -44,6 +44,11 @@ export type Transfer = Target & {
   error?: PlainError;
   number?: number;
 };
+
+export interface UploadOptions {
+  /** Keeps the file from being sent while `upload` has not resolved. Afterwards `cancel` ends it. */
+  signal?: AbortSignal;
+}
 
 export interface DownloadOptions {
   /** Ends the download. The parts that have come are kept for the next attempt. */

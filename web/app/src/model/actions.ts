@@ -51,9 +51,12 @@ export async function saveEdit(app: App, chat: Chat): Promise<void> {
   if (!(await app.run(() => app.iris.edit(chat.with, edit.item, edit.text)))) chat.edit.value ??= edit;
 }
 
-/** Sends a message's text and file to other chats, as new messages of the user. */
-export async function forward(app: App, from: Chat, item: MessageItem, chats: readonly Chat[]): Promise<void> {
-  for (const to of chats) await (item.file ? forwardFile(app, item, from, to) : app.iris.send({ ...to.target, text: item.text }));
+/** Sends a message's text and file to other chats, as new messages of the user. `cancellation` ends what has not left yet. */
+export async function forward(app: App, from: Chat, item: MessageItem, chats: readonly Chat[], cancellation: AbortSignal): Promise<void> {
+  for (const to of chats) {
+    await (item.file ? forwardFile(app, item, from, to, cancellation) : app.iris.send({ ...to.target, text: item.text }));
+    cancellation.throwIfAborted();
+  }
 }
 
 export function copy(text: string): void {

@@ -52,24 +52,24 @@ export function isCanvasFaithful(): boolean {
 }
 
 /** Decodes a picture and encodes it again. A GIF keeps its bytes, so that it still moves. */
-export async function preparePicture(file: File): Promise<Picture> {
+export async function preparePicture(file: Blob, fileName: string): Promise<Picture> {
   const bitmap = await createImageBitmap(file);
   try {
     const thumbnail = await thumbnailOf(bitmap);
     const small = thumbnail ? { thumbnail } : {};
-    if (await isGif(file)) return { blob: file, name: file.name, width: bitmap.width, height: bitmap.height, ...small };
+    if (await isGif(file)) return { blob: file, name: fileName, width: bitmap.width, height: bitmap.height, ...small };
     // Screenshots and drawings stay sharp and transparent.
     const isLossless = file.type === 'image/png' || file.type === 'image/webp';
     const size = fit(bitmap, SIDE_MAX);
     const blob = await encode(bitmap, size, isLossless ? 'image/png' : 'image/jpeg', 0.85);
-    const name = `${file.name.replace(/\.[^.]*$/, '')}.${isLossless ? 'png' : 'jpg'}`;
+    const name = `${fileName.replace(/\.[^.]*$/, '')}.${isLossless ? 'png' : 'jpg'}`;
     return { blob, name, ...size, ...small };
   } finally {
     bitmap.close();
   }
 }
 
-async function isGif(file: File): Promise<boolean> {
+export async function isGif(file: Blob): Promise<boolean> {
   return (await file.slice(0, 4).text()) === 'GIF8';
 }
 

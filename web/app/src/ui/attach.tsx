@@ -2,14 +2,14 @@
 
 import type { Transfer } from '@iris/sdk';
 import type { JSX } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { App } from '../model/app.js';
 import { hasPointer } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
 import { explainCode } from '../model/errors.js';
-import { FILE_BYTES_MAX, type Offered, offer, offerFiles, sendOffered, sizeText, uploads, withdraw } from '../model/files.js';
+import { FILE_BYTES_MAX, sizeText, uploads } from '../model/files.js';
 import { harmless } from '../model/hidden.js';
-import { isCanvasFaithful } from '../model/pictures.js';
+import { cancelOffer, leaveOut, type Offered, offer, offerFiles, sendOffer } from '../model/offer.js';
 import { t } from '../model/words.js';
 import { useAddress } from './blob-address.js';
 import { Form, FormDialog, useAttempts } from './forms.js';
@@ -21,12 +21,12 @@ interface Props {
   chat: Chat;
 }
 
-export function AttachButton({ chat }: Props): JSX.Element {
+export function AttachButton({ app, chat }: Props): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   const picked = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
     // The dialog gives the focus back to the element that had it, and people go on typing.
     if (hasPointer()) currentTarget.form?.querySelector('textarea')?.focus();
-    void offerFiles(chat, [...(currentTarget.files ?? [])]);
+    void offerFiles(app, chat, [...(currentTarget.files ?? [])]);
     // Otherwise the same file could not be picked again.
     currentTarget.value = '';
   };
@@ -72,26 +72,15 @@ function Upload({ app, upload }: { app: App; upload: Transfer }): JSX.Element {
 }
 
 function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }): JSX.Element {
-  const [canEncode] = useState(isCanvasFaithful);
-  const [asFile, setAsFile] = useState(!canEncode);
+  const [asFile, setAsFile] = useState(false);
   const [caption, setCaption] = useState('');
   const attempts = useAttempts();
-  const hasPicture = files.some(({ isPicture }) => isPicture);
-  const close = (): void => {
-    offer.value = undefined;
-  };
-  const send = async (): Promise<void> => {
-    const reply_to = chat.replyTo.value;
-    let message = { text: caption.trim(), ...(reply_to && { reply_to }) };
-    // A file that is too large stays in the dialog, and holds up no other.
-    for (const offered of files.filter(({ file }) => file.size <= FILE_BYTES_MAX)) {
-      await sendOffered(app, chat, offered, asFile, message);
-      message = { text: '' };
-      setCaption('');
-      chat.takeReply();
-      app.toEnd(chat);
-    }
-  };
+  const hasMedia = files.some(({ isDrawn, cleaned }) => isDrawn || cleaned !== undefined);
+  const located = files.filter(({ file, keepsLocation }) => keepsLocation && file.size <= FILE_BYTES_MAX).map(({ file }) => harmless(file.name));
+  const close = (): void => cancelOffer(chat);
+  // The browser's Back closes the dialog together with its chat.
+  useLayoutEffect(() => () => cancelOffer(chat), [chat]);
+  const send = (): Promise<void> => sendOffer(app, chat, asFile, caption.trim(), () => setCaption(''));
   return (
     <FormDialog title={t('files-send-to', { name: chat.name.value })} close={close} isKept>
       <Form attempts={attempts} submit={send}>
@@ -100,6 +89,8 @@ function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }
             <OfferedFile key={offered} offered={offered} />
           ))}
         </ul>
+        {/* The list scrolls, so a file's own warning may be out of sight. */}
+        {files.length > 1 && located.length > 0 && <p class="hint is-wrong offered-warning">{t('files-with-location', { names: located.join(', ') })}</p>}
         <input
           class="field"
           dir="auto"
@@ -110,11 +101,10 @@ function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }
           aria-label={t('files-caption')}
           value={caption}
           onInput={(event) => setCaption(event.currentTarget.value)}
-          onPaste={(event) => void offerFiles(chat, [...(event.clipboardData?.files ?? [])])}
+          onPaste={(event) => void offerFiles(app, chat, [...(event.clipboardData?.files ?? [])])}
         />
-        {hasPicture && (
-          <Switch label={t('files-as-file')} hint={t(canEncode ? 'files-as-file-hint' : 'files-no-canvas')} on={asFile} set={setAsFile} disabled={!canEncode} />
-        )}
+        {files.some(({ isPicture, isDrawn }) => isPicture && !isDrawn) && <p class="hint">{t('files-no-canvas')}</p>}
+        {hasMedia && <Switch label={t('files-as-file')} hint={t('files-as-file-hint')} on={asFile} set={setAsFile} disabled={attempts.isBusy} />}
         <div class="dialog-buttons">
           <button type="button" class="button button-quiet" onClick={close}>
             {t('cancel')}
@@ -129,7 +119,8 @@ function OfferDialog({ app, chat, files }: Props & { files: readonly Offered[] }
 }
 
 function OfferedFile({ offered }: { offered: Offered }): JSX.Element {
-  const { file, isPicture } = offered;
+  const { file, isPicture, keepsLocation } = offered;
+  const isTooLarge = file.size > FILE_BYTES_MAX;
   const address = useAddress(isPicture ? file : undefined);
   const name = harmless(file.name);
   return (
@@ -144,13 +135,13 @@ function OfferedFile({ offered }: { offered: Offered }): JSX.Element {
       <span class="file-text">
         <strong dir="auto">{name}</strong>
         <small>{sizeText(file.size)}</small>
-        {file.size > FILE_BYTES_MAX && (
+        {(isTooLarge || keepsLocation) && (
           <small role="alert" class="is-wrong">
-            {explainCode('file_too_large')}
+            {isTooLarge ? explainCode('file_too_large') : t('files-keeps-location')}
           </small>
         )}
       </span>
-      <IconButton icon="close" label={t('files-leave-out', { name })} onClick={() => withdraw(offered)} />
+      <IconButton icon="close" label={t('files-leave-out', { name })} onClick={() => leaveOut(offered)} />
     </li>
   );
 }

@@ -7,9 +7,9 @@ import type { App } from '../model/app.js';
 import { hasPointer } from '../model/attention.js';
 import type { Chat } from '../model/chat.js';
 import { displayName } from '../model/directory.js';
-import { offerFiles } from '../model/files.js';
 import { colourOf } from '../model/format.js';
 import { lineOf } from '../model/items.js';
+import { offerFiles } from '../model/offer.js';
 import { locale, t } from '../model/words.js';
 import { AttachButton, Uploads } from './attach.js';
 import { useCompletion } from './completion.js';
@@ -144,7 +144,7 @@ export function Composer({ app, chat }: Props): JSX.Element {
     // Office programs put a picture of the copied text beside it.
     if (files.length === 0 || !takesFiles || event.clipboardData?.types.includes('text/rtf')) return;
     event.preventDefault();
-    void offerFiles(chat, files);
+    void offerFiles(app, chat, files);
   };
 
   // The picker is outside the form, where no key of its own can send the message.

@@ -107,7 +107,7 @@ function Foot({ app, chat }: { app: App; chat: Chat }) {
   return (
     <>
       <Composer key={chat.key} app={app} chat={chat} />
-      <DropZone chat={chat} />
+      <DropZone app={app} chat={chat} />
     </>
   );
 }

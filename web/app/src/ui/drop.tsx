@@ -2,12 +2,13 @@
 
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
-import { offerFiles } from '../model/files.js';
+import { offerFiles } from '../model/offer.js';
 import { t } from '../model/words.js';
 import { Icon } from './icons.js';
 
-export function DropZone({ chat }: { chat: Chat }): JSX.Element | null {
+export function DropZone({ app, chat }: { app: App; chat: Chat }): JSX.Element | null {
   // The pointer enters an element before it leaves the former one, so it is over the page while this is above 0.
   const [depth, setDepth] = useState(0);
   useEffect(() => {
@@ -19,12 +20,12 @@ export function DropZone({ chat }: { chat: Chat }): JSX.Element | null {
       if (event.type === 'dragleave') setDepth((former) => Math.max(0, former - 1));
       if (event.type !== 'drop') return;
       setDepth(0);
-      void offerFiles(chat, [...event.dataTransfer.files]);
+      void offerFiles(app, chat, [...event.dataTransfer.files]);
     };
     const listening = new AbortController();
     for (const name of ['dragenter', 'dragover', 'dragleave', 'drop'] as const) addEventListener(name, follow, { signal: listening.signal });
     return () => listening.abort();
-  }, [chat]);
+  }, [app, chat]);
   if (depth === 0) return null;
   return (
     <div class="drop-zone">

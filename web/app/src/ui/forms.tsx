@@ -1,6 +1,6 @@
 /** Forms that send one request at a time, and say why it has failed. */
 
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { sentenceOf } from '../model/api.js';
 import { t } from '../model/words.js';
@@ -71,6 +71,15 @@ export function FormDialog(props: { title: string; close: () => void; isKept?: b
   return <Dialog {...props} />;
 }
 
+/** The button that leaves a form. It is disabled during an attempt, because a request cannot be taken back. */
+export function CancelButton({ attempts, close }: { attempts: Attempts; close: () => void }): JSX.Element {
+  return (
+    <button type="button" class="button button-quiet" disabled={attempts.isBusy} onClick={close}>
+      {t('cancel')}
+    </button>
+  );
+}
+
 export interface Confirmation {
   title: string;
   /** The consequences, in sentences. */
@@ -84,9 +93,10 @@ export interface Confirmation {
 }
 
 export function Confirm({ title, text, verb, isHarmless, word, work, close }: Confirmation & { close: () => void }) {
+  const attempts = useAttempts();
   return (
     <FormDialog title={title} close={close}>
-      <Form attempts={useAttempts()} submit={() => work().then(close)}>
+      <Form attempts={attempts} submit={() => work().then(close)}>
         <p>{text}</p>
         {word !== undefined && (
           <label>
@@ -97,9 +107,7 @@ export function Confirm({ title, text, verb, isHarmless, word, work, close }: Co
           </label>
         )}
         <div class="dialog-buttons">
-          <button type="button" class="button button-quiet" onClick={close}>
-            {t('cancel')}
-          </button>
+          <CancelButton attempts={attempts} close={close} />
           <button type="submit" class={isHarmless ? 'button' : 'button button-danger'}>
             {verb}
           </button>

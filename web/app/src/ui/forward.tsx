@@ -2,7 +2,7 @@
 
 import type { MessageItem } from '@iris/sdk';
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { forward } from '../model/actions.js';
 import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
@@ -23,8 +23,20 @@ export function Forward({ app, from, item, close }: { app: App; from: Chat; item
   const matching = listed(app.chats.value.values(), { filter, archived: false }).filter((chat) => chat.isWritable);
   // A chosen chat stays in sight, whatever is typed.
   const offered = [...new Set([...matching.slice(0, OFFERED_MAX), ...chosen])];
+  const running = useRef<AbortController | undefined>(undefined);
+  // However the dialog closes, also by a deletion of the message, it ends the forwarding that is under way.
+  useLayoutEffect(() => () => running.current?.abort(), []);
   const submit = async (): Promise<void> => {
-    await forward(app, from, item, chosen);
+    running.current = new AbortController();
+    const { signal } = running.current;
+    try {
+      await forward(app, from, item, chosen, signal);
+    } catch (error) {
+      if (signal.aborted) return;
+      throw error;
+    } finally {
+      running.current = undefined;
+    }
     close();
     say(t('forward-done', { names: chosen.map(({ name }) => name.value).join(', ') }));
   };

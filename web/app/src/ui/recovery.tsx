@@ -207,7 +207,7 @@ export function ResetIdentity({ app, close }: Props) {
         )}
         <p class="form-note">{t('recovery-chats-groups-stay-contacts')}</p>
         <div class="dialog-buttons">
-          <button type="button" class="button" autofocus onClick={close}>
+          <button type="button" class="button" autofocus disabled={attempts.isBusy} onClick={close}>
             {t('cancel')}
           </button>
           <button type="submit" class="button button-danger">

@@ -8,6 +8,7 @@ import type { App } from '../model/app.js';
 import type { Chat } from '../model/chat.js';
 import { cancelDownload, download, isFinal, progressOf } from '../model/downloads.js';
 import { explain } from '../model/errors.js';
+import { upload } from '../model/files.js';
 import { Recording, canRecord, clockText } from '../model/recorder.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
@@ -61,6 +62,7 @@ export function VoiceButton({ app, chat }: Props): JSX.Element {
 function RecordingBar({ app, chat, recording, end }: Props & { recording: Recording; end: () => void }): JSX.Element {
   const sendButton = useRef<HTMLButtonElement>(null);
   const [isSending, setSending] = useState(false);
+  const [cancellation] = useState(() => new AbortController());
   useEffect(() => {
     sendButton.current?.focus();
     return () => void recording.stop();
@@ -70,23 +72,28 @@ function RecordingBar({ app, chat, recording, end }: Props & { recording: Record
     setSending(true);
     const reply_to = chat.replyTo.value;
     try {
-      await app.iris.files.upload({ ...chat.target, ...(await recording.stop()), ...(reply_to && { reply_to }) });
+      await upload(app, { ...chat.target, ...(await recording.stop()), ...(reply_to && { reply_to }) }, cancellation.signal);
+      if (cancellation.signal.aborted) return;
       chat.takeReply();
       app.toEnd(chat);
       end();
     } catch (error) {
-      say(explain(error));
+      if (!cancellation.signal.aborted) say(explain(error));
       setSending(false);
     }
+  };
+  const discard = (): void => {
+    cancellation.abort();
+    end();
   };
   const discardOnEscape = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape') return;
     event.stopPropagation();
-    end();
+    discard();
   };
   return (
     <div class="recording" role="toolbar" aria-label={t('files-kind-voice')} onKeyDown={discardOnEscape}>
-      <IconButton icon="trash" label={t('files-discard-recording')} onClick={end} />
+      <IconButton icon="trash" label={t('files-discard-recording')} onClick={discard} />
       <span class={`recording-light${recording.isStopped.value ? '' : ' is-on'}`} />
       <span role="timer">{clockText(recording.durationMs.value)}</span>
       <span class="recording-state">{t(recording.isStopped.value ? 'files-recording-stopped' : 'files-recording')}</span>

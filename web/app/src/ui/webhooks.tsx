@@ -10,7 +10,7 @@ import { fullTime, timeOfDay } from '../model/format.js';
 import { harmless } from '../model/hidden.js';
 import { say } from '../model/voice.js';
 import { t } from '../model/words.js';
-import { Confirm, Form, FormDialog, useAttempts } from './forms.js';
+import { CancelButton, Confirm, Form, FormDialog, useAttempts } from './forms.js';
 import { Icon } from './icons.js';
 import { PlainText } from './rich-text.js';
 
@@ -123,9 +123,7 @@ function AddWebhook({ app, group, close }: { app: App; group: string; close: () 
           <input class="field" name="name" required autofocus autocomplete="off" maxLength={64} />
         </label>
         <div class="dialog-buttons">
-          <button type="button" class="button button-quiet" onClick={close}>
-            {t('cancel')}
-          </button>
+          <CancelButton attempts={attempts} close={close} />
           <button type="submit" class="button">
             {t('webhook-add-verb')}
           </button>

@@ -92,9 +92,29 @@ export function commands(): string[];
 export function createInvitation(entropy: Uint8Array | number[]): string;
 
 /**
+ * Returns the size of the largest file.
+ */
+export function fileBytesMax(): number;
+
+/**
+ * Returns `true` if a file that begins with `start` can be a picture or video with metadata.
+ */
+export function isMedia(start: Uint8Array | number[]): boolean;
+
+/**
  * Returns the media type with which a file that begins with `bytes` may be shown or saved.
  */
 export function safeMediaType(bytes: Uint8Array | number[], claimed: string): string;
+
+/**
+ * Returns the number of bytes that `isMedia` needs.
+ */
+export function signatureBytes(): number;
+
+/**
+ * Returns a picture or video without its metadata, and nothing if a location could remain.
+ */
+export function withoutMetadata(file: Uint8Array | number[]): Uint8Array | undefined;
 
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;
 
@@ -106,6 +126,8 @@ export interface InitOutput {
     readonly check: (a: number, b: number) => [number, number];
     readonly commands: () => [number, number];
     readonly createInvitation: (a: number, b: number) => [number, number, number, number];
+    readonly fileBytesMax: () => number;
+    readonly isMedia: (a: number, b: number) => number;
     readonly machine_addEntropy: (a: number, b: number, c: number) => [number, number];
     readonly machine_command: (a: number, b: number, c: number, d: number, e: number) => [number, number];
     readonly machine_connected: (a: number, b: number, c: number, d: number, e: number) => void;
@@ -134,6 +156,8 @@ export interface InitOutput {
     readonly sealer_new: (a: number, b: number, c: number) => [number, number, number];
     readonly sealer_nextBytes: (a: number) => number;
     readonly sealer_seal: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly signatureBytes: () => number;
+    readonly withoutMetadata: (a: number, b: number) => [number, number];
     readonly __wbindgen_malloc: (a: number, b: number) => number;
     readonly __wbindgen_realloc: (a: number, b: number, c: number, d: number) => number;
     readonly __wbindgen_free: (a: number, b: number, c: number) => void;

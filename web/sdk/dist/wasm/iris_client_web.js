@@ -483,6 +483,27 @@ export function createInvitation(entropy) {
 }
 
 /**
+ * Returns the size of the largest file.
+ * @returns {number}
+ */
+export function fileBytesMax() {
+    const ret = wasm.fileBytesMax();
+    return ret;
+}
+
+/**
+ * Returns `true` if a file that begins with `start` can be a picture or video with metadata.
+ * @param {Uint8Array | number[]} start
+ * @returns {boolean}
+ */
+export function isMedia(start) {
+    const ptr0 = passArray8ToWasm0(start, wasm.__wbindgen_malloc);
+    const len0 = WASM_VECTOR_LEN;
+    const ret = wasm.isMedia(ptr0, len0);
+    return ret !== 0;
+}
+
+/**
  * Returns the media type with which a file that begins with `bytes` may be shown or saved.
  * @param {Uint8Array | number[]} bytes
  * @param {string} claimed
@@ -511,13 +532,39 @@ export function safeMediaType(bytes, claimed) {
         wasm.__wbindgen_free(deferred3_0, deferred3_1, 1);
     }
 }
+
+/**
+ * Returns the number of bytes that `isMedia` needs.
+ * @returns {number}
+ */
+export function signatureBytes() {
+    const ret = wasm.signatureBytes();
+    return ret >>> 0;
+}
+
+/**
+ * Returns a picture or video without its metadata, and nothing if a location could remain.
+ * @param {Uint8Array | number[]} file
+ * @returns {Uint8Array | undefined}
+ */
+export function withoutMetadata(file) {
+    const ptr0 = passArray8ToWasm0(file, wasm.__wbindgen_malloc);
+    const len0 = WASM_VECTOR_LEN;
+    const ret = wasm.withoutMetadata(ptr0, len0);
+    let v2;
+    if (ret[0] !== 0) {
+        v2 = getArrayU8FromWasm0(ret[0], ret[1]).slice();
+        wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+    }
+    return v2;
+}
 function __wbg_get_imports() {
     const import0 = {
         __proto__: null,
         __wbg___wbindgen_throw_4c88d8bf264fd984: function(arg0, arg1) {
             throw new Error(getStringFromWasm0(arg0, arg1));
         },
-        __wbg_call_76b25c3d58a8e772: function(arg0, arg1, arg2, arg3, arg4) {
+        __wbg_call_c84ca2ed0cdfeda3: function(arg0, arg1, arg2, arg3, arg4) {
             const ret = String.prototype.normalize.call(getStringFromWasm0(arg1, arg2), getStringFromWasm0(arg3, arg4));
             const ptr1 = passStringToWasm0(ret, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
             const len1 = WASM_VECTOR_LEN;
