@@ -6,7 +6,7 @@ use iris_e2ee::{DeviceKey, DeviceList, Endorsement, Random};
 use iris_protocol::Versions;
 use iris_types::limits::SHARED_VALUES_MAX;
 
-use super::account::{add, assert_in_order, device, list, listed, secrets, with_key};
+use super::account::{add, assert_in_order, device, device_key, list, listed, secrets, with_key};
 use crate::world::{World, user};
 
 fn key(byte: u8) -> RecoveryKey {
@@ -73,6 +73,22 @@ fn first_device_that_starts_again_without_the_key_leaves_its_secrets_to_that_key
     world.calm();
     assert_in_order(&world, &[later]);
     assert!(secrets(&world, later).includes(&secrets(&world, 0)));
+}
+
+#[test]
+fn slower_first_device_gives_up_the_key_of_its_endorsed_list() {
+    let endorsement = |world: &World| {
+        world.server.keys.get(&user("bot"))?.values.get(b"endorsement/one".as_slice()).cloned()
+    };
+    let mut world = interrupted(|world| endorsement(world).is_some());
+    let first_key = device_key(&world, 0).member().key;
+    let faster = world.add_encrypted("bot", "two", with_key(1));
+    world.calm();
+    world.change_keys("bot", |keys| drop(keys.values.remove(b"endorsement/one".as_slice())));
+    world.restart(0);
+    world.run_for_ms(20_000);
+    assert_in_order(&world, &[0, faster]);
+    assert_ne!(device_key(&world, 0).member().key, first_key);
 }
 
 #[test]

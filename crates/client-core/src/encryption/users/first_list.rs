@@ -41,6 +41,17 @@ impl Users {
         self.begin_identity(&list).filter(|_| self.prekeys.has_signed)
     }
 
+    /// Replaces the key of a device that has endorsed a list, now that another device has begun the user's. Otherwise a later
+    /// thief of this device would be a member of an endorsed list, from which nobody can remove the device.
+    pub(super) fn abandon_endorsed_list(&mut self, cx: &mut Context<'_>) {
+        let state = &mut self.keys.state;
+        // Only an endorsement sets this before the device has an identity. The server could hide the endorsement itself.
+        if state.identity.is_none() && state.removed.is_none() && !state.recovery_x_wing_key.is_empty() {
+            state.recovery_x_wing_key.clear();
+            self.make_key(cx);
+        }
+    }
+
     /// Returns `true` if a holder of `key` has begun the user's device list.
     pub(super) fn is_endorsed_by(&self, key: &RecoveryKey, view: &View) -> bool {
         self.endorsement(view).is_some_and(|endorsement| endorsement.is_signed_by(key))

@@ -121,6 +121,8 @@ impl Users {
             && (self.keys.key().is_some_and(|key| has_begun(list, key)) || self.is_answered(view))
         {
             self.enter_identity(cx);
+        } else {
+            self.abandon_endorsed_list(cx);
         }
     }
 
