@@ -31,7 +31,10 @@ pub(crate) fn clean(file: &mut [u8]) -> Option<()> {
         &[b"ftyp", b"meta", b"moov", b"mdat", b"moof", b"mfra", b"sidx", b"ssix", b"styp"],
     )?;
     match find(&top, b"moov") {
-        Some(_) => (!frames::have_metadata(file)).then_some(()),
+        Some(_) => {
+            all(&top, *b"mdat").try_for_each(|data| erase_former_headers(file, &data.body))?;
+            (!frames::have_metadata(file)).then_some(())
+        }
         None => erase_unused_data(file, &top, items?),
     }
 }
@@ -46,6 +49,23 @@ pub(crate) fn clean_boxed_jpeg(file: &mut [u8]) -> Option<()> {
     ];
     // FFmpeg takes a file with a box `free` for a movie. Decoders skip any unknown box.
     top.iter().filter(|atom| !kept.contains(&&atom.kind)).try_for_each(|atom| atom.erase_as(file, b"void"))
+}
+
+/// Erases the headers that a recorder has written among the frames, in case that it is interrupted. They have the same tags as the
+/// final one. The recorder may have renamed them, so they are recognised by their first child.
+fn erase_former_headers(file: &mut [u8], data: &Span) -> Option<()> {
+    let is_header = |bytes: &[u8]| matches!(bytes, [.., 0, 0, 0, 108 | 120, b'm', b'v', b'h', b'd']);
+    let mut at = data.start;
+    while let Some(found) = file.get(at..data.end)?.windows(16).position(is_header) {
+        let mut reader = Reader::within(file, &(at + found..data.end))?;
+        let length = reader.number(4)?.checked_sub(8)?;
+        reader.code()?;
+        let body = reader.span(length)?;
+        boxes::list(Reader::within(file, &body)?)?;
+        zero(file, &body)?;
+        at = body.end;
+    }
+    Some(())
 }
 
 /// Erases the media data that no item uses, such as former Exif data or an appended video.

@@ -88,6 +88,11 @@ fn file_whose_location_could_remain_is_refused() {
         ("DNG", samples::tiff(b"II", 4, 50_706)),
         ("RAF", b"FUJIFILMCCD-RAW 0201".to_vec()),
         ("transport stream", b"G@\0\x10".repeat(200)),
+        ("cut transport stream", b"G\x10\x11\x13".repeat(200)),
+        (
+            "Theora behind another stream",
+            [&b"OggS"[..], &[0; 24], b"fishead", &[0; 90], b"\x80theora"].concat(),
+        ),
         ("QuickTime with subtitles", samples::movie(b"vide", b"sbtl")),
         ("WebM with subtitles", samples::webm(&[1, 17])),
         ("AVI with text", samples::avi(b"txts")),
@@ -100,12 +105,28 @@ fn file_whose_location_could_remain_is_refused() {
 #[test]
 fn video_with_metadata_among_its_frames_is_refused() {
     for video in [samples::movie(b"vide", b"meta"), samples::webm(&[1]), samples::avi(b"vids")] {
-        for frame in [&b"\xff\xd8\xff\xe1\0\x40Exif\0\0"[..], b"freeGPS ", b"$GPRMC,"] {
+        for frame in [
+            &b"\xff\xd8\xff\xe1\0\x40Exif\0\0"[..],
+            b"freeGPS ",
+            b"$GPRMC,",
+            b"\xa9xyz\0\x12\x15\xc7+52",
+            b"<rdf:RDF",
+        ] {
             let mut file = video.clone();
             file[position(&video, PIXELS).unwrap()..][..frame.len()].copy_from_slice(frame);
             assert_eq!(without_metadata(file), Err(Unremovable));
         }
     }
+}
+
+#[test]
+fn former_header_among_the_frames_is_erased() {
+    use samples::atom;
+    let header = atom(b"hoov", &[atom(b"mvhd", &[0; 100]), atom(b"udta", PLACE)].concat());
+    let data = atom(b"mdat", &[&b"before"[..], &header, b"after"].concat());
+    let cleaned = without_metadata([atom(b"ftyp", b"qt  "), data, atom(b"moov", b"")].concat()).unwrap();
+    assert_eq!(position(&cleaned, PLACE), None);
+    assert!(position(&cleaned, b"before").is_some() && position(&cleaned, b"after").is_some());
 }
 
 #[test]

@@ -129,7 +129,7 @@ pub(crate) fn avi(stream: &[u8]) -> Vec<u8> {
     )
 }
 
-fn atom(kind: &[u8], body: &[u8]) -> Vec<u8> {
+pub(crate) fn atom(kind: &[u8], body: &[u8]) -> Vec<u8> {
     join![words(&[body.len() + 8]), kind, body]
 }
 
