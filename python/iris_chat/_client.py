@@ -143,13 +143,22 @@ class Client:
         return await self._enqueue("react", {**_pointer(message), "emoji": emoji})
 
     async def send_file(
-        self, path: Path, text: str | None = None, *, to: str | None = None, group: str | None = None, as_file: bool = False
+        self,
+        path: Path,
+        text: str | None = None,
+        *,
+        to: str | None = None,
+        group: str | None = None,
+        as_file: bool = False,
+        refuse_metadata: bool = False,
     ) -> Sent:
         """Uploads a file of at most 100 MiB, and waits until the server has its message.
 
-        A picture or video loses its location, or fails with `metadata_unremovable`. With `as_file` it keeps all its bytes.
+        A picture or video loses its location, unless `as_file` keeps all its bytes. If the location cannot be removed, the
+        file is sent with a warning in the log, or with `refuse_metadata` fails with `metadata_unremovable`.
         """
-        fields = _given(to=to, group=group, text=text, file={"path": os.path.abspath(path), "as_file": as_file})
+        file = {"path": os.path.abspath(path), "as_file": as_file, "refuse_metadata": refuse_metadata}
+        fields = _given(to=to, group=group, text=text, file=file)
         return await Sending(await self._connection().ask("send", fields)).sent()
 
     async def download(self, message: Message, path: Path) -> str:

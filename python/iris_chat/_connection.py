@@ -196,6 +196,8 @@ def _report(event: Event) -> None:
     name, fields = event
     if name in ("connect_failed", "send_waits", "cannot_read", "alarm", "lost"):
         log.warning("%s: %s", name, fields["reason"])
+    elif name == "transfer" and "warning" in fields and fields["done"] == 0:
+        log.warning("transfer %s: %s", fields["transfer"], fields["warning"])
     elif name == "error" and fields["name"] != "id_conflict":
         log.warning("%s", IrisError.of(fields))
     elif name == "encryption" and fields["status"] in ("waiting_for_approval", "removed"):

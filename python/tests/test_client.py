@@ -139,7 +139,12 @@ class ClientTest(unittest.IsolatedAsyncioTestCase):
         await ben.react(message, "👍")
         self.assertEqual((await reactions.get())["emoji"], ["👍"])
         (self.folder / "photo.raf").write_bytes(b"FUJIFILMCCD-RAW 0201")
-        await ann.send_file(self.folder / "photo.raf", group=group, as_file=True)
+        with self.assertLogs("iris_chat", "WARNING"):
+            await ann.send_file(self.folder / "photo.raf", group=group)
+        await messages.get()
+        with self.assertRaisesRegex(IrisError, "location"):
+            await ann.send_file(self.folder / "photo.raf", group=group, refuse_metadata=True)
+        await ann.send_file(self.folder / "photo.raf", group=group, as_file=True, refuse_metadata=True)
         self.assertEqual(Path(await ben.download(await messages.get(), self.folder / "raw")).read_bytes(), b"FUJIFILMCCD-RAW 0201")
 
         async def names(command: str, fields: Any) -> list[str]:

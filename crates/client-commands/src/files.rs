@@ -21,6 +21,8 @@ struct Source {
     name: Option<String>,
     #[serde(default)]
     as_file: bool,
+    #[serde(default)]
+    refuse_metadata: bool,
 }
 
 /// The fields of a `download` beside its place and message.
@@ -75,11 +77,12 @@ impl Lookups {
 }
 
 pub(crate) fn new_file(to: Target, file: Value) -> Result<NewFile, BadCommand> {
-    let Source { path, name, as_file } =
-        serde_json::from_value(file).map_err(|_| bad("file has a path, and may have a name and as_file"))?;
+    let Source { path, name, as_file, refuse_metadata } = serde_json::from_value(file)
+        .map_err(|_| bad("file has a path, and may have a name, as_file and refuse_metadata"))?;
     let mut file = NewFile::new(to, path);
     file.name = name;
     file.as_file = as_file;
+    file.refuse_metadata = refuse_metadata;
     Ok(file)
 }
 
@@ -111,6 +114,10 @@ pub(crate) fn event(transfer: &Transfer) -> Option<(&'static str, Value)> {
         TransferState::Failed(error) => ("error", json!(error_event(error))),
         _ => return None,
     };
+    if transfer.keeps_metadata && name == "transfer" {
+        fields["warning"] =
+            "the file may have a location that cannot be removed, and is sent as it is".into();
+    }
     fields["transfer"] = u64::from(transfer.number).into();
     Some((name, fields))
 }

@@ -182,7 +182,7 @@ fn rotated_picture_arrives_upright_without_its_location_unless_it_is_sent_as_a_f
 }
 
 #[test]
-fn file_that_is_not_encoded_again_loses_its_location_or_is_refused() {
+fn file_that_is_not_encoded_again_loses_its_location_or_says_so() {
     let mut world = World::start();
     let video = b"\0\0\0\x0cftypisom\0\0\0\x16moov\0\0\0\x0eudta52.52N\0\0\0\x0emdatframes";
     let gif = |size: &[u8]| {
@@ -199,6 +199,13 @@ fn file_that_is_not_encoded_again_loses_its_location_or_is_refused() {
     }
     std::fs::write(world.path("cut.mp4"), &video[..40]).unwrap();
     let mut cut = world.file("cut.mp4");
+    let is_warning =
+        |event: &Value| event["transfer"]["warning"].is_string() && event["transfer"]["done"] == 0;
+    assert!(!world.alice.seen.iter().any(is_warning));
+    let message = world.send(cut.clone());
+    assert!(world.alice.seen.iter().any(is_warning));
+    assert_eq!(world.read(&message), video[..40], "a program for 0.3 can still send it");
+    cut["file"]["refuse_metadata"] = json!(true);
     assert_eq!(world.alice.ask("send", cut.clone(), "sent")["name"], "metadata_unremovable");
     cut["file"]["as_file"] = json!(true);
     let message = world.send(cut);

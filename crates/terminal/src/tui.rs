@@ -288,6 +288,7 @@ impl Screen {
                     file.text = caption;
                     file.reply_to = reply_to;
                     file.as_file = as_file;
+                    file.refuse_metadata = true;
                     let begun = self.client.send_file(file).await;
                     self.taken(begun)?;
                 }

@@ -15,22 +15,42 @@ use super::picture;
 use super::transfer::NewFile;
 use crate::clock::random;
 
-/// Returns the description of the file for its message, and its durable encrypted copy. Blocks.
-pub(super) fn seal(new: &NewFile, folder: &Folder) -> Result<(FileInfo, Scratch), TransferError> {
+/// An encrypted file.
+pub(crate) struct Sealed {
+    /// The description for its message.
+    pub(super) file: FileInfo,
+    pub(super) copy: Scratch,
+    /// `true` if its metadata should have been removed, and could not be.
+    pub(super) keeps_metadata: bool,
+}
+
+/// Makes the durable encrypted copy of a file. Blocks.
+pub(super) fn seal(new: &NewFile, folder: &Folder) -> Result<Sealed, TransferError> {
     let (source, size, start) = open(&new.path).map_err(TransferError::unreadable(&new.path))?;
     if size > FILE_BYTES_MAX {
         return Err(TransferError::TooLarge);
     }
-    let (file, copy) = if new.as_file || !is_media(&start) {
-        encrypt(source, size, &new.clean_name(), safe_media_type(&start, ""), new, folder)?
+    let encrypt_unchanged = || {
+        (&source).rewind().map_err(TransferError::unreadable(&new.path))?;
+        encrypt(&source, size, &new.clean_name(), safe_media_type(&start, ""), new, folder)
+    };
+    let mut encrypted = if new.as_file || !is_media(&start) {
+        encrypt_unchanged()
     } else {
         let mut original = Vec::with_capacity(size as usize);
-        source.take(size).read_to_end(&mut original).map_err(TransferError::unreadable(&new.path))?;
-        seal_media(original, new, folder)?
+        (&source).take(size).read_to_end(&mut original).map_err(TransferError::unreadable(&new.path))?;
+        seal_media(original, new, folder)
     };
+    // Programs for 0.3 send such files, so only those that ask for it get a refusal.
+    let keeps_metadata = matches!(encrypted, Err(TransferError::MetadataUnremovable)) && !new.refuse_metadata;
+    if keeps_metadata {
+        tracing::warn!("a picture or video is sent as it is, and may have a location that cannot be removed");
+        encrypted = encrypt_unchanged();
+    }
+    let (file, copy) = encrypted?;
     // A caption that is too long fails now, and not after the upload.
     Draft::message(&new.text, new.reply_to.clone(), Some(file.clone()))?;
-    Ok((file, copy))
+    Ok(Sealed { file, copy, keeps_metadata })
 }
 
 /// Encrypts a picture or video without its metadata.

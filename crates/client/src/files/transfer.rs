@@ -20,10 +20,12 @@ pub struct NewFile {
     /// The caption. It may be empty.
     pub text: String,
     pub reply_to: Option<Reference>,
-    /// `true` keeps the bytes of a picture or video, including its location. Otherwise it loses its metadata, or fails with
-    /// [`TransferError::MetadataUnremovable`]. A JPEG, PNG or WebP of up to 50 megapixels is also turned upright and encoded
-    /// again, and gets a thumbnail. A GIF gets the thumbnail, too.
+    /// `true` keeps the bytes of a picture or video, including its location. Otherwise it loses its metadata. A JPEG, PNG or
+    /// WebP of up to 50 megapixels is also turned upright and encoded again, and gets a thumbnail. A GIF gets the thumbnail, too.
     pub as_file: bool,
+    /// `true` fails with [`TransferError::MetadataUnremovable`] if the metadata cannot be removed. Otherwise such a file is sent
+    /// as it is, with [`Transfer::keeps_metadata`] and a warning in the log.
+    pub refuse_metadata: bool,
     /// Data for the application, as in [`crate::NewMessage`]. Each [`Transfer`] and the message's result repeat it.
     pub reference: Option<Bytes>,
 }
@@ -48,6 +50,9 @@ pub struct Transfer {
     /// Size of the file in bytes. It is 0 while an upload is being prepared.
     pub size: u64,
     pub state: TransferState,
+    /// `true` if the upload is a picture or video whose location could not be removed. It is known from the first
+    /// [`TransferState::Running`] on, and is not repeated after a restart.
+    pub keeps_metadata: bool,
 }
 
 /// State of a [`Transfer`].
@@ -90,6 +95,7 @@ impl NewFile {
             text: String::new(),
             reply_to: None,
             as_file: false,
+            refuse_metadata: false,
             reference: None,
         }
     }

@@ -21,7 +21,7 @@ use super::download::download;
 use super::error::TransferError;
 use super::folder::{self, Folder, Scratch, blocking};
 use super::http::{FileServer, Report, TicketReply};
-use super::seal::seal;
+use super::seal::{Sealed, seal};
 use super::transfer::{NewFile, Transfer, TransferNumber, TransferState, Upload};
 use super::upload::upload;
 use crate::connect::Connector;
@@ -60,7 +60,7 @@ pub(crate) enum TransferEvent {
 
 /// Result of a task.
 pub(crate) enum Finished {
-    Sealed(Box<FileInfo>, Scratch),
+    Sealed(Box<Sealed>),
     Uploaded,
     Saved(Scratch),
 }
@@ -123,6 +123,7 @@ impl Transfers {
             done: 0,
             size: 0,
             state: TransferState::Preparing,
+            keeps_metadata: false,
         };
         Ok(self.add(transfer, Stage::Seal(file)))
     }
@@ -308,8 +309,7 @@ impl Transfers {
         job.task = match &job.stage {
             Stage::Seal(file) => {
                 let file = file.clone();
-                let sealed =
-                    move || seal(&file, &folder).map(|(file, copy)| Finished::Sealed(Box::new(file), copy));
+                let sealed = move || seal(&file, &folder).map(|sealed| Finished::Sealed(Box::new(sealed)));
                 Some(self.tasks.spawn(blocking(sealed)))
             }
             Stage::Upload(Upload { file, .. }) => {
@@ -355,9 +355,11 @@ impl Transfers {
         let Some(job) = self.jobs.get_mut(&number) else { return }; // The caller has just found the job.
         job.task = None;
         match (finished, &job.stage) {
-            (Finished::Sealed(file, copy), Stage::Seal(new)) => {
+            (Finished::Sealed(sealed), Stage::Seal(new)) => {
+                let Sealed { file, copy, keeps_metadata } = *sealed;
+                job.transfer.keeps_metadata = keeps_metadata;
                 let NewFile { to, text, reply_to, reference, .. } = new.clone();
-                let upload = Upload { number, to, text, reply_to, reference, file: *file };
+                let upload = Upload { number, to, text, reply_to, reference, file };
                 copy.keep();
                 self.unstored.push(UploadChange::Put(Box::new(upload.clone())));
                 job.stage = Stage::Store(upload);
@@ -403,6 +405,7 @@ fn running(number: TransferNumber, with: Target, file: &FileInfo) -> Transfer {
         done: 0,
         size: file.size,
         state: TransferState::Running,
+        keeps_metadata: false,
     }
 }
 

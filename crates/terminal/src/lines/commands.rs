@@ -34,6 +34,8 @@ pub(super) struct Commands<'a> {
     pub(super) user: &'a UserId,
     pub(super) to: Option<&'a UserId>,
     pub(super) tally: &'a mut Tally,
+    /// `true` if a script gives the commands.
+    pub(super) is_piped: bool,
 }
 
 /// Returns the name and the argument of one of these commands, `None` for other lines.
@@ -74,6 +76,7 @@ impl Commands<'_> {
             "file" | "original" => {
                 let mut file = NewFile::new(self.target()?, required()?);
                 file.as_file = name == "original";
+                file.refuse_metadata = !self.is_piped;
                 self.tally.transfers.insert(client.send_file(file).await?);
             }
             "save" => {

@@ -90,6 +90,9 @@ pub(super) fn change(content: &Content, quote: impl Fn(&Reference) -> String) ->
 pub(super) fn transfer(transfer: &Transfer) -> Option<String> {
     let name = excerpt(&transfer.name);
     Some(match &transfer.state {
+        TransferState::Running if transfer.done == 0 && transfer.keeps_metadata => {
+            format!("! {name} may have a location that cannot be removed, and is sent as it is")
+        }
         TransferState::Running if transfer.done == 0 => {
             let direction = if transfer.is_upload { "sending" } else { "downloading" };
             format!("  … {direction} {name} ({}); /cancel ends it", size(transfer.size))

@@ -34,8 +34,7 @@ impl Screen {
     /// Executes a typed line. Returns `true` if it is `/quit`.
     pub(super) async fn line(&mut self, client: &Client, text: &str) -> Result<bool> {
         if let Some(text) = text_with_slash(text) {
-            self.send(client, text).await?;
-            return Ok(false);
+            return self.send(client, text).await.map(|()| false);
         }
         if has_surplus_words(text) {
             self.warn("the words behind this command are not sent; // before a text or --literal sends it");
@@ -50,8 +49,13 @@ impl Screen {
             return Ok(false);
         }
         if let Some((name, argument)) = commands::parse(text) {
-            let mut commands =
-                Commands { client, user: &self.user, to: self.to.as_ref(), tally: &mut self.tally };
+            let mut commands = Commands {
+                client,
+                user: &self.user,
+                to: self.to.as_ref(),
+                tally: &mut self.tally,
+                is_piped: self.is_piped,
+            };
             if let Err(why) = commands.run(name, argument).await {
                 self.refuse(why);
             }
@@ -61,12 +65,7 @@ impl Screen {
         match (words.next(), words.next()) {
             (None, _) => {}
             (Some("/quit"), _) => return Ok(true),
-            (Some("/help"), _) => {
-                print_line!("{HELP}");
-                for (name, takes, what) in commands::COMMANDS.into_iter().chain(encryption::COMMANDS) {
-                    print_line!("  {:<15} {what}", format!("/{name} {takes}"));
-                }
-            }
+            (Some("/help"), _) => show_help(),
             (Some("/to"), Some(name)) => match UserId::new(name) {
                 Ok(user) => self.write_to(user),
                 Err(error) => self.refuse(error),
@@ -178,6 +177,13 @@ impl Screen {
             None => self.refuse("choose whom with /to USER first"),
         }
         Ok(())
+    }
+}
+
+fn show_help() {
+    print_line!("{HELP}");
+    for (name, takes, what) in commands::COMMANDS.into_iter().chain(encryption::COMMANDS) {
+        print_line!("  {:<15} {what}", format!("/{name} {takes}"));
     }
 }
 
