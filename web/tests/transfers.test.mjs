@@ -58,6 +58,13 @@ async function hasCopy(profile, user, id) {
   return part !== undefined;
 }
 
+test('an upload gives its `ref` back with the result', LIMIT, async () => {
+  const [ann] = await Promise.all([device('a0'), device('b0')]);
+  const sent = next(ann, 'sent');
+  await ann.files.upload({ to: 'b0', name: 'plan', blob: new Blob(['plan']), ref: { order: 7 } });
+  assert.deepEqual((await sent).ref, { order: 7 });
+});
+
 test('only pictures and sounds get their type, and the copies go with the message', LIMIT, async () => {
   const profiles = [newProfile(), newProfile()];
   const [ann, bob] = await Promise.all(['a1', 'b1'].map((user, at) => device(user, profiles[at])));

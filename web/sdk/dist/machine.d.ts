@@ -267,7 +267,7 @@ export declare function loadMachine(source?: BufferSource | URL | string): Promi
 /** Returns the names of the commands that the loaded module accepts. */
 export declare function machineCommands(): ReadonlySet<string>;
 /** Throws the error with which the machine would refuse the fields of a send. */
-export declare function checkSend(send: Command): void;
+export declare function checkSend({ ref, ...send }: Command): void;
 export declare function withEntropy<T>(use: (bytes: Uint8Array) => T, length?: number): T;
 /** One device of a user. */
 export declare class Machine {

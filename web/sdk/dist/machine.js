@@ -32,8 +32,8 @@ export function machineCommands() {
     return new Set(commands());
 }
 /** Throws the error with which the machine would refuse the fields of a send. */
-export function checkSend(send) {
-    const refusal = check(JSON.stringify({ send }));
+export function checkSend({ ref, ...send }) {
+    const refusal = check(JSON.stringify({ send, ref }));
     if (refusal !== undefined)
         throw IrisError.refused(JSON.parse(refusal));
 }

@@ -233,8 +233,8 @@ export function machineCommands(): ReadonlySet<string> {
 }
 
 /** Throws the error with which the machine would refuse the fields of a send. */
-export function checkSend(send: Command): void {
-  const refusal = check(JSON.stringify({ send }));
+export function checkSend({ ref, ...send }: Command): void {
+  const refusal = check(JSON.stringify({ send, ref }));
   if (refusal !== undefined) throw IrisError.refused(JSON.parse(refusal) as Refusal);
 }
 
