@@ -183,6 +183,8 @@ fn built(root: &Path, build: impl Fn(&Path) -> Result<Outcome>, folder: &str, na
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used)]
+
     use super::*;
 
     #[test]

@@ -36,7 +36,7 @@ pub(crate) fn cluster(root: &Path) -> Result<Outcome> {
     let Some(system) = package::debian_system(root, DEBIAN_12, &dependencies)? else {
         return Ok(Outcome::Skipped(package::NO_DEBIAN.to_owned()));
     };
-    let Some(packages) = write_packages(root, None, "package-cluster-test")? else {
+    let Some(packages) = write_packages(root, "package-cluster-test")? else {
         return Ok(Outcome::Skipped(package::NO_PATRONI.to_owned()));
     };
     let mut script = Command::new(root.join("deploy/test/cluster.sh"));
@@ -44,13 +44,12 @@ pub(crate) fn cluster(root: &Path) -> Result<Outcome> {
     process::run(script, LIMIT)
 }
 
-/// Runs `deploy/test/install.sh`, which installs both packages in a fresh Debian 12 and 13. They have `binary`, or else a build
-/// without optimisation.
-pub(crate) fn fresh_debian(root: &Path, binary: Option<&Path>) -> Result<Outcome> {
+/// Runs `deploy/test/install.sh`, which installs both packages in a fresh Debian 12 and 13.
+pub(crate) fn fresh_debian(root: &Path) -> Result<Outcome> {
     if let skipped @ Outcome::Skipped(_) = package::prepare_test(&[PROGRAMS, FOR_PACKAGES].concat())? {
         return Ok(skipped);
     }
-    let Some(packages) = write_packages(root, binary, "package-install-test")? else {
+    let Some(packages) = write_packages(root, "package-install-test")? else {
         return Ok(Outcome::Skipped(package::NO_PATRONI.to_owned()));
     };
     let mut script = Command::new(root.join("deploy/test/install.sh"));
@@ -66,8 +65,8 @@ pub(crate) fn fresh_debian(root: &Path, binary: Option<&Path>) -> Result<Outcome
 }
 
 /// Writes both packages into `folder` of the target directory, and returns its path. Returns `None` without Patroni.
-fn write_packages(root: &Path, binary: Option<&Path>, folder: &str) -> Result<Option<PathBuf>> {
-    let binary = binary.map_or_else(|| build::program(root, "iris"), |binary| Ok(binary.to_owned()))?;
+fn write_packages(root: &Path, folder: &str) -> Result<Option<PathBuf>> {
+    let binary = build::program(root, "iris")?;
     let directory = process::target_directory(root).join(folder);
     let package = package::write(root, &binary, &directory, package::TEST_COMPRESSION)?;
     Ok(package::write_database(root, &package)?.map(|_| directory))

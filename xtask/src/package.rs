@@ -9,7 +9,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 
 use crate::outcome::Outcome;
-use crate::{build, chaos, prerequisites, process, web};
+use crate::{build, chaos, prerequisites, process, tools, web};
 
 /// Programs that build the package, each with an argument that shows if it is installed, and its Debian package.
 const BUILDING: &[(&str, &str, &str)] =
@@ -109,7 +109,7 @@ pub(crate) fn operations(root: &Path, binary: Option<&Path>) -> Result<Outcome> 
     if web::packages(root)?.is_failed() {
         return Ok(Outcome::FAILED);
     }
-    let mut script = Command::new(root.join("deploy/test/operations.sh"));
+    let mut script = tools::command(root, root.join("deploy/test/operations.sh"));
     script.arg(package).arg(system);
     process::run(script, LIMIT)
 }

@@ -192,6 +192,8 @@ fn print_progress(taken: Duration, processes: &Descendants) {
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used)]
+
     use super::*;
 
     #[test]

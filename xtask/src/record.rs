@@ -141,6 +141,8 @@ impl Version {
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used)]
+
     use super::Selection::{All, Changed};
     use super::*;
 

@@ -97,7 +97,7 @@ pub(crate) const PHASES: &[Phase] = &[
             Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak, SCENARIOS) },
             Step { name: "faults in a cluster", from: Full, work: Fixed(chaos::briefly, SCENARIOS) },
             Step { name: "package on a fresh system", from: Full, work: Fixed(package::try_out, DEPLOYMENTS) },
-            Step { name: "packages on debian 12 and 13", from: Full, work: Fixed(|root| deployments::fresh_debian(root, None), DEPLOYMENTS) },
+            Step { name: "packages on debian 12 and 13", from: Full, work: Fixed(deployments::fresh_debian, DEPLOYMENTS) },
             Step { name: "cluster from its guide", from: Full, work: Fixed(deployments::cluster, DEPLOYMENTS) },
             Step { name: "helm chart", from: Full, work: Fixed(deployments::chart, DEPLOYMENTS) },
         ],

@@ -30,6 +30,7 @@ const STANDARD: &[(&str, &str)] = &[
     ("history.browser.test.mjs", "."),
     ("chatting.browser.test.mjs", "people reply, react, edit and delete"),
     ("files.browser.test.mjs", "a turned photo arrives upright"),
+    ("files.browser.test.mjs", "a file that is not drawn again"),
     ("habits.browser.test.mjs", "a chat follows the keyboard"),
     ("habits.browser.test.mjs", "a pasted list is corrected"),
     ("releases.browser.test.mjs", "unsent messages, the draft and the theme are there"),

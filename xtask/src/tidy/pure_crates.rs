@@ -20,6 +20,7 @@ pub(super) const PURE: &[&str] = &[
     "crates/client-json",
     "crates/link",
     "crates/e2ee",
+    "crates/media",
     "testing/checkers",
 ];
 /// Names that must not occur in the pure crates, except in tests.

@@ -21,6 +21,8 @@ pub(crate) fn assets() -> Assets {
 
 #[cfg(test)]
 mod tests {
+    #![allow(clippy::unwrap_used)]
+
     use std::io::Read;
 
     use super::*;
