@@ -300,7 +300,7 @@ mod tests {
     fn register_has_its_documented_layout() {
         let engine = MemoryEngine::new().engine();
         start(&engine, 256, 7).unwrap();
-        let expected = [&[0, 2, 0, 0, 0, 0][..], &[7; 8], &[0, 0, 1, 0], &[0, 0, 0, 0, 0, 0, 0, 9]].concat();
+        let expected = [&[0, 3, 0, 0, 0, 0][..], &[7; 8], &[0, 0, 1, 0], &[0, 0, 0, 0, 0, 0, 0, 9]].concat();
         assert_eq!(engine.registers.read(KEY).unwrap().unwrap().bytes, expected);
     }
 
