@@ -9,6 +9,7 @@
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use rustix::process::{Pid, Signal, getuid, kill_process};
@@ -46,11 +47,7 @@ impl PostgresServer {
     #[must_use]
     pub fn start(settings: &str) -> Self {
         let mut server = Self::new("primary");
-        let data = server.data();
-        let data = data.to_str().unwrap();
-        let arguments =
-            ["-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"];
-        run(program("initdb").args(arguments));
+        create_data(&server.data());
         server.configure(&format!("{SETTINGS}{settings}"));
         server.restart();
         server
@@ -235,6 +232,36 @@ impl PostgresServer {
 impl Drop for PostgresServer {
     fn drop(&mut self) {
         self.kill();
+    }
+}
+
+/// Creates an empty data directory. `initdb` takes ten times as long as a copy, so its result is kept beside the test programs.
+/// Copies have the same system identifier, so a process gets only one.
+fn create_data(data: &Path) {
+    static HAS_COPY: AtomicBool = AtomicBool::new(false);
+    let initialise = || {
+        let arguments = ["-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync", "-D"];
+        run(program("initdb").args(arguments).arg(data));
+    };
+    if HAS_COPY.swap(true, Ordering::Relaxed) {
+        return initialise();
+    }
+    let version = run(program("initdb").arg("--version"));
+    let name = format!("{} for user {}", version.trim(), getuid().as_raw());
+    let template = std::env::current_exe().unwrap().with_file_name(name);
+    if template.exists() {
+        run(Command::new("cp").arg("-a").arg(template).arg(data));
+        // A cache of the build may not keep the owners.
+        if getuid().is_root() {
+            run(Command::new("chown").args(["-R", "postgres:"]).arg(data));
+        }
+    } else {
+        initialise();
+        let unfinished = tempfile::tempdir_in(template.parent().unwrap()).unwrap();
+        let copy = unfinished.path().join("data");
+        run(Command::new("cp").arg("-a").arg(data).arg(&copy));
+        // It fails if another test was faster.
+        let _ = std::fs::rename(copy, template);
     }
 }
 
