@@ -7,7 +7,11 @@ set -euo pipefail
 if [[ ${1-} != --inside ]]; then
     mkdir -p ~/cargo-registry
     trap 'sudo chown -R "$(id -u):$(id -g)" . ~/cargo-registry' EXIT
-    docker run --rm --init --privileged --shm-size 2g --env CI --env CARGO_INCREMENTAL=0 --env CARGO_PROFILE_DEV_DEBUG=false \
+    tools=()
+    if micromamba=$(command -v micromamba); then
+        tools=(--volume "$micromamba:/usr/local/bin/micromamba:ro")
+    fi
+    docker run --rm --init --privileged --shm-size 2g --env CI --env CARGO_INCREMENTAL=0 "${tools[@]}" \
         --env CARGO_HOME=/usr/local/cargo --volume "$PWD:/iris" --volume ~/cargo-registry:/usr/local/cargo/registry --workdir /iris \
         docker.io/library/debian:12 .github/in-debian.sh --inside "$@"
     exit

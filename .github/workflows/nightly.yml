@@ -17,7 +17,11 @@ jobs:
         run: sudo rm -rf /usr/local/lib/android /usr/local/.ghcup /usr/share/dotnet
       - uses: actions/checkout@v5
         with:
-          # The upgrade test builds the latest release from its commit.
+          # The upgrade test builds earlier releases from their commits.
           fetch-depth: 0
           persist-credentials: false
+      # It installs the tools that Debian lacks.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: .github/in-debian.sh cargo xtask test --full
