@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use iris_client::{
-    Client, ClientError, ContentError, FileInfo, NewFile, Reference, Target, Transfer, TransferError,
-    TransferState,
+    Client, ClientError, ContentError, FileInfo, MetadataFallback, NewFile, Reference, Target, Transfer,
+    TransferError, TransferState,
 };
 use iris_client_json::{BadCommand, ErrorEvent};
 use iris_types::ErrorCode;
@@ -76,14 +76,13 @@ impl Lookups {
     }
 }
 
-pub(crate) fn new_file(to: Target, file: Value) -> Result<NewFile, BadCommand> {
+pub(crate) fn new_file(to: Target, file: Value) -> Result<(NewFile, MetadataFallback), BadCommand> {
     let Source { path, name, as_file, refuse_metadata } = serde_json::from_value(file)
         .map_err(|_| bad("file has a path, and may have a name, as_file and refuse_metadata"))?;
     let mut file = NewFile::new(to, path);
     file.name = name;
     file.as_file = as_file;
-    file.refuse_metadata = refuse_metadata;
-    Ok(file)
+    Ok((file, if refuse_metadata { MetadataFallback::Refuse } else { MetadataFallback::Warn }))
 }
 
 pub(crate) fn destination(fields: Map<String, Value>) -> Result<PathBuf, BadCommand> {

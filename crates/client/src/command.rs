@@ -11,7 +11,7 @@ use iris_client_core::{
 use iris_types::{ConversationId, MessageId, Target};
 use tokio::sync::{broadcast, oneshot};
 
-use crate::{Closed, NewFile, TransferNumber};
+use crate::{Closed, MetadataFallback, NewFile, TransferNumber};
 
 /// Channel on which the driver replies to `Client::ask` with the query's number, or the reason for rejecting it.
 type QueryReply = oneshot::Sender<Result<QueryNumber, QueryError>>;
@@ -28,6 +28,7 @@ pub(crate) enum Command {
     },
     SendFile {
         file: Box<NewFile>,
+        fallback: MetadataFallback,
         reply: oneshot::Sender<Result<TransferNumber, SendError>>,
     },
     Download {

@@ -6,7 +6,7 @@ use iris_client_core::{Draft, FileInfo, MessageNumber, NewMessage, Reference};
 use iris_types::{Body, Target};
 
 use crate::command::Command;
-use crate::{Client, ClientError, ComposeError, NewFile, TransferNumber};
+use crate::{Client, ClientError, ComposeError, MetadataFallback, NewFile, TransferNumber};
 
 /// These methods send a message like [`Client::send`]: also without a connection, and with a `ClientEvent::Settled` as the
 /// result. [`crate::ContentError::of_refusal`] explains a failure there. They need encryption. For a `reference` or a
@@ -73,12 +73,24 @@ impl Client {
 /// end.
 impl Client {
     /// Begins to send a file of at most 100 MiB, and returns at once. This also works without a connection. Files are sent in
-    /// the order of these calls.
+    /// the order of these calls. A location that cannot be removed gets [`MetadataFallback::Warn`].
     ///
     /// # Errors
     /// [`ClientError::Send`] if too many transfers wait, or the reference is too long.
     pub async fn send_file(&self, file: NewFile) -> Result<TransferNumber, ClientError> {
-        Ok(self.call(|reply| Command::SendFile { file: Box::new(file), reply }).await??)
+        self.send_file_with(file, MetadataFallback::Warn).await
+    }
+
+    /// Begins to send a file as [`Self::send_file`] does, with a choice for a location that cannot be removed.
+    ///
+    /// # Errors
+    /// As [`Self::send_file`].
+    pub async fn send_file_with(
+        &self,
+        file: NewFile,
+        fallback: MetadataFallback,
+    ) -> Result<TransferNumber, ClientError> {
+        Ok(self.call(|reply| Command::SendFile { file: Box::new(file), fallback, reply }).await??)
     }
 
     /// Begins to download the file of a message, and returns at once. Nothing is saved before the whole file is checked, and

@@ -232,8 +232,8 @@ impl Driver {
                 Ok(number) => drop(self.accepting.insert(number, reply)),
                 Err(error) => drop(reply.send(Err(error))),
             },
-            Some(Command::SendFile { file, reply }) => {
-                let _ = reply.send(self.transfers.send_file(*file));
+            Some(Command::SendFile { file, fallback, reply }) => {
+                let _ = reply.send(self.transfers.send_file(*file, fallback));
             }
             Some(Command::Download { with, file, destination, reply }) => {
                 let _ = reply.send(self.transfers.download(with, *file, destination));

@@ -17,5 +17,5 @@ mod upload;
 pub use error::TransferError;
 pub(crate) use folder::Folder;
 pub(crate) use transfer::Upload;
-pub use transfer::{NewFile, Transfer, TransferNumber, TransferState};
+pub use transfer::{MetadataFallback, NewFile, Transfer, TransferNumber, TransferState};
 pub(crate) use transfers::{TransferEvent, Transfers, UploadChange};

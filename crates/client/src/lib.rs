@@ -178,7 +178,7 @@ pub use deprecated::{
 };
 pub use error::{ClientError, ComposeError, ConnectError, DatabaseError, TokenError};
 pub use events::{Event, Events, Update};
-pub use files::{NewFile, Transfer, TransferError, TransferNumber, TransferState};
+pub use files::{MetadataFallback, NewFile, Transfer, TransferError, TransferNumber, TransferState};
 pub use iris_client_core::{
     Alarm, Anchor, ChatSummary, ClientEvent, Contact, Content, ContentError, ConversationEncryption,
     ConversationsQuery, DecryptedNumber, Details, DeviceState, Draft, EncryptionConfig, EncryptionEvent,

@@ -24,7 +24,8 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 use iris_client::{
-    Client, ClientError, ClientEvent, Event, Events, NewFile, NewMessage, Refusal, TimelineQuery, Update,
+    Client, ClientError, ClientEvent, Event, Events, MetadataFallback, NewFile, NewMessage, Refusal,
+    TimelineQuery, Update,
 };
 use iris_client_commands::{CLIENT_PANICKED, Ended, Tally};
 use iris_server_files::wall;
@@ -288,8 +289,7 @@ impl Screen {
                     file.text = caption;
                     file.reply_to = reply_to;
                     file.as_file = as_file;
-                    file.refuse_metadata = true;
-                    let begun = self.client.send_file(file).await;
+                    let begun = self.client.send_file_with(file, MetadataFallback::Refuse).await;
                     self.taken(begun)?;
                 }
                 Effect::Save { with, file, path } => {

@@ -3,8 +3,9 @@
 use std::path::PathBuf;
 
 use iris_client::{
-    Anchor, Body, Client, ClientError, ClientEvent, ConversationId, ErrorCode, Event, FileInfo, NewFile,
-    NewMessage, PresenceTarget, Query, QueryError, QueryNumber, Reference, Target, TimelineQuery, UserId,
+    Anchor, Body, Client, ClientError, ClientEvent, ConversationId, ErrorCode, Event, FileInfo,
+    MetadataFallback, NewFile, NewMessage, PresenceTarget, Query, QueryError, QueryNumber, Reference, Target,
+    TimelineQuery, UserId,
 };
 use iris_client_json::{About, BadCommand, Command, HookCommand, Place, reference_bytes};
 use iris_types::limits::QUERIES_MAX;
@@ -75,10 +76,10 @@ impl<O: Output> Script<O> {
                 self.send(NewMessage { id, durability, ..NewMessage::new(to, body) }, reference).await
             }
             Command::SendFile { to, text, reply_to, file } => match files::new_file(to, file) {
-                Ok(mut file) => {
+                Ok((mut file, fallback)) => {
                     file.text = text;
                     file.reply_to = reply_to;
-                    self.send_file(file, reference).await
+                    self.send_file(file, fallback, reference).await
                 }
                 Err(bad) => self.writer.error(bad, reference.as_ref()),
             },
@@ -228,9 +229,14 @@ impl<O: Output> Script<O> {
         }
     }
 
-    async fn send_file(&mut self, mut file: NewFile, reference: Option<Value>) -> Result<()> {
+    async fn send_file(
+        &mut self,
+        mut file: NewFile,
+        fallback: MetadataFallback,
+        reference: Option<Value>,
+    ) -> Result<()> {
         file.reference = reference.as_ref().map(reference_bytes);
-        match self.client.send_file(file).await {
+        match self.client.send_file_with(file, fallback).await {
             Ok(number) => _ = self.writer.tally.transfers.insert(number),
             Err(error) => self.refused(error, reference)?,
         }

@@ -12,7 +12,7 @@ use iris_types::limits::FILE_BYTES_MAX;
 use super::error::TransferError;
 use super::folder::{Folder, Scratch};
 use super::picture;
-use super::transfer::NewFile;
+use super::transfer::{MetadataFallback, NewFile};
 use crate::clock::random;
 
 /// An encrypted file.
@@ -25,7 +25,11 @@ pub(crate) struct Sealed {
 }
 
 /// Makes the durable encrypted copy of a file. Blocks.
-pub(super) fn seal(new: &NewFile, folder: &Folder) -> Result<Sealed, TransferError> {
+pub(super) fn seal(
+    new: &NewFile,
+    fallback: MetadataFallback,
+    folder: &Folder,
+) -> Result<Sealed, TransferError> {
     let (source, size, start) = open(&new.path).map_err(TransferError::unreadable(&new.path))?;
     if size > FILE_BYTES_MAX {
         return Err(TransferError::TooLarge);
@@ -42,7 +46,8 @@ pub(super) fn seal(new: &NewFile, folder: &Folder) -> Result<Sealed, TransferErr
         seal_media(original, new, folder)
     };
     // Programs for 0.3 send such files, so only those that ask for it get a refusal.
-    let keeps_metadata = matches!(encrypted, Err(TransferError::MetadataUnremovable)) && !new.refuse_metadata;
+    let keeps_metadata =
+        matches!(encrypted, Err(TransferError::MetadataUnremovable)) && fallback == MetadataFallback::Warn;
     if keeps_metadata {
         tracing::warn!("a picture or video is sent as it is, and may have a location that cannot be removed");
         encrypted = encrypt_unchanged();

@@ -23,11 +23,18 @@ pub struct NewFile {
     /// `true` keeps the bytes of a picture or video, including its location. Otherwise it loses its metadata. A JPEG, PNG or
     /// WebP of up to 50 megapixels is also turned upright and encoded again, and gets a thumbnail. A GIF gets the thumbnail, too.
     pub as_file: bool,
-    /// `true` fails with [`TransferError::MetadataUnremovable`] if the metadata cannot be removed. Otherwise such a file is sent
-    /// as it is, with [`Transfer::keeps_metadata`] and a warning in the log.
-    pub refuse_metadata: bool,
     /// Data for the application, as in [`crate::NewMessage`]. Each [`Transfer`] and the message's result repeat it.
     pub reference: Option<Bytes>,
+}
+
+/// The treatment of a picture or video whose metadata cannot be removed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum MetadataFallback {
+    /// It is sent as it is, with [`Transfer::keeps_metadata`] and a warning in the log.
+    Warn,
+    /// It fails with [`TransferError::MetadataUnremovable`].
+    Refuse,
 }
 
 /// Number of a transfer. An upload keeps it over restarts. Numbers of ended transfers may be used again after a restart.
@@ -95,7 +102,6 @@ impl NewFile {
             text: String::new(),
             reply_to: None,
             as_file: false,
-            refuse_metadata: false,
             reference: None,
         }
     }

@@ -22,7 +22,7 @@ use super::error::TransferError;
 use super::folder::{self, Folder, Scratch, blocking};
 use super::http::{FileServer, Report, TicketReply};
 use super::seal::{Sealed, seal};
-use super::transfer::{NewFile, Transfer, TransferNumber, TransferState, Upload};
+use super::transfer::{MetadataFallback, NewFile, Transfer, TransferNumber, TransferState, Upload};
 use super::upload::upload;
 use crate::connect::Connector;
 
@@ -72,7 +72,7 @@ struct Job {
 }
 
 enum Stage {
-    Seal(NewFile),
+    Seal(NewFile, MetadataFallback),
     /// The upload waits until its row is durable.
     Store(Upload),
     Upload(Upload),
@@ -110,7 +110,11 @@ impl Transfers {
         transfers
     }
 
-    pub(crate) fn send_file(&mut self, file: NewFile) -> Result<TransferNumber, SendError> {
+    pub(crate) fn send_file(
+        &mut self,
+        file: NewFile,
+        fallback: MetadataFallback,
+    ) -> Result<TransferNumber, SendError> {
         if file.reference.as_ref().is_some_and(|reference| reference.len() > REFERENCE_BYTES_MAX) {
             return Err(SendError::ReferenceTooLong(REFERENCE_BYTES_MAX));
         }
@@ -125,7 +129,7 @@ impl Transfers {
             state: TransferState::Preparing,
             keeps_metadata: false,
         };
-        Ok(self.add(transfer, Stage::Seal(file)))
+        Ok(self.add(transfer, Stage::Seal(file, fallback)))
     }
 
     pub(crate) fn download(
@@ -160,7 +164,7 @@ impl Transfers {
 
     /// Returns `true` if a file would be lost by closing now, because it has no durable row yet.
     pub(crate) fn is_preparing(&self) -> bool {
-        self.jobs.values().any(|job| matches!(job.stage, Stage::Seal(_) | Stage::Store(_)))
+        self.jobs.values().any(|job| matches!(job.stage, Stage::Seal(..) | Stage::Store(_)))
     }
 
     /// Waits for the next event. The call can be cancelled without losing one.
@@ -272,7 +276,7 @@ impl Transfers {
         let sent = || id.map(|id| Reference::Sent { from: self.user.clone(), id });
         for job in self.jobs.values_mut() {
             match &mut job.stage {
-                Stage::Seal(file) if file.reply_to == unsent => file.reply_to = sent(),
+                Stage::Seal(file, _) if file.reply_to == unsent => file.reply_to = sent(),
                 Stage::Store(upload) | Stage::Upload(upload) | Stage::Send(upload)
                     if upload.reply_to == unsent =>
                 {
@@ -307,9 +311,11 @@ impl Transfers {
         let reports = self.report_sender.clone();
         let server = FileServer::new(number, self.connector.clone(), reports, Arc::clone(&self.disconnected));
         job.task = match &job.stage {
-            Stage::Seal(file) => {
+            Stage::Seal(file, fallback) => {
+                let fallback = *fallback;
                 let file = file.clone();
-                let sealed = move || seal(&file, &folder).map(|sealed| Finished::Sealed(Box::new(sealed)));
+                let sealed =
+                    move || seal(&file, fallback, &folder).map(|sealed| Finished::Sealed(Box::new(sealed)));
                 Some(self.tasks.spawn(blocking(sealed)))
             }
             Stage::Upload(Upload { file, .. }) => {
@@ -332,7 +338,7 @@ impl Transfers {
                 let asked = match stage {
                     Stage::Upload(Upload { file, .. }) => core.create_file(with, file.id, file.sealed_size()),
                     Stage::Download(file, _) => core.open_file(with, file.id),
-                    Stage::Seal(_) | Stage::Store(_) | Stage::Send(_) => return,
+                    Stage::Seal(..) | Stage::Store(_) | Stage::Send(_) => return,
                 };
                 match asked {
                     Ok(query) => drop(self.tickets.insert(query, reply)),
@@ -355,7 +361,7 @@ impl Transfers {
         let Some(job) = self.jobs.get_mut(&number) else { return }; // The caller has just found the job.
         job.task = None;
         match (finished, &job.stage) {
-            (Finished::Sealed(sealed), Stage::Seal(new)) => {
+            (Finished::Sealed(sealed), Stage::Seal(new, _)) => {
                 let Sealed { file, copy, keeps_metadata } = *sealed;
                 job.transfer.keeps_metadata = keeps_metadata;
                 let NewFile { to, text, reply_to, reference, .. } = new.clone();
@@ -386,7 +392,7 @@ impl Transfers {
         }
         transfer.state = state;
         match stage {
-            Stage::Seal(_) | Stage::Download(..) => self.news.push(transfer),
+            Stage::Seal(..) | Stage::Download(..) => self.news.push(transfer),
             Stage::Store(upload) | Stage::Upload(upload) | Stage::Send(upload) => {
                 self.unstored.push(UploadChange::Remove(upload.file.id, transfer));
             }

@@ -4,7 +4,9 @@
 use std::fmt::Display;
 
 use anyhow::{Context as _, Result};
-use iris_client::{Anchor, Client, Item, NewFile, Reference, Target, TimelineQuery, UserId};
+use iris_client::{
+    Anchor, Client, Item, MetadataFallback, NewFile, Reference, Target, TimelineQuery, UserId,
+};
 use iris_client_commands::Tally;
 use iris_stdio::print_line;
 use iris_types::limits::PAGE_ITEMS_MAX;
@@ -76,8 +78,8 @@ impl Commands<'_> {
             "file" | "original" => {
                 let mut file = NewFile::new(self.target()?, required()?);
                 file.as_file = name == "original";
-                file.refuse_metadata = !self.is_piped;
-                self.tally.transfers.insert(client.send_file(file).await?);
+                let fallback = if self.is_piped { MetadataFallback::Warn } else { MetadataFallback::Refuse };
+                self.tally.transfers.insert(client.send_file_with(file, fallback).await?);
             }
             "save" => {
                 let file_of = |item: &Item| item.message()?.file.clone();
