@@ -1,5 +1,4 @@
-//! Checks of structure and style over the text of the repository. They take under two seconds and do not compile
-//! anything.
+//! Checks of structure and style over the text of the repository. They take seconds, and compile nothing.
 //!
 //! Each check has a file, whose tests contain examples that fail. [`CHECKS`] lists all checks.
 
