@@ -24,8 +24,10 @@ static TARGET: LazyLock<&Target> = LazyLock::new(|| {
 libfuzzer_sys::fuzz_target!(init: write_seeds(), |input: &[u8]| TARGET.check(input));
 
 fn find_needle(input: &[u8]) {
-    let found = b"needle".iter().zip(input).take_while(|(letter, byte)| letter == byte).count();
-    assert!(found < b"needle".len(), "the input begins with the word");
+    let has = |place: usize| std::hint::black_box(input.get(place) == b"needle".get(place));
+    // Each letter needs a branch of its own: libFuzzer counts four to seven rounds of a loop as the same.
+    let is_found = has(0) && has(1) && has(2) && has(3) && has(4) && has(5);
+    assert!(!is_found, "the input begins with the word");
 }
 
 fn write_seeds() {
