@@ -17,8 +17,6 @@ use crate::recovery_key::RecoveryKey;
 /// the first one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endorsement {
-    /// Time of the list's first two entries.
-    at: Timestamp,
     entry: Vec<u8>,
     signature: [u8; SIGNATURE_BYTES],
 }
@@ -29,7 +27,7 @@ impl Endorsement {
         let entry =
             DeviceList::create(device, at).next_entry(key.list_change(), Signer::Device(device), at)?;
         let signature = key.signature_key().sign(Label::ENDORSEMENT, &[&entry]);
-        Ok(Self { at, entry, signature })
+        Ok(Self { entry, signature })
     }
 
     /// Reads an endorsement without checking any signature.
@@ -37,19 +35,14 @@ impl Endorsement {
         let mut reader = Reader::new(bytes, "endorsement of a device list");
         let entry = reader.sized()?.to_vec();
         let signature = *reader.array()?;
-        let Entry { number, at, change, .. } = Entry::decode(&entry)?;
+        let Entry { number, change, .. } = Entry::decode(&entry)?;
         reader.require(number == 2 && matches!(change, ListChange::RecoveryKey { .. }))?;
-        reader.end().map(|()| Self { at, entry, signature })
+        reader.end().map(|()| Self { entry, signature })
     }
 
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         Writer::default().sized(&self.entry).bytes(&self.signature).finish()
-    }
-
-    #[must_use]
-    pub const fn at(&self) -> Timestamp {
-        self.at
     }
 
     /// Returns the entry that names the recovery key.

@@ -17,6 +17,10 @@ fn entries(world: &World) -> usize {
     world.server.keys.get(&user("bot")).map_or(0, |keys| keys.entries.len())
 }
 
+fn endorsement(world: &World) -> Option<Bytes> {
+    world.server.keys.get(&user("bot"))?.values.get(b"endorsement/one".as_slice()).cloned()
+}
+
 /// Returns a world in which the first device was turned off as soon as `is_due` held.
 fn interrupted(is_due: impl Fn(&World) -> bool) -> World {
     let mut world = World::new(Versions::ALL);
@@ -77,9 +81,6 @@ fn first_device_that_starts_again_without_the_key_leaves_its_secrets_to_that_key
 
 #[test]
 fn slower_first_device_gives_up_the_key_of_its_endorsed_list() {
-    let endorsement = |world: &World| {
-        world.server.keys.get(&user("bot"))?.values.get(b"endorsement/one".as_slice()).cloned()
-    };
     let mut world = interrupted(|world| endorsement(world).is_some());
     let first_key = device_key(&world, 0).member().key;
     let faster = world.add_encrypted("bot", "two", with_key(1));
@@ -89,6 +90,22 @@ fn slower_first_device_gives_up_the_key_of_its_endorsed_list() {
     world.run_for_ms(20_000);
     assert_in_order(&world, &[0, faster]);
     assert_ne!(device_key(&world, 0).member().key, first_key);
+}
+
+#[test]
+fn device_begins_the_endorsed_list_although_the_server_hides_the_endorsement() {
+    for config in [with_key(1), with_key(2), EncryptionConfig::default()] {
+        let mut world = interrupted(|world| endorsement(world).is_some());
+        let hidden = Endorsement::decode(&endorsement(&world).unwrap()).unwrap();
+        world.change_keys("bot", |keys| drop(keys.values.remove(b"endorsement/one".as_slice())));
+        world.run_for_ms(20_000);
+        world.devices[0].encryption = Some(config);
+        world.restart(0);
+        while entries(&world) == 0 {
+            assert!(world.step(), "the device begins no list");
+        }
+        assert!(hidden.fits(&list(&world, "bot")));
+    }
 }
 
 #[test]

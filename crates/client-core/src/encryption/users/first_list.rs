@@ -5,7 +5,6 @@
 //! device with the same key recognises the unfinished list, names the key in it, and adds itself.
 
 use iris_e2ee::{DeviceList, Endorsement, RecoveryKey};
-use iris_types::DeviceId;
 use iris_types::keys::KeyRequest;
 use iris_types::limits::SHARED_VALUES_MAX;
 
@@ -19,22 +18,20 @@ impl Users {
     /// Returns the next write of a device whose user has no device list.
     pub(super) fn begin_first_list(&mut self, view: &View, cx: &mut Context<'_>) -> Option<KeyRequest> {
         let device = self.keys.key()?;
-        let mut list = DeviceList::create(device, cx.time);
-        if let Some(key) = &self.config.recovery_key {
-            let left = endorsement_of(&self.device, view).filter(|left| left.is_signed_by(key));
-            let endorsed = left
-                .and_then(|left| Some(DeviceList::create(device, left.at())).filter(|list| left.fits(list)));
-            match endorsed {
-                Some(endorsed) => list = endorsed,
-                // A thief of the token must not prevent the list by filling or overwriting the values.
-                None if self.check.is_stuck || view.values.len() >= SHARED_VALUES_MAX => {}
-                None => {
-                    let endorsement = Endorsement::new(device, key, cx.time).ok()?;
-                    // The device has to make the key's copy of the secrets even if it starts again without the key.
-                    self.keys.state.recovery_x_wing_key = key.x_wing_key();
-                    self.keys.store_state(cx);
-                    return Some(put(&endorsement_name(&self.device), endorsement.encode()));
-                }
+        // The time makes the list. A key must begin no other than the one that it has endorsed, which stays valid.
+        let time = self.keys.endorsed_at.get().copied().unwrap_or(cx.time);
+        let list = DeviceList::create(device, time);
+        // A thief of the token must not prevent the list by filling or overwriting the values.
+        let can_endorse = !self.check.is_stuck && view.values.len() < SHARED_VALUES_MAX;
+        if let Some(key) = self.config.recovery_key.as_ref().filter(|_| can_endorse) {
+            let name = endorsement_name(&self.device);
+            let endorsement = Endorsement::new(device, key, time).ok()?.encode();
+            if view.value(&name) != Some(&endorsement) {
+                self.keys.endorsed_at.replace(time, cx);
+                // The device has to make the key's copy of the secrets even if it starts again without the key.
+                self.keys.state.recovery_x_wing_key = key.x_wing_key();
+                self.keys.store_state(cx);
+                return Some(put(&name, endorsement));
             }
         }
         // Whoever finds the device list has to find prekeys, too.
@@ -44,10 +41,8 @@ impl Users {
     /// Replaces the key of a device that has endorsed a list, now that another device has begun the user's. Otherwise a later
     /// thief of this device would be a member of an endorsed list, from which nobody can remove the device.
     pub(super) fn abandon_endorsed_list(&mut self, cx: &mut Context<'_>) {
-        let state = &mut self.keys.state;
-        // Only an endorsement sets this before the device has an identity. The server could hide the endorsement itself.
-        if state.identity.is_none() && state.removed.is_none() && !state.recovery_x_wing_key.is_empty() {
-            state.recovery_x_wing_key.clear();
+        if self.keys.endorsed_at.get().is_some() {
+            self.keys.state.recovery_x_wing_key.clear();
             self.make_key(cx);
         }
     }
@@ -70,10 +65,7 @@ impl Users {
     /// has endorsed a list, too, and the server must not be able to move the user's devices into that one.
     fn endorsement(&self, view: &View) -> Option<Endorsement> {
         let list = self.own_list().filter(|_| self.former_lists(&self.user).is_empty())?;
-        endorsement_of(&first_member(list)?.device, view).filter(|endorsement| endorsement.fits(list))
+        let value = view.value(&endorsement_name(&first_member(list)?.device))?;
+        Endorsement::decode(value).ok().filter(|endorsement| endorsement.fits(list))
     }
-}
-
-fn endorsement_of(device: &DeviceId, view: &View) -> Option<Endorsement> {
-    Endorsement::decode(view.value(&endorsement_name(device))?).ok()
 }

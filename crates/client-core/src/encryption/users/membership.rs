@@ -241,6 +241,7 @@ impl Users {
     pub(super) fn enter_identity(&mut self, cx: &mut Context<'_>) {
         let identity = self.own_list().map(DeviceList::identity);
         if std::mem::replace(&mut self.keys.state.identity, identity) != identity {
+            self.keys.endorsed_at.take(cx);
             self.keys.drop_backups(cx);
             self.forget_root_keys(cx);
             self.keys.store_state(cx);

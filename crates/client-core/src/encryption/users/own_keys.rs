@@ -3,6 +3,7 @@
 //! ```text
 //! state: is listed 1 · removed 1 · identity 4+n · entries seen 4 · explained cursor 8 · signed prekey's hash 4+n
 //!        · has filled prekeys 1 · recovery X-Wing key 4+n · count 4 · seen sessions 1+n · count 4 · (device 1+n · is lost 1)
+//! endorsed at: time 8
 //! ```
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,7 +12,7 @@ use iris_e2ee::{
     CollectTree, DeviceKey, IdentityHash, InvitationSecret, KeyBackup, Malformed, PrekeySecrets, Reader,
     RecoveryKey, SecretBytes, Stored, Writer,
 };
-use iris_types::{DeviceId, Offset};
+use iris_types::{DeviceId, Offset, Timestamp};
 
 use crate::Config;
 use crate::defect::defect;
@@ -22,6 +23,7 @@ const DEVICE_KEY: &str = "u/device key";
 const PREKEYS: &str = "u/prekeys";
 const STATE: &str = "u/state";
 const STORED_STATE: Stored = Stored::new(131, "stored state of the device");
+const STORED_ENDORSED_AT: Stored = Stored::new(133, "stored time of an endorsed list");
 
 /// A value that is in the local database whenever it is in memory.
 #[derive(Debug)]
@@ -104,6 +106,8 @@ pub(super) struct OwnKeys {
     pub(super) invitation: Kept<InvitationSecret>,
     /// A recovery key that the user has not seen yet.
     pub(super) new_recovery_key: Kept<RecoveryKey>,
+    /// Time of the first device list that the device's key has endorsed, until the device has an identity.
+    pub(super) endorsed_at: Kept<Timestamp>,
     pub(super) state: State,
 }
 
@@ -137,6 +141,12 @@ impl OwnKeys {
                 RecoveryKey::from_stored,
                 RecoveryKey::to_stored,
             ),
+            endorsed_at: Kept::restore(
+                stored,
+                "u/endorsed at",
+                |bytes| Reader::stored(bytes, STORED_ENDORSED_AT)?.u64().map(Timestamp),
+                |time| Writer::stored(STORED_ENDORSED_AT, |writer| _ = writer.u64(time.0)),
+            ),
             state,
         }
     }
@@ -153,6 +163,7 @@ impl OwnKeys {
         cx.put(DEVICE_KEY.to_owned(), key.to_stored());
         self.device = Some((key, prekeys));
         self.store_prekeys(cx);
+        self.endorsed_at.take(cx);
         self.state.is_listed = false;
         self.state.removed = None;
         self.state.signed_prekey = None;
@@ -165,6 +176,7 @@ impl OwnKeys {
         cx.delete(DEVICE_KEY.to_owned());
         cx.delete(PREKEYS.to_owned());
         self.next_key.take(cx);
+        self.endorsed_at.take(cx);
         self.new_recovery_key.take(cx);
         self.state.is_listed = false;
         self.state.removed = Some(removal);
