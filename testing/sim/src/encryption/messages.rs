@@ -61,11 +61,11 @@ struct Conversation {
 }
 
 /// Place of a user in a group.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Standing {
-    Outside,
-    Invited,
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Standing {
     Member,
+    Invited,
+    Outside,
 }
 
 #[derive(Default)]

@@ -14,6 +14,11 @@ use iris_vnode::move_step::MovedRow;
 use iris_vnode::rows::{ConversationListRow, ListRowKind, split_list_key};
 use iris_vnode::seen::Subject;
 
+use super::messages::Standing;
+
+/// Changes of memberships, each with a cell that knows it.
+pub(super) type Changes = BTreeSet<(CellId, ConversationId, UserId, Seq, Standing)>;
+
 /// The facts about cells that the chunks of their logs have shown.
 #[derive(Default)]
 pub(super) struct Observed {
@@ -22,9 +27,9 @@ pub(super) struct Observed {
     /// The messages that have entered inboxes, each with the cell and the owner, and `true` if that was a member.
     pub(super) entries: BTreeSet<(CellId, ConversationId, Seq, MessageId, UserId, bool)>,
     /// The changes of memberships that each cell has recorded, or has got with the list of a user.
-    pub(super) changes: BTreeSet<(CellId, ConversationId, UserId, Seq, bool)>,
-    /// The memberships in the conversation list of each user who is on the way to a cell: group, seq, and `true` if gone.
-    arriving: BTreeMap<(CellId, UserId), BTreeMap<ConversationId, (Seq, bool)>>,
+    pub(super) changes: Changes,
+    /// The memberships in the conversation list of each user who is on the way to a cell, with each group's last seq.
+    arriving: BTreeMap<(CellId, UserId), BTreeMap<ConversationId, (Seq, Standing)>>,
     /// The last conversation list that each device has got.
     pub(super) lists: BTreeMap<usize, Vec<ConversationSummary>>,
 }
@@ -51,8 +56,13 @@ impl Observed {
                 if let CellEvent::Seen(seen) = &**event
                     && let Subject::Member { user, standing, .. } = &seen.subject =>
             {
-                let is_out = *standing == MembershipStatus::Gone;
-                self.changes.insert((cell, seen.conversation, user.clone(), seen.seq, is_out));
+                self.changes.insert((
+                    cell,
+                    seen.conversation,
+                    user.clone(),
+                    seen.seq,
+                    standing_of(*standing),
+                ));
             }
             Event::Cell(event) if let CellEvent::UserRows { user, rows } = &**event => {
                 let memberships = rows.iter().filter_map(|row| membership_in(user, row));
@@ -63,8 +73,8 @@ impl Observed {
                     && !matches!(row.transfer, Some(Transfer::Arriving { .. })) =>
             {
                 let listed = self.arriving.remove(&(cell, user.clone())).filter(|_| row.home.cell == cell);
-                for (group, (seq, is_out)) in listed.unwrap_or_default() {
-                    self.changes.insert((cell, group, user.clone(), seq, is_out));
+                for (group, (seq, standing)) in listed.unwrap_or_default() {
+                    self.changes.insert((cell, group, user.clone(), seq, standing));
                 }
             }
             _ => {}
@@ -72,11 +82,19 @@ impl Observed {
     }
 }
 
-/// Returns the group that a moved row of a conversation list is about, its last seq, and `true` if `user` is gone from it.
-fn membership_in(user: &UserId, row: &MovedRow) -> Option<(ConversationId, (Seq, bool))> {
+/// Returns the group that a moved row of a conversation list is about, its last seq, and the place of `user` in it.
+fn membership_in(user: &UserId, row: &MovedRow) -> Option<(ConversationId, (Seq, Standing))> {
     let key = row.key_of(user);
     let (_, group, kind) = split_list_key(&key)?;
     let is_listed = row.table == Table::ConversationLists && kind == ListRowKind::LastMessage;
     let listed = ConversationListRow::decode(row.value.clone()).ok().filter(|_| is_listed)?;
-    listed.with.user().is_none().then_some((group, (listed.last, listed.standing == MembershipStatus::Gone)))
+    listed.with.user().is_none().then_some((group, (listed.last, standing_of(listed.standing))))
+}
+
+const fn standing_of(status: MembershipStatus) -> Standing {
+    match status {
+        MembershipStatus::Member => Standing::Member,
+        MembershipStatus::Invited => Standing::Invited,
+        MembershipStatus::Gone => Standing::Outside,
+    }
 }

@@ -19,8 +19,9 @@ use iris_types::{
 use iris_worker::rejoin::RejoinError;
 
 use super::choices::{Choices, Server};
-use super::messages::Phase;
-use super::restores::Lost;
+use super::messages::{Phase, Standing};
+use super::observed_cells::Changes;
+use super::restores::{Lost, departure};
 use super::{Check, Scenario};
 use crate::world::World;
 use crate::{CELL_SEEDS_FROM, Options};
@@ -45,7 +46,7 @@ struct Backup {
     disk: SimDisk,
     ends: BTreeMap<ConversationId, Seq>,
     key_log_ends: BTreeMap<ConversationId, KeyEventNumber>,
-    changes: BTreeSet<(CellId, ConversationId, UserId, Seq, bool)>,
+    changes: Changes,
 }
 
 /// Returns the choices of a seed if its world is one of these.
@@ -156,19 +157,13 @@ impl World {
             backup_of(conversation).is_none_or(|backup| backup.key_log_ends.get(conversation) >= Some(number))
         });
         let mut last_changes = BTreeMap::new();
-        for (_, group, user, seq, is_out) in &observed.changes {
-            let last = last_changes.entry((*group, user.clone())).or_insert((*seq, *is_out));
-            *last = (*seq, *is_out).max(*last);
+        for (_, group, user, seq, standing) in &observed.changes {
+            let last = last_changes.entry((*group, user.clone())).or_insert((*seq, *standing));
+            *last = (*seq, *standing).max(*last);
         }
         let mut lost = scenario.lose(&ends, key_logs);
-        // The rejoin repeats these departures, so the model keeps their messages.
-        for ((group, user), (seq, _)) in last_changes.into_iter().filter(|(_, (_, is_out))| *is_out) {
-            let is_listed =
-                scenario.messages.is_member(group, &user) || scenario.messages.is_invited(group, &user);
-            let is_it = |(message, _): &mut (super::messages::Committed, _)| {
-                is_listed && (message.conversation, message.seq) == (group, seq)
-            };
-            lost.extract_if(.., is_it).for_each(|(message, _)| scenario.messages.put_back(message));
+        for ((group, user), change) in last_changes {
+            scenario.keep_seen_departure(&mut lost, group, &user, change);
         }
         let acknowledged = scenario.note_loss(&lost);
         backups.into_iter().for_each(|(cell, backup)| self.replace_disk(cell, backup.disk));
@@ -290,6 +285,30 @@ impl World {
 }
 
 impl Scenario {
+    /// Moves a departure of `user` from `lost` back into the model, if the rejoin has to repeat it. The last argument is the
+    /// user's newest change that any cell still knows.
+    fn keep_seen_departure(
+        &mut self,
+        lost: &mut Lost,
+        group: ConversationId,
+        user: &UserId,
+        (seq, standing): (Seq, Standing),
+    ) {
+        let is_member = self.messages.is_member(group, user);
+        let is_listed = is_member || self.messages.is_invited(group, user);
+        let place = lost.iter().position(|(message, _)| match standing {
+            Standing::Outside => is_listed && (message.conversation, message.seq) == (group, seq),
+            // Only somebody who has left can be invited.
+            Standing::Invited => {
+                is_member && message.seq < seq && departure(message) == Some((group, user.clone()))
+            }
+            Standing::Member => false,
+        });
+        if let Some(place) = place {
+            self.messages.put_back(lost.remove(place).0);
+        }
+    }
+
     /// Checks the inbox entries of all times against the history at the end.
     fn check_entries(&mut self) {
         for (_, conversation, seq, id, user, is_member) in &self.cells.entries {

@@ -44,7 +44,7 @@ fn readers_of(event: Option<&SentKeyEvent>) -> Readers {
 }
 
 /// Returns the group that somebody leaves with this message, and that user.
-fn departure(message: &Committed) -> Option<(ConversationId, UserId)> {
+pub(super) fn departure(message: &Committed) -> Option<(ConversationId, UserId)> {
     match Change::from_body(&message.body).ok()? {
         Change::Left(_) => Some((message.conversation, message.author.clone())),
         Change::Removed(user) => Some((message.conversation, user)),
