@@ -60,7 +60,7 @@ struct Conversation {
     cut_after: Seq,
 }
 
-/// Place of a user in a group.
+/// Place of a user in a group. If cells know different ones for the same seq, the later variant counts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Standing {
     Member,
