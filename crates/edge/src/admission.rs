@@ -236,9 +236,9 @@ impl Admission {
         now: Now,
     ) -> TokenResult<RefusedLogin> {
         let wait_ms = match check(token, device, now.wall) {
-            Ok((user, info)) => {
-                match self.lock().logins.wait_ms(&(user.clone(), device.clone()), now.monotonic) {
-                    0 => return Ok((user, info)),
+            Ok(verified) => {
+                match self.lock().logins.wait_ms(&(verified.user.clone(), device.clone()), now.monotonic) {
+                    0 => return Ok(verified),
                     wait_ms => wait_ms,
                 }
             }

@@ -89,7 +89,7 @@ fn outcome(admission: &Admission, token: &str, name: &str, millis: u64) -> Resul
         is_bound: true,
     };
     let check = move |token: &[u8], _: &DeviceId, _| match token.rsplit(|byte| *byte == b'.').next() {
-        Some(b"good") => Ok((user("alice"), info)),
+        Some(b"good") => Ok(token::VerifiedToken { user: user("alice"), info, secret: Default::default() }),
         Some(b"expired") => Err(TokenError::Refused(ErrorCode::TokenExpired)),
         _ => Err(TokenError::Signature),
     };

@@ -67,5 +67,5 @@ pub use machine::{CoreBatch, EdgeMachine, TokenCheck, TokenResult};
 pub use refusals::{ProxyFault, RefusalReason};
 pub use reply::ApiReply;
 pub use tls::{TlsConfig, TlsMaterialError};
-pub use token::{ClaimsError, TokenError, TokenSecret};
+pub use token::{ClaimsError, SecretStatus, TokenError, TokenSecret, VerifiedToken};
 pub use web::{WebAddress, WebListener};

@@ -2,7 +2,8 @@
 //! come out.
 //!
 //! It connects the protocol's [`ServerConnection`] with the core. It checks the token, adds session, user and device to
-//! each request, and closes the connection when the token expires. The event loops and the simulator use it.
+//! each request, and closes the connection when the token expires or its secret is withdrawn. The event loops and the
+//! simulator use it.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -21,7 +22,7 @@ use iris_types::shedding::Class;
 use iris_types::{DeviceId, ErrorCode, Monotonic, PresenceTarget, Refusal, Timestamp, UserId};
 
 use crate::clock::Now;
-use crate::token::TokenError;
+use crate::token::{SecretStatus, TokenError, VerifiedToken};
 
 /// Function that checks the token of a login, as [`crate::token::verify`] does with a secret. Arguments: token, device,
 /// current time.
@@ -30,7 +31,7 @@ pub type TokenCheck = dyn Fn(&[u8], &DeviceId, Timestamp) -> TokenResult<TokenEr
 /// limits.
 type Check<'a, E> = dyn Fn(&[u8], &DeviceId, Timestamp) -> TokenResult<E> + 'a;
 /// Result of checking a token: its user and its properties, such as the expiry time, or the reason why it is refused.
-pub type TokenResult<E> = Result<(UserId, TokenInfo), E>;
+pub type TokenResult<E> = Result<VerifiedToken, E>;
 
 /// Messages to the core from the connections of one event loop, collected during one turn.
 #[derive(Debug, Default)]
@@ -57,6 +58,7 @@ struct LoggedInUser {
     user: UserId,
     device: DeviceId,
     token: TokenInfo,
+    secret: SecretStatus,
     state: LoginState,
     /// Users whose presence the connection watches.
     watched: Box<[PresenceTarget]>,
@@ -237,7 +239,7 @@ impl EdgeMachine {
     #[must_use]
     pub fn deadline(&self) -> Option<Monotonic> {
         let connection = self.connection.deadline()?;
-        Some(self.login.as_ref().map_or(connection, |login| connection.min(login.expires_by)))
+        Some(self.login.as_ref().map_or(connection, |login| connection.min(login.ends_by())))
     }
 
     /// Closes the connection if its token has expired, or if the client was too slow or silent for too long.
@@ -290,8 +292,8 @@ impl EdgeMachine {
         match event {
             ServerEvent::Authenticate { token, device, nonce, at } => {
                 match check(&token, &device, now.wall) {
-                    Ok((user, info)) => {
-                        Some(self.attach(Login { user, device, token: info, nonce, at }, now))
+                    Ok(VerifiedToken { user, info, secret }) => {
+                        Some(self.attach(Login { user, device, token: info, nonce, at }, secret, now))
                     }
                     Err(refusal) => {
                         self.connection.refuse_login(refusal.into(), now.wall);
@@ -304,12 +306,13 @@ impl EdgeMachine {
         }
     }
 
-    fn attach(&mut self, login: Login, now: Now) -> ToCore {
+    fn attach(&mut self, login: Login, secret: SecretStatus, now: Now) -> ToCore {
         let expires_in_ms = login.token.expires_at.millis_since(now.wall);
         self.login = Some(LoggedInUser {
             user: login.user.clone(),
             device: login.device.clone(),
             token: login.token,
+            secret,
             state: LoginState::Pending(Box::new(login.clone()), 0),
             watched: Box::default(),
             expires_by: now.monotonic.plus_millis(expires_in_ms),
@@ -351,7 +354,13 @@ impl EdgeMachine {
 
 impl LoggedInUser {
     fn is_over(&self, now: Now) -> bool {
-        now.wall >= self.token.expires_at || now.monotonic >= self.expires_by
+        now.wall >= self.token.expires_at || now.monotonic >= self.ends_by()
+    }
+
+    /// Returns the time at which the session has to end. A token whose secret is withdrawn counts as expired, so that its
+    /// client comes back with a new one.
+    fn ends_by(&self) -> Monotonic {
+        if self.secret.is_withdrawn() { Monotonic(0) } else { self.expires_by }
     }
 }
 

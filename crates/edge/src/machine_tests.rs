@@ -22,13 +22,13 @@ fn after(millis: u64) -> Now {
 }
 
 /// Accepts "good" as a token of alice that is valid for [`TOKEN_MS`], and refuses all others.
-fn check(token: &[u8], _: &DeviceId, now: Timestamp) -> Result<(UserId, TokenInfo), ErrorCode> {
+fn check(token: &[u8], _: &DeviceId, now: Timestamp) -> TokenResult<ErrorCode> {
     if token != b"good" {
         return Err(ErrorCode::BadToken);
     }
     let expires_at = START.wall.plus_millis(TOKEN_MS);
     let info = TokenInfo { id: [1; 16], issued_at: now, expires_at, is_bound: true };
-    Ok((UserId::new("alice").unwrap(), info))
+    Ok(VerifiedToken { user: UserId::new("alice").unwrap(), info, secret: SecretStatus::default() })
 }
 
 /// Client and server without a transport between them.
@@ -297,6 +297,21 @@ fn connection_closes_when_its_token_expires() {
     pair.run();
     assert_eq!(pair.closed_with(), Some(ErrorCode::TokenExpired));
     assert_eq!(pair.server.deadline(), None);
+}
+
+#[test]
+fn withdrawn_secret_ends_a_connection_at_its_next_request_or_deadline() {
+    let [mut writer, mut reader] = [Pair::logged_in(), Pair::logged_in()];
+    for pair in [&writer, &reader] {
+        pair.server.login.as_ref().unwrap().secret.withdraw();
+    }
+    writer.send();
+    assert!(writer.asked().is_empty());
+    assert_eq!(writer.closed_with(), Some(ErrorCode::TokenExpired));
+    assert!(reader.server.deadline().unwrap() <= START.monotonic);
+    reader.server.handle_deadline(START);
+    reader.run();
+    assert_eq!(reader.closed_with(), Some(ErrorCode::TokenExpired));
 }
 
 #[test]

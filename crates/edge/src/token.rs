@@ -7,6 +7,8 @@
 //! checked by the core, not here.
 
 use std::fmt;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use aws_lc_rs::{digest, hmac};
 use iris_server_limits::{TOKEN_AHEAD_MS_MAX, TOKEN_LIFETIME_S_MAX, TOKEN_SECRET_BYTES_MIN};
@@ -32,6 +34,32 @@ pub struct TokenSecret {
     challenges: hmac::Key,
     tickets: hmac::Key,
     web_push: [u8; 32],
+    status: SecretStatus,
+}
+
+/// Status of a [`TokenSecret`], which its clones and the sessions of its tokens share.
+#[derive(Clone, Debug, Default)]
+pub struct SecretStatus {
+    is_withdrawn: Arc<AtomicBool>,
+}
+
+impl SecretStatus {
+    pub(crate) fn withdraw(&self) {
+        self.is_withdrawn.store(true, Ordering::Relaxed);
+    }
+
+    pub(crate) fn is_withdrawn(&self) -> bool {
+        self.is_withdrawn.load(Ordering::Relaxed)
+    }
+}
+
+/// A token that is good for a login.
+#[derive(Clone, Debug)]
+pub struct VerifiedToken {
+    pub user: UserId,
+    pub info: TokenInfo,
+    /// Status of the secret that has signed it.
+    pub secret: SecretStatus,
 }
 
 /// Reason why a secret is refused.
@@ -121,7 +149,19 @@ impl TokenSecret {
             signing: EncodingKey::from_secret(bytes),
             challenges: hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()),
             tickets: hmac::Key::new(hmac::HMAC_SHA256, tickets.as_ref()),
+            status: SecretStatus::default(),
         })
+    }
+
+    /// Returns `true` if both secrets were made from the same bytes.
+    #[must_use]
+    pub fn is_same_as(&self, other: &Self) -> bool {
+        self.web_push == other.web_push
+    }
+
+    /// Ends the sessions whose tokens this secret or a clone of it has verified, as if those had expired.
+    pub fn withdraw(&self) {
+        self.status.withdraw();
     }
 
     /// Returns a key that is derived from the secret. With it, any edge recognises the challenges of all edges.
@@ -184,9 +224,9 @@ pub fn verify(
     token: &[u8],
     device: &DeviceId,
     now: Timestamp,
-) -> Result<(UserId, TokenInfo), TokenError> {
-    let claims = signed_claims(secret, token)?;
-    claims.check(accept_unbound, device, now)
+) -> Result<VerifiedToken, TokenError> {
+    let (user, info) = signed_claims(secret, token)?.check(accept_unbound, device, now)?;
+    Ok(VerifiedToken { user, info, secret: secret.status.clone() })
 }
 
 /// Verifies a token's signature, and returns its user and properties without checking its expiry or device. This allows

@@ -45,7 +45,7 @@ fn phone() -> DeviceId {
 
 fn verify_token(token: &str) -> Result<String, ErrorCode> {
     let verified = verify(&secret(), true, token.as_bytes(), &phone(), NOW);
-    verified.map(|(user, _)| user.to_string()).map_err(TokenError::code)
+    verified.map(|token| token.user.to_string()).map_err(TokenError::code)
 }
 
 const HS256: &str = r#"{"alg":"HS256","typ":"JWT"}"#;
@@ -53,7 +53,7 @@ const HS256: &str = r#"{"alg":"HS256","typ":"JWT"}"#;
 #[test]
 fn valid_token_gives_user_and_times() {
     let token = signed(HS256, &good_claims().to_string());
-    let (user, info) = verify(&secret(), true, token.as_bytes(), &phone(), NOW).unwrap();
+    let VerifiedToken { user, info, .. } = verify(&secret(), true, token.as_bytes(), &phone(), NOW).unwrap();
     assert_eq!(user.as_str(), "alice");
     assert_eq!(info.issued_at, Timestamp(IAT * 1_000));
     assert_eq!(info.expires_at, Timestamp((IAT + 3_600) * 1_000));
@@ -67,7 +67,7 @@ fn minted_token_is_valid_until_its_last_second() {
     let token = mint(&secret(), &user, Some(&phone()), NOW, 60, "x").unwrap();
     let at = |millis| {
         let verified = verify(&secret(), false, token.as_bytes(), &phone(), NOW.plus_millis(millis));
-        verified.map(|(user, _)| user)
+        verified.map(|token| token.user)
     };
     assert_eq!(at(0), Ok(user.clone()));
     assert_eq!(at(59_999), Ok(user.clone()));
@@ -191,7 +191,7 @@ fn fractions_of_times_are_dropped() {
         let times =
             format!(r#""iat":{now}{fraction},"nbf":{now}{fraction},"exp":{}{fraction}"#, now + 86_400);
         let token = signed(HS256, &format!(r#"{{"sub":"alice","jti":"x",{times}}}"#));
-        let (_, info) = verify(&secret(), true, token.as_bytes(), &phone(), NOW).unwrap();
+        let VerifiedToken { info, .. } = verify(&secret(), true, token.as_bytes(), &phone(), NOW).unwrap();
         assert_eq!((info.issued_at, info.expires_at), (NOW, NOW.plus_millis(86_400_000)), "{fraction}");
     }
 }
@@ -201,7 +201,7 @@ fn token_is_valid_only_for_its_device() {
     let check = |dev: Option<Value>, accept_unbound| {
         let token = signed(HS256, &claims_with("dev", dev));
         let verified = verify(&secret(), accept_unbound, token.as_bytes(), &phone(), NOW);
-        verified.map(|(_, info)| info.is_bound).map_err(TokenError::code)
+        verified.map(|token| token.info.is_bound).map_err(TokenError::code)
     };
     for accept_unbound in [false, true] {
         assert_eq!(check(Some(json!("phone")), accept_unbound), Ok(true));

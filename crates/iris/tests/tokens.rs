@@ -54,16 +54,31 @@ fn old_tokens_work_until_the_previous_secret_is_removed() {
         }
     };
 
+    let mut carol = server.plain_chat_at(server.addresses[0], "carol");
     fs::copy(&secret, &previous).unwrap();
     server.renew_secret("vutsrqponmlkjihgfedcba9876543210");
     reload(0);
     let mut alice = Chat::spawn(&mut log_in());
     alice.wait_for("synced");
-    assert_eq!(alice.quit().1, Some(0));
-    server.plain_chat_at(server.addresses[0], "bob");
+    let mut bob = server.plain_chat_at(server.addresses[0], "bob");
+    carol.send("bob", "before the removal");
+    bob.wait_for_text("before the removal");
+    assert!(carol.seen.iter().all(|event| event.get("disconnected").is_none()), "{:?}", carol.seen);
 
+    // Carol logged in while the old secret signed, and Alice while it only verified. Only Alice gets a new token.
+    let old_token = fs::read(server.file("old.token")).unwrap();
+    let (_, token, _) = run(iris().args(["token", "--user", "alice", "--secret-file"]).arg(&secret));
+    fs::write(server.file("old.token"), token).unwrap();
     fs::remove_file(&previous).unwrap();
     reload(2);
+    assert_eq!(carol.wait_for("error")["name"], "bad_token");
+    alice.wait_for("disconnected");
+    alice.send("bob", "with a new token");
+    bob.wait_for_text("with a new token");
+    assert!(bob.seen.iter().all(|event| event.get("disconnected").is_none()), "{:?}", bob.seen);
+    assert_eq!(alice.quit().1, Some(0));
+
+    fs::write(server.file("old.token"), old_token).unwrap();
     let errors = File::create(server.file("errors")).unwrap();
     let mut child = log_in().stdin(Stdio::piped()).stdout(Stdio::null()).stderr(errors).spawn().unwrap();
     let _open_input = child.stdin.take();

@@ -5,3 +5,4 @@ pub mod cluster_authority;
 pub mod credentials;
 pub(crate) mod node_certificate;
 pub(crate) mod renewal;
+pub mod token_secrets;

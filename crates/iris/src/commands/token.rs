@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
 use clap::Args;
-use iris_server::tls::credentials::UNTRIMMED_SECRET;
+use iris_server::tls::token_secrets::UNTRIMMED_SECRET;
 use iris_server_files::{
     DevFiles, hexadecimal, random, read_token_secret, read_untrimmed_token_secret, wall,
 };

@@ -9,15 +9,14 @@ use iris_admin::problem::{Problem, Subject};
 use iris_edge::{TlsConfig, TlsMaterialError, TokenError, TokenSecret};
 use iris_http_api::TokenSecrets;
 use iris_link_tls::Identity;
-use iris_server_files::{
-    date, read_pem, read_private_pem, read_token_secret, read_untrimmed_token_secret, wall,
-};
+use iris_server_files::{date, read_pem, read_private_pem, wall};
 use iris_server_limits::CERTIFICATE_NOTICE_MS;
 use iris_types::Timestamp;
 use tokio::sync::Notify;
 
 use super::certificate::{Chain, GivenCertificate, RENEW, Validity, expected_name};
 use super::node_certificate::read_identity;
+use super::token_secrets::Secrets;
 use crate::config::{Cluster, Config, Role, Tls, Tokens};
 
 /// The credentials that the server uses at present. A reload changes this value, which all parts of the server share.
@@ -37,51 +36,6 @@ pub(crate) struct Credentials {
     role: Role,
     tokens: Tokens,
     secrets: RwLock<Secrets>,
-}
-
-/// The secret that signs tokens, and the further ones that verify them.
-#[derive(Clone)]
-struct Secrets {
-    /// All bytes of the file. Nodes of release 0.2 know only this form, and share tokens and challenges with this node.
-    signing: Arc<TokenSecret>,
-    /// The form that a clean copy of the file has, if that differs, and both forms of the previous secret.
-    only_verifying: Arc<[TokenSecret]>,
-}
-
-/// Fault of a token secret for which [`read_untrimmed_token_secret`] finds a second form.
-pub const UNTRIMMED_SECRET: &str = "has a byte order mark, stray spaces or typographic dashes";
-
-impl Secrets {
-    fn read(tokens: &Tokens) -> Result<Self> {
-        let file = &tokens.secret_file;
-        let mut signing = read_token_secret(file)?;
-        let mut only_verifying = Vec::new();
-        if let Some(untrimmed) = read_untrimmed_token_secret(file) {
-            tracing::warn!(
-                "the token secret {} {UNTRIMMED_SECRET}, so nodes with a clean copy refuse the tokens that this one signs\n  \
-                 give all nodes the same file",
-                file.display()
-            );
-            only_verifying.push(std::mem::replace(&mut signing, untrimmed));
-        }
-        if let Some(previous) = tokens.previous_secret() {
-            only_verifying.push(read_token_secret(&previous)?);
-            only_verifying.extend(read_untrimmed_token_secret(&previous));
-            tracing::warn!(
-                "tokens that are signed with {} are accepted, too: remove it when they have expired, and send SIGHUP",
-                previous.display()
-            );
-        }
-        Ok(Self { signing: Arc::new(signing), only_verifying: only_verifying.into() })
-    }
-
-    /// Calls `check` with one secret after the other, until one fits the token's signature.
-    fn check<T>(&self, check: impl Fn(&TokenSecret) -> Result<T, TokenError>) -> Result<T, TokenError> {
-        let mut results = std::iter::once(&*self.signing).chain(self.only_verifying.iter()).map(check);
-        results
-            .find(|result| !matches!(result, Err(TokenError::Signature)))
-            .unwrap_or(Err(TokenError::Signature))
-    }
 }
 
 /// State of the automatic renewal of the certificate for clients.
@@ -256,7 +210,7 @@ impl Credentials {
     }
 
     /// Reads certificates, private keys and token secret again. If a file cannot be used, reports the reason and keeps the
-    /// former contents. Open connections are not affected.
+    /// former contents. Only the connections with tokens of a removed secret end.
     pub(crate) fn reload(&self) {
         if let Some(renewal) = &self.renewal {
             renewal.try_now.notify_one();
@@ -303,7 +257,8 @@ impl Credentials {
     }
 
     fn reload_secrets(&self) -> Result<()> {
-        *self.secrets.write().unwrap_or_else(PoisonError::into_inner) = Secrets::read(&self.tokens)?;
+        let new = Secrets::read(&self.tokens)?;
+        self.secrets.write().unwrap_or_else(PoisonError::into_inner).replace(&new);
         Ok(())
     }
 
@@ -405,46 +360,4 @@ fn read_renewed_certificate(tls: &Tls) -> Result<(TlsConfig, Option<Validity>)> 
         }
         Ok((TlsConfig::without_certificate()?, None))
     })
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use super::*;
-
-    #[test]
-    fn server_signs_with_the_secret_as_earlier_releases_read_it() {
-        const SAVED: &str = "0123456789abcdefghijklmnopqrstuv ";
-        let folder = tempfile::tempdir().unwrap();
-        let file = folder.path().join("secret");
-        iris_server_files::write_private(&file, SAVED.as_bytes()).unwrap();
-        let tokens = Tokens { secret_file: file, previous_secret_file: None, accept_unbound: None };
-        let secrets = Secrets::read(&tokens).unwrap();
-        let key_of = |text: &str| *TokenSecret::new(text.as_bytes()).unwrap().web_push_key();
-        assert_eq!(*secrets.signing.web_push_key(), key_of(SAVED));
-        assert_eq!(*secrets.only_verifying[0].web_push_key(), key_of(SAVED.trim()));
-    }
-
-    #[test]
-    fn previous_secret_verifies_but_does_not_sign() {
-        const OLD: &str = "0123456789abcdefghijklmnopqrstuv";
-        const NEW: &str = "vutsrqponmlkjihgfedcba9876543210";
-        let folder = tempfile::tempdir().unwrap();
-        let previous = folder.path().join("secret.verify-only");
-        let secret_file = folder.path().join("secret");
-        let tokens = Tokens { secret_file, previous_secret_file: None, accept_unbound: None };
-        let key_of = |text: &str| *TokenSecret::new(text.as_bytes()).unwrap().web_push_key();
-        let accepts = |text: &str| {
-            let fits = |secret: &TokenSecret| *secret.web_push_key() == key_of(text);
-            let check = |secret: &TokenSecret| if fits(secret) { Ok(()) } else { Err(TokenError::Signature) };
-            Secrets::read(&tokens).unwrap().check(check).is_ok()
-        };
-        iris_server_files::write_private(&tokens.secret_file, NEW.as_bytes()).unwrap();
-        assert!(accepts(NEW) && !accepts(OLD));
-        iris_server_files::write_private(&previous, format!("\u{feff}{OLD}\r\n").as_bytes()).unwrap();
-        assert!(accepts(NEW) && accepts(OLD));
-        assert_eq!(*Secrets::read(&tokens).unwrap().signing.web_push_key(), key_of(NEW));
-        iris_server_files::write_private(&previous, b"short").unwrap();
-        assert!(Secrets::read(&tokens).is_err());
-    }
 }

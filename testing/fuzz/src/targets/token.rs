@@ -2,7 +2,7 @@
 //! they expire.
 
 use iris_edge::TokenSecret;
-use iris_edge::token::{mint, verify};
+use iris_edge::token::{VerifiedToken, mint, verify};
 use iris_types::{DeviceId, Timestamp, UserId};
 
 const NOW: Timestamp = Timestamp(1_700_000_000_000);
@@ -13,7 +13,7 @@ pub(crate) fn run(input: &[u8]) {
     else {
         panic!("a secret and a name that are valid are refused")
     };
-    if let Ok((user, _)) = verify(&secret, true, input, &device, NOW) {
+    if let Ok(VerifiedToken { user, .. }) = verify(&secret, true, input, &device, NOW) {
         assert_eq!(user.as_str(), "alice", "a token that nobody minted is accepted");
     }
 }

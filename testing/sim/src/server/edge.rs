@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use iris_edge::EdgeMachine;
+use iris_edge::{EdgeMachine, SecretStatus, VerifiedToken};
 use iris_link::{ToCore, ToEdge};
 use iris_types::request::{ConnectionId, TokenInfo};
 use iris_types::{DeviceId, ErrorCode, Timestamp, UserId};
@@ -207,7 +207,7 @@ pub(super) fn input_of(message: ToCore) -> Input {
 
 /// Checks a token. The tokens of the simulator contain only the name of the user and a date. They are not signed,
 /// because the simulator tests only how the edge uses the result of the check.
-fn check_token(token: &[u8], _: &DeviceId, now: Timestamp) -> Result<(UserId, TokenInfo), ErrorCode> {
+fn check_token(token: &[u8], _: &DeviceId, now: Timestamp) -> Result<VerifiedToken, ErrorCode> {
     let text = std::str::from_utf8(token).map_err(|_| ErrorCode::BadToken)?;
     let (user, issued_at) = text.split_once(' ').ok_or(ErrorCode::BadToken)?;
     let issued_at = Timestamp(issued_at.parse().map_err(|_| ErrorCode::BadToken)?);
@@ -218,5 +218,6 @@ fn check_token(token: &[u8], _: &DeviceId, now: Timestamp) -> Result<(UserId, To
     let mut id = [0; 16];
     id[..8].copy_from_slice(&issued_at.0.to_be_bytes());
     let user = UserId::new(user).map_err(|_| ErrorCode::InvalidName)?;
-    Ok((user, TokenInfo { id, issued_at, expires_at, is_bound: true }))
+    let info = TokenInfo { id, issued_at, expires_at, is_bound: true };
+    Ok(VerifiedToken { user, info, secret: SecretStatus::default() })
 }
