@@ -159,6 +159,18 @@ fn setup_makes_no_new_master_key_for_missing_data() {
 }
 
 #[test]
+fn setup_begins_no_empty_cluster_beside_the_data_of_a_single_server() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut server = Configured::new(folder.path(), &[SMALL]);
+    send(&mut server, "before");
+    fs::rename(server.file("iris.toml"), server.file("old.toml")).unwrap();
+    let setup = format!("setup localhost --own-authority --cluster {},127.0.0.2,127.0.0.3", server.proxy);
+    let (code, error) = run_for(&server, &setup);
+    assert!(code == Some(1) && error.contains("iris admin import") && error.contains(WITNESS), "{error}");
+    assert!(!server.file("iris.toml").exists());
+}
+
+#[test]
 fn development_server_begins_anew_only_on_purpose() {
     let folder = tempfile::tempdir().unwrap();
     let mut server = DevServer::start(folder.path());
@@ -177,12 +189,12 @@ fn advice_about_an_emptied_database_helps() {
     let folder = tempfile::tempdir().unwrap();
     let database = PostgresServer::start("");
     let mut server = Configured::new(folder.path(), &[SMALL]);
-    // A server that began on files may go on with an empty database.
+    // A server that began on files goes on with an empty database only on purpose.
     send(&mut server, "earlier");
     server.reconfigure("directory = \"data\"\n", "");
     server.reconfigure("\n[admin]", &format!("\n{}", database_section(&database)));
+    remove_as_advised(&refusal(&mut server));
     send(&mut server, "before");
-    assert!(server.log().contains("begins without them in an empty database"), "{}", server.log());
     let dump = database.socket().join("dump").display().to_string();
     database.execute("pg_dump", &["--format=custom", "--schema=iris", "--file", &dump, "postgres"]);
 
@@ -255,8 +267,10 @@ fn import_into_a_database_is_witnessed_and_so_is_its_generation() {
     fs::copy(server.file("iris.toml"), server.file("old.toml")).unwrap();
     server.reconfigure("directory = \"data\"\n", "");
     server.reconfigure("\n[admin]", &format!("\n{}", database_section(&database)));
-    let (code, errors) =
-        run_for(&server, &format!("admin import --from {}", server.file("old.toml").display()));
+    advice(&server.doctor().1, "data", "they were in a data directory");
+    let import = command(&refusal(&mut server), "iris admin import").replace("--from OLD", "--from old.toml");
+    assert_eq!(database.query("SELECT count(*) FROM pg_namespace WHERE nspname = 'iris'"), "0");
+    let (code, _, errors) = run(iris().current_dir(folder.path()).args(import.split(' ').skip(1)));
     assert_eq!(code, Some(0), "{errors}");
     database.query("CREATE DATABASE wrong");
     server.reconfigure("\ndatabase = \"postgres\"", "\ndatabase = \"wrong\"");

@@ -20,6 +20,7 @@ use crate::config::{Cluster, Config, Role};
 use crate::enrolment::node_files::{NODE_CERTIFICATE, NODE_KEY};
 use crate::enrolment::open_tokens::Grant;
 use crate::storage::database::fit::check_fit;
+use crate::storage::missing_data;
 use crate::tls::cluster_authority::new_authority;
 use crate::tls::cluster_authority::signer::{HOW_TO_DELEGATE, Signer};
 use crate::tls::credentials::read_certificate;
@@ -133,6 +134,7 @@ impl NewCluster<'_> {
     /// Checks all that a new cluster takes from elsewhere. The database comes last, because it gets tables if it fits.
     fn check(&self, config: &Config, file: &Path) -> Result<()> {
         files::check_directory(file)?;
+        missing_data::check_new_cluster(config)?;
         if let Some(tls) = config.tls.as_ref().filter(|_| !config.renews_certificate()) {
             read_certificate(tls)?;
         }
@@ -201,7 +203,7 @@ fn existing(file: &Path, wanted: &Config) -> Result<Config> {
     if places(&config) != places(wanted) {
         bail!(
             "{} is the configuration of a single server, or of a cluster with other machines or another database\n  give the \
-             same arguments as before, or remove the file; secrets and data stay as they are",
+             same arguments as before, or rename the file; secrets and data stay as they are",
             file.display()
         );
     }

@@ -5,7 +5,7 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use iris_store::Engine;
 use iris_worker::{Cell, Generation};
 
@@ -35,17 +35,28 @@ pub(crate) fn check_before_opening(config: &Config) -> Result<()> {
     if is_absent { Ok(check_first_start(config)?) } else { Ok(()) }
 }
 
+/// Refuses a new cluster on a machine that has served from a data directory. The other machines have no witness, so they would
+/// begin with an empty database.
+pub(crate) fn check_new_cluster(config: &Config) -> Result<()> {
+    ensure!(
+        !has_left_files(config),
+        "this machine has run as a single server, and a new cluster would lack its accounts and messages\n  copy them into a \
+         database with `iris admin import`, and give that as --database. Then, or to begin anew on purpose, remove {}",
+        listed(&witness::existing_files(config))
+    );
+    Ok(())
+}
+
 /// Refuses an open store that is empty although the server has run before, or that has other data than it has run with,
 /// or an earlier generation of them.
 pub(super) fn check_opened(config: &Config, engine: &Engine) -> Result<()> {
     let Some(cell) = Cell::read(engine)? else {
         if engine.registers.scan("vnode/")?.is_empty() {
             check_first_start(config)?;
-            warn_of_data_left_on_files(config);
         }
         return Ok(());
     };
-    if !expected(config).is_some_and(|witness| witness.contradicts(cell.cluster)) {
+    if !Witness::read(config).is_some_and(|witness| witness.contradicts(cell.cluster)) {
         return Ok(check_generation(config, &cell)?);
     }
     // An operator has put such data here on purpose.
@@ -103,22 +114,8 @@ pub(crate) fn find(config: &Config) -> Option<MissingData> {
     checked.err()?.downcast().ok()
 }
 
-/// Returns the witness of the data that the store has to have. A new server begins on files, so one that is then given a
-/// database may find it empty.
-fn expected(config: &Config) -> Option<Witness> {
-    Witness::read(config).filter(|witness| !(witness.is_of_files() && config.storage.postgres.is_some()))
-}
-
 fn has_run_before(config: &Config) -> bool {
-    expected(config).is_some() || own_backups(config).is_some()
-}
-
-fn warn_of_data_left_on_files(config: &Config) {
-    if Witness::read(config).is_some() {
-        tracing::warn!(
-            "this server had its data on files, and begins without them in an empty database: `iris admin import` moves data"
-        );
-    }
+    Witness::read(config).is_some() || own_backups(config).is_some()
 }
 
 /// Returns `true` if a data directory has no part of a store. Opening the store reports one that is incomplete or cannot be
@@ -137,7 +134,7 @@ fn check_first_start(config: &Config) -> Result<(), MissingData> {
         signs.push(format!("the link {} leads nowhere", link.display()));
         steps.push(format!("create the directory to which {} leads", link.display()));
     }
-    if expected(config).is_some() {
+    if Witness::read(config).is_some() {
         let files = listed(&witness::existing_files(config));
         signs.push(format!("{files} shows that it has run before"));
         steps.push(format!("remove {files}"));
@@ -152,6 +149,7 @@ fn check_first_start(config: &Config) -> Result<(), MissingData> {
     }
     let server = server_arguments(config);
     let restore = match (&config.storage.postgres, backups) {
+        _ if has_left_files(config) => "first restore them with that configuration".to_owned(),
         (_, Some(backups)) => format!("run `iris restore {backups} {server}`"),
         (Some(_), None) => format!(
             "restore a backup of the database, and run `iris restore --database {server}`; or, for one that Iris has \
@@ -179,11 +177,22 @@ fn own_backups(config: &Config) -> Option<&Path> {
     has_backup_for(directory, &master_keys(&config.storage).ok()?).then_some(directory)
 }
 
-fn how_to_find(config: &Config) -> &'static str {
-    if config.storage.postgres.is_some() {
-        "check that [storage.postgres] names the right database, and that its disk is mounted"
+/// Returns `true` if the server has last run on a data directory, and is now given a database.
+fn has_left_files(config: &Config) -> bool {
+    config.storage.postgres.is_some() && Witness::read(config).is_some_and(|witness| witness.is_of_files())
+}
+
+fn how_to_find(config: &Config) -> String {
+    if has_left_files(config) {
+        format!(
+            "they were in a data directory: copy them into an empty database with `iris admin import --from OLD {}`, where OLD \
+             is the configuration from before [storage.postgres]",
+            server_arguments(config)
+        )
+    } else if config.storage.postgres.is_some() {
+        "check that [storage.postgres] names the right database, and that its disk is mounted".to_owned()
     } else {
-        "mount their disk, or correct `directory` in [storage]"
+        "mount their disk, or correct `directory` in [storage]".to_owned()
     }
 }
 
