@@ -154,6 +154,36 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: more than 10 % of the notifications are not sent; the log says why"
+      - alert: IrisPushServiceFails
+        expr: iris_problems{subject="notifications"} > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: a push service takes no notifications; see docs/runbooks/services.md"
+      - alert: IrisFilesFail
+        expr: iris_problems{subject="files", severity="critical"} > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }}: people cannot send or open files; see docs/runbooks/services.md"
+      - alert: IrisFilesNotDeleted
+        expr: iris_problems{subject="files", severity="warning"} > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: the file store deletes nothing; see docs/runbooks/services.md"
+      - alert: IrisCollectorFails
+        expr: iris_problems{subject="traces"} > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: the collector of traces takes no spans; see docs/runbooks/services.md"
+      - alert: IrisSpansDropped
+        expr: sum by (instance) (increase(iris_spans_total{result="dropped"}[1h])) > 10 + 0.1 * sum by (instance) (increase(iris_spans_total[1h]))
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: more than 10 % of the spans are dropped; see docs/runbooks/services.md"
       - alert: IrisVnodesWithoutOwner
         expr: iris_problems{subject="cluster"} > 0
         for: 2m
@@ -183,7 +213,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }}: a standby does not follow the database; /readyz names it"
+          summary: "{{ $labels.instance }}: a standby does not follow the database, or Iris may not see it; /readyz says more"
       - alert: IrisClockWrong
         expr: iris_problems{subject="clock"} > 0
         for: 5m

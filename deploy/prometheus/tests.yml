@@ -107,3 +107,16 @@ tests:
         exp_alerts:
           - exp_labels: { instance: b, subject: overload, severity: critical }
             exp_annotations: { summary: "b: overload makes the server refuse requests; see docs/runbooks/incident.md" }
+
+  - name: a file store that fails alerts while that lasts
+    interval: 1m
+    input_series:
+      - series: iris_problems{instance="a", subject="files", severity="critical"}
+        values: 1x4 0x4
+    alert_rule_test:
+      - alertname: IrisFilesFail
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { instance: a, subject: files, severity: critical }
+            exp_annotations: { summary: "a: people cannot send or open files; see docs/runbooks/services.md" }
+      - { alertname: IrisFilesFail, eval_time: 6m, exp_alerts: [] }

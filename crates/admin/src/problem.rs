@@ -34,6 +34,10 @@ pub enum Subject {
     Data,
     Database,
     Disk,
+    /// The store of the files that users send.
+    Files,
+    /// A push service.
+    Notifications,
     Overload,
     /// A provider of single sign-on.
     Provider,
@@ -47,6 +51,8 @@ pub enum Subject {
     Standby,
     /// The readiness of a standby core.
     Takeover,
+    /// The collector of traces.
+    Traces,
     /// A subject of a later version.
     #[serde(other)]
     Other,
@@ -66,7 +72,7 @@ pub enum Severity {
 
 impl Subject {
     /// The subjects of this version, with their names in metrics and in JSON.
-    pub const NAMES: [(Self, &str); 16] = [
+    pub const NAMES: [(Self, &str); 19] = [
         (Self::Backups, "backups"),
         (Self::Certificate, "certificate"),
         (Self::Clock, "clock"),
@@ -75,6 +81,8 @@ impl Subject {
         (Self::Data, "data"),
         (Self::Database, "database"),
         (Self::Disk, "disk"),
+        (Self::Files, "files"),
+        (Self::Notifications, "notifications"),
         (Self::Overload, "overload"),
         (Self::Provider, "provider"),
         (Self::Queue, "queue"),
@@ -83,6 +91,7 @@ impl Subject {
         (Self::Reload, "reload"),
         (Self::Standby, "standby"),
         (Self::Takeover, "takeover"),
+        (Self::Traces, "traces"),
     ];
 
     pub fn name(self) -> &'static str {

@@ -27,7 +27,8 @@ pub(crate) fn open(path: &Path) -> Result<(LocalFileSystem, object_store::path::
     let root = absolute.ancestors().skip(1).find(|folder| folder.is_dir()).unwrap_or(Path::new("/"));
     let rest = absolute.strip_prefix(root).ok().and_then(Path::to_str);
     let prefix = rest.and_then(|rest| object_store::path::Path::parse(rest).ok());
-    let prefix = prefix.ok_or_else(|| FileStoreError(format!("cannot use the path {}", path.display())))?;
+    let prefix =
+        prefix.ok_or_else(|| FileStoreError::new(format!("cannot use the path {}", path.display())))?;
     Ok((LocalFileSystem::new_with_prefix(root)?.with_fsync(true), prefix))
 }
 
@@ -48,7 +49,7 @@ pub(crate) async fn remove(directory: &Path, folder: PathBuf) -> Result<(), File
     };
     #[allow(clippy::disallowed_methods, reason = "the disk must not block the caller's runtime")]
     let removed = tokio::task::spawn_blocking(remove).await;
-    removed.map_err(|error| FileStoreError(error.to_string()))?
+    removed.map_err(FileStoreError::new)?
 }
 
 fn unless_missing<T>(result: io::Result<T>) -> io::Result<Option<T>> {
@@ -59,5 +60,5 @@ fn unless_missing<T>(result: io::Result<T>) -> io::Result<Option<T>> {
 }
 
 fn failure(path: &Path, error: &io::Error) -> FileStoreError {
-    FileStoreError(format!("{}: {error}", path.display()))
+    FileStoreError::new(format!("{}: {error}", path.display()))
 }

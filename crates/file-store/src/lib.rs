@@ -10,9 +10,13 @@
 #![forbid(unsafe_code)]
 
 mod directory;
+mod error;
+mod objects;
 mod s3;
 mod store;
 
 pub use directory::hold_removals;
-pub use s3::Bucket;
-pub use store::{FileStore, FileStoreError};
+pub use error::FileStoreError;
+pub use object_store::aws::AwsCredential;
+pub use s3::{Bucket, Credentials};
+pub use store::{Access, DELETE, FileStore};

@@ -1,21 +1,23 @@
-//! The way to an S3 bucket: `object_store` signs the requests, and `iris-http-client` sends them.
+//! An S3 bucket, and the ways in which services differ. `object_store` makes and signs the requests.
 
-use std::fmt;
-use std::time::Duration;
+mod transport;
 
-use async_trait::async_trait;
-use hyper::Uri;
-use iris_http_client::{Proxy, TlsConnector, exchange, host_and_port, send};
-use iris_server_limits::{FILE_STORE_MS_MAX, S3_RESPONSE_BYTES_MAX};
-use object_store::aws::{AmazonS3, AmazonS3Builder};
-use object_store::client::{
-    HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpResponseBody,
-    HttpService,
-};
-use object_store::{ClientOptions, RetryConfig};
-use tokio::net::TcpStream;
+use std::sync::{Arc, OnceLock};
 
+use bytes::Bytes;
+use hyper::{Request, StatusCode};
+use iris_http_client::{Dependency, Retries, TlsConnector};
+use object_store::aws::{AmazonS3, AmazonS3Builder, AwsAuthorizer, AwsCredential};
+use object_store::client::HttpRequestBody;
+use object_store::path::Path;
+use object_store::{ObjectStoreExt as _, RetryConfig};
+
+use self::transport::Transport;
 use crate::FileStoreError;
+use crate::objects::{create, read};
+
+/// A function that returns the present credentials. It is called for each request.
+pub type Credentials = Arc<dyn Fn() -> Arc<AwsCredential> + Send + Sync>;
 
 /// An S3 bucket. The credentials are not optional, because without them `object_store` would ask the metadata address of
 /// a cloud.
@@ -24,96 +26,96 @@ pub struct Bucket<'a> {
     pub endpoint: &'a str,
     pub name: &'a str,
     pub region: &'a str,
-    pub access_key_id: &'a str,
-    pub secret_key: &'a str,
+    pub credentials: Credentials,
     /// `None` for plain HTTP, which the caller allows only on this machine.
     pub tls: Option<TlsConnector>,
 }
 
-/// A client that opens a connection for each request.
-#[derive(Clone)]
-struct Client {
-    tls: Option<TlsConnector>,
+/// An open bucket.
+pub(crate) struct S3 {
+    pub(crate) objects: Arc<AmazonS3>,
+    transport: Transport,
+    url: String,
+    region: String,
+    /// `true` if the service honours `If-None-Match`. Some ignore it, and some refuse it. The first write finds that out.
+    pub(crate) has_conditions: OnceLock<bool>,
 }
 
-impl Bucket<'_> {
-    pub(crate) fn open(self) -> Result<AmazonS3, FileStoreError> {
-        // A device repeats a request that fails, so the library's own attempts would only keep its memory longer, and
-        // each would be a line in the log.
-        let retry = RetryConfig { max_retries: 0, ..RetryConfig::default() };
+impl S3 {
+    pub(crate) fn open(
+        bucket: Bucket<'_>,
+        dependency: Arc<Dependency>,
+        retries: Retries,
+    ) -> Result<Self, FileStoreError> {
+        let has_tls = bucket.tls.is_some();
         // The signature covers the host without the usual port.
-        let usual_port = if self.tls.is_some() { ":443" } else { ":80" };
-        let endpoint = self.endpoint.trim_end_matches('/');
+        let endpoint = bucket.endpoint.trim_end_matches('/');
+        let endpoint = endpoint.strip_suffix(if has_tls { ":443" } else { ":80" }).unwrap_or(endpoint);
+        let transport = Transport::new(dependency, bucket.tls, bucket.credentials, retries);
         let builder = AmazonS3Builder::new()
-            .with_endpoint(endpoint.strip_suffix(usual_port).unwrap_or(endpoint))
-            .with_bucket_name(self.name)
-            .with_region(self.region)
-            .with_access_key_id(self.access_key_id)
-            .with_secret_access_key(self.secret_key)
-            .with_allow_http(self.tls.is_none())
+            .with_endpoint(endpoint)
+            .with_bucket_name(bucket.name)
+            .with_region(bucket.region)
+            .with_credentials(Arc::new(transport.clone()))
+            .with_allow_http(!has_tls)
             .with_disable_bulk_delete(true)
-            .with_retry(retry)
-            .with_http_connector(Client { tls: self.tls });
-        Ok(builder.build()?)
+            // The transport repeats requests. The library would ignore `Retry-After`, and log each attempt.
+            .with_retry(RetryConfig { max_retries: 0, ..RetryConfig::default() })
+            .with_http_connector(transport.clone());
+        Ok(Self {
+            objects: Arc::new(builder.build()?),
+            transport,
+            url: format!("{endpoint}/{}", bucket.name),
+            region: bucket.region.to_owned(),
+            has_conditions: OnceLock::new(),
+        })
     }
-}
 
-impl Client {
-    async fn ask(&self, request: HttpRequest) -> Result<HttpResponse, String> {
-        let url = request.uri().clone();
-        let answer = match &self.tls {
-            None => send(connect(&url).await?, request, S3_RESPONSE_BYTES_MAX).await,
-            Some(tls) => {
-                let proxy = Proxy::for_target(&url).map_err(with_causes)?;
-                match proxy {
-                    Some(proxy) => {
-                        let tunnel = proxy.tunnel(tls, &url).await.map_err(with_causes)?;
-                        Box::pin(exchange(tls, tunnel, request, S3_RESPONSE_BYTES_MAX)).await
-                    }
-                    None => {
-                        Box::pin(exchange(tls, connect(&url).await?, request, S3_RESPONSE_BYTES_MAX)).await
-                    }
-                }
-            }
-        };
-        let (head, body) = answer.map_err(with_causes)?.into_parts();
-        Ok(HttpResponse::from_parts(head, HttpResponseBody::from(body.map_err(with_causes)?)))
-    }
-}
-
-async fn connect(url: &Uri) -> Result<TcpStream, String> {
-    let (host, port) = host_and_port(url);
-    let socket = TcpStream::connect((host, port)).await;
-    let socket = socket.and_then(|socket| socket.set_nodelay(true).map(|()| socket));
-    socket.map_err(|error| format!("cannot connect to {host}:{port}: {error}"))
-}
-
-fn with_causes(error: impl fmt::Display) -> String {
-    format!("{error:#}")
-}
-
-impl HttpConnector for Client {
-    fn connect(&self, _: &ClientOptions) -> object_store::Result<HttpClient> {
-        Ok(HttpClient::new(self.clone()))
-    }
-}
-
-#[async_trait]
-impl HttpService for Client {
-    async fn call(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
-        let answer =
-            tokio::time::timeout(Duration::from_millis(FILE_STORE_MS_MAX), Box::pin(self.ask(request)));
-        match answer.await {
-            Ok(answer) => {
-                answer.map_err(|text| HttpError::new_boxed(HttpErrorKind::Interrupted, text.into()))
-            }
-            Err(late) => Err(HttpError::new(HttpErrorKind::Unknown, late)),
+    /// Writes an object unless it exists. Without conditions, the later of two simultaneous writes wins.
+    pub(crate) async fn create(&self, path: &Path, bytes: Bytes) -> Result<(), FileStoreError> {
+        let has_conditions = self.has_conditions.get().copied();
+        // This is a GET, because the refusal of a HEAD has no reason. The object is hardly ever there.
+        if has_conditions != Some(true) && read(&*self.objects, path).await?.is_some() {
+            return Ok(());
         }
+        if has_conditions != Some(false) {
+            match create(&*self.objects, path, bytes.clone()).await {
+                Err(error)
+                    if error.status == Some(StatusCode::NOT_IMPLEMENTED) && has_conditions.is_none() => {}
+                Ok(true) if has_conditions.is_none() => {
+                    // Writing the same bytes again does no harm. If it fails, the next object repeats the test.
+                    if let Ok(is_written) = create(&*self.objects, path, bytes).await {
+                        self.has_conditions.get_or_init(|| !is_written);
+                    }
+                    return Ok(());
+                }
+                result => return result.map(drop),
+            }
+        }
+        self.objects.put(path, bytes.into()).await?;
+        self.has_conditions.get_or_init(|| false);
+        Ok(())
     }
-}
 
-impl fmt::Debug for Client {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Client")
+    /// Returns `true` if the bucket has versioning, and no rule that is known to remove old versions. Writes and deletes `probe`.
+    pub(crate) async fn keeps_deleted(&self, probe: &Path) -> Result<bool, FileStoreError> {
+        const ENABLED: &str = "<Status>Enabled</Status>";
+        // A key may lack the right to read the settings, but the answer to a write names the version.
+        let version = self.objects.put(probe, "probe".into()).await?.version;
+        self.objects.delete(probe).await?;
+        let has_versions = version.is_some_and(|version| version != "null")
+            || self.setting("versioning").await.is_some_and(|xml| xml.contains(ENABLED));
+        let removes_old =
+            |rule: &str| rule.contains(ENABLED) && rule.contains("<NoncurrentVersionExpiration>");
+        Ok(has_versions
+            && !self.setting("lifecycle").await.is_some_and(|xml| xml.split("</Rule>").any(removes_old)))
+    }
+
+    /// Returns the XML of one of the bucket's settings. `None` if the service does not tell it.
+    async fn setting(&self, name: &str) -> Option<String> {
+        let mut request = Request::get(format!("{}?{name}", self.url)).body(HttpRequestBody::empty()).ok()?;
+        let credential = (self.transport.credentials)();
+        AwsAuthorizer::new(&credential, "s3", &self.region).try_authorize(&mut request, None).ok()?;
+        String::from_utf8(self.transport.send(request).await.ok()?.into_body().into()).ok()
     }
 }

@@ -1,20 +1,35 @@
 //! The operations on the files of one cell.
 
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
 use futures_util::{StreamExt as _, TryStreamExt as _, future};
+use iris_http_client::{Dependency, Retries};
+use iris_server_limits::FILE_STORE_MS_MAX;
 use iris_types::CellId;
 use iris_types::files::StoredFile;
+use iris_types::limits::FILE_PART_BYTES;
 use object_store::path::Path;
-use object_store::{ObjectStore, ObjectStoreExt as _, PutMode};
+use object_store::{ObjectStore, ObjectStoreExt as _};
+use tokio::time::{Instant, timeout};
 
-use crate::{Bucket, directory};
+use crate::s3::S3;
+use crate::{Bucket, FileStoreError, directory, objects};
 
 /// Name of the object that says whose files these are.
 const OWNER: &str = "owner";
+/// Name of the object with which writing is tried.
+const PROBE: &str = "probe";
+
+// The kinds of requests, each of which has its own health.
+const READ: &str = "read";
+const WRITE: &str = "write";
+const LIST: &str = "list";
+/// The only kind of request whose failure users do not notice.
+pub const DELETE: &str = "delete";
 
 /// The files of one cell. Several cells can share a directory or a bucket.
 #[derive(Clone)]
@@ -23,37 +38,73 @@ pub struct FileStore {
     /// Beginning of the names of the cell's objects.
     prefix: Path,
     cell: CellId,
-    /// The directory of all cells, `None` on S3.
-    directory: Option<PathBuf>,
+    place: Place,
+    access: Access,
+    /// The last object that could not be read.
+    unread: Arc<Mutex<Option<Path>>>,
 }
 
-/// A failure of the store. The operation can be repeated.
-#[derive(Debug, thiserror::Error)]
-#[error("{0}")]
-pub struct FileStoreError(pub(crate) String);
+#[derive(Clone)]
+enum Place {
+    /// The directory of all cells.
+    Directory(PathBuf),
+    S3(Arc<S3>),
+}
+
+/// The way in which a process uses a store.
+#[derive(Clone, Default)]
+pub struct Access {
+    /// Receives the result of each operation.
+    pub dependency: Arc<Dependency>,
+    /// `true` for a long command, which waits for minutes. Otherwise an operation has [`FILE_STORE_MS_MAX`].
+    pub is_patient: bool,
+}
 
 impl FileStore {
     /// Opens the store in `path`. Writes nothing: the first part creates the directory.
     ///
     /// # Errors
     /// The path cannot be resolved.
-    pub fn in_directory(path: &std::path::Path, cell: CellId) -> Result<Self, FileStoreError> {
+    pub fn in_directory(
+        path: &std::path::Path,
+        cell: CellId,
+        access: Access,
+    ) -> Result<Self, FileStoreError> {
         let (objects, prefix) = directory::open(&path.join(cell.to_string()))?;
-        Ok(Self { objects: Arc::new(objects), prefix, cell, directory: Some(path.to_owned()) })
+        Ok(Self {
+            objects: Arc::new(objects),
+            prefix,
+            cell,
+            unread: Arc::default(),
+            place: Place::Directory(path.to_owned()),
+            access,
+        })
     }
 
     /// Opens the store in an existing bucket. Sends no request.
     ///
     /// # Errors
     /// The address of the bucket, or that of the proxy, is not valid.
-    pub fn on_s3(bucket: Bucket<'_>, cell: CellId) -> Result<Self, FileStoreError> {
-        Ok(Self { objects: Arc::new(bucket.open()?), prefix: cell.to_string().into(), cell, directory: None })
+    pub fn on_s3(bucket: Bucket<'_>, cell: CellId, access: Access) -> Result<Self, FileStoreError> {
+        let retries = if access.is_patient { Retries::Patient } else { Retries::Few };
+        let s3 = Arc::new(S3::open(bucket, Arc::clone(&access.dependency), retries)?);
+        Ok(Self {
+            objects: s3.objects.clone(),
+            prefix: cell.to_string().into(),
+            cell,
+            unread: Arc::default(),
+            place: Place::S3(s3),
+            access,
+        })
     }
 
     /// Returns the directory, which may not exist yet. `None` on S3.
     #[must_use]
     pub fn directory(&self) -> Option<&std::path::Path> {
-        self.directory.as_deref()
+        match &self.place {
+            Place::Directory(path) => Some(path),
+            Place::S3(_) => None,
+        }
     }
 
     /// Stores a part durably. A part that exists stays as it is.
@@ -68,8 +119,8 @@ impl FileStore {
 
     /// Returns the numbers of the stored parts of a file, ascending.
     pub async fn parts(&self, file: StoredFile) -> Result<Vec<u32>, FileStoreError> {
-        let mut parts: Vec<u32> =
-            self.list(&self.file_path(file)).map_ok(|(_, part)| part).try_collect().await?;
+        let listing = self.list(&self.file_path(file)).map_ok(|(_, part)| part).try_collect();
+        let mut parts: Vec<u32> = self.run(LIST, listing).await?;
         parts.sort_unstable();
         Ok(parts)
     }
@@ -77,19 +128,26 @@ impl FileStore {
     /// Returns all parts of all files, in any order. Objects with other names are left out.
     #[must_use]
     pub fn all_parts(&self) -> BoxStream<'static, Result<(StoredFile, u32), FileStoreError>> {
-        self.list(&self.prefix)
+        let dependency = Arc::clone(&self.access.dependency);
+        let record = move |error: &FileStoreError| dependency.record(LIST, Instant::now(), Some(&error.text));
+        self.list(&self.prefix).inspect_err(record).boxed()
     }
 
     /// Deletes all parts of a file. In a directory, it first waits for the end of [`crate::hold_removals`].
     pub async fn remove(&self, file: StoredFile) -> Result<(), FileStoreError> {
-        if let Some(path) = &self.directory {
-            return directory::remove(path, path.join(self.cell.to_string()).join(file.to_string())).await;
+        if let Some(path) = self.directory() {
+            let result =
+                directory::remove(path, path.join(self.cell.to_string()).join(file.to_string())).await;
+            // The wait for a backup has no limit, and is no failure.
+            return self.run(DELETE, future::ready(result)).await;
         }
-        for part in self.parts(file).await? {
-            match self.objects.delete(&self.part_path(file, part)).await {
-                Ok(()) | Err(object_store::Error::NotFound { .. }) => {}
-                Err(error) => return Err(error.into()),
-            }
+        let parts = self.parts(file).await?;
+        for part in &parts {
+            self.run(DELETE, objects::delete(&*self.objects, &self.part_path(file, *part))).await?;
+        }
+        // A deletion that has seemed to fail may have worked.
+        if parts.is_empty() {
+            self.access.dependency.record(DELETE, Instant::now(), None);
         }
         Ok(())
     }
@@ -104,19 +162,68 @@ impl FileStore {
         self.create(&self.prefix.clone().join(OWNER), name).await
     }
 
+    /// Reads, and also lists and writes if that has last failed. So the [`Dependency`], which gets all results, learns of a
+    /// failure and of its end although nobody uses files. A failed deletion is repeated by its caller.
+    ///
+    /// The requests resemble those that have failed, because an easier one would end a problem that still exists.
+    pub async fn probe(&self) {
+        let dependency = &self.access.dependency;
+        let unread = self.unread.lock().unwrap_or_else(PoisonError::into_inner).take();
+        let unread = unread.filter(|_| dependency.has_failed(READ));
+        let _ = self.read(&unread.unwrap_or_else(|| self.prefix.clone().join(OWNER))).await;
+        let path = self.prefix.clone().join(PROBE);
+        if dependency.has_failed(LIST) {
+            let _ = self.run(LIST, self.list(&path).try_next()).await;
+        }
+        if dependency.has_failed(WRITE) && self.create(&path, vec![0; FILE_PART_BYTES].into()).await.is_ok() {
+            let _ = timeout(Duration::from_millis(FILE_STORE_MS_MAX), self.objects.delete(&path)).await;
+        }
+    }
+
+    /// Returns `true` if a write has shown that the bucket ignores or refuses `If-None-Match`.
+    #[must_use]
+    pub fn lacks_conditions(&self) -> bool {
+        matches!(&self.place, Place::S3(s3) if s3.has_conditions.get() == Some(&false))
+    }
+
+    /// Returns `true` for a bucket whose versioning keeps deleted files, as far as is known for ever.
+    pub async fn keeps_deleted(&self) -> Result<bool, FileStoreError> {
+        match &self.place {
+            Place::Directory(_) => Ok(false),
+            Place::S3(s3) => s3.keeps_deleted(&self.prefix.clone().join(PROBE)).await,
+        }
+    }
+
     async fn create(&self, path: &Path, bytes: Bytes) -> Result<(), FileStoreError> {
-        match self.objects.put_opts(path, bytes.into(), PutMode::Create.into()).await {
-            Ok(_) | Err(object_store::Error::AlreadyExists { .. }) => Ok(()),
-            Err(error) => Err(error.into()),
+        match &self.place {
+            Place::Directory(_) => {
+                self.run(WRITE, objects::create(&*self.objects, path, bytes)).await.map(drop)
+            }
+            Place::S3(s3) => self.run(WRITE, s3.create(path, bytes)).await,
         }
     }
 
     async fn read(&self, path: &Path) -> Result<Option<Bytes>, FileStoreError> {
-        match self.objects.get_opts(path, object_store::GetOptions::default()).await {
-            Ok(object) => Ok(Some(object.bytes().await?)),
-            Err(object_store::Error::NotFound { .. }) => Ok(None),
-            Err(error) => Err(error.into()),
+        let result = self.run(READ, objects::read(&*self.objects, path)).await;
+        if result.is_err() {
+            *self.unread.lock().unwrap_or_else(PoisonError::into_inner) = Some(path.clone());
         }
+        result
+    }
+
+    /// Runs one operation within its time limit, and records the result.
+    async fn run<T>(
+        &self,
+        kind: &'static str,
+        operation: impl Future<Output = Result<T, FileStoreError>>,
+    ) -> Result<T, FileStoreError> {
+        let began = Instant::now();
+        let limit =
+            if self.access.is_patient { Duration::MAX } else { Duration::from_millis(FILE_STORE_MS_MAX) };
+        let late = |_| Err(FileStoreError::new(format!("no answer within {} seconds", limit.as_secs())));
+        let result = timeout(limit, Box::pin(operation)).await.unwrap_or_else(late);
+        self.access.dependency.record(kind, began, result.as_ref().err().map(|error| error.text.as_str()));
+        result
     }
 
     fn list(&self, below: &Path) -> BoxStream<'static, Result<(StoredFile, u32), FileStoreError>> {
@@ -143,12 +250,6 @@ fn part_named(prefix: &Path, object: &Path) -> Option<(StoredFile, u32)> {
     Some((StoredFile::parse(file)?, part.parse().ok()?))
 }
 
-impl From<object_store::Error> for FileStoreError {
-    fn from(error: object_store::Error) -> Self {
-        Self(error.to_string())
-    }
-}
-
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
@@ -167,7 +268,8 @@ mod tests {
     async fn part_is_written_once_and_belongs_to_its_file_and_cell() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("new #1/fïles");
-        let [store, other] = [0, 1].map(|cell| FileStore::in_directory(&path, CellId(cell)).unwrap());
+        let [store, other] =
+            [0, 1].map(|cell| FileStore::in_directory(&path, CellId(cell), Access::default()).unwrap());
         assert!(store.parts(file(1)).await.unwrap().is_empty() && !path.exists());
         store.remove(file(1)).await.unwrap();
         for (part, bytes) in [(10, "ten"), (2, "two"), (2, "again")] {
@@ -187,7 +289,7 @@ mod tests {
     #[tokio::test]
     async fn interrupted_write_is_no_part_and_goes_with_its_file() {
         let folder = tempfile::tempdir().unwrap();
-        let store = FileStore::in_directory(folder.path(), CellId(0)).unwrap();
+        let store = FileStore::in_directory(folder.path(), CellId(0), Access::default()).unwrap();
         let parts = folder.path().join("0").join(file(1).to_string());
         std::fs::create_dir_all(&parts).unwrap();
         std::fs::write(parts.join("0#1"), "wh").unwrap();
@@ -199,9 +301,33 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn probe_writes_only_after_a_failure_and_notices_its_end() {
+        let folder = tempfile::tempdir().unwrap();
+        let access = Access::default();
+        let store = FileStore::in_directory(folder.path(), CellId(0), access.clone()).unwrap();
+        let of_cell = folder.path().join("0");
+        store.probe().await;
+        assert!(!of_cell.exists());
+        std::fs::write(&of_cell, "in the way").unwrap();
+        let error = store.put(file(1), 0, "part".into()).await.unwrap_err();
+        assert_eq!(error.to_string(), "Not a directory (os error 20)");
+        store.remove(file(1)).await.unwrap_err();
+        store.parts(file(1)).await.unwrap_err();
+        let failed = || [READ, WRITE, LIST, DELETE].map(|kind| access.dependency.has_failed(kind));
+        store.probe().await;
+        assert_eq!(failed(), [true; 4]);
+        std::fs::remove_file(&of_cell).unwrap();
+        store.probe().await;
+        assert_eq!(failed(), [false, false, false, true]);
+        store.remove(file(1)).await.unwrap();
+        assert_eq!(failed(), [false; 4]);
+        assert_eq!(std::fs::read_dir(of_cell).unwrap().count(), 0);
+    }
+
+    #[tokio::test]
     async fn removal_waits_for_a_backup() {
         let folder = tempfile::tempdir().unwrap();
-        let store = FileStore::in_directory(folder.path(), CellId(0)).unwrap();
+        let store = FileStore::in_directory(folder.path(), CellId(0), Access::default()).unwrap();
         store.put(file(1), 0, "kept".into()).await.unwrap();
         let hold = crate::hold_removals(folder.path()).unwrap();
         let mut removal = pin!(store.remove(file(1)));

@@ -6,7 +6,6 @@ mod signature;
 
 use anyhow::{Context, Result, ensure};
 use bytes::Bytes;
-use http_body_util::Full;
 use hyper::Request;
 use hyper::header::{CONTENT_TYPE, USER_AGENT};
 use iris_http_client::{TlsConnector, connector, read_authorities, system_authorities};
@@ -61,7 +60,7 @@ impl Webhook {
     }
 
     /// Returns the signed request for one attempt.
-    fn request(&self, event: &Event, now: Timestamp) -> Result<Request<Full<Bytes>>> {
+    fn request(&self, event: &Event, now: Timestamp) -> Result<Request<Bytes>> {
         let body = serde_json::to_vec(event)?;
         let seconds = now.0 / 1_000;
         let signatures: Vec<String> =

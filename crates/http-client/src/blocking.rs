@@ -1,4 +1,4 @@
-//! Requests to a server of Iris or to a collector of traces, for callers that block. They never go through the proxy of `HTTPS_PROXY`.
+//! Requests to a server of Iris, for callers that block. They never go through the proxy of `HTTPS_PROXY`.
 
 use std::io::{self, ErrorKind};
 use std::net::{SocketAddr, TcpStream, ToSocketAddrs};
@@ -13,7 +13,8 @@ use rustls::{ClientConfig, RootCertStore};
 use rustls_pki_types::ServerName;
 use tokio_rustls::TlsConnector;
 
-use crate::send;
+use crate::Stream;
+use crate::connection::Connection;
 
 /// Limits of one request.
 #[derive(Clone, Copy)]
@@ -52,16 +53,6 @@ pub fn exchange_over_tls(
     exchange((host, port), Some(tls), request, limits)
 }
 
-/// Does the same as [`exchange_over_tls`] over plain HTTP.
-pub fn exchange_without_tls(
-    host: &str,
-    port: u16,
-    request: Request<String>,
-    limits: Limits,
-) -> Result<Response<Result<Bytes>>> {
-    exchange((host, port), None, request, limits)
-}
-
 /// Returns the first line of an answer, like `HTTP/1.1 404 Not Found`, for error messages.
 pub fn status_line<B>(answer: &Response<B>) -> String {
     format!("{:?} {}", answer.version(), answer.status())
@@ -84,12 +75,11 @@ fn exchange(
     socket.set_nonblocking(true)?;
     run(limits.answer, async move {
         let socket = tokio::net::TcpStream::from_std(socket)?;
-        match tls {
-            Some(tls) => {
-                send(tls.connector.connect(tls.name, socket).await?, request, limits.body_bytes).await
-            }
-            None => send(socket, request, limits.body_bytes).await,
-        }
+        let stream: Box<dyn Stream> = match tls {
+            Some(tls) => Box::new(tls.connector.connect(tls.name, socket).await?),
+            None => Box::new(socket),
+        };
+        Connection::over(stream).await?.send(request.map(Bytes::from), limits.body_bytes).await
     })
 }
 

@@ -1,24 +1,26 @@
-//! Outgoing requests: HTTP/1.1 with one connection for each, over TLS 1.3 or 1.2 for other services.
-//! Redirects are never followed.
+//! Outgoing requests: HTTP/1.1, over TLS 1.3 or 1.2 for other services. Redirects are never followed.
+//!
+//! - [`Client`]: the only way to another service. It connects by a [`Route`], within the limits of a [`Policy`].
+//! - [`Dependency`]: the health and the counters of that service.
+//! - [`blocking`]: single requests of commands to a server of Iris.
 
 #![forbid(unsafe_code)]
 
 pub mod blocking;
+mod client;
+mod connection;
+mod dependency;
 pub mod destination;
 mod proxy;
+mod route;
 
 use std::path::Path;
-use std::pin::pin;
 use std::sync::Arc;
 use std::time::UNIX_EPOCH;
 
-use anyhow::{Context, Result, anyhow};
-use bytes::Bytes;
-use http_body_util::{BodyExt as _, Collected, Limited};
-use hyper::body::Body;
-use hyper::header::{DATE, HOST, HeaderMap, HeaderValue, RETRY_AFTER};
-use hyper::{Request, Response, Uri};
-use hyper_util::rt::TokioIo;
+use anyhow::{Context, Result};
+use hyper::Uri;
+use hyper::header::{DATE, HeaderMap, RETRY_AFTER};
 use iris_types::Timestamp;
 use rustls::{ClientConfig, RootCertStore};
 use rustls_pki_types::pem::PemObject as _;
@@ -26,7 +28,10 @@ use rustls_pki_types::{CertificateDer, ServerName};
 use tokio::io::{AsyncRead, AsyncWrite};
 pub use tokio_rustls::TlsConnector;
 
-pub use crate::proxy::Proxy;
+pub use crate::client::{Client, Policy, Retries};
+pub use crate::connection::Answer;
+pub use crate::dependency::{Counts, Dependency, Failure, short_line};
+pub use crate::route::{Lookup, NotPublic, Resolver, Route, resolve};
 
 /// A connection to a server: a socket, or a tunnel through a proxy.
 pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send + 'static {}
@@ -57,42 +62,6 @@ pub fn connector(authorities: Authorities) -> Option<TlsConnector> {
         .with_root_certificates(roots)
         .with_no_client_auth();
     Some(Arc::new(config).into())
-}
-
-/// Sends a request with an absolute URL over `socket`, and returns the answer. Its body is an error if it is cut short or
-/// has more than `bytes_max` bytes. The caller has to limit the time. Errors name the host, but not the path.
-pub async fn exchange(
-    tls: &TlsConnector,
-    socket: impl Stream,
-    request: Request<impl Body<Data: Send, Error: std::error::Error + Send + Sync> + 'static>,
-    bytes_max: usize,
-) -> Result<Response<Result<Bytes>>> {
-    let url = request.uri().clone();
-    let stream = secure(tls, socket, &url).await?;
-    send(stream, request, bytes_max).await
-}
-
-/// Does the work of [`exchange`] on a stream that is ready for HTTP. Without TLS, that is only for this machine.
-pub async fn send(
-    stream: impl Stream,
-    mut request: Request<impl Body<Data: Send, Error: std::error::Error + Send + Sync> + 'static>,
-    bytes_max: usize,
-) -> Result<Response<Result<Bytes>>> {
-    let url = request.uri().clone();
-    let authority = url.authority().context("the URL has no host")?;
-    request.headers_mut().insert(HOST, HeaderValue::from_str(authority.as_str())?);
-    *request.uri_mut() = url.path_and_query().cloned().map_or_else(Uri::default, Uri::from);
-    let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await?;
-    let mut answer = pin!(async {
-        let (parts, body) = sender.send_request(request).await?.into_parts();
-        let body = Limited::new(body, bytes_max).collect().await.map_err(|error| anyhow!(error));
-        Ok(Response::from_parts(parts, body.map(Collected::to_bytes)))
-    });
-    tokio::select! {
-        answer = &mut answer => answer,
-        // The answer may be complete although the connection has ended. If it is not, it has the error.
-        _ = connection => answer.await,
-    }
 }
 
 /// Returns the host of a URL, without the brackets of IPv6, and its port.
@@ -129,6 +98,8 @@ async fn secure<S: Stream>(
 
 #[cfg(test)]
 mod tests {
+    use hyper::header::HeaderValue;
+
     use super::*;
 
     #[test]

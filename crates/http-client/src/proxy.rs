@@ -1,6 +1,7 @@
 //! The proxy for outgoing requests that the variables `HTTPS_PROXY` and `NO_PROXY` name, and tunnels through it (RFC 9110
 //! section 9.3.6). TLS runs inside the tunnel, so the proxy learns only the host.
 
+use std::io;
 use std::pin::pin;
 
 use anyhow::{Context, Result, ensure};
@@ -17,7 +18,7 @@ use tokio_rustls::TlsConnector;
 use crate::{Stream, host_and_port, secure};
 
 /// A proxy that speaks HTTP or HTTPS.
-pub struct Proxy {
+pub(crate) struct Proxy {
     /// The URL without user and password.
     url: Uri,
     authorization: Option<HeaderValue>,
@@ -28,7 +29,7 @@ impl Proxy {
     ///
     /// # Errors
     /// `HTTPS_PROXY` is not the URL of such a proxy.
-    pub fn for_target(target: &Uri) -> Result<Option<Self>> {
+    pub(crate) fn for_target(target: &Uri) -> Result<Option<Self>> {
         Self::choose(&variable("HTTPS_PROXY"), &variable("NO_PROXY"), target)
     }
 
@@ -51,7 +52,7 @@ impl Proxy {
     }
 
     /// Opens a tunnel to the host of `target`. The caller has to limit the time.
-    pub async fn tunnel(&self, tls: &TlsConnector, target: &Uri) -> Result<TokioIo<Upgraded>> {
+    pub(crate) async fn tunnel(&self, tls: &TlsConnector, target: &Uri) -> Result<TokioIo<Upgraded>> {
         let (host, port) = host_and_port(&self.url);
         let opening = async {
             let socket = TcpStream::connect((host, port)).await.context("cannot connect")?;
@@ -74,6 +75,11 @@ impl Proxy {
         let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await?;
         let mut tunnel = pin!(async {
             let answer = sender.send_request(request).await?;
+            // As an error of the network, this is tried again.
+            ensure!(
+                !answer.status().is_server_error(),
+                io::Error::other(format!("it cannot reach {authority}: status {}", answer.status()))
+            );
             ensure!(answer.status().is_success(), "it refuses {authority} with status {}", answer.status());
             Ok(TokioIo::new(hyper::upgrade::on(answer).await?))
         });

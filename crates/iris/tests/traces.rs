@@ -2,17 +2,18 @@
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
 use std::collections::BTreeSet;
-use std::io::{BufRead as _, BufReader, Read as _, Write as _};
-use std::net::{SocketAddr, TcpListener};
+use std::net::SocketAddr;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Receiver, channel};
 
 use iris_testkit::postgres::PostgresServer;
 use serde_json::{Value, json};
 
-use crate::support::PATIENCE;
 use crate::support::configured::Configured;
 use crate::support::pages::{metric, wait_for_metric};
 use crate::support::regions::{Deployment, user_in};
+use crate::support::service::serve;
+use crate::support::{PATIENCE, write_private};
 
 fn section(collector: SocketAddr) -> String {
     format!("[traces]\nendpoint = \"http://{collector}/v1/traces\"\none_in = 1\n")
@@ -43,21 +44,10 @@ fn send_across_regions(collector: SocketAddr, look: impl FnOnce()) {
 
 /// Answers each request with `status`. Returns the address, and the bodies of the requests.
 fn listen(status: &'static str) -> (SocketAddr, Receiver<String>) {
-    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-    let address = listener.local_addr().unwrap();
     let (bodies, received) = channel();
-    std::thread::spawn(move || {
-        for socket in listener.incoming() {
-            let mut reader = BufReader::new(socket.unwrap());
-            let head: Vec<String> =
-                reader.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
-            let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
-            let mut body = String::new();
-            // A server that is killed at the end of a test may leave its request incomplete.
-            let _ = reader.by_ref().take(length.unwrap_or(0)).read_to_string(&mut body);
-            let _ = write!(reader.get_mut(), "HTTP/1.1 {status}\r\nContent-Length: 0\r\n\r\n");
-            let _ = bodies.send(body);
-        }
+    let address = serve(move |request| {
+        let _ = bodies.send(String::from_utf8(request.body).unwrap());
+        (status.to_owned(), Vec::new())
     });
     (address, received)
 }
@@ -111,10 +101,43 @@ fn collector_that_fails_costs_only_the_spans() {
     assert_eq!(metric(admin, "iris_spans_total{result=\"exported\"}"), Some(0.0));
 }
 
+#[test]
+fn busy_collector_gets_the_spans_again_with_its_key_and_a_rejected_one_counts_as_dropped() {
+    let (sender, requests) = channel();
+    let is_busy = AtomicBool::new(true);
+    let rejects = AtomicBool::new(true);
+    let collector = serve(move |request| {
+        let _ = sender.send(request);
+        if is_busy.swap(false, Ordering::Relaxed) {
+            return ("503 Busy".to_owned(), Vec::new());
+        }
+        let rejected = u8::from(rejects.swap(false, Ordering::Relaxed)).to_string();
+        let body = json!({"partialSuccess": {"rejectedSpans": rejected, "errorMessage": "too old"}});
+        ("200 OK".to_owned(), body.to_string().into())
+    });
+    let folder = tempfile::tempdir().unwrap();
+    let section = section(collector) + "headers_file = 'headers'\n[admin]";
+    let mut server = Configured::new(folder.path(), &[("[admin]", &section)]);
+    write_private(&server.file("headers"), b"Authorization: Bearer key\n");
+    server.start();
+    server.plain_chat_at(server.addresses[0], "alice").ask(
+        "send",
+        json!({"to": "bob", "text": "hi"}),
+        "sent",
+    );
+    let [first, second] = [(); 2].map(|()| requests.recv_timeout(PATIENCE).unwrap());
+    assert_eq!(first.body, second.body);
+    assert_eq!(second.headers["authorization"], "Bearer key");
+    server.wait_for_log("does not take them: too old", 1);
+    assert_eq!(metric(server.addresses[2], "iris_spans_total{result=\"dropped\"}"), Some(1.0));
+}
+
 mod long {
     use std::fs::File;
+    use std::io::{Read as _, Write as _};
     use std::net::TcpStream;
     use std::process::{Child, Command};
+    use std::sync::Arc;
     use std::time::{Duration, Instant};
 
     use rustix::fs::{Mode, OFlags};
@@ -122,6 +145,31 @@ mod long {
     use rustix::termios::{Winsize, tcsetwinsize};
 
     use super::*;
+    use crate::support::findings::{advice, check_ok};
+
+    #[test]
+    fn collector_that_refuses_is_a_problem_that_ends_without_further_messages() {
+        let is_mended = Arc::new(AtomicBool::new(false));
+        let accepts = Arc::clone(&is_mended);
+        let collector = serve(move |_| {
+            let status = if accepts.load(Ordering::Relaxed) { "200 OK" } else { "401 Unauthorized" };
+            (status.to_owned(), Vec::new())
+        });
+        let folder = tempfile::tempdir().unwrap();
+        let mut server = Configured::new(folder.path(), &[("[admin]", &(section(collector) + "[admin]"))]);
+        server.start();
+        server.plain_chat_at(server.addresses[0], "alice").ask(
+            "send",
+            json!({"to": "bob", "text": "hi"}),
+            "sent",
+        );
+        advice(&server.doctor().1, "traces", "correct [traces]");
+        let problems = "iris_problems{subject=\"traces\",severity=\"warning\"}";
+        wait_for_metric(server.addresses[2], problems, |count| count == 1.0);
+        is_mended.store(true, Ordering::Relaxed);
+        wait_for_metric(server.addresses[2], problems, |count| count == 0.0);
+        check_ok(&server.doctor().1, "traces");
+    }
 
     /// `otel-tui` on a terminal. It is the OpenTelemetry Collector with a screen as its exporter.
     struct Viewer {

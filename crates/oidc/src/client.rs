@@ -8,7 +8,7 @@ use base64::prelude::BASE64_STANDARD;
 use form_urlencoded::{Serializer, byte_serialize};
 use hyper::header::{AUTHORIZATION, CONTENT_TYPE};
 use hyper::{Request, StatusCode};
-use iris_http_client::TlsConnector;
+use iris_http_client::{Dependency, TlsConnector};
 use iris_server_limits::{PROVIDER_KEYS_REFETCH_MS, REFRESH_TOKEN_BYTES_MAX, SESSION_IDLE_MS_MAX};
 use iris_types::Timestamp;
 use serde::Deserialize;
@@ -41,6 +41,7 @@ pub struct Registration {
 /// The client of one provider.
 pub struct Client {
     registration: Registration,
+    http: iris_http_client::Client,
     metadata: Mutex<Option<Arc<Metadata>>>,
     /// Checks wait at this lock while one of them fetches the keys.
     keys: tokio::sync::Mutex<KnownKeys>,
@@ -68,8 +69,9 @@ struct Refusal {
 
 impl Client {
     #[must_use]
-    pub fn new(registration: Registration) -> Self {
-        Self { registration, metadata: Mutex::default(), keys: tokio::sync::Mutex::default() }
+    pub fn new(registration: Registration, dependency: Arc<Dependency>) -> Self {
+        let http = transport::client(dependency, registration.tls.clone());
+        Self { registration, http, metadata: Mutex::default(), keys: tokio::sync::Mutex::default() }
     }
 
     #[must_use]
@@ -80,7 +82,7 @@ impl Client {
     /// Fetches metadata and keys anew. A key that the provider has withdrawn is refused from then on.
     pub async fn reload(&self) -> Result<Arc<Metadata>, Error> {
         let metadata = self.fetch_metadata().await?;
-        let keys = Keys::fetch(&self.registration.tls, &metadata.jwks_uri).await?;
+        let keys = Keys::fetch(&self.http, &metadata.jwks_uri).await?;
         self.keys.lock().await.keys = keys;
         Ok(metadata)
     }
@@ -188,7 +190,7 @@ impl Client {
     }
 
     async fn fetch_metadata(&self) -> Result<Arc<Metadata>, Error> {
-        let metadata = Arc::new(Metadata::fetch(&self.registration.tls, self.issuer()).await?);
+        let metadata = Arc::new(Metadata::fetch(&self.http, self.issuer()).await?);
         *self.metadata.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::clone(&metadata));
         Ok(metadata)
     }
@@ -204,7 +206,7 @@ impl Client {
     }
 
     async fn ask_for_tokens(&self, fields: &[(&str, &str)]) -> Result<Tokens, Error> {
-        let Registration { client_id, client_secret, tls, .. } = &self.registration;
+        let Registration { client_id, client_secret, .. } = &self.registration;
         let metadata = self.metadata().await?;
         let mut request =
             Request::post(&metadata.token_endpoint).header(CONTENT_TYPE, "application/x-www-form-urlencoded");
@@ -215,7 +217,7 @@ impl Client {
             request = request.header(AUTHORIZATION, basic_authorization(client_id, client_secret));
         }
         let body = Serializer::new(String::new()).extend_pairs(fields).finish();
-        let answer = transport::send(tls, "token endpoint", request, body).await?;
+        let answer = transport::send(&self.http, "token endpoint", request, body).await?;
         if answer.status.is_client_error()
             && answer.status != StatusCode::TOO_MANY_REQUESTS
             && let Ok(Refusal { error }) = serde_json::from_slice(&answer.body)
@@ -232,14 +234,16 @@ impl Client {
 
     /// Checks the ID token, and asks the userinfo endpoint for the claims that it lacks.
     async fn person(&self, tokens: &Tokens, nonce: Option<&str>, now: Timestamp) -> Result<Person, Error> {
-        let Registration { issuer, client_id, tls, claims, .. } = &self.registration;
+        let Registration { issuer, client_id, claims, .. } = &self.registration;
         let metadata = self.metadata().await?;
         let token = tokens.id_token.as_deref().ok_or(TokenFault::Malformed)?;
         let mut person = self.verify(&metadata, token, &Expected { issuer, client_id, nonce, now }).await?;
         let lacks_claims = claims.iter().any(|claim| !person.has(claim));
         if let Some(url) = metadata.userinfo_endpoint.as_ref().filter(|_| lacks_claims) {
             let request = Request::get(url).header(AUTHORIZATION, format!("Bearer {}", tokens.access_token));
-            person.add(transport::send(tls, "userinfo endpoint", request, String::new()).await?.json()?)?;
+            person.add(
+                transport::send(&self.http, "userinfo endpoint", request, String::new()).await?.json()?,
+            )?;
         }
         Ok(person)
     }
@@ -259,7 +263,7 @@ impl Client {
                 if !known.keys.is_empty() {
                     known.missed_at = Some(Instant::now());
                 }
-                known.keys = Keys::fetch(&self.registration.tls, &metadata.jwks_uri).await?;
+                known.keys = Keys::fetch(&self.http, &metadata.jwks_uri).await?;
                 Ok(id_token::verify(token, &known.keys, expected)?)
             }
             checked => Ok(checked?),

@@ -1,7 +1,7 @@
 //! The public keys with which a provider signs its ID tokens (RFC 7517).
 
 use hyper::Request;
-use iris_http_client::TlsConnector;
+use iris_http_client::Client;
 use iris_server_limits::PROVIDER_KEYS_MAX;
 use jsonwebtoken::jwk::{Jwk, PublicKeyUse};
 use jsonwebtoken::{DecodingKey, Header};
@@ -21,9 +21,9 @@ struct KeySet {
 
 impl Keys {
     /// Reads the keys. One of an unknown kind is left out, so that it does not spoil the others.
-    pub(crate) async fn fetch(tls: &TlsConnector, url: &str) -> Result<Self, Error> {
+    pub(crate) async fn fetch(http: &Client, url: &str) -> Result<Self, Error> {
         let set: KeySet =
-            transport::send(tls, "list of keys", Request::get(url), String::new()).await?.json()?;
+            transport::send(http, "list of keys", Request::get(url), String::new()).await?.json()?;
         let keys = Self(set.keys.into_iter().filter_map(signing_key).take(PROVIDER_KEYS_MAX).collect());
         if keys.is_empty() {
             return Err(Error::Unusable("it publishes no key for signatures".to_owned()));

@@ -1,7 +1,7 @@
 //! A provider's description of itself (OpenID Connect Discovery 1.0).
 
 use hyper::{Request, Uri};
-use iris_http_client::TlsConnector;
+use iris_http_client::Client;
 use iris_types::Timestamp;
 use serde::Deserialize;
 
@@ -31,9 +31,9 @@ pub struct Metadata {
 }
 
 impl Metadata {
-    pub(crate) async fn fetch(tls: &TlsConnector, issuer: &str) -> Result<Self, Error> {
+    pub(crate) async fn fetch(http: &Client, issuer: &str) -> Result<Self, Error> {
         let url = format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
-        let answer = transport::send(tls, "discovery document", Request::get(url), String::new()).await?;
+        let answer = transport::send(http, "discovery document", Request::get(url), String::new()).await?;
         let metadata = Self { date: answer.date, ..answer.json()? };
         metadata.check(issuer)?;
         Ok(metadata)

@@ -1,17 +1,17 @@
 //! One request to a provider over HTTPS, with limits on its time and on the size of the answer.
 
-use std::time::{Duration, UNIX_EPOCH};
+use std::sync::Arc;
+use std::time::UNIX_EPOCH;
 
 use anyhow::{Context as _, Result};
+use hyper::StatusCode;
 use hyper::body::Bytes;
 use hyper::header::{ACCEPT, DATE, USER_AGENT};
 use hyper::http::request::Builder;
-use hyper::{Request, StatusCode};
-use iris_http_client::{Proxy, TlsConnector, exchange, host_and_port};
+use iris_http_client::{Client, Dependency, Policy, Retries, Route, TlsConnector};
 use iris_server_limits::{PROVIDER_ANSWER_BYTES_MAX, PROVIDER_ANSWER_MS_MAX};
 use iris_types::Timestamp;
 use serde::de::DeserializeOwned;
-use tokio::net::TcpStream;
 
 use crate::error::Error;
 
@@ -38,44 +38,32 @@ impl Answer {
     }
 }
 
-/// Sends a request, directly or through the proxy of `HTTPS_PROXY`.
+pub(crate) fn client(dependency: Arc<Dependency>, tls: TlsConnector) -> Client {
+    Client::new(
+        dependency,
+        Route::new(Some(tls)),
+        Policy::new(PROVIDER_ANSWER_MS_MAX, PROVIDER_ANSWER_BYTES_MAX),
+    )
+}
+
+/// Sends a request, and counts it. A provider that refuses a code or a token has not failed.
 pub(crate) async fn send(
-    tls: &TlsConnector,
+    http: &Client,
     endpoint: &'static str,
     request: Builder,
     body: String,
 ) -> Result<Answer, Error> {
-    let limit = Duration::from_millis(PROVIDER_ANSWER_MS_MAX);
     // The box keeps the futures of all callers small.
-    let sending = Box::pin(send_unlimited(tls, endpoint, request, body));
-    match tokio::time::timeout(limit, sending).await {
-        Ok(answer) => answer.map_err(|error| Error::Unreachable(format!("{error:#}"))),
-        Err(_) => Err(Error::Unreachable(format!("its {endpoint} does not answer within {limit:?}"))),
-    }
+    let answer = Box::pin(exchange(http, endpoint, request, body)).await;
+    let is_ok = |answer: &Answer| answer.status.is_success() || answer.status == StatusCode::BAD_REQUEST;
+    http.dependency().count(answer.as_ref().is_ok_and(is_ok));
+    answer.map_err(|error| Error::Unreachable(format!("{error:#}")))
 }
 
-async fn send_unlimited(
-    tls: &TlsConnector,
-    endpoint: &'static str,
-    request: Builder,
-    body: String,
-) -> Result<Answer> {
-    let request: Request<String> =
-        request.header(ACCEPT, "application/json").header(USER_AGENT, "Iris").body(body)?;
-    let url = request.uri().clone();
-    let response = match Proxy::for_target(&url)? {
-        Some(proxy) => {
-            exchange(tls, proxy.tunnel(tls, &url).await?, request, PROVIDER_ANSWER_BYTES_MAX).await?
-        }
-        None => {
-            let (host, port) = host_and_port(&url);
-            let connected = TcpStream::connect((host, port)).await;
-            let socket = connected.with_context(|| format!("cannot connect to {host}:{port}"))?;
-            socket.set_nodelay(true)?;
-            exchange(tls, socket, request, PROVIDER_ANSWER_BYTES_MAX).await?
-        }
-    };
-    let (head, body) = response.into_parts();
+async fn exchange(http: &Client, endpoint: &'static str, request: Builder, body: String) -> Result<Answer> {
+    let request = request.header(ACCEPT, "application/json").header(USER_AGENT, "Iris").body(body.into())?;
+    let answer = http.send(&request, Retries::if_safe(&request)).await;
+    let (head, body) = answer.with_context(|| format!("its {endpoint}"))?.into_parts();
     let date = head.headers.get(DATE).and_then(|date| parse_date(date.to_str().ok()?));
     let body = body.with_context(|| format!("the answer of its {endpoint} is cut short or too long"))?;
     Ok(Answer { endpoint, status: head.status, date, body })

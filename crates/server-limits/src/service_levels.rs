@@ -19,7 +19,7 @@ pub const SPANS_WAITING_MAX: usize = 8_192;
 pub const SPANS_PER_EXPORT_MAX: usize = 1_024;
 /// Milliseconds for which spans gather after an export that was not full, or has failed.
 pub const SPAN_EXPORT_INTERVAL_MS: u64 = 1_000;
-/// Milliseconds that a collector gets to accept a connection, and again to answer.
+/// Milliseconds that a collector gets for one attempt to export spans.
 pub const COLLECTOR_MS_MAX: u64 = 10_000;
 /// Maximum size in bytes of the body of a collector's answer.
 pub const COLLECTOR_ANSWER_BYTES_MAX: usize = 64 * 1_024;

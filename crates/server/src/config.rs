@@ -23,7 +23,7 @@ use serde::{Deserialize, Deserializer};
 pub use self::backup::{Backup, interval};
 pub(crate) use self::cluster::{AUTHORITY_KEY, NODE_NAME_RULE};
 pub use self::cluster::{Cluster, Role};
-pub(crate) use self::files::{FILES_FOLDER, FilePlace};
+pub(crate) use self::files::{FILES_FOLDER, FilePlace, S3Login};
 pub use self::files::{Files, S3};
 pub(crate) use self::named::{Acme, OwnAuthority};
 pub use self::named::{NAME_RULE, is_server_name};
@@ -410,7 +410,7 @@ impl Config {
             self.own_authority.iter_mut().flat_map(|own| [&mut own.certificate_file, &mut own.key_file]);
         let own = own.into_iter().chain(&mut self.tokens.previous_secret_file);
         let tls = tls.chain(acme).chain(authority).chain(&mut self.notifications.ca_file);
-        let tls = tls.chain(self.traces.iter_mut().flat_map(|traces| &mut traces.ca_file));
+        let tls = tls.chain(self.traces.iter_mut().flat_map(Traces::paths));
         let own = own.chain(self.provider.iter_mut().flat_map(Provider::paths));
         for path in
             own.chain(tls).chain(backup).chain(cluster).chain(self.storage.paths()).chain(self.files.paths())

@@ -14,6 +14,7 @@ mod places;
 mod provider;
 mod running;
 mod served;
+mod traces;
 mod verify;
 
 use std::net::SocketAddr;
@@ -45,6 +46,7 @@ pub fn examine(examination: &Examination, on_wait: impl FnOnce(&Path)) -> Result
     let mut findings = checks::machine(&places);
     findings.extend(address::check(config));
     findings.extend(files::check(config));
+    findings.extend(config.traces.iter().map(traces::check));
     findings.extend(places.backup.iter().flat_map(backups::check));
     findings.extend(places.witness.clone());
     findings.extend(places.missing_data.clone());

@@ -14,6 +14,7 @@ mod admin_socket;
 pub mod backup;
 pub mod config;
 mod core_operator;
+mod dependencies;
 pub mod doctor;
 pub mod enrolment;
 mod files;

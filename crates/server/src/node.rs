@@ -114,18 +114,19 @@ async fn serve(
     let (status, mut signals) = handle_signals(config)?;
     let connections_max = descriptors::connections_max()?;
     let credentials = Arc::new(Credentials::read(config)?);
-    let providers = crate::sign_on::open_all(config)?;
+    let providers = crate::sign_on::open_all(config, &status.dependencies)?;
     let tracer = traces::start(config, &status)?;
     let (reports, mut reported) = mpsc::channel(64);
     let on_failure = failure_handler(reports.clone());
     let cluster = ClusterNode::open(config, &credentials, &status, Arc::clone(&on_failure), reporter)?;
     let inboxes = edge_node::inboxes(config)?;
     let storage = config.role.has_core().then(|| CoreNode::open_storage(config, &credentials)).transpose()?;
-    let renewal = Renewal::prepare(config, &credentials)?;
+    let renewal = Renewal::prepare(config, &credentials, &status.dependencies)?;
 
     let core = match storage {
         Some(storage) => {
-            let outlets = Outlets { reports, on_failure: &on_failure, tracer: tracer.as_ref() };
+            let outlets =
+                Outlets { reports, on_failure: &on_failure, tracer: tracer.as_ref(), status: &status };
             Some(CoreNode::start(config, storage, &inboxes.queues(), cluster.as_ref(), outlets).await?)
         }
         None => None,

@@ -5,25 +5,27 @@ use std::sync::Arc;
 use anyhow::{Context, Result, ensure};
 use iris_admin::problem::{Problem, Subject};
 use iris_http_api::{Provider, ProviderRules};
-use iris_http_client::{connector, read_authorities, system_authorities};
+use iris_http_client::{Dependency, connector, read_authorities, system_authorities};
 use iris_oidc::{Client, Registration};
 use iris_server_files::read_private;
 use iris_types::pasted;
 
 use crate::config::{self, Config};
+use crate::dependencies::{Dependencies, Service};
 
 const ABOUT_SECRET: &str = "write only the client secret from the provider into it, and give it mode 0600";
 const REMEDY: &str = "`iris doctor --provider` names the cause. Nobody can sign in there meanwhile, and people who are \
                       signed in stay so for 7 days";
 
 /// Returns the providers that the edge of this process offers, without contacting them.
-pub(crate) fn open_all(config: &Config) -> Result<Arc<[Provider]>> {
+pub(crate) fn open_all(config: &Config, dependencies: &Dependencies) -> Result<Arc<[Provider]>> {
     let sections = config.provider.iter().filter(|_| config.role.has_edge()).zip(1..);
-    sections.map(|(section, number)| Ok(Provider::new(client(section)?, rules(section, number)))).collect()
+    let open = |section| client(section, dependencies.on(Service::Providers));
+    sections.map(|(section, number)| Ok(Provider::new(open(section)?, rules(section, number)))).collect()
 }
 
 /// Reads the secret and the authorities of a provider.
-pub(crate) fn client(section: &config::Provider) -> Result<Client> {
+pub(crate) fn client(section: &config::Provider, dependency: Arc<Dependency>) -> Result<Client> {
     let file = section.client_secret_file.display();
     let bytes = read_private(&section.client_secret_file, "client secret", ABOUT_SECRET)?;
     let client_secret =
@@ -36,14 +38,15 @@ pub(crate) fn client(section: &config::Provider) -> Result<Client> {
     let mut claims = vec![section.user.clone(), "name".to_owned()];
     claims.extend((section.user == "email").then(|| "email_verified".to_owned()));
     claims.extend(section.admins.as_ref().map(|_| "groups".to_owned()));
-    Ok(Client::new(Registration {
+    let registration = Registration {
         issuer: section.issuer.clone(),
         client_id: section.client_id.clone(),
         client_secret,
         tls,
         claims,
         asks_consent: section.ask_consent,
-    }))
+    };
+    Ok(Client::new(registration, dependency))
 }
 
 /// Returns a problem for each provider whose last request has failed.

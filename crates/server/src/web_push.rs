@@ -8,6 +8,7 @@
 mod contact;
 mod dispatcher;
 mod explanation;
+mod health;
 mod notifier;
 mod outcomes;
 mod retries;
@@ -31,6 +32,7 @@ use self::notifier::Notifier;
 pub(crate) use self::outcomes::Outcomes;
 use self::sender::Sender;
 use crate::config::Notifications;
+use crate::dependencies::{Dependencies, Service};
 
 /// Starts the thread that sends the notifications of `cores`, and returns its counters. It ends when the cores are dropped.
 /// `first` is the one of them that selects the devices.
@@ -38,12 +40,13 @@ pub(crate) fn start(
     config: &Notifications,
     first: &Arc<Core>,
     cores: &[Arc<Core>],
+    dependencies: &Dependencies,
     on_failure: &FailureHandler,
 ) -> Result<Arc<Outcomes>> {
     let (outcomes, (queue, queued)) = (Arc::new(Outcomes::default()), mpsc::channel(ARRIVALS_MAX));
     let notifier = Notifier {
         core: Arc::downgrade(first),
-        sender: Sender::new(config)?,
+        sender: Sender::new(config, dependencies.on(Service::Push))?,
         outcomes: Arc::clone(&outcomes),
     };
     for core in cores {

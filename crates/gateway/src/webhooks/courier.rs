@@ -17,7 +17,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep_until};
 
 use super::Webhook;
-use super::destination::{self, Outcome};
+use super::destination::Outcome;
 use crate::event::Event;
 use crate::problem::Problem;
 use crate::store::progress::{self, Failure, Progress};
@@ -201,7 +201,7 @@ impl Courier {
 
     async fn post(&self, event: &Event) -> Result<Outcome> {
         let request = self.webhook.request(event, wall())?;
-        Ok(self.webhook.destination.post(request, destination::resolve).await)
+        Ok(self.webhook.destination.post(&request, &iris_http_client::resolve).await)
     }
 
     /// Sets the cursor, and forgets the failures of the event that was next.

@@ -2,30 +2,28 @@
 //!
 //! Whoever controls a receiver's name could otherwise point it into the gateway's own network.
 
-use std::io;
-use std::net::{IpAddr, SocketAddr};
+use std::net::IpAddr;
+use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context, Result, anyhow, bail, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use bytes::Bytes;
-use http_body_util::Full;
 use hyper::http::uri::Authority;
 use hyper::{Request, StatusCode, Uri};
 use iris_http_client::destination::{is_link_local, is_public};
-use iris_http_client::{TlsConnector, exchange, host_and_port, retry_after_ms, send};
+use iris_http_client::{
+    Client, Lookup, Policy, Resolver, Retries, Route, TlsConnector, host_and_port, retry_after_ms,
+};
 use iris_server_files::wall;
 use iris_server_limits::{
     GATEWAY_WEBHOOK_ANSWER_BYTES_MAX, GATEWAY_WEBHOOK_ATTEMPT_MS_MAX, GATEWAY_WEBHOOK_CONNECT_MS_MAX,
 };
-use tokio::net::TcpStream;
-use tokio::time::timeout;
 
 pub(crate) struct Destination {
     url: Uri,
     /// `true` if `own_services` lists the host.
     is_own: bool,
-    /// `None` for plain HTTP.
-    tls: Option<TlsConnector>,
+    client: Client,
 }
 
 /// Result of one attempt. It has nothing of the answer's body, and not the URL's path.
@@ -53,11 +51,6 @@ impl Outcome {
     }
 }
 
-/// Looks a host up with the system's resolver.
-pub(super) async fn resolve(host: String, port: u16) -> io::Result<Vec<SocketAddr>> {
-    Ok(tokio::net::lookup_host((host, port)).await?.collect())
-}
-
 impl Destination {
     /// Checks a URL as far as that is possible without a lookup. `tls` is `None` if no authority is trusted.
     pub(super) fn new(url: &str, own_services: &[String], tls: Option<TlsConnector>) -> Result<Self> {
@@ -75,7 +68,11 @@ impl Destination {
             Some("http") => bail!("plain HTTP needs \"{authority}\" in `own_services`"),
             _ => bail!(form),
         };
-        let destination = Self { url, is_own, tls };
+        let connect_limit = Duration::from_millis(GATEWAY_WEBHOOK_CONNECT_MS_MAX);
+        let route = Route { tls, uses_proxy: false, is_public_only: !is_own, connect_limit };
+        let policy = Policy::new(GATEWAY_WEBHOOK_ATTEMPT_MS_MAX, GATEWAY_WEBHOOK_ANSWER_BYTES_MAX);
+        // The courier keeps the health of a webhook, and repeats its requests.
+        let destination = Self { url, is_own, client: Client::new(Arc::default(), route, policy) };
         if let Ok(address) = host_and_port(&destination.url).0.parse() {
             destination.check(address)?;
         }
@@ -93,35 +90,20 @@ impl Destination {
     }
 
     /// Makes one attempt, on a connection of its own. It follows no redirect.
-    pub(super) async fn post<F: Future<Output = io::Result<Vec<SocketAddr>>>>(
-        &self,
-        request: Request<Full<Bytes>>,
-        resolve: impl FnOnce(String, u16) -> F,
-    ) -> Outcome {
-        let attempt = async {
-            let (host, port) = host_and_port(&self.url);
-            let addresses =
-                resolve(host.to_owned(), port).await.with_context(|| format!("cannot look up {host}"))?;
-            for address in &addresses {
-                self.check(address.ip())?;
-            }
-            // The connection goes to an address that was checked, so a name that changes its address gains nothing.
-            let socket = connect(&addresses).await?;
-            match &self.tls {
-                Some(tls) => Box::pin(exchange(tls, socket, request, GATEWAY_WEBHOOK_ANSWER_BYTES_MAX)).await,
-                None => Box::pin(send(socket, request, GATEWAY_WEBHOOK_ANSWER_BYTES_MAX)).await,
-            }
+    pub(super) async fn post(&self, request: &Request<Bytes>, resolve: &Resolver<'static>) -> Outcome {
+        let resolve_and_check = |host, port| -> Lookup<'_> {
+            Box::pin(async move {
+                let addresses = resolve(host, port).await?;
+                addresses.iter().try_for_each(|address| self.check(address.ip()))?;
+                Ok(addresses)
+            })
         };
-        match timeout(Duration::from_millis(GATEWAY_WEBHOOK_ATTEMPT_MS_MAX), attempt).await {
-            Ok(Ok(answer)) => Outcome::Answered {
+        match self.client.send_with(request, Retries::Never, &resolve_and_check).await {
+            Ok(answer) => Outcome::Answered {
                 status: answer.status(),
                 retry_after_ms: retry_after_ms(answer.headers(), wall()),
             },
-            Ok(Err(error)) => Outcome::Failed(format!("{error:#}")),
-            Err(_) => Outcome::Failed(format!(
-                "no answer within {} seconds",
-                GATEWAY_WEBHOOK_ATTEMPT_MS_MAX / 1_000
-            )),
+            Err(error) => Outcome::Failed(format!("{error:#}")),
         }
     }
 
@@ -144,29 +126,13 @@ fn is_at(url: &Uri, service: &str) -> bool {
     })
 }
 
-async fn connect(addresses: &[SocketAddr]) -> Result<TcpStream> {
-    let mut failure = anyhow!("the host has no address");
-    for address in addresses {
-        match timeout(Duration::from_millis(GATEWAY_WEBHOOK_CONNECT_MS_MAX), TcpStream::connect(address))
-            .await
-        {
-            Ok(Ok(socket)) => {
-                socket.set_nodelay(true)?;
-                return Ok(socket);
-            }
-            Ok(Err(error)) => failure = error.into(),
-            Err(_) => failure = anyhow!("timed out"),
-        }
-    }
-    Err(failure.context("cannot connect"))
-}
-
 #[cfg(test)]
 mod tests {
     //! Only receivers on loopback are ever connected to. Other addresses meet only the checks, which open no socket.
     #![allow(clippy::unwrap_used)]
 
-    use std::sync::Arc;
+    use std::io;
+    use std::net::SocketAddr;
 
     use rustls::{ClientConfig, RootCertStore};
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -183,8 +149,8 @@ mod tests {
 
     /// Posts to a name that the substituted resolver leads to `receiver`.
     async fn post(destination: &Destination, receiver: SocketAddr) -> Outcome {
-        let request = Request::post(destination.url().clone()).body(Full::default()).unwrap();
-        destination.post(request, |_, _| async move { Ok(vec![receiver]) }).await
+        let request = Request::post(destination.url().clone()).body(Bytes::new()).unwrap();
+        destination.post(&request, &move |_, _| Box::pin(async move { Ok(vec![receiver]) })).await
     }
 
     async fn answer(receiver: &TcpListener, response: &str) {

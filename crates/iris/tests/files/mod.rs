@@ -7,7 +7,9 @@
     clippy::indexing_slicing
 )]
 
+mod bucket;
 mod device;
+mod faults;
 mod s3;
 mod seaweedfs;
 

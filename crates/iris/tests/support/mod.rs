@@ -12,6 +12,7 @@ pub mod guide;
 pub mod pages;
 pub mod regions;
 pub mod relay;
+pub mod service;
 pub mod waiting;
 pub mod watch;
 

@@ -95,12 +95,22 @@ fn copy(
 }
 
 /// Copies `parts` to the file store of the server `config`, and verifies them. Returns their size in bytes.
+///
+/// The parts of an earlier attempt are only compared, and come last, so that each attempt gets further.
 fn copy_parts(parts: &Parts<'_>, config: &Config) -> Result<usize> {
     let Some(files) = BlockingStore::open(config, config.cells().own())? else { return Ok(0) }; // Files are off.
+    if parts.names.is_empty() {
+        return Ok(0);
+    }
+    let present = BTreeSet::from_iter(files.all_parts()?);
+    let mut names = parts.names.clone();
+    names.sort_by_key(|name| present.contains(name));
     let mut copied = 0;
-    for name in parts.names.iter().copied() {
+    for name in names {
         let bytes = (parts.read)(name)?;
-        files.put(name, bytes.clone())?;
+        if !present.contains(&name) {
+            files.put(name, bytes.clone())?;
+        }
         if files.get(name)? != bytes {
             bail!(
                 "the file store has another part {} of {}\n  give this server an empty one",

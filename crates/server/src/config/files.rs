@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use iris_types::CellId;
 use serde::Deserialize;
@@ -32,10 +32,20 @@ pub struct S3 {
     pub(crate) bucket: String,
     #[serde(default = "usual_region")]
     pub(crate) signing_region: String,
-    pub(crate) access_key_id: String,
-    pub(crate) secret_key_file: PathBuf,
+    access_key_id: Option<String>,
+    secret_key_file: Option<PathBuf>,
+    credentials_file: Option<PathBuf>,
+    #[serde(default)]
+    credentials_from_environment: bool,
     /// PEM file with the certificates that verify the endpoint. `None` selects those of the system.
     pub(crate) ca_file: Option<PathBuf>,
+}
+
+/// The source of a bucket's credentials.
+pub(crate) enum S3Login<'a> {
+    Key { id: &'a str, secret_file: &'a Path },
+    File(&'a Path),
+    Environment,
 }
 
 /// The place of one cell's files.
@@ -59,8 +69,9 @@ impl Files {
     /// Returns the paths of this section, so that the caller can resolve them against the configuration file's directory.
     pub(super) fn paths(&mut self) -> impl Iterator<Item = &mut PathBuf> {
         let buckets = self.s3.iter_mut().chain(self.regions.values_mut());
-        let of_buckets =
-            buckets.flat_map(|s3| [Some(&mut s3.secret_key_file), s3.ca_file.as_mut()]).flatten();
+        let of_buckets = buckets
+            .flat_map(|s3| [&mut s3.secret_key_file, &mut s3.credentials_file, &mut s3.ca_file])
+            .flatten();
         self.directory.iter_mut().chain(of_buckets)
     }
 }
@@ -68,6 +79,27 @@ impl Files {
 impl S3 {
     pub(crate) fn has_tls(&self) -> bool {
         self.endpoint.starts_with("https://")
+    }
+
+    /// Returns bucket and service, for messages.
+    pub(crate) fn description(&self) -> String {
+        format!("{} at {}", self.bucket, self.endpoint)
+    }
+
+    /// Returns an explanation unless the section names exactly one source.
+    pub(crate) fn login(&self) -> Result<S3Login<'_>, &'static str> {
+        match (
+            &self.access_key_id,
+            &self.secret_key_file,
+            &self.credentials_file,
+            self.credentials_from_environment,
+        ) {
+            (Some(id), Some(secret_file), None, false) => Ok(S3Login::Key { id, secret_file }),
+            (None, None, Some(file), false) => Ok(S3Login::File(file)),
+            (None, None, None, true) => Ok(S3Login::Environment),
+            _ => Err("give exactly one of: `access_key_id` with `secret_key_file`; `credentials_file`; \
+                      `credentials_from_environment = true`"),
+        }
     }
 
     fn check(&self) -> Result<(), (&'static str, String)> {
@@ -86,15 +118,15 @@ impl S3 {
             !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || signs.contains(&byte))
         };
         for (key, value, signs) in [
-            ("bucket", &self.bucket, ".-_"),
-            ("signing_region", &self.signing_region, ".-_"),
-            ("access_key_id", &self.access_key_id, ".-_+=:@$"),
+            ("bucket", Some(&self.bucket), ".-_"),
+            ("signing_region", Some(&self.signing_region), ".-_"),
+            ("access_key_id", self.access_key_id.as_ref(), ".-_+=:@$"),
         ] {
-            if !is_word(value, signs.as_bytes()) {
+            if value.is_some_and(|value| !is_word(value, signs.as_bytes())) {
                 return Err((key, format!("only letters, digits and {signs}")));
             }
         }
-        Ok(())
+        self.login().map(drop).map_err(|why| ("bucket", why.to_owned()))
     }
 }
 
@@ -155,8 +187,6 @@ impl Config {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use std::path::Path;
-
     use super::*;
     use crate::config::DEFAULT;
 
@@ -183,7 +213,7 @@ mod tests {
     fn bucket_needs_credentials_and_on_another_machine_tls() {
         for good in ["https://s3.example.org", "http://127.0.0.1:8333", "http://[::1]:8333/"] {
             assert_eq!(
-                with_endpoint(good).unwrap().files.s3.unwrap().secret_key_file,
+                with_endpoint(good).unwrap().files.s3.unwrap().secret_key_file.unwrap(),
                 Path::new("/etc/s3.secret")
             );
         }
@@ -193,6 +223,11 @@ mod tests {
         }
         let told = parse("[files.s3]\nendpoint = 'https://s3.example.org'\nbucket = 'iris'").unwrap_err();
         assert!(told.contains("access_key_id"), "{told}");
+        for second in ["credentials_file = 'keys'", "credentials_from_environment = true"] {
+            let told =
+                parse(&format!("[files.s3]\nendpoint = 'https://s3.test'\n{BUCKET}\n{second}")).unwrap_err();
+            assert!(told.contains("exactly one of"), "{told}");
+        }
     }
 
     #[test]

@@ -17,9 +17,15 @@ pub struct Traces {
     pub(crate) one_in: NonZeroU64,
     /// PEM file with the certificates that verify the collector. `None` selects those of the system.
     pub(crate) ca_file: Option<PathBuf>,
+    /// File with further headers for each request, such as a key.
+    pub(crate) headers_file: Option<PathBuf>,
 }
 
 impl Traces {
+    pub(super) fn paths(&mut self) -> impl Iterator<Item = &mut PathBuf> {
+        self.ca_file.iter_mut().chain(&mut self.headers_file)
+    }
+
     pub(super) fn check(&self) -> Result<(), (&'static str, String)> {
         if is_endpoint(&self.endpoint) {
             return Ok(());

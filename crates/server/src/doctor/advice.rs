@@ -63,6 +63,8 @@ pub(crate) enum Advice {
     ReachDatabase,
     /// Tried in `crates/iris/tests/files/s3.rs::advice_about_the_bucket_helps`.
     ReachBucket,
+    /// Tried in `crates/iris/tests/files/faults.rs::advice_about_versioning_helps`.
+    ExpireVersions,
     /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
     AddProvider,
     /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
@@ -203,6 +205,10 @@ impl fmt::Display for Advice {
             ),
             Self::ReachBucket => f.write_str(
                 "start the service and create the bucket; if both are there, correct the credentials in [files.s3]",
+            ),
+            Self::ExpireVersions => f.write_str(
+                "suspend its versioning and delete the old versions; or add a lifecycle rule that expires noncurrent \
+                 versions, and let the key read it",
             ),
             Self::AddProvider => f.write_str("add a section [[provider]]"),
             Self::ReachProvider => f.write_str(

@@ -1,7 +1,8 @@
-//! Checks that the buckets for files can be written, read, listed and deleted from.
+//! Checks that the buckets for files can be written, read, listed and deleted from, and that deleted files are gone.
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use bytes::Bytes;
+use iris_file_store::Access;
 use iris_server_files::{random, wall};
 use iris_types::files::StoredFile;
 use iris_types::{CellId, ConversationId, FileId};
@@ -19,14 +20,15 @@ pub(super) fn check(config: &Config) -> Vec<Finding> {
     let cells = config.cells();
     let mut findings = Vec::new();
     for cell in (0..cells.count()).map(CellId).filter(|cell| config.tls.is_some() || *cell == cells.own()) {
-        if let Some(FilePlace::S3(s3)) = config.file_place(cell) {
-            let place = format!("{} at {}", s3.bucket, s3.endpoint);
-            findings.push(match BlockingStore::open(config, cell).map(|store| probe(store.as_ref())) {
-                Ok(Ok(())) => Finding::good(WHAT, place),
-                Ok(Err(error)) => {
-                    let error = format!("{error:#}").replace(char::is_control, " ");
-                    Finding::bad(WHAT, format!("{place}: {error}"), Advice::ReachBucket)
-                }
+        if let Some(place @ FilePlace::S3(s3)) = &config.file_place(cell) {
+            let store = BlockingStore::at(place, cell, Access::default());
+            findings.push(match store.map(|store| examine(&store, &s3.description())) {
+                Ok(Ok(finding)) => finding,
+                Ok(Err(error)) => Finding::bad(
+                    WHAT,
+                    format!("{error:#}").replace(char::is_control, " "),
+                    Advice::ReachBucket,
+                ),
                 Err(error) => Finding::of_error(WHAT, &error, Advice::MendFile),
             });
         }
@@ -34,14 +36,27 @@ pub(super) fn check(config: &Config) -> Vec<Finding> {
     findings
 }
 
-fn probe(store: Option<&BlockingStore>) -> Result<()> {
-    let store = store.context("files are off")?;
+fn examine(store: &BlockingStore, bucket: &str) -> Result<Finding> {
+    probe(store)?;
+    if store.keeps_deleted()? {
+        let seen = format!("{bucket} has versioning, so it keeps deleted files");
+        return Ok(Finding::warning(WHAT, seen, Advice::ExpireVersions));
+    }
+    let note = if store.lacks_conditions() {
+        "; it lacks `If-None-Match`, so Iris looks before it writes"
+    } else {
+        ""
+    };
+    Ok(Finding::good(WHAT, format!("{bucket}{note}")))
+}
+
+fn probe(store: &BlockingStore) -> Result<()> {
     let id = FileId::from_bytes(*random::<16>()?);
     let file = StoredFile { conversation: ConversationId([0; 16]), file: id, created_at: wall() };
     store.put((file, 0), PROBE)?;
     store.put((file, 0), Bytes::from_static(b"replaced"))?;
     let read = store.get((file, 0))?;
     store.remove(file)?;
-    ensure!(read == PROBE, "it replaces objects in spite of `If-None-Match`");
+    ensure!(read == PROBE, "the bucket does not return what was written first");
     Ok(())
 }

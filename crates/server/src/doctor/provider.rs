@@ -1,5 +1,7 @@
 //! Checks each provider of single sign-on: the connection, its clock, the client's secret, and refresh tokens.
 
+use std::sync::Arc;
+
 use anyhow::Result;
 use iris_http_api::callback_target;
 use iris_oidc::{Client, Error, Metadata};
@@ -26,7 +28,7 @@ pub fn examine_providers(config: &Config) -> Result<Vec<Finding>> {
     let mut findings = Vec::new();
     for (section, number) in config.provider.iter().zip(1..) {
         let callback = callback(config, number);
-        match sign_on::client(section) {
+        match sign_on::client(section, Arc::default()) {
             Ok(client) => findings.extend(runtime.block_on(examine(section, &client, &callback))),
             Err(error) => findings.push(Finding::of_error(PROVIDER, &error, Advice::MendFile)),
         }

@@ -56,6 +56,8 @@ fn unless_found(problem: &Problem, findings: &[Finding]) -> Option<Finding> {
         Subject::Backups => &["backup", "checked"],
         Subject::Certificate => &["certificate", "served", "node"],
         Subject::Disk => &["free space"],
+        Subject::Files if verdict == Verdict::Bad => &["files"],
+        Subject::Traces => &["traces"],
         _ => &[],
     };
     let is_found =

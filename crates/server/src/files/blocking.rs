@@ -3,12 +3,12 @@
 use anyhow::{Context, Result};
 use bytes::Bytes;
 use futures_util::TryStreamExt as _;
-use iris_file_store::FileStore;
+use iris_file_store::{Access, FileStore, FileStoreError};
 use iris_types::CellId;
 use iris_types::files::StoredFile;
 use tokio::runtime::Runtime;
 
-use crate::config::Config;
+use crate::config::{Config, FilePlace};
 
 /// The name of a part.
 pub(crate) type PartName = (StoredFile, u32);
@@ -16,32 +16,56 @@ pub(crate) type PartName = (StoredFile, u32);
 /// A file store whose methods wait for their results.
 pub(crate) struct BlockingStore {
     store: FileStore,
+    /// The directory or the bucket, for errors.
+    place: String,
     runtime: Runtime,
 }
 
 impl BlockingStore {
-    /// Opens the store of the files of `cell`. Returns `None` if the cell has no files.
+    /// Opens the store of the files of `cell` for a long command, which outlasts short failures. Returns `None` if the cell
+    /// has no files.
     pub(crate) fn open(config: &Config, cell: CellId) -> Result<Option<Self>> {
-        let Some(store) = super::open(config, cell)? else { return Ok(None) };
+        let access = Access { is_patient: true, ..Access::default() };
+        config.file_place(cell).map(|place| Self::at(&place, cell, access)).transpose()
+    }
+
+    pub(crate) fn at(place: &FilePlace<'_>, cell: CellId, access: Access) -> Result<Self> {
+        let store = super::open_place(place, cell, access)?;
+        let place = match place {
+            FilePlace::Directory(directory) => directory.display().to_string(),
+            FilePlace::S3(s3) => s3.description(),
+        };
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        Ok(Some(Self { store, runtime }))
+        Ok(Self { store, place, runtime })
     }
 
     pub(crate) fn all_parts(&self) -> Result<Vec<PartName>> {
-        self.runtime.block_on(self.store.all_parts().try_collect()).context("cannot list the files")
+        self.run("list the files", self.store.all_parts().try_collect())
     }
 
     /// Reads a part that has to exist.
     pub(crate) fn get(&self, (file, part): PartName) -> Result<Bytes> {
-        let bytes = self.runtime.block_on(self.store.get(file, part)).context("cannot read a file")?;
+        let bytes = self.run(&format!("read part {part} of {file}"), self.store.get(file, part))?;
         bytes.with_context(|| format!("the file store lacks part {part} of {file}"))
     }
 
     pub(crate) fn put(&self, (file, part): PartName, bytes: Bytes) -> Result<()> {
-        self.runtime.block_on(self.store.put(file, part, bytes)).context("cannot write a file")
+        self.run("write a file", self.store.put(file, part, bytes))
     }
 
     pub(crate) fn remove(&self, file: StoredFile) -> Result<()> {
-        self.runtime.block_on(self.store.remove(file)).context("cannot delete a file")
+        self.run("delete a file", self.store.remove(file))
+    }
+
+    pub(crate) fn keeps_deleted(&self) -> Result<bool> {
+        self.run("write and delete a file", self.store.keeps_deleted())
+    }
+
+    pub(crate) fn lacks_conditions(&self) -> bool {
+        self.store.lacks_conditions()
+    }
+
+    fn run<T>(&self, action: &str, work: impl Future<Output = Result<T, FileStoreError>>) -> Result<T> {
+        self.runtime.block_on(work).with_context(|| format!("{}: cannot {action}", self.place))
     }
 }

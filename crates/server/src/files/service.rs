@@ -1,26 +1,25 @@
 //! Stores and reads the parts of files for an edge, on a thread of its own, so that a slow store holds up no message.
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use bytes::Bytes;
+use iris_admin::problem::Subject;
 use iris_edge::{ApiReply, FileService, TokenError, sign_ticket, verify_ticket};
 use iris_file_store::{FileStore, FileStoreError};
 use iris_http::{ApiResponse, FileAction, FileGate, FileProblem, FileRequest, PartMemory};
 use iris_http_api::TokenSecrets as _;
-use iris_server_limits::{
-    FILE_DISK_RESERVE_BYTES, FILE_LOOK_MS, FILE_PARTS_IN_MEMORY_MAX, FILE_PARTS_PER_USER_MAX,
-    FILE_STORE_MS_MAX, FILE_THREADS_MAX,
-};
+use iris_server_limits::{FILE_LOOK_MS, FILE_PARTS_IN_MEMORY_MAX, FILE_PARTS_PER_USER_MAX};
 use iris_types::files::{FileGrant, FileRefusal};
 use iris_types::{CellId, Timestamp};
 use tokio::runtime::Handle;
 
+use super::watch::{self, Disk};
 use crate::config::Config;
+use crate::monitoring::status::Status;
 use crate::tls::credentials::Credentials;
 
 struct Service {
@@ -56,51 +55,45 @@ struct HeldPart {
 }
 
 /// Starts the thread, which runs until the process ends. Returns `None` if no cell has files.
-pub(crate) fn start(config: &Config, credentials: &Arc<Credentials>) -> Result<Option<Arc<dyn FileService>>> {
+pub(crate) fn start(
+    config: &Config,
+    credentials: &Arc<Credentials>,
+    status: &Arc<Status>,
+) -> Result<Option<Arc<dyn FileService>>> {
     let mut stores = BTreeMap::new();
     for cell in (0..config.cells().count()).map(CellId) {
-        if let Some(files) = super::open(config, cell)? {
-            let is_disk_full = files.directory().is_some_and(is_nearly_full).into();
+        if let Some(files) = super::open(config, cell, &status.dependencies)? {
+            let is_disk_full = files.directory().is_some_and(|path| Disk::of(path).is_nearly_full).into();
             stores.insert(cell, Arc::new(Store { files, is_disk_full, is_failing: false.into() }));
         }
     }
     if stores.is_empty() {
         return Ok(None);
     }
-    let mut builder = tokio::runtime::Builder::new_current_thread();
-    let runtime = builder.enable_all().thread_name("files").max_blocking_threads(FILE_THREADS_MAX).build()?;
-    let watched = stores.values().cloned().collect();
+    let runtime = watch::start(stores.values().map(|store| store.files.clone()).collect())?;
+    let on_disk = stores.values().filter(|store| store.files.directory().is_some());
+    runtime.spawn(watch_disk(on_disk.cloned().collect(), Arc::clone(status)));
     let credentials = Arc::clone(credentials);
-    let service = Service { stores, credentials, budget: Arc::default(), runtime: runtime.handle().clone() };
-    #[allow(clippy::disallowed_methods, reason = "the server starts its threads")]
-    std::thread::Builder::new()
-        .name("files".to_owned())
-        .spawn(move || runtime.block_on(watch_disks(watched)))
-        .context("cannot start the thread for files")?;
-    Ok(Some(Arc::new(service)))
+    Ok(Some(Arc::new(Service { stores, credentials, budget: Arc::default(), runtime })))
 }
 
-async fn watch_disks(stores: Vec<Arc<Store>>) {
+/// Follows the state of the one directory that `stores` share.
+async fn watch_disk(stores: Vec<Arc<Store>>, status: Arc<Status>) {
+    let Some(directory) = stores.first().and_then(|store| store.files.directory()) else {
+        return; // All files are in buckets.
+    };
     loop {
-        tokio::time::sleep(Duration::from_millis(FILE_LOOK_MS)).await;
-        for store in &stores {
-            let is_full = store.files.directory().is_some_and(is_nearly_full);
-            if is_full && !store.is_disk_full.load(Ordering::Relaxed) {
-                tracing::warn!("the disk is nearly full: files are refused until there is room");
+        let directory = directory.to_owned();
+        #[allow(clippy::disallowed_methods, reason = "a disk that hangs must not stop the time limits")]
+        let looked = tokio::task::spawn_blocking(move || Disk::of(&directory)).await;
+        if let Ok(disk) = looked {
+            for store in &stores {
+                store.is_disk_full.store(disk.is_nearly_full, Ordering::Relaxed);
             }
-            store.is_disk_full.store(is_full, Ordering::Relaxed);
+            status.post(Subject::Files, disk.problem());
         }
+        tokio::time::sleep(Duration::from_millis(FILE_LOOK_MS)).await;
     }
-}
-
-/// Returns `true` if the disk of `directory`, which may not exist yet, has to keep the rest of its space for messages.
-fn is_nearly_full(directory: &Path) -> bool {
-    let absolute: PathBuf = std::path::absolute(directory).unwrap_or_default();
-    let space = absolute.ancestors().find_map(|folder| rustix::fs::statvfs(folder).ok());
-    space.is_some_and(|space| {
-        let reserve = (space.f_blocks / 10).saturating_mul(space.f_frsize).min(FILE_DISK_RESERVE_BYTES);
-        space.f_bavail.saturating_mul(space.f_frsize) < reserve
-    })
 }
 
 impl FileGate for Service {
@@ -139,11 +132,7 @@ impl FileService for Service {
 
 impl Store {
     async fn respond(&self, request: FileRequest) -> ApiResponse {
-        let work = Box::pin(self.carry_out(request));
-        let result = match tokio::time::timeout(Duration::from_millis(FILE_STORE_MS_MAX), work).await {
-            Ok(result) => result.map_err(|error| error.to_string()),
-            Err(_) => Err(format!("no answer within {FILE_STORE_MS_MAX} ms")),
-        };
+        let result = Box::pin(self.carry_out(request)).await;
         match (&result, self.is_failing.swap(result.is_err(), Ordering::Relaxed)) {
             (Err(error), false) => {
                 tracing::error!("the file store fails, so only texts get through: {error}")

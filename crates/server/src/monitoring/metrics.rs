@@ -57,6 +57,7 @@ impl Collector for Metrics {
         )?;
         service_levels(page, health)?;
         spans(page, health)?;
+        dependencies(page, health)?;
         parts::edge(page, health.edge.get())?;
         parts::workers(page, &health.cores.iter().flat_map(|core| core.statistics()).collect::<Vec<_>>())
     }
@@ -103,6 +104,21 @@ fn spans(page: &mut Page<'_>, health: &Health) -> fmt::Result {
         "iris_spans",
         "Spans of sampled messages, by the result of their export.",
         labelled("result", counts),
+    )
+}
+
+fn dependencies(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let mut samples = Vec::new();
+    for (subject, counts) in health.status.dependencies.counts() {
+        for (result, count) in [("ok", counts.ok), ("failed", counts.failed), ("retried", counts.retried)] {
+            samples
+                .push((vec![("subject", subject.name().to_owned()), ("result", result.to_owned())], count));
+        }
+    }
+    page.counter(
+        "iris_dependency_requests",
+        "Requests to the file store and to other services. An attempt that another has followed at once counts as retried.",
+        samples,
     )
 }
 

@@ -11,6 +11,7 @@ use iris_store_postgres::Replication;
 use super::peer_reports::PeerReports;
 use crate::backup::requests::BackupRequests;
 use crate::backup::state::BackupState;
+use crate::dependencies::Dependencies;
 
 /// State of a running server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,6 +59,7 @@ pub(crate) struct Status {
     pub(crate) lost_by_salvage: AtomicU64,
     pub(crate) spans_exported: AtomicU64,
     pub(crate) spans_dropped: AtomicU64,
+    pub(crate) dependencies: Dependencies,
     /// Problems that only one thread can see, by their subject.
     posted: Mutex<BTreeMap<Subject, Vec<Problem>>>,
     reports: Mutex<PeerReports>,
@@ -75,6 +77,7 @@ impl Status {
             lost_by_salvage: AtomicU64::new(0),
             spans_exported: AtomicU64::new(0),
             spans_dropped: AtomicU64::new(0),
+            dependencies: Dependencies::default(),
             posted: Mutex::default(),
             reports: Mutex::default(),
         }

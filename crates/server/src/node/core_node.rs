@@ -44,6 +44,7 @@ pub(super) struct Outlets<'a> {
     pub(super) reports: mpsc::Sender<CoreEvent>,
     pub(super) on_failure: &'a FailureHandler,
     pub(super) tracer: Option<&'a Tracer>,
+    pub(super) status: &'a Status,
 }
 
 impl CoreNode {
@@ -67,7 +68,7 @@ impl CoreNode {
         cluster: Option<&ClusterNode>,
         outlets: Outlets<'_>,
     ) -> Result<Self> {
-        let Outlets { reports, on_failure, tracer } = outlets;
+        let Outlets { reports, on_failure, tracer, status } = outlets;
         // The restore of a database has repeated its revocations itself, and so has an import.
         if storage.local().is_some() {
             finish_restore(config, &storage).await?;
@@ -77,9 +78,19 @@ impl CoreNode {
         let parts = start_core(config, &storage, direct, cluster, reports, tracer)?;
         let cell = storage.cell(config)?;
         witness::record(config, &cell);
-        let collector =
-            files::open(config, config.cells().own())?.map(|store| Collector::new(store, cell.cluster));
-        let notifications = web_push::start(&config.notifications, &parts.first, &parts.all, on_failure)?;
+        let files = files::open(config, config.cells().own(), &status.dependencies)?;
+        // An edge in this process watches all stores.
+        if let Some(store) = files.as_ref().filter(|_| !config.role.has_edge()) {
+            files::watch::start(vec![store.clone()])?;
+        }
+        let collector = files.map(|store| Collector::new(store, cell.cluster));
+        let notifications = web_push::start(
+            &config.notifications,
+            &parts.first,
+            &parts.all,
+            &status.dependencies,
+            on_failure,
+        )?;
         let recorder = Recorder::start(&parts.all, &storage)?;
         let keys = KeyRotation::new(storage.encrypted().clone());
         Ok(Self { recorder, notifications, keys, collector, parts, storage })
@@ -104,7 +115,7 @@ impl CoreNode {
 
     /// Deletes the files that are no longer needed, for as long as it is polled. Returns at once if there are no files.
     pub(super) async fn collect_files(&self) {
-        if let Some(collector) = &self.collector {
+        if let Some(collector) = self.collector.clone() {
             Box::pin(collector.run(&CoreOperator(self.first()))).await;
         }
     }

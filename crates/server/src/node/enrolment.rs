@@ -38,7 +38,12 @@ pub(super) fn start(
     for (listener, _) in &links.listeners {
         listener.answer_joins(service.handler());
     }
-    let renewal = Renewal::of_core(&health.config, &health.credentials, core.storage.engine())?;
+    let renewal = Renewal::of_core(
+        &health.config,
+        &health.credentials,
+        &health.status.dependencies,
+        core.storage.engine(),
+    )?;
     let watch = CoreWatch::new(health, core.storage.engine(), Arc::clone(&service))?;
     // All other nodes refuse a removed core, so it must not keep its vnodes.
     start_task("watch of the certificates", async move {

@@ -20,6 +20,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use instant_acme::CertificateIdentifier;
 use iris_edge::{Clock as _, SystemClock, TlsConfig};
+use iris_http_client::Dependency;
 use iris_server_files::{date, random, wall, write_private};
 use iris_server_limits::{RENEWAL_INFO_MS_MAX, RENEWAL_PAUSE_MS_MAX, RENEWAL_RETRY_MS, RENEWAL_RETRY_MS_MAX};
 use iris_store::Engine;
@@ -34,6 +35,7 @@ use self::shared::{Challenge, SharedCertificate};
 use super::certificate::Validity;
 use super::credentials::{Credentials, NO_NEW_CERTIFICATE};
 use crate::config::{Acme, Config, OwnAuthority};
+use crate::dependencies::{Dependencies, Service};
 
 /// A chain of certificates followed by its private key, in PEM form.
 type Pem = Zeroizing<String>;
@@ -45,6 +47,8 @@ const ALREADY_DUE: &str = "the new one is already due for renewal: is the clock 
 pub(crate) struct Renewal {
     name: String,
     issuer: Issuer,
+    /// Counts the requests to an authority of ACME.
+    authority: Arc<Dependency>,
     /// File in which the certificate and its key outlast a restart.
     file: PathBuf,
     credentials: Arc<Credentials>,
@@ -76,8 +80,14 @@ impl Renewal {
     ///
     /// # Errors
     /// The own authority cannot be used.
-    pub(crate) fn prepare(config: &Config, credentials: &Arc<Credentials>) -> Result<Option<Self>> {
-        let Some(mut renewal) = Self::new(config, credentials)?.filter(|_| config.cluster.is_none()) else {
+    pub(crate) fn prepare(
+        config: &Config,
+        credentials: &Arc<Credentials>,
+        dependencies: &Dependencies,
+    ) -> Result<Option<Self>> {
+        let Some(mut renewal) =
+            Self::new(config, credentials, dependencies)?.filter(|_| config.cluster.is_none())
+        else {
             return Ok(None);
         };
         if let Issuer::Own(authority) = &renewal.issuer {
@@ -90,13 +100,18 @@ impl Renewal {
     pub(crate) fn of_core(
         config: &Config,
         credentials: &Arc<Credentials>,
+        dependencies: &Dependencies,
         engine: Engine,
     ) -> Result<Option<Self>> {
         let register = SharedCertificate::register(config)?.map(|key| Register { engine, key: key.into() });
-        Ok(Self::new(config, credentials)?.map(|renewal| Self { register, ..renewal }))
+        Ok(Self::new(config, credentials, dependencies)?.map(|renewal| Self { register, ..renewal }))
     }
 
-    fn new(config: &Config, credentials: &Arc<Credentials>) -> Result<Option<Self>> {
+    fn new(
+        config: &Config,
+        credentials: &Arc<Credentials>,
+        dependencies: &Dependencies,
+    ) -> Result<Option<Self>> {
         let issuer = config.acme.clone().map(Issuer::Acme).or(config.own_authority.clone().map(Issuer::Own));
         let (Some(issuer), Some(name), Some(file)) =
             (issuer, config.name.clone(), config.renewed_certificate_file())
@@ -106,6 +121,7 @@ impl Renewal {
         Ok(Some(Self {
             name,
             issuer,
+            authority: dependencies.on(Service::Authority),
             file,
             credentials: Arc::clone(credentials),
             register: None,
@@ -222,7 +238,7 @@ impl Renewal {
         match &self.issuer {
             Issuer::Own(authority) => own_authority::issue(authority, &self.name),
             Issuer::Acme(acme) => {
-                let https = Https::new(acme.ca_file.as_deref())?;
+                let https = Https::new(acme.ca_file.as_deref(), &self.authority)?;
                 let directory = directory_of(&self.file)?;
                 let ordered =
                     Box::pin(acme::order(&https, acme, &self.name, self.identifier(), directory, show)).await;
@@ -240,7 +256,9 @@ impl Renewal {
         }
         let mut pause_ms = RENEWAL_PAUSE_MS_MAX;
         // An authority cannot be asked about a certificate without an identifier. If it cannot be trusted, an order says so.
-        if let (Some(certificate), Ok(https)) = (self.identifier(), Https::new(acme.ca_file.as_deref())) {
+        if let (Some(certificate), Ok(https)) =
+            (self.identifier(), Https::new(acme.ca_file.as_deref(), &self.authority))
+        {
             match Box::pin(advice::ask(&https, &acme.directory, &certificate)).await {
                 Ok(advice) => {
                     self.window = advice.window;

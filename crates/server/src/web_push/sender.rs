@@ -4,16 +4,15 @@ use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
-use anyhow::{Context, Result, anyhow, ensure};
+use anyhow::{Context, Result};
 use aws_lc_rs::{digest, hmac};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use bytes::Bytes;
-use http_body_util::Full;
 use hyper::{Request, Response};
-use iris_http_client::destination::{is_public, may_tunnel};
 use iris_http_client::{
-    Authorities, Proxy, connector, exchange, read_authorities, retry_after_ms, system_authorities,
+    Answer, Authorities, Client, Dependency, Lookup, NotPublic, Policy, Retries, Route, connector,
+    read_authorities, retry_after_ms, system_authorities,
 };
 use iris_server_files::{random, wall};
 use iris_server_limits::{
@@ -26,12 +25,11 @@ use iris_web_push::encryption::{Ephemeral, encrypt};
 use iris_web_push::endpoint::Endpoint;
 use iris_web_push::vapid::{Claims, Signatures};
 use iris_worker::account::{NotificationOutcome as Outcome, Subscription};
-use tokio::net::TcpStream;
 use tokio::time::timeout;
-use tokio_rustls::TlsConnector;
 
 use super::contact::default_contact;
 use super::explanation;
+use super::health::{PushHealth, service_of};
 use super::shares::{Place, Shares};
 use crate::config::Notifications;
 
@@ -78,11 +76,18 @@ pub(super) struct Sender {
     /// Authorities from the configuration.
     authorities: Authorities,
     /// Made for the first notification, because reading the system's authorities would delay the start.
-    tls: OnceLock<Option<TlsConnector>>,
+    clients: OnceLock<Option<Clients>>,
+    health: PushHealth,
     signatures: Mutex<Signatures>,
     of_users: Shares<UserId>,
     of_hosts: Shares<String>,
     of_process: Shares<()>,
+}
+
+struct Clients {
+    /// For the hosts of `own_services`, which may have any address.
+    own: Client,
+    public: Client,
 }
 
 /// The right to one connection.
@@ -131,13 +136,14 @@ impl Report {
 }
 
 impl Sender {
-    pub(super) fn new(config: &Notifications) -> Result<Self> {
+    pub(super) fn new(config: &Notifications, dependency: Arc<Dependency>) -> Result<Self> {
         let authorities = config.ca_file.as_deref().map(read_authorities).transpose();
         let (of_host, of_process) = (WEB_PUSH_CONNECTIONS_OF_HOST_MAX, WEB_PUSH_CONNECTIONS_MAX);
         Ok(Self {
             config: config.clone(),
             authorities: authorities.context("`ca_file` in [notifications]")?.unwrap_or_default(),
-            tls: OnceLock::new(),
+            clients: OnceLock::new(),
+            health: PushHealth::new(dependency),
             signatures: Mutex::default(),
             of_users: Shares::new(WEB_PUSH_CONNECTIONS_OF_USER_MAX, WEB_PUSH_WAITING_OF_USER_MAX),
             of_hosts: Shares::new(of_host, of_host * WEB_PUSH_WAITING_FACTOR),
@@ -158,20 +164,21 @@ impl Sender {
         let Ok(Some(turn)) = timeout(patience, self.turn(&notification.user, &endpoint)).await else {
             return failed(Outcome::Dropped, "too many notifications wait", Retry::Never);
         };
+        let is_own = self.config.own_services.iter().any(|service| endpoint.is_at(service));
         // The box keeps the many tasks small that only wait for their turn.
-        let request = Box::pin(self.request(notification, &endpoint, Arc::new(turn)));
-        let answer = timeout(Duration::from_millis(WEB_PUSH_REQUEST_MS_MAX), request).await;
-        match answer.unwrap_or_else(|_| Err(anyhow!("no answer in time"))) {
+        let report = match Box::pin(self.request(notification, &endpoint, is_own, Arc::new(turn))).await {
             // The body only explains the status, which counts without it, too.
-            Ok(Some(answer)) => Report::of_answer(&answer.map(Result::unwrap_or_default), &endpoint),
-            Ok(None) => {
+            Ok(answer) => Report::of_answer(&answer.map(Result::unwrap_or_default), &endpoint),
+            Err(error) if error.is::<NotPublic>() => {
                 let reason = "a private address or a port other than 443, and not in `own_services`";
-                failed(Outcome::NotAllowed, reason, Retry::Never)
+                return failed(Outcome::NotAllowed, reason, Retry::Never);
             }
             Err(error) => {
                 failed(Outcome::Unreachable, &format!("{error:#}"), Retry::Later { asked_ms: None })
             }
-        }
+        };
+        self.health.record(service_of(&endpoint, is_own), &notification.user, report.reason.as_deref());
+        report
     }
 
     /// Waits for the right to a connection. Returns `None` if a queue is full.
@@ -188,44 +195,36 @@ impl Sender {
         Some(turn)
     }
 
-    /// Returns the push service's answer, or `None` if the server may not connect to it.
+    /// Returns the push service's answer. The error is [`NotPublic`] if the server may not connect to it.
     async fn request(
         &self,
         notification: &Notification,
         endpoint: &Endpoint,
+        is_own: bool,
         turn: Arc<Turn>,
-    ) -> Result<Option<Response<Result<Bytes>>>> {
-        let is_own = self.config.own_services.iter().any(|service| endpoint.is_at(service));
+    ) -> Result<Answer> {
         if !is_own && !endpoint.has_usual_port() {
-            return Ok(None);
+            return Err(NotPublic.into());
         }
-        let request = self.encode(notification, endpoint)?;
-        if let Some(proxy) = Proxy::for_target(&endpoint.url)? {
-            if !is_own && !may_tunnel(&endpoint.host, &known_addresses(endpoint, Arc::clone(&turn)).await) {
-                return Ok(None);
-            }
-            let tunnel = proxy.tunnel(self.tls()?, &endpoint.url).await?;
-            return Box::pin(exchange(self.tls()?, tunnel, request, WEB_PUSH_ANSWER_BYTES_MAX))
-                .await
-                .map(Some);
-        }
-        // The connection goes to an address that was checked, so a name that changes its address gains nothing.
-        let mut addresses = resolve(endpoint, Arc::clone(&turn)).await?;
-        addresses.retain(|address| is_own || is_public(address.ip()));
-        if addresses.is_empty() {
-            return Ok(None);
-        }
-        let tls = self.tls()?;
-        Box::pin(exchange(tls, connect(addresses).await?, request, WEB_PUSH_ANSWER_BYTES_MAX)).await.map(Some)
+        let clients = self.clients.get_or_init(|| self.new_clients()).as_ref();
+        let clients = clients.context("no authority is trusted: install the package ca-certificates")?;
+        let client = if is_own { &clients.own } else { &clients.public };
+        let resolver = |host, port| -> Lookup<'_> { Box::pin(resolve(host, port, Arc::clone(&turn))) };
+        client.send_with(&self.encode(notification, endpoint)?, Retries::ByCaller, &resolver).await
     }
 
-    fn tls(&self) -> Result<&TlsConnector> {
-        let tls =
-            self.tls.get_or_init(|| connector([self.authorities.clone(), system_authorities()].concat()));
-        tls.as_ref().context("no authority is trusted: install the package ca-certificates")
+    fn new_clients(&self) -> Option<Clients> {
+        let tls = connector([self.authorities.clone(), system_authorities()].concat())?;
+        let client = |is_public_only| {
+            let connect_limit = Duration::from_millis(WEB_PUSH_CONNECT_MS_MAX);
+            let route = Route { tls: Some(tls.clone()), uses_proxy: true, is_public_only, connect_limit };
+            let policy = Policy::new(WEB_PUSH_REQUEST_MS_MAX, WEB_PUSH_ANSWER_BYTES_MAX);
+            Client::new(Arc::clone(&self.health.dependency), route, policy)
+        };
+        Some(Clients { own: client(false), public: client(true) })
     }
 
-    fn encode(&self, notification: &Notification, endpoint: &Endpoint) -> Result<Request<Full<Bytes>>> {
+    fn encode(&self, notification: &Notification, endpoint: &Endpoint) -> Result<Request<Bytes>> {
         let Notification { subscription, content, .. } = notification;
         let ephemeral = Ephemeral { private_key: *random()?, salt: *random()? };
         let device = (&subscription.device_key[..], &subscription.auth);
@@ -251,35 +250,10 @@ impl Sender {
     }
 }
 
-/// Returns the addresses of an endpoint that this machine finds soon. Behind a proxy, the DNS may not answer at all.
-async fn known_addresses(endpoint: &Endpoint, turn: Arc<Turn>) -> Vec<SocketAddr> {
-    let found = timeout(Duration::from_millis(WEB_PUSH_CONNECT_MS_MAX), resolve(endpoint, turn)).await;
-    found.ok().and_then(Result::ok).unwrap_or_default()
-}
-
 /// Looks up the addresses of an endpoint. A look-up cannot be cancelled, so it keeps `turn` until it ends.
-async fn resolve(endpoint: &Endpoint, turn: Arc<Turn>) -> Result<Vec<SocketAddr>> {
-    let name = (endpoint.host.clone(), endpoint.port);
+async fn resolve(host: String, port: u16, turn: Arc<Turn>) -> Result<Vec<SocketAddr>> {
+    let name = (host, port);
     #[allow(clippy::disallowed_methods, reason = "the system's resolver blocks; `turn` bounds these threads")]
     let (found, _) = tokio::task::spawn_blocking(move || (name.to_socket_addrs(), turn)).await?;
-    let addresses: Vec<SocketAddr> = found.context("cannot look up the name")?.collect();
-    ensure!(!addresses.is_empty(), "the name has no address");
-    Ok(addresses)
-}
-
-/// Connects to the first address that answers. The second attempt uses the other version of IP, because one of them may not
-/// work in the server's network.
-async fn connect(mut addresses: Vec<SocketAddr>) -> Result<TcpStream> {
-    if let Some(other) = addresses.iter().position(|one| one.is_ipv4() != addresses[0].is_ipv4()) {
-        addresses.swap(1, other);
-    }
-    let mut failure = anyhow!("no answer");
-    for address in addresses {
-        match timeout(Duration::from_millis(WEB_PUSH_CONNECT_MS_MAX), TcpStream::connect(address)).await {
-            Ok(Ok(socket)) => return Ok(socket),
-            Ok(Err(error)) => failure = error.into(),
-            Err(_) => {}
-        }
-    }
-    Err(failure.context("cannot connect"))
+    Ok(found.context("cannot look up the name")?.collect())
 }

@@ -19,8 +19,8 @@ use crate::config::Region;
 use crate::monitoring::peer_reports::NodeReport;
 
 /// Subjects whose problems this task logs. All others are logged where they arise.
-const LOGGED: [Subject; 5] =
-    [Subject::Clock, Subject::Core, Subject::Queue, Subject::Region, Subject::Standby];
+const LOGGED: [Subject; 6] =
+    [Subject::Clock, Subject::Core, Subject::Files, Subject::Queue, Subject::Region, Subject::Standby];
 
 #[derive(Default)]
 struct Monitor {
