@@ -24,10 +24,15 @@ database:
   # These two are the keys replicated_storage and single_database of [storage.postgres].
   replicatedStorage: false
   singleDatabase: false
-  # Makes a database with three instances instead. The operator of CloudNativePG 1.25 or later has to be installed.
+  # Number of standbys that should follow the primary, if `servers` names a Service or a proxy. Fewer are reported.
+  # standbys: 2
+  # Makes a database with three instances instead. The operator of CloudNativePG 1.28 or later has to be installed.
   cloudNativePG:
     enabled: false
     storage: 50Gi
+    # Promotes a standby only if it is known to have all commits. Operators from 1.25 to 1.27 need `false`, with which the
+    # failure of two instances can lose acknowledged messages.
+    failoverQuorum: true
 
 cores:
   replicas: 3
@@ -44,6 +49,15 @@ edges:
   replicas: 2
   resources:
     requests: {cpu: 500m, memory: 512Mi}
+
+# These five apply to the pods of cores and edges, and have the form that Kubernetes gives them.
+# Further variables, like {name: HTTPS_PROXY, value: "http://proxy.example.org:3128"}.
+env: []
+nodeSelector: {}
+tolerations: []
+podAnnotations: {}
+# An account that you have made. Its token for the API server is not mounted.
+serviceAccountName: ""
 
 # The Service of the edges. It has to pass TLS through.
 service:

@@ -129,6 +129,25 @@ def validate_variants() -> None:
         check(refusal, refusal in shell(f"! {chart} --set '{values}' 2>&1"))
 
 
+def validate_pod_values() -> None:
+    """Checks that the values for pods reach both roles, and that the chart's database promotes only with a quorum."""
+    settings = {"nodeSelector": {"pool": "chat"}, "tolerations": [{"key": "chat", "operator": "Exists"}], "serviceAccountName": "chat"}
+    variable = {"name": "NO_PROXY", "value": "a.example.org,b.example.org"}
+    Path("pods.json").write_text(json.dumps({**settings, "env": [variable], "podAnnotations": {"prometheus.io/port": "7480"}}))
+    chart = f"helm template iris {ROOT}/deploy/helm --set name={NAME},image=iris:1,database.cloudNativePG.enabled=true --values pods.json"
+    accepted = shell(f"{chart} | kubectl apply --dry-run=server --validate=strict --warnings-as-errors --output json --filename -")
+    specs = {one["kind"]: one.get("spec") for one in json.loads(accepted)["items"]}
+    for kind in ["StatefulSet", "Deployment"]:
+        pod = specs[kind]["template"]
+        check(f"the {kind} has the settings", all(pod["spec"][key] == value for key, value in settings.items()))
+        check(f"the {kind} has the variable", variable in pod["spec"]["containers"][0]["env"])
+        check(f"the {kind} has both annotations", set(pod["metadata"]["annotations"]) == {"checksum/configuration", "prometheus.io/port"})
+    check("a fail-over needs a quorum", specs["Cluster"]["postgresql"]["synchronous"]["failoverQuorum"])
+    check("two standbys are expected", "standbys = 2" in shell(f"{chart} --set database.standbys=2"))
+    check("an older operator is served", "failoverQuorum" not in shell(f"{chart} --set database.cloudNativePG.failoverQuorum=false"))
+    check("the chart's own variables stay", "remove POD_IP" in shell(f"! {chart} --set 'env[0].name=POD_IP' 2>&1"))
+
+
 def chat(user: str, command: dict[str, object]) -> str:
     return shell(
         f"""iris token --user {user} --device phone --secret-file iris-secrets/tokens.secret >{user}.token
@@ -208,6 +227,7 @@ def main() -> None:
     shell(f"curl -sSf --cacert database-ca.pem --output pebble.pem https://{GATEWAY}:15000/roots/0")
     try:
         validate_variants()
+        validate_pod_values()
         follow_guide(runner)
     except Exception:
         print(shell("tail -n 20 ./*.log pods/*/log | cut -c -260; kubectl get events | tail || true"))

@@ -102,6 +102,7 @@ make_cluster() {
     eventually is_whole 1
     for number in 1 2 3; do runs_postgresql $number "$2"; done
     on 1 'python3 --version; iris-etcdctl endpoint status; iris-patronictl edit-config --force --pg work_mem=8MB'
+    for number in 1 2 3; do on $number 'systemctl is-active iris-database-repair.timer; systemctl start iris-database-repair'; done
     eventually client carol '{"devices": {}}'
     send 'at the start'
     make_primary $(($(leader 1) == 1 ? 2 : 1))

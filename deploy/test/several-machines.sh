@@ -1,4 +1,4 @@
-# Functions for cluster.sh and install.sh: numbered machines of machines.sh, and the state of the cluster on them.
+# Functions for cluster.sh, install.sh and standby.sh: numbered machines of machines.sh, and the state of the cluster on them.
 # The caller sets `top`, its directory, and `cgroups`, its control group.
 # shellcheck shell=bash
 # shellcheck disable=SC2016 # Commands in single quotes run on the machines.
@@ -36,7 +36,7 @@ show_logs() {
     local number
     for number in "${!inits[@]}"; do
         echo "--- machine $number"
-        on "$number" 'for unit in iris-etcd iris-patroni iris; do journalctl --quiet --unit $unit --lines 25; done' | cut -c -260 || true
+        on "$number" 'for unit in iris-etcd iris-patroni iris-database-repair iris; do journalctl --quiet --unit $unit --lines 25; done' | cut -c -260 || true
     done
     tail -n 30 "$top/first.log" "$top/output"
 }

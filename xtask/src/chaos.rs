@@ -1,5 +1,6 @@
 //! Installs what the scenario `chaos` of `testing/scenarios/` needs, and runs it.
 
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
@@ -22,6 +23,11 @@ const PROGRAMS: &[(&str, &str, &str)] = &[
 ];
 /// Version of Patroni. That of Debian 12 has no `synchronous_mode: quorum`.
 const PATRONI: &str = "4.1.5";
+/// All libraries that Patroni needs with etcd. pip adds none, so a commit always tests and packages the same code.
+const LIBRARIES: &str = "click==8.5.1 dnspython==2.9.2 prettytable==3.19.0 psutil==7.2.2 python-dateutil==4.0.0 \
+                         python-etcd==0.4.5 pyyaml==6.0.5 tzdata==2026.6 urllib3==2.8.1 wcwidth==0.9.7 ydiff==1.4.2";
+/// File of an installation with the [`LIBRARIES`] that it has.
+const INSTALLED: &str = "libraries.txt";
 /// Succeeds if this user can create namespaces, mounts, a bridge and rules for packets.
 const PROBE: &str = "mount -t tmpfs run /run && ip netns add one && ip link add lan type bridge && ip link add type veth \
                      && nft add table ip cuts";
@@ -80,15 +86,19 @@ fn succeeds_in_namespaces(script: &str) -> bool {
 /// Installs Patroni for the system's Python into the target directory. Returns its directory, or `None` if pip fails.
 pub(crate) fn install_patroni(root: &Path) -> Result<Option<PathBuf>> {
     let directory = process::target_directory(root).join(format!("patroni-{PATRONI}"));
-    if !directory.exists() {
-        let (unfinished, mut pip) =
-            (directory.with_file_name("patroni-unfinished"), Command::new("/usr/bin/python3"));
-        pip.args(["-m", "pip", "install", "--upgrade", "--root-user-action=ignore", "--target"]);
-        pip.arg(&unfinished).arg(format!("patroni[etcd3]=={PATRONI}"));
+    if !fs::read_to_string(directory.join(INSTALLED)).is_ok_and(|installed| installed == LIBRARIES) {
+        let unfinished = directory.with_file_name("patroni-unfinished");
+        let mut pip = Command::new("/usr/bin/python3");
+        pip.args(["-m", "pip", "install", "--upgrade", "--no-deps", "--root-user-action=ignore", "--target"]);
+        pip.arg(&unfinished).arg(format!("patroni=={PATRONI}")).args(LIBRARIES.split(' '));
         if process::run_build(pip)?.is_failed() {
             return Ok(None);
         }
-        std::fs::rename(unfinished, &directory)?;
+        fs::write(unfinished.join(INSTALLED), LIBRARIES)?;
+        if directory.exists() {
+            fs::remove_dir_all(&directory)?;
+        }
+        fs::rename(unfinished, &directory)?;
     }
     Ok(Some(directory))
 }

@@ -28,6 +28,16 @@ const LIMIT: Duration = Duration::from_secs(1_500);
 
 /// Runs `deploy/test/cluster.sh`.
 pub(crate) fn cluster(root: &Path) -> Result<Outcome> {
+    on_three_machines(root, "cluster")
+}
+
+/// Runs `deploy/test/standby.sh`.
+pub(crate) fn standby(root: &Path) -> Result<Outcome> {
+    on_three_machines(root, "standby")
+}
+
+/// Runs the script `name` of `deploy/test/` with both packages, and a Debian that has their dependencies.
+fn on_three_machines(root: &Path, name: &str) -> Result<Outcome> {
     if let skipped @ Outcome::Skipped(_) = package::prepare_test(&[PROGRAMS, FOR_PACKAGES].concat())? {
         return Ok(skipped);
     }
@@ -36,10 +46,10 @@ pub(crate) fn cluster(root: &Path) -> Result<Outcome> {
     let Some(system) = package::debian_system(root, DEBIAN_12, &dependencies)? else {
         return Ok(Outcome::Skipped(package::NO_DEBIAN.to_owned()));
     };
-    let Some(packages) = write_packages(root, "package-cluster-test")? else {
+    let Some(packages) = write_packages(root, &format!("package-{name}-test"))? else {
         return Ok(Outcome::Skipped(package::NO_PATRONI.to_owned()));
     };
-    let mut script = Command::new(root.join("deploy/test/cluster.sh"));
+    let mut script = Command::new(root.join(format!("deploy/test/{name}.sh")));
     script.arg(packages).arg(system);
     process::run(script, LIMIT)
 }

@@ -50,6 +50,9 @@ const DATABASE_CONTENTS: &[(&str, &str)] = &[
     ("deploy/database/prerm", "DEBIAN/prerm"),
     ("deploy/database/iris-etcdctl", "usr/bin/iris-etcdctl"),
     ("deploy/database/iris-patronictl", "usr/bin/iris-patronictl"),
+    ("deploy/database/repair.py", "usr/lib/iris-database/repair.py"),
+    ("deploy/systemd/iris-database-repair.service", "lib/systemd/system/iris-database-repair.service"),
+    ("deploy/systemd/iris-database-repair.timer", "lib/systemd/system/iris-database-repair.timer"),
     ("deploy/systemd/iris-etcd.service", "lib/systemd/system/iris-etcd.service"),
     ("deploy/systemd/iris-patroni.service", "lib/systemd/system/iris-patroni.service"),
 ];

@@ -26,3 +26,7 @@ pub const NODE_CERTIFICATE_MS_MIN: u64 = 10_000;
 pub const NEW_DATABASE_MS_MAX: u64 = 300_000;
 /// Days for which the certificate of the database servers that `iris setup` configures is valid.
 pub const DATABASE_CERTIFICATE_DAYS: u16 = 3_650;
+/// Least GiB of write-ahead log that such a database keeps for an absent standby, so that a reboot needs no new copy.
+pub const KEPT_LOG_GIB_MIN: u64 = 1;
+/// Most GiB of that log, because a standby has to replay all of it.
+pub const KEPT_LOG_GIB_MAX: u64 = 64;

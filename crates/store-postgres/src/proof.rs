@@ -12,10 +12,11 @@
 //! the primary is far ahead with those of other sessions, and a wait for them would double the time. So the position counts
 //! at which the monitor first saw the commit wait, if it did.
 //!
-//! A role without `pg_read_all_stats` cannot see the standbys, and has a weaker proof: the server is known to make commits
-//! wait, and the session has not reloaded its configuration since that was seen. After a reload it tests that commits wait,
-//! and then commits once more, because the wait of a commit covers all earlier ones. It misses a checkpointer that reads an
-//! emptied setting after that test.
+//! A role without `pg_read_all_stats` sees only the names of the connected standbys, and the positions of their replication
+//! slots, which it awaits in the same way. A standby may have no slot, so this role also needs a weaker proof: the server is known to
+//! make commits wait, and the session has not reloaded its configuration since that was seen. After a reload it tests that commits
+//! wait, and then commits once more, because the wait of a commit covers all earlier ones. Both miss a connected standby without a
+//! slot that is behind, if the checkpointer reads an emptied setting after that test.
 
 use std::time::Duration;
 
@@ -23,9 +24,10 @@ use tokio_postgres::Row;
 use tokio_postgres::error::SqlState;
 
 use crate::check::{Demands, Problem};
+use crate::copies::standby_names;
 use crate::error::Failure;
 use crate::pooler::Tagged;
-use crate::session::{DUMMY_WRITE, Session, UNCONFIRMED, get};
+use crate::session::{DUMMY_WRITE, Session, UNCONFIRMED, get, value};
 use crate::wait::now;
 
 /// Query for the session's tag and the server's settings. It calls no function that a managed service may refuse.
@@ -49,6 +51,12 @@ SELECT current_setting('iris.session', true),
     SELECT (flush_lsn - '0/0')::int8 FROM pg_stat_get_wal_senders()
     WHERE sync_state IN ('sync', 'quorum') AND flush_lsn <= sent_lsn
   ) END";
+
+/// Query for the name of each connected standby, and the position of its slot, which follows what the standby has flushed. Every role
+/// may read both. The position is null without a slot.
+const SLOTS: &str = "
+SELECT application_name, CASE WHEN slot_type = 'physical' THEN coalesce(restart_lsn - '0/0', 0)::int8 END
+FROM pg_stat_replication LEFT JOIN pg_replication_slots ON active_pid = pid";
 
 /// First `statement_timeout` of [`commit_until_cancelled`]. Each further attempt has twice as long, up to [`LONGEST_PAUSE`].
 const FIRST_TIMEOUT: Duration = Duration::from_millis(4);
@@ -76,6 +84,8 @@ struct Replicated {
     primary: i64,
     /// The same position of each synchronous standby. `None` if the role may not see them.
     standbys: Option<Vec<i64>>,
+    /// In that case, the position of the slot of each named standby that is connected. `None` for one without a slot.
+    slots: Vec<Option<i64>>,
 }
 
 impl Prover {
@@ -101,9 +111,8 @@ impl Prover {
         let observed = connection.session.commit_end();
         let found = Replicated::read(connection)?;
         let target = observed.unwrap_or(found.primary);
-        if found.standbys.is_some() {
-            await_standbys(connection, found, target)?;
-        } else if self.waits_under.as_ref() != Some(&found.loaded) {
+        let found = await_standbys(connection, found, target)?;
+        if found.standbys.is_none() && self.waits_under.as_ref() != Some(&found.loaded) {
             self.commit_again(connection, found)?;
         }
         Ok(Some(target))
@@ -128,11 +137,26 @@ impl Replicated {
     fn read(connection: &Tagged) -> Result<Self, Failure> {
         let rows = connection.session.query_prepared(REPLICATED)?;
         let required = check_settings(connection, &rows, Demands::Standbys)?;
-        Ok(Self { loaded: get(&rows, 4)?, required, primary: get(&rows, 5)?, standbys: get(&rows, 6)? })
+        let standbys: Option<Vec<i64>> = get(&rows, 6)?;
+        let mut slots = Vec::new();
+        if standbys.is_none() {
+            let names = standby_names(&get::<String>(&rows, 3)?);
+            for row in connection.session.query_prepared(SLOTS)? {
+                let name: String = value(&row, 0)?;
+                if names.iter().any(|named| named == "*" || named.eq_ignore_ascii_case(&name)) {
+                    slots.push(value(&row, 1)?);
+                }
+            }
+        }
+        Ok(Self { loaded: get(&rows, 4)?, required, primary: get(&rows, 5)?, standbys, slots })
     }
 
     fn has_quorum_at(&self, target: i64) -> bool {
-        self.standbys.iter().flatten().filter(|flushed| **flushed >= target).count() >= self.required
+        let count = match &self.standbys {
+            Some(standbys) => standbys.iter().filter(|flushed| **flushed >= target).count(),
+            None => self.slots.iter().filter(|slot| slot.is_none_or(|flushed| flushed >= target)).count(),
+        };
+        count >= self.required
     }
 }
 
@@ -148,8 +172,8 @@ fn check_settings(connection: &Tagged, rows: &[Row], demands: Demands) -> Result
     }
 }
 
-/// Waits until enough standbys have reached the position `target`. `found` is their present state.
-fn await_standbys(connection: &Tagged, mut found: Replicated, target: i64) -> Result<(), Failure> {
+/// Waits until enough standbys have reached the position `target`, and returns their state then. `found` is the present one.
+fn await_standbys(connection: &Tagged, mut found: Replicated, target: i64) -> Result<Replicated, Failure> {
     let began = now();
     let mut pause = FIRST_PAUSE;
     while !found.has_quorum_at(target) {
@@ -161,7 +185,7 @@ fn await_standbys(connection: &Tagged, mut found: Replicated, target: i64) -> Re
         pause = (2 * pause).min(LONGEST_PAUSE);
         found = Replicated::read(connection)?;
     }
-    Ok(())
+    Ok(found)
 }
 
 /// Returns when the server has cancelled the wait of a dummy commit for a standby, which shows that commits wait. After an
@@ -243,6 +267,8 @@ mod tests {
         let _standby = server.standby("one");
         let runtime = Runtime::start().unwrap();
         for (user, weaker) in [("postgres", ""), ("postgres", "ANY 1 (one, two)"), ("plain", "")] {
+            // This role notices an absent standby, but not how far one without a slot is.
+            let _second = (user == "plain").then(|| server.standby("two"));
             server.set_standby_names("ANY 2 (one, two)");
             let mut connection = connect(&runtime, &server, user);
             let waits_under = Some(Replicated::read(&connection).unwrap().loaded);
@@ -278,6 +304,34 @@ mod tests {
         connection.session.set_time_limit(Duration::from_secs(1));
         let proven = Prover { waits_under }.prove(&connection, Demands::Standbys);
         assert!(matches!(proven, Err(Failure::InDoubt(_))), "{proven:?}");
+    }
+
+    /// The same for a role without `pg_read_all_stats`. Another standby is connected throughout, but is not named.
+    #[test]
+    fn role_that_sees_no_standbys_proves_a_commit_by_their_slots() {
+        let server = PostgresServer::start("");
+        server.query("CREATE ROLE plain LOGIN");
+        server.query("SELECT pg_create_physical_replication_slot('one')");
+        let _unnamed = server.standby("unnamed");
+        let mut standby = server.standby("one");
+        standby.configure("primary_slot_name = one");
+        standby.reload();
+        server.wait_until("SELECT active FROM pg_replication_slots", "t");
+        server.set_standby_names("one");
+        let runtime = Runtime::start().unwrap();
+        let mut connection = connect(&runtime, &server, "plain");
+        let mut prover = Prover { waits_under: Some(Replicated::read(&connection).unwrap().loaded) };
+        prover.prove(&connection, Demands::Standbys).unwrap();
+
+        standby.freeze();
+        server.query("SET synchronous_commit = local; CREATE TABLE unconfirmed ()");
+        connection.session.set_time_limit(Duration::from_secs(1));
+        let behind = prover.prove(&connection, Demands::Standbys);
+        assert!(matches!(behind, Err(Failure::InDoubt(_))), "{behind:?}");
+        standby.kill();
+        server.wait_until("SELECT count(*) FROM pg_stat_replication", "1");
+        let absent = prover.prove(&connection, Demands::Standbys);
+        assert!(matches!(absent, Err(Failure::InDoubt(_))), "{absent:?}");
     }
 
     #[test]
@@ -318,7 +372,13 @@ mod tests {
 
     #[test]
     fn quorum_needs_the_required_number_of_standbys_at_the_target() {
-        let found = |required, standbys| Replicated { loaded: String::new(), required, primary: 9, standbys };
+        let found = |required, standbys| Replicated {
+            loaded: String::new(),
+            required,
+            primary: 9,
+            standbys,
+            slots: Vec::new(),
+        };
         assert!(found(1, Some(vec![3, 7])).has_quorum_at(7));
         assert!(!found(1, Some(vec![3, 7])).has_quorum_at(8));
         assert!(!found(2, Some(vec![3, 7])).has_quorum_at(7));

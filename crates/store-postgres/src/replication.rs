@@ -15,17 +15,24 @@ use crate::servers::{Primary, Servers};
 use crate::session::{get, value};
 use crate::wait::now;
 
-/// Query for the setting that names the standbys, and for the server's clock, rounded down like this machine's.
+/// Query for the setting that names the standbys, for the server's clock, rounded down like this machine's, and for the role's
+/// right to see how far the standbys are.
 const PRIMARY: &str = "
-SELECT current_setting('synchronous_standby_names'), floor(extract(epoch FROM clock_timestamp()) * 1000)::int8";
+SELECT current_setting('synchronous_standby_names'), floor(extract(epoch FROM clock_timestamp()) * 1000)::int8,
+  pg_has_role('pg_read_all_stats', 'USAGE')";
 
-/// Query for each standby's name, its line in [`Replication::standbys`], and its flushed position if it is behind. A role
-/// without `pg_read_all_stats` sees only the names.
+/// Query for each standby's name, its line in [`Replication::standbys`], its flushed position if it is behind, and whether it
+/// streams. A role without `pg_read_all_stats` sees only the names.
+///
+/// A standby that asks in vain for removed log is listed for a moment at each attempt, but never streams. PostgreSQL's tools and
+/// logical subscribers, which are connected to a database, stream but cannot take over.
 const STANDBYS: &str = "
 SELECT application_name,
   application_name || coalesce(' (' || sync_state || ', '
     || pg_size_pretty(greatest(pg_wal_lsn_diff(pg_current_wal_lsn(), flush_lsn), 0)) || ' behind)', ''),
-  CASE WHEN flush_lsn < pg_current_wal_flush_lsn() THEN (flush_lsn - '0/0')::int8 END
+  CASE WHEN flush_lsn < pg_current_wal_flush_lsn() THEN (flush_lsn - '0/0')::int8 END,
+  coalesce(state = 'streaming', true) AND application_name NOT IN ('pg_basebackup', 'pg_receivewal')
+    AND pid IN (SELECT pid FROM pg_stat_activity WHERE datid IS NULL)
 FROM pg_stat_replication ORDER BY application_name";
 
 /// Time after which a standby counts as missing if it is behind and makes no progress.
@@ -41,6 +48,10 @@ pub struct Replication {
     /// Standbys that `synchronous_standby_names` or [`crate::Config::recovery_standby`] names, and that are not connected
     /// or have stalled.
     pub missing: Vec<String>,
+    /// Number of standbys that stream and have not stalled, without the recovery copy. `None` if the primary does not tell.
+    pub following: Option<usize>,
+    /// `true` if commits wait for standbys, and the database role lacks `pg_read_all_stats`.
+    pub hides_standbys: bool,
     pub commits: Commits,
     /// Least difference between the clocks of the primary and of this machine.
     pub clock_difference_ms: u64,
@@ -60,8 +71,9 @@ pub enum Commits {
 /// A reader of the [`Replication`], which uses one connection at a time.
 pub struct ReplicationWatch {
     servers: Arc<Servers>,
-    /// Standbys that are behind, by their names in small letters. Each has its position, and the time since which it is there.
-    behind: BTreeMap<String, (i64, Instant)>,
+    /// Standbys that are behind, by their names in small letters and their positions, because several may have one name. Each has
+    /// the time since which it is there.
+    behind: BTreeMap<(String, i64), Instant>,
 }
 
 impl PostgresEngine {
@@ -92,6 +104,8 @@ impl ReplicationWatch {
                     primary: server,
                     standbys: Vec::new(),
                     missing: Vec::new(),
+                    following: None,
+                    hides_standbys: false,
                     commits: Commits::Refused(problem.to_string()),
                     clock_difference_ms: 0,
                 });
@@ -112,6 +126,7 @@ impl ReplicationWatch {
         let clock_difference_ms = clock_difference_ms(clock, before, (config.clock)());
         let mut missing = Vec::new();
         let mut standbys = Vec::new();
+        let mut following = 0;
         let mut behind = BTreeMap::new();
         if primary.state.shows_positions {
             missing = standby_names(&get::<String>(&rows, 0)?);
@@ -121,13 +136,15 @@ impl ReplicationWatch {
                 let name = value::<String>(&row, 0)?.to_ascii_lowercase();
                 standbys.push(value(&row, 1)?);
                 let stands = value::<Option<i64>>(&row, 2)?.map(|position| {
-                    let known = self.behind.get(&name).filter(|(known, _)| *known == position);
-                    known.copied().unwrap_or((position, now))
+                    (position, self.behind.get(&(name.clone(), position)).copied().unwrap_or(now))
                 });
                 if stands.is_none_or(|(_, since)| now - since < STALL_TIME) {
                     missing.retain(|named| !named.eq_ignore_ascii_case(&name));
+                    let is_copy =
+                        config.recovery_standby.as_ref().is_some_and(|copy| copy.eq_ignore_ascii_case(&name));
+                    following += usize::from(value::<bool>(&row, 3)? && !is_copy);
                 }
-                behind.extend(stands.map(|stands| (name, stands)));
+                behind.extend(stands.map(|(position, since)| ((name, position), since)));
             }
         }
         self.behind = behind;
@@ -136,6 +153,8 @@ impl ReplicationWatch {
             primary: self.servers.name(primary),
             standbys,
             missing,
+            following: primary.state.shows_positions.then_some(following),
+            hides_standbys: config.needs_standby() && !get::<bool>(&rows, 2)?,
             commits,
             clock_difference_ms,
         })

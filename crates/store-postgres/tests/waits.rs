@@ -176,6 +176,29 @@ mod long {
         let found = watch.read_at(start + Duration::from_secs(10)).unwrap();
         assert_eq!(found.missing, ["standby1", "copy"]);
         assert_eq!((found.standbys.len(), found.clock_difference_ms), (2, 0));
+        assert_eq!(found.following, Some(1));
+    }
+
+    #[test]
+    fn standbys_are_counted_whether_or_not_they_are_named() {
+        let (primary, [_first, mut second]) = quorum();
+        let _copy = primary.standby("copy");
+        primary.set_standby_names("standby0");
+        primary.query("CREATE ROLE plain LOGIN; GRANT CREATE ON DATABASE postgres TO plain");
+        let recovery_standby = Some("copy".to_owned());
+        let opened = open(Config { user: "plain".to_owned(), recovery_standby, ..safe(&[&primary]) });
+        let seen = |streaming| {
+            primary
+                .wait_until("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'", streaming);
+            let found = opened.replication_watch().read().unwrap();
+            assert!(found.missing.is_empty());
+            (found.following, found.hides_standbys)
+        };
+        assert_eq!(seen("3"), (Some(2), true));
+        primary.query("GRANT pg_read_all_stats TO plain");
+        assert_eq!(seen("3"), (Some(2), false));
+        second.kill();
+        assert_eq!(seen("2"), (Some(1), false));
     }
 
     fn through(relay: &Relay) -> Config {

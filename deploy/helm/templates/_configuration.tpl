@@ -39,6 +39,9 @@ password_file = "/etc/iris/secrets/database.password"
 ca_file = "/etc/iris/secrets/database-ca.pem"
 replicated_storage = {{ $database.replicatedStorage }}
 single_database = {{ $database.singleDatabase }}
+{{- if hasKey $database "standbys" }}
+standbys = {{ $database.standbys }}
+{{- end }}
 {{- if $values.cores.backupClaim }}
 
 [backup]

@@ -12,6 +12,9 @@ labels:
 annotations:
   # A changed configuration rolls the pods.
   checksum/configuration: {{ include "iris.configuration" . | sha256sum | quote }}
+  {{- range $key, $value := .root.Values.podAnnotations }}
+  {{ quote $key }}: {{ quote $value }}
+  {{- end }}
 {{- end }}
 
 {{- define "iris.podSettings" -}}
@@ -19,8 +22,10 @@ automountServiceAccountToken: false
 enableServiceLinks: false
 # A node drains for up to 30 s.
 terminationGracePeriodSeconds: 45
-{{- with .root.Values.imagePullSecrets }}
-imagePullSecrets: {{ toJson . }}
+{{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" "serviceAccountName" }}
+{{- with index $.root.Values $key }}
+{{ $key }}: {{ toJson . }}
+{{- end }}
 {{- end }}
 securityContext:
   runAsNonRoot: true
@@ -54,6 +59,12 @@ command:
 env:
   - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
   - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+  {{- range .root.Values.env }}
+  {{- if has .name (list "POD_NAME" "POD_IP") }}
+  {{- fail (printf "remove %s from `env`, because the chart sets it" .name) }}
+  {{- end }}
+  - {{ toJson . }}
+  {{- end }}
 securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true

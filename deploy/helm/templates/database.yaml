@@ -19,7 +19,14 @@ spec:
         - {{ printf `GRANT pg_monitor TO "%s"` (replace `"` `""` .Values.database.user) | quote }}
   postgresql:
     # Commits wait for a standby, also while there is none.
-    synchronous: {method: any, number: 1, dataDurability: required}
+    synchronous:
+      method: any
+      number: 1
+      dataDurability: required
+      {{- /* After `helm upgrade --reuse-values`, the value may be missing. */}}
+      {{- if dig "failoverQuorum" true .Values.database.cloudNativePG }}
+      failoverQuorum: true
+      {{- end }}
     # docs/how-to/use-postgresql.md gives the reasons.
     parameters:
       max_connections: "300"

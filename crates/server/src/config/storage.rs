@@ -55,6 +55,8 @@ pub struct Postgres {
     /// `true` if the storage below the database has each commit on several machines, so that it needs no standbys.
     #[serde(default)]
     pub(crate) replicated_storage: bool,
+    /// Number of standbys that should follow the primary, if `servers` does not tell.
+    standbys: Option<u8>,
     /// Name of the standby in another region with which this region goes on after its loss.
     pub(crate) recovery_standby: Option<String>,
     /// Seconds of silence after which this core takes its region over. Until then it stands by, and `servers` is the region's
@@ -148,6 +150,15 @@ impl Storage {
 }
 
 impl Postgres {
+    /// Returns the number of standbys that should follow the primary, without the recovery copy.
+    pub(crate) fn expected_standbys(&self) -> usize {
+        match self.standbys {
+            Some(standbys) => standbys.into(),
+            None if self.single_database || self.replicated_storage => 0,
+            None => self.servers.len().saturating_sub(1),
+        }
+    }
+
     fn check(&self) -> Result<(), (&'static str, String)> {
         if self.servers.is_empty() {
             return Err(("servers", "name the primary and its standbys".to_owned()));
@@ -194,6 +205,15 @@ mod tests {
             assert_eq!(parse(&wrong).unwrap_err().0, "directory");
         }
         assert_eq!(parse(&format!("{database}servers = []")).unwrap_err().0, "servers");
+    }
+
+    #[test]
+    fn all_servers_but_one_are_expected_as_standbys() {
+        let database = "[postgres]\ndatabase = 'i'\nuser = 'i'\nservers = ['/a', '/b', '/c']\n";
+        for (more, expected) in [("", 2), ("standbys = 1", 1), ("replicated_storage = true", 0)] {
+            let postgres = parse(&format!("{database}{more}")).unwrap().postgres.unwrap();
+            assert_eq!(postgres.expected_standbys(), expected, "{more}");
+        }
     }
 
     #[test]

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use iris_server_files::{hexadecimal, random, read_private, write_private};
-use iris_server_limits::DATABASE_CERTIFICATE_DAYS;
+use iris_server_limits::{DATABASE_CERTIFICATE_DAYS, KEPT_LOG_GIB_MAX, KEPT_LOG_GIB_MIN};
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,
@@ -24,6 +24,8 @@ use crate::tls::cluster_authority::set_validity;
 const GROUP: &str = "postgres";
 /// Name of the file from which all others follow. Only root reads it.
 const SECRETS: &str = "secrets.json";
+/// Directory in which the templates put the data.
+const DATA: &str = "/var/lib/iris-database";
 
 /// The moment at which a machine becomes a server of the database.
 #[derive(Clone, Copy)]
@@ -148,7 +150,7 @@ fn values(
     secrets: &DatabaseSecrets,
     own: IpAddr,
     entry: Entry,
-) -> Result<[(&'static str, String); 10]> {
+) -> Result<[(&'static str, String); 12]> {
     let host =
         |address: &IpAddr| if address.is_ipv6() { format!("[{address}]") } else { address.to_string() };
     let machines = || secrets.machines.iter();
@@ -162,6 +164,9 @@ fn values(
         ["all postgres", "replication standby"]
             .map(|login| format!("    - hostssl {login} {one}/{bits} scram-sha-256"))
     });
+    let slots: Vec<String> = (1..=secrets.machines.len())
+        .map(|number| format!("      db_{number}: {{ type: physical }}"))
+        .collect();
     let state = match entry {
         Entry::WithTheOthers => "new",
         Entry::AsReplacement => "existing",
@@ -174,10 +179,23 @@ fn values(
         ("@ETCD_MEMBERS@", members.join(",")),
         ("@ETCD_HOSTS@", serde_json::to_string(&hosts)?),
         ("@SERVER_LOGINS@", logins.collect::<Vec<_>>().join("\n")),
+        ("@SLOTS@", slots.join("\n")),
+        ("@KEPT_LOG@", format!("{}GB", kept_log_gib(free_bytes()))),
         ("@SUPERUSER_PASSWORD@", secrets.superuser_password.clone()),
         ("@STANDBY_PASSWORD@", secrets.standby_password.clone()),
         ("@DIRECTORY@", directory.to_str().context("a path is not UTF-8")?.to_owned()),
     ])
+}
+
+/// Returns the free space of the disk that will have the data, or 0 if it is not known.
+fn free_bytes() -> u64 {
+    let disk = Path::new(DATA).ancestors().find_map(|folder| rustix::fs::statvfs(folder).ok());
+    disk.map_or(0, |disk| disk.f_bavail.saturating_mul(disk.f_frsize))
+}
+
+/// Returns the GiB of write-ahead log that are kept for an absent standby.
+fn kept_log_gib(free_bytes: u64) -> u64 {
+    ((free_bytes / 4) >> 30).clamp(KEPT_LOG_GIB_MIN, KEPT_LOG_GIB_MAX)
 }
 
 #[cfg(test)]
@@ -192,6 +210,11 @@ mod tests {
         let values = values(Path::new("/etc"), &serde_json::from_value(stored)?, own, Entry::AsReplacement)?;
         assert!(values.contains(&("@PROGRAMS@", "/usr/lib/postgresql/15/bin".to_owned())));
         Ok(())
+    }
+
+    #[test]
+    fn kept_log_is_a_quarter_of_the_free_space_within_bounds() {
+        assert_eq!([0, 2, 100, 4_000].map(|gib| kept_log_gib(gib << 30)), [1, 1, 25, 64]);
     }
 
     #[test]

@@ -163,7 +163,12 @@ fn patroni_configuration(machine: Machine, quorum: bool) -> Result<String> {
                 "ttl": 20,
                 "loop_wait": 2,
                 "retry_timeout": 6,
-                "postgresql": { "use_pg_rewind": true, "parameters": { "max_connections": 200 } },
+                "failsafe_mode": true,
+                "slots": { "db_1": null, "db_2": null, "db_3": null },
+                "postgresql": {
+                    "use_pg_rewind": true,
+                    "parameters": { "max_connections": 200, "max_slot_wal_keep_size": "1GB" },
+                },
             },
         },
         "postgresql": {

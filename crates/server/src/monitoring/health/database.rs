@@ -4,7 +4,7 @@ use iris_admin::problem::{Problem, Subject};
 use iris_server_limits::SLOW_COMMIT_MS;
 use iris_store_postgres::{CLOCK_DIFFERENCE_MS, Commits, Replication};
 
-use crate::config::Config;
+use crate::config::{Config, Postgres};
 use crate::monitoring::status::Phase;
 
 /// `replication` is `None` if the database does not answer, or if the server has none.
@@ -16,6 +16,13 @@ pub(super) fn problems(config: &Config, phase: Phase, replication: Option<&Repli
         let is_copy = copy.is_some_and(|copy| copy.eq_ignore_ascii_case(name));
         found.push(if is_copy { missing_copy(name) } else { missing_standby(name) });
     }
+    let expected = config.storage.postgres.as_ref().map_or(0, Postgres::expected_standbys);
+    let named = found.iter().filter(|problem| problem.subject == Subject::Standby).count();
+    // Patroni stops naming a standby within seconds of its failure, so only their number shows it.
+    if let Some(following) = replication.following.filter(|following| following + named < expected) {
+        found.push(too_few_standbys(following, expected));
+    }
+    found.extend(replication.hides_standbys.then(hidden_standbys));
     if replication.clock_difference_ms > CLOCK_DIFFERENCE_MS {
         let seconds = (replication.clock_difference_ms + 500) / 1_000;
         let text = format!(
@@ -57,6 +64,25 @@ fn missing_standby(name: &str) -> Problem {
         format!("the standby {name} does not follow the database, so `guaranteed` messages are refused");
     let remedy = "start it, or repair the network to it. If it is gone for good, remove it from `synchronous_standby_names`";
     Problem::warning(Subject::Standby, &text, remedy)
+}
+
+fn too_few_standbys(following: usize, expected: usize) -> Problem {
+    let text = format!(
+        "the database is followed by {following} of its {expected} standbys, so a further failure can stop all messages"
+    );
+    let remedy = "start the one that `iris admin status` omits or shows behind; if it runs, see docs/runbooks/fail-over.md. If the \
+                  database has fewer on purpose, set `standbys` in [storage.postgres]";
+    Problem::warning(Subject::Standby, &text, remedy)
+}
+
+fn hidden_standbys() -> Problem {
+    let text = "the role of Iris may not see how far the standbys are, so a stalled one is not reported, and `guaranteed` \
+                messages are refused";
+    Problem::warning(
+        Subject::Standby,
+        text,
+        "as the superuser of the database, GRANT pg_read_all_stats TO that role",
+    )
 }
 
 fn missing_copy(name: &str) -> Problem {

@@ -29,10 +29,16 @@ bootstrap:
     ttl: 20
     loop_wait: 2
     retry_timeout: 6
+    # Without etcd, the primary goes on for as long as it reaches all other members.
+    failsafe_mode: true
+    # Patroni would drop the slot of an absent member after half an hour, and with it the log that the member needs.
+    slots:
+@SLOTS@
     postgresql:
       use_pg_rewind: true
       parameters:
         max_connections: 300
+        max_slot_wal_keep_size: @KEPT_LOG@
 postgresql:
   bin_dir: @PROGRAMS@
   data_dir: /var/lib/iris-database/postgresql
