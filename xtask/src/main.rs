@@ -44,6 +44,7 @@ mod web;
 mod web_inputs;
 mod web_tests;
 mod wheel;
+mod years;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
@@ -81,6 +82,9 @@ enum Task {
     /// Cause faults in a cluster of real processes, as root: `cargo xtask chaos --minutes 10 --seed 1`.
     #[command(disable_help_flag = true)]
     Chaos(Passed),
+    /// Mix years of an operator's actions and accidents on the real binary: `cargo xtask years --seed 1`.
+    #[command(disable_help_flag = true)]
+    Years(Passed),
     /// Check the licences and sources of all dependencies by the rules in `deny.toml`, and that every dependency is
     /// used.
     Deny,
@@ -156,6 +160,7 @@ fn run(task: &Task, root: &Path) -> anyhow::Result<Outcome> {
         Task::Fuzz(arguments) => fuzz::run(root, arguments),
         Task::Bench(passed) => bench(root, &passed.arguments),
         Task::Chaos(passed) => chaos::run(root, &passed.arguments),
+        Task::Years(passed) => years::run(root, &passed.arguments),
         Task::Deny => dependencies::check(root),
         Task::Advisories => dependencies::advisories(root),
         Task::Differential => differential::run(root),

@@ -11,7 +11,7 @@ use crate::record::Record;
 use crate::tier::Tier::{self, Full, Quick, Standard};
 use crate::{
     build, chaos, dependencies, deployments, fuzz, instructions, interface, lints, openapi, outsiders,
-    package, python, rust_tests, seeds, soak, tidy, tools, web, web_tests, wheel,
+    package, python, rust_tests, seeds, soak, tidy, tools, web, web_tests, wheel, years,
 };
 
 type Inputs = &'static [Input<'static>];
@@ -95,10 +95,12 @@ pub(crate) const PHASES: &[Phase] = &[
             Step { name: "cuts between regions", from: Full, work: Fixed(soak::cuts, SCENARIOS) },
             Step { name: "moves between regions", from: Full, work: Fixed(soak::moves, SCENARIOS) },
             Step { name: "soak with a planted leak", from: Full, work: Fixed(soak::planted_leak, SCENARIOS) },
+            Step { name: "plans of years", from: Full, work: Fixed(years::saved_plans, SCENARIOS) },
             Step { name: "faults in a cluster", from: Full, work: Fixed(chaos::briefly, SCENARIOS) },
             Step { name: "package on a fresh system", from: Full, work: Fixed(package::try_out, DEPLOYMENTS) },
             Step { name: "packages on debian 12 and 13", from: Full, work: Fixed(deployments::fresh_debian, DEPLOYMENTS) },
             Step { name: "cluster from its guide", from: Full, work: Fixed(deployments::cluster, DEPLOYMENTS) },
+            Step { name: "standby that fell behind", from: Full, work: Fixed(deployments::standby, DEPLOYMENTS) },
             Step { name: "helm chart", from: Full, work: Fixed(deployments::chart, DEPLOYMENTS) },
         ],
         beside: &[

@@ -32,6 +32,7 @@ fn renewed_certificate_and_secret_are_used_after_sighup() {
     let new = Configured::new(&folder.path().join("new"), &[]);
     std::fs::rename(new.file("server.pem"), new.file("fullchain.pem")).unwrap();
     std::fs::rename(new.file("server.key"), new.file("privkey.pem")).unwrap();
+    std::fs::copy(server.file("tokens.secret"), server.file("tokens.secret.verify-only")).unwrap();
     server.renew_secret("another secret: 0123456789abcdef");
     let paths = [
         ("/etc/letsencrypt/live/chat.example.org", new.directory.clone()),
@@ -54,7 +55,7 @@ fn renewed_certificate_and_secret_are_used_after_sighup() {
     assert_eq!(code, Some(0), "{findings}");
     assert_eq!(findings.matches("shows this certificate").count(), 2, "{findings}");
 
-    // The new token secret is used as well. A connection whose token was made with the old secret continues.
+    // The new token secret is used as well. A connection whose token was made with the previous secret continues.
     std::fs::copy(new.file("ca.pem"), server.file("ca.pem")).unwrap();
     let mut bob = server.chat("bob", "phone");
     alice.send("bob", "still here");

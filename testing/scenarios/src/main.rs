@@ -17,6 +17,7 @@ mod options;
 mod recorded_clients;
 mod regions;
 mod soak;
+mod years;
 
 use std::process::ExitCode;
 
@@ -40,6 +41,7 @@ fn run(scenario: Scenario) -> Result<()> {
     let iris = match &scenario {
         Scenario::Cluster(options::Cluster { iris: Some(iris), .. }) => iris.clone(),
         Scenario::Soak(options::Soak { iris: Some(iris), .. }) => iris.clone(),
+        Scenario::Years(years::Options { iris: Some(iris), .. }) => iris.clone(),
         _ => std::env::current_exe().context("cannot find this program's file")?.with_file_name("iris"),
     };
     if !iris.exists() {
@@ -83,6 +85,7 @@ fn run(scenario: Scenario) -> Result<()> {
         Scenario::Gateway(options) => gateway::run(&options, &iris),
         Scenario::Soak(options) => soak::run(&options, &iris),
         Scenario::Chaos(options) => chaos::run(&options, &iris),
+        Scenario::Years(options) => years::run(&options, &iris),
         Scenario::Document(options) => document::write(&options),
     }
 }

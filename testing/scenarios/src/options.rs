@@ -37,6 +37,9 @@ pub(crate) enum Scenario {
     /// Cause faults in a cluster of real processes, and check that no message is lost, duplicated or out of order
     #[command(hide = true, override_usage = "cargo xtask chaos [OPTIONS]")]
     Chaos(crate::chaos::Options),
+    /// Mix years of an operator's actions and accidents, and check that nothing is lost and nothing removed returns
+    #[command(hide = true, override_usage = "cargo xtask years [OPTIONS]")]
+    Years(crate::years::Options),
 }
 
 #[derive(Debug, Args)]

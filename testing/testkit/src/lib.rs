@@ -1,6 +1,6 @@
 //! Conformance tests for all storage engines.
 //!
-//! Other crates use this one only in their tests.
+//! Only tests and scenarios use this crate.
 //!
 //! - [`conformance::check`]: runs all tests with the engines that a closure creates.
 //! - [`postgres::PostgresServer`]: a real PostgreSQL server that a test starts, kills and freezes.

@@ -35,6 +35,8 @@ pub struct PostgresServer {
     directory: TempDir,
     name: String,
     port: u16,
+    /// Further environment variables of the server.
+    environment: Vec<(&'static str, PathBuf)>,
     process: Option<Child>,
 }
 
@@ -46,7 +48,14 @@ impl PostgresServer {
     /// Starts a primary with an empty database. `settings` has further lines for its configuration.
     #[must_use]
     pub fn start(settings: &str) -> Self {
+        Self::with_environment(settings, Vec::new())
+    }
+
+    /// Does the same as [`Self::start`], with further environment variables that name files.
+    #[must_use]
+    pub fn with_environment(settings: &str, environment: Vec<(&'static str, PathBuf)>) -> Self {
         let mut server = Self::new("primary");
+        server.environment = environment;
         create_data(&server.data());
         server.configure(&format!("{SETTINGS}{settings}"));
         server.restart();
@@ -65,7 +74,13 @@ impl PostgresServer {
     }
 
     fn new(name: &str) -> Self {
-        Self { directory: server_directory(), name: name.to_owned(), port: DEFAULT_PORT, process: None }
+        Self {
+            directory: server_directory(),
+            name: name.to_owned(),
+            port: DEFAULT_PORT,
+            environment: Vec::new(),
+            process: None,
+        }
     }
 
     /// Returns the directory with the server's Unix socket. This is also the server's address.
@@ -116,7 +131,7 @@ impl PostgresServer {
     pub fn restart(&mut self) {
         let mut server = program("postgres");
         server.arg("-D").arg(self.data()).arg("-k").arg(self.socket());
-        server.arg("-c").arg(format!("cluster_name={}", self.name));
+        server.arg("-c").arg(format!("cluster_name={}", self.name)).envs(self.environment.clone());
         let mut process: Option<Child> = None;
         wait_for(|| {
             // After a kill, processes of the earlier server may still exist for a moment. A start ends at once until then.
