@@ -1,7 +1,9 @@
 """Keeps this machine's server of the database able to follow the primary. iris-database-repair.timer runs it every minute.
 
 On the primary it adds the settings that a database of an earlier release lacks. On a standby that needs write-ahead log which the
-primary has removed, it lets Patroni make a new copy. That deletes the standby's data, so `find_obstacle` has to find nothing.
+primary has removed, it lets Patroni make a new copy. That takes the standby's data out of service, so `find_obstacle` has to find nothing.
+They stay on the disk until an operator removes them: positions cannot show that the primary has gone back to a snapshot, and has
+then written other commits on the same timeline.
 """
 
 import json
@@ -10,6 +12,7 @@ import shutil
 import ssl
 import subprocess
 import sys
+import tempfile
 import time
 from contextlib import closing
 from dataclasses import dataclass
@@ -30,6 +33,10 @@ KEPT_LOG_GIB_MIN = 1
 KEPT_LOG_GIB_MAX = 64
 # File beside the data directory with the reason for the last new copy.
 RECORD = "last-copy"
+# Beginning of the name of each directory beside it with data that a new copy has replaced.
+REPLACED = "replaced-"
+# File that exists while there are such data. The server reports it, and cannot look into the database's directory itself.
+REMINDER = Path("/run/iris-database/replaced")
 RUNBOOK = "/usr/share/doc/iris/docs/runbooks/fail-over.md"
 
 Json = dict[str, Any]
@@ -66,7 +73,6 @@ class Facts:
     # Positions that the other members have flushed, if they follow the primary.
     followers: list[int]
     needed_bytes: int
-    # Free space after the standby's data are deleted.
     available_bytes: int
     # Negative if the clock has been set back since. None before the first copy.
     seconds_since_copy: float | None
@@ -217,14 +223,13 @@ def gather_facts(member: Member, standby: LogEnd, leader: Json, others: list[str
         "WHERE state = 'streaming' AND flush_lsn <= sent_lsn AND NOT pg_is_in_recovery()",
     )
     [(needed_bytes,)] = member.query(leader, "SELECT sum(pg_database_size(oid))::int8 FROM pg_database")
-    own_bytes = sum(file.lstat().st_size for file in member.data.rglob("*"))
     record = member.data.with_name(RECORD)
     return Facts(
         standby=standby,
         primary=member.log_end(leader),
         followers=[parse_position(flushed) for name, flushed in senders if name in others],
         needed_bytes=needed_bytes,
-        available_bytes=shutil.disk_usage(member.data).free + own_bytes,
+        available_bytes=shutil.disk_usage(member.data).free,
         seconds_since_copy=time.time() - record.stat().st_mtime if record.exists() else None,
     )
 
@@ -232,6 +237,28 @@ def gather_facts(member: Member, standby: LogEnd, leader: Json, others: list[str
 def acting_leader(cluster: Json) -> Json | None:
     """Returns the leader, unless Patroni is paused."""
     return None if cluster.get("pause") else next((one for one in cluster["members"] if one["role"] == "leader"), None)
+
+
+def keep_data(data: Path) -> Path:
+    """Links all files of an idle standby into a new directory, where they outlast Patroni's deletion. Returns that directory."""
+    kept = Path(tempfile.mkdtemp(prefix=time.strftime(f"{REPLACED}%Y-%m-%d-"), dir=data.parent))
+    try:
+        # Patroni also empties the targets of symbolic links. If one is on another disk, this fails.
+        subprocess.check_call(["cp", "--archive", "--link", "--dereference", "--no-target-directory", data, kept])
+        (kept / "postmaster.pid").unlink(missing_ok=True)
+        subprocess.check_call(["sync", "--file-system", kept])
+    except subprocess.CalledProcessError:
+        shutil.rmtree(kept)
+        raise RefusedError("the standby gets no new copy, because its data cannot be kept aside") from None
+    return kept
+
+
+def update_reminder(data: Path) -> None:
+    # The unit makes the directory, so a run by hand may lack it.
+    if any(data.parent.glob(f"{REPLACED}*")) and REMINDER.parent.is_dir():
+        REMINDER.touch()
+    else:
+        REMINDER.unlink(missing_ok=True)
 
 
 def repair_standby(member: Member, own: Json, leader: Json, others: list[str]) -> None:
@@ -249,17 +276,24 @@ def repair_standby(member: Member, own: Json, leader: Json, others: list[str]) -
     with unfinished.open("w") as file:
         print(reason, file=file, flush=True)
         os.fsync(file)
+    kept = keep_data(member.data)
+    unfinished.replace(record)
+    try:
+        request_copy(member, leader)
+    except (RefusedError, ConnectionRefusedError):
+        # Patroni has not begun, so the data directory still has all files.
+        shutil.rmtree(kept)
+        record.unlink()
+        raise
+    print(f"{reason}. Patroni makes a new copy of {facts.needed_bytes >> 20} MiB, and the former data stay in {kept}")
+
+
+def request_copy(member: Member, leader: Json) -> None:
     # Patroni itself would also copy during a pause, or from a leader that was not examined.
     if acting_leader(json.loads(member.ask_patroni("GET", "/cluster"))) != leader:
         raise RefusedError("cannot examine the database, because its leader has just changed or Patroni was paused")
-    unfinished.replace(record)
-    print(f"{reason}. Patroni is asked to replace its data by a new copy of {facts.needed_bytes >> 20} MiB", flush=True)
-    try:
-        # Without `force`, Patroni refuses while it starts, rewinds or copies the server. It always refuses on the leader.
-        member.ask_patroni("POST", "/reinitialize", {"from_leader": True})
-    except (RefusedError, ConnectionRefusedError):
-        record.unlink()
-        raise
+    # Without `force`, Patroni refuses while it starts, rewinds or copies the server. It always refuses on the leader.
+    member.ask_patroni("POST", "/reinitialize", {"from_leader": True})
 
 
 def add_settings(member: Member) -> None:
@@ -270,6 +304,7 @@ def add_settings(member: Member) -> None:
 
 
 def repair(member: Member) -> None:
+    update_reminder(member.data)
     cluster = json.loads(member.ask_patroni("GET", "/cluster"))
     members = {one["name"]: one for one in cluster["members"]}
     leader = acting_leader(cluster)

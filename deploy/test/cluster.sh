@@ -30,12 +30,6 @@ NODE_LIFE=60 certificate_life=120
 patience=240 disk=2G
 commands=0 sent=0
 
-# Prints a block of commands of a document: block FILE HEADING NUMBER.
-block() {
-    awk -v heading="$2" -v wanted="$3" '/^##+ / { sub(/^#+ /, ""); is_inside = $0 == heading } /^```$/ { prints = 0 } prints
-        is_inside && /^```sh$/ { prints = ++number == wanted }' "$here/../../docs/$1" | grep .
-}
-
 # Puts a block of the guide into `lines`, and counts its commands as often as it is run.
 guide() {
     lines=$(block cluster.md 'Set it up' "$1")

@@ -1,10 +1,10 @@
-# Functions for cluster.sh, install.sh and standby.sh: numbered machines of machines.sh, and the state of the cluster on them.
-# The caller sets `top`, its directory, and `cgroups`, its control group.
+# Functions for the tests with several machines: numbered machines of machines.sh, and the state of the cluster on them.
+# The caller sets `top`, its directory, `cgroups`, its control group, and `here`, the directory of this file.
 # shellcheck shell=bash
 # shellcheck disable=SC2016 # Commands in single quotes run on the machines.
 # shellcheck disable=SC2034 # The functions of machines.sh read these variables.
 set -euo pipefail
-: "${top:?}" "${cgroups:?}"
+: "${top:?}" "${cgroups:?}" "${here:?}"
 declare -A inits machines
 
 # Makes the functions of machines.sh work on the machine with this number.
@@ -25,6 +25,12 @@ operate() {
 on() { (select_machine "$1" && inside "$2"); }
 step() { echo "--- $1, at $SECONDS s"; }
 fails() { ! "$@"; }
+
+# Prints a block of commands of a document: block FILE HEADING NUMBER.
+block() {
+    awk -v heading="$2" -v wanted="$3" '/^##+ / { sub(/^#+ /, ""); is_inside = $0 == heading } /^```$/ { prints = 0 } prints
+        is_inside && /^```sh$/ { prints = ++number == wanted }' "$here/../../docs/$1" | grep .
+}
 
 admin() { on "$1" "iris admin $2 --config /etc/iris/iris.toml"; }
 leader() { on "$1" 'iris-patronictl list --format tsv' | awk -F '\t' '$4 == "Leader" && $5 == "running" { print substr($2, 4) }' | grep .; }

@@ -48,7 +48,7 @@ has_logged() { on "$1" "journalctl --unit $2" | grep -c "$3"; }
 was_copied() { test -s "$1/machine/var/lib/iris-database/last-copy"; }
 settings() { on 1 'iris-patronictl show-config'; }
 has_first_settings() { settings | diff - first-settings; }
-readiness() { on 1 'curl --silent http://127.0.0.1:7480/readyz'; }
+readiness() { on "$away" 'curl --silent http://127.0.0.1:7480/readyz'; }
 is_reported() { readiness | grep 'followed by 1 of its 2 standbys'; }
 is_sound() { readiness >page && grep '^ready' page && ! grep standby page; }
 
@@ -58,7 +58,7 @@ write_log() {
 }
 
 client() {
-    on 1 "iris token --user $1 --device phone --secret-file /etc/iris/tokens.secret >$1.token
+    on "$away" "iris token --user $1 --device phone --secret-file /etc/iris/tokens.secret >$1.token
         echo '$2' | timeout $patience iris chat --json --as $1 --device phone --server $NAME:443 --ca /etc/iris/authority.pem \\
             --token-file $1.token --state $1 --recovery-file $1.recovery-key"
 }
@@ -80,10 +80,10 @@ eventually grep -o 'iris-join-1\..*' first.log
 token=$(<attempt.log)
 for number in 2 3; do on $number "iris setup --join $token" >output; done
 wait $first
-# One core is enough here.
-for number in 2 3; do on $number 'systemctl stop iris'; done
 primary=$(leader 1)
 away=$((primary % 3 + 1)) other=$(((primary + 1) % 3 + 1))
+# One core is enough here.
+for number in "$primary" $other; do on "$number" 'systemctl stop iris'; done
 await has_followers "$primary" 2
 await client carol '{"devices": {}}'
 send
@@ -111,8 +111,11 @@ fails was_copied $away
 await is_sound
 
 step 'a standby falls beyond the kept log, and keeps its data while they are the second copy'
+sql "$primary" 'CREATE TABLE earlier AS SELECT 42'
+await answers $away 'TABLE earlier' 42
 on $away 'systemctl stop iris-patroni'
 send
+sql "$primary" 'DROP TABLE earlier'
 write_log "$primary" 12
 on $other 'systemctl stop iris-patroni'
 on $away 'systemctl start iris-patroni'
@@ -133,6 +136,15 @@ step 'it follows again by itself'
 await has_followers "$primary" 2
 was_copied $away
 await is_sound
+
+step 'its former data are reported, and open with what no other server has'
+has_reminder() { readiness | grep 'iris-database/replaced-'; }
+await has_reminder
+on $away "$(block runbooks/fail-over.md 'Replaced data' 1)
+    runuser -u postgres -- psql -h /var/lib/iris-database -p 5433 -XAtc 'TABLE earlier'
+    $(block runbooks/fail-over.md 'Replaced data' 2)" >output
+grep --line-regexp 42 output
+await fails has_reminder
 
 step 'it carries a fail-over, as the only standby with the last message'
 on $other 'systemctl stop iris-patroni'
