@@ -26,11 +26,11 @@ database:
   singleDatabase: false
   # Number of standbys that should follow the primary, if `servers` names a Service or a proxy. Fewer are reported.
   # standbys: 2
-  # Makes a database with three instances instead. The operator of CloudNativePG 1.28 or later has to be installed.
+  # Makes a database with three instances instead. The operator of CloudNativePG 1.25 or later has to be installed.
   cloudNativePG:
     enabled: false
     storage: 50Gi
-    # Promotes a standby only if it is known to have all commits. Operators from 1.25 to 1.27 need `false`, with which the
+    # Promotes a standby only if it is known to have all commits. Operators before 1.27 ignore this. Without it, the
     # failure of two instances can lose acknowledged messages.
     failoverQuorum: true
 

@@ -142,9 +142,10 @@ def validate_pod_values() -> None:
         check(f"the {kind} has the settings", all(pod["spec"][key] == value for key, value in settings.items()))
         check(f"the {kind} has the variable", variable in pod["spec"]["containers"][0]["env"])
         check(f"the {kind} has both annotations", set(pod["metadata"]["annotations"]) == {"checksum/configuration", "prometheus.io/port"})
-    check("a fail-over needs a quorum", specs["Cluster"]["postgresql"]["synchronous"]["failoverQuorum"])
+    check("a fail-over needs a quorum", 'alpha.cnpg.io/failoverQuorum: "true"' in shell(chart))
+    check("operator 1.25 knows the fields", set(specs["Cluster"]["postgresql"]["synchronous"]) == {"method", "number", "dataDurability"})
     check("two standbys are expected", "standbys = 2" in shell(f"{chart} --set database.standbys=2"))
-    check("an older operator is served", "failoverQuorum" not in shell(f"{chart} --set database.cloudNativePG.failoverQuorum=false"))
+    check("the quorum can be turned off", 'failoverQuorum: "false"' in shell(f"{chart} --set database.cloudNativePG.failoverQuorum=false"))
     check("the chart's own variables stay", "remove POD_IP" in shell(f"! {chart} --set 'env[0].name=POD_IP' 2>&1"))
 
 

@@ -6,6 +6,9 @@ metadata:
   annotations:
     # `helm uninstall` must not delete the messages.
     helm.sh/resource-policy: keep
+    # Promotes only a standby that has all commits. Operators before 1.28 would refuse the field of the same name.
+    {{- /* After `helm upgrade --reuse-values`, the value may be missing. */}}
+    alpha.cnpg.io/failoverQuorum: {{ dig "failoverQuorum" true .Values.database.cloudNativePG | quote }}
 spec:
   instances: 3
   storage:
@@ -19,14 +22,7 @@ spec:
         - {{ printf `GRANT pg_monitor TO "%s"` (replace `"` `""` .Values.database.user) | quote }}
   postgresql:
     # Commits wait for a standby, also while there is none.
-    synchronous:
-      method: any
-      number: 1
-      dataDurability: required
-      {{- /* After `helm upgrade --reuse-values`, the value may be missing. */}}
-      {{- if dig "failoverQuorum" true .Values.database.cloudNativePG }}
-      failoverQuorum: true
-      {{- end }}
+    synchronous: {method: any, number: 1, dataDurability: required}
     # docs/how-to/use-postgresql.md gives the reasons.
     parameters:
       max_connections: "300"
