@@ -30,3 +30,5 @@ pub const DATABASE_CERTIFICATE_DAYS: u16 = 3_650;
 pub const KEPT_LOG_GIB_MIN: u64 = 1;
 /// Most GiB of that log, because a standby has to replay all of it.
 pub const KEPT_LOG_GIB_MAX: u64 = 64;
+/// Value of `max_connections` in such a database.
+pub const OWN_DATABASE_CONNECTIONS: usize = 300;

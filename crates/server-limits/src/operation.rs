@@ -5,6 +5,8 @@
 pub const BACKUP_RETRY_MS: u64 = 60_000;
 /// Milliseconds after which a core of a cluster looks again, if another one is making or checking a backup.
 pub const BACKUP_TURN_MS: u64 = 1_000;
+/// Milliseconds of such waiting after which the core warns, because the other one may hang.
+pub const BACKUP_WAIT_WARNING_MS: u64 = 15 * 60_000;
 /// Milliseconds after which the server reads its backup directory again, to notice backups and checks that an operator
 /// has made.
 pub const BACKUP_LOOK_MS: u64 = 60_000;
