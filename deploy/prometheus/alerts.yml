@@ -118,6 +118,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: a new certificate or secret is not used; /readyz says why"
+      - alert: IrisWorkUnfinished
+        expr: iris_problems{subject="unfinished", severity="warning"} > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: an operator has to finish a rotation or a repair; /readyz says which"
       - alert: IrisProviderUnreachable
         expr: iris_problems{subject="provider"} > 0
         for: 15m

@@ -53,6 +53,8 @@ pub enum Subject {
     Takeover,
     /// The collector of traces.
     Traces,
+    /// Work that an operator has to finish.
+    Unfinished,
     /// A subject of a later version.
     #[serde(other)]
     Other,
@@ -66,13 +68,13 @@ pub enum Severity {
     Critical,
     /// Everybody is served, but that may end.
     Warning,
-    /// A risk that follows from the configuration. It does not change while the server runs.
+    /// A risk that follows from an operator's choice, such as the configuration.
     Notice,
 }
 
 impl Subject {
     /// The subjects of this version, with their names in metrics and in JSON.
-    pub const NAMES: [(Self, &str); 19] = [
+    pub const NAMES: [(Self, &str); 20] = [
         (Self::Backups, "backups"),
         (Self::Certificate, "certificate"),
         (Self::Clock, "clock"),
@@ -92,6 +94,7 @@ impl Subject {
         (Self::Standby, "standby"),
         (Self::Takeover, "takeover"),
         (Self::Traces, "traces"),
+        (Self::Unfinished, "unfinished"),
     ];
 
     pub fn name(self) -> &'static str {

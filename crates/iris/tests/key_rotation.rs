@@ -8,6 +8,7 @@ use std::process::Command;
 use serde_json::json;
 
 use crate::support::configured::Configured;
+use crate::support::pages::wait_for_metric;
 use crate::support::{iris, run, this_program};
 
 const DOCUMENT: &str = include_str!("../../../docs/how-to/rotate-keys.md");
@@ -67,7 +68,11 @@ fn older_backup_restores_after_both_keys_are_rotated() {
     steps[..2].iter().for_each(|step| follow(folder.path(), step));
     assert!(command(&server, "admin keys rotate-data").unwrap_err().contains("rotate-master` first"));
     assert!(server.doctor().1.contains("only the previous master key opens the data"));
+    let admin = *server.addresses.last().unwrap();
+    let warnings = r#"iris_problems{subject="unfinished",severity="warning"}"#;
+    wait_for_metric(admin, warnings, |count| count == 1.0);
     follow(folder.path(), steps[2]);
+    wait_for_metric(admin, warnings, |count| count == 0.0);
     fs::rename(&previous, &kept).unwrap();
     commands("The data key").iter().for_each(|step| follow(folder.path(), step));
     server.wait_for_log(FINISHED, 1);

@@ -8,5 +8,6 @@ mod peer_reports;
 mod stats;
 pub(crate) mod status;
 pub(crate) mod traces;
+pub(crate) mod unfinished;
 
 pub use self::metrics::serve_probe_metrics;

@@ -15,6 +15,7 @@ use super::{back_up, command, names, record_earlier_version, send, texts};
 use crate::accounts::console::Site;
 use crate::support::cluster::Cluster;
 use crate::support::configured::Configured;
+use crate::support::pages::wait_for_metric;
 use crate::support::{iris, run, this_program};
 
 const UNFINISHED: &str = "The data have format 1.\n";
@@ -113,11 +114,17 @@ fn core_with_edges_keeps_the_format_until_the_command() {
     let lines: Vec<&str> = report.lines().collect();
     assert!(lines[1].starts_with("core-1  core") && lines[2].starts_with("edge-1  edge"), "{report}");
     assert!(lines[2].contains(env!("CARGO_PKG_VERSION")) && report.contains(UNFINISHED), "{report}");
+    let admin = *cluster.core.addresses.last().unwrap();
+    let notices = r#"iris_problems{subject="unfinished",severity="notice"}"#;
+    wait_for_metric(admin, notices, |count| count == 1.0);
+    let status = run(iris().args(["admin", "status", "--config"]).arg(cluster.core.file("iris.toml"))).1;
+    assert!(status.contains("the upgrade is not finished"), "{status}");
     for _ in 0..2 {
         assert_eq!(upgrade(&["--finish"]).0, Some(0));
         assert!(upgrade(&[]).1.ends_with(&finished()));
     }
     assert_eq!(reuse_id()["seq"], 2, "the workers write the new format without a restart");
+    wait_for_metric(admin, notices, |count| count == 0.0);
     assert!(!cluster.core.log().contains("has ended"), "the edge keeps its link: {}", cluster.core.log());
 }
 

@@ -105,6 +105,7 @@ impl CoreNode {
     /// backups.
     pub(super) fn maintain(&self, config: &Config, status: &Arc<Status>) -> Result<Maintenance> {
         let mut maintenance = self.storage.maintain(self.first(), status, clock_of_the_core())?;
+        crate::monitoring::unfinished::watch(config, &self.storage, status, &mut maintenance)?;
         self.keys.start(&self.parts.all, &mut maintenance)?;
         if config.is_member() {
             self.recorder.post_problems(status);
