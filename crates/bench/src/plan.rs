@@ -24,6 +24,8 @@ use self::text::{decimal, row, table, whole};
 /// Cost of a connection in a month, in US dollars, which Iris aims to stay below.
 const COST_GOAL: f64 = 0.0001;
 
+const ONE_MACHINE: &str = "One machine is enough for these users. A cluster of three is needed only to go on while a machine is down.\n";
+
 /// Prints the plan on standard output.
 ///
 /// # Errors
@@ -48,6 +50,10 @@ fn capacity(options: &Plan, users: u64, measurements: Option<&Measurements>) -> 
     let sizing =
         measurements.map(|measured| Sizing::of(options, users, formula.connections, measured)).transpose()?;
     let mut sections = vec![inputs.describe(users), results(options, users, &formula, sizing.as_ref())];
+    if sizing.as_ref().map_or(formula.fits_one_machine, |sizing| sizing.machines().value <= 1.0) {
+        sections.push(ONE_MACHINE.to_owned());
+    }
+    sections.push(files(options, users));
     if let (Some(measurements), Some(sizing)) = (measurements, &sizing) {
         sections.push(measurements.describe());
         sections.push(sizing.describe());
@@ -57,6 +63,16 @@ fn capacity(options: &Plan, users: u64, measurements: Option<&Measurements>) -> 
         sections.push(exceeded::describe("the measured plan", sizing.deployment()));
     }
     Ok(sections)
+}
+
+/// Describes the room that the users' files need.
+fn files(options: &Plan, users: u64) -> String {
+    format!(
+        "Files take {} GB in {} days, if each user sends {} MB a day. That room comes on top, in the file store and again in the backups.\n",
+        decimal(users as f64 * options.file_mb_per_user * options.days / 1_000.0),
+        decimal(options.days),
+        decimal(options.file_mb_per_user)
+    )
 }
 
 /// Returns the table with the results of the formula, and those from measurements beside them.

@@ -1,6 +1,9 @@
 //! Compares a planned deployment with the fixed limits of Iris.
 
-use iris_server_limits::{CORES_MAX, EDGE_SESSIONS_MAX, EDGES_MAX, MEMBERS_MAX};
+use iris_server_limits::{
+    CORES_MAX, DATABASE_CONNECTIONS_MAX, DATABASE_OPTIONAL_CONNECTIONS, EDGE_SESSIONS_MAX, EDGES_MAX,
+    MEMBERS_MAX, OWN_DATABASE_CONNECTIONS,
+};
 
 use super::text::whole;
 
@@ -33,8 +36,22 @@ pub(super) fn describe(source: &str, deployment: Deployment) -> String {
             lines += &format!("- {} {things} are more than {} ({reason})\n", whole(planned), whole(limit));
         }
     }
+    let database = of_database(cores_of_a_cell).unwrap_or_default();
     if lines.is_empty() {
-        return format!("Iris has no limit that {source} exceeds.\n");
+        return format!("Iris has no limit that {source} exceeds.\n{database}");
     }
-    format!("Limits of Iris that {source} exceeds:\n{lines}")
+    format!("Limits of Iris that {source} exceeds:\n{lines}{database}")
+}
+
+/// Describes the connections that the cores of one cell need, if the database of `iris setup` has too few.
+fn of_database(cores: f64) -> Option<String> {
+    let of_a_core = DATABASE_CONNECTIONS_MAX + DATABASE_OPTIONAL_CONNECTIONS;
+    let most = OWN_DATABASE_CONNECTIONS / of_a_core;
+    (cores > most as f64).then(|| {
+        format!(
+            "The database of `iris setup` takes only {most} cores. For {}, raise its `max_connections` above {}, or add cells.\n",
+            whole(cores),
+            whole(cores * of_a_core as f64)
+        )
+    })
 }

@@ -28,6 +28,8 @@ pub(super) struct Formula {
     pub(super) connections: f64,
     pub(super) edges: f64,
     pub(super) shards: f64,
+    /// `true` if the shares of an edge and of a shard add up to at most one machine.
+    pub(super) fits_one_machine: bool,
 }
 
 impl Inputs {
@@ -79,10 +81,13 @@ impl Formula {
     pub(super) fn of(users: u64, inputs: Inputs) -> Self {
         let users = users as f64;
         let connections = users * inputs.concurrent_percent / 100.0;
+        let edges = connections / inputs.connections_per_edge * inputs.safety;
+        let shards = users / inputs.users_per_shard * inputs.safety;
         Self {
             connections: round_up(connections),
-            edges: round_up(connections / inputs.connections_per_edge * inputs.safety),
-            shards: round_up(users / inputs.users_per_shard * inputs.safety),
+            edges: round_up(edges),
+            shards: round_up(shards),
+            fits_one_machine: edges + shards <= 1.0,
         }
     }
 

@@ -23,6 +23,9 @@ pub struct Plan {
     /// Factor by which the formula multiplies edges and shards
     #[arg(long, default_value_t = 1.5, value_parser = positive)]
     pub(super) safety: f64,
+    /// Megabytes of files that a user sends in a day
+    #[arg(long, requires = "dau", default_value_t = 1.0, value_parser = not_negative)]
+    pub(super) file_mb_per_user: f64,
     /// Price of one machine for a month
     #[arg(long, requires = "dau", value_parser = positive)]
     pub(super) price: Option<f64>,
@@ -47,8 +50,8 @@ pub struct Plan {
     /// Messages per second at the peak, instead of the rate that follows from --messages-per-user
     #[arg(long, requires = "measured", value_parser = positive)]
     pub(super) rate: Option<f64>,
-    /// Days of messages for which the disks have room
-    #[arg(long, requires = "measured", default_value_t = 365.0, value_parser = positive)]
+    /// Days of messages and files for which there is room
+    #[arg(long, requires = "dau", default_value_t = 365.0, value_parser = positive)]
     pub(super) days: f64,
     /// Processors of a machine, instead of those of the measured one
     #[arg(long, requires = "measured", value_parser = clap::value_parser!(u32).range(1..))]

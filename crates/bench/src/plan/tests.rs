@@ -84,6 +84,16 @@ fn small_plan_rounds_up_and_marks_an_input_outside_its_range() {
 }
 
 #[test]
+fn plan_names_one_machine_the_room_for_files_and_the_cores_of_a_database() {
+    let small = plan("--dau 500 --file-mb-per-user 4 --days 100", &[]).unwrap();
+    assert!(small.contains(ONE_MACHINE) && small.contains("Files take 200 GB"), "{small}");
+    assert!(!small.contains("max_connections"), "{small}");
+    let large = plan("--dau 1000000", &[]).unwrap();
+    assert!(large.contains("only 16 cores. For 30, raise its `max_connections` above 540"), "{large}");
+    assert!(!large.contains(ONE_MACHINE), "{large}");
+}
+
+#[test]
 fn processor_time_is_interpolated_between_measured_rates_and_marked_beyond_them() {
     let processors = |rate: u32| {
         let text =

@@ -213,6 +213,12 @@ mod tests {
     }
 
     #[test]
+    fn database_has_the_connections_that_plans_assume() {
+        let line = format!("max_connections: {}\n", iris_server_limits::OWN_DATABASE_CONNECTIONS);
+        assert!(include_str!("patroni/patroni.yml").contains(&line));
+    }
+
+    #[test]
     fn kept_log_is_a_quarter_of_the_free_space_within_bounds() {
         assert_eq!([0, 2, 100, 4_000].map(|gib| kept_log_gib(gib << 30)), [1, 1, 25, 64]);
     }
