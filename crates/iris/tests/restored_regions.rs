@@ -182,6 +182,31 @@ impl Drop for Waiting {
 }
 
 #[test]
+fn region_without_a_backup_gives_up_lost_data_and_talks_to_the_other_again() {
+    let mut regions = Regions::start();
+    let [mut anna, bert] = [("anna", EU), ("bert", US)].map(|(name, home)| regions.person(name, home));
+    let with_bert = json!({"with": bert.name});
+    // Both are at home in eu, so nothing is on its way to us at the stop.
+    let mut dora = regions.person("dora", EU);
+    anna.say(&json!({"with": dora.name}), "lost");
+    dora.hear("lost");
+    drop((anna, dora));
+    assert_eq!(regions.eu.stop(), Some(0));
+    for file in std::fs::read_dir(regions.eu.file("data/runs")).unwrap() {
+        std::fs::remove_file(file.unwrap().path()).unwrap();
+    }
+    refuse(&regions.eu, "repair --give-up", "add --accept-loss");
+    succeed(&regions.eu, "repair --give-up --accept-loss");
+    regions.eu.start();
+    let mut bert = regions.restart_client(bert);
+    let mut carl = regions.person("carl", EU);
+    carl.say(&with_bert, "there");
+    bert.hear("there");
+    bert.say(&json!({"with": carl.name}), "and back");
+    carl.hear("and back");
+}
+
+#[test]
 fn region_comes_back_from_an_older_backup_while_the_other_goes_on() {
     let mut regions = Regions::start();
     let [mut anna, mut bert, mut carl, mut dora, mut emil] =

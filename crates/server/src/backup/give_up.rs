@@ -37,11 +37,6 @@ pub fn give_up(
     let storage = Storage::open(config)?;
     let (local, engine) = (storage.local().context("no files")?, storage.engine());
     let cell = Cell::read(&engine)?.ok_or(CellError::Missing)?;
-    if cell.cells > 1 {
-        bail!(
-            "these data are those of one region among several, which cannot give up data yet: use `iris repair --from BACKUPS`"
-        );
-    }
     let files = local.lossy_files()?;
     if files.is_empty() && local.missing_runs(&|| named_runs(&engine))?.is_empty() {
         report(Progress::NothingLost);
@@ -50,6 +45,12 @@ pub fn give_up(
     let now = wall();
     let repair = GiveUp::prepare(&engine, cell.vnodes, &files.runs, (*random::<32>()?, now))?;
     report(Progress::Lost(&repair.loss));
+    if cell.cells > 1 {
+        tracing::warn!(
+            "the repair does not ask the other regions, so it cannot correct a lost record of a user's move\n  if users \
+             have moved between regions, restore this one with `iris restore --rejoin` instead"
+        );
+    }
     if !accept_loss {
         bail!(
             "nothing was given up. If no backup has these data, add --accept-loss: no later repair brings them back"
