@@ -136,6 +136,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: the server knows of no backups"
+      - alert: IrisBackupsAtRisk
+        expr: iris_problems{subject="backups", severity="warning"} > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: something hinders the backups; /readyz says what"
       - alert: IrisBackupMissing
         expr: iris_backup_scheduled == 1 unless iris_backup_age_seconds
         for: 2h

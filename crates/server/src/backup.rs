@@ -10,6 +10,7 @@ pub mod export;
 pub mod give_up;
 pub mod import;
 pub mod location;
+pub(crate) mod lock_wait;
 mod parts;
 pub(crate) mod recorder;
 pub mod rejoin;

@@ -104,6 +104,7 @@ impl Schedule {
                 checks.finish(is_done, began, now());
                 self.publish();
             }
+            self.status.backup_lock.end();
             let next = if has_backup { backups.due.min(checks.due) } else { backups.due };
             // A wait inside a check may have used up the wake-up of a request.
             let pause_ms =
@@ -156,6 +157,7 @@ impl Schedule {
     fn unless_busy(&self, result: Result<String>) -> Option<Result<String>> {
         if self.config.is_member() && result.as_ref().is_err_and(anyhow::Error::is::<UnderWay>) {
             std::thread::park_timeout(Duration::from_millis(BACKUP_TURN_MS));
+            self.status.backup_lock.add_turn();
             return None;
         }
         Some(result)

@@ -9,6 +9,7 @@ use iris_admin::problem::{Problem, Subject};
 use iris_store_postgres::Replication;
 
 use super::peer_reports::PeerReports;
+use crate::backup::lock_wait::LockWait;
 use crate::backup::requests::BackupRequests;
 use crate::backup::state::BackupState;
 use crate::dependencies::Dependencies;
@@ -53,6 +54,7 @@ pub(crate) struct Status {
     /// State of the scheduled backups. `None` if there is no schedule.
     backups: Mutex<Option<BackupState>>,
     pub(crate) backup_requests: BackupRequests,
+    pub(crate) backup_lock: LockWait,
     /// Acknowledged messages that all repairs of the data have given up.
     pub(crate) lost_by_repair: AtomicU64,
     /// Acknowledged messages that salvages through this process have found lost.
@@ -73,6 +75,7 @@ impl Status {
             slow_commit: Mutex::default(),
             backups: Mutex::new(None),
             backup_requests: BackupRequests::default(),
+            backup_lock: LockWait::default(),
             lost_by_repair: AtomicU64::new(0),
             lost_by_salvage: AtomicU64::new(0),
             spans_exported: AtomicU64::new(0),

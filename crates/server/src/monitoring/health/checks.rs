@@ -36,6 +36,7 @@ impl Health {
         found.extend(self.of_stall());
         found.extend(self.of_data());
         found.extend(self.of_overload());
+        found.extend(self.status.backup_lock.problem());
         if let Some(backups) = self.status.backups() {
             let texts = [backups.backup_problem(now), backups.check_problem(now)];
             found.extend(
