@@ -49,6 +49,13 @@ start_authority() {
 
 # Replaces the machine by a fresh one, with the `package` in /srv if there is one.
 new_machine() {
+    new_disk
+    boot
+    inside 'update-ca-certificates >/dev/null 2>&1'
+}
+
+# Writes the files of such a machine.
+new_disk() {
     if [[ -d machine ]]; then power_off; umount machine; fi
     mkdir -p machine
     mount -t tmpfs -o size=$disk,mode=755 disk machine
@@ -57,8 +64,6 @@ new_machine() {
     cp ca.pem machine/usr/local/share/ca-certificates/test.crt
     cp pebble.pem machine/usr/local/share/ca-certificates/pebble.crt
     [[ -z ${package-} ]] || cp "$package" machine/srv
-    boot
-    inside 'update-ca-certificates >/dev/null 2>&1'
 }
 
 # Starts systemd. It gets its own control group, and can change no setting of the kernel.

@@ -36,6 +36,11 @@ pub(crate) fn standby(root: &Path) -> Result<Outcome> {
     on_three_machines(root, "standby")
 }
 
+/// Runs `deploy/test/move.sh`.
+pub(crate) fn move_to_cluster(root: &Path) -> Result<Outcome> {
+    on_three_machines(root, "move")
+}
+
 /// Runs the script `name` of `deploy/test/` with both packages, and a Debian that has their dependencies.
 fn on_three_machines(root: &Path, name: &str) -> Result<Outcome> {
     if let skipped @ Outcome::Skipped(_) = package::prepare_test(&[PROGRAMS, FOR_PACKAGES].concat())? {

@@ -101,6 +101,7 @@ pub(crate) const PHASES: &[Phase] = &[
             Step { name: "packages on debian 12 and 13", from: Full, work: Fixed(deployments::fresh_debian, DEPLOYMENTS) },
             Step { name: "cluster from its guide", from: Full, work: Fixed(deployments::cluster, DEPLOYMENTS) },
             Step { name: "standby that fell behind", from: Full, work: Fixed(deployments::standby, DEPLOYMENTS) },
+            Step { name: "move to a cluster", from: Full, work: Fixed(deployments::move_to_cluster, DEPLOYMENTS) },
             Step { name: "helm chart", from: Full, work: Fixed(deployments::chart, DEPLOYMENTS) },
         ],
         beside: &[

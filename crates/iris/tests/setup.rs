@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod cluster;
+mod moving;
 
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;

@@ -8,7 +8,7 @@ mod cluster;
 mod connections;
 mod credentials;
 mod data;
-mod files;
+pub(crate) mod files;
 pub mod finding;
 mod places;
 mod provider;

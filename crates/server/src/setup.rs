@@ -5,5 +5,6 @@ pub mod database_url;
 pub mod files;
 pub mod first_joins;
 pub mod join;
+pub mod moving;
 pub mod patroni;
 pub mod service;

@@ -13,6 +13,7 @@ pub(crate) mod import_mark;
 pub(crate) mod losses;
 mod master_key;
 pub(crate) mod missing_data;
+pub(crate) mod moved_mark;
 mod origin;
 pub mod quarantine;
 pub(crate) mod restore_mark;
@@ -133,6 +134,7 @@ impl Storage {
             None => {
                 let directory = config.directory()?;
                 check_restored(directory)?;
+                moved_mark::check(directory)?;
                 Self::Files(Files::open(config, directory)?)
             }
         })

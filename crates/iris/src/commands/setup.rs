@@ -1,9 +1,11 @@
 //! `iris setup`: writes the configuration and the secrets of a named server, starts it as a service, and invites its
 //! first owner. With `--cluster` and `--join` it does the same for the machines of a cluster.
 //!
-//! It never replaces a configuration or a secret, so it can be repeated after any failure.
+//! It never replaces a secret, and a configuration only at the end of a move. So it can be repeated after any failure.
 
 mod cluster;
+mod move_step;
+mod moving;
 mod owner;
 
 use std::net::{IpAddr, ToSocketAddrs as _};
@@ -25,16 +27,26 @@ use iris_types::UserId;
 pub(crate) struct Setup {
     /// Name under which people reach the server, like chat.example.org. Without further options the certificate comes from
     /// Let's Encrypt, to whose terms you thereby agree
-    #[arg(required_unless_present = "join")]
+    #[arg(required_unless_present_any = ["join", "move_step"])]
     pub(crate) name: Option<String>,
     /// Make a cluster of the machines with these IP addresses, this one included. Without --database they are three, and also
-    /// run PostgreSQL. The command prints a token for the others, and waits for them
+    /// run PostgreSQL. The command prints a token for the others, and waits for them. On a single server it offers to move the data
     #[arg(long, value_name = "ADDRESSES", value_delimiter = ',', value_parser = address)]
     pub(crate) cluster: Vec<IpAddr>,
     /// Keep the cluster's data in this database: postgresql://USER:PASSWORD@HOST1,HOST2/DATABASE?sslrootcert=FILE. The password
     /// may be in PGPASSWORD instead
     #[arg(long, requires = "cluster", value_name = "URL")]
     pub(crate) database: Option<String>,
+    /// For the move of a single server: the cluster's place for the users' files. It is a directory that all machines share, or a
+    /// file with the section [files.s3]
+    #[arg(long, requires = "cluster", value_name = "PATH")]
+    pub(crate) files: Option<PathBuf>,
+    /// Move a single server without asking
+    #[arg(long, requires = "cluster")]
+    pub(crate) yes: bool,
+    /// Step of a move that this process takes for its parent, as the server's user
+    #[arg(long, hide = true, value_enum, conflicts_with_all = ["name", "join"])]
+    move_step: Option<move_step::MoveStep>,
     /// Lifetime of the certificates with which the nodes know each other, like 7d. Unless given, it is 90 days
     #[arg(long, requires = "cluster", value_name = "TIME", value_parser = interval)]
     pub(crate) node_certificate_lifetime: Option<Duration>,
@@ -86,6 +98,9 @@ impl Setup {
 
 pub(crate) fn run(arguments: &Setup) -> Result<()> {
     let file = std::path::absolute(&arguments.config)?;
+    if let Some(step) = arguments.move_step {
+        return step.take(&file);
+    }
     if let Some(token) = &arguments.join {
         return cluster::join(token, arguments.address, &file);
     }
@@ -108,6 +123,9 @@ pub(crate) fn run(arguments: &Setup) -> Result<()> {
         print_certificate(&config)?;
     } else {
         print_line!("to do    start        iris serve --config {}", file.display());
+    }
+    if let Some(data) = iris_server::setup::moving::former_data(&file) {
+        return moving::finish(&config, &file, &data);
     }
     print_line!(
         "\nCopy {directory} to a safe place now. No backup can be read without the master key in it."

@@ -21,7 +21,7 @@ fn addresses(folder: &Path) -> [String; 4] {
     [0, 64, 128, 192].map(|bits| format!("127.{}.{b}.{c}", a ^ bits))
 }
 
-fn url(database: &PostgresServer, options: &str) -> String {
+pub(super) fn url(database: &PostgresServer, options: &str) -> String {
     format!("postgresql://postgres@/postgres?host={}{options}", database.socket().display())
 }
 
@@ -31,7 +31,7 @@ fn setup(directory: &Path, arguments: &[&str]) -> Command {
     command
 }
 
-fn first(directory: &Path, machines: &str, more: &[&str]) -> Command {
+pub(super) fn first(directory: &Path, machines: &str, more: &[&str]) -> Command {
     setup(directory, &[&["localhost", "--own-authority", "--cluster", machines], more].concat())
 }
 

@@ -53,7 +53,7 @@ pub(crate) enum Owner {
 /// Error for a directory that another thread or process has locked.
 #[derive(Debug, thiserror::Error)]
 #[error("another backup into {} is under way", .0.display())]
-pub(crate) struct UnderWay(PathBuf);
+pub(crate) struct UnderWay(pub(crate) PathBuf);
 
 impl ListKeys {
     pub(super) fn of(keys: &StoreKeys, owner: Owner) -> Self {

@@ -13,11 +13,11 @@ use iris_types::{BlockRef, RunName};
 use iris_worker::Cell;
 
 use super::export::Copied;
-use super::export::contents::{Contents, Origin, StoppedServer};
+use super::export::contents::{Contents, StoppedServer};
 use super::export::file::Export;
 use crate::config::{self, Config};
 use crate::files::blocking::{BlockingStore, PartName};
-use crate::storage::import_mark::{REGISTER, UNFINISHED, WHOLE, unfinished_origin};
+use crate::storage::import_mark::{AWAITED, REGISTER, UNFINISHED, WHOLE, unfinished_origin};
 use crate::storage::{Storage, master_key, witness};
 
 /// Greatest number of registers that an import writes with one compare-and-set.
@@ -37,17 +37,38 @@ pub fn from_export(from: &Path, master_key_file: Option<&Path>, to: &Config) -> 
     let master = master_key(&config::Storage { master_key_file, ..to.storage.clone() })?;
     let export = Export::open(from, &master)?;
     let parts = Parts { names: export.all_parts(), read: &|name| export.read_part(name) };
-    copy(&export.contents, &|name| export.read_run(name), &parts, to)
+    copy(&export.contents, &|name| export.read_run(name), &parts, to, &|| Ok(()))
 }
 
 /// Copies the data of the stopped server `from` to the server `to`.
 pub fn from_server(from: &Config, to: &Config) -> Result<Copied> {
+    hand_over(from, to, &|| Ok(()))
+}
+
+/// Keeps servers away from the empty store of `config` until an import has filled it.
+pub(crate) fn reserve(config: &Config) -> Result<()> {
+    let target = Storage::open_unfinished(&config.storage)?;
+    let to = &target.engine();
+    if unfinished_origin(to)?.is_some() { Ok(()) } else { begin(to, AWAITED) }
+}
+
+/// Completes a [`hand_over`] that was interrupted after it had retired the other server.
+pub(crate) fn release(config: &Config) -> Result<()> {
+    let target = Storage::open_unfinished(&config.storage)?;
+    let to = &target.engine();
+    Cell::read(to)?
+        .context("the database lacks the data that were moved to it\n  check that its disks are mounted")?;
+    set(to, &[(REGISTER.to_owned(), WHOLE.into())])
+}
+
+/// Does the same as [`from_server`]. Calls `retire` when the copy is complete, and neither server can start.
+pub(crate) fn hand_over(from: &Config, to: &Config, retire: &dyn Fn() -> Result<()>) -> Result<Copied> {
     let source = StoppedServer::open(from, "the other server", "--from")?;
     let files = BlockingStore::open(from, from.cells().own())?;
     let names = files.as_ref().map(BlockingStore::all_parts).transpose()?.unwrap_or_default();
     let parts =
         Parts { names, read: &|name| files.as_ref().context("the other server has no files")?.get(name) };
-    copy(&source.contents, &|name| source.read_run(name), &parts, to)
+    copy(&source.contents, &|name| source.read_run(name), &parts, to, retire)
 }
 
 /// Copies `contents` to the store of the server `config`, and records its witness.
@@ -56,6 +77,7 @@ fn copy(
     read_run: &dyn Fn(RunName) -> Result<NewRun>,
     parts: &Parts<'_>,
     config: &Config,
+    before_release: &dyn Fn() -> Result<()>,
 ) -> Result<Copied> {
     let Contents { origin, runs, registers } = contents;
     if origin.vnodes != config.worker.vnodes {
@@ -69,7 +91,7 @@ fn copy(
     }
     let target = Storage::open_unfinished(&config.storage).context("cannot write the data")?;
     let to = &target.engine();
-    begin(to, *origin)?;
+    begin(to, &origin.to_string())?;
     let mut copy = Copy { to, found: BTreeMap::new(), waiting: Vec::new(), bytes: 0, written: 0 };
     copy.found = to.runs.list()?.into_iter().map(|run| (run.name, run)).collect();
     // An earlier attempt may have copied runs that the other server has merged since.
@@ -86,6 +108,7 @@ fn copy(
     let list: Vec<_> = registers.clone().into_iter().collect();
     list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
     compare(&target, runs, registers)?;
+    before_release()?;
     set(to, &[(REGISTER.to_owned(), WHOLE.into())])?;
     if let Some(cell) = Cell::read(to)? {
         witness::record(config, &cell);
@@ -150,9 +173,9 @@ fn compare(
 
 /// Marks the target store as having an unfinished import, so that no server starts on it. Fails if the store contains
 /// data that do not come from an interrupted import of the data of `origin`.
-fn begin(to: &Engine, origin: Origin) -> Result<()> {
-    if let Some(first) = unfinished_origin(to)? {
-        if first != origin.to_string() {
+fn begin(to: &Engine, origin: &str) -> Result<()> {
+    if let Some(first) = unfinished_origin(to)?.filter(|first| first != AWAITED) {
+        if first != origin {
             bail!(
                 "the interrupted import was from {first}, and this one is from {origin}\n  \
                  give the same --from as before; or to begin anew: {HOW_TO_EMPTY}"

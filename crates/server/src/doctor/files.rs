@@ -50,7 +50,7 @@ fn examine(store: &BlockingStore, bucket: &str) -> Result<Finding> {
     Ok(Finding::good(WHAT, format!("{bucket}{note}")))
 }
 
-fn probe(store: &BlockingStore) -> Result<()> {
+pub(crate) fn probe(store: &BlockingStore) -> Result<()> {
     let id = FileId::from_bytes(*random::<16>()?);
     let file = StoredFile { conversation: ConversationId([0; 16]), file: id, created_at: wall() };
     store.put((file, 0), PROBE)?;

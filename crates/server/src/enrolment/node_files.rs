@@ -144,7 +144,7 @@ fn move_listeners(table: &mut Table, from: IpAddr, to: IpAddr) {
     }
 }
 
-fn section<'a>(table: &'a mut Table, name: &str) -> Result<&'a mut Table> {
+pub(crate) fn section<'a>(table: &'a mut Table, name: &str) -> Result<&'a mut Table> {
     let value = table.entry(name).or_insert_with(|| Table::new().into());
     value.as_table_mut().with_context(|| format!("`{name}` is no section"))
 }

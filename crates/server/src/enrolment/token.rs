@@ -20,6 +20,8 @@ const PREFIX: &str = "iris-join-1.";
 const CHECKSUM_BYTES: usize = 4;
 /// Flag of a machine that also runs a server of the database.
 const WITH_DATABASE: u8 = 1;
+/// Flag of a cluster that takes the data of a single server over.
+const FOR_MOVE: u8 = 2;
 
 /// The secret of a join token. A core keeps only its hash.
 #[derive(Clone)]
@@ -35,6 +37,8 @@ pub struct JoinToken {
     pub secret: JoinSecret,
     /// `true` if the new machine has to run a server of the database.
     pub has_database: bool,
+    /// `true` if the data of a single server are still to come.
+    pub is_for_move: bool,
 }
 
 impl JoinSecret {
@@ -49,7 +53,7 @@ impl JoinSecret {
 
 impl fmt::Display for JoinToken {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let flags = [if self.has_database { WITH_DATABASE } else { 0 }];
+        let flags = [u8::from(self.has_database) * WITH_DATABASE + u8::from(self.is_for_move) * FOR_MOVE];
         let mut bytes = [&flags[..], &self.authority, &*self.secret.0, self.address.as_bytes()].concat();
         let checksum = sha256(&bytes);
         bytes.extend(&checksum[..CHECKSUM_BYTES]);
@@ -86,6 +90,7 @@ impl JoinToken {
             authority: *authority,
             secret: JoinSecret(Zeroizing::new(*secret)),
             has_database: flags & WITH_DATABASE != 0,
+            is_for_move: flags & FOR_MOVE != 0,
         };
         sha256(body).starts_with(checksum).then_some(token)
     }
@@ -98,8 +103,14 @@ mod tests {
 
     fn example() -> String {
         let secret = JoinSecret(Zeroizing::new([0xfb; 32]));
-        JoinToken { address: "[fd00::1]:7450".to_owned(), authority: [1; 32], secret, has_database: true }
-            .to_string()
+        JoinToken {
+            address: "[fd00::1]:7450".to_owned(),
+            authority: [1; 32],
+            secret,
+            has_database: true,
+            is_for_move: true,
+        }
+        .to_string()
     }
 
     #[test]

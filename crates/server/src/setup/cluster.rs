@@ -26,7 +26,7 @@ use crate::tls::cluster_authority::signer::{HOW_TO_DELEGATE, Signer};
 use crate::tls::credentials::read_certificate;
 
 /// Port at which the nodes reach each other.
-const PORT: u16 = 7_450;
+pub(super) const PORT: u16 = 7_450;
 /// Number of machines on which `iris setup` configures a database.
 const DATABASE_MACHINES: usize = 3;
 /// Names of the files with which the cores log in to the database.
@@ -61,22 +61,29 @@ impl NewCluster<'_> {
             ),
         };
         if !is_repeated {
+            files::check_directory(file)?;
+            missing_data::check_new_cluster(&config)?;
             self.check(&config, file)?;
             let _lock = files::lock_directory(file)?;
             self.write_secrets(&config, file, own)?;
             write_public(file, &text)?;
         }
+        let joins = listener.map(|listener| self.joins(&config, file, listener)).transpose()?;
+        Ok((config, joins))
+    }
+
+    /// Returns the joins of all other machines.
+    pub(super) fn joins(&self, config: &Config, file: &Path, listener: TcpListener) -> Result<FirstJoins> {
+        let own = self.own_address()?;
         let others = self.machines.iter().filter(|machine| **machine != own);
         let grant =
             |machine: &IpAddr| Grant { node: self.node(*machine), role: Role::All, machine: Some(*machine) };
         let database = patroni::read(file)?.filter(|_| self.database.is_none());
-        let joins = listener
-            .map(|listener| FirstJoins::new(&config, listener, others.map(grant).collect(), database));
-        Ok((config, joins.transpose()?))
+        FirstJoins::new(config, listener, others.map(grant).collect(), database)
     }
 
     /// Returns the first of the addresses that this machine has.
-    fn own_address(&self) -> Result<IpAddr> {
+    pub(super) fn own_address(&self) -> Result<IpAddr> {
         let machines = self.machines;
         for (position, machine) in machines.iter().enumerate() {
             ensure!(!machines[..position].contains(machine), "--cluster names {machine} twice");
@@ -101,7 +108,7 @@ impl NewCluster<'_> {
         format!("core-{}", 1 + self.machines.iter().take_while(|other| **other != machine).count())
     }
 
-    fn text(&self, own: IpAddr) -> Result<String> {
+    pub(super) fn text(&self, own: IpAddr) -> Result<String> {
         let mut text = files::text(self.name, self.source)?;
         if matches!(self.source, CertificateSource::LetsEncrypt) {
             text += "\n[acme]\n";
@@ -132,9 +139,7 @@ impl NewCluster<'_> {
     }
 
     /// Checks all that a new cluster takes from elsewhere. The database comes last, because it gets tables if it fits.
-    fn check(&self, config: &Config, file: &Path) -> Result<()> {
-        files::check_directory(file)?;
-        missing_data::check_new_cluster(config)?;
+    pub(super) fn check(&self, config: &Config, file: &Path) -> Result<()> {
         if let Some(tls) = config.tls.as_ref().filter(|_| !config.renews_certificate()) {
             read_certificate(tls)?;
         }
@@ -170,7 +175,7 @@ impl NewCluster<'_> {
         })
     }
 
-    fn write_secrets(&self, config: &Config, file: &Path, own: IpAddr) -> Result<()> {
+    pub(super) fn write_secrets(&self, config: &Config, file: &Path, own: IpAddr) -> Result<()> {
         for secret in config.storage.master_key_file.iter().chain([&config.tokens.secret_file]) {
             write_secret(secret, hexadecimal(&*random::<32>()?).as_bytes(), GROUP)?;
         }
@@ -202,7 +207,7 @@ fn existing(file: &Path, wanted: &Config) -> Result<Config> {
     };
     if places(&config) != places(wanted) {
         bail!(
-            "{} is the configuration of a single server, or of a cluster with other machines or another database\n  give the \
+            "{} is the configuration of a single server on PostgreSQL, or of a cluster with other machines or another database\n  give the \
              same arguments as before, or rename the file; secrets and data stay as they are",
             file.display()
         );
@@ -210,7 +215,7 @@ fn existing(file: &Path, wanted: &Config) -> Result<Config> {
     Ok(config)
 }
 
-fn section(config: &Config) -> Result<&Cluster> {
+pub(super) fn section(config: &Config) -> Result<&Cluster> {
     config.cluster.as_ref().context("the configuration has no [cluster]")
 }
 

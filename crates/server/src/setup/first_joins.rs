@@ -48,17 +48,22 @@ pub enum Step<'a> {
     Joined {
         node: &'a str,
     },
+    Prepared {
+        node: &'a str,
+    },
     Running {
         node: &'a str,
     },
 }
 
 /// The state in which a machine counts as done.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Goal {
+#[derive(Clone, Copy)]
+pub enum Goal<'a> {
     Joined,
     /// Its core answers. Until then it can repeat its join.
     Running,
+    /// The function accepts its name. No core can run before the data of a single server have come.
+    Prepared(&'a dyn Fn(&str) -> bool),
 }
 
 impl FirstJoins {
@@ -75,19 +80,20 @@ impl FirstJoins {
     }
 
     /// Answers joins until all other machines have reached `goal`, for at most the life of a token.
-    pub fn answer(self, goal: Goal, report: impl Fn(Step<'_>)) -> Result<()> {
+    pub fn answer(self, goal: Goal<'_>, report: impl Fn(Step<'_>)) -> Result<()> {
         let mut token = JoinToken {
             address: self.listener.local_addr()?.to_string(),
             authority: [0; 32],
             secret: JoinSecret::new()?,
             has_database: self.has_database,
+            is_for_move: matches!(goal, Goal::Prepared(_)),
         };
         self.listener.set_nonblocking(true)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         runtime.block_on(async {
             token.authority = Signer::read(&self.cluster)?.context(HOW_TO_DELEGATE)?.fingerprint;
             // A machine that has joined before this command was repeated needs no token.
-            let missing = self.not_running(self.others.iter().collect(), &token, &report).await;
+            let missing = self.not_done(self.others.iter().collect(), goal, &token, &report).await;
             for grant in &missing {
                 self.service.add_token(token.secret.hash(), (*grant).clone())?;
             }
@@ -111,7 +117,7 @@ impl FirstJoins {
     async fn wait(
         &self,
         mut missing: Vec<&Grant>,
-        goal: Goal,
+        goal: Goal<'_>,
         token: &JoinToken,
         report: &impl Fn(Step<'_>),
     ) -> Result<()> {
@@ -122,6 +128,9 @@ impl FirstJoins {
                 let names: Vec<&str> = missing.iter().map(|grant| grant.node.as_str()).collect();
                 let advice = match (unjoined.is_empty(), self.has_database) {
                     (false, _) => "the token has expired: repeat this command",
+                    (true, _) if token.is_for_move => {
+                        "`iris setup --join` says why; repeat it there, and this command here"
+                    }
                     (true, true) => SEE_DATABASE,
                     (true, false) => SEE_LOG,
                 };
@@ -134,19 +143,26 @@ impl FirstJoins {
             if unjoined.is_empty() {
                 deadline = deadline.min(wall().plus_millis(NEW_DATABASE_MS_MAX));
             }
-            missing.retain(|grant| goal == Goal::Running || unjoined.contains(grant));
-            missing = self.not_running(missing, token, report).await;
+            missing.retain(|grant| !matches!(goal, Goal::Joined) || unjoined.contains(grant));
+            missing = self.not_done(missing, goal, token, report).await;
         }
         Ok(())
     }
 
-    /// Returns those of `machines` whose core does not answer, and reports the others.
-    async fn not_running<'a>(
+    /// Returns those of `machines` whose core does not answer, or that are not prepared for a move. Reports the others.
+    async fn not_done<'a>(
         &self,
-        machines: Vec<&'a Grant>,
+        mut machines: Vec<&'a Grant>,
+        goal: Goal<'_>,
         token: &JoinToken,
         report: &impl Fn(Step<'_>),
     ) -> Vec<&'a Grant> {
+        if let Goal::Prepared(is_prepared) = goal {
+            for grant in machines.extract_if(.., |grant| is_prepared(&grant.node)) {
+                report(Step::Prepared { node: &grant.node });
+            }
+            return machines;
+        }
         let port = self.cluster.listen.map_or(0, |listen| listen.port());
         let greet = async |grant: &Grant| {
             let address = SocketAddr::new(grant.machine?, port).to_string();

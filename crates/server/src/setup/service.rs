@@ -73,6 +73,24 @@ pub fn start_node() -> Result<()> {
     Ok(())
 }
 
+pub fn stop() -> Result<()> {
+    systemctl(&["stop", "iris.service"])
+}
+
+/// Fails unless the unit lets the server write to `directory`.
+pub(super) fn check_writable(directory: &Path) -> Result<()> {
+    let listed = systemctl_output(&["show", "--value", "--property", "ReadWritePaths", "iris.service"])?;
+    let mut allowed =
+        listed.split_whitespace().map(|path| path.trim_start_matches(['-', '+'])).chain(["/var/lib/iris"]);
+    ensure!(
+        allowed.any(|path| directory.starts_with(path)),
+        "the unit does not let the server write to {0}\n  run `systemctl edit iris`, add `ReadWritePaths={0}` in [Service], and \
+         repeat this command",
+        directory.display()
+    );
+    Ok(())
+}
+
 /// Does the same as [`start_node`], and returns when the server is ready and has a certificate.
 pub fn start(config: &Config) -> Result<()> {
     start_node()?;
@@ -98,6 +116,10 @@ pub fn start(config: &Config) -> Result<()> {
 }
 
 fn systemctl(arguments: &[&str]) -> Result<()> {
+    systemctl_output(arguments).map(drop)
+}
+
+fn systemctl_output(arguments: &[&str]) -> Result<String> {
     let output = Command::new("systemctl")
         .args(arguments)
         .stdin(Stdio::null())
@@ -110,5 +132,5 @@ fn systemctl(arguments: &[&str]) -> Result<()> {
             String::from_utf8_lossy(&output.stderr).trim()
         );
     }
-    Ok(())
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }

@@ -7,14 +7,21 @@ use iris_store::Engine;
 pub(crate) const REGISTER: &str = "import";
 /// Beginning of the register's value during an import. The origin of the data follows it.
 pub(crate) const UNFINISHED: &str = "unfinished: ";
+/// Origin in a store that is reserved for the data of a server that still runs.
+pub(crate) const AWAITED: &str = "a single server";
 pub(crate) const WHOLE: &[u8] = b"whole";
 
 /// Returns an error if an import into this store was interrupted, so that it has only a part of the data.
 pub(crate) fn check_imported(engine: &Engine) -> Result<()> {
-    if unfinished_origin(engine)?.is_some() {
-        bail!("the import into this store was interrupted: run `iris admin import` again");
+    match unfinished_origin(engine)?.as_deref() {
+        None => Ok(()),
+        Some(AWAITED) => bail!(
+            "the database waits for the data of a single server: let `iris setup --cluster` finish there"
+        ),
+        Some(_) => bail!(
+            "the import into this store was interrupted: run `iris admin import` again\n  during a move to a cluster, let `iris setup --cluster` finish instead"
+        ),
     }
-    Ok(())
 }
 
 /// Returns the origin of the data that an interrupted import was copying, as text. `None` if no import is unfinished.

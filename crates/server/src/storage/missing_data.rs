@@ -28,6 +28,7 @@ pub(crate) struct MissingData {
 /// Refuses a store that does not exist although the server has run before. Creates nothing, so that a mount point or a
 /// database stays empty for the data that belong there.
 pub(crate) fn check_before_opening(config: &Config) -> Result<()> {
+    config.storage.directory.as_deref().map(super::moved_mark::check).transpose()?;
     let is_absent = match &config.storage.postgres {
         Some(postgres) => has_run_before(config) && database::await_has_no_data(postgres)?,
         None => is_absent(config.storage.directory()?),
@@ -40,8 +41,8 @@ pub(crate) fn check_before_opening(config: &Config) -> Result<()> {
 pub(crate) fn check_new_cluster(config: &Config) -> Result<()> {
     ensure!(
         !has_left_files(config),
-        "this machine has run as a single server, and a new cluster would lack its accounts and messages\n  copy them into a \
-         database with `iris admin import`, and give that as --database. Then, or to begin anew on purpose, remove {}",
+        "this machine has run as a single server, and a new cluster would lack its accounts and messages\n  put its configuration \
+         back, and this command moves them. After `iris admin import`, or to begin anew on purpose, remove {}",
         listed(&witness::existing_files(config))
     );
     Ok(())
@@ -172,7 +173,7 @@ fn dangling_link(directory: &Path) -> Option<&Path> {
 }
 
 /// Returns the directory of the scheduled backups, if it has one that was made with this server's master key.
-fn own_backups(config: &Config) -> Option<&Path> {
+pub(crate) fn own_backups(config: &Config) -> Option<&Path> {
     let directory = config.backup.as_ref()?.directory.as_path();
     has_backup_for(directory, &master_keys(&config.storage).ok()?).then_some(directory)
 }

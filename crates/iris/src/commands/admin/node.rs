@@ -53,6 +53,6 @@ fn print_token(node: &str, role: Role, server: &ServerSelection) -> Result<()> {
     iris_stdio::print_error!(
         "Within an hour, run `iris setup --join TOKEN` on the machine for {node}, with this token:"
     );
-    let token = JoinToken { address, authority, secret, has_database: false };
+    let token = JoinToken { address, authority, secret, has_database: false, is_for_move: false };
     Ok(iris_stdio::print(format_args!("{token}\n"))?)
 }

@@ -4,18 +4,19 @@ use std::io::{BufRead as _, IsTerminal as _, Read as _};
 use std::net::IpAddr;
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use iris_server::config::Config;
 use iris_server::enrolment::token::JoinToken;
 use iris_server::setup::cluster::NewCluster;
 use iris_server::setup::database_url::DatabaseUrl;
 use iris_server::setup::first_joins::{Goal, Step};
 use iris_server::setup::join::{self, Joined};
-use iris_server::setup::{patroni, service};
+use iris_server::setup::{moving, patroni, service};
 use iris_stdio::print_line;
 use iris_types::limits::KEY_FILE_BYTES_MAX;
 use iris_types::pasted;
 
+use super::move_step::MoveStep;
 use super::{Setup, is_service};
 
 /// Writes the files of the first machine, lets the others join, and returns its configuration. If it is a service, the
@@ -32,6 +33,13 @@ pub(super) fn begin(arguments: &Setup, name: &str, file: &Path) -> Result<Config
         database: database.map(|url| url.or_password(std::env::var("PGPASSWORD").ok())),
         certificate_lifetime: arguments.node_certificate_lifetime,
     };
+    if moving::is_single_server(file) {
+        return super::moving::run(arguments, &cluster, file);
+    }
+    ensure!(
+        arguments.files.is_none() || file.exists(),
+        "--files is for the move of a single server, and this machine has none\n  add the section [files] after the setup"
+    );
     let (config, joins) = cluster.write(file)?;
     super::print_files(file);
     super::print_name(name);
@@ -59,11 +67,14 @@ pub(super) fn join(token: &str, address: Option<IpAddr>, file: &Path) -> Result<
     let note = if joined == Joined::Before { " already, so the token was not needed" } else { "" };
     print_line!("ok       joined       this machine is {node}{note}");
     super::print_files(file);
+    if token.is_for_move {
+        super::moving::check_places(MoveStep::Confirm, &config, file)?;
+    }
     start_database(file)?;
     if !is_service(file) {
         print_line!("to do    start        iris serve --config {}", file.display());
-    } else if token.has_database {
-        // A new database starts only when all three machines have joined, and this may be the second.
+    } else if token.has_database || token.is_for_move {
+        // A new database starts, and moved data come, only when all machines have joined. This may be the second.
         service::start_in_background()?;
         print_line!(
             "ok       services     started now and after every boot; the first machine says when the cluster runs"
@@ -92,7 +103,7 @@ fn read_token() -> Result<JoinToken> {
     word.parse()
 }
 
-fn start_database(file: &Path) -> Result<()> {
+pub(super) fn start_database(file: &Path) -> Result<()> {
     if patroni::is_configured(file) && is_service(file) {
         service::start_database()?;
     } else if patroni::is_configured(file) {
@@ -105,7 +116,7 @@ fn start_database(file: &Path) -> Result<()> {
     Ok(())
 }
 
-fn wait_for_database(config: &Config, file: &Path) -> Result<()> {
+pub(super) fn wait_for_database(config: &Config, file: &Path) -> Result<()> {
     if config.storage.postgres.is_some() && is_service(file) {
         service::wait_for_database(config, patroni::is_configured(file))?;
         print_line!("ok       database     it takes commits");
@@ -113,7 +124,7 @@ fn wait_for_database(config: &Config, file: &Path) -> Result<()> {
     Ok(())
 }
 
-fn print_step(step: Step<'_>) {
+pub(super) fn print_step(step: Step<'_>) {
     match step {
         Step::Waiting { token, machines } => {
             let machines: Vec<String> = machines.iter().map(IpAddr::to_string).collect();
@@ -123,6 +134,7 @@ fn print_step(step: Step<'_>) {
             );
         }
         Step::Joined { node } => print_line!("ok       joined       {node} has its files"),
+        Step::Prepared { node } => print_line!("ok       joined       {node} reaches the backups and files"),
         Step::Running { node } => print_line!("ok       joined       {node} runs"),
     }
 }
