@@ -51,3 +51,28 @@ pub const FILE_COLLECTION_RETRY_MS: u64 = 60_000;
 pub const FILE_SWEEP_MS: u64 = 86_400_000;
 /// Age from which a sweep deletes a file without a row. With [`FILE_SWEEP_MS`], none outlives its message by 7 days.
 pub const ORPHAN_FILE_MS: u64 = 5 * 86_400_000;
+
+/// Greatest number of parts that a copy of a file keeps in memory. Further parts are read a second time.
+pub const FILE_COPY_PARTS_MAX: usize = 8;
+/// Number of daily surveys that together read all files in a directory.
+pub const FILE_REREAD_SURVEYS: u64 = 30;
+/// Greatest number of lost files that are named or remembered. Further ones are only counted.
+pub const LOST_FILES_NAMED_MAX: usize = 1_000;
+/// Milliseconds for which work on files waits for one answer about their rows.
+pub const FILE_ROW_ANSWER_MS_MAX: u64 = 60_000;
+/// Greatest number of attempts of a call about a file that the server has asked to repeat.
+pub const FILE_CALL_ATTEMPTS_MAX: usize = 8;
+/// Greatest number of pages of rows that one request of an administrator reads.
+pub const FILE_SEARCH_STEPS_MAX: usize = 1_024;
+/// Number of selected files after which such a request ends.
+pub const FILE_SEARCH_FOUND_MAX: u64 = 2_048;
+/// Milliseconds after which such a request begins no further page.
+pub const FILE_SEARCH_MS_MAX: u64 = 2_000;
+/// Greatest number of files that are removed at the same time.
+pub const FILE_REMOVALS_AT_ONCE_MAX: usize = 8;
+/// Bytes that copies of files leave free on the disk of the backups, beside the size of one backup of the other data.
+pub const FILE_BACKUP_RESERVE_BYTES: u64 = 64 * 1_024 * 1_024;
+/// Milliseconds between two reports of the progress of long work on files.
+pub const FILE_PROGRESS_MS: u64 = 5_000;
+/// Greatest size of the body of a deletion that is accepted while the disk is nearly full.
+pub const RESERVE_DELETION_BYTES_MAX: usize = 4 * 1_024;

@@ -10,13 +10,16 @@ use iris_server_limits::{
 };
 use iris_types::files::{CreateFile, FileRefusal, StoredFile};
 use iris_types::limits::FILE_PART_BYTES;
-use iris_types::{Body, ErrorCode, FileId, Seq, Timestamp, UserId};
+use iris_types::{Body, ErrorCode, FileId, Format, Seq, Timestamp, UserId};
 
 use crate::conversation::Direct;
 use crate::events::FileEvent;
 use crate::rows::FileRow;
 use crate::uploads::{Unbound, Uploads};
 use crate::{Author, ChunkNumber, Conversation};
+
+/// The first format in which files have seals, and can be removed from their messages.
+pub const SEALS: Format = Format(3);
 
 /// The organisation's quotas, in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -142,11 +145,29 @@ pub fn release(
     })
 }
 
+/// Replaces the row of a file that has a message.
+pub fn rewrite(
+    conversation: &mut Conversation,
+    stored: StoredFile,
+    row: &FileRow,
+    chunk: ChunkNumber,
+) -> FileEvent {
+    change(conversation, stored, row.encode(), chunk, |_| {})
+}
+
 fn row_of(conversation: &Conversation, upload: &Unbound, seq: Seq) -> Bytes {
     let other = conversation.direct().map(|direct| {
         if direct.lower == upload.uploader { direct.higher.clone() } else { direct.lower.clone() }
     });
-    FileRow { uploader: upload.uploader.clone(), other, size: upload.size, seq }.encode()
+    FileRow {
+        uploader: upload.uploader.clone(),
+        other,
+        size: upload.size,
+        seq,
+        seal: None,
+        is_removed: false,
+    }
+    .encode()
 }
 
 /// Changes the uploads in memory, and returns the event that stores them together with the `row` of one file.

@@ -8,7 +8,7 @@ use iris_types::{
     CellId, ConversationId, DeviceId, DeviceSummary, ErrorCode, MessageId, Refusal, Target, Timestamp,
     UserId, VnodeId,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, FileCursor, GroupCursor, Role};
+use iris_vnode::account::{AccountAnswer, AccountCall, CellCall, FileCall, FileCursor, GroupCursor, Role};
 use iris_vnode::home::Home;
 use iris_vnode::hooks::Post;
 use iris_vnode::revocation::{Revocation, Revoked};
@@ -72,6 +72,10 @@ pub enum GroupCommand {
     ScanFiles { from: FileCursor },
     /// Releases a file that the user has uploaded, if it is no longer needed. `other` is `None` in a group.
     CollectFile { stored: StoredFile, other: Option<UserId> },
+    /// Lists the whole rows of some files of one vnode of this cell.
+    ScanFileRows { from: FileCursor },
+    /// Checks or changes a file that the user has uploaded. `other` is `None` in a group.
+    File { stored: StoredFile, other: Option<UserId>, call: FileCall },
     /// Reads the title and members of a group, whoever they are.
     Read { group: ConversationId, after: Option<UserId> },
     /// Leaves a group as its owner, and makes the member `successor` the owner.
@@ -111,6 +115,11 @@ impl AdminCommand {
             AccountCall::ScanGroups { from } => GroupCommand::Scan { from },
             AccountCall::ScanFiles { from } => GroupCommand::ScanFiles { from },
             AccountCall::CollectFile { stored, other } => GroupCommand::CollectFile { stored, other },
+            AccountCall::ScanFileRows { from } => GroupCommand::ScanFileRows { from },
+            AccountCall::File { file, call } => {
+                let command = GroupCommand::File { stored: file.stored, other: file.other, call };
+                return Self::Groups { user: file.uploader, command };
+            }
             AccountCall::ReadGroup { group, after } => GroupCommand::Read { group, after },
             AccountCall::HandOverGroup { group, id, successor } => {
                 GroupCommand::HandOver { group, id, successor }
@@ -142,6 +151,13 @@ impl AdminCommand {
                 command: GroupCommand::ScanFiles { .. } | GroupCommand::CollectFile { .. },
                 ..
             } => iris_types::Format::FILES,
+            // A removal needs no format, because a restore repeats it in a backup from before the upgrade, too.
+            Self::Groups {
+                command:
+                    GroupCommand::ScanFileRows { .. }
+                    | GroupCommand::File { call: FileCall::Check | FileCall::Seal(_), .. },
+                ..
+            } => iris_vnode::files::SEALS,
             Self::Groups { command: GroupCommand::Post(_), .. } => iris_types::Format::HOOKS,
             _ => iris_types::Format::FIRST,
         }
@@ -176,8 +192,15 @@ impl AdminCommand {
             } => vnodes.of_group(*group),
             Self::Groups { command: GroupCommand::Post(post), .. } => vnodes.of_group(post.group),
             Self::Groups { command: GroupCommand::Scan { from }, .. } => from.home(vnodes),
-            Self::Groups { command: GroupCommand::ScanFiles { from }, .. } => from.home(vnodes),
-            Self::Groups { user, command: GroupCommand::CollectFile { stored, other } } => match other {
+            Self::Groups {
+                command: GroupCommand::ScanFiles { from } | GroupCommand::ScanFileRows { from },
+                ..
+            } => from.home(vnodes),
+            Self::Groups {
+                user,
+                command:
+                    GroupCommand::CollectFile { stored, other } | GroupCommand::File { stored, other, .. },
+            } => match other {
                 Some(other) => vnodes.of_direct(user, other),
                 None => vnodes.of_group(stored.conversation),
             },

@@ -79,9 +79,10 @@ pub use config::{MemberConfig, Placement, WorkerConfig, WorkerIndex, WorkerLimit
 pub use ephemeral::{Ephemeral, ReplyTo};
 pub use input::Input;
 pub use iris_vnode::account;
-pub use iris_vnode::files::FileQuota;
+pub use iris_vnode::files::{FileQuota, SEALS};
 pub use iris_vnode::home::Home;
 pub use iris_vnode::revocation::{Revocation, Revoked};
+pub use iris_vnode::rows::{FileRow, Seal};
 pub use iris_vnode::token_bucket::Rate;
 pub use output::{Arrival, Output, StopReason};
 pub use pacing::Pacing;

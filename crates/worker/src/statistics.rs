@@ -63,6 +63,12 @@ pub struct Statistics {
     /// Pages of an inbox or a history for which all runs had to be searched, which is slow. This happens if a row is
     /// not in the run in which its offset or seq is expected.
     pub pages_of_all_runs: u64,
+    /// Files that have got their message, and now need a seal.
+    pub files_bound: u64,
+    /// Files that administrators have removed, and that now need a collection.
+    pub files_removed: u64,
+    /// Files whose rows are gone.
+    pub files_released: u64,
     /// Number of times that a command or forward was resumed after waiting for a user or a user conversation to be
     /// loaded.
     pub resumed: u64,

@@ -11,7 +11,7 @@ use super::audit::{AuditEntry, AuditId};
 use super::bot::{BotCall, KeyDetails, ManagerCall};
 use super::cell_call::CellCall;
 use super::directory::DirectoryEntry;
-use super::files::{FileCursor, ListedFile};
+use super::files::{FileCall, FileCursor, ListedFile};
 use super::groups::{GroupCursor, GroupOverview};
 use super::notifications::{Audience, NotificationCall, TestResult};
 use super::organisation::{HandleKey, Setting};
@@ -22,6 +22,7 @@ use super::sign_on::{RefreshToken, SignOnStatus};
 use super::sign_on_call::SignOnCall;
 use super::state::{Credential, DisplayName, LinkMaker, Passkey, PasswordHash, SecretHash};
 use super::summary::Summary;
+use crate::rows::FileRow;
 
 /// A call about one user's account, from an operator or from the HTTP API of an edge.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,6 +126,10 @@ pub enum AccountCall {
     /// Removes the row of a file that the user has uploaded, if its message is gone or has not come in time. `other` is
     /// that of [`ListedFile`].
     CollectFile { stored: StoredFile, other: Option<UserId> },
+    /// Does the same as [`Self::ScanFiles`], and returns the whole rows.
+    ScanFileRows { from: FileCursor },
+    /// Checks or changes a file of this cell. The call may be addressed to any user.
+    File { file: ListedFile, call: FileCall },
     /// Reads a group, with the members behind `after`. The call may be addressed to any user.
     ReadGroup { group: ConversationId, after: Option<UserId> },
     /// Leaves a group of which the user is the owner, and makes its member `successor` the owner.
@@ -285,6 +290,15 @@ pub enum AccountAnswer {
     Collected {
         is_released: bool,
     },
+    /// Rows that a scan has found. `next` continues it.
+    FileRows {
+        rows: Vec<(StoredFile, FileRow)>,
+        next: Option<FileCursor>,
+    },
+    /// `applies` is `true` if a checked file is needed, or if the call has changed the file.
+    File {
+        applies: bool,
+    },
     Settings(Vec<Setting>),
     /// A page of the audit log. It is full unless it is the last.
     Audit {
@@ -325,6 +339,7 @@ impl AccountCall {
             } => Format::SIGN_ON,
             Self::UpdateListing | Self::InCell { .. } => Format::CELL_DIRECTORIES,
             Self::ScanFiles { .. } | Self::CollectFile { .. } => Format::FILES,
+            Self::ScanFileRows { .. } | Self::File { .. } => crate::files::SEALS,
             Self::PostNotice { .. } => Format::HOOKS,
             Self::ChangeSettings { changes } if changes.iter().any(Setting::is_retention) => {
                 Format::ATTRIBUTES
@@ -371,6 +386,8 @@ impl AccountCall {
                 | Self::ScanGroups { .. }
                 | Self::ScanFiles { .. }
                 | Self::CollectFile { .. }
+                | Self::ScanFileRows { .. }
+                | Self::File { .. }
                 | Self::ReadGroup { .. }
                 | Self::HandOverGroup { .. }
                 | Self::Erase { .. }

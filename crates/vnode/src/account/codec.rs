@@ -26,7 +26,7 @@ use iris_types::{ConversationId, DeviceId, DeviceLabel, ErrorCode, MessageId, Re
 use super::audit::{AuditEntry, AuditId, AuditText, Outcome};
 use super::call::{AccountAnswer, AccountCall, CredentialChange, NewSession};
 use super::directory::DirectoryEntry;
-use super::files::{FileCursor, ListedFile};
+use super::files::{FileCall, FileCursor, ListedFile};
 use super::groups::{GroupCursor, GroupOverview};
 use super::organisation::{HandleKey, Setting};
 use super::recovery::{Recovery, RecoveryChange, RecoveryKeyState, Wrap};
@@ -38,6 +38,7 @@ use super::state::{
 };
 use super::summary::{DeviceDetails, SessionDates, Summary};
 use crate::codec::{Malformed, Reader, TaggedFields, put_date, put_name, put_sized, put_tagged, put_varint};
+use crate::rows::{FileRow, Seal};
 
 /// First byte of [`AccountCall::OnBehalf`].
 const ON_BEHALF: u8 = 17; // layout
@@ -151,6 +152,8 @@ value!(ConversationId, |value, into| into.put_slice(&value.0), |reader| reader.c
 value!(StoredFile, |value, into| into.put_slice(&crate::rows::file_key(*value)), |reader| {
     crate::rows::read_file_key(reader)
 });
+value!(FileRow, |value, into| put_sized(into, &value.encode()), |reader| Self::decode(reader.sized()?));
+value!(Seal, |value, into| into.put_slice(&value.0), |reader| reader.array().map(Self));
 value!(MessageId, |value, into| into.put_slice(&value.to_bytes()), |reader| reader.message());
 value!(DeviceLabel, |value, into| put_name(into, value.as_str().as_bytes()), |reader| {
     reader.optional_label()?.ok_or(reader.malformed())
@@ -207,6 +210,7 @@ variants!(CredentialChange:
     1 SetPassword(hash), 2 AddPasskey(passkey), 3 RemovePasskey(id), 4 SetDerivedPassword { hash, wrap });
 variants!(Role: 1 Standard, 2 Administrator, 3 Owner);
 variants!(Outcome: 1 Unknown, 2 Done, 3 Refused);
+variants!(FileCall: 1 Check, 2 Seal(seal), 3 Remove);
 variants!(AccountCall:
     1 Invite { name, link },
     2 Recover { link, maker },
@@ -252,6 +256,8 @@ variants!(AccountCall:
     43 ScanGroups { from },
     70 ScanFiles { from },
     71 CollectFile { stored, other },
+    72 ScanFileRows { from },
+    73 File { file, call },
     44 ReadGroup { group, after },
     45 HandOverGroup { group, id, successor },
     120 PostNotice { post },
@@ -290,6 +296,8 @@ variants!(AccountAnswer:
     20 GroupIds { groups, next },
     70 Files { files, next },
     71 Collected { is_released },
+    72 FileRows { rows, next },
+    73 File { applies },
     21 Group(overview),
     22 Settings(list),
     80 Users { users, next },
@@ -334,6 +342,7 @@ variants!(AccountRefusal:
 whole!(AuditEntry, "entry of the audit log");
 whole!(DisplayName, "row of the user directory");
 whole!(AccountCall, "account call");
+whole!(FileCall, "call about a file");
 
 impl AccountAnswer {
     #[must_use]

@@ -51,7 +51,7 @@ pub(crate) use codec::Field;
 pub use decide::{Decision, Situation, decide};
 pub use directory::{DIRECTORY_HOME, DirectoryEntry};
 pub(crate) use erase::erase;
-pub use files::{FileCursor, ListedFile};
+pub use files::{FileCall, FileCursor, ListedFile};
 pub use groups::{GroupCursor, GroupOverview};
 pub use notifications::{
     Audience, Mention, NotificationCall, NotificationOutcome, Subscriber, TestResult, is_silenced,

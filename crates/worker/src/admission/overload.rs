@@ -1,8 +1,8 @@
 //! Limits of the work that the worker accepts.
 
-use iris_server_limits::WAITING_BYTES_MAX;
+use iris_server_limits::{RESERVE_DELETION_BYTES_MAX, WAITING_BYTES_MAX};
 use iris_types::shedding::Class;
-use iris_types::{ErrorCode, Refusal};
+use iris_types::{Body, ErrorCode, Refusal};
 
 use crate::context::Context;
 
@@ -42,6 +42,15 @@ pub(crate) fn overload_refusal(cx: &Context) -> Option<Refusal> {
     }
     let is_busy = is_overloaded(cx) || !has_room_to_wait(cx);
     is_busy.then_some(Refusal::after(ErrorCode::Busy, BUSY_RETRY_MS))
+}
+
+/// Returns `true` for a deletion that is accepted although the disk is nearly full, because it may free the room of a file.
+#[cold]
+pub(crate) fn may_use_reserve(cx: &Context, body: &Body) -> bool {
+    let is_deletion =
+        !body.attributes().removes.is_empty() && body.bytes().len() <= RESERVE_DELETION_BYTES_MAX;
+    let has_memory = held_bytes(cx) < cx.config.limits.dirty_bytes_max;
+    is_deletion && cx.admission.read_only && has_memory && change_refusal(cx).is_none()
 }
 
 /// Returns `true` if messages are refused with `busy`, because too many changes wait for a commit, a flush or a

@@ -3,7 +3,7 @@
 use iris_types::{ErrorCode, Refusal, Target, UserId};
 use iris_vnode::{Author, ChunkNumber, Side};
 
-use crate::admission::overload::{BUSY_RETRY_MS, has_room_to_wait, overload_refusal};
+use crate::admission::overload::{BUSY_RETRY_MS, has_room_to_wait, may_use_reserve, overload_refusal};
 use crate::admission::room::may_queue;
 use crate::answers::refuse;
 use crate::commands::ids::find_own_id;
@@ -211,8 +211,11 @@ pub(crate) fn conversation_change(
     command: ConversationCommand,
 ) {
     match overload_refusal(cx) {
-        Some(refusal) => refuse(cx, &caller, refusal, ChunkNumber::default()),
-        None => conversation_command(vnodes, cx, caller, target, command),
+        Some(refusal) if !matches!(&command, ConversationCommand::Send(send) if may_use_reserve(cx, &send.body)) =>
+        {
+            refuse(cx, &caller, refusal, ChunkNumber::default());
+        }
+        _ => conversation_command(vnodes, cx, caller, target, command),
     }
 }
 

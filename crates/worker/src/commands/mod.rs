@@ -25,7 +25,7 @@ use crate::admin::{AdminCommand, AdminId};
 use crate::calls::isolation::ADMIN;
 use crate::config::WorkerIndex;
 use crate::ephemeral::{Ephemeral, PresenceQueryItem, ReplyTo, WatchPresence};
-use crate::files::state::Collection;
+use crate::files::state::{Collection, FileCommand};
 use crate::memory::refs::{ConversationKey, NeededRows, UserRef};
 use crate::regions::cells::state::TwinStream;
 
@@ -213,6 +213,7 @@ pub(crate) enum ConversationCommand {
     OpenFile(OpenFile),
     /// Releases a file if it is no longer needed. Only the collector's command becomes this one.
     CollectFile(Collection),
+    File(Box<FileCommand>),
     ChangeHook(ChangeHook),
     ListHooks,
     /// Posts a notice. Its caller has the fixed name of the author of notices, and is no user.
@@ -244,6 +245,7 @@ impl ConversationCommand {
             Self::CreateFile(_) => "create_file",
             Self::OpenFile(_) => "open_file",
             Self::CollectFile(_) => "collect_file",
+            Self::File(_) => "file_call",
             Self::ChangeHook(_) => "change_hook",
             Self::ListHooks => "list_hooks",
             Self::Post(_) => "post_notice",
@@ -276,6 +278,7 @@ impl ConversationCommand {
             | Self::CreateFile(_)
             | Self::OpenFile(_)
             | Self::CollectFile(_)
+            | Self::File(_)
             | Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_) => false,
         }
@@ -319,6 +322,7 @@ impl ConversationCommand {
             | Self::CreateFile(_)
             | Self::OpenFile(_)
             | Self::CollectFile(_)
+            | Self::File(_)
             | Self::ReadKeyLog(_)
             | Self::ReadKeyEvent(_) => None,
         }

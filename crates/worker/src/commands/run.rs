@@ -26,6 +26,7 @@ use crate::delivery::unreadable::rows_failed;
 use crate::ephemeral::ReplyTo;
 use crate::files::collect_file::run_collect_file;
 use crate::files::create_file::decide_create_file;
+use crate::files::file_call::run_file_call;
 use crate::files::open_file::run_open_file;
 use crate::key_log::put::{decide_key_event, decide_part};
 use crate::key_log::read::{run_read_key_event, run_read_key_log};
@@ -68,6 +69,8 @@ pub(crate) fn run_ready_commands(vnodes: &mut Vnodes, cx: &mut Context, slot: Co
         cx.deciding = Some(Decision::Request(request));
         let readiness = match &front.command {
             _ if is_refused => Readiness::Refused(Refusal::new(ErrorCode::DataCorrupt)),
+            // It concerns only the rows of this cell, and has to work while no other cell can be reached.
+            ConversationCommand::File(_) => Readiness::Ready(DedupLookup::default()),
             // Only the group's home has recorded the removal, and it can reach no other cell during a restore.
             ConversationCommand::RevokeHook(_) => Readiness::Ready(DedupLookup::default()),
             _ if !front.is_located => match locate(vnodes, cx, slot) {
@@ -195,6 +198,7 @@ fn run_conversation_command(
         ConversationCommand::ListHooks => run_list_hooks(vnodes, cx, slot, &caller),
         ConversationCommand::Post(post) => decide_post(vnodes, cx, slot, &caller, &post, &lookups),
         ConversationCommand::RevokeHook(hash) => revoke_hook(vnodes, cx, slot, &caller, hash),
+        ConversationCommand::File(command) => run_file_call(vnodes, cx, slot, caller, *command),
         ConversationCommand::CollectFile(collection) => {
             run_collect_file(vnodes, cx, slot, caller, collection)
         }

@@ -88,6 +88,7 @@ fn release(
     if let Some(hosted) = vnodes.get_mut(vnode) {
         hosted.file_released_in = chunk;
     }
+    cx.statistics.files_released += 1;
     commit(vnodes, cx, vnode, event.into(), None);
     answer(cx, caller, true, chunk);
 }

@@ -74,6 +74,7 @@ pub(crate) fn bind_file(
     let bound = vnodes.conversations.get_mut(slot).and_then(|state| {
         Some((state.vnode, files::bind(state.conversation.as_mut()?, user, file, cx.clocks.now, chunk)?))
     });
+    cx.statistics.files_bound += 1;
     match bound {
         Some((vnode, event)) => commit(vnodes, cx, vnode, event.into(), None),
         None => cx.defect("a message that was accepted without its upload"),

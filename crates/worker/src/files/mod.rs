@@ -3,6 +3,7 @@
 
 pub(crate) mod collect_file;
 pub(crate) mod create_file;
+pub(crate) mod file_call;
 pub(crate) mod open_file;
 pub(crate) mod quota;
 pub(crate) mod read;

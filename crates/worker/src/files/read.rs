@@ -5,12 +5,14 @@ use std::ops::Range;
 use bytes::Bytes;
 use iris_tables::{Direction, Table};
 use iris_types::{ErrorCode, Seq, VnodeId};
+use iris_vnode::account::FileCall;
 use iris_vnode::page::Row;
 use iris_vnode::removal::Redaction;
 use iris_vnode::rows::{self, MessageRow};
 use iris_vnode::{ChunkNumber, Malformed};
 
 use super::collect_file::{finish_collect, keep};
+use super::file_call::finish_call;
 use super::open_file::finish_open;
 use super::state::{FileRead, Found, Purpose};
 use crate::answers::refuse;
@@ -49,7 +51,7 @@ pub(crate) fn file_rows_read(
 ) -> Option<Page> {
     let FileRead { purpose, found } = read;
     let cutoff = match purpose {
-        Purpose::Open { .. } => cutoff(cx),
+        Purpose::Open { .. } | Purpose::Call { .. } => cutoff(cx),
         Purpose::Collect { .. } => final_cutoff(cx),
     };
     let Some(redaction) = vnodes.get(vnode).map(|hosted| hosted.purge_rows.redaction(cutoff)) else {
@@ -59,6 +61,11 @@ pub(crate) fn file_rows_read(
     let result = match found {
         Some(found) => has_file(&redaction, &found, rows).map(|has_file| Some((found, has_file))),
         None => match first_bound(rows) {
+            Ok(Some(found)) if found.row.is_removed => Ok(Some((found, false))),
+            // A change does not depend on the message.
+            Ok(Some(found)) if matches!(purpose, Purpose::Call { call, .. } if call != FileCall::Check) => {
+                Ok(Some((found, true)))
+            }
             Ok(Some(found)) if purpose.concerns(found.row.seq) => {
                 return Some(message_page(caller, vnode, purpose, found));
             }
@@ -75,6 +82,10 @@ pub(crate) fn file_rows_read(
             finish_collect(vnodes, cx, caller, found, read_at)
         }
         (Purpose::Collect { .. }, Ok(_)) => keep(cx, &caller),
+        (Purpose::Call { call, read_at }, Ok(found)) => {
+            let living = found.and_then(|(found, is_living)| is_living.then_some(found));
+            finish_call(vnodes, cx, caller, call, living, read_at);
+        }
     }
     None
 }
@@ -83,7 +94,7 @@ impl Purpose {
     fn concerns(&self, seq: Seq) -> bool {
         match self {
             Self::Open { visible, .. } => visible.iter().any(|(first, last)| (*first..=*last).contains(&seq)),
-            Self::Collect { .. } => true,
+            Self::Collect { .. } | Self::Call { .. } => true,
         }
     }
 }

@@ -3,6 +3,7 @@
 use iris_types::Seq;
 use iris_types::files::StoredFile;
 use iris_vnode::ChunkNumber;
+use iris_vnode::account::FileCall;
 use iris_vnode::rows::FileRow;
 
 /// A read that is under way.
@@ -19,6 +20,8 @@ pub(super) enum Purpose {
     Open { visible: Vec<(Seq, Seq)>, may_read: ChunkNumber },
     /// The read began when `read_at` was the last committed chunk.
     Collect { read_at: ChunkNumber },
+    /// The read is for an operator's call, and began when `read_at` was the last committed chunk.
+    Call { call: FileCall, read_at: ChunkNumber },
 }
 
 /// A file that is bound to a message.
@@ -41,6 +44,21 @@ pub(super) struct Ended {
     pub(super) size: u64,
     /// Last committed chunk when the read began.
     pub(super) read_at: ChunkNumber,
+}
+
+/// An operator's call about a file.
+#[derive(Clone, Debug)]
+pub(crate) struct FileCommand {
+    pub(super) stored: StoredFile,
+    pub(super) call: FileCall,
+    /// The file's row, and the last committed chunk when its read began. `None` until it is read.
+    pub(super) read: Option<(FileRow, ChunkNumber)>,
+}
+
+impl FileCommand {
+    pub(crate) const fn of(stored: StoredFile, call: FileCall) -> Self {
+        Self { stored, call, read: None }
+    }
 }
 
 impl Collection {

@@ -169,6 +169,8 @@ pub(crate) enum Listing {
     Files {
         from: FileCursor,
         count: VnodeCount,
+        /// `true` if the answer has the whole rows.
+        has_rows: bool,
     },
 }
 

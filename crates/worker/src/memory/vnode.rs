@@ -65,6 +65,8 @@ pub(crate) struct Vnode {
     pub(crate) purge_rows: PurgeRows,
     /// Chunk in which this worker has last released a file of the vnode.
     pub(crate) file_released_in: ChunkNumber,
+    /// Chunk in which this worker has last marked a file of the vnode as removed.
+    pub(crate) file_removed_in: ChunkNumber,
     /// Users whose cursors or devices have changed since the last flush began. The next flush leaves out the inbox
     /// entries that all devices of such a user have acknowledged.
     pub(crate) users_with_new_cursors: std::collections::BTreeSet<UserRef>,
@@ -135,6 +137,7 @@ impl Vnode {
             owed_receipts: OwedReceipts::default(),
             purge_rows: PurgeRows::default(),
             file_released_in: ChunkNumber::default(),
+            file_removed_in: ChunkNumber::default(),
             users_with_new_cursors: std::collections::BTreeSet::new(),
         }
     }

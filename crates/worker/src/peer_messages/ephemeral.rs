@@ -13,7 +13,7 @@ use iris_types::{
     CellId, ConversationId, DeviceSummary, Durability, ErrorCode, PresenceState, ReceiptMarkers, ReceiptPage,
     Refusal, Target, Timestamp, Typing, UserId,
 };
-use iris_vnode::account::{AccountAnswer, AccountCall, FileCursor, GroupCursor};
+use iris_vnode::account::{AccountAnswer, AccountCall, FileCall, FileCursor, GroupCursor};
 use iris_vnode::codec::{Malformed, Reader, put_body, put_name, put_sized, put_varint};
 use iris_vnode::home::{Home, read_cell};
 use iris_vnode::hooks::Post;
@@ -229,6 +229,7 @@ value!(ErrorCode, |value, into| into.put_u16(*value as u16), |reader| {
 
 record!(GroupCursor: vnode, from);
 record!(FileCursor: vnode, after);
+value!(FileCall, |value, into| put_sized(into, &value.encode()), |reader| Self::decode(&reader.sized()?));
 value!(StoredFile, |value, into| into.put_slice(&iris_vnode::rows::file_key(*value)), |reader| {
     iris_vnode::rows::read_file_key(reader)
 });
@@ -362,6 +363,12 @@ impl Field for AdminCommand {
             Self::Groups { user, command: GroupCommand::CollectFile { stored, other } } => {
                 put!(into, &21_u64, user, stored, other)
             }
+            Self::Groups { user, command: GroupCommand::ScanFileRows { from } } => {
+                put!(into, &30_u64, user, from)
+            }
+            Self::Groups { user, command: GroupCommand::File { stored, other, call } } => {
+                put!(into, &31_u64, user, stored, other, call)
+            }
             Self::Groups { user, command: GroupCommand::Read { group, after } } => {
                 put!(into, &10_u64, user, group, after)
             }
@@ -403,6 +410,13 @@ impl Field for AdminCommand {
             (21, user) => Ok(Self::Groups {
                 user,
                 command: GroupCommand::CollectFile { stored: get(reader)?, other: get(reader)? },
+            }),
+            (30, user) => {
+                Ok(Self::Groups { user, command: GroupCommand::ScanFileRows { from: get(reader)? } })
+            }
+            (31, user) => Ok(Self::Groups {
+                user,
+                command: GroupCommand::File { stored: get(reader)?, other: get(reader)?, call: get(reader)? },
             }),
             (10, user) => Ok(Self::Groups {
                 user,

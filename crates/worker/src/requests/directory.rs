@@ -71,7 +71,7 @@ impl Listing {
         Ok(match self {
             Self::Settings => AccountAnswer::Settings(rows.map(Setting::of_row).collect()),
             Self::Groups { from, count } => from.advance(all, *count)?,
-            Self::Files { from, count } => from.advance(all, *count)?,
+            Self::Files { from, count, has_rows } => from.advance(all, *count, *has_rows)?,
             Self::Shard { .. } | Self::Replaced { .. } => users((Shard::list(all)?, None)),
             Self::Index { .. } => users((Shard::list_index(all)?, None)),
             Self::Search { search, .. } => users(search.advance(all)?),

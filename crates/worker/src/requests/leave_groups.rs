@@ -14,7 +14,8 @@ use crate::commands::enqueue::{conversation_change, conversation_command};
 use crate::commands::{Caller, ConversationCommand};
 use crate::context::Context;
 use crate::ephemeral::ReplyTo;
-use crate::files::state::Collection;
+use crate::files::file_call::{queue_file_call, scan_files};
+use crate::files::state::{Collection, FileCommand};
 use crate::loading::state::Listing;
 use crate::memory::vnodes::Vnodes;
 use crate::requests::change_group::change_group;
@@ -53,11 +54,10 @@ pub(crate) fn run_group_command(
                 read_listing(vnodes, cx, from.home(count), id, Listing::Groups { from, count });
             }
         }
-        GroupCommand::ScanFiles { from } => {
-            if let Some(id) = cx.relays.run_for(reply_to) {
-                let count = cx.config.vnodes;
-                read_listing(vnodes, cx, from.home(count), id, Listing::Files { from, count });
-            }
+        GroupCommand::ScanFiles { from } => scan_files(vnodes, cx, reply_to, from, false),
+        GroupCommand::ScanFileRows { from } => scan_files(vnodes, cx, reply_to, from, true),
+        GroupCommand::File { stored, other, call } => {
+            queue_file_call(vnodes, cx, caller, other, FileCommand::of(stored, call));
         }
         GroupCommand::CollectFile { stored, other } => {
             let target = other.map_or(Target::Group(stored.conversation), Target::User);

@@ -5,8 +5,8 @@ use iris_types::files::{CreateFile, FileGrant, FileRefusal, OpenFile};
 use iris_types::keys::{KeyAnswer, KeyRequest};
 use iris_types::request::{Answer, Request, SendMessage, Sent};
 use iris_types::{ErrorCode, FileId, Policy, RemovedMessage, Target, Timer};
-use iris_vnode::account::{AccountAnswer, AccountCall, FileCursor, ListedFile};
-use iris_worker::{AdminCommand, AdminId, FileQuota, Input, WorkerLimits};
+use iris_vnode::account::{AccountAnswer, AccountCall, FileCall, FileCursor, ListedFile};
+use iris_worker::{AdminCommand, AdminId, FileQuota, FileRow, Input, Seal, WorkerLimits};
 
 use crate::attributes::with;
 use crate::removals::removing;
@@ -72,6 +72,24 @@ impl World {
             cursor = next;
         }
         found
+    }
+
+    fn file_rows(&mut self) -> Vec<FileRow> {
+        let mut found = Vec::new();
+        let mut cursor = Some(FileCursor::default());
+        while let Some(from) = cursor {
+            let answer = self.call_about_files("a", AccountCall::ScanFileRows { from });
+            let AccountAnswer::FileRows { rows, next } = answer else { panic!("{answer:?}") };
+            found.extend(rows.into_iter().map(|(_, row)| row));
+            cursor = next;
+        }
+        found
+    }
+
+    fn applies(&mut self, file: &ListedFile, call: FileCall) -> bool {
+        let answer = self.call_about_files("anybody", AccountCall::File { file: file.clone(), call });
+        let AccountAnswer::File { applies } = answer else { panic!("{answer:?}") };
+        applies
     }
 
     fn is_released(&mut self, listed: &ListedFile) -> bool {
@@ -282,4 +300,77 @@ fn refusals_name_the_size_the_disk_and_a_missing_store() {
         assert_eq!(world.upload("a", &to, 1, 9), Err(FileRefusal::Off));
         assert_eq!(world.download("a", &to, 1), Err(FileRefusal::Off));
     }
+}
+
+#[test]
+fn file_is_sealed_once_and_needed_only_while_it_has_a_message() {
+    let mut world = World::new(2, small());
+    world.upload("a", &direct("b"), 1, 9).unwrap();
+    let listed = world.files().remove(0);
+    let calls = [FileCall::Check, FileCall::Seal(Seal([1; 32])), FileCall::Seal(Seal([2; 32]))];
+    assert_eq!(calls.map(|call| world.applies(&listed, call)), [false; 3]);
+    let first = world.send_file("a", &direct("b"), 1).unwrap();
+    assert_eq!(calls.map(|call| world.applies(&listed, call)), [true, true, false]);
+    world.restart();
+    assert_eq!(world.file_rows()[0].seal, Some(Seal([1; 32])));
+    world.download("b", &direct("a"), 1).unwrap();
+    let deletion =
+        removing(message(world.id(), "b", "deletion"), &[RemovedMessage::new(first.seq, first.id)]);
+    world.send_as("a", deletion).unwrap();
+    assert!(!world.applies(&listed, FileCall::Check));
+}
+
+#[test]
+fn files_are_removed_and_deleted_on_a_nearly_full_disk() {
+    let mut world = with_quota(100, 2);
+    let [_, second] = [1, 2].map(|number| {
+        world.upload("a", &direct("b"), number, MIB).unwrap();
+        world.send_file("a", &direct("b"), number).unwrap()
+    });
+    world.tell_all(|| Input::ReadOnly(true));
+    let listed = world.files().remove(0);
+    assert_eq!([FileCall::Remove; 2].map(|call| world.applies(&listed, call)), [true, false]);
+    assert_eq!(world.download("b", &direct("a"), 1), Err(FileRefusal::Gone));
+    let target = [RemovedMessage::new(second.seq, second.id)];
+    let long = removing(message(world.id(), "b", &"x".repeat(5_000)), &target);
+    assert_eq!(world.send_as("a", long), Err(ErrorCode::StorageFull));
+    let deletion = removing(message(world.id(), "b", "deletion"), &target);
+    world.send_as("a", deletion).unwrap();
+    assert_eq!(world.collect_files(), [file(1), file(2)]);
+    world.tell_all(|| Input::ReadOnly(false));
+    world.upload("a", &direct("b"), 3, 2 * MIB).unwrap();
+}
+
+#[test]
+fn seal_that_crosses_a_removal_does_not_bring_the_file_back() {
+    let mut world = World::new(1, small());
+    world.upload("a", &direct("b"), 1, 9).unwrap();
+    world.send_file("a", &direct("b"), 1).unwrap();
+    let listed = world.files().remove(0);
+    world.settle();
+    world.restart_without_cache();
+    world.hold = vec!["load"];
+    for (id, call) in [(1, FileCall::Remove), (2, FileCall::Seal(Seal([1; 32])))] {
+        let command =
+            AdminCommand::of_account_call(user("a"), AccountCall::File { file: listed.clone(), call });
+        world.tell_user("a", Input::Admin { id: AdminId(id), command });
+    }
+    world.release();
+    assert_eq!(world.admin.len(), 2);
+    assert_eq!(world.download("b", &direct("a"), 1), Err(FileRefusal::Gone));
+}
+
+#[test]
+fn earlier_format_gets_no_seal_and_no_mark() {
+    let mut world = World::new(1, small());
+    keep_first_format(&mut world);
+    world.tell_all(|| Input::Format(iris_types::Format::FILES));
+    world.upload("a", &direct("b"), 1, 9).unwrap();
+    world.send_file("a", &direct("b"), 1).unwrap();
+    let listed = world.files().remove(0);
+    let seal = AccountCall::File { file: listed.clone(), call: FileCall::Seal(Seal([1; 32])) };
+    let unknown = iris_types::Refusal::new(ErrorCode::UnknownOpcode);
+    assert_eq!(world.call_about_files("a", seal), AccountAnswer::Refused(unknown.into()));
+    assert!(world.applies(&listed, FileCall::Remove));
+    assert_eq!(world.files(), []);
 }

@@ -110,6 +110,7 @@ fn request_of(command: ConversationCommand, target: &Target) -> Option<Request> 
             | ConversationCommand::ReadReceipts(..)
             | ConversationCommand::MarkSuspended
             | ConversationCommand::CollectFile(_)
+            | ConversationCommand::File(_)
             | ConversationCommand::ReadOverview(_)
             | ConversationCommand::HandOver(..),
             _,
