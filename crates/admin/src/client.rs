@@ -13,8 +13,11 @@ use crate::audit::{Filter, Page};
 use crate::bots::{BotPage, RevocationStep};
 use crate::messages::bots::{BotRequest, RevocationReply};
 use crate::messages::cluster::Report;
+use crate::messages::files::FilesRequest;
 use crate::messages::organisation::{OrganisationRequest, Stranded};
-use crate::messages::{AdminRequest, AdminResponse, Job, SLOW_ALLOWANCE_MAX};
+use crate::messages::{
+    AdminRequest, AdminResponse, Job, JobProgress, NOT_A_REQUEST, SLOW_ALLOWANCE_MAX, WatchedJob,
+};
 use crate::ownerless::{Groups, Members};
 use crate::{organisation, socket};
 
@@ -39,7 +42,16 @@ pub fn ask(path: &Path, request: &AdminRequest) -> Result<String> {
 }
 
 /// Sends a job to the administration socket at `path`, and waits until it is done. Returns the reply, or `None` if no server is running.
+/// Its progress is logged.
 pub fn give_job(path: &Path, job: &Job) -> Result<Option<String>> {
+    match wait_for_job(path, &WatchedJob { watched: job.clone() }) {
+        // Servers up to 0.3 report no progress.
+        Err(error) if error.to_string().starts_with(NOT_A_REQUEST) => wait_for_job(path, job),
+        result => result,
+    }
+}
+
+fn wait_for_job(path: &Path, job: &impl Serialize) -> Result<Option<String>> {
     let stream = match socket::connect(path) {
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::ConnectionRefused) => {
             return Ok(None);
@@ -61,12 +73,17 @@ fn send(mut stream: UnixStream, request: &impl Serialize) -> Result<AdminRespons
     let mut line = serde_json::to_string(request)?;
     line.push('\n');
     stream.write_all(line.as_bytes())?;
-    let mut answer = String::new();
-    BufReader::new(stream).read_line(&mut answer).context("the server did not answer")?;
-    if answer.is_empty() {
-        bail!("the server has stopped before it answered");
+    for answer in BufReader::new(stream).lines() {
+        let answer = answer.context("the server did not answer")?;
+        match serde_json::from_str(&answer) {
+            Ok(JobProgress { progress }) => tracing::info!("{progress}"),
+            Err(_) => {
+                return serde_json::from_str(&answer)
+                    .context("the server's answer makes no sense: another version?");
+            }
+        }
     }
-    serde_json::from_str(&answer).context("the server's answer makes no sense: another version?")
+    bail!("the server has stopped before it answered")
 }
 
 /// Sends a request whose reply is JSON, and decodes that.
@@ -77,6 +94,11 @@ fn read<T: DeserializeOwned>(socket: &Path, request: &AdminRequest) -> Result<T>
 /// Returns a page of the audit log.
 pub fn audit(socket: &Path, filter: Filter) -> Result<Page> {
     read(socket, &AdminRequest::Audit(filter))
+}
+
+/// Counts or removes some files.
+pub fn files(socket: &Path, request: FilesRequest) -> Result<crate::files::Page> {
+    read(socket, &AdminRequest::Files(request))
 }
 
 /// Returns a page of the bots.

@@ -14,6 +14,7 @@ pub mod bots;
 pub mod cells;
 pub mod client;
 pub mod directory;
+pub mod files;
 pub mod invitation;
 pub mod limits;
 pub mod management;

@@ -3,6 +3,7 @@
 pub mod bots;
 pub mod cells;
 pub mod cluster;
+pub mod files;
 pub mod homes;
 pub mod nodes;
 pub mod organisation;
@@ -58,6 +59,7 @@ pub enum AdminRequest {
     },
     Organisation(OrganisationRequest),
     Bot(bots::BotRequest),
+    Files(files::FilesRequest),
     Homes(homes::HomesRequest),
     Cells(cells::CellsRequest),
     Salvage(salvage::SalvageRequest),
@@ -137,6 +139,19 @@ pub const WITHOUT_KEY: &str = "warning: until the server's upgrade is finished, 
 pub enum Job {
     BackUp { to: PathBuf, keep: Option<u32> },
     Repair { from: PathBuf },
+}
+
+/// A job whose reply may follow lines of [`JobProgress`].
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WatchedJob {
+    pub watched: Job,
+}
+
+/// A sentence about a job that is still running.
+#[derive(Serialize, Deserialize)]
+pub struct JobProgress {
+    pub progress: String,
 }
 
 /// The server's reply, encoded as one line of JSON. Commands and servers of different releases meet during an upgrade, so

@@ -15,6 +15,13 @@ pub struct FileStoreError {
 }
 
 impl FileStoreError {
+    /// Returns `true` if a disk cannot read what it has stored, as with a bad sector.
+    #[must_use]
+    pub fn is_damage(&self) -> bool {
+        const EIO: i32 = 5;
+        self.text == io::Error::from_raw_os_error(EIO).to_string()
+    }
+
     pub(crate) fn new(reason: impl fmt::Display) -> Self {
         Self { text: format!("{reason:#}"), status: None }
     }

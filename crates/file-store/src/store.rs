@@ -1,5 +1,6 @@
 //! The operations on the files of one cell.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -30,6 +31,9 @@ const WRITE: &str = "write";
 const LIST: &str = "list";
 /// The only kind of request whose failure users do not notice.
 pub const DELETE: &str = "delete";
+
+/// Parts with their lengths in bytes.
+type Listing = BoxStream<'static, Result<((StoredFile, u32), u64), FileStoreError>>;
 
 /// The files of one cell. Several cells can share a directory or a bucket.
 #[derive(Clone)]
@@ -112,6 +116,12 @@ impl FileStore {
         self.create(&self.part_path(file, part), bytes).await
     }
 
+    /// Replaces a damaged part, durably and in one step. The caller has checked `bytes` against the file's seal.
+    pub async fn replace(&self, file: StoredFile, part: u32, bytes: Bytes) -> Result<(), FileStoreError> {
+        let path = self.part_path(file, part);
+        self.run(WRITE, async { Ok(self.objects.put(&path, bytes.into()).await.map(drop)?) }).await
+    }
+
     /// Reads a part. `None` if it does not exist.
     pub async fn get(&self, file: StoredFile, part: u32) -> Result<Option<Bytes>, FileStoreError> {
         self.read(&self.part_path(file, part)).await
@@ -119,15 +129,24 @@ impl FileStore {
 
     /// Returns the numbers of the stored parts of a file, ascending.
     pub async fn parts(&self, file: StoredFile) -> Result<Vec<u32>, FileStoreError> {
-        let listing = self.list(&self.file_path(file)).map_ok(|(_, part)| part).try_collect();
-        let mut parts: Vec<u32> = self.run(LIST, listing).await?;
-        parts.sort_unstable();
-        Ok(parts)
+        Ok(self.sizes(file).await?.into_keys().collect())
+    }
+
+    /// Returns the lengths in bytes of the stored parts of a file, by their numbers.
+    pub async fn sizes(&self, file: StoredFile) -> Result<BTreeMap<u32, u64>, FileStoreError> {
+        let listing = self.list(&self.file_path(file)).map_ok(|((_, part), size)| (part, size));
+        self.run(LIST, listing.try_collect()).await
     }
 
     /// Returns all parts of all files, in any order. Objects with other names are left out.
     #[must_use]
     pub fn all_parts(&self) -> BoxStream<'static, Result<(StoredFile, u32), FileStoreError>> {
+        self.all_sizes().map_ok(|(name, _)| name).boxed()
+    }
+
+    /// Does the same as [`Self::all_parts`], and adds the length of each part in bytes.
+    #[must_use]
+    pub fn all_sizes(&self) -> Listing {
         let dependency = Arc::clone(&self.access.dependency);
         let record = move |error: &FileStoreError| dependency.record(LIST, Instant::now(), Some(&error.text));
         self.list(&self.prefix).inspect_err(record).boxed()
@@ -226,10 +245,14 @@ impl FileStore {
         result
     }
 
-    fn list(&self, below: &Path) -> BoxStream<'static, Result<(StoredFile, u32), FileStoreError>> {
+    fn list(&self, below: &Path) -> Listing {
         let prefix = self.prefix.clone();
         let objects = self.objects.list(Some(below)).map_err(FileStoreError::from);
-        objects.try_filter_map(move |object| future::ok(part_named(&prefix, &object.location))).boxed()
+        objects
+            .try_filter_map(move |object| {
+                future::ok(part_named(&prefix, &object.location).zip(Some(object.size)))
+            })
+            .boxed()
     }
 
     fn file_path(&self, file: StoredFile) -> Path {

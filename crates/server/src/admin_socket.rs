@@ -5,6 +5,7 @@ mod audit;
 mod bots;
 mod cells;
 mod cluster;
+mod files;
 mod homes;
 mod keys;
 mod nodes;
@@ -23,7 +24,7 @@ use anyhow::{Context, Result, anyhow, bail};
 use iris_admin::management::{self, until_new_tokens};
 use iris_admin::messages::bots::BotRequest;
 use iris_admin::messages::cluster::Report;
-use iris_admin::messages::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST};
+use iris_admin::messages::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST, WatchedJob};
 use iris_core_runtime::AdminReply;
 use iris_server_files::wall;
 use iris_server_limits::ACCEPT_PAUSE_MS;
@@ -42,6 +43,7 @@ use crate::backup::writing::BackupSource;
 use crate::config::IN_A_DATABASE;
 use crate::core_operator::CoreOperator;
 use crate::enrolment::service::JoinService;
+use crate::files::progress;
 use crate::key_rotation::KeyRotation;
 use crate::monitoring::health::Health;
 use crate::monitoring::status::Status;
@@ -58,7 +60,7 @@ const TRANSFER_TIME_LIMIT: Duration = Duration::from_secs(5);
 /// Time limit for executing a request of `iris admin`. It allows for a commit and, after a user is revoked, for the
 /// delay of `until_new_tokens`.
 const ANSWER_TIME_LIMIT: Duration = Duration::from_secs(10);
-/// Time limit for `iris upgrade`, `iris admin keys`, `cells` and `bot`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
+/// Time limit for `iris upgrade`, `iris admin keys`, `cells`, `files` and `bot`. It allows for the entry in the audit log, and for three rounds of questions to other cores.
 const UPGRADE_TIME_LIMIT: Duration = Duration::from_secs(30);
 /// Number of commits that a request may wait for: each of its steps waits for the one under way, and then for its own.
 const COMMITS_PER_REQUEST: u32 = 8; // layout
@@ -112,7 +114,10 @@ impl AdminSocket {
             return Ok(());
         }
         if let Ok(job) = serde_json::from_str(&line) {
-            return self.start(job, stream);
+            return self.start(job, stream, false);
+        }
+        if let Ok(WatchedJob { watched }) = serde_json::from_str(&line) {
+            return self.start(watched, stream, true);
         }
         let reply = match serde_json::from_str(&line) {
             Ok(request) => timeout(time_limit(&request) + self.allowance(), self.answer(request, &from))
@@ -132,13 +137,16 @@ impl AdminSocket {
     }
 
     /// Executes a long job, such as a backup, on a separate thread, so that other requests do not have to wait.
-    fn start(&self, job: Job, stream: UnixStream) -> Result<()> {
+    fn start(&self, job: Job, stream: UnixStream, is_watched: bool) -> Result<()> {
         let backup = Arc::clone(&self.backup);
         let files = self.files.clone();
         let core = Arc::clone(&self.core);
         let mut stream = stream.into_std()?;
         stream.set_nonblocking(false)?;
+        stream.set_write_timeout(Some(TRANSFER_TIME_LIMIT))?;
+        let watcher = is_watched.then(|| stream.try_clone()).transpose()?;
         let answer = move || {
+            progress::report_to(watcher);
             let done = match job {
                 Job::BackUp { to, keep } => {
                     yield_to_clients();
@@ -178,6 +186,7 @@ impl AdminSocket {
         let is_list = matches!(
             request,
             AdminRequest::Homes(_)
+                | AdminRequest::Files(_)
                 | AdminRequest::Salvage(_)
                 | AdminRequest::Bot(BotRequest::RevokeKey { .. })
         );
@@ -243,6 +252,7 @@ impl AdminSocket {
                 organisation::act(&self.core, self.configured, &self.settings, request).await
             }
             AdminRequest::Bot(request) => self.act_on_bots(request).await,
+            AdminRequest::Files(request) => self.act_on_files(request).await,
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
             AdminRequest::Cells(request) => cells::act(&self.core, &self.health.config, request).await,
             AdminRequest::Salvage(request) => {
@@ -344,7 +354,11 @@ impl AdminSocket {
 const fn time_limit(request: &AdminRequest) -> Duration {
     if matches!(
         request,
-        AdminRequest::Upgrade { .. } | AdminRequest::Keys(_) | AdminRequest::Cells(_) | AdminRequest::Bot(_)
+        AdminRequest::Upgrade { .. }
+            | AdminRequest::Keys(_)
+            | AdminRequest::Cells(_)
+            | AdminRequest::Bot(_)
+            | AdminRequest::Files(_)
     ) {
         UPGRADE_TIME_LIMIT
     } else {

@@ -77,6 +77,9 @@ pub fn examine(examination: &Examination, on_wait: impl FnOnce(&Path)) -> Result
         }
         None => {}
     }
+    if examination.verify {
+        findings.extend(files::verify(examination, &findings));
+    }
     running::add_problems(&mut findings, config, places.is_running);
     Ok(findings)
 }

@@ -1,9 +1,18 @@
-//! The files that users send: an edge's [`service`] stores and reads their parts, and a core's [`collector`] deletes them.
+//! The files that users send: an edge's `service` stores and reads their parts, a core's `survey` seals and checks them, and its
+//! `collector` deletes them. The `rows` say which files exist, and `copy` brings their parts from one place to another.
 
 pub(crate) mod blocking;
 pub(crate) mod collector;
+pub(crate) mod copy;
 mod credentials;
+pub mod moving;
+pub(crate) mod progress;
+pub mod repair;
+mod room;
+pub(crate) mod rows;
+pub(crate) mod seal;
 pub(crate) mod service;
+pub(crate) mod survey;
 pub(crate) mod watch;
 
 use anyhow::{Context, Result};

@@ -17,7 +17,7 @@ mod core_operator;
 mod dependencies;
 pub mod doctor;
 pub mod enrolment;
-mod files;
+pub mod files;
 mod key_rotation;
 mod monitoring;
 pub mod node;

@@ -18,6 +18,7 @@ use iris_worker::Cell;
 pub(crate) use self::gate::Gate;
 pub(crate) use self::survey::Deployment;
 use crate::backup::source::Source;
+use crate::backup::user_files::{self, Occasion};
 use crate::config::Config;
 use crate::storage::Storage;
 
@@ -26,7 +27,8 @@ use crate::storage::Storage;
 /// # Errors
 /// The server must not start without a backup or a migration.
 pub(crate) fn prepare(config: &Config, storage: &Storage) -> Result<()> {
-    if let Some(source) = Source::of(storage, false) {
+    user_files::mark_if_new(&storage.engine())?;
+    if let Some(source) = Source::of(config, storage, Occasion::Upgrade) {
         prepare_files(config, &source)?;
     }
     if let Some(database) = storage.database() {

@@ -161,8 +161,10 @@ impl Failure {
     /// Returns the meaning of an answer without success.
     fn of(answer: &Response<Bytes>) -> Self {
         let body: Value = serde_json::from_slice(answer.body()).unwrap_or_default();
-        if matches!(body["error"].as_str(), Some("no_part" | "bad_part")) {
-            return Self::Final(TransferError::Damaged);
+        match body["error"].as_str() {
+            Some("no_part") => return Self::Final(TransferError::Storage(FileRefusal::Gone)),
+            Some("bad_part") => return Self::Final(TransferError::Damaged),
+            _ => {}
         }
         if answer.status() == StatusCode::INSUFFICIENT_STORAGE {
             return Self::Final(TransferError::Storage(FileRefusal::DiskFull));

@@ -8,6 +8,7 @@ mod cells;
 mod certs;
 mod cluster;
 mod export;
+mod files;
 pub(super) mod homes;
 mod import;
 mod keys;
@@ -43,6 +44,9 @@ pub(crate) enum Admin {
     /// Make bots, and give and revoke their API keys
     #[command(subcommand)]
     Bot(bot::Bot),
+    /// Show the room that users' files take, remove files, or move them to another store
+    #[command(subcommand)]
+    Files(files::Files),
     /// Print the audit log, the newest entry first: the changes made in the console and with `iris admin`
     Audit(Audit),
     /// List a user's devices
@@ -192,6 +196,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
     match command {
         Admin::Accounts(command) => accounts::run(command),
         Admin::Bot(command) => bot::run(command),
+        Admin::Files(command) => files::run(command),
         Admin::Audit(arguments) => audit::run(arguments),
         Admin::Organisation(command) => organisation::run(command),
         Admin::Devices { user, server } => {

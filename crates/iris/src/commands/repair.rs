@@ -9,6 +9,8 @@ use iris_admin::messages::Job;
 use iris_admin::socket;
 use iris_server::backup::give_up::{Progress, give_up};
 use iris_server::backup::location::Location;
+use iris_server::config::Config;
+use iris_server::files::repair::{self, Examined};
 use iris_stdio::print_line;
 use iris_worker::Loss;
 
@@ -20,7 +22,7 @@ pub(crate) struct Repair {
     /// Directory of all backups
     #[arg(long, required_unless_present = "give_up")]
     pub(crate) from: Option<PathBuf>,
-    /// Without any backup: print what is lost, and whom that concerns. The server must be stopped
+    /// Without any backup: print what is lost, and whom that concerns. A server with a data directory must be stopped
     #[arg(long, conflicts_with = "from")]
     pub(crate) give_up: bool,
     /// With --give-up: go on without the lost data for ever, so that everybody is served again
@@ -35,22 +37,74 @@ pub(crate) fn run(arguments: &Repair) -> Result<()> {
         return run_give_up(&arguments.server, arguments.accept_loss);
     }
     let from = Location::of(arguments.from.as_deref().context("give --from DIRECTORY")?)?.directory;
-    run_job(&arguments.server, &Job::Repair { from })
+    let config = arguments.server.configuration()?;
+    if !has_only_files(&config) {
+        run_job(&arguments.server, &Job::Repair { from: from.clone() })?;
+    }
+    let Examined { all, repaired, lost, .. } =
+        repair::repair(&config, &from).context("the users' files are not repaired")?;
+    if all.files > 0 || has_only_files(&config) {
+        print_line!("read the users' {all}; repaired: {repaired}");
+    }
+    if lost.count > 0 {
+        bail!(
+            "these backups do not have these files of users:{}\n  try other backups, or run `iris repair --give-up`",
+            lost.list()
+        );
+    }
+    Ok(())
+}
+
+/// Returns `true` if only the users' files can be repaired, because a database has the other data.
+fn has_only_files(config: &Config) -> bool {
+    config.storage.postgres.is_some() && repair::has_store(config)
 }
 
 fn run_give_up(server: &ServerSelection, accept_loss: bool) -> Result<()> {
+    let config = server.configuration()?;
+    // The rows of files cannot be read while runs are lost, so that preview has named no file.
+    if !has_only_files(&config) && give_up_runs(server, accept_loss)? {
+        return Ok(());
+    }
+    let print = |Examined { all, lost, lost_room, .. }: &Examined| {
+        if lost.count > 0 {
+            print_line!("of the users' {all}, these are lost: {lost_room}{}", lost.list());
+        } else if all.files > 0 || has_only_files(&config) {
+            print_line!("none of the users' files is lost");
+        }
+    };
+    if accept_loss {
+        if repair::give_up(&config, print)?.lost.count > 0 {
+            print_line!("They were given up, and their messages stay. Make a backup.");
+        }
+    } else if repair::verify(&config).inspect(print)?.lost.count > 0 {
+        bail!(
+            "nothing was given up. If the right disk or bucket is there and no backup has these files, add --accept-loss: no \
+             later repair brings them back"
+        );
+    }
+    Ok(())
+}
+
+/// Returns `true` if anything was given up.
+fn give_up_runs(server: &ServerSelection, accept_loss: bool) -> Result<bool> {
     let config = server.configuration()?.storage;
     // This fails for a server on a database, whether it runs or not.
     config.directory()?;
     if socket::connect(&server.socket()?).is_ok() {
         bail!("the server is running: stop it first");
     }
+    let mut is_given_up = false;
     give_up(&config, accept_loss, |progress| match progress {
         Progress::NothingLost => print_line!("no run file lacks anything"),
         Progress::Lost(loss) => print_line!("{}", describe(loss)),
         Progress::Kept(file) => print_line!("kept: {}", file.display()),
-        Progress::GivenUp => print_line!("This was given up. Start the server, and make a backup."),
-    })
+        Progress::GivenUp => {
+            is_given_up = true;
+            print_line!("This was given up. Start the server, and make a backup.");
+        }
+    })?;
+    Ok(is_given_up)
 }
 
 fn describe(loss: &Loss) -> String {

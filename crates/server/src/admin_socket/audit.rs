@@ -96,6 +96,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         AdminRequest::Node(request) => super::nodes::action(request),
         AdminRequest::Keys(request) => return super::keys::action(*request),
         AdminRequest::Bot(request) => return super::bots::action(request),
+        AdminRequest::Files(request) => return super::files::action(request),
         AdminRequest::Homes(request) => return super::homes::action(request),
         AdminRequest::Cells(request) => return super::cells::action(request),
         AdminRequest::Salvage(request) => return super::salvage::action(request),

@@ -43,7 +43,7 @@ pub(crate) fn check(directory: &Path, name: Option<&str>, config: &Config) -> Re
     let backups = BackupDirectory::make(directory)?;
     let name = backups.choose(name)?;
     let master = master_keys(&config.storage)?;
-    let checked = read_and_start((directory, &backups), &name, &master, config.clone());
+    let checked = read_and_start((directory, &backups), &name, &master, config);
     if backups.newest_whole()? == time_of(&name)
         && let Err(error) = (Check { at: wall(), is_good: checked.is_ok() }).write(directory)
     {
@@ -67,50 +67,75 @@ fn read_and_start(
     (directory, backups): (&Path, &BackupDirectory),
     name: &str,
     master: &MasterKeys,
-    mut config: Config,
+    config: &Config,
 ) -> Result<String> {
     let folder = backups.folder(name);
     let OpenRing { ring, wrapped, .. } = data_key::read(&folder, master)?;
     let files = backups.read_list(name, &ring)?;
     check_engine(name, &files, &config.storage)?;
     let is_database = config.storage.postgres.is_some();
-    let mut damaged = if is_database {
+    let damaged = if is_database {
         damaged_runs(directory, &files)
     } else {
         Backup { shared: &backups.disk, own: &RealDisk::open(&folder)?, files: &files }.damaged_files()
     };
-    damaged.extend(backups.damaged_parts(name)?);
     if !damaged.is_empty() {
         bail!(
             "the backup {name} is damaged: {}\n  make another one, in another directory",
             damaged.join(", ")
         );
     }
-    let copy = directory.join(COPY);
-    remove(&copy)?;
-    let no_start = || format!("no server starts with the backup {name}");
-    let opened = if is_database {
-        fs::create_dir(&copy)?;
-        OpenedBackup::open(directory, name, &files)
-            .and_then(|backup| Storage::in_memory(backup.engine(), &config.storage).with_context(no_start))
-    } else {
-        config.storage.directory = Some(copy.clone());
-        write_copy(directory, &folder, &copy, &files)
-            .and_then(|()| data_key::write(&copy, &wrapped))
-            .and_then(|()| Storage::open(&config.storage).with_context(no_start))
-    };
-    let started = opened.and_then(|storage| {
-        offline_core::try_start(&config, &storage).with_context(no_start)?;
-        storage.cell(&config)
-    });
-    // A copy that is left after an error could fill the disk.
-    remove(&copy)?;
-    let cell = started?;
+    let cell = with_copy(directory, name, &files, &wrapped, config, |config, storage| {
+        offline_core::try_start(config, storage).with_context(|| no_start(name))?;
+        storage.cell(config)
+    })?;
+    let parts = backups.damaged_parts(name)?;
+    if parts.count > 0 {
+        bail!(
+            "the backup {name} has all messages, but these parts of users' files are damaged or missing in it:{}\n  the next \
+             backup copies them again if the server has them; if they are still named after that, use another directory",
+            parts.list()
+        );
+    }
     let read = format!("the backup {name} is whole: {} files were read", files.len());
     match check_format(&cell) {
         Err(error) if !config.regions.is_empty() => Ok(format!("{read}\nwarning: {error}")),
         _ => Ok(format!("{read}, and a server starts with it")),
     }
+}
+
+/// Opens a temporary copy of the backup `name` in the locked `directory`, and calls `work` with its configuration and its
+/// store. `files` are those of the backup, and `wrapped` is its key ring.
+pub(super) fn with_copy<T>(
+    directory: &Path,
+    name: &str,
+    files: &[BackupFile],
+    wrapped: &[u8],
+    config: &Config,
+    work: impl FnOnce(&Config, &Storage) -> Result<T>,
+) -> Result<T> {
+    let mut config = config.clone();
+    let copy = directory.join(COPY);
+    remove(&copy)?;
+    let opened = if config.storage.postgres.is_some() {
+        fs::create_dir(&copy)?;
+        OpenedBackup::open(directory, name, files).and_then(|backup| {
+            Storage::in_memory(backup.engine(), &config.storage).with_context(|| no_start(name))
+        })
+    } else {
+        config.storage.directory = Some(copy.clone());
+        write_copy(directory, &directory.join(name), &copy, files)
+            .and_then(|()| data_key::write(&copy, wrapped))
+            .and_then(|()| Storage::open(&config.storage).with_context(|| no_start(name)))
+    };
+    let result = opened.and_then(|storage| work(&config, &storage));
+    // A copy that is left after an error could fill the disk.
+    remove(&copy)?;
+    result
+}
+
+fn no_start(name: &str) -> String {
+    format!("no server starts with the backup {name}")
 }
 
 fn remove(copy: &Path) -> Result<()> {

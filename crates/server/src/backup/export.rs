@@ -1,7 +1,7 @@
 //! Writes all data of a stopped server to one file, from which `iris admin import` fills any engine.
 //!
 //! The file is written as `FILE.partial`, and gets its name only after it was read again and compared. An interrupted
-//! export keeps the runs that are complete.
+//! export keeps the runs and the parts of users' files that are complete.
 
 pub mod contents;
 pub mod file;
@@ -20,6 +20,7 @@ use self::contents::{Contents, StoppedServer};
 use self::file::{Export, Writer};
 use crate::config::Config;
 use crate::files::blocking::BlockingStore;
+use crate::files::copy::AllParts;
 use crate::storage::master_key;
 
 /// The size of an export or an import.
@@ -33,11 +34,14 @@ pub struct Copied {
 
 /// Writes the data of the stopped server `config` to the new file `to`.
 pub fn export(config: &Config, to: &Path) -> Result<Copied> {
-    let source = StoppedServer::open(config, "the server", "--config")?;
+    let source = StoppedServer::with_seals(config, "the server", "--config")?;
     let contents = &source.contents;
     let files = BlockingStore::open(config, config.cells().own())?;
     let master = master_key(&config.storage)?;
-    let new_runs = write(contents, &|name| source.read_run(name), files.as_ref(), &master, to)?;
+    let names = files.as_ref().map(BlockingStore::all_parts).transpose()?.unwrap_or_default();
+    let read = |name| files.as_ref().context("the server has no files")?.get(name);
+    let parts = AllParts { names, read: &read, seals: &source.seals };
+    let new_runs = write(contents, &|name| source.read_run(name), Some(&parts), &master, to)?;
     Ok(Copied {
         vnodes: contents.origin.vnodes,
         runs: contents.runs.len(),
@@ -50,7 +54,7 @@ pub fn export(config: &Config, to: &Path) -> Result<Copied> {
 fn write(
     contents: &Contents,
     read_run: &dyn Fn(RunName) -> Result<NewRun>,
-    files: Option<&BlockingStore>,
+    parts: Option<&AllParts<'_>>,
     master: &MasterKey,
     to: &Path,
 ) -> Result<usize> {
@@ -61,8 +65,9 @@ fn write(
     let mut writer = Writer::open(partial, contents.origin, master)?;
     let missing: Vec<RunName> = contents.runs.iter().copied().filter(|name| !writer.has_run(*name)).collect();
     missing.iter().try_for_each(|name| writer.add_run(&read_run(*name)?))?;
-    if let Some(files) = files {
-        files.all_parts()?.into_iter().try_for_each(|name| writer.add_part(name, files.get(name)?))?;
+    if let Some(parts) = parts {
+        let kept = writer.keep_parts(&parts.names)?;
+        parts.visit("exporting", |name| !kept.contains(name), |name, bytes| writer.add_part(name, bytes))?;
     }
     writer.finish(contents)?;
     let differs =
@@ -73,10 +78,11 @@ fn write(
         let (read, run) = (export.read_run(*name)?, read_run(*name)?);
         ensure!((read.vnode, read.blocks) == (run.vnode, run.blocks), differs());
     }
-    if let Some(files) = files {
-        for name in files.all_parts()? {
-            ensure!(export.read_part(name)? == files.get(name)?, differs());
-        }
+    if let Some(parts) = parts {
+        parts.verify(|name, bytes| {
+            ensure!(export.read_part(name)? == bytes, differs());
+            Ok(())
+        })?;
     }
     let rename =
         || rename_to_new(partial, &to).and_then(|()| File::open(to.parent().unwrap_or(&to))?.sync_all());

@@ -16,7 +16,8 @@ use super::export::Copied;
 use super::export::contents::{Contents, StoppedServer};
 use super::export::file::Export;
 use crate::config::{self, Config};
-use crate::files::blocking::{BlockingStore, PartName};
+use crate::files::blocking::BlockingStore;
+use crate::files::copy::{AllParts, Present};
 use crate::storage::import_mark::{AWAITED, REGISTER, UNFINISHED, WHOLE, unfinished_origin};
 use crate::storage::{Storage, master_key, witness};
 
@@ -25,18 +26,13 @@ const REGISTERS_PER_CHANGE: usize = 32;
 /// Advice on how to empty the target store of an import, for error messages.
 const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CASCADE in the database";
 
-/// The parts of users' files that an import copies.
-struct Parts<'a> {
-    names: Vec<PartName>,
-    read: &'a dyn Fn(PartName) -> Result<bytes::Bytes>,
-}
-
 /// Copies the export `from` to the server `to`. `master_key_file` opens the export, instead of the master key of `to`.
 pub fn from_export(from: &Path, master_key_file: Option<&Path>, to: &Config) -> Result<Copied> {
     let master_key_file = master_key_file.map(Path::to_owned).or(to.storage.master_key_file.clone());
     let master = master_key(&config::Storage { master_key_file, ..to.storage.clone() })?;
     let export = Export::open(from, &master)?;
-    let parts = Parts { names: export.all_parts(), read: &|name| export.read_part(name) };
+    let parts =
+        AllParts { names: export.all_parts(), read: &|name| export.read_part(name), seals: &BTreeMap::new() };
     copy(&export.contents, &|name| export.read_run(name), &parts, to, &|| Ok(()))
 }
 
@@ -63,11 +59,14 @@ pub(crate) fn release(config: &Config) -> Result<()> {
 
 /// Does the same as [`from_server`]. Calls `retire` when the copy is complete, and neither server can start.
 pub(crate) fn hand_over(from: &Config, to: &Config, retire: &dyn Fn() -> Result<()>) -> Result<Copied> {
-    let source = StoppedServer::open(from, "the other server", "--from")?;
+    let source = StoppedServer::with_seals(from, "the other server", "--from")?;
     let files = BlockingStore::open(from, from.cells().own())?;
     let names = files.as_ref().map(BlockingStore::all_parts).transpose()?.unwrap_or_default();
-    let parts =
-        Parts { names, read: &|name| files.as_ref().context("the other server has no files")?.get(name) };
+    let parts = AllParts {
+        names,
+        seals: &source.seals,
+        read: &|name| files.as_ref().context("the other server has no files")?.get(name),
+    };
     copy(&source.contents, &|name| source.read_run(name), &parts, to, retire)
 }
 
@@ -75,7 +74,7 @@ pub(crate) fn hand_over(from: &Config, to: &Config, retire: &dyn Fn() -> Result<
 fn copy(
     contents: &Contents,
     read_run: &dyn Fn(RunName) -> Result<NewRun>,
-    parts: &Parts<'_>,
+    parts: &AllParts<'_>,
     config: &Config,
     before_release: &dyn Fn() -> Result<()>,
 ) -> Result<Copied> {
@@ -104,7 +103,9 @@ fn copy(
         copy.add(run)?;
     }
     copy.write()?;
-    bytes += copy_parts(parts, config)?;
+    if let Some(store) = BlockingStore::open(config, config.cells().own())? {
+        bytes += usize::try_from(parts.copy_to(&store, Present::Compared)?)?;
+    }
     let list: Vec<_> = registers.clone().into_iter().collect();
     list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
     compare(&target, runs, registers)?;
@@ -115,35 +116,6 @@ fn copy(
     }
     target.close();
     Ok(Copied { vnodes: origin.vnodes, runs: runs.len(), new_runs: copy.written, bytes: bytes as u64 })
-}
-
-/// Copies `parts` to the file store of the server `config`, and verifies them. Returns their size in bytes.
-///
-/// The parts of an earlier attempt are only compared, and come last, so that each attempt gets further.
-fn copy_parts(parts: &Parts<'_>, config: &Config) -> Result<usize> {
-    let Some(files) = BlockingStore::open(config, config.cells().own())? else { return Ok(0) }; // Files are off.
-    if parts.names.is_empty() {
-        return Ok(0);
-    }
-    let present = BTreeSet::from_iter(files.all_parts()?);
-    let mut names = parts.names.clone();
-    names.sort_by_key(|name| present.contains(name));
-    let mut copied = 0;
-    for name in names {
-        let bytes = (parts.read)(name)?;
-        if !present.contains(&name) {
-            files.put(name, bytes.clone())?;
-        }
-        if files.get(name)? != bytes {
-            bail!(
-                "the file store has another part {} of {}\n  give this server an empty one",
-                name.1,
-                name.0
-            );
-        }
-        copied += bytes.len();
-    }
-    Ok(copied)
 }
 
 /// Returns an error unless the target has exactly these runs and registers. An earlier attempt may have left others, and a

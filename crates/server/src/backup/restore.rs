@@ -174,7 +174,7 @@ pub fn restore_files(
     let own = RealDisk::open(&backups.folder(name))?;
     let lost =
         write(&Backup { shared: &backups.disk, own: &own, files }, &backup.wrapped, directory, &others)?;
-    let lost_parts = backups.restore_parts(name, &directory.join(FILES_FOLDER)).with_context(others)?;
+    let lost_parts = backups.restore_parts(name, config).with_context(others)?;
     let since = backup.revocations(&Since::of(&backup.directory));
     let generation =
         finish(config, &backup.directory, used, &since.revocations, on_unreserved).with_context(others)?;
@@ -199,7 +199,10 @@ fn write(
         if !unfinished.exists() {
             bail!("{} is not empty ({name}): move it away first", directory.display());
         }
-        // This file or directory is left over from an interrupted restore.
+        // This file or directory is left over from an interrupted restore. Users' files are checked, and kept.
+        if name == FILES_FOLDER {
+            continue;
+        }
         let path = directory.join(&name);
         if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) }?;
     }

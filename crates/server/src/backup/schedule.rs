@@ -10,6 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Result, bail};
+use iris_core_runtime::Core;
 use iris_edge::{Clock, SystemClock};
 use iris_server_files::wall;
 use iris_server_limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS, BACKUP_TURN_MS};
@@ -26,8 +27,13 @@ use crate::storage::Storage;
 
 /// Starts the thread if the configuration has a schedule. It ends when the server drains. Nothing waits for it, because the
 /// next backup continues an interrupted one.
-pub(crate) fn start_schedule(config: &Config, storage: &Storage, status: &Arc<Status>) -> Result<()> {
-    let source = source_of(config, storage);
+pub(crate) fn start_schedule(
+    config: &Config,
+    storage: &Storage,
+    core: &Arc<Core>,
+    status: &Arc<Status>,
+) -> Result<()> {
+    let source = source_of(config, storage, core);
     let Some((backup, source)) = config.backup.clone().zip(source) else { return Ok(()) }; // There is no schedule.
     status.set_backups(BackupState::new(&backup));
     let schedule =
@@ -191,6 +197,8 @@ impl Schedule {
                 BackupState { failure: Some(format!("{error:#}")), ..BackupState::new(&self.backup) }
             }
         };
+        let lacks_files = self.source.user_files().are_left_out(&self.backup.directory);
+        self.status.files.figures().lacks_backup = lacks_files;
         self.status.set_backups(state.clone());
         state
     }

@@ -15,8 +15,9 @@ use iris_store_local::{BackupFile, BackupTarget, LocalEngine, RealDisk};
 use iris_worker::named_runs;
 
 use super::directory::{BackupDirectory, ListKeys, Owner};
+use super::user_files::{Occasion, UserFiles};
 use super::writing::{BackupSource, Contents};
-use crate::config::FILES_FOLDER;
+use crate::config::Config;
 use crate::storage::Storage;
 
 /// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
@@ -39,6 +40,17 @@ pub(crate) fn yield_to_clients() {
     let _ = rustix::process::setpriority_process(None, NICENESS);
 }
 
+/// Returns the function that pauses after each piece of a backup.
+pub(super) fn pauses() -> impl Fn() {
+    let clock = SystemClock::new();
+    let resumed = Cell::new(clock.now().monotonic);
+    move || {
+        let busy_ms = clock.now().monotonic.millis_since(resumed.get()).max(1);
+        std::thread::park_timeout(Duration::from_millis(busy_ms * PAUSE_FACTOR).min(PAUSE_MAX));
+        resumed.set(clock.now().monotonic);
+    }
+}
+
 /// The open store of a server on files, with the keys that backups and repairs need.
 pub(crate) struct Source {
     pub(crate) engine: LocalEngine,
@@ -50,19 +62,20 @@ pub(crate) struct Source {
     /// `true` if a running server uses the store. The summary of a repair then advises a restart, because the server
     /// keeps refusing requests for data that it could not read at startup.
     pub(crate) serves: bool,
+    user_files: UserFiles,
 }
 
 impl Source {
-    /// Returns the parts of a store that a backup needs. `serves` is `true` in a running server. `None` unless the
-    /// data are in files.
-    pub(crate) fn of(storage: &Storage, serves: bool) -> Option<Self> {
+    /// Returns the parts of a store that a backup needs. `None` unless the data are in files.
+    pub(crate) fn of(config: &Config, storage: &Storage, occasion: Occasion) -> Option<Self> {
         match storage {
             Storage::Files(files) => Some(Self {
                 engine: files.local.clone(),
                 encrypted: files.encrypted.engine(),
                 directory: files.directory.clone(),
                 keys: Arc::clone(files.encrypted.keys()),
-                serves,
+                serves: matches!(occasion, Occasion::Serving(_)),
+                user_files: UserFiles::new(config, storage, occasion),
             }),
             Storage::Database(_) | Storage::Memory(_) => None,
         }
@@ -107,6 +120,10 @@ impl BackupSource for Source {
         Some(&self.directory)
     }
 
+    fn user_files(&self) -> &UserFiles {
+        &self.user_files
+    }
+
     fn list_keys(&self) -> Result<ListKeys> {
         Ok(ListKeys::of(&self.keys, Owner::Files(self.engine.store_id())))
     }
@@ -117,17 +134,13 @@ impl BackupSource for Source {
         let clock = SystemClock::new();
         let began = clock.now().monotonic;
         let should_stop = || clock.now().monotonic.millis_since(began) > BACKUP_MS_MAX;
-        let resumed = Cell::new(began);
-        let give_way = || {
-            let busy_ms = clock.now().monotonic.millis_since(resumed.get()).max(1);
-            std::thread::park_timeout(Duration::from_millis(busy_ms * PAUSE_FACTOR).min(PAUSE_MAX));
-            resumed.set(clock.now().monotonic);
+        let target = BackupTarget {
+            shared: &backups.disk,
+            own: &own,
+            known,
+            should_stop: &should_stop,
+            give_way: &pauses(),
         };
-        let (should_stop, give_way) = (&should_stop, &give_way);
-        let target = BackupTarget { shared: &backups.disk, own: &own, known, should_stop, give_way };
-        // The parts are copied after the rows, and none is deleted in between, so every row of a message has its parts.
-        let files = self.directory.join(FILES_FOLDER);
-        let _held = iris_file_store::hold_removals(&files)?;
         let pinned = self.keys.pin();
         let report = self.engine.back_up(&target)?;
         let missing = self.engine.missing_runs(&|| named_runs(&self.encrypted))?;
@@ -137,14 +150,7 @@ impl BackupSource for Source {
             .map(ToString::to_string)
             .chain(missing.iter().map(|run| format!("run {run}")))
             .collect();
-        let parts = backups.copy_parts(name, &files, give_way)?;
-        Ok(Contents {
-            files: report.files,
-            new_bytes: report.copied_bytes,
-            parts,
-            keys: pinned.open.clone(),
-            lost,
-        })
+        Ok(Contents { files: report.files, new_bytes: report.copied_bytes, keys: pinned.open.clone(), lost })
     }
 
     fn finished(&self, to: &Path, _: &str) {
@@ -154,8 +160,13 @@ impl BackupSource for Source {
 
 /// Formats `lines` as an indented list for an error message. After `LINES_MAX` lines it ends with "and N more".
 pub fn listed(lines: &[String]) -> String {
+    listed_of(lines, lines.len())
+}
+
+/// Does the same as [`listed`] for the first `lines` of `count`.
+pub(crate) fn listed_of(lines: &[String], count: usize) -> String {
     let mut text: String = lines.iter().take(LINES_MAX).map(|line| format!("\n  {line}")).collect();
-    if let Some(more @ 1..) = lines.len().checked_sub(LINES_MAX) {
+    if let Some(more @ 1..) = count.checked_sub(LINES_MAX) {
         text.push_str(&format!("\n  and {more} more"));
     }
     text

@@ -12,7 +12,6 @@ use iris_types::Format;
 use super::directory::BackupDirectory;
 use super::source::{Source, listed};
 use super::writing::{BackupSource as _, Written};
-use crate::config::FILES_FOLDER;
 use crate::version::THIS_BUILD;
 
 /// Name of the file in the data directory that names the build of Iris that has served the data last.
@@ -131,7 +130,7 @@ impl Source {
         let space = self.engine.free_space()?;
         let room = space.free_bytes.saturating_sub(space.reserve_bytes);
         let needed = bytes_in(&self.directory.join("runs"))? + bytes_in(&self.directory.join("logs"))?;
-        let needed = needed + super::parts::bytes_of_parts(&self.directory.join(FILES_FOLDER))?;
+        let needed = needed + self.user_files().bytes_in_directory()?;
         if needed > room / 2 {
             bail!(
                 "the server knows no directory for backups, and a copy of {} MiB would take more than half of the room on its own disk",
@@ -160,8 +159,11 @@ impl Source {
     /// Adds a backup to the directory `to`. `state` describes the data for the log.
     fn write_and_log(&self, to: &Path, state: &str) -> Result<()> {
         tracing::info!("making a backup of the data {state} in {}", to.display());
-        let (_, Written { name, copied, lost }) = self.write_next(to)?;
+        let (_, Written { name, copied, lacking, lost, .. }) = self.write_next(to)?;
         tracing::info!("backup {name} in {} has the data {state}: {copied}", to.display());
+        if let Some(lacking) = lacking {
+            tracing::error!("the backup {name} has all messages, but {lacking}");
+        }
         // Damage that harms some users must not keep the server from serving the others.
         if !lost.is_empty() {
             tracing::error!("the backup {name} lacks what the server has lost:{}", listed(&lost));

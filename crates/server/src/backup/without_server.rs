@@ -8,6 +8,7 @@ use iris_admin::messages::Job;
 
 use super::database::source::DatabaseSource;
 use super::source::Source;
+use super::user_files::Occasion;
 use super::writing::BackupSource as _;
 use crate::config::Config;
 use crate::storage::directory_lock::DirectoryLock;
@@ -20,12 +21,11 @@ pub fn run(config: &Config, socket: &Path, job: &Job, on_wait: impl FnOnce(&Path
         directory_owner::check_new(to)?;
         // Other cores may be running, and a server that starts meanwhile need not wait.
         let storage = Storage::open_without_lease(&config.storage, postgres)?;
-        let source = storage.and_then(|storage| DatabaseSource::of(config, &storage));
+        let source = storage.and_then(|storage| DatabaseSource::of(config, &storage, Occasion::Stopped));
         let source = source.context("no server runs, and the database has no data: is it the right one?")?;
         return source.back_up(to, *keep);
     }
-    let config = &config.storage;
-    let directory = config.directory()?;
+    let directory = config.storage.directory()?;
     directory_owner::check(directory)?;
     if !data_key::exists(directory) {
         bail!("no server runs, and {} has no data key: is this its directory?", directory.display());
@@ -34,11 +34,12 @@ pub fn run(config: &Config, socket: &Path, job: &Job, on_wait: impl FnOnce(&Path
     if let Some(text) = give_job(socket, job)? {
         return Ok(text);
     }
-    let storage = Storage::open(config)?;
-    let text = Source::of(&storage, false).context("no files").and_then(|source| match job {
-        Job::BackUp { to, keep } => source.back_up(to, *keep),
-        Job::Repair { from } => source.repair(from),
-    });
+    let storage = Storage::open(&config.storage)?;
+    let text =
+        Source::of(config, &storage, Occasion::Stopped).context("no files").and_then(|source| match job {
+            Job::BackUp { to, keep } => source.back_up(to, *keep),
+            Job::Repair { from } => source.repair(from),
+        });
     storage.close();
     text
 }

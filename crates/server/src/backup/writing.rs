@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Result, bail};
+use iris_core_runtime::Core;
 use iris_server_files::wall;
 use iris_store::Engine;
 use iris_store::key_ring::OpenRing;
@@ -12,10 +13,10 @@ use iris_store_local::BackupFile;
 
 use super::database::source::DatabaseSource;
 use super::directory::{self, BackupDirectory, ListKeys};
-use super::parts::CopiedParts;
 use super::revocations;
 use super::since::Since;
 use super::source::{Source, listed};
+use super::user_files::{CopiedParts, Occasion, UserFiles};
 use crate::config::Config;
 use crate::storage::{REPAIR, Storage, data_key};
 
@@ -24,7 +25,6 @@ pub(crate) struct Contents {
     pub(super) files: Vec<BackupFile>,
     /// Bytes of `files` that no earlier backup had.
     pub(super) new_bytes: u64,
-    pub(super) parts: CopiedParts,
     /// The keys with which the copied data are encrypted.
     pub(super) keys: OpenRing,
     /// Descriptions of the data that are missing, because the server has lost them.
@@ -36,14 +36,23 @@ pub(crate) struct Written {
     pub(super) name: String,
     /// Number and size of the files in the backup, as text.
     pub(super) copied: String,
+    /// Lines for the operator, each behind a line break.
+    pub(super) warnings: String,
+    /// Description of the users' files that it lacks, with advice.
+    pub(super) lacking: Option<String>,
     pub(super) lost: Vec<String>,
 }
 
 /// Returns the source of the backups of a server. `None` for a store that is itself a backup.
-pub(crate) fn source_of(config: &Config, storage: &Storage) -> Option<Arc<dyn BackupSource>> {
-    match Source::of(storage, true) {
+pub(crate) fn source_of(
+    config: &Config,
+    storage: &Storage,
+    core: &Arc<Core>,
+) -> Option<Arc<dyn BackupSource>> {
+    let serving = || Occasion::Serving(Arc::clone(core));
+    match Source::of(config, storage, serving()) {
         Some(files) => Some(Arc::new(files)),
-        None => Some(Arc::new(DatabaseSource::of(config, storage)?)),
+        None => Some(Arc::new(DatabaseSource::of(config, storage, serving())?)),
     }
 }
 
@@ -53,6 +62,8 @@ pub(crate) trait BackupSource: Send + Sync {
 
     /// Returns `None` if a database has the data.
     fn data_directory(&self) -> Option<&Path>;
+
+    fn user_files(&self) -> &UserFiles;
 
     fn list_keys(&self) -> Result<ListKeys>;
 
@@ -79,7 +90,7 @@ pub(crate) trait BackupSource: Send + Sync {
     /// The error says what the operator can do. The next backup continues the work of a failed one. If the store has
     /// lost data, the backup is made all the same, but an error is returned and no older backup is removed.
     fn back_up(&self, to: &Path, keep: Option<u32>) -> Result<String> {
-        let (backups, Written { name, copied, lost }) = self.write_next(to)?;
+        let (backups, Written { name, copied, warnings, lacking, lost }) = self.write_next(to)?;
         if !lost.is_empty() {
             let advice = if self.data_directory().is_some() { REPAIR } else { "restore one of them" };
             bail!(
@@ -96,7 +107,11 @@ pub(crate) trait BackupSource: Send + Sync {
             Since::of(to).prune(oldest)?;
         }
         let removed = if removed > 0 { format!(", {removed} older ones removed") } else { String::new() };
-        Ok(format!("backup {name} in {}: {copied}{removed}", to.display()))
+        // Its list names the missing files, too, so the pruning has removed no copy of them.
+        if let Some(lacking) = lacking {
+            bail!("the backup {name} in {} has all messages{removed}, but {lacking}{warnings}", to.display());
+        }
+        Ok(format!("backup {name} in {}: {copied}{removed}{warnings}", to.display()))
     }
 
     /// Adds a backup to the directory `to`, even if the store has lost data. Returns the directory, still locked.
@@ -115,20 +130,24 @@ pub(crate) trait BackupSource: Send + Sync {
             tracing::error!("revocations are not recorded in {}: {error:#}", to.display());
         }
         let name = backups.new_name(wall())?;
-        let done = self.write(&backups, &name, &known).and_then(|contents| finish(&backups, &name, contents));
+        let done = self.user_files().add_to(&backups, &name, || self.write(&backups, &name, &known));
+        let done = done.and_then(|(contents, parts)| finish(&backups, &name, contents, parts));
         if done.is_err() {
             // An unfinished backup may have filled the disk. If its removal fails, the next backup removes it.
             let _ = backups.remove_unfinished();
         }
-        let written = done?;
+        let mut written = done?;
+        if data.is_some_and(|data| to.canonicalize().is_ok_and(|to| to.starts_with(data))) {
+            written.warnings += "\nwarning: this backup is inside the data directory, and is lost with it: give one on another disk";
+        }
         self.finished(to, &written.name);
         Ok((backups, written))
     }
 }
 
 /// Writes the keys and the list of the backup `name`, which then counts as finished.
-fn finish(backups: &BackupDirectory, name: &str, contents: Contents) -> Result<Written> {
-    let Contents { files, new_bytes, parts, keys, lost } = contents;
+fn finish(backups: &BackupDirectory, name: &str, contents: Contents, parts: CopiedParts) -> Result<Written> {
+    let Contents { files, new_bytes, keys, lost } = contents;
     data_key::write(&backups.folder(name), &keys.wrapped)?;
     let name = if lost.is_empty() { name.to_owned() } else { backups.mark_incomplete(name)? };
     backups.write_list(&name, &files, &keys.ring.current)?;
@@ -140,5 +159,5 @@ fn finish(backups: &BackupDirectory, name: &str, contents: Contents) -> Result<W
         mib(bytes + parts.bytes),
         mib(new_bytes + parts.new_bytes)
     );
-    Ok(Written { name, copied, lost })
+    Ok(Written { name, copied, warnings: parts.warnings, lacking: parts.lacking, lost })
 }

@@ -22,6 +22,8 @@ pub struct Backup {
     /// Interval at which the newest backup is checked, as `iris backup --check` does.
     #[serde(default = "day", deserialize_with = "duration")]
     pub(crate) check_every: Duration,
+    /// Says if backups have the users' files. Without it they do, except for the bucket of an upgraded server.
+    pub(crate) files: Option<bool>,
 }
 
 impl Backup {

@@ -65,6 +65,10 @@ pub(crate) enum Advice {
     ReachBucket,
     /// Tried in `crates/iris/tests/files/faults.rs::advice_about_versioning_helps`.
     ExpireVersions,
+    /// Tried in `crates/iris/tests/files/upkeep.rs::damaged_files_are_reported_and_repaired_or_given_up`.
+    RepairFiles { arguments: String },
+    /// Tried in `crates/iris/tests/doctor.rs::advice_about_damage_that_the_server_repairs_helps`.
+    VerifyAgain,
     /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
     AddProvider,
     /// Tried in `crates/iris/tests/sign_on/operation.rs::advice_about_the_provider_helps`.
@@ -234,6 +238,11 @@ impl fmt::Display for Advice {
             Self::KeepFormerAddress => f.write_str(KEEP_FORMER_ADDRESS),
             Self::StopServer => f.write_str("stop the server to verify its data"),
             Self::StartServer => f.write_str("start the server: it repairs this by itself"),
+            Self::RepairFiles { arguments } => write!(
+                f,
+                "run `iris repair --from BACKUPS{arguments}`; if no backup has them, `iris repair --give-up{arguments}`"
+            ),
+            Self::VerifyAgain => f.write_str("remove the cause, or that of the findings above, and verify again"),
             Self::RepairRuns(server) => f.write_str(&server.repair_runs()),
             Self::StartOrRestore { server, file } => f.write_str(&server.start_or_restore(file)),
             Self::Restore { server, file } => {

@@ -1,4 +1,5 @@
-//! Checks that the buckets for files can be written, read, listed and deleted from, and that deleted files are gone.
+//! Checks that the buckets for files can be written, read, listed and deleted from, and that deleted files are gone. Also
+//! compares the users' files with their seals.
 
 use anyhow::{Result, ensure};
 use bytes::Bytes;
@@ -7,10 +8,13 @@ use iris_server_files::{random, wall};
 use iris_types::files::StoredFile;
 use iris_types::{CellId, ConversationId, FileId};
 
+use super::Examination;
 use super::advice::Advice;
-use super::finding::Finding;
+use super::finding::{Finding, Verdict};
 use crate::config::{Config, FilePlace};
 use crate::files::blocking::BlockingStore;
+use crate::files::repair::{self, Examined};
+use crate::storage::Storage;
 
 const WHAT: &str = "files";
 const PROBE: Bytes = Bytes::from_static(b"iris doctor");
@@ -34,6 +38,38 @@ pub(super) fn check(config: &Config) -> Vec<Finding> {
         }
     }
     findings
+}
+
+/// Reads all files. That needs a core, which is started only if the `earlier` findings show no damage that it would touch.
+pub(super) fn verify(examination: &Examination, earlier: &[Finding]) -> Option<Finding> {
+    let config = &examination.config;
+    let is_obstacle = |finding: &Finding| match finding.what {
+        "data" => !matches!(finding.advice, None | Some(Advice::StopServer | Advice::VerifyDatabase)),
+        "master key" | WHAT => finding.verdict == Verdict::Bad,
+        _ => false,
+    };
+    if !repair::has_store(config) || !Storage::exists(&config.storage).unwrap_or(false) {
+        return None;
+    }
+    if earlier.iter().any(is_obstacle) {
+        return Some(Finding::warning(WHAT, "those of users are not read", Advice::VerifyAgain));
+    }
+    Some(match repair::verify(config) {
+        Ok(Examined { all, lost, .. }) if lost.count > 0 => {
+            let list = lost.list().replace('\n', "\n         ");
+            let seen = format!("of the users' {all}, damaged or missing: {}{list}", lost.count);
+            Finding::bad(WHAT, seen, Advice::RepairFiles { arguments: examination.arguments.clone() })
+        }
+        Ok(Examined { all, unsealed: 0, .. }) => Finding::good(WHAT, format!("{all} of users")),
+        Ok(Examined { all, unsealed, .. }) => Finding::good(
+            WHAT,
+            format!("{all} of users; not checked, because they have no seal yet: {unsealed}"),
+        ),
+        Err(error) => {
+            let seen = format!("those of users are not read: {error:#}").replace(char::is_control, " ");
+            Finding::warning(WHAT, seen, Advice::VerifyAgain)
+        }
+    })
 }
 
 fn examine(store: &BlockingStore, bucket: &str) -> Result<Finding> {

@@ -1,6 +1,6 @@
 //! A file store for commands, which have no runtime.
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use bytes::Bytes;
 use futures_util::TryStreamExt as _;
 use iris_file_store::{Access, FileStore, FileStoreError};
@@ -8,6 +8,7 @@ use iris_types::CellId;
 use iris_types::files::StoredFile;
 use tokio::runtime::Runtime;
 
+use super::seal::{Parts, Sizes};
 use crate::config::{Config, FilePlace};
 
 /// The name of a part.
@@ -43,6 +44,23 @@ impl BlockingStore {
         self.run("list the files", self.store.all_parts().try_collect())
     }
 
+    /// Calls `visit` with each part and its length, without keeping the list in memory.
+    pub(crate) fn visit(&self, mut visit: impl FnMut(PartName, u64) -> Result<()>) -> Result<()> {
+        let mut listing = {
+            let _context = self.runtime.enter();
+            self.store.all_sizes()
+        };
+        while let Some((name, size)) = self.run("list the files", listing.try_next())? {
+            visit(name, size)?;
+        }
+        Ok(())
+    }
+
+    /// Returns the directory or the bucket, for messages.
+    pub(crate) fn place(&self) -> &str {
+        &self.place
+    }
+
     /// Reads a part that has to exist.
     pub(crate) fn get(&self, (file, part): PartName) -> Result<Bytes> {
         let bytes = self.run(&format!("read part {part} of {file}"), self.store.get(file, part))?;
@@ -65,7 +83,38 @@ impl BlockingStore {
         self.store.lacks_conditions()
     }
 
+    fn confirm(&self, name @ (file, part): PartName, bytes: &Bytes) -> Result<()> {
+        ensure!(self.get(name)? == bytes, "{}: part {part} of {file} is not what was written", self.place);
+        Ok(())
+    }
+
     fn run<T>(&self, action: &str, work: impl Future<Output = Result<T, FileStoreError>>) -> Result<T> {
         self.runtime.block_on(work).with_context(|| format!("{}: cannot {action}", self.place))
+    }
+}
+
+/// Each write is read back, because the copy may soon be the only one.
+impl Parts for BlockingStore {
+    fn sizes(&self, file: StoredFile, _: Option<u64>) -> Result<Sizes> {
+        self.run("list the files", self.store.sizes(file))
+    }
+
+    fn read(&self, (file, part): PartName) -> Result<Option<Bytes>> {
+        self.run("read a file", async {
+            match self.store.get(file, part).await {
+                Err(error) if error.is_damage() => Ok(None),
+                result => result,
+            }
+        })
+    }
+
+    fn add(&self, name: PartName, bytes: Bytes) -> Result<()> {
+        self.put(name, bytes.clone())?;
+        self.confirm(name, &bytes)
+    }
+
+    fn replace(&self, name @ (file, part): PartName, bytes: Bytes) -> Result<()> {
+        self.run("write a file", self.store.replace(file, part, bytes.clone()))?;
+        self.confirm(name, &bytes)
     }
 }

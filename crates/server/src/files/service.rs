@@ -17,6 +17,7 @@ use iris_types::files::{FileGrant, FileRefusal};
 use iris_types::{CellId, Timestamp};
 use tokio::runtime::Handle;
 
+use super::room::DiskRoom;
 use super::watch::{self, Disk};
 use crate::config::Config;
 use crate::monitoring::status::Status;
@@ -33,7 +34,8 @@ struct Service {
 /// The store of one cell, and its state.
 struct Store {
     files: FileStore,
-    is_disk_full: AtomicBool,
+    /// `None` for a bucket.
+    room: Option<Arc<DiskRoom>>,
     /// `true` if the last request has failed. Only the changes are logged.
     is_failing: AtomicBool,
 }
@@ -61,10 +63,14 @@ pub(crate) fn start(
     status: &Arc<Status>,
 ) -> Result<Option<Arc<dyn FileService>>> {
     let mut stores = BTreeMap::new();
+    let disk_room = Arc::new(DiskRoom::default());
     for cell in (0..config.cells().count()).map(CellId) {
         if let Some(files) = super::open(config, cell, &status.dependencies)? {
-            let is_disk_full = files.directory().is_some_and(|path| Disk::of(path).is_nearly_full).into();
-            stores.insert(cell, Arc::new(Store { files, is_disk_full, is_failing: false.into() }));
+            let room = files.directory().map(|path| {
+                disk_room.set(0, Disk::of(path).room_bytes);
+                Arc::clone(&disk_room)
+            });
+            stores.insert(cell, Arc::new(Store { files, room, is_failing: false.into() }));
         }
     }
     if stores.is_empty() {
@@ -72,24 +78,23 @@ pub(crate) fn start(
     }
     let runtime = watch::start(stores.values().map(|store| store.files.clone()).collect())?;
     let on_disk = stores.values().filter(|store| store.files.directory().is_some());
-    runtime.spawn(watch_disk(on_disk.cloned().collect(), Arc::clone(status)));
+    runtime.spawn(watch_disk(on_disk.cloned().collect(), disk_room, Arc::clone(status)));
     let credentials = Arc::clone(credentials);
     Ok(Some(Arc::new(Service { stores, credentials, budget: Arc::default(), runtime })))
 }
 
 /// Follows the state of the one directory that `stores` share.
-async fn watch_disk(stores: Vec<Arc<Store>>, status: Arc<Status>) {
+async fn watch_disk(stores: Vec<Arc<Store>>, room: Arc<DiskRoom>, status: Arc<Status>) {
     let Some(directory) = stores.first().and_then(|store| store.files.directory()) else {
         return; // All files are in buckets.
     };
     loop {
         let directory = directory.to_owned();
+        let ended = room.ended();
         #[allow(clippy::disallowed_methods, reason = "a disk that hangs must not stop the time limits")]
         let looked = tokio::task::spawn_blocking(move || Disk::of(&directory)).await;
         if let Ok(disk) = looked {
-            for store in &stores {
-                store.is_disk_full.store(disk.is_nearly_full, Ordering::Relaxed);
-            }
+            room.set(ended, disk.room_bytes);
             status.post(Subject::Files, disk.problem());
         }
         tokio::time::sleep(Duration::from_millis(FILE_LOOK_MS)).await;
@@ -105,17 +110,21 @@ impl FileGate for Service {
 
     fn reserve(&self, grant: &FileGrant, action: FileAction) -> Result<PartMemory, FileProblem> {
         let store = self.stores.get(&grant.cell).ok_or(FileProblem::Off)?;
-        if matches!(action, FileAction::Put(_)) && store.is_disk_full.load(Ordering::Relaxed) {
-            return Err(FileProblem::DiskFull);
-        }
-        Ok(Box::new(self.budget.take(grant.user_hash).ok_or(FileProblem::Busy)?))
+        let share = self.budget.take(grant.user_hash).ok_or(FileProblem::Busy)?;
+        let claim = match (action, &store.room) {
+            (FileAction::Put(part), Some(room)) => {
+                Some(room.claim(grant.part_bytes(part).unwrap_or(0) as u64).ok_or(FileProblem::DiskFull)?)
+            }
+            _ => None,
+        };
+        Ok(Box::new((share, claim)))
     }
 }
 
 impl FileService for Service {
     fn ticket(&self, grant: &FileGrant, now: Timestamp) -> Result<String, FileRefusal> {
         let store = self.stores.get(&grant.cell).ok_or(FileRefusal::Off)?;
-        if grant.is_upload && store.is_disk_full.load(Ordering::Relaxed) {
+        if grant.is_upload && store.room.as_ref().is_some_and(|room| room.is_used_up()) {
             return Err(FileRefusal::DiskFull);
         }
         Ok(sign_ticket(&self.credentials.secret(), grant, now))

@@ -16,8 +16,8 @@ use crate::dependencies::MEND_DIRECTORY;
 
 /// State of the disk with the directory for files.
 pub(super) struct Disk {
-    /// `true` if it has to keep the rest of its space for messages.
-    pub(super) is_nearly_full: bool,
+    /// Bytes that files may still take. The rest of its space is for messages.
+    pub(super) room_bytes: u64,
     /// The reason for which this process may not write there.
     refusal: Option<Errno>,
 }
@@ -47,11 +47,13 @@ impl Disk {
     pub(super) fn of(directory: &Path) -> Self {
         let absolute: PathBuf = std::path::absolute(directory).unwrap_or_default();
         let folder = absolute.ancestors().find(|folder| folder.exists()).unwrap_or(&absolute);
-        let is_nearly_full = rustix::fs::statvfs(folder).is_ok_and(|space| {
+        // Some network file systems report no size.
+        let space = rustix::fs::statvfs(folder).ok().filter(|space| space.f_blocks > 0);
+        let room_bytes = space.map_or(u64::MAX, |space| {
             let reserve = (space.f_blocks / 10).saturating_mul(space.f_frsize).min(FILE_DISK_RESERVE_BYTES);
-            space.f_bavail.saturating_mul(space.f_frsize) < reserve
+            space.f_bavail.saturating_mul(space.f_frsize).saturating_sub(reserve)
         });
-        Self { is_nearly_full, refusal: rustix::fs::access(folder, Access::WRITE_OK | Access::EXEC_OK).err() }
+        Self { room_bytes, refusal: rustix::fs::access(folder, Access::WRITE_OK | Access::EXEC_OK).err() }
     }
 
     pub(super) fn problem(&self) -> Option<Problem> {
@@ -60,8 +62,8 @@ impl Disk {
             return Some(Problem::critical(Subject::Files, &text, MEND_DIRECTORY));
         }
         let text = "the disk for files is nearly full, so new files are refused";
-        let remedy = "make room on that disk, or enlarge it, until a tenth of it or 5 GiB are free";
-        self.is_nearly_full.then(|| Problem::critical(Subject::Files, text, remedy))
+        let remedy = "make room on that disk, or enlarge it, until a tenth of it or 5 GiB are free. `iris admin files usage` shows whose files take it";
+        (self.room_bytes == 0).then(|| Problem::critical(Subject::Files, text, remedy))
     }
 }
 
@@ -75,7 +77,9 @@ mod tests {
     fn full_or_closed_directory_is_a_problem_and_one_that_is_still_to_be_made_is_none() {
         let folder = tempfile::tempdir().unwrap();
         let directory = folder.path().join("disk/files");
-        let problem = |is_nearly_full| Disk { is_nearly_full, ..Disk::of(&directory) }.problem();
+        let problem = |is_nearly_full: bool| {
+            Disk { room_bytes: (!is_nearly_full).into(), ..Disk::of(&directory) }.problem()
+        };
         assert_eq!(problem(false), None);
         assert!(problem(true).unwrap().text.contains("new files are refused"));
         std::fs::write(folder.path().join("disk"), "in the way").unwrap();

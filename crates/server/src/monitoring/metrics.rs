@@ -47,6 +47,7 @@ impl Collector for Metrics {
         problems(page, health)?;
         process(page, health)?;
         backups(page, health)?;
+        files(page, health)?;
         disk(page, health)?;
         cluster(page, health)?;
         overload::write(page, health)?;
@@ -94,6 +95,28 @@ fn service_levels(page: &mut Page<'_>, health: &Health) -> fmt::Result {
         "iris_messages_lost",
         "Acknowledged messages that a repair or a salvage has reported as lost.",
         labelled("reported_by", lost.into_iter().filter(|_| !health.cores.is_empty())),
+    )
+}
+
+/// Each core reports the files of its whole cell.
+fn files(page: &mut Page<'_>, health: &Health) -> fmt::Result {
+    let figures = *health.status.files.figures();
+    let all = figures.all;
+    page.gauge(
+        "iris_files",
+        "Files of users in this cell, with unfinished uploads.",
+        plain(all.map(|all| all.files)),
+    )?;
+    page.gauge("iris_files_bytes", "Size of those files.", plain(all.map(|all| all.bytes)))?;
+    page.gauge(
+        "iris_files_unsealed",
+        "Those files that have no seal yet.",
+        plain(all.map(|_| figures.unsealed)),
+    )?;
+    page.gauge(
+        "iris_files_lost",
+        "Those files that are known to be damaged or missing.",
+        plain(all.map(|_| figures.lost as u64)),
     )
 }
 

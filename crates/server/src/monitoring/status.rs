@@ -13,6 +13,7 @@ use crate::backup::lock_wait::LockWait;
 use crate::backup::requests::BackupRequests;
 use crate::backup::state::BackupState;
 use crate::dependencies::Dependencies;
+use crate::files::survey::FileStatus;
 
 /// State of a running server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,6 +60,7 @@ pub(crate) struct Status {
     pub(crate) lost_by_repair: AtomicU64,
     /// Acknowledged messages that salvages through this process have found lost.
     pub(crate) lost_by_salvage: AtomicU64,
+    pub(crate) files: FileStatus,
     pub(crate) spans_exported: AtomicU64,
     pub(crate) spans_dropped: AtomicU64,
     pub(crate) dependencies: Dependencies,
@@ -78,6 +80,7 @@ impl Status {
             backup_lock: LockWait::default(),
             lost_by_repair: AtomicU64::new(0),
             lost_by_salvage: AtomicU64::new(0),
+            files: FileStatus::default(),
             spans_exported: AtomicU64::new(0),
             spans_dropped: AtomicU64::new(0),
             dependencies: Dependencies::default(),

@@ -110,7 +110,8 @@ impl CoreNode {
         if config.is_member() {
             self.recorder.post_problems(status);
         }
-        start_schedule(config, &self.storage, status)?;
+        files::survey::start(config, &self.parts.all, status)?;
+        start_schedule(config, &self.storage, self.first(), status)?;
         Ok(maintenance)
     }
 

@@ -1,8 +1,12 @@
 //! A core that no edge can reach, for the work on a store that needs its workers: a test start, a flush, and the end of a
 //! restore.
 
-use anyhow::{Result, bail};
-use iris_core_runtime::CoreEvent;
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail};
+use iris_core_runtime::{Core, CoreEvent};
+use iris_server_limits::FILE_ROW_ANSWER_MS_MAX;
+use iris_worker::Cell;
 use tokio::runtime::Runtime;
 use tokio::sync::mpsc;
 
@@ -71,6 +75,28 @@ pub(crate) fn flush(config: &Config, storage: &Storage) -> Result<()> {
         finish_restore(config, storage).await?;
         OfflineCore::start(&single, storage, None).await?.drain().await
     })
+}
+
+/// Starts the core on existing data, and calls `work` with it, outside any runtime. Then flushes, as a clean stop does.
+pub(crate) fn with_core<T>(
+    config: &Config,
+    storage: &Storage,
+    work: impl FnOnce(&Core) -> Result<T>,
+) -> Result<T> {
+    let cell = Cell::read(&storage.engine())?.context("no server has run with these data yet")?;
+    let mut single = config.clone();
+    single.worker.workers = 1;
+    single.worker.vnodes = cell.vnodes.get();
+    let runtime = runtime()?;
+    runtime.block_on(finish_restore(&single, storage))?;
+    let core = runtime.block_on(OfflineCore::start(&single, storage, None))?;
+    let result = work(&core.parts.first);
+    // On a full disk the flush cannot end. The log has all changes then.
+    let limit = Duration::from_millis(FILE_ROW_ANSWER_MS_MAX);
+    if !matches!(runtime.block_on(async { tokio::time::timeout(limit, core.drain()).await }), Ok(Ok(()))) {
+        tracing::warn!("the logs are not flushed, so the next start reads them");
+    }
+    result
 }
 
 /// Applies again the revocations that a restore has undone, if there are any. No revoked token is accepted meanwhile,

@@ -17,6 +17,7 @@ use iris_http_api::SettingsReader;
 use super::core_node::CoreNode;
 use crate::admin_socket::AdminSocket;
 use crate::backup::source::Source;
+use crate::backup::user_files::Occasion;
 use crate::backup::writing::source_of;
 use crate::config::Config;
 use crate::enrolment::node_renewal;
@@ -54,8 +55,8 @@ pub(super) async fn serve(
             keys: Arc::clone(keys),
             joins,
             core: Arc::clone(&parts.first),
-            backup: source_of(config, storage).context("the store has no backups")?,
-            files: Source::of(storage, true).map(Arc::new),
+            backup: source_of(config, storage, &parts.first).context("the store has no backups")?,
+            files: Source::of(config, storage, Occasion::Serving(Arc::clone(&parts.first))).map(Arc::new),
         };
         start_task("socket of `iris admin`", admin.serve(socket));
         start_task("work for the whole cell", cell_tasks::run(health.clone()));

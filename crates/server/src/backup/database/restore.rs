@@ -32,9 +32,9 @@ pub(in crate::backup) fn restore(
 ) -> Result<RestoredFiles> {
     let Chosen { backups, directory, name, files, .. } = backup;
     let opened = OpenedBackup::open(directory, name, files).with_context(|| backup.others())?;
-    if backups.has_parts(name) && config.files.enabled && config.file_directory().is_none() {
+    if backups.has_parts(name) && config.files.enabled && config.file_place(config.cells().own()).is_none() {
         bail!(
-            "the backup has files that users have sent, and this server has no directory for them\n  set `directory` in \
+            "the backup has files that users have sent, and this server has no store for them\n  set `directory` or a bucket in \
              [files]; with `enabled = false` in it, they are left behind"
         );
     }
@@ -68,10 +68,7 @@ pub(in crate::backup) fn restore(
 
     target.begin_restore()?;
     write_runs(&opened, &target)?;
-    let lost_parts = match config.file_directory() {
-        Some(files) => backups.restore_parts(name, &files)?,
-        None => Vec::new(),
-    };
+    let lost_parts = backups.restore_parts(name, config)?;
     target
         .finish_restore(&opened.items())
         .context("the restore may be unfinished: run this command again")?;

@@ -19,7 +19,7 @@ use iris_worker::{Cell, ClusterId, named_runs};
 
 use super::{items_file, run_file};
 use crate::backup::directory::{BackupDirectory, ListKeys, Owner};
-use crate::backup::parts::CopiedParts;
+use crate::backup::user_files::{Occasion, UserFiles};
 use crate::backup::writing::{BackupSource, Contents};
 use crate::config::{self, Config};
 use crate::storage::Storage;
@@ -34,8 +34,7 @@ pub(crate) struct DatabaseSource {
     encrypted: Engine,
     keys: Arc<StoreKeys>,
     config: config::Storage,
-    /// Directory with the files that users send. `None` if they are off, or in a bucket.
-    files: Option<PathBuf>,
+    user_files: UserFiles,
 }
 
 /// The copies of runs in the directory of all backups.
@@ -57,13 +56,13 @@ struct Deadline {
 
 impl DatabaseSource {
     /// Returns `None` if the data are in files.
-    pub(crate) fn of(config: &Config, storage: &Storage) -> Option<Self> {
+    pub(crate) fn of(config: &Config, storage: &Storage, occasion: Occasion) -> Option<Self> {
         Some(Self {
             engine: storage.database()?.clone(),
             encrypted: storage.engine(),
             keys: Arc::clone(storage.encrypted().keys()),
             config: config.storage.clone(),
-            files: config.file_directory(),
+            user_files: UserFiles::new(config, storage, occasion),
         })
     }
 
@@ -89,6 +88,10 @@ impl BackupSource for DatabaseSource {
         None
     }
 
+    fn user_files(&self) -> &UserFiles {
+        &self.user_files
+    }
+
     fn list_keys(&self) -> Result<ListKeys> {
         Ok(ListKeys::of(&self.keys, Owner::Database(self.cluster()?)))
     }
@@ -101,8 +104,6 @@ impl BackupSource for DatabaseSource {
         let mut copies = RunCopies::new(backups, &reader, known)?;
         copies.catch_up()?;
 
-        // The parts are copied after the rows, and none is deleted in between, so every row of a message has its parts.
-        let _held = self.files.as_deref().map(iris_file_store::hold_removals).transpose()?;
         let deadline = Deadline::after(
             SNAPSHOT_MS_MAX,
             "its snapshot has taken too long, and would make the database grow: give the backups a faster disk",
@@ -138,12 +139,8 @@ impl BackupSource for DatabaseSource {
             files.push(file.clone());
         }
         backups.disk.sync_directory(run_file::FOLDER)?;
-        let parts = match &self.files {
-            Some(files) => backups.copy_parts(name, files, &|| {})?,
-            None => CopiedParts::default(),
-        };
         let lost = missing.iter().map(|run| format!("run {run}")).collect();
-        Ok(Contents { files, new_bytes, parts, keys: snapshot.encrypted().keys().ring(), lost })
+        Ok(Contents { files, new_bytes, keys: snapshot.encrypted().keys().ring(), lost })
     }
 
     fn finished(&self, to: &Path, name: &str) {

@@ -6,13 +6,17 @@ use std::fmt;
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
 use iris_store::{Engine, NewRun, StoreError};
+use iris_types::files::StoredFile;
 use iris_types::{RunName, Timestamp};
 use iris_worker::{
-    Cell, ClusterId, CopiedVnode, FoundMessage, Generation, MessagesSince, read_run, vnodes_without_logs,
+    Cell, ClusterId, CopiedVnode, FoundMessage, Generation, MessagesSince, Seal, read_run,
+    vnodes_without_logs,
 };
 
 use crate::backup::revocations::has_revocations_to_repeat;
 use crate::config::Config;
+use crate::files::repair::has_store;
+use crate::files::rows::Rows;
 use crate::node::offline_core;
 use crate::storage::{Storage, check_converted, import_mark};
 
@@ -40,6 +44,8 @@ pub struct StoppedServer {
     vnodes: Vec<CopiedVnode>,
     places: BTreeMap<RunName, (usize, usize)>,
     pub contents: Contents,
+    /// Seals of the users' files, if they were asked for.
+    pub(crate) seals: BTreeMap<StoredFile, Seal>,
 }
 
 impl fmt::Display for Origin {
@@ -52,6 +58,15 @@ impl StoppedServer {
     /// Opens the store of a server, and flushes its logs to runs. Errors call the server `name`, and say that `option`
     /// has chosen it.
     pub fn open(config: &Config, name: &str, option: &str) -> Result<Self> {
+        Self::read(config, name, option, false)
+    }
+
+    /// Does the same as [`Self::open`], and also reads the seals.
+    pub(crate) fn with_seals(config: &Config, name: &str, option: &str) -> Result<Self> {
+        Self::read(config, name, option, has_store(config))
+    }
+
+    fn read(config: &Config, name: &str, option: &str, reads_seals: bool) -> Result<Self> {
         let no_data =
             format!("{name} has no data\n  check {option}, and the section [storage] of that configuration");
         // Opening a store and flushing it would create what is missing, so each step is checked before the next.
@@ -65,6 +80,7 @@ impl StoppedServer {
         if engine.registers.scan("vnode/")?.is_empty() {
             bail!(no_data);
         }
+        let seals = if reads_seals { read_seals(config, &storage) } else { BTreeMap::new() };
         // After this everything is in runs, also if the server was killed.
         offline_core::flush(config, &storage)
             .with_context(|| format!("cannot start with the data of {name}"))?;
@@ -89,7 +105,7 @@ impl StoppedServer {
         registers.extend(vnodes.iter().map(|one| (one.key.clone(), one.entry.clone())));
         let origin = Origin { cluster: cell.cluster, generation: cell.generation, vnodes: cell.vnodes.get() };
         let contents = Contents { origin, runs: places.keys().copied().collect(), registers };
-        Ok(Self { storage, vnodes, places, contents })
+        Ok(Self { storage, vnodes, places, contents, seals })
     }
 
     pub fn engine(&self) -> Engine {
@@ -120,4 +136,19 @@ impl Drop for StoppedServer {
     fn drop(&mut self) {
         self.storage.close();
     }
+}
+
+/// Returns the seals that can be read. The files are copied without the others, too.
+fn read_seals(config: &Config, storage: &Storage) -> BTreeMap<StoredFile, Seal> {
+    let mut seals = BTreeMap::new();
+    let read = offline_core::with_core(config, storage, |core| {
+        Rows::Core(core).visit(|file| {
+            seals.extend(file.sealed().map(|sealed| (sealed.stored, sealed.seal)));
+            Ok(())
+        })
+    });
+    if let Err(error) = read {
+        tracing::warn!("users' files are not all compared with their seals: {error:#}");
+    }
+    seals
 }

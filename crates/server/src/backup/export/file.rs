@@ -81,6 +81,8 @@ pub(super) struct Writer {
     runs: BTreeMap<RunName, u64>,
     /// Offset of the next record.
     end: u64,
+    /// `true` until the first write has removed what an earlier attempt has left behind `end`.
+    has_rest: bool,
 }
 
 /// Returns `true` if `path` is a file that begins like an export of any version, and an error if it cannot be read.
@@ -160,7 +162,7 @@ impl Writer {
             || format!("{shown} is not from an export of this server: remove it, or give another --to");
         let records = Records::open(path, file, master, "it has another master key, or is damaged")
             .with_context(other)?;
-        let mut writer = Self { records, runs: BTreeMap::new(), end: RECORDS_AT };
+        let mut writer = Self { records, runs: BTreeMap::new(), end: RECORDS_AT, has_rest: true };
         match writer.records.read(&mut writer.end)? {
             None => writer.add(&Record::Origin(origin))?,
             Some(first) if first == Record::Origin(origin) => {
@@ -168,7 +170,6 @@ impl Writer {
             }
             Some(_) => bail!(other()),
         }
-        writer.records.file.set_len(writer.end)?;
         Ok(writer)
     }
 
@@ -180,6 +181,21 @@ impl Writer {
     pub(super) fn add_run(&mut self, run: &NewRun) -> Result<()> {
         self.add(&Record::Run { vnode: run.vnode, name: run.name, blocks: run.blocks.len().try_into()? })?;
         run.blocks.iter().try_for_each(|block| self.add(&Record::Block(block.clone())))
+    }
+
+    /// Keeps the parts of an earlier attempt, up to the first that is not among the `needed`, and returns them. There are none
+    /// if a run was added.
+    pub(super) fn keep_parts(&mut self, needed: &[PartName]) -> Result<BTreeSet<PartName>> {
+        let needed = BTreeSet::from_iter(needed);
+        let mut kept = BTreeSet::new();
+        let mut next = self.end;
+        while let Some(Record::Part(name, _)) = self.records.read(&mut next)?
+            && needed.contains(&name)
+        {
+            kept.insert(name);
+            self.end = next;
+        }
+        Ok(kept)
     }
 
     /// Adds a part of a user's file. All runs have to be added before.
@@ -198,6 +214,9 @@ impl Writer {
 
     fn add(&mut self, record: &Record) -> Result<()> {
         let Records { path, file, key } = &self.records;
+        if std::mem::take(&mut self.has_rest) {
+            file.set_len(self.end)?;
+        }
         let encrypted = encrypt_file(key, &record_name(self.end), *random::<12>()?, &record.encode()?)?;
         ensure!(encrypted.len() <= RECORD_BYTES_MAX, "a block or register is too long for an export");
         let bytes = [&u32::try_from(encrypted.len())?.to_be_bytes()[..], &encrypted].concat();

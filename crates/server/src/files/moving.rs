@@ -1,0 +1,71 @@
+//! Copies a cell's files to another store: most while the server runs, and the rest after its stop. Nothing is deleted.
+
+use anyhow::{Context as _, Result, ensure};
+
+use super::blocking::BlockingStore;
+use super::copy::{Copied, copy_missing, copy_sealed};
+use super::progress::{Losses, Progress};
+use super::rows::{Rows, with_rows};
+use crate::config::Config;
+use crate::storage::directory_owner;
+
+/// The result of [`move_files`].
+#[derive(Debug)]
+pub struct Moved {
+    /// Number of all files.
+    pub files: u64,
+    /// Bytes that no earlier attempt had copied.
+    pub new_bytes: u64,
+    /// `true` if the server was stopped, so that no file can have come since.
+    pub is_final: bool,
+    /// Descriptions of the first files that are damaged or missing in both stores.
+    pub lost: Vec<String>,
+}
+
+/// Copies the files of the server `from` to the store in the configuration `to`. Blocks, so no runtime may call it.
+pub fn move_files(from: &Config, to: &Config) -> Result<Moved> {
+    let cell = from.cells().own();
+    let source = BlockingStore::open(from, cell)?
+        .context("this server has no store for files, so there is nothing to move")?;
+    let target = BlockingStore::open(to, cell)?
+        .context("the other configuration has no store for files: give it [files]")?;
+    let real_directory = |config: &Config| config.file_directory()?.canonicalize().ok();
+    let is_same_directory = real_directory(from).is_some() && real_directory(from) == real_directory(to);
+    ensure!(
+        source.place() != target.place() && !is_same_directory,
+        "both configurations have their files in {}: change [files] in a copy of the configuration, and give that",
+        source.place()
+    );
+    to.file_directory().as_deref().map(directory_owner::check_new).transpose()?;
+    with_rows(from, |rows| copy_all(rows, &source, &target))
+}
+
+fn copy_all(rows: Rows<'_>, source: &BlockingStore, target: &BlockingStore) -> Result<Moved> {
+    let mut progress = Progress::new("copying");
+    let mut lost = Losses::default();
+    let mut written = 0;
+    rows.visit(|file| {
+        written += match rows.seal(&file, &[source])? {
+            // An earlier attempt has read its parts back, and the stop has to be short.
+            Some(sealed) if sealed.seems_whole(target)? => 0,
+            Some(sealed) => match copy_sealed(&sealed, source, target)? {
+                Copied::Whole { new_bytes } => new_bytes,
+                Copied::Lost => {
+                    if rows.is_needed(&file)? {
+                        lost.add(&file);
+                    }
+                    0
+                }
+            },
+            None => copy_missing(file.stored(), file.size, source, target)?,
+        };
+        progress.add(file.bytes());
+        Ok(())
+    })?;
+    Ok(Moved {
+        files: progress.done.files,
+        new_bytes: written,
+        is_final: matches!(rows, Rows::Core(_)),
+        lost: lost.names,
+    })
+}

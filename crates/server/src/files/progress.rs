@@ -1,0 +1,80 @@
+//! Reports of how far long work on files is. They go to the log, and to the command for which a server's thread works.
+
+use std::cell::RefCell;
+use std::io::Write as _;
+use std::os::unix::net::UnixStream;
+
+use iris_admin::files::Room;
+use iris_admin::messages::JobProgress;
+use iris_edge::{Clock as _, SystemClock};
+use iris_server_limits::{FILE_PROGRESS_MS, LOST_FILES_NAMED_MAX};
+use iris_types::Monotonic;
+
+use crate::backup::source::listed_of;
+
+thread_local! {
+    /// The command that waits for this thread. Each job has a thread of its own.
+    static WATCHER: RefCell<Option<UnixStream>> = const { RefCell::new(None) };
+}
+
+/// The count of the files that one piece of work has dealt with.
+pub(crate) struct Progress {
+    work: &'static str,
+    pub(crate) done: Room,
+    clock: SystemClock,
+    reported_at: Monotonic,
+}
+
+/// Files or parts that are damaged or missing.
+#[derive(Debug, Default)]
+pub struct Losses {
+    pub count: usize,
+    /// Descriptions of the first [`LOST_FILES_NAMED_MAX`].
+    pub names: Vec<String>,
+}
+
+/// Sends the reports of the calling thread to `watcher`, too.
+pub(crate) fn report_to(watcher: Option<UnixStream>) {
+    WATCHER.set(watcher);
+}
+
+impl Progress {
+    /// `work` is a word like "copying".
+    pub(crate) fn new(work: &'static str) -> Self {
+        let clock = SystemClock::new();
+        Self { work, done: Room::default(), reported_at: clock.now().monotonic, clock }
+    }
+
+    /// Counts a file of this size.
+    pub(crate) fn add(&mut self, bytes: u64) {
+        self.done.add(Room::of_file(bytes));
+        let now = self.clock.now().monotonic;
+        if now.millis_since(self.reported_at) >= FILE_PROGRESS_MS {
+            self.reported_at = now;
+            report(format!("{} users' files: {} so far", self.work, self.done));
+        }
+    }
+}
+
+impl Losses {
+    pub(crate) fn add(&mut self, name: impl ToString) {
+        self.count += 1;
+        if self.names.len() < LOST_FILES_NAMED_MAX {
+            self.names.push(name.to_string());
+        }
+    }
+
+    /// Returns the first names as an indented list, which begins with a line break.
+    #[must_use]
+    pub fn list(&self) -> String {
+        listed_of(&self.names, self.count)
+    }
+}
+
+fn report(progress: String) {
+    tracing::info!("{progress}");
+    if let Ok(line) = serde_json::to_string(&JobProgress { progress }) {
+        // The work goes on if the command was stopped.
+        WATCHER.with_borrow_mut(|watcher| watcher.take_if(|stream| writeln!(stream, "{line}").is_err()));
+    }
+}
