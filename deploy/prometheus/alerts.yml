@@ -142,6 +142,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: something hinders the backups; /readyz says what"
+      - alert: IrisOwnershipUnclear
+        expr: iris_problems{subject="ownership", severity!="notice"} > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: a copy of the server shares its files or backups; /readyz says what to do"
       - alert: IrisBackupMissing
         expr: iris_backup_scheduled == 1 unless iris_backup_age_seconds
         for: 2h

@@ -52,6 +52,10 @@ pub enum AdminRequest {
     LiftAll,
     Keys(KeysRequest),
     Node(nodes::NodeRequest),
+    /// Request to own the file store and the backup directories. Unless it is `confirmed`, the answer only describes that.
+    TakeOver {
+        confirmed: bool,
+    },
     /// Request for a drill: the node stays at this level of overload or above. Level 0 ends a drill.
     Overload {
         level: u8,

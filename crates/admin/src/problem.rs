@@ -39,6 +39,8 @@ pub enum Subject {
     /// A push service.
     Notifications,
     Overload,
+    /// The right to delete in a file store or a backup directory that copies of the server share.
+    Ownership,
     /// A provider of single sign-on.
     Provider,
     /// The messages that wait for other regions.
@@ -74,7 +76,7 @@ pub enum Severity {
 
 impl Subject {
     /// The subjects of this version, with their names in metrics and in JSON.
-    pub const NAMES: [(Self, &str); 20] = [
+    pub const NAMES: [(Self, &str); 21] = [
         (Self::Backups, "backups"),
         (Self::Certificate, "certificate"),
         (Self::Clock, "clock"),
@@ -86,6 +88,7 @@ impl Subject {
         (Self::Files, "files"),
         (Self::Notifications, "notifications"),
         (Self::Overload, "overload"),
+        (Self::Ownership, "ownership"),
         (Self::Provider, "provider"),
         (Self::Queue, "queue"),
         (Self::RecoveryCopy, "recovery_copy"),

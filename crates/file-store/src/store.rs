@@ -1,5 +1,7 @@
 //! The operations on the files of one cell.
 
+mod notes;
+
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -171,14 +173,9 @@ impl FileStore {
         Ok(())
     }
 
-    /// Returns the name that the first call of [`Self::claim`] has stored. `None` if there was no such call.
+    /// Returns the name that [`Self::set_owner`] has stored, if there is one.
     pub async fn owner(&self) -> Result<Option<Bytes>, FileStoreError> {
         self.read(&self.prefix.clone().join(OWNER)).await
-    }
-
-    /// Stores `name` as that of the store's owner, unless it has one.
-    pub async fn claim(&self, name: Bytes) -> Result<(), FileStoreError> {
-        self.create(&self.prefix.clone().join(OWNER), name).await
     }
 
     /// Reads, and also lists and writes if that has last failed. So the [`Dependency`], which gets all results, learns of a
@@ -299,8 +296,9 @@ mod tests {
             store.put(file(1), part, bytes.into()).await.unwrap();
         }
         store.put(file(11), 0, "other".into()).await.unwrap();
-        store.claim("first".into()).await.unwrap();
-        store.claim("second".into()).await.unwrap();
+        store.set_owner("first".into()).await.unwrap();
+        store.set_note("line", "note".into()).await.unwrap();
+        assert_eq!(store.note_names().await.unwrap(), ["line"]);
         assert_eq!(store.parts(file(1)).await.unwrap(), [2, 10]);
         assert_eq!(store.get(file(1), 2).await.unwrap().unwrap(), "two");
         assert_eq!(store.owner().await.unwrap().unwrap(), "first");

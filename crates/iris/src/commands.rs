@@ -4,6 +4,7 @@
 mod admin;
 mod backup;
 mod chat;
+mod consent;
 mod dev;
 mod doctor;
 mod gateway;

@@ -279,7 +279,7 @@ fn repeated_backup_leaves_the_data_to_a_server_that_starts_later() {
 }
 
 /// Returns the reason for which the server refuses a device that logs in with a token of its own.
-fn refusal(server: &DevServer, user: &str, device: &str) -> String {
+pub(crate) fn refusal(server: &DevServer, user: &str, device: &str) -> String {
     server.chat(user, device).wait_until_any(&["error", "synced"], |_| true).to_string()
 }
 

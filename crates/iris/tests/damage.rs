@@ -151,6 +151,8 @@ fn byte_page_or_mebibyte_overwritten_in_each_file_in_turn_loses_nothing() {
         println!("{case}");
         contents(&server.data()).iter().for_each(|(path, _)| std::fs::remove_file(path).unwrap());
         intact.iter().for_each(|(path, bytes)| support::write_private(path, bytes));
+        // Otherwise the data would be an older copy.
+        std::fs::remove_file(server.directory().join("witness.txt")).unwrap();
         let file = std::fs::File::options().read(true).write(true).open(file).unwrap();
         let (mut first, mut noise) = ([0], vec![0; length]);
         file.read_exact_at(&mut first, from as u64).unwrap();

@@ -11,9 +11,6 @@ pub const REVOCATIONS_RETRY_MS: u64 = 5_000;
 /// Milliseconds for which `iris admin revoke`, and a server that stops, wait until revocations are recorded in the
 /// backup directories.
 pub const REVOCATIONS_WAIT_MS: u64 = 3_000;
-/// Milliseconds by which a recorded revocation has to be older than a backup before a restore assumes that the backup
-/// contains it. Newer revocations are applied again. The margin allows for a clock that was set back.
-pub const REVOCATIONS_MARGIN_MS: u64 = 24 * 3_600_000;
 /// Maximum number of revocations in one register (at most 140 KiB). A restore writes revocations to registers, and the
 /// next start applies them again.
 pub const REVOCATIONS_PER_REGISTER_MAX: usize = 1_000;

@@ -45,6 +45,7 @@ use crate::core_operator::CoreOperator;
 use crate::enrolment::service::JoinService;
 use crate::files::progress;
 use crate::key_rotation::KeyRotation;
+use crate::line::places::Places;
 use crate::monitoring::health::Health;
 use crate::monitoring::status::Status;
 use crate::tls::credentials::Credentials;
@@ -78,6 +79,7 @@ pub(crate) struct AdminSocket {
     /// The store that repairs work on. `None` if the data are in a database.
     pub(crate) files: Option<Arc<Source>>,
     pub(crate) recorder: Recorder,
+    pub(crate) places: Arc<Places>,
     /// Limits of the configuration file, which apply unless the organisation has set others.
     pub(crate) configured: iris_admin::limits::Limits,
     pub(crate) settings: iris_http_api::SettingsReader,
@@ -139,6 +141,7 @@ impl AdminSocket {
     /// Executes a long job, such as a backup, on a separate thread, so that other requests do not have to wait.
     fn start(&self, job: Job, stream: UnixStream, is_watched: bool) -> Result<()> {
         let backup = Arc::clone(&self.backup);
+        let places = Arc::clone(&self.places);
         let files = self.files.clone();
         let core = Arc::clone(&self.core);
         let mut stream = stream.into_std()?;
@@ -150,7 +153,7 @@ impl AdminSocket {
             let done = match job {
                 Job::BackUp { to, keep } => {
                     yield_to_clients();
-                    backup.back_up(&to, keep)
+                    backup.back_up(&to, keep).inspect(|_| places.after_backup(&to))
                 }
                 Job::Repair { from } => {
                     files.context(IN_A_DATABASE).and_then(|files| repair(&files, &core, &from))
@@ -263,6 +266,8 @@ impl AdminSocket {
             AdminRequest::Node(request) => {
                 nodes::act(self.joins.as_deref(), &self.health, self.engine.clone(), request).await
             }
+            AdminRequest::TakeOver { confirmed: false } => self.places.preview().await,
+            AdminRequest::TakeOver { confirmed: true } => self.places.take_over().await,
             AdminRequest::LiftAll => self.lift(Lift::All).await,
             AdminRequest::Upgrade { .. } => Ok(self.deployment.survey().await?.to_string()),
         }

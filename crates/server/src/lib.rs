@@ -19,6 +19,7 @@ pub mod doctor;
 pub mod enrolment;
 pub mod files;
 mod key_rotation;
+mod line;
 mod monitoring;
 pub mod node;
 pub mod setup;

@@ -106,6 +106,15 @@ pub(crate) enum Admin {
         #[command(flatten)]
         server: ServerSelection,
     },
+    /// Make this server the one that deletes in its file store and backup directories, in place of any other copy of its data.
+    /// Says first what it will delete, and asks
+    TakeOver {
+        /// Do not ask
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        server: ServerSelection,
+    },
     /// Run a drill: force a level of overload on the node that is asked. People notice it as they would real overload
     Overload {
         /// 1 drops typing notices, 2 also presence, 3 delays receipts, 4 refuses histories and lists, 5 all new messages.
@@ -217,6 +226,11 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),
         Admin::Overload { level, duration, server } => {
             run_request(server, &AdminRequest::Overload { level: *level, seconds: duration.as_secs() })
+        }
+        Admin::TakeOver { yes, server } => {
+            run_request(server, &AdminRequest::TakeOver { confirmed: false })?;
+            super::consent::require(*yes, "make this the real server")?;
+            run_request(server, &AdminRequest::TakeOver { confirmed: true })
         }
         Admin::Isolated { server } => run_request(server, &AdminRequest::ListIsolations),
         Admin::Lift { user: Some(user), server, .. } => {

@@ -26,6 +26,9 @@ pub(crate) struct Restore {
     /// Name of the backup [default: the newest]
     #[arg(long)]
     pub(crate) at: Option<String>,
+    /// Make a copy for tests. It only reads the real server's backups and file store, and sends no notifications
+    #[arg(long, conflicts_with_all = ["database", "recovery_copy", "rejoin", "without", "accept_loss"])]
+    pub(crate) rehearsal: bool,
     /// Finish the restore of a PostgreSQL database, which its own tools have made, before any server starts with it
     #[arg(long, conflicts_with_all = ["from", "at"])]
     pub(crate) database: bool,
@@ -73,6 +76,15 @@ pub(crate) fn run(arguments: &Restore) -> Result<()> {
 
 /// Lets the backup of a region rejoin the others, and tells the operator to start. `source` names the end of the restored data.
 fn finish(config: &Config, arguments: &Restore, source: &str) -> Result<()> {
+    if arguments.rehearsal {
+        let next = if config.regions.is_empty() {
+            "Start it to look at the data."
+        } else {
+            "It does not rejoin the other regions, so it cannot start."
+        };
+        print_line!("This is a rehearsal, which never becomes the real server. {next}");
+        return Ok(());
+    }
     if !config.regions.is_empty() && !arguments.recovery_copy {
         print_line!(
             "The region rejoins the others. If that is interrupted, go on with `iris restore --rejoin`."
@@ -111,8 +123,17 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
     let warn = |error: &anyhow::Error| {
         print_error!("iris: {error:#}\n  give another restore of these backups --after-generation");
     };
-    let RestoredFiles { name, backups, files, generation, revocations, unreadable, lost, lost_parts } =
-        restore_files(config, from, arguments.at.as_deref(), used, warn)?;
+    let RestoredFiles {
+        name,
+        backups,
+        of_copies,
+        files,
+        generation,
+        revocations,
+        unreadable,
+        lost,
+        lost_parts,
+    } = restore_files(config, from, arguments.at.as_deref(), arguments.rehearsal, used, warn)?;
     print_line!(
         "restored the backup {name} to {}: {files} files, generation {generation}\n\
          Revocations that are recorded beside the backups stay in force: {revocations}.\n\
@@ -120,6 +141,13 @@ fn files(config: &Config, from: &Path, arguments: &Restore) -> Result<()> {
         config.storage.place(),
         backups.display()
     );
+    if !of_copies.is_empty() {
+        print_line!(
+            "Other copies of this server have also made backups there, and what they did is left out. If one of them was the \
+             real server, restore again with --at and its newest backup:{}",
+            listed(&of_copies)
+        );
+    }
     if !unreadable.is_empty() {
         print_error!(
             "iris: others may be lost, so repeat `iris admin revoke` for what was revoked after the backup:{}",

@@ -179,9 +179,12 @@ fn directory_that_cannot_be_written_is_a_problem_before_anybody_sends_a_file() {
     let folder = tempfile::tempdir().unwrap();
     let server = start(&folder.path().join("dev"), "");
     let readiness = || page(pages_of(&server), "/readyz");
+    let away = folder.path().join("away");
+    std::fs::rename(server.data().join("files"), &away).unwrap();
     std::fs::write(server.data().join("files"), "in the way").unwrap();
     wait_until(|| readiness().1.starts_with("ready\nthe server may not write to the directory for files"));
     std::fs::remove_file(server.data().join("files")).unwrap();
+    std::fs::rename(&away, server.data().join("files")).unwrap();
     wait_until(|| readiness() == (200, "ready\n".to_owned()));
 }
 

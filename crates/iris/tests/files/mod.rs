@@ -8,6 +8,7 @@
 )]
 
 mod bucket;
+mod copies;
 mod device;
 mod faults;
 mod s3;
@@ -73,6 +74,10 @@ fn deletes_the_file_of_a_deleted_message(server: &mut DevServer, stored: &dyn Fn
     // A server collects when it starts.
     server.kill();
     server.restart();
+    if !server.data().join("files").exists() {
+        // This ends the wait for a clone that shares the store.
+        done(server, &["admin", "take-over", "--yes"]);
+    }
     wait_until_left(stored, [true, false, true]);
     assert!(download(server, 0xa1) == contents(MIB + 1));
 }

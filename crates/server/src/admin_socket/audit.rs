@@ -87,12 +87,14 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         AdminRequest::ListDevices { .. }
         | AdminRequest::Status
         | AdminRequest::ListIsolations
+        | AdminRequest::TakeOver { confirmed: false }
         | AdminRequest::Upgrade { finish: false }
         // The invitation before it has the entry.
         | AdminRequest::Account { change: AccountChange::SetInvitationKey { .. }, .. }
         | AdminRequest::Audit(_) => return None,
         AdminRequest::Upgrade { finish: true } => Action::new("upgrade"),
         AdminRequest::Organisation(request) => return super::organisation::action(request),
+        AdminRequest::TakeOver { confirmed: true } => Action::new("take-over"),
         AdminRequest::Node(request) => super::nodes::action(request),
         AdminRequest::Keys(request) => return super::keys::action(*request),
         AdminRequest::Bot(request) => return super::bots::action(request),

@@ -13,7 +13,7 @@ use iris_types::Timestamp;
 
 use super::chosen::check_engine;
 use super::database::opened::{OpenedBackup, damaged_runs};
-use super::directory::{BackupDirectory, time_of};
+use super::directory::BackupDirectory;
 use super::location::Location;
 use super::rejoin::check_format;
 use super::state::Check;
@@ -44,7 +44,7 @@ pub(crate) fn check(directory: &Path, name: Option<&str>, config: &Config) -> Re
     let name = backups.choose(name)?;
     let master = master_keys(&config.storage)?;
     let checked = read_and_start((directory, &backups), &name, &master, config);
-    if backups.newest_whole()? == time_of(&name)
+    if backups.newest_whole()?.as_ref() == Some(&name)
         && let Err(error) = (Check { at: wall(), is_good: checked.is_ok() }).write(directory)
     {
         tracing::warn!("the result of the check is not recorded: {error:#}");

@@ -1,5 +1,6 @@
 //! The backup that a restore uses, and the steps of a restore that are the same for files and for a database.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
@@ -9,11 +10,14 @@ use iris_store_local::BackupFile;
 use iris_worker::{Cell, Generation, Revocation};
 
 use super::database::items_file;
-use super::directory::{BackupDirectory, time_of};
+use super::directory::BackupDirectory;
 use super::location::Location;
 use super::revocations;
 use super::since::{Found, Since};
 use crate::config::{self, Config};
+use crate::line::place::{is_store_used, lineage_in};
+use crate::line::succession::Lineage;
+use crate::line::{Line, Origin};
 use crate::storage::{Storage, data_key, master_keys, witness};
 
 /// Note on a backup whose key ring cannot be opened.
@@ -29,6 +33,10 @@ pub(super) struct Chosen {
     pub(super) files: Vec<BackupFile>,
     /// The backup's key ring under the current master key, so that the restored data do not depend on the previous one.
     pub(super) wrapped: Vec<u8>,
+    /// `true` if the restored data must write to no place of the real server.
+    pub(super) is_rehearsal: bool,
+    /// The lines whose records the restore repeats.
+    lineage: Lineage,
     ring: KeyRing,
     master: MasterKeys,
 }
@@ -39,6 +47,8 @@ pub struct RestoredFiles {
     pub name: String,
     /// Directory of all backups.
     pub backups: PathBuf,
+    /// Name of the newest backup of each line that counts as a copy of the restored one.
+    pub of_copies: Vec<String>,
     /// Number of the restored files.
     pub files: usize,
     pub generation: Generation,
@@ -54,7 +64,7 @@ pub struct RestoredFiles {
 
 impl Chosen {
     /// Opens the backup at `location`, or the newest one there, for the server with the section `storage`.
-    pub(super) fn open(location: Location, storage: &config::Storage) -> Result<Self> {
+    pub(super) fn open(location: Location, storage: &config::Storage, is_rehearsal: bool) -> Result<Self> {
         let backups = BackupDirectory::open(&location.directory)?;
         let name = backups.choose(location.name.as_deref())?;
         let master =
@@ -67,7 +77,18 @@ impl Chosen {
         let is_current = open.master == master.current;
         let wrapped =
             if is_current { open.wrapped } else { open.ring.wrap(&master.current, *random::<12>()?)? };
-        Ok(Self { backups, directory: location.directory, name, files, wrapped, ring: open.ring, master })
+        let lineage = Lineage::through(backups.beat_of(&name).as_ref(), &backups.notes()?);
+        Ok(Self {
+            backups,
+            directory: location.directory,
+            name,
+            files,
+            wrapped,
+            is_rehearsal,
+            lineage,
+            ring: open.ring,
+            master,
+        })
     }
 
     /// Returns the text of an error that suggests other backups.
@@ -75,9 +96,35 @@ impl Chosen {
         others(&self.backups, &self.name)
     }
 
-    /// Returns the revocations in `since` that this backup may lack.
-    pub(super) fn revocations(&self, since: &Since) -> Found {
-        since.after(time_of(&self.name).unwrap_or_default(), &self.ring, &self.master)
+    /// Returns the records in `directory` that this backup may lack.
+    pub(super) fn revocations(&self, directory: &Path) -> Found {
+        let contained = self.backups.label(&self.name).map(|label| label.contains).unwrap_or_default();
+        // Each directory has its own numbers of the beats.
+        let lineage = match &self.lineage.end {
+            Some(end) if directory != self.directory => lineage_in(directory, end),
+            _ => self.lineage.clone(),
+        };
+        Since::of(directory).missing(&contained, &lineage, &self.ring, &self.master)
+    }
+
+    /// Fills the file store of the server `config`, and returns the parts that are lost. A rehearsal leaves a store alone that
+    /// a server has used.
+    pub(super) fn restore_parts(&self, config: &Config) -> Result<Vec<String>> {
+        if self.is_rehearsal && is_store_used(config)? {
+            return Ok(Vec::new());
+        }
+        self.backups.restore_parts(&self.name, config)
+    }
+
+    fn of_copies(&self) -> Vec<String> {
+        let mut newest = BTreeMap::new();
+        for name in self.backups.names(true).unwrap_or_default() {
+            if let Some(beat) = self.backups.beat_of(&name).filter(|beat| !self.lineage.includes(Some(beat)))
+            {
+                newest.insert(beat.line, name);
+            }
+        }
+        newest.into_values().collect()
     }
 
     pub(super) fn restored(
@@ -90,6 +137,7 @@ impl Chosen {
         RestoredFiles {
             name: self.name.clone(),
             backups: self.directory.clone(),
+            of_copies: self.of_copies(),
             files: self.files.len(),
             generation,
             revocations: since.revocations.len(),
@@ -113,26 +161,30 @@ pub(super) fn check_engine(name: &str, files: &[BackupFile], storage: &config::S
     )
 }
 
-/// Gives the restored data in `storage` a new generation that is greater than `used`, and returns it. Stores the `revocations`
-/// that have to be repeated, and makes the server record later ones in the directory `backups`.
-pub(super) fn take_over(
+/// Gives the restored data in `storage` a new line, and a generation that is greater than `used`, which it returns. Stores the
+/// `revocations` that have to be repeated, and makes the server record later ones beside the `backup`.
+pub(super) fn begin_line(
     config: &Config,
     storage: &Storage,
-    backups: &Path,
+    backup: &Chosen,
     used: Generation,
     revocations: &[Revocation],
     on_unreserved: impl FnOnce(&anyhow::Error),
 ) -> Result<Generation> {
     let engine = storage.engine();
+    let backups = &backup.directory;
     let since = Since::of(backups);
     // A backup without the register gets it as at a start. The others need no configuration with their number of vnodes.
     let cell = Cell::read(&engine)?.map_or_else(|| storage.cell(config), Ok)?;
     let used = used.max(since.last_generation()).max(witness::last_generation(config, &cell));
-    // Backups on a disk that can only be read are restored, too.
-    let used = since.reserve_generation(&cell, used).unwrap_or_else(|error| {
-        on_unreserved(&error);
+    let used = if backup.is_rehearsal {
+        Line::update(&engine, |line| line.next(Origin::Rehearsal))?;
         used
-    });
+    } else {
+        Line::begin(&engine, backup.lineage.end.as_ref())?;
+        // Backups on a disk that can only be read are restored, too.
+        since.reserve_generation(&cell, used).inspect_err(on_unreserved).unwrap_or(used)
+    };
     let generation = Cell::take_next_generation(&engine, used)?;
     revocations::record_in(&engine, config.storage.directory.as_deref(), &std::path::absolute(backups)?)?;
     revocations::store(&engine, revocations)?;

@@ -1,6 +1,6 @@
 //! The directory that contains all backups. Its subdirectory `runs/` has the run files that the backups share. Each
 //! backup also has a folder of its own, named after its time. The last file that is written to a folder is `list`: it
-//! names all files of the backup and is encrypted with the data key.
+//! names all files of the backup and is encrypted with the data key. Copies of a server may share the directory (`label.rs`).
 //!
 //! If the server has lost data, the backup lacks it, too. The name of such a backup ends in `-incomplete`. The folder
 //! `since` records revocations and used generations, which a restore must not undo (`since.rs`). The file
@@ -22,6 +22,9 @@ use iris_types::Timestamp;
 use iris_worker::ClusterId;
 
 use super::database::items_file;
+use crate::line::place::{Place, notes_in};
+use crate::line::succession::Lineage;
+use crate::line::{Line, LineId};
 use crate::storage::data_key;
 
 pub(super) const LIST: &str = "list";
@@ -40,6 +43,7 @@ pub(crate) struct ListKeys {
     pub(crate) masters: MasterKeys,
     /// Another server may have the same master key, so that key proves nothing.
     pub(crate) owner: Owner,
+    pub(crate) line: Line,
 }
 
 /// The store of which backups are made.
@@ -56,10 +60,10 @@ pub(crate) enum Owner {
 pub(crate) struct UnderWay(pub(crate) PathBuf);
 
 impl ListKeys {
-    pub(super) fn of(keys: &StoreKeys, owner: Owner) -> Self {
+    pub(super) fn of(keys: &StoreKeys, owner: Owner, line: Line) -> Self {
         let OpenRing { ring, master, .. } = keys.ring();
         let previous = keys.master_keys().ok().and_then(|configured| configured.previous);
-        Self { ring, masters: MasterKeys { current: master, previous }, owner }
+        Self { ring, masters: MasterKeys { current: master, previous }, owner, line }
     }
 }
 
@@ -91,12 +95,16 @@ impl BackupDirectory {
         Ok(Self { directory: directory.to_owned(), disk })
     }
 
+    pub(super) fn path(&self) -> &Path {
+        &self.directory
+    }
+
     /// Returns the path of the folder of a single backup.
     pub(crate) fn folder(&self, name: &str) -> PathBuf {
         self.directory.join(name)
     }
 
-    /// Returns the name of the backup to use: `name` if it is given, otherwise the newest backup that lacks no data.
+    /// Returns the name of the backup to use: `name` if it is given, otherwise the real server's newest that lacks no data.
     ///
     /// # Errors
     /// There is no such backup, or it is unfinished.
@@ -104,6 +112,13 @@ impl BackupDirectory {
         let finished = self.names(true)?;
         match name {
             None => {
+                let (finished, others) = self.real_and_others()?;
+                if finished.is_empty() && !others.is_empty() {
+                    bail!(
+                        "all backups are of copies of the server; --at NAME takes one of: {}",
+                        others.join(", ")
+                    );
+                }
                 let whole = finished.iter().rposition(|name| !name.ends_with(INCOMPLETE));
                 let newer = finished.get(whole.map_or(0, |whole| whole + 1)..).unwrap_or_default();
                 if !newer.is_empty() {
@@ -138,9 +153,9 @@ impl BackupDirectory {
         Ok(names)
     }
 
-    /// Returns the time of the newest backup that lacks no data, or `None` if there is none.
-    pub(crate) fn newest_whole(&self) -> Result<Option<Timestamp>> {
-        Ok(self.names(true)?.iter().rfind(|name| !name.ends_with(INCOMPLETE)).and_then(|name| time_of(name)))
+    /// Returns the name of the real server's newest backup that lacks no data, or `None` if there is none.
+    pub(super) fn newest_whole(&self) -> Result<Option<String>> {
+        Ok(self.real_and_others()?.0.into_iter().rfind(|name| !name.ends_with(INCOMPLETE)))
     }
 
     /// Returns the number of backups to keep after the next one, for a schedule that makes one `every` so often and keeps
@@ -148,8 +163,9 @@ impl BackupDirectory {
     pub(crate) fn number_to_keep(&self, keep: u32, every: Duration, now: Timestamp) -> Result<u32> {
         let covered_ms = u64::try_from(every.saturating_mul(keep.saturating_sub(1)).as_millis());
         let covered = now.minus_millis(covered_ms.unwrap_or(u64::MAX))..=now;
-        let names = self.names(true)?;
-        let times = names.iter().filter(|name| !name.ends_with(INCOMPLETE)).filter_map(|name| time_of(name));
+        let (names, _) = self.real_and_others()?;
+        let times =
+            names.iter().filter(|name| !name.ends_with(INCOMPLETE)).filter_map(|name| self.date_of(name));
         let recent = times.filter(|time| covered.contains(time)).count();
         Ok(u32::try_from(recent + 1).unwrap_or(u32::MAX).max(keep))
     }
@@ -210,11 +226,21 @@ impl BackupDirectory {
             Owner::Database(cluster) => items_file::cluster_of(&folder) == Some(cluster),
         };
         match self.read_list(name, &keys.ring) {
-            Err(_) if is_own() => {
+            Err(_) if is_own() || self.is_of_same_data(name, &keys.line.id) => {
                 let open = data_key::read(&folder, &keys.masters).ok();
                 open.map(|open| self.read_list(name, &open.ring)).transpose()
             }
             list => list.map(Some),
+        }
+    }
+
+    /// Returns `true` for a backup from before an import, which has given the data another store and another key.
+    fn is_of_same_data(&self, name: &str, line: &LineId) -> bool {
+        match self.beat_of(name) {
+            Some(beat) => beat.line.cluster() == line.cluster(),
+            None => notes_in(&self.directory).is_ok_and(|notes| {
+                notes.iter().any(|note| note.line != *line && note.line.cluster() == line.cluster())
+            }),
         }
     }
 
@@ -245,18 +271,16 @@ impl BackupDirectory {
         self.names(false)?.iter().try_for_each(|name| self.remove(name))
     }
 
-    /// Removes all backups that are older than the newest `keep` complete ones. Backups marked `-incomplete` do not
-    /// count towards `keep`. Also removes run files that no remaining backup needs. Returns the number of removed
-    /// backups.
+    /// Removes the backups that are older than the newest `keep` complete ones. Only the directory's owner removes those of
+    /// other lines. Backups of copies, and those marked `-incomplete`, do not count towards `keep`. Also removes run files that
+    /// no remaining backup needs. Returns the number of removed backups.
     pub(crate) fn prune(&self, keep: u32, keys: &ListKeys) -> Result<usize> {
-        let lists = self.lists(keys)?;
-        let whole = lists.iter().enumerate().filter(|(_, (name, _))| !name.ends_with(INCOMPLETE));
-        let oldest = whole.rev().nth((keep as usize).saturating_sub(1)).map_or(0, |(number, _)| number);
-        let (old, kept) = lists.split_at(oldest);
-        old.iter().try_for_each(|(name, _)| self.remove(name))?;
+        let old = self.displaced(keep, &keys.line)?;
+        old.iter().try_for_each(|name| self.remove(name))?;
         self.prune_parts()?;
+        let kept = self.lists(keys)?;
         let mut needed = BTreeSet::new();
-        for (_, list) in kept {
+        for (_, list) in &kept {
             // It is unknown which run files this backup needs, so none is removed.
             let Ok(Some(files)) = list else { return Ok(old.len()) };
             needed.extend(files.iter().map(|file| file.name.as_str()));
@@ -268,6 +292,26 @@ impl BackupDirectory {
             }
         }
         Ok(old.len())
+    }
+
+    /// Returns the backups that `line` may remove, because it has `keep` newer ones.
+    fn displaced(&self, keep: u32, line: &Line) -> Result<Vec<String>> {
+        let sight = Place::Backups(self.directory.clone()).read(&line.id)?;
+        let look = sight.glance(line);
+        let is_in = |lineage: &Lineage, name: &str| lineage.includes(self.beat_of(name).as_ref());
+        let mut names = self.names(true)?;
+        if look.standing.owned().is_none() {
+            // A line that was replaced has left its earlier backups to its successor.
+            let real = Lineage::real(&sight.notes);
+            let is_real = real.end.as_ref() == Some(&line.id);
+            names.retain(|name| self.is_made_by(name, &line.id) && (is_real || !is_in(&real, name)));
+        }
+        let own = Lineage::ending_with(&look.note);
+        let whole =
+            names.iter().enumerate().filter(|(_, name)| !name.ends_with(INCOMPLETE) && is_in(&own, name));
+        let oldest = whole.rev().nth((keep as usize).saturating_sub(1)).map_or(0, |(number, _)| number);
+        names.truncate(oldest);
+        Ok(names)
     }
 
     /// Removes the folder of a backup. The list is removed first, so that the backup counts as unfinished if the
@@ -337,105 +381,4 @@ fn parse(text: &str) -> Option<Vec<BackupFile>> {
 }
 
 #[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use super::*;
-
-    #[test]
-    fn printed_list_can_be_parsed() {
-        let files = ["mark", "runs/1-2.runs"].map(|name| BackupFile {
-            name: name.to_owned(),
-            bytes: 17,
-            sha256: [0xa7; 32],
-        });
-        assert_eq!(parse(&print(&files)).unwrap(), files);
-        assert_eq!(parse("iris backup 2\n"), None);
-        assert_eq!(parse("iris backup 1\nabc 5 mark\n"), None);
-    }
-
-    #[test]
-    fn names_are_in_the_order_of_time() {
-        let times = [0, 999, 1_000, 1_800_000_000_123].map(Timestamp);
-        let names = times.map(|at| name_of(at).unwrap());
-        assert!(names.is_sorted(), "{names:?}");
-        assert_eq!(names[3], "2027-01-15T08-00-00.123Z");
-        assert_eq!(names.each_ref().map(|name| time_of(name)), times.map(Some));
-        assert_eq!(time_of("2027-01-15T08-00-00.123Z-incomplete"), Some(times[3]));
-        assert_eq!(["runs", "2027 photosZ", "2027-1-15T08-00-00.123Z"].map(time_of), [None; 3]);
-    }
-
-    fn keys() -> ListKeys {
-        let masters = iris_store::keys::MasterKey::new([9; 32]).into();
-        ListKeys { ring: DataKey::new([7; 32], KeyEpoch(1)).into(), masters, owner: Owner::Files([1; 16]) }
-    }
-
-    /// Adds a backup that has one run file, which no other backup has. If `is_whole` is `false`, the backup is marked
-    /// as lacking data. Returns the backup's name.
-    fn add(backups: &BackupDirectory, at: u64, is_whole: bool) -> String {
-        let mut name = backups.new_name(Timestamp(at)).unwrap();
-        fs::create_dir_all(backups.folder(&name)).unwrap();
-        if !is_whole {
-            name = backups.mark_incomplete(&name).unwrap();
-        }
-        let file = BackupFile { name: format!("runs/{name}"), bytes: 0, sha256: [0; 32] };
-        backups.disk.create_directory("runs").unwrap();
-        backups.disk.create(&file.name).unwrap();
-        backups.write_list(&name, &[file], &keys().ring.current).unwrap();
-        name
-    }
-
-    #[test]
-    fn backup_made_with_a_clock_that_is_behind_is_the_newest() {
-        let folder = tempfile::tempdir().unwrap();
-        let backups = BackupDirectory::make(folder.path()).unwrap();
-        let first = add(&backups, 5_000, true);
-        let second = add(&backups, 1_000, true);
-        assert!(second > first);
-        assert_eq!(backups.prune(1, &keys()).unwrap(), 1);
-        assert_eq!(backups.names(true).unwrap(), [second]);
-    }
-
-    #[test]
-    fn backups_between_the_scheduled_ones_do_not_push_out_old_ones() {
-        let folder = tempfile::tempdir().unwrap();
-        let backups = BackupDirectory::make(folder.path()).unwrap();
-        let to_keep = |now| backups.number_to_keep(3, Duration::from_secs(10), Timestamp(now)).unwrap();
-        for at in [10_000, 20_000, 30_000] {
-            add(&backups, at, true);
-        }
-        assert_eq!(to_keep(40_000), 3);
-        for at in [31_000, 32_000] {
-            add(&backups, at, true);
-        }
-        assert_eq!([5_000, 40_000, 50_000, 60_000].map(to_keep), [3, 5, 4, 3]);
-    }
-
-    #[test]
-    fn incomplete_backups_do_not_push_out_whole_ones() {
-        let folder = tempfile::tempdir().unwrap();
-        let backups = BackupDirectory::make(folder.path()).unwrap();
-        let names: Vec<String> = (1..)
-            .zip([false, true, false, true, false])
-            .map(|(at, is_whole)| add(&backups, at, is_whole))
-            .collect();
-        assert_eq!(backups.choose(None).unwrap(), names[3]);
-        assert_eq!(backups.prune(2, &keys()).unwrap(), 1);
-        assert_eq!(backups.names(true).unwrap(), names[1..]);
-        assert_eq!(backups.disk.list("runs").unwrap(), names[1..]);
-    }
-
-    #[test]
-    fn damaged_list_prevents_no_other_backup_and_no_run_file_is_removed() {
-        let folder = tempfile::tempdir().unwrap();
-        let backups = BackupDirectory::make(folder.path()).unwrap();
-        let names = [1, 2, 3].map(|at| add(&backups, at, true));
-        fs::write(backups.folder(&names[1]).join(LIST), "rot").unwrap();
-        assert_eq!(backups.known(&keys()).unwrap().len(), 2);
-        assert_eq!(backups.prune(2, &keys()).unwrap(), 1);
-        assert_eq!(backups.disk.list("runs").unwrap(), names);
-        assert_eq!(backups.prune(1, &keys()).unwrap(), 1);
-        assert_eq!(backups.disk.list("runs").unwrap(), names[2..]);
-        fs::write(backups.folder(&names[2]).join(LIST), "rot").unwrap();
-        assert!(backups.known(&keys()).is_err());
-    }
-}
+mod tests;

@@ -18,6 +18,7 @@ use super::export::file::Export;
 use crate::config::{self, Config};
 use crate::files::blocking::BlockingStore;
 use crate::files::copy::{AllParts, Present};
+use crate::line::{self, Line};
 use crate::storage::import_mark::{AWAITED, REGISTER, UNFINISHED, WHOLE, unfinished_origin};
 use crate::storage::{Storage, master_key, witness};
 
@@ -109,6 +110,8 @@ fn copy(
     let list: Vec<_> = registers.clone().into_iter().collect();
     list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
     compare(&target, runs, registers)?;
+    // The other server may go on, as after a trial.
+    Line::begin(to, None)?;
     before_release()?;
     set(to, &[(REGISTER.to_owned(), WHOLE.into())])?;
     if let Some(cell) = Cell::read(to)? {
@@ -131,7 +134,7 @@ fn compare(
         bail!("only one of the two stores has the run {name}\n  run `iris admin import` again");
     }
     let keys: BTreeSet<String> = target.registers()?.into_iter().chain(values.keys().cloned()).collect();
-    for key in keys.iter().filter(|key| *key != REGISTER) {
+    for key in keys.iter().filter(|key| ![REGISTER, line::REGISTER].contains(&key.as_str())) {
         if !values.contains_key(key)
             || to.registers.read(key)?.map(|value| value.bytes).as_ref() != values.get(key)
         {

@@ -18,7 +18,8 @@ use tokio::time::{Instant, timeout_at};
 
 use super::revocation_writer::{PendingWrite, RevocationWriter, append};
 use super::revocations::directories;
-use super::since::Since;
+use super::since::{RecordWriter, Since};
+use crate::line::places::Places;
 use crate::monitoring::status::Status;
 use crate::storage::Storage;
 
@@ -52,6 +53,7 @@ struct Dispatcher {
     /// The configured directory for the revocations of a database.
     configured: Option<PathBuf>,
     keys: Arc<StoreKeys>,
+    places: Arc<Places>,
     status: Arc<OnceLock<Arc<Status>>>,
     /// The known directories.
     writers: BTreeMap<PathBuf, RevocationWriter>,
@@ -63,13 +65,14 @@ struct Dispatcher {
 
 impl Recorder {
     /// Starts the threads that write each new revocation of `cores`, the parts of a core, to the backup directories.
-    pub(crate) fn start(cores: &[Arc<Core>], storage: &Storage) -> Result<Self> {
+    pub(crate) fn start(cores: &[Arc<Core>], storage: &Storage, places: &Arc<Places>) -> Result<Self> {
         let status = Arc::default();
         let mut dispatcher = Dispatcher {
             engine: storage.engine(),
             data: storage.data_directory().map(Path::to_owned),
             configured: storage.revocations_directory(),
             keys: Arc::clone(storage.encrypted().keys()),
+            places: Arc::clone(places),
             status: Arc::clone(&status),
             writers: BTreeMap::new(),
             recent: Vec::new(),
@@ -182,6 +185,8 @@ impl Dispatcher {
         let since = Since::of(&directory);
         let configured = self.configured.clone().filter(|configured| *configured == directory);
         let keys = Arc::clone(&self.keys);
+        let places = Arc::clone(&self.places);
+        let records = RecordWriter::new(&directory)?;
         let write = move |revocations: &[Revocation]| -> Result<()> {
             // No backup creates the folder in the configured directory. That directory is not created, because its disk may not
             // be mounted.
@@ -189,7 +194,11 @@ impl Dispatcher {
                 // If this fails, so does the write, which is reported and repeated.
                 let _ = since.make_if_missing();
             }
-            if revocations.is_empty() { Ok(()) } else { since.add(revocations, &keys.ring()) }
+            if revocations.is_empty() {
+                Ok(())
+            } else {
+                records.add(revocations, &places.line(), &keys.ring())
+            }
         };
         let writer = RevocationWriter::start(&directory, write)?;
         writer.add(&self.recent);

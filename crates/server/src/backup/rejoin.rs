@@ -24,6 +24,7 @@ use self::asking::Regions;
 use super::revocations::has_revocations_to_repeat;
 use super::source::listed;
 use crate::config::{self, Config};
+use crate::line::Line;
 use crate::node::process::clock_of_the_core;
 use crate::node::{offline_core, region_recovery};
 use crate::storage::Storage;
@@ -87,6 +88,10 @@ fn rejoin_in(
 ) -> Result<Report> {
     let engine = storage.engine();
     let cell = storage.cell(config)?;
+    ensure!(
+        !Line::read(&engine)?.is_rehearsal(),
+        "a rehearsal does not rejoin: restore again without --rehearsal"
+    );
     check(storage, &cell)?;
     let restored = RestoredCell {
         engine: &engine,

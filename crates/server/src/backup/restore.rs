@@ -10,13 +10,15 @@ use iris_store_postgres::Lease;
 use iris_types::Timestamp;
 use iris_worker::{Cell, Generation, Revocation};
 
-use super::chosen::{Chosen, RestoredFiles, take_over};
+use super::chosen::{Chosen, RestoredFiles, begin_line};
 use super::database;
 use super::location::Location;
 use super::revocations;
-use super::since::{Found, Since};
+use super::since::{Contained, Found, Since};
 use super::source::listed;
 use crate::config::{self, FILES_FOLDER};
+use crate::line::Line;
+use crate::line::place::lineage_in;
 use crate::node::region_recovery;
 use crate::storage::directory_owner::{self, LOST_AND_FOUND};
 use crate::storage::restore_mark::UNFINISHED;
@@ -102,14 +104,18 @@ pub(crate) fn finish_takeover(config: &config::Config) -> Result<()> {
     Ok(())
 }
 
-/// Stores all revocations that are recorded for a database, because the date of its backup is not known. Those that the
-/// backup contains change nothing.
+/// Makes a restored database a new line. Stores all revocations that are recorded for it, because the date of its backup is
+/// not known. Those that the backup contains change nothing.
 fn store_recorded(config: &config::Config, storage: &Storage) -> Result<Found> {
+    let restored = Line::read(&storage.engine())?;
+    Line::begin(&storage.engine(), None)?;
     let Some(directory) = storage.revocations_directory() else {
         return Ok(Found::default());
     };
     let ring = storage.encrypted().keys().ring().ring;
-    let found = Since::of(&directory).after(Timestamp(0), &ring, &master_keys(&config.storage)?);
+    let lineage = lineage_in(&directory, &restored.id);
+    let found =
+        Since::of(&directory).missing(&Contained::default(), &lineage, &ring, &master_keys(&config.storage)?);
     if !found.revocations.is_empty() {
         revocations::store(&storage.engine(), &found.revocations)?;
     }
@@ -159,11 +165,12 @@ pub fn restore_files(
     config: &config::Config,
     path: &Path,
     at: Option<&str>,
+    is_rehearsal: bool,
     used: Generation,
     on_unreserved: impl FnOnce(&anyhow::Error),
 ) -> Result<RestoredFiles> {
     ensure!(!config.storage.is_absent(), config::OF_AN_EDGE);
-    let backup = Chosen::open(Location::of(path)?.at(at)?, &config.storage)?;
+    let backup = Chosen::open(Location::of(path)?.at(at)?, &config.storage, is_rehearsal)?;
     if let Some(postgres) = &config.storage.postgres {
         return database::restore::restore(config, postgres, &backup, used, on_unreserved);
     }
@@ -174,10 +181,9 @@ pub fn restore_files(
     let own = RealDisk::open(&backups.folder(name))?;
     let lost =
         write(&Backup { shared: &backups.disk, own: &own, files }, &backup.wrapped, directory, &others)?;
-    let lost_parts = backups.restore_parts(name, config).with_context(others)?;
-    let since = backup.revocations(&Since::of(&backup.directory));
-    let generation =
-        finish(config, &backup.directory, used, &since.revocations, on_unreserved).with_context(others)?;
+    let lost_parts = backup.restore_parts(config).with_context(others)?;
+    let since = backup.revocations(&backup.directory);
+    let generation = finish(config, &backup, used, &since.revocations, on_unreserved).with_context(others)?;
     Ok(backup.restored(generation, since, lost, lost_parts))
 }
 
@@ -219,13 +225,13 @@ fn write(
 /// has to reapply. Then removes the marker file that keeps servers from starting, and returns the new generation.
 fn finish(
     config: &config::Config,
-    backups: &Path,
+    backup: &Chosen,
     used: Generation,
     revocations: &[Revocation],
     on_unreserved: impl FnOnce(&anyhow::Error),
 ) -> Result<Generation> {
     let storage = Storage::open_restored(&config.storage)?;
-    let generation = take_over(config, &storage, backups, used, revocations, on_unreserved)?;
+    let generation = begin_line(config, &storage, backup, used, revocations, on_unreserved)?;
     let disk = RealDisk::open(config.storage.directory()?)?;
     disk.remove(UNFINISHED)?;
     disk.sync_directory("")?;

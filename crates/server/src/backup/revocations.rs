@@ -33,7 +33,7 @@ const fn key_of_directories(data: Option<&Path>) -> &'static str {
 }
 
 /// Returns the directories in which the server with the data directory `data` records revocations.
-pub(super) fn directories(engine: &Engine, data: Option<&Path>) -> Result<Vec<PathBuf>> {
+pub(crate) fn directories(engine: &Engine, data: Option<&Path>) -> Result<Vec<PathBuf>> {
     // A read with proof would wait for the standbys of a database.
     let key = key_of_directories(data);
     let found = engine.registers.peek(key)?.into_iter().find(|(found, _)| found == key);

@@ -17,27 +17,35 @@ use iris_server_limits::{BACKUP_LOOK_MS, BACKUP_MS_MAX, BACKUP_RETRY_MS, BACKUP_
 use iris_types::{Monotonic, Timestamp};
 
 use super::check;
-use super::directory::{BackupDirectory, UnderWay, time_of};
+use super::directory::{BackupDirectory, UnderWay};
 use super::source::yield_to_clients;
 use super::state::{BackupState, Check};
 use super::writing::{BackupSource, source_of};
 use crate::config::{self, Config};
+use crate::line::places::Places;
 use crate::monitoring::status::{Phase, Status};
 use crate::storage::Storage;
 
-/// Starts the thread if the configuration has a schedule. It ends when the server drains. Nothing waits for it, because the
-/// next backup continues an interrupted one.
+/// Starts the thread if the configuration has a schedule, except in a rehearsal. It ends when the server drains. Nothing waits
+/// for it, because the next backup continues an interrupted one.
 pub(crate) fn start_schedule(
     config: &Config,
     storage: &Storage,
     core: &Arc<Core>,
+    places: &Arc<Places>,
     status: &Arc<Status>,
 ) -> Result<()> {
-    let source = source_of(config, storage, core);
+    let source = source_of(config, storage, core).filter(|_| !places.line().is_rehearsal());
     let Some((backup, source)) = config.backup.clone().zip(source) else { return Ok(()) }; // There is no schedule.
     status.set_backups(BackupState::new(&backup));
-    let schedule =
-        Schedule { backup, config: config.clone(), source, status: Arc::clone(status), failure: None };
+    let schedule = Schedule {
+        backup,
+        config: config.clone(),
+        source,
+        places: Arc::clone(places),
+        status: Arc::clone(status),
+        failure: None,
+    };
     #[allow(clippy::disallowed_methods, reason = "the server starts its threads")]
     std::thread::Builder::new().name("backups".to_owned()).spawn(move || schedule.run())?;
     Ok(())
@@ -47,6 +55,7 @@ struct Schedule {
     backup: config::Backup,
     config: Config,
     source: Arc<dyn BackupSource>,
+    places: Arc<Places>,
     status: Arc<Status>,
     /// First line of the error of the last backup. `None` if it has succeeded.
     failure: Option<String>,
@@ -79,7 +88,7 @@ impl Schedule {
         while self.status.phase() != Phase::Draining {
             if self.config.is_member() {
                 let newest = self.publish().newest;
-                if std::mem::replace(&mut known, newest) < newest {
+                if std::mem::replace(&mut known, newest) != newest && newest.is_some() {
                     backups.follow(newest, (wall(), now()));
                     self.failure = None;
                 }
@@ -138,6 +147,7 @@ impl Schedule {
         };
         self.failure = match self.unless_busy(back_up(&self.backup))? {
             Ok(summary) => {
+                self.places.after_backup(&self.backup.directory);
                 tracing::info!("{summary}");
                 None
             }
@@ -173,10 +183,11 @@ impl Schedule {
     /// from either directory would lack the revocations that the other core has decided.
     fn unshared(&self) -> Option<String> {
         let folder = self.config.is_member().then(|| self.source.newest_of_any_core())??;
-        let made = time_of(folder.file_name()?.to_str()?);
+        let name = folder.file_name()?.to_str();
         let is_missing = folder.parent() == Some(&self.backup.directory) && !folder.exists();
         // A newer backup may have displaced it since the database was asked.
-        let is_displaced = || BackupState::read(&self.backup).is_ok_and(|state| state.newest > made);
+        let newest = || BackupDirectory::open(&self.backup.directory)?.newest_whole();
+        let is_displaced = || newest().is_ok_and(|newest| newest.as_deref() > name);
         let problem = (is_missing && !is_displaced()).then(|| {
             format!(
                 "this core does not see the backup {}: mount the same directory on all cores",

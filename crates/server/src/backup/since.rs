@@ -1,8 +1,8 @@
 //! The folder `since` in a backup directory. It records what has happened since the backups and must survive a restore:
-//! revocations, and the generations that earlier restores have used.
+//! revocations, deletions, and the generations that earlier restores have used. It also has the notes of [`crate::line`].
 //!
-//! Its files are written only once, so they need no lock, and damage of one harms no other.
-//! `revoked-MILLISECONDS-RANDOM` is a list of revocations, encrypted with the data key. `generation-NUMBER` is empty.
+//! Each file has one writer, so it needs no lock, and its damage harms no other. `revoked-…` and `removed-…` are lists of
+//! records, encrypted with the data key ([`name`]). `generation-NUMBER` is empty.
 //!
 //! Version 0.2 reads the files `revoked-…`, and refuses a whole list for one kind that it does not know. So a list with a later
 //! kind is written to `full-revoked-…`, which 0.2 ignores. The file of the same name without `full-` then has only what 0.2
@@ -11,30 +11,34 @@
 //! `key-HEX` is the wrapped key ring under which revocations were written. A backup from before a rotation needs it to
 //! read the revocations after that rotation.
 
+mod name;
+mod writer;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
-use iris_server_files::{hexadecimal, random, write_private};
-use iris_server_limits::REVOCATIONS_MARGIN_MS;
-use iris_store::encryption::{decrypt_file, encrypt_file};
-use iris_store::key_ring::{KeyRing, MasterKeys, OpenRing};
+use iris_store::encryption::decrypt_file;
+use iris_store::key_ring::{KeyRing, MasterKeys};
 use iris_store::keys::{DataKey, KeyEpoch};
 use iris_store_local::{Disk as _, RealDisk};
-use iris_types::Timestamp;
-use iris_worker::{Cell, Generation, Revocation, Revoked};
+use iris_worker::{Cell, Generation, Revocation};
+
+pub(super) use self::name::Contained;
+use self::name::{FULL, RecordName};
+pub(super) use self::writer::RecordWriter;
+use crate::line::Beat;
+use crate::line::succession::Lineage;
 
 const SINCE: &str = "since";
-const REVOKED: &str = "revoked-";
-const FULL: &str = "full-";
 const KEY: &str = "key-";
 const GENERATION: &str = "generation-";
 
 /// The folder `since` in a backup directory. It records what must survive a restore: revocations, and the generations
 /// that earlier restores have used.
-pub(super) struct Since {
+pub(crate) struct Since {
     folder: PathBuf,
 }
 
@@ -49,15 +53,16 @@ pub(super) struct Found {
 impl Found {
     /// Adds what another folder has recorded.
     pub(super) fn extend(&mut self, other: Self) {
-        let is_new = |revocation: &Revocation| !self.revocations.contains(revocation);
-        let new: Vec<Revocation> = other.revocations.into_iter().filter(is_new).collect();
-        self.revocations.extend(new);
+        let bytes_of = |record: &Revocation| Revocation::encode_all(std::slice::from_ref(record));
+        let known: BTreeSet<_> = self.revocations.iter().map(bytes_of).collect();
+        self.revocations
+            .extend(other.revocations.into_iter().filter(|record| !known.contains(&bytes_of(record))));
         self.unreadable.extend(other.unreadable);
     }
 }
 
 impl Since {
-    pub(super) fn of(backups: &Path) -> Self {
+    pub(crate) fn of(backups: &Path) -> Self {
         Self { folder: backups.join(SINCE) }
     }
 
@@ -76,34 +81,25 @@ impl Since {
         if self.exists() { Ok(()) } else { self.make() }
     }
 
-    /// Writes revocations durably to one or two new encrypted files in the folder. Does not create a missing folder but
-    /// fails, because the backup disk may not be mounted.
-    pub(super) fn add(&self, revocations: &[Revocation], open: &OpenRing) -> Result<()> {
-        // The end of a wrapped ring is a part of its tag, which tells it from all others.
-        let tag = open.wrapped.last_chunk::<8>().context("the wrapped key is too short")?;
-        let key_file = self.folder.join(format!("{KEY}{}", hexadecimal(tag).as_str()));
-        if fs::read(&key_file).ok().as_ref() != Some(&open.wrapped) {
-            write_private(&key_file, &open.wrapped)?;
+    /// Returns the records in the folder whose beats pass `is_known`.
+    pub(super) fn present(&self, is_known: impl Fn(Option<&Beat>) -> bool) -> Result<Contained> {
+        let mut present = Contained::default();
+        for record in self.names()?.iter().filter_map(|name| RecordName::parse(name)) {
+            if is_known(record.beat.as_ref()) {
+                present.add(&record);
+            }
         }
-        let key = &open.ring.current;
-        let newest = revocations.iter().map(|revocation| revocation.at).max().unwrap_or_default();
-        let name = format!("{REVOKED}{}-{}", newest.0, hexadecimal(&*random::<8>()?).as_str());
-        let known: Vec<Revocation> = revocations.iter().filter_map(as_known_to_0_2).collect();
-        // The full list comes first, so that a crash in between leaves no partial list that passes for a whole one.
-        if known != revocations {
-            self.write_list(&format!("{FULL}{name}"), revocations, key)?;
-        }
-        if known.is_empty() { Ok(()) } else { self.write_list(&name, &known, key) }
+        Ok(present)
     }
 
-    fn write_list(&self, name: &str, revocations: &[Revocation], key: &DataKey) -> Result<()> {
-        let bytes = encrypt_file(key, name, *random::<12>()?, &Revocation::encode_all(revocations))?;
-        write_private(&self.folder.join(name), &bytes)
-    }
-
-    /// Reads the recorded revocations that may be missing from a backup made at the time `made`. `ring` is that of
-    /// the backup.
-    pub(super) fn after(&self, made: Timestamp, ring: &KeyRing, masters: &MasterKeys) -> Found {
+    /// Reads the records of `lineage` that are not `contained` in a backup. `ring` is that of the backup.
+    pub(super) fn missing(
+        &self,
+        contained: &Contained,
+        lineage: &Lineage,
+        ring: &KeyRing,
+        masters: &MasterKeys,
+    ) -> Found {
         let mut found = Found::default();
         let names = self.names().unwrap_or_else(|error| {
             found.unreadable.push(format!("{error:#}"));
@@ -116,7 +112,9 @@ impl Since {
             rings.flat_map(|ring| std::iter::once(ring.current).chain(ring.previous)).collect();
         let partial: BTreeSet<&str> = names.iter().filter_map(|name| name.strip_prefix(FULL)).collect();
         let whole = names.iter().filter(|name| !partial.contains(name.as_str()));
-        for name in whole.filter(|name| is_contained(name, made) == Some(false)) {
+        let is_missing =
+            |record: RecordName<'_>| lineage.includes(record.beat.as_ref()) && !contained.has(&record);
+        for name in whole.filter(|name| RecordName::parse(name).is_some_and(is_missing)) {
             let file = self.folder.join(name);
             match read_revocations(&file, name, &keys, ring.oldest_epoch()) {
                 Ok(revocations) => found.revocations.extend(revocations),
@@ -126,10 +124,11 @@ impl Since {
         found
     }
 
-    /// Removes the files with revocations that no restore needs, because even the oldest backup contains them. `made`
-    /// is the time of that backup.
-    pub(super) fn prune(&self, made: Timestamp) -> Result<()> {
-        for name in self.names()?.iter().filter(|name| is_contained(name, made) == Some(true)) {
+    /// Removes the records that no restore needs, because each of the `backups` contains them.
+    pub(super) fn prune(&self, backups: &[Contained]) -> Result<()> {
+        let is_in_all =
+            |record: RecordName<'_>| !backups.is_empty() && backups.iter().all(|backup| backup.has(&record));
+        for name in self.names()?.iter().filter(|name| RecordName::parse(name).is_some_and(is_in_all)) {
             fs::remove_file(self.folder.join(name))?;
         }
         Ok(())
@@ -160,29 +159,16 @@ impl Since {
         }
     }
 
-    fn names(&self) -> Result<Vec<String>> {
+    pub(crate) fn file(&self, name: &str) -> PathBuf {
+        self.folder.join(name)
+    }
+
+    pub(crate) fn names(&self) -> Result<Vec<String>> {
         let name =
             |entry: std::io::Result<fs::DirEntry>| Ok(entry?.file_name().to_string_lossy().into_owned());
         let names: std::io::Result<_> = fs::read_dir(&self.folder).and_then(|all| all.map(name).collect());
         names.with_context(|| format!("cannot read {}", self.folder.display()))
     }
-}
-
-/// Returns the revocation in a form that version 0.2 reads. Returns `None` if the data of 0.2 lack what it withdraws.
-fn as_known_to_0_2(revocation: &Revocation) -> Option<Revocation> {
-    let revoked = match &revocation.revoked {
-        Revoked::AllTokens
-        | Revoked::Token { .. }
-        | Revoked::Device(_)
-        | Revoked::Link
-        | Revoked::Credentials
-        | Revoked::Account
-        | Revoked::RolesAbove(_)
-        | Revoked::Erased => revocation.revoked.clone(),
-        Revoked::RetiredDevice(device) => Revoked::Device(device.clone()),
-        Revoked::ApiKey(_) | Revoked::Manager | Revoked::Provider | Revoked::Hook { .. } => return None,
-    };
-    Some(Revocation { user: revocation.user.clone(), at: revocation.at, revoked })
 }
 
 /// Reads the file with this `name`. Several of `keys` may have its epoch, because a restore begins another history.
@@ -205,25 +191,27 @@ fn read_revocations(file: &Path, name: &str, keys: &[DataKey], oldest: KeyEpoch)
     Ok(Revocation::decode_all(plain.into())?)
 }
 
-/// Returns `Some(true)` if a backup made at the time `made` certainly contains all revocations in the file `name`, and
-/// `Some(false)` if it may not. Returns `None` if `name` is not a completely written file of revocations.
-fn is_contained(name: &str, made: Timestamp) -> Option<bool> {
-    let name = name.strip_prefix(FULL).unwrap_or(name);
-    let (newest, rest) = name.strip_prefix(REVOKED)?.split_once('-')?;
-    let newest = Timestamp(newest.parse().ok()?);
-    (!rest.contains('.')).then_some(made.millis_since(newest) > REVOCATIONS_MARGIN_MS)
-}
-
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
 
+    use iris_store::key_ring::OpenRing;
     use iris_store::keys::MasterKey;
     use iris_types::hook::HookHash;
-    use iris_types::{ConversationId, DeviceId, UserId};
+    use iris_types::{ConversationId, DeviceId, Timestamp, UserId};
     use iris_worker::account::KeyId;
+    use iris_worker::{ClusterId, Revoked};
 
     use super::*;
+    use crate::line::Line;
+
+    fn line() -> Line {
+        Line::first(ClusterId([1; 8]))
+    }
+
+    fn read_all(since: &Since, ring: &KeyRing, masters: &MasterKeys) -> Found {
+        since.missing(&Contained::default(), &Lineage::default(), ring, masters)
+    }
 
     fn masters(byte: u8) -> MasterKeys {
         MasterKey::new([byte; 32]).into()
@@ -244,6 +232,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let key = ring(1);
         let since = Since::of(folder.path());
+        let writer = RecordWriter::new(folder.path()).unwrap();
         since.make().unwrap();
         let of_bob = |revoked| Revocation { user: UserId::new("bob").unwrap(), at: Timestamp(5), revoked };
         let stolen = Revoked::Device(DeviceId::new("stolen").unwrap());
@@ -258,7 +247,7 @@ mod tests {
             Revoked::Provider,
         ]
         .map(of_bob);
-        since.add(&all, &key).unwrap();
+        writer.add(&all, &line(), &key).unwrap();
 
         let mut read_by_0_2 = Vec::new();
         for name in since.names().unwrap().iter().filter(|name| name.starts_with("revoked-")) {
@@ -267,11 +256,11 @@ mod tests {
             read_by_0_2.extend(Revocation::decode_all(plain.into()).unwrap());
         }
         assert_eq!(read_by_0_2, [stolen, Revoked::Device(old), Revoked::AllTokens].map(of_bob));
-        let found = since.after(Timestamp(0), &key.ring, &masters(1));
+        let found = read_all(&since, &key.ring, &masters(1));
         assert_eq!(found.revocations, all);
         assert!(found.unreadable.is_empty(), "{:?}", found.unreadable);
 
-        since.prune(Timestamp(6 + REVOCATIONS_MARGIN_MS)).unwrap();
+        since.prune(&[since.present(|_| true).unwrap()]).unwrap();
         assert!(since.names().unwrap().iter().all(|name| name.starts_with(KEY)), "both lists are removed");
     }
 
@@ -279,11 +268,12 @@ mod tests {
     fn backup_from_before_a_rotation_gets_the_revocations_after_it() {
         let folder = tempfile::tempdir().unwrap();
         let since = Since::of(folder.path());
+        let writer = RecordWriter::new(folder.path()).unwrap();
         since.make().unwrap();
-        since.add(&of(5), &ring(1)).unwrap();
-        since.add(&of(6), &ring(2)).unwrap();
+        writer.add(&of(5), &line(), &ring(1)).unwrap();
+        writer.add(&of(6), &line(), &ring(2)).unwrap();
         let count = |backup: u8, master: u8| {
-            let found = since.after(Timestamp(0), &ring(backup).ring, &masters(master));
+            let found = read_all(&since, &ring(backup).ring, &masters(master));
             (found.revocations.len(), found.unreadable.len())
         };
         assert_eq!(count(1, 2), (2, 0));
@@ -292,16 +282,21 @@ mod tests {
     }
 
     #[test]
-    fn only_revocations_from_long_before_the_oldest_backup_are_left_out_and_removed() {
+    fn only_records_from_before_a_backup_are_left_out_and_removed_whatever_their_times() {
         let folder = tempfile::tempdir().unwrap();
         let key = ring(1);
         let since = Since::of(folder.path());
-        assert!(since.add(&of(5), &key).is_err(), "the folder is missing");
+        let writer = RecordWriter::new(folder.path()).unwrap();
+        assert!(writer.add(&of(5), &line(), &key).is_err(), "the folder is missing");
         since.make().unwrap();
-        [5, 6].into_iter().for_each(|at| since.add(&of(at), &key).unwrap());
-        let made = Timestamp(6 + REVOCATIONS_MARGIN_MS);
-        assert_eq!(since.after(made, &key.ring, &masters(1)).revocations, of(6));
-        since.prune(made).unwrap();
-        assert_eq!(since.after(Timestamp(0), &key.ring, &masters(1)).revocations, of(6));
+        writer.add(&of(u64::MAX), &line(), &key).unwrap();
+        let older = since.present(|_| true).unwrap();
+        writer.add(&of(6), &line(), &key).unwrap();
+        let newer = since.present(|_| true).unwrap();
+        assert_eq!(since.missing(&older, &Lineage::default(), &key.ring, &masters(1)).revocations, of(6));
+        since.prune(&[Contained::default(), newer.clone()]).unwrap();
+        assert_eq!(read_all(&since, &key.ring, &masters(1)).revocations.len(), 2, "one backup has no label");
+        since.prune(&[older, newer]).unwrap();
+        assert_eq!(read_all(&since, &key.ring, &masters(1)).revocations, of(6));
     }
 }

@@ -18,6 +18,7 @@ use super::directory::{BackupDirectory, ListKeys, Owner};
 use super::user_files::{Occasion, UserFiles};
 use super::writing::{BackupSource, Contents};
 use crate::config::Config;
+use crate::line::Line;
 use crate::storage::Storage;
 
 /// Maximum number of lines, such as names of damaged files, that an error message lists. Further ones are only counted.
@@ -125,7 +126,7 @@ impl BackupSource for Source {
     }
 
     fn list_keys(&self) -> Result<ListKeys> {
-        Ok(ListKeys::of(&self.keys, Owner::Files(self.engine.store_id())))
+        Ok(ListKeys::of(&self.keys, Owner::Files(self.engine.store_id()), Line::read(&self.encrypted)?))
     }
 
     fn write(&self, backups: &BackupDirectory, name: &str, known: &BTreeSet<BackupFile>) -> Result<Contents> {

@@ -62,7 +62,8 @@ impl BackupState {
 
     /// Reads the state from the backup directory.
     pub(crate) fn read(config: &config::Backup) -> Result<Self> {
-        let newest = BackupDirectory::open(&config.directory)?.newest_whole()?;
+        let backups = BackupDirectory::open(&config.directory)?;
+        let newest = backups.newest_whole()?.and_then(|name| backups.date_of(&name));
         Ok(Self { newest, check: Check::read(&config.directory), ..Self::new(config) })
     }
 
@@ -73,11 +74,10 @@ impl BackupState {
             return Some(format!("the last backup has failed: {failure}"));
         }
         let newest = self.newest?;
-        // Names of backups never go back. So all later ones are dated in the future too, and none would look overdue.
         if newest.millis_since(now) > BACKUP_MS_MAX {
             return Some(format!(
                 "the newest backup is dated in the future, {}, so its age is unknown: \
-                 set the clock, or move the backups with such dates out of their directory",
+                 set the clock, and make a backup",
                 date(newest)
             ));
         }

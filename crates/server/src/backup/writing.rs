@@ -12,7 +12,7 @@ use iris_store::key_ring::OpenRing;
 use iris_store_local::BackupFile;
 
 use super::database::source::DatabaseSource;
-use super::directory::{self, BackupDirectory, ListKeys};
+use super::directory::{BackupDirectory, ListKeys};
 use super::revocations;
 use super::since::Since;
 use super::source::{Source, listed};
@@ -101,10 +101,8 @@ pub(crate) trait BackupSource: Send + Sync {
             );
         }
         let removed = keep.map_or(Ok(0), |keep| backups.prune(keep, &self.list_keys()?))?;
-        if let Some(oldest) = backups.names(true)?.first().and_then(|name| directory::time_of(name))
-            && !self.has_other_backups(to)
-        {
-            Since::of(to).prune(oldest)?;
+        if !self.has_other_backups(to) {
+            backups.prune_records()?;
         }
         let removed = if removed > 0 { format!(", {removed} older ones removed") } else { String::new() };
         // Its list names the missing files, too, so the pruning has removed no copy of them.
@@ -121,9 +119,11 @@ pub(crate) trait BackupSource: Send + Sync {
             bail!("{} is the data directory: give another one, best on another disk", to.display());
         }
         let backups = BackupDirectory::make(to)?;
-        let known = backups.known(&self.list_keys()?)?;
+        let keys = self.list_keys()?;
+        let known = backups.known(&keys)?;
         backups.remove_unfinished()?;
         Since::of(to).make()?;
+        let label = backups.new_label(&keys.line, wall())?;
         // This comes first, so that each revocation is in the backup, or is recorded beside it.
         if let Err(error) = revocations::record_in(self.encrypted(), self.data_directory(), to) {
             // A server that cannot write its own disk needs a backup most.
@@ -131,7 +131,10 @@ pub(crate) trait BackupSource: Send + Sync {
         }
         let name = backups.new_name(wall())?;
         let done = self.user_files().add_to(&backups, &name, || self.write(&backups, &name, &known));
-        let done = done.and_then(|(contents, parts)| finish(&backups, &name, contents, parts));
+        let done = done.and_then(|(contents, parts)| {
+            backups.write_label(&name, &label)?;
+            finish(&backups, &name, contents, parts)
+        });
         if done.is_err() {
             // An unfinished backup may have filled the disk. If its removal fails, the next backup removes it.
             let _ = backups.remove_unfinished();

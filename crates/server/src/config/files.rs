@@ -151,7 +151,7 @@ impl Config {
     }
 
     /// Returns the folder for files in the data directory of a single server. Other nodes could not reach that of a core.
-    fn files_beside_data(&self) -> Option<PathBuf> {
+    pub(crate) fn files_beside_data(&self) -> Option<PathBuf> {
         Some(self.storage.directory.as_ref().filter(|_| self.cluster.is_none())?.join(FILES_FOLDER))
     }
 

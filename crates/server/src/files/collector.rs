@@ -4,36 +4,40 @@
 //! or has not come in time, and only then are the parts deleted. A *sweep* deletes old parts that have no row, which an
 //! interrupted collection or a restore leaves behind. Every core does both, and none depends on another's progress.
 //!
-//! A file that cannot be deleted holds up no other. It has no row any more, so the collector remembers it.
+//! A file that cannot be deleted holds up no other. It has no row any more, so the collector remembers it. It does the
+//! same while this server does not own the store, because a copy of the data lacks rows that the real server has.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
-use bytes::Bytes;
 use futures_util::TryStreamExt as _;
 use iris_admin::operator::Operator;
 use iris_file_store::FileStore;
 use iris_server_files::wall;
 use iris_server_limits::{
-    FILE_COLLECTION_MS, FILE_COLLECTION_RETRY_MS, FILE_SWEEP_MS, FILES_UNDELETED_MAX, ORPHAN_FILE_MS,
+    FILE_COLLECTION_MS, FILE_COLLECTION_RETRY_MS, FILE_SCAN_ROWS_MAX, FILE_SWEEP_MS, FILES_UNDELETED_MAX,
+    ORPHAN_FILE_MS,
 };
 use iris_types::files::StoredFile;
 use iris_types::placement::name_hash;
 use iris_types::{ErrorCode, Timestamp};
 use iris_worker::ClusterId;
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, FileCursor, ListedFile};
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
+
+use crate::line::place::owner_text;
+use crate::line::watch::Owned;
 
 /// The pause after a collection is at least this many times as long as the collection, so that many files cost little.
 const PAUSE_FACTOR: u32 = 20; // layout
 
 /// The collector of one cell's files.
 #[derive(Clone)]
-pub(crate) struct Collector {
+pub(crate) struct Collector<O> {
     store: FileStore,
-    /// Id of the cell's data, as the store knows its owner.
-    owner: Bytes,
+    cluster: ClusterId,
+    ownership: O,
     /// Files whose deletion has failed, in the order of their next attempts.
     undeleted: VecDeque<StoredFile>,
 }
@@ -41,9 +45,24 @@ pub(crate) struct Collector {
 /// Hashes of the files that have a row. A collision only keeps a file that is not needed.
 type Needed = BTreeSet<u64>;
 
-impl Collector {
-    pub(crate) fn new(store: FileStore, cluster: ClusterId) -> Self {
-        Self { store, owner: format!("{cluster}\n").into(), undeleted: VecDeque::new() }
+/// The collector's view of the ownership of its store.
+pub(crate) trait Ownership {
+    /// Reads the notes in the store. Returns `None` if this server may not delete there now.
+    async fn owned(&self) -> Result<Option<Owned>>;
+
+    /// Waits until an operator makes this server the owner.
+    async fn taken_over(&self);
+
+    /// Takes note that the data have no file at all.
+    async fn found_no_rows(&self) -> Result<()>;
+
+    /// Takes note of the number of files without a row that a sweep has found.
+    fn found_unknown(&self, count: usize);
+}
+
+impl<O: Ownership> Collector<O> {
+    pub(crate) fn new(store: FileStore, cluster: ClusterId, ownership: O) -> Self {
+        Self { store, cluster, ownership, undeleted: VecDeque::new() }
     }
 
     /// Collects now, and then from time to time. It never returns.
@@ -55,7 +74,7 @@ impl Collector {
             let sweeps = began >= next_sweep;
             let result = self.collect(core, sweeps, wall()).await;
             match &result {
-                Ok(()) if sweeps => next_sweep = began + Duration::from_millis(FILE_SWEEP_MS),
+                Ok(true) => next_sweep = began + Duration::from_millis(FILE_SWEEP_MS),
                 // A cluster that is starting fails once.
                 Err(error) if retry_ms > FILE_COLLECTION_RETRY_MS => {
                     tracing::warn!("files that are no longer needed are not deleted yet: {error:#}");
@@ -71,7 +90,9 @@ impl Collector {
             let pause = Duration::from_millis(pause_ms).max(busy);
             let next = Instant::now() + pause.min(Duration::from_millis(FILE_SWEEP_MS));
             while Instant::now() < next {
-                tokio::time::sleep(Duration::from_millis(FILE_COLLECTION_RETRY_MS)).await;
+                // Either end of the wait is a reason to try again.
+                let _ = timeout(Duration::from_millis(FILE_COLLECTION_RETRY_MS), self.ownership.taken_over())
+                    .await;
                 self.repeat_deletions().await;
             }
         }
@@ -79,16 +100,23 @@ impl Collector {
 
     /// Deletes the remembered files, until one fails again. That one goes to the end of the queue.
     async fn repeat_deletions(&mut self) {
-        while let Some(file) = self.undeleted.pop_front() {
-            if self.store.remove(file).await.is_err() {
-                return self.undeleted.push_back(file);
+        while !self.undeleted.is_empty()
+            && let Ok(Some(owned)) = self.ownership.owned().await
+        {
+            for _ in 0..FILE_SCAN_ROWS_MAX {
+                let Some(file) = self.undeleted.pop_front() else { return }; // All are deleted.
+                if self.remove(file, &owned).await.is_err() {
+                    return self.undeleted.push_back(file);
+                }
             }
         }
     }
 
-    /// Collects all files, and then sweeps if `sweeps` is set. It does not sweep unless it has read every row.
-    async fn collect(&mut self, core: &impl Operator, sweeps: bool, now: Timestamp) -> Result<()> {
+    /// Collects all files, and then sweeps if `sweeps` is set. It does not sweep unless it has read every row. Returns `true` if
+    /// it has swept, and no orphan waits for the ownership.
+    async fn collect(&mut self, core: &impl Operator, sweeps: bool, now: Timestamp) -> Result<bool> {
         let mut needed = Needed::new();
+        let mut has_rows = false;
         let mut deleted = 0;
         let mut cursor = Some(FileCursor::default());
         while let Some(from) = cursor {
@@ -96,72 +124,121 @@ impl Collector {
                 Ok(AccountAnswer::Files { files, next }) => (files, next),
                 // The format of the data has no files yet.
                 Err(AccountRefusal::Other(refusal)) if refusal.code == ErrorCode::UnknownOpcode => {
-                    return Ok(());
+                    return Ok(sweeps);
                 }
                 Err(refusal) => bail!("cannot read their rows: {refusal}"),
                 Ok(_) => bail!("cannot read their rows"),
             };
+            has_rows |= !files.is_empty();
+            let mut released = Vec::new();
             for ListedFile { stored, uploader, other } in files {
                 // If a conversation cannot answer, its files stay until the next collection.
                 let answer = core.ask(&uploader, AccountCall::CollectFile { stored, other }).await;
                 if answer == Ok(AccountAnswer::Collected { is_released: true }) {
-                    deleted += self.delete([stored]).await?;
+                    released.push(stored);
                 } else {
                     needed.insert(hash(stored));
                 }
             }
+            deleted += self.delete(&released).await?;
             cursor = next;
         }
-        if !needed.is_empty() && self.store.owner().await?.is_none() {
-            self.store.claim(self.owner.clone()).await?;
+        if !has_rows {
+            self.ownership.found_no_rows().await?;
         }
-        if sweeps {
-            deleted += self.sweep(&needed, now).await.context("cannot sweep")?;
+        self.claim(has_rows).await?;
+        let orphans =
+            if sweeps { self.orphans(&needed, now).await.context("cannot sweep")? } else { Vec::new() };
+        let may_sweep = orphans.is_empty() || self.ownership.owned().await?.is_some();
+        for batch in orphans.chunks(FILE_SCAN_ROWS_MAX).filter(|_| may_sweep) {
+            deleted += self.delete(batch).await?;
         }
         if deleted > 0 {
             tracing::info!("deleted files that are no longer needed: {deleted}");
         }
+        Ok(sweeps && may_sweep)
+    }
+
+    /// Names these data in the object `owner`, unless the store may have the files of others.
+    async fn claim(&self, has_rows: bool) -> Result<()> {
+        let is_ours = match self.store.owner().await? {
+            Some(owner) => owner == format!("{}\n", self.cluster),
+            None => has_rows,
+        };
+        if is_ours && self.ownership.owned().await?.is_some() {
+            self.store.set_owner(owner_text(&self.cluster.to_string())).await?;
+        }
         Ok(())
     }
 
-    /// Deletes the files that had no row in a scan which began at `now`, unless they are young. Returns their number.
-    async fn sweep(&mut self, needed: &Needed, now: Timestamp) -> Result<usize> {
+    /// Returns the files that had no row in a scan which began at `now`, unless they are young.
+    async fn orphans(&self, needed: &Needed, now: Timestamp) -> Result<Vec<StoredFile>> {
         let mut orphans = BTreeSet::new();
         let mut parts = self.store.all_parts();
         while let Some((file, _)) = parts.try_next().await? {
-            if now.millis_since(file.created_at) > ORPHAN_FILE_MS && !needed.contains(&hash(file)) {
+            if !needed.contains(&hash(file)) {
                 orphans.insert(file);
             }
         }
+        self.ownership.found_unknown(orphans.len());
+        orphans.retain(|file| now.millis_since(file.created_at) > ORPHAN_FILE_MS);
         // To a server with other data, or with none, all files look like orphans.
-        if !orphans.is_empty() && self.store.owner().await?.as_ref() != Some(&self.owner) {
+        if !orphans.is_empty() && !self.has_store_alone().await? {
             tracing::warn!(
                 "files without a row are kept, because the file store is not known to belong to these data: {}; see docs/files.md",
                 orphans.len()
             );
-            return Ok(0);
+            orphans.clear();
         }
-        self.delete(orphans).await
+        Ok(orphans.into_iter().collect())
+    }
+
+    /// Returns `true` if the store names these data, and has no note of a server with other data.
+    async fn has_store_alone(&self) -> Result<bool> {
+        let cluster = self.cluster.to_string();
+        let is_named = self.store.owner().await?.is_some_and(|owner| owner.starts_with(cluster.as_bytes()));
+        Ok(is_named && self.store.note_names().await?.iter().all(|name| name.starts_with(&cluster)))
     }
 
     /// Deletes files that have no row, and returns the number of those that are gone. It fails only if the whole store does.
-    async fn delete(&mut self, files: impl IntoIterator<Item = StoredFile>) -> Result<usize> {
+    async fn delete(&mut self, files: &[StoredFile]) -> Result<usize> {
+        let mut left = files.iter().copied();
+        let result = self.delete_while_possible(&mut left).await;
+        left.for_each(|file| self.remember(file));
+        result
+    }
+
+    async fn delete_while_possible(
+        &mut self,
+        files: &mut impl ExactSizeIterator<Item = StoredFile>,
+    ) -> Result<usize> {
+        let owned = if files.len() > 0 { self.ownership.owned().await? } else { None };
+        let Some(owned) = owned else { return Ok(0) }; // A listed problem says why.
         let mut deleted = 0;
         for file in files {
-            if let Err(error) = self.store.remove(file).await {
+            if let Err(error) = self.remove(file, &owned).await {
                 // One line stands for all that fail.
                 if self.undeleted.is_empty() {
                     tracing::warn!("a file that is no longer needed is not deleted yet: {error}");
                 }
-                if self.undeleted.len() < FILES_UNDELETED_MAX && !self.undeleted.contains(&file) {
-                    self.undeleted.push_back(file);
-                }
+                self.remember(file);
                 self.store.owner().await?;
             } else {
                 deleted += 1;
             }
         }
         Ok(deleted)
+    }
+
+    async fn remove(&self, file: StoredFile, _: &Owned) -> Result<()> {
+        Ok(self.store.remove(file).await?)
+    }
+
+    /// Queues a file for another attempt. If the queue is full, a sweep finds the file.
+    fn remember(&mut self, file: StoredFile) {
+        if self.undeleted.len() < FILES_UNDELETED_MAX && !self.undeleted.contains(&file) {
+            self.undeleted.push_back(file);
+        }
     }
 }
 
@@ -178,6 +255,7 @@ mod tests {
     use iris_types::{CellId, Refusal, UserId};
 
     use super::*;
+    use crate::line::watch::Standing;
 
     const NOW: Timestamp = Timestamp(10 * ORPHAN_FILE_MS);
     /// The times at which the files in the store were created. They stand for the files.
@@ -221,6 +299,39 @@ mod tests {
         }
     }
 
+    impl Ownership for Standing {
+        async fn owned(&self) -> Result<Option<Owned>> {
+            Ok(Self::owned(*self))
+        }
+
+        async fn found_no_rows(&self) -> Result<()> {
+            Ok(())
+        }
+
+        async fn taken_over(&self) {}
+
+        fn found_unknown(&self, _: usize) {}
+    }
+
+    #[tokio::test]
+    async fn copy_deletes_nothing_until_it_owns_the_store() {
+        let folder = tempfile::tempdir().unwrap();
+        let store = FileStore::in_directory(folder.path(), CellId(0), Access::default()).unwrap();
+        for ms in [RELEASED, OLD_ORPHAN] {
+            store.put(file(ms), 0, "part".into()).await.unwrap();
+        }
+        store.set_owner("0101010101010101\n".into()).await.unwrap();
+        let mut collector = Collector::new(store.clone(), ClusterId([1; 8]), Standing::Copy);
+        for (standing, files, left) in [(Standing::Copy, &[RELEASED][..], 2), (Standing::Owner, &[], 0)] {
+            collector.ownership = standing;
+            let has_swept =
+                collector.collect(&Rows { files, is_second_readable: true }, true, NOW).await.unwrap();
+            collector.repeat_deletions().await;
+            assert_eq!(store.all_parts().try_collect::<Vec<_>>().await.unwrap().len(), left);
+            assert_eq!(has_swept, left == 0);
+        }
+    }
+
     /// Collects a store with all files, which `owner` has claimed. Returns the success, and the files that are left.
     async fn left_by(rows: Rows, owner: Option<&'static str>) -> (bool, Vec<u64>) {
         let folder = tempfile::tempdir().unwrap();
@@ -229,9 +340,10 @@ mod tests {
             store.put(file(ms), 0, "part".into()).await.unwrap();
         }
         if let Some(owner) = owner {
-            store.claim(owner.into()).await.unwrap();
+            store.set_owner(owner.into()).await.unwrap();
         }
-        let result = Collector::new(store.clone(), ClusterId([1; 8])).collect(&rows, true, NOW).await;
+        let result =
+            Collector::new(store.clone(), ClusterId([1; 8]), Standing::Owner).collect(&rows, true, NOW).await;
         let parts = store.all_parts().map_ok(|(file, _)| file.created_at.0);
         let mut left: Vec<u64> = parts.try_collect().await.unwrap();
         left.sort_unstable();
@@ -251,7 +363,7 @@ mod tests {
         store.put(file(OLD_ORPHAN), 0, "part".into()).await.unwrap();
         let obstacle = folder.path().join("0").join(file(RELEASED).to_string());
         std::fs::write(&obstacle, "no folder").unwrap();
-        let mut collector = Collector::new(store.clone(), ClusterId([1; 8]));
+        let mut collector = Collector::new(store.clone(), ClusterId([1; 8]), Standing::Owner);
         collector
             .collect(&Rows { files: &[RELEASED, KEPT], is_second_readable: true }, true, NOW)
             .await

@@ -7,6 +7,7 @@ use super::copy::{Copied, copy_missing, copy_sealed};
 use super::progress::{Losses, Progress};
 use super::rows::{Rows, with_rows};
 use crate::config::Config;
+use crate::line::place::hand_over_store;
 use crate::storage::directory_owner;
 
 /// The result of [`move_files`].
@@ -37,7 +38,12 @@ pub fn move_files(from: &Config, to: &Config) -> Result<Moved> {
         source.place()
     );
     to.file_directory().as_deref().map(directory_owner::check_new).transpose()?;
-    with_rows(from, |rows| copy_all(rows, &source, &target))
+    let moved = with_rows(from, |rows| copy_all(rows, &source, &target))?;
+    if moved.is_final {
+        hand_over_store(from, to)
+            .context("the files are copied, but the new store has no owner: repeat the command")?;
+    }
+    Ok(moved)
 }
 
 fn copy_all(rows: Rows<'_>, source: &BlockingStore, target: &BlockingStore) -> Result<Moved> {

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::Result;
 use bytes::Bytes;
 use iris_admin::problem::Subject;
-use iris_edge::{ApiReply, FileService, TokenError, sign_ticket, verify_ticket};
+use iris_edge::{ApiReply, CoreLink, FileService, TokenError, sign_ticket, verify_ticket};
 use iris_file_store::{FileStore, FileStoreError};
 use iris_http::{ApiResponse, FileAction, FileGate, FileProblem, FileRequest, PartMemory};
 use iris_http_api::TokenSecrets as _;
@@ -29,6 +29,8 @@ struct Service {
     credentials: Arc<Credentials>,
     budget: Arc<Budget>,
     runtime: Handle,
+    status: Arc<Status>,
+    own: CellId,
 }
 
 /// The store of one cell, and its state.
@@ -61,6 +63,7 @@ pub(crate) fn start(
     config: &Config,
     credentials: &Arc<Credentials>,
     status: &Arc<Status>,
+    cores: Arc<dyn CoreLink>,
 ) -> Result<Option<Arc<dyn FileService>>> {
     let mut stores = BTreeMap::new();
     let disk_room = Arc::new(DiskRoom::default());
@@ -79,8 +82,18 @@ pub(crate) fn start(
     let runtime = watch::start(stores.values().map(|store| store.files.clone()).collect())?;
     let on_disk = stores.values().filter(|store| store.files.directory().is_some());
     runtime.spawn(watch_disk(on_disk.cloned().collect(), disk_room, Arc::clone(status)));
+    if let Some(own) = stores.get(&config.cells().own()).filter(|_| !config.role.has_core()) {
+        runtime.spawn(watch::expect_notes(own.files.clone(), cores, Arc::clone(status)));
+    }
     let credentials = Arc::clone(credentials);
-    Ok(Some(Arc::new(Service { stores, credentials, budget: Arc::default(), runtime })))
+    Ok(Some(Arc::new(Service {
+        stores,
+        credentials,
+        budget: Arc::default(),
+        runtime,
+        status: Arc::clone(status),
+        own: config.cells().own(),
+    })))
 }
 
 /// Follows the state of the one directory that `stores` share.
@@ -110,6 +123,11 @@ impl FileGate for Service {
 
     fn reserve(&self, grant: &FileGrant, action: FileAction) -> Result<PartMemory, FileProblem> {
         let store = self.stores.get(&grant.cell).ok_or(FileProblem::Off)?;
+        if grant.cell == self.own
+            && self.status.file_store().is_some_and(|state| !state.serves(grant.is_upload))
+        {
+            return Err(FileProblem::Unavailable);
+        }
         let share = self.budget.take(grant.user_hash).ok_or(FileProblem::Busy)?;
         let claim = match (action, &store.room) {
             (FileAction::Put(part), Some(room)) => {

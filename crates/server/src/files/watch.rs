@@ -1,18 +1,23 @@
 //! Looks at the file stores, so that their failures are known before somebody needs a file.
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
 use futures_util::future::join_all;
 use iris_admin::problem::{Problem, Subject};
+use iris_edge::CoreLink;
 use iris_file_store::FileStore;
 use iris_server_limits::{DEPENDENCY_PROBE_MS, FILE_DISK_RESERVE_BYTES, FILE_THREADS_MAX};
+use iris_types::Format;
 use rustix::fs::Access;
 use rustix::io::Errno;
 use tokio::runtime::Handle;
 
 use crate::dependencies::MEND_DIRECTORY;
+use crate::line::problems::wrong_store;
+use crate::monitoring::status::Status;
 
 /// State of the disk with the directory for files.
 pub(super) struct Disk {
@@ -39,6 +44,19 @@ async fn keep_probing(store: &FileStore) {
     loop {
         store.probe().await;
         tokio::time::sleep(Duration::from_millis(DEPENDENCY_PROBE_MS)).await;
+    }
+}
+
+/// Reports that an edge without a core has another store than the cores, which leave their notes in theirs.
+pub(super) async fn expect_notes(store: FileStore, cores: Arc<dyn CoreLink>, status: Arc<Status>) {
+    loop {
+        tokio::time::sleep(Duration::from_millis(DEPENDENCY_PROBE_MS)).await;
+        // Cores of 0.3 leave none, and cannot run with a later format than theirs.
+        if cores.format() > Format::FILES
+            && let Ok(notes) = store.note_names().await
+        {
+            status.post(Subject::Ownership, notes.is_empty().then(wrong_store));
+        }
     }
 }
 

@@ -14,6 +14,7 @@ use crate::backup::requests::BackupRequests;
 use crate::backup::state::BackupState;
 use crate::dependencies::Dependencies;
 use crate::files::survey::FileStatus;
+use crate::line::problems::State;
 
 /// State of a running server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,6 +65,8 @@ pub(crate) struct Status {
     pub(crate) spans_exported: AtomicU64,
     pub(crate) spans_dropped: AtomicU64,
     pub(crate) dependencies: Dependencies,
+    /// State of the file store of this core's cell. `None` while it is unknown.
+    file_store: Mutex<Option<State>>,
     /// Problems that only one thread can see, by their subject.
     posted: Mutex<BTreeMap<Subject, Vec<Problem>>>,
     reports: Mutex<PeerReports>,
@@ -84,6 +87,7 @@ impl Status {
             spans_exported: AtomicU64::new(0),
             spans_dropped: AtomicU64::new(0),
             dependencies: Dependencies::default(),
+            file_store: Mutex::default(),
             posted: Mutex::default(),
             reports: Mutex::default(),
         }
@@ -101,6 +105,14 @@ impl Status {
 
     pub(crate) fn reports(&self) -> MutexGuard<'_, PeerReports> {
         self.reports.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn file_store(&self) -> Option<State> {
+        *self.file_store.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn set_file_store(&self, state: Option<State>) {
+        *self.file_store.lock().unwrap_or_else(PoisonError::into_inner) = state;
     }
 
     pub(crate) fn backups(&self) -> Option<BackupState> {

@@ -15,12 +15,14 @@ use super::parts::{Parts, start_core};
 use super::process::clock_of_the_core;
 use crate::backup::recorder::Recorder;
 use crate::backup::schedule::start_schedule;
+use crate::backup::stale;
 use crate::config::Config;
 use crate::core_operator::CoreOperator;
 use crate::enrolment::removed;
 use crate::files;
 use crate::files::collector::Collector;
 use crate::key_rotation::KeyRotation;
+use crate::line::places::Places;
 use crate::monitoring::status::Status;
 use crate::storage::{Maintenance, Storage, witness};
 use crate::tls::credentials::Credentials;
@@ -33,7 +35,8 @@ pub(super) struct CoreNode {
     pub(super) notifications: Arc<Outcomes>,
     pub(super) keys: Arc<KeyRotation>,
     /// `None` if the cell has no files.
-    collector: Option<Collector>,
+    collector: Option<Collector<Arc<Places>>>,
+    pub(super) places: Arc<Places>,
     pub(super) parts: Parts,
     /// The last field, so that it is dropped after the workers have stopped.
     pub(super) storage: Storage,
@@ -44,7 +47,7 @@ pub(super) struct Outlets<'a> {
     pub(super) reports: mpsc::Sender<CoreEvent>,
     pub(super) on_failure: &'a FailureHandler,
     pub(super) tracer: Option<&'a Tracer>,
-    pub(super) status: &'a Status,
+    pub(super) status: &'a Arc<Status>,
 }
 
 impl CoreNode {
@@ -52,6 +55,7 @@ impl CoreNode {
     /// from its cluster.
     pub(super) fn open_storage(config: &Config, credentials: &Credentials) -> Result<Storage> {
         let storage = Storage::open_to_serve(config)?;
+        stale::catch_up(config, &storage).inspect_err(|_| storage.close())?;
         upgrade::prepare(config, &storage).inspect_err(|_| storage.close())?;
         if let Some(identity) = credentials.identity() {
             removed::load(&storage.engine(), &identity).inspect_err(|_| storage.close())?;
@@ -83,17 +87,16 @@ impl CoreNode {
         if let Some(store) = files.as_ref().filter(|_| !config.role.has_edge()) {
             files::watch::start(vec![store.clone()])?;
         }
-        let collector = files.map(|store| Collector::new(store, cell.cluster));
-        let notifications = web_push::start(
-            &config.notifications,
-            &parts.first,
-            &parts.all,
-            &status.dependencies,
-            on_failure,
-        )?;
-        let recorder = Recorder::start(&parts.all, &storage)?;
+        let places = Places::new(config, &storage, status)?;
+        let collector = files.map(|store| Collector::new(store, cell.cluster, Arc::clone(&places)));
+        let mut pushes = config.notifications.clone();
+        pushes.enabled &= !places.line().is_rehearsal();
+        let notifications =
+            web_push::start(&pushes, &parts.first, &parts.all, &status.dependencies, on_failure)?;
+        let recorder = Recorder::start(&parts.all, &storage, &places)?;
+        places.start().await?;
         let keys = KeyRotation::new(storage.encrypted().clone());
-        Ok(Self { recorder, notifications, keys, collector, parts, storage })
+        Ok(Self { recorder, notifications, keys, collector, places, parts, storage })
     }
 
     /// Returns the part that carries out the commands of operators.
@@ -110,8 +113,9 @@ impl CoreNode {
         if config.is_member() {
             self.recorder.post_problems(status);
         }
+        self.places.maintain(&mut maintenance)?;
         files::survey::start(config, &self.parts.all, status)?;
-        start_schedule(config, &self.storage, self.first(), status)?;
+        start_schedule(config, &self.storage, self.first(), &self.places, status)?;
         Ok(maintenance)
     }
 
@@ -152,6 +156,7 @@ impl CoreNode {
             tracing::error!("{warning}");
         }
         drop(maintenance);
+        self.places.close();
         drop(self.parts);
         self.storage.close();
     }

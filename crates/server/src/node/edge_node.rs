@@ -108,7 +108,12 @@ impl<'a> EdgeNode<'a> {
             address: (!config.has_one_port()).then_some(config.server.listen),
             web: web_listeners(config, plain),
             api: handler,
-            files: crate::files::service::start(config, &health.credentials, &health.status)?,
+            files: crate::files::service::start(
+                config,
+                &health.credentials,
+                &health.status,
+                Arc::clone(&core),
+            )?,
             inboxes: inboxes.loops,
             tls,
             token_check: Arc::new(move |token, device, now| {

@@ -40,7 +40,7 @@ pub(super) async fn serve(
         health.status.lost_by_repair.store(losses::given_up(&core.storage.engine())?, Ordering::Relaxed);
     }
     let address = serve_pages(health).await?;
-    if let Some(CoreNode { parts, storage, recorder, keys, .. }) = core {
+    if let Some(CoreNode { parts, storage, recorder, keys, places, .. }) = core {
         let socket = bind_admin_socket(config)?;
         let admin = AdminSocket {
             health: health.clone(),
@@ -54,6 +54,7 @@ pub(super) async fn serve(
             deployment: Deployment::new(config, Arc::clone(&parts.gate)),
             keys: Arc::clone(keys),
             joins,
+            places: Arc::clone(places),
             core: Arc::clone(&parts.first),
             backup: source_of(config, storage, &parts.first).context("the store has no backups")?,
             files: Source::of(config, storage, Occasion::Serving(Arc::clone(&parts.first))).map(Arc::new),

@@ -1,7 +1,8 @@
 //! The witness: a small file apart from the data, which shows that a server has run with them.
 //!
-//! Its first line names the engine, the cluster id and the generation, like `files 0123456789abcdef 0`. It is kept beside
-//! the configuration, because no server starts without the disk that has its configuration.
+//! Its first line names the engine, the cluster id and the generation, like `files 0123456789abcdef 0`. The last beat
+//! of the data's line follows. It is kept beside the configuration, because
+//! no server starts without the disk that has its configuration.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,6 +12,7 @@ use iris_server_files::write_new;
 use iris_worker::{Cell, ClusterId, Generation};
 
 use crate::config::Config;
+use crate::line::{Beat, LineId};
 
 const FILES: &str = "files";
 const POSTGRESQL: &str = "postgresql";
@@ -22,6 +24,7 @@ pub(super) struct Witness {
     engine: String,
     cluster: String,
     generation: Generation,
+    beat: Option<Beat>,
 }
 
 impl Witness {
@@ -32,7 +35,14 @@ impl Witness {
         let engine = words.next().unwrap_or_default().to_owned();
         let cluster = words.next().unwrap_or_default().to_owned();
         let generation = words.next().and_then(|word| word.parse().ok()).map(Generation).unwrap_or_default();
-        Some(Self { engine, cluster, generation })
+        let line = words.next().and_then(LineId::parse);
+        let number = words.next().and_then(|word| word.parse().ok());
+        Some(Self {
+            engine,
+            cluster,
+            generation,
+            beat: line.zip(number).map(|(line, number)| Beat { line, number }),
+        })
     }
 
     pub(super) fn is_of_files(&self) -> bool {
@@ -51,6 +61,11 @@ pub(crate) fn last_generation(config: &Config, cell: &Cell) -> Generation {
     witness.map(|witness| witness.generation).unwrap_or_default()
 }
 
+/// Returns the last beat that this server has made.
+pub(crate) fn last_beat(config: &Config) -> Option<Beat> {
+    Witness::read(config)?.beat
+}
+
 /// Returns the files of a server's witness that exist.
 pub(super) fn existing_files(config: &Config) -> Vec<PathBuf> {
     [proper_file(config), fallback_file(config)].into_iter().filter(|file| file.exists()).collect()
@@ -59,8 +74,7 @@ pub(super) fn existing_files(config: &Config) -> Vec<PathBuf> {
 /// Records that the server runs with the data `cell`. A failure to write the witness is only logged, because servers
 /// with a read-only configuration or a full disk have to start.
 pub(crate) fn record(config: &Config, cell: &Cell) {
-    let engine = if config.storage.postgres.is_some() { POSTGRESQL } else { FILES };
-    let text = format!("{engine} {} {}\n{EXPLANATION}\n", cell.cluster, cell.generation.0);
+    let text = text_of(config, cell, last_beat(config).as_ref());
     let fallback = fallback_file(config);
     let Err(error) = write(&proper_file(config), &text) else {
         // Usually there is none. One that stays only repeats the witness.
@@ -72,6 +86,19 @@ pub(crate) fn record(config: &Config, cell: &Cell) {
         Err(_) => "only by its backups".to_owned(),
     };
     tracing::warn!("{error:#}; a later start notices that the data are missing {consequence}");
+}
+
+/// Adds a beat to the witness, if [`record`] could write one. After a failure the witness only shows fewer copies as stale.
+pub(crate) fn record_beat(config: &Config, cell: &Cell, beat: &Beat) {
+    if let Some(file) = existing_files(config).first() {
+        let _ = write(file, &text_of(config, cell, Some(beat)));
+    }
+}
+
+fn text_of(config: &Config, cell: &Cell, beat: Option<&Beat>) -> String {
+    let engine = if config.storage.postgres.is_some() { POSTGRESQL } else { FILES };
+    let beat = beat.map(|beat| format!(" {} {}", beat.line, beat.number)).unwrap_or_default();
+    format!("{engine} {} {}{beat}\n{EXPLANATION}\n", cell.cluster, cell.generation.0)
 }
 
 /// Returns the directory that a server has to be able to write, if it keeps its witness elsewhere for lack of that.

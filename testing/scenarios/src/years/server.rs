@@ -174,7 +174,10 @@ impl Server {
 
     /// Returns the names of the parts in the file store, which are `CELL/FILE/NUMBER`.
     pub(super) fn parts(&self) -> BTreeSet<String> {
-        objects_in(&self.store).into_iter().filter(|name| name.split('/').count() == 3).collect()
+        objects_in(&self.store)
+            .into_iter()
+            .filter(|name| name.split('/').count() == 3 && !name.contains("/lines/"))
+            .collect()
     }
 
     fn page(&self, path: &str) -> Result<String> {

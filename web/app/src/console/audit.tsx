@@ -49,6 +49,7 @@ const ACTIONS: Record<string, string> = {
   settings: t('console-change-of-limits'),
   'back-up': t('console-backup'),
   'revoke-token': t('console-revocation-of-token'),
+  'take-over': t('console-take-over'),
   'rotate-key': t('console-rotation-of-key'),
   plan: t('console-change-of-cluster'),
   lift: t('console-end-of-isolation'),

@@ -14,7 +14,7 @@ use iris_types::RunName;
 use iris_worker::Generation;
 
 use super::opened::{OpenedBackup, damaged_runs};
-use crate::backup::chosen::{Chosen, RestoredFiles, take_over};
+use crate::backup::chosen::{Chosen, RestoredFiles, begin_line};
 use crate::backup::revocations::{self, has_revocations_to_repeat};
 use crate::backup::since::Since;
 use crate::config::{Config, Postgres};
@@ -44,18 +44,16 @@ pub(in crate::backup) fn restore(
 
     set_key_ring(&opened.engine(), &backup.wrapped)?;
     let storage = Storage::in_memory(opened.engine(), &config.storage)?;
-    let mut since = backup.revocations(&Since::of(directory));
-    if let Some(own) = postgres.revocations_directory.as_ref().filter(|own| *own != directory) {
-        let own = Since::of(own);
-        if own.exists() {
-            since.extend(backup.revocations(&own));
-        }
+    let mut since = backup.revocations(directory);
+    let own = postgres.revocations_directory.as_ref();
+    if let Some(own) = own.filter(|own| *own != directory && Since::of(own).exists()) {
+        since.extend(backup.revocations(own));
     }
     region_recovery::note_restore(&storage.engine())?;
     let all = since.revocations.as_slice();
     let (repeated_now, after_rejoin) =
         if config.regions.is_empty() { (all, &[][..]) } else { (&[][..], all) };
-    let generation = take_over(config, &storage, directory, used, repeated_now, on_unreserved)?;
+    let generation = begin_line(config, &storage, backup, used, repeated_now, on_unreserved)?;
     // This also shows that a server starts with the backup, before the database is changed.
     offline_core::flush(config, &storage).with_context(|| backup.others())?;
     if has_revocations_to_repeat(&storage.engine())? {
@@ -68,7 +66,7 @@ pub(in crate::backup) fn restore(
 
     target.begin_restore()?;
     write_runs(&opened, &target)?;
-    let lost_parts = backups.restore_parts(name, config)?;
+    let lost_parts = backup.restore_parts(config)?;
     target
         .finish_restore(&opened.items())
         .context("the restore may be unfinished: run this command again")?;

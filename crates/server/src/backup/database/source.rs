@@ -22,6 +22,7 @@ use crate::backup::directory::{BackupDirectory, ListKeys, Owner};
 use crate::backup::user_files::{Occasion, UserFiles};
 use crate::backup::writing::{BackupSource, Contents};
 use crate::config::{self, Config};
+use crate::line::Line;
 use crate::storage::Storage;
 
 /// Key of the register with the path of the newest backup's folder, by which a core notices that it sees another directory
@@ -93,7 +94,7 @@ impl BackupSource for DatabaseSource {
     }
 
     fn list_keys(&self) -> Result<ListKeys> {
-        Ok(ListKeys::of(&self.keys, Owner::Database(self.cluster()?)))
+        Ok(ListKeys::of(&self.keys, Owner::Database(self.cluster()?), Line::read(&self.encrypted)?))
     }
 
     fn write(&self, backups: &BackupDirectory, name: &str, known: &BTreeSet<BackupFile>) -> Result<Contents> {
