@@ -137,6 +137,10 @@ pub(super) fn returning_original(world: &mut World, days: u32) -> Result<()> {
     if let Some(mut original) = world.replaced.take() {
         original.start()?;
         actions::run_beside(world, original, days)?;
+        // Within three days of the restore, only the operator knows which of the two is the real one.
+        if world.server.alarms()?.iter().any(|alarm| alarm.contains("counts as a copy")) {
+            world.server.run(&["admin", "take-over", "--yes"])?;
+        }
     }
     Ok(())
 }

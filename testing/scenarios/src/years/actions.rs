@@ -94,7 +94,7 @@ pub(super) fn restore(world: &mut World, pick: Option<usize>) -> Result<()> {
     world.people.switch_off()?;
     world.server.kill();
     let server = world.site.server_like(&world.server, world.server.setup)?;
-    let backup = world.backups.restore(&server, pick)?;
+    let backup = world.backups.restore(&server, pick, &[])?;
     world.replaced = Some(std::mem::replace(&mut world.server, server));
     world.server.start()?;
     go_back(world, &backup.contents)
@@ -115,12 +115,21 @@ pub(super) fn go_back(world: &mut World, contents: &Contents) -> Result<()> {
     Ok(())
 }
 
-pub(super) fn rehearse(world: &mut World, pick: usize, days: u32, tries_erasure: bool) -> Result<()> {
+pub(super) fn rehearse(
+    world: &mut World,
+    pick: usize,
+    days: u32,
+    tries_erasure: bool,
+    has_flag: bool,
+) -> Result<()> {
     let mut copy = world.site.server_like(&world.server, world.server.setup)?;
-    world.backups.restore(&copy, Some(pick))?;
+    world.backups.restore(&copy, Some(pick), if has_flag { &["--rehearsal"] } else { &[] })?;
     copy.start()?;
     if tries_erasure {
         erase(&copy, Person::Bob.name())?;
+    }
+    if !has_flag {
+        copy.run(&["backup", "--to", &world.backups.path(), "--keep", "1"])?;
     }
     run_beside(world, copy, days)
 }
@@ -131,7 +140,7 @@ pub(super) fn run_beside(world: &mut World, copy: Server, days: u32) -> Result<(
     world.pass(i64::from(days) * DAY_S + HOUR_S)?;
     world.copy = None;
     world.backups.ignore_new()?;
-    world.pass(2 * HOUR_S)
+    (0..6).try_for_each(|_| world.pass(HOUR_S / 3))
 }
 
 pub(super) fn rotate_master_key(world: &mut World) -> Result<()> {

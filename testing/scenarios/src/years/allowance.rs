@@ -12,6 +12,8 @@ pub(super) enum Allowance {
     NewTime,
     /// A retention has covered it for between an hour and a week, and was then lifted.
     MaybePurged,
+    /// It is removed, but its file stays while a copy of the server shares the store.
+    CopyRuns,
 }
 
 impl Allowance {
@@ -31,6 +33,9 @@ impl Allowance {
                 "That is also needed for a message that a device [repeats after a restore](how-to/back-up.md#what-devices-repair) \
                  if the backup lacks its upload.",
             ),
+            Self::CopyRuns => {
+                ("ownership.md", "do not count the time in which a copy without `--rehearsal` runs.")
+            }
             Self::NewTime => ("how-to/back-up.md", "It gets a new `seq` and time."),
             Self::MaybePurged => {
                 ("deletion.md", "After an hour it begins to purge them, and that cannot be undone.")
@@ -46,7 +51,7 @@ mod tests {
 
     #[test]
     fn manual_has_the_sentence_of_each_allowance() {
-        for allowance in [NotRepeatedYet, TooOldToRepeat, UploadLost, NewTime, MaybePurged] {
+        for allowance in [NotRepeatedYet, TooOldToRepeat, UploadLost, NewTime, MaybePurged, CopyRuns] {
             let (page, sentence) = allowance.source();
             let text =
                 std::fs::read_to_string(format!("{}/../../docs/{page}", env!("CARGO_MANIFEST_DIR"))).unwrap();

@@ -62,9 +62,16 @@ impl Backups {
         Ok(())
     }
 
-    /// Records that the new backups are those of a copy.
+    /// Records that the new backups are those of a copy, and checks that it has removed none of the real server's.
     pub(super) fn ignore_new(&mut self) -> Result<()> {
-        self.seen.extend(self.names()?);
+        let names = self.names()?;
+        for backup in &self.own {
+            ensure!(
+                names.contains(&backup.name),
+                Kind::WrongBackup.because(format!("a copy has removed {}", backup.name))
+            );
+        }
+        self.seen.extend(names);
         Ok(())
     }
 
@@ -83,18 +90,19 @@ impl Backups {
     }
 
     /// Restores a backup on `server`, and returns it. Without `pick`, the command has to choose the newest.
-    pub(super) fn restore(&self, server: &Server, pick: Option<usize>) -> Result<Backup> {
+    pub(super) fn restore(&self, server: &Server, pick: Option<usize>, flags: &[&str]) -> Result<Backup> {
         let backup = self.picked(pick.unwrap_or(0))?;
         let needs_old_key = fs::read(server.file(MASTER_KEY))? != backup.master_key;
         if needs_old_key {
             write_private(&server.file(PREVIOUS_MASTER_KEY), &backup.master_key)?;
         }
-        let output = match pick {
-            Some(_) => server.run(&["restore", &self.path(), "--at", &backup.name])?,
-            None => server.run(&["restore", &self.path()])?,
-        };
+        let at = if pick.is_some() { vec!["--at", &backup.name] } else { Vec::new() };
+        let output = server.run(&[&["restore", &self.path()], at.as_slice(), flags].concat())?;
         let detail = format!("the restore has not taken {}: {output}", backup.name);
-        ensure!(output.contains(&backup.name), Kind::WrongBackup.because(detail));
+        ensure!(
+            output.contains(&format!("restored the backup {}", backup.name)),
+            Kind::WrongBackup.because(detail)
+        );
         if needs_old_key {
             fs::remove_file(server.file(PREVIOUS_MASTER_KEY))?;
         }

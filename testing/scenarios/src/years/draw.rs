@@ -93,7 +93,9 @@ impl Dice {
             Kind::Erase => Step::Erase,
             Kind::Outage => Step::Outage { days: self.one_of(&[1, 6, 40]) },
             Kind::Restore => Step::Restore { pick: choice.then_some(pick) },
-            Kind::Rehearse => Step::Rehearse { pick, days: few_days, tries_erasure: choice },
+            Kind::Rehearse => {
+                Step::Rehearse { pick, days: few_days, tries_erasure: choice, has_flag: self.0.u8(..3) == 0 }
+            }
             Kind::RotateMasterKey => Step::RotateMasterKey,
             Kind::RotateDataKey => Step::RotateDataKey,
             Kind::Move => Step::Move(self.setup()),

@@ -73,6 +73,9 @@ pub(super) enum Step {
         pick: usize,
         days: u32,
         tries_erasure: bool,
+        /// `true` for `--rehearsal`. Without it the copy also makes backups, of which it keeps one.
+        #[serde(default)]
+        has_flag: bool,
     },
     RotateMasterKey,
     RotateDataKey,

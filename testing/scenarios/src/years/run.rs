@@ -84,8 +84,8 @@ impl Runner {
             Step::Outage { days } => actions::outage(world, days),
             Step::BackUp { keep } => world.back_up(keep),
             Step::Restore { pick } => actions::restore(world, pick),
-            Step::Rehearse { pick, days, tries_erasure } => {
-                actions::rehearse(world, pick, days, tries_erasure)
+            Step::Rehearse { pick, days, tries_erasure, has_flag } => {
+                actions::rehearse(world, pick, days, tries_erasure, has_flag)
             }
             Step::RotateMasterKey => actions::rotate_master_key(world),
             Step::RotateDataKey => actions::rotate_data_key(world),

@@ -105,7 +105,8 @@ impl World {
         while left_s > 0 {
             let step_s = if left_s > TICKED_S { left_s - TICKED_S } else { left_s.min(TICK_S) };
             if self.server.is_running() {
-                self.ledger.run_for(step_s, !self.has_accident && step_s <= TICK_S);
+                let is_paused = self.is_paused_by_a_copy()?;
+                self.ledger.run_for(step_s, !self.has_accident && !is_paused && step_s <= TICK_S);
             } else {
                 self.ledger.now_s += step_s;
             }
@@ -115,6 +116,17 @@ impl World {
             left_s -= step_s;
         }
         Ok(())
+    }
+
+    /// Returns `true` if a copy runs, and the server warns that it deletes no files because of that.
+    fn is_paused_by_a_copy(&mut self) -> Result<bool> {
+        let is_about_files =
+            |alarm: &String| alarm.starts_with("ownership") && alarm.contains("the file store");
+        let is_paused = self.copy.is_some() && self.server.alarms()?.iter().any(is_about_files);
+        if is_paused {
+            self.allowances.insert(Allowance::CopyRuns);
+        }
+        Ok(is_paused)
     }
 
     /// Waits until the servers' threads sleep, and their counters stand still. To a server that is still working, the next
