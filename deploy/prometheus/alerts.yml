@@ -233,11 +233,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: a standby does not follow the database, or Iris may not see it; /readyz says more"
       - alert: IrisClockWrong
-        expr: iris_problems{subject="clock"} > 0
+        expr: iris_problems{subject="clock", severity!="notice"} > 0
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }}: the clocks of two machines differ; /readyz names them"
+          summary: "{{ $labels.instance }}: the clock has jumped, or differs from another machine's; /readyz says more"
+      - alert: IrisPurgeStuck
+        expr: iris_purge_wait_seconds > 5 * 86400
+        for: 6h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }}: removed messages have waited more than 5 days for their purge"
       - alert: IrisRegionSilent
         expr: iris_problems{subject="region"} > 0
         for: 2m

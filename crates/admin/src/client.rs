@@ -12,6 +12,7 @@ use serde::de::DeserializeOwned;
 use crate::audit::{Filter, Page};
 use crate::bots::{BotPage, RevocationStep};
 use crate::messages::bots::{BotRequest, RevocationReply};
+use crate::messages::clock::{ClockReport, ClockRequest};
 use crate::messages::cluster::Report;
 use crate::messages::files::FilesRequest;
 use crate::messages::organisation::{OrganisationRequest, Stranded};
@@ -125,6 +126,19 @@ pub fn revoke_key(
 /// Returns the organisation's settings.
 pub fn settings(socket: &Path) -> Result<organisation::Report> {
     read(socket, &AdminRequest::Organisation(OrganisationRequest::ReadSettings))
+}
+
+/// Returns the state of the clock.
+pub fn clock(socket: &Path) -> Result<ClockReport> {
+    read(socket, &AdminRequest::Clock(ClockRequest::Show))
+}
+
+/// Returns what a new retention will delete, and when. `None` if none is waiting, or the server is of an earlier release.
+pub fn retention_countdown(socket: &Path) -> Result<Option<String>> {
+    match ask(socket, &AdminRequest::Clock(ClockRequest::RetentionCountdown)) {
+        Err(error) if error.to_string().starts_with(NOT_A_REQUEST) => Ok(None),
+        text => Ok(Some(text?).filter(|text| !text.is_empty())),
+    }
 }
 
 /// Returns a page of the groups without an owner.

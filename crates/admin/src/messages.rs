@@ -2,6 +2,7 @@
 
 pub mod bots;
 pub mod cells;
+pub mod clock;
 pub mod cluster;
 pub mod files;
 pub mod homes;
@@ -65,6 +66,7 @@ pub enum AdminRequest {
     Bot(bots::BotRequest),
     Files(files::FilesRequest),
     Homes(homes::HomesRequest),
+    Clock(clock::ClockRequest),
     Cells(cells::CellsRequest),
     Salvage(salvage::SalvageRequest),
     Account {

@@ -108,6 +108,8 @@ impl Driver {
             }
             None => Worker::new(config, now, mono),
         };
+        let worker = worker.with_settled_clock(shared.first_clock.clone());
+        let worker = worker.with_restored(Arc::clone(&shared.restored));
         let worker = worker.with_sampler(shared.tracer.as_ref().map(|tracer| tracer.sampler));
         Self {
             index,
@@ -269,6 +271,7 @@ impl Driver {
             }
             Event::FileQuota(quota) => Input::FileQuota(quota),
             Event::Retention(days) => Input::Retention(days),
+            Event::Clock(clock) => Input::Clock(clock),
             Event::Format(format) => Input::Format(format),
             Event::SilentCells(cells) => Input::SilentCells(cells),
             Event::Restores(mark) => Input::Restores(mark),

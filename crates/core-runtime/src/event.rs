@@ -31,6 +31,7 @@ pub(crate) enum Event {
     FileQuota(iris_worker::FileQuota),
     /// Days for which messages are kept.
     Retention(Option<u32>),
+    Clock(iris_worker::SettledClock),
     Format(iris_types::Format),
     SilentCells(std::collections::BTreeSet<iris_types::CellId>),
     Restores(iris_worker::rejoin::RestoreMark),

@@ -37,8 +37,8 @@ use iris_types::traces::Tracer;
 use iris_types::{CellId, DeviceId, Format, Monotonic, Timestamp, UserId};
 use iris_worker::account::AccountCall;
 use iris_worker::{
-    AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, Revocation, SharedCache, Statistics,
-    StopReason, WorkerConfig, WorkerIndex, WorkerLimits,
+    AdminAnswer, AdminCommand, AdminId, Lift, Placement, Restarted, RestoredRemovals, Revocation,
+    SettledClock, SharedCache, Statistics, StopReason, WorkerConfig, WorkerIndex, WorkerLimits,
 };
 
 use crate::call_queues::CallQueues;
@@ -82,6 +82,8 @@ pub struct CoreConfig {
     /// One random seed for each worker, from which the worker generates unique names for its logs, chunks and runs.
     pub seeds: Vec<[u8; 32]>,
     pub clock: CoreClock,
+    /// The settled time of the data, which each worker continues.
+    pub settled: SettledClock,
     /// Links to the event loops of the edge in this process, indexed by the number of the loop. Empty if the process
     /// has no edge.
     pub edges: Vec<Arc<dyn EdgeLink>>,
@@ -126,6 +128,8 @@ pub(crate) struct CoreState {
     tracer: Option<Tracer>,
     /// Format with which the workers start.
     first_format: Format,
+    first_clock: SettledClock,
+    restored: Arc<RestoredRemovals>,
     pub(crate) statistics: Vec<Mutex<Statistics>>,
     pub(crate) isolations: Mailbox<Order>,
     pub(crate) on_revocation: OnceLock<RevocationHandler>,
@@ -159,6 +163,8 @@ impl Core {
             block_cache: SharedCache::with_index_room(config.block_cache_bytes, config.index_cache_bytes),
             tracer: config.tracer,
             first_format: config.format,
+            first_clock: config.settled,
+            restored: Arc::new(iris_worker::read_restored(&config.engine).map_err(std::io::Error::other)?),
             statistics: (0..workers).map(|_| Mutex::default()).collect(),
             isolations: Mailbox::new(),
             on_revocation: OnceLock::new(),
@@ -294,6 +300,11 @@ impl Core {
     /// Replaces the number of days for which messages are kept. `None` keeps them for ever.
     pub fn set_retention(&self, days: Option<u32>) {
         self.send_to_all_workers(|| Event::Retention(days));
+    }
+
+    /// Replaces the workers' settled clock, because an operator has confirmed the wall clock.
+    pub fn set_clock(&self, clock: &SettledClock) {
+        self.send_to_all_workers(|| Event::Clock(clock.clone()));
     }
 
     /// Lets the workers write `format`, which the register `cell` has to name already.

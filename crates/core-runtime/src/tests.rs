@@ -26,6 +26,7 @@ fn config(clock: CoreClock, report: EventHandler) -> CoreConfig {
         index_cache_bytes: 0,
         seeds: vec![[1; 32]],
         clock,
+        settled: iris_worker::SettledClock::new(Timestamp(0)),
         edges: Vec::new(),
         report,
         tracer: None,

@@ -113,6 +113,7 @@ impl Server {
             index_cache_bytes: 0,
             seeds: (0..workers).map(|worker| [worker as u8 + 16 * life; 32]).collect(),
             clock: Arc::new(clock),
+            settled: iris_worker::SettledClock::new(NOW),
             edges: vec![Arc::new(Inbox(Mutex::new(inbox)))],
             tracer: None,
             member: None,

@@ -92,14 +92,8 @@ pub const DECISION_BYTES_MAX: usize = 1_024 * 1_024;
 pub const FLUSH_RETRY_MS: u64 = 1_000;
 /// Milliseconds between two checks of a worker for stored rows that have expired and can be deleted.
 pub const EXPIRY_CHECK_INTERVAL_MS: u64 = 10_000;
-/// Milliseconds by which the clock must jump ahead before the deletion of expired data pauses: more than any correction
-/// of a working clock, and less than a time window.
-pub const CLOCK_JUMP_MS: u64 = 12 * 3_600_000;
-/// Milliseconds for which expiry pauses after the clock jumped ahead, so that an operator can correct a wrong clock. A
-/// wrong clock would otherwise delete data that is still needed.
-pub const EXPIRY_CAUTION_MS: u64 = 3_600_000;
-/// Milliseconds after a start during which no expired data is deleted, so that the system can correct a wrong clock
-/// first. It is short, because a server that was off for days has much expired data to delete.
+/// Milliseconds after a start during which no expired data is deleted, so that neither the start nor a command that runs
+/// a core briefly has to wait for that.
 pub const EXPIRY_START_CAUTION_MS: u64 = 10_000;
 /// Milliseconds until a merge, or the deletion of merged runs, is tried again after a failure.
 pub const MERGE_RETRY_MS: u64 = 10_000;

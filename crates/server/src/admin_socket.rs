@@ -4,6 +4,7 @@ mod accounts;
 mod audit;
 mod bots;
 mod cells;
+mod clock;
 mod cluster;
 mod files;
 mod homes;
@@ -24,6 +25,7 @@ use anyhow::{Context, Result, anyhow, bail};
 use iris_admin::management::{self, until_new_tokens};
 use iris_admin::messages::bots::BotRequest;
 use iris_admin::messages::cluster::Report;
+use iris_admin::messages::organisation::OrganisationRequest;
 use iris_admin::messages::{AccountChange, AdminRequest, AdminResponse, Job, NOT_A_REQUEST, WatchedJob};
 use iris_core_runtime::AdminReply;
 use iris_server_files::wall;
@@ -251,9 +253,7 @@ impl AdminSocket {
             AdminRequest::Audit(filter) => Ok(serde_json::to_string(
                 &filter.search(&CoreOperator(&self.core), &self.regions, filter.position()?).await?,
             )?),
-            AdminRequest::Organisation(request) => {
-                organisation::act(&self.core, self.configured, &self.settings, request).await
-            }
+            AdminRequest::Organisation(request) => self.act_on_organisation(request).await,
             AdminRequest::Bot(request) => self.act_on_bots(request).await,
             AdminRequest::Files(request) => self.act_on_files(request).await,
             AdminRequest::Homes(request) => homes::act(&self.core, &self.regions, request).await,
@@ -268,9 +268,16 @@ impl AdminSocket {
             }
             AdminRequest::TakeOver { confirmed: false } => self.places.preview().await,
             AdminRequest::TakeOver { confirmed: true } => self.places.take_over().await,
+            AdminRequest::Clock(request) => clock::act(&self.health, self.engine.clone(), request).await,
             AdminRequest::LiftAll => self.lift(Lift::All).await,
             AdminRequest::Upgrade { .. } => Ok(self.deployment.survey().await?.to_string()),
         }
+    }
+
+    async fn act_on_organisation(&self, request: OrganisationRequest) -> Result<String> {
+        let is_recorded = matches!(&request, OrganisationRequest::ChangeSettings(change) if change.retention_days.is_some());
+        let text = organisation::act(&self.core, self.configured, &self.settings, request).await?;
+        Ok(if is_recorded { self.recorded(text).await } else { text })
     }
 
     fn report(&self) -> Report {

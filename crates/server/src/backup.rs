@@ -5,6 +5,7 @@
 pub mod check;
 pub mod chosen;
 mod database;
+mod deletion_queue;
 pub(crate) mod directory;
 pub mod export;
 pub mod give_up;
@@ -19,6 +20,7 @@ pub(crate) mod recorder;
 pub mod rejoin;
 pub(crate) mod requests;
 pub mod restore;
+pub mod retention;
 mod revocation_writer;
 pub(crate) mod revocations;
 pub(crate) mod schedule;

@@ -12,6 +12,7 @@
 mod address;
 mod admin_socket;
 pub mod backup;
+mod clock;
 pub mod config;
 mod core_operator;
 mod dependencies;

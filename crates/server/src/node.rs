@@ -38,6 +38,7 @@ use tokio::sync::mpsc;
 use self::cluster::{ClusterNode, Links};
 use self::core_node::{CoreNode, Outlets};
 use self::edge_node::{EdgeNode, EdgeParts};
+pub use self::offline_core::restored_retention;
 use self::plain_web::PlainWeb;
 use self::process::{HOW_TO_START, Reporter};
 use self::signals::{Signal, Signals};
@@ -194,7 +195,7 @@ async fn follow_settings(
         }
     };
     let ((), (), never) =
-        join3(address, collection, settings::follow(config.limits, &health.cores, edge, requests)).await;
+        join3(address, collection, settings::follow(config.limits, health, edge, requests)).await;
     never
 }
 

@@ -57,6 +57,7 @@ pub fn decide(
     let devices = state.devices.get_or_insert_default();
     let removed = register_device(devices, &login.device, is_connected, times.now)?;
     store_nonce(devices, login);
+    devices.forget_revoked(times.settled);
     devices.last_seen = times.now;
     let mut cursor = Offset::ZERO;
     if let Some(device) = devices.device_mut(&login.device) {

@@ -16,6 +16,7 @@ use iris_types::{Cursor, DeviceId, DeviceLabel, Fingerprint, Offset, Timestamp};
 
 use crate::Times;
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
+use crate::settled::SettledTime;
 
 /// Registered devices, revoked tokens and recent nonces of one user.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -120,10 +121,13 @@ impl Devices {
             || self.revoked.iter().any(|(id, _)| *id == token.id)
     }
 
-    /// Drops revoked tokens that expired more than [`REVOKED_TOKENS_KEPT_MS`] ago, and nonces of logins that would now
-    /// be refused because of their date.
+    /// Drops revoked tokens that expired more than [`REVOKED_TOKENS_KEPT_MS`] ago.
+    pub fn forget_revoked(&mut self, now: SettledTime) {
+        self.revoked.retain(|(_, expires_at)| expires_at.plus_millis(REVOKED_TOKENS_KEPT_MS) >= now.get());
+    }
+
+    /// Drops the nonces of logins that would now be refused because of their date.
     pub fn expire(&mut self, now: Timestamp) {
-        self.revoked.retain(|(_, expires_at)| expires_at.plus_millis(REVOKED_TOKENS_KEPT_MS) >= now);
         self.nonces.retain(|(_, at)| at.plus_millis(2 * LOGIN_SKEW_MS_MAX) >= now);
     }
 

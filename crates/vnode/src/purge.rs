@@ -8,11 +8,12 @@ use std::sync::Arc;
 
 use iris_server_limits::{PURGE_DELAY_DAYS, REMOVAL_ROWS_MAX};
 use iris_tables::{RunMeta, Table, Window};
-use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
 use iris_types::{Attributes, ConversationId, RemovedMessage, Timestamp};
 
 use crate::removal::{Redaction, Removals};
+use crate::restored::{RestoredRemovals, days_of};
 use crate::rows::PurgeRow;
+use crate::settled::SettledTime;
 
 /// The committed [`PurgeRow`]s of one vnode. They stay in memory, so that no read has to look for them.
 #[derive(Debug, Default)]
@@ -21,12 +22,23 @@ pub struct PurgeRows {
     /// Day and period of each [`PurgeRow::Expiry`].
     expiries: BTreeSet<(Window, Window)>,
     retention: Option<Window>,
+    /// The set that all vnodes share. It is no row.
+    pub restored: Arc<RestoredRemovals>,
+    /// Greatest number in a [`PurgeRow::Restored`].
+    purged_batches: u32,
 }
 
 /// The time by which messages count as expired, and the retention that applies then.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cutoff {
     pub now: Timestamp,
+    pub retention_days: Option<u32>,
+}
+
+/// A [`Cutoff`] by which messages may be destroyed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FinalCutoff {
+    pub now: SettledTime,
     pub retention_days: Option<u32>,
 }
 
@@ -42,6 +54,14 @@ pub struct PurgePlan {
     pub done: Vec<PurgeRow>,
     /// Row to add after that. `None` without a retention.
     pub retention: Option<PurgeRow>,
+    /// Another row to add. `None` unless this is the first purge after a restore.
+    pub restored: Option<PurgeRow>,
+}
+
+impl From<FinalCutoff> for Cutoff {
+    fn from(cutoff: FinalCutoff) -> Self {
+        Self { now: cutoff.now.get(), retention_days: cutoff.retention_days }
+    }
 }
 
 impl Cutoff {
@@ -70,7 +90,14 @@ impl PurgeRows {
             }
             (PurgeRow::Retention { before }, false) => self.retention = Some(before),
             (PurgeRow::Retention { .. }, true) => self.retention = None,
+            (PurgeRow::Restored { batches }, _) => self.purged_batches = self.purged_batches.max(batches),
         }
+    }
+
+    /// Returns `true` if a restore has brought bodies back that no purge has looked for yet.
+    #[must_use]
+    pub fn has_restored_bodies(&self) -> bool {
+        self.purged_batches < self.restored.batches
     }
 
     /// Returns the number of removal rows.
@@ -93,8 +120,10 @@ impl PurgeRows {
 
     #[must_use]
     pub fn redaction(&self, cutoff: Cutoff) -> Redaction {
-        let retained_from = cutoff.retained_from().unwrap_or_default();
-        Redaction { removals: Arc::clone(&self.removals), now: cutoff.now, retained_from }
+        let retained_from =
+            cutoff.retained_from().max(self.restored.horizon(self.purged_batches)).unwrap_or_default();
+        let restored = (self.restored.batches > 0).then(|| Arc::clone(&self.restored));
+        Redaction { removals: Arc::clone(&self.removals), restored, now: cutoff.now, retained_from }
     }
 
     /// Returns the rows that the vnode needs when it stores or delivers a message with `attributes` at the time `now`.
@@ -105,6 +134,7 @@ impl PurgeRows {
         sent_at: Timestamp,
         attributes: &Attributes,
         now: Timestamp,
+        settled: SettledTime,
     ) -> Vec<PurgeRow> {
         let mut rows = Vec::new();
         for removed in &attributes.removes {
@@ -112,7 +142,7 @@ impl PurgeRows {
         }
         if let Some(expires_at) = attributes.expires_at {
             // A purge under way may drop the rows of past days, so a message that arrives late gets that of today.
-            let day = Window::of(expires_at.max(now));
+            let day = Window::of(expires_at.max(settled.get()));
             let period = Table::Messages.window(Window::of(sent_at));
             if !self.expiries.contains(&(day, period)) {
                 rows.push(PurgeRow::Expiry { day, period });
@@ -138,13 +168,12 @@ impl PurgeRows {
 
     /// Returns the plan of a purge of all bodies that are removed by `cutoff`.
     #[must_use]
-    pub fn plan(&self, cutoff: Cutoff) -> PurgePlan {
+    pub fn plan(&self, cutoff: FinalCutoff) -> PurgePlan {
+        let cutoff = Cutoff::from(cutoff);
         let mut spans = BTreeSet::new();
         let mut done = Vec::new();
         for (&(message, at), &id) in self.removals.iter() {
-            // A message is accepted only within these bounds around the date in its id.
-            let earliest = Timestamp(id.timestamp().0.saturating_sub(ID_AHEAD_MS_MAX));
-            spans.insert((Window::of(earliest), Window::of(id.timestamp().plus_millis(DEDUP_WINDOW_MS))));
+            spans.insert(days_of(id));
             done.push(PurgeRow::Removal { message, id, at });
         }
         for &(day, period) in self.expiries.iter().take_while(|(day, _)| *day < Window::of(cutoff.now)) {
@@ -157,14 +186,29 @@ impl PurgeRows {
             done.extend(self.retention.map(|before| PurgeRow::Retention { before }));
         }
         let retention = retained_from.map(|before| PurgeRow::Retention { before });
-        PurgePlan { redaction: self.redaction(cutoff), spans, is_sweep: false, done, retention }
+        let restored =
+            self.has_restored_bodies().then(|| PurgeRow::Restored { batches: self.restored.batches });
+        if restored.is_some() {
+            spans.extend(&self.restored.spans);
+        }
+        if let Some(last) = self.restored.horizon(self.purged_batches).map(Window::of) {
+            spans.insert((self.retention.unwrap_or_default().min(last), last));
+        }
+        PurgePlan { redaction: self.redaction(cutoff), spans, is_sweep: false, done, retention, restored }
     }
 
     /// Returns the plan of a sweep: a purge that only rewrites the table Pending, which drops the confirmed forwards.
     #[must_use]
     pub fn sweep(&self) -> PurgePlan {
         let redaction = self.redaction(Cutoff::default());
-        PurgePlan { redaction, spans: BTreeSet::new(), is_sweep: true, done: Vec::new(), retention: None }
+        PurgePlan {
+            redaction,
+            spans: BTreeSet::new(),
+            is_sweep: true,
+            done: Vec::new(),
+            retention: None,
+            restored: None,
+        }
     }
 }
 

@@ -17,6 +17,7 @@ use iris_types::{
 use crate::conversation::{Author, Conversation};
 use crate::entry_body::{EntryBody, StoredMessage};
 use crate::page::MessageKey;
+use crate::restored::{AuthorName, DeletedMessage, RestoredRemovals};
 use crate::rows::{self, ConversationListRow, LastMessage, ListRowKind, MessageRow, PendingWork};
 use crate::{Forward, item};
 
@@ -28,6 +29,7 @@ pub(crate) type Removals = BTreeMap<(MessageKey, Timestamp), MessageId>;
 pub struct RemovalTarget {
     name: RemovedMessage,
     author: Author,
+    sent_at: Timestamp,
     is_group_change: bool,
 }
 
@@ -35,6 +37,8 @@ pub struct RemovalTarget {
 #[derive(Clone, Debug)]
 pub struct Redaction {
     pub(crate) removals: Arc<Removals>,
+    /// `None` if there are none.
+    pub(crate) restored: Option<Arc<RestoredRemovals>>,
     pub(crate) now: Timestamp,
     /// Time before which messages are older than the retention. It is 0 without a retention.
     pub(crate) retained_from: Timestamp,
@@ -45,7 +49,31 @@ impl RemovalTarget {
     #[must_use]
     pub fn of(name: RemovedMessage, row: &MessageRow) -> Option<Self> {
         let is_group_change = row.body.kind() == BodyKind::CHANGE && row.body.as_stub().is_none();
-        (row.id == name.id).then(|| Self { name, author: row.author.clone(), is_group_change })
+        (row.id == name.id).then(|| Self {
+            name,
+            author: row.author.clone(),
+            sent_at: row.sent_at,
+            is_group_change,
+        })
+    }
+
+    /// Returns the message and its author after `sender` has deleted it. In a direct conversation only its author can.
+    #[must_use]
+    pub fn deleted(&self, conversation: ConversationId, sender: &UserId) -> (DeletedMessage, UserId) {
+        let (side, author) = match &self.author {
+            Author::Side(side) => (Some(*side), sender),
+            Author::Member(user) => (None, user),
+        };
+        (
+            DeletedMessage {
+                conversation,
+                id: self.name.id,
+                side,
+                seq: self.name.seq,
+                sent_at: self.sent_at,
+            },
+            author.clone(),
+        )
     }
 }
 
@@ -82,32 +110,57 @@ impl Redaction {
     /// Returns `true` if the message is a stub, or has to be replaced by one.
     #[must_use]
     pub fn covers(&self, key: MessageKey, row: &MessageRow) -> bool {
-        row.body.as_stub().is_some() || self.removes(key, row.id, row.sent_at, &row.body)
+        row.body.as_stub().is_some()
+            || self.removes(key, row.id, (&row.author).into(), row.sent_at, &row.body)
     }
 
     /// Replaces `body` by its stub if its message is removed. Returns `true` if it has done so.
-    pub fn apply(&self, key: MessageKey, id: MessageId, sent_at: Timestamp, body: &mut Body) -> bool {
-        let is_removed = self.removes(key, id, sent_at, body);
+    fn apply(
+        &self,
+        key: MessageKey,
+        id: MessageId,
+        author: AuthorName<'_>,
+        sent_at: Timestamp,
+        body: &mut Body,
+    ) -> bool {
+        let is_removed = self.removes(key, id, author, sent_at, body);
         if is_removed {
             *body = body.to_stub();
         }
         is_removed
     }
 
+    /// Replaces the body in a message's row by its stub if the message is removed. Returns `true` if it has done so.
+    pub fn apply_to_row(&self, key: MessageKey, row: &mut MessageRow) -> bool {
+        self.apply(key, row.id, (&row.author).into(), row.sent_at, &mut row.body)
+    }
+
     /// Returns a page of a history with stubs in the place of removed bodies.
     #[must_use]
     pub fn history(&self, mut page: HistoryPage) -> HistoryPage {
         for entry in &mut page.entries {
-            self.apply((page.conversation, entry.seq), entry.id, entry.sent_at, &mut entry.body);
+            self.apply(
+                (page.conversation, entry.seq),
+                entry.id,
+                AuthorName::User(&entry.from),
+                entry.sent_at,
+                &mut entry.body,
+            );
         }
         page
     }
 
-    /// Does the same as [`Self::apply`] for an entry's copy of a body.
+    /// Does the same as [`Self::apply_to_row`] for an entry's copy of a body.
     pub fn apply_to_entry(&self, message: &mut StoredMessage) -> bool {
         // A reference is left to the vnode of its message.
         let EntryBody::Copy(body) = &mut message.body else { return false };
-        self.apply((message.conversation, message.seq), message.id, message.sent_at, body)
+        self.apply(
+            (message.conversation, message.seq),
+            message.id,
+            AuthorName::User(&message.from),
+            message.sent_at,
+            body,
+        )
     }
 
     /// Empties the preview in a row of a conversation list if its message is removed. Returns `true` if it has done so.
@@ -117,7 +170,12 @@ impl Redaction {
         let LastMessage::Preview(preview) = &mut row.message else { return false };
         let is_removed = (preview.kind != BodyKind::CHANGE || is_notice(preview.kind, &preview.text))
             && !preview.text.is_empty()
-            && (preview.sent_at < self.retained_from || self.removed_ids(key).next().is_some());
+            && (preview.sent_at < self.retained_from
+                || self.removed_ids(key).next().is_some()
+                || self
+                    .restored
+                    .as_ref()
+                    .is_some_and(|all| all.has_preview(conversation, row.last, preview.sent_at)));
         if is_removed {
             preview.text = Bytes::new();
         }
@@ -133,7 +191,7 @@ impl Redaction {
             Table::Messages => {
                 let key = rows::split_message_key(key)?;
                 let mut row = MessageRow::decode(value()).ok()?;
-                self.apply(key, row.id, row.sent_at, &mut row.body).then(|| row.encode().into())
+                self.apply_to_row(key, &mut row).then(|| row.encode().into())
             }
             Table::Inbox => {
                 let owner = UserId::from_bytes(rows::split_inbox_key(key)?.0).ok()?;
@@ -172,11 +230,19 @@ impl Redaction {
     }
 
     /// Returns `true` if a body has to be replaced. Changes of groups never are, except for notices, and stubs have their kind.
-    fn removes(&self, key: MessageKey, id: MessageId, sent_at: Timestamp, body: &Body) -> bool {
+    fn removes(
+        &self,
+        key: MessageKey,
+        id: MessageId,
+        author: AuthorName<'_>,
+        sent_at: Timestamp,
+        body: &Body,
+    ) -> bool {
         (body.kind() != BodyKind::CHANGE || body.is_notice())
             && (sent_at < self.retained_from
                 || body.attributes().expires_at.is_some_and(|at| at <= self.now)
-                || self.removed_ids(key).any(|removed| removed == id))
+                || self.removed_ids(key).any(|removed| removed == id)
+                || self.restored.as_ref().is_some_and(|all| all.contains(key.0, id, author)))
     }
 
     pub(crate) fn removed_ids(&self, key: MessageKey) -> impl Iterator<Item = MessageId> {

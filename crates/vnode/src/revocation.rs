@@ -4,21 +4,26 @@
 //! Layout of a list: number of revocations, each: user, date, kind 1, and its fields. Kinds: 1 all tokens; 2 one token: id
 //! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
 //! remains 1; 8 an erasure; 9 a retired device: its name; 10 an API key: its id 8; 11 the management by a bot;
-//! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider.
+//! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider; 20 a message: conversation 16, id 16, side 1
+//! (2 in a group), seq, sent-at; 21 the retention: days (0 for none), epoch, number; 22 a horizon: its date.
 
 use bytes::{BufMut, Bytes};
 use iris_server_limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::hook::HookHash;
 use iris_types::keys::RevocationCause;
 use iris_types::request::TokenInfo;
-use iris_types::{ConversationId, DeviceId, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, Epoch, Timestamp, UserId};
 
 use crate::account::{Account, Field as _, KeyId, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
 use crate::events::Event;
-use crate::{ChunkNumber, RevokedDevice, UserState, attach, revoke_tokens};
+use crate::restored::DeletedMessage;
+use crate::{ChunkNumber, RevokedDevice, Side, UserState, attach, revoke_tokens};
 
-/// A record that a right of a user was withdrawn, and when. It is kept so that the revocation can be applied
+/// The side that is written for the author of a message in a group.
+const NO_SIDE: u8 = 2;
+
+/// A record that a right of a user or a message was withdrawn, and when. It is kept so that the revocation can be applied
 /// again after a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Revocation {
@@ -27,7 +32,7 @@ pub struct Revocation {
     pub revoked: Revoked,
 }
 
-/// The credentials that a [`Revocation`] refuses.
+/// The credentials or data that a [`Revocation`] withdraws.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Revoked {
     /// All tokens that were issued up to the revocation.
@@ -60,6 +65,27 @@ pub enum Revoked {
         group: ConversationId,
         hash: HookHash,
     },
+    /// A message of the user.
+    Message(DeletedMessage),
+    /// Any earlier retention: it is `days` now. The `epoch` of the settings' vnode, and then `number`, order such records
+    /// without a clock. The user is the author of notices.
+    Retention {
+        days: Option<u32>,
+        epoch: Epoch,
+        number: u64,
+    },
+    /// All messages from `before` this time, the *horizon*, which a retention has purged. The user is the author of notices.
+    Purged {
+        before: Timestamp,
+    },
+}
+
+impl Revoked {
+    /// Returns `true` if release 0.3 can read this kind. It refuses a whole list for one that it cannot.
+    #[must_use]
+    pub const fn is_known_to_0_3(&self) -> bool {
+        !matches!(self, Self::Message(_) | Self::Retention { .. } | Self::Purged { .. })
+    }
 }
 
 impl Revocation {
@@ -68,7 +94,9 @@ impl Revocation {
     /// does not have it, because it may have been registered after the backup. The caller has to end the
     /// sessions that [`Self::ends`] selects.
     pub fn repeat(&self, state: &mut UserState, now: Timestamp, chunk: ChunkNumber) -> Vec<Event> {
-        let (user, at) = (&self.user, self.at.min(now));
+        let user = &self.user;
+        // The clock of this machine may be behind. If the date is wrong instead, the next login corrects it.
+        let at = self.at;
         match &self.revoked {
             // Nothing is left to withdraw, and the name of a device must not come back.
             _ if state.account.as_ref().is_some_and(|account| account.is_erased) => Vec::new(),
@@ -113,7 +141,7 @@ impl Revocation {
             Revoked::ApiKey(id) => {
                 let bot = state.account.as_mut().and_then(|account| account.bot.as_mut());
                 if let Some(key) = bot.and_then(|bot| bot.key_mut(*id)) {
-                    key.details.revoked_at.get_or_insert(at);
+                    key.details.revoked_at.get_or_insert(at.min(now));
                 }
                 account_event(state, user, chunk).into_iter().collect()
             }
@@ -133,8 +161,11 @@ impl Revocation {
                 }
                 account_event(state, user, chunk).into_iter().collect()
             }
-            // The group's vnode repeats this one, with `hooks::revoke`.
-            Revoked::Hook { .. } => Vec::new(),
+            // These are not about the user. The group's vnode repeats the first, with `hooks::revoke`.
+            Revoked::Hook { .. }
+            | Revoked::Message(_)
+            | Revoked::Retention { .. }
+            | Revoked::Purged { .. } => Vec::new(),
             Revoked::Link | Revoked::Credentials | Revoked::Account => {
                 self.repeat_in_account(state);
                 account_event(state, user, chunk).into_iter().collect()
@@ -171,6 +202,9 @@ impl Revocation {
             | Revoked::Manager
             | Revoked::Provider
             | Revoked::Hook { .. }
+            | Revoked::Message(_)
+            | Revoked::Retention { .. }
+            | Revoked::Purged { .. }
             | Revoked::Erased => false,
         }
     }
@@ -219,6 +253,24 @@ impl Revocation {
                 bytes.put_slice(&hash.0);
             }
             Revoked::Provider => bytes.put_u8(19),
+            Revoked::Message(message) => {
+                bytes.put_u8(20);
+                bytes.put_slice(&message.conversation.0);
+                bytes.put_slice(&message.id.to_bytes());
+                bytes.put_u8(message.side.map_or(NO_SIDE, Side::number));
+                put_varint(bytes, message.seq.0);
+                put_date(bytes, message.sent_at);
+            }
+            Revoked::Retention { days, epoch, number } => {
+                bytes.put_u8(21);
+                put_varint(bytes, days.unwrap_or(0).into());
+                put_varint(bytes, epoch.0);
+                put_varint(bytes, *number);
+            }
+            Revoked::Purged { before } => {
+                bytes.put_u8(22);
+                put_date(bytes, *before);
+            }
             Revoked::RolesAbove(role) => {
                 bytes.put_u8(7);
                 role.put(bytes);
@@ -258,6 +310,19 @@ impl Revocation {
             11 => Revoked::Manager,
             12 => Revoked::Hook { group: reader.conversation()?, hash: HookHash(reader.array()?) },
             19 => Revoked::Provider,
+            20 => Revoked::Message(DeletedMessage {
+                conversation: reader.conversation()?,
+                id: reader.message()?,
+                side: Side::from_number(reader.u8()?),
+                seq: reader.seq()?,
+                sent_at: reader.date()?,
+            }),
+            21 => Revoked::Retention {
+                days: Some(reader.count()?).filter(|days| *days > 0),
+                epoch: Epoch(reader.varint()?),
+                number: reader.varint()?,
+            },
+            22 => Revoked::Purged { before: reader.date()? },
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };

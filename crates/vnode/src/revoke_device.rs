@@ -29,7 +29,7 @@ pub fn decide(
         list.iter().position(|registered| registered.name == *device).ok_or(ErrorCode::UnknownDevice)?;
     let revoked = state.revoked.get_or_insert_default();
     revoked.correct_dates(times);
-    revoked.make_room(now)?;
+    revoked.make_room(times.settled)?;
     list.remove(index);
     revoked.list.push(RevokedDevice { name: device.clone(), at: now, cause });
     let revoked = Event::RevokedDevices { user: user.clone(), revoked: revoked.encode() };

@@ -10,6 +10,7 @@ use iris_types::{DeviceId, ErrorCode, Timestamp};
 
 use crate::Times;
 use crate::codec::{Malformed, Reader, put_date, put_name, put_tagged, put_varint};
+use crate::settled::SettledTime;
 
 const TAG_CAUSES: u64 = 1;
 
@@ -46,11 +47,11 @@ impl RevokedDevices {
     /// first, provided that all tokens from before its revocation have expired.
     ///
     /// Fails with [`ErrorCode::TooManyDevices`] if the list is full and such tokens may still be valid.
-    pub(crate) fn make_room(&mut self, now: Timestamp) -> Result<(), ErrorCode> {
+    pub(crate) fn make_room(&mut self, now: SettledTime) -> Result<(), ErrorCode> {
         let Some(oldest) = self.list.first().filter(|_| self.list.len() >= REVOKED_DEVICES_MAX) else {
             return Ok(()); // There is room.
         };
-        if now.millis_since(oldest.at) <= TOKEN_LIFETIME_S_MAX * 1_000 + TOKEN_AHEAD_MS_MAX {
+        if now.get().millis_since(oldest.at) <= TOKEN_LIFETIME_S_MAX * 1_000 + TOKEN_AHEAD_MS_MAX {
             return Err(ErrorCode::TooManyDevices);
         }
         self.list.remove(0);

@@ -41,6 +41,8 @@ pub struct DedupLookup {
     pub requires_encryption: bool,
     /// The existing messages among those that the request removes.
     pub targets: Vec<RemovalTarget>,
+    /// `true` if the message was deleted, and a restore has lost it. Only its stub is stored again.
+    pub is_deleted: bool,
     /// Days after which the organisation has messages removed.
     pub retention_days: Option<u32>,
 }
@@ -101,6 +103,7 @@ pub fn decide(
         Ok((authorship, seq)) => {
             let body = with_targets(&send.body, &lookups.targets);
             let body = stamp(conversation, body, lookups.retention_days, now);
+            let body = if lookups.is_deleted { body.to_stub() } else { body };
             let (event, sent) = append(conversation, authorship, send.id, id_key, body, (seq, now), chunk);
             Decision::New { event, sent }
         }

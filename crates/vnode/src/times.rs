@@ -8,6 +8,8 @@
 use iris_server_limits::CLOCK_STEP_MS;
 use iris_types::Timestamp;
 
+use crate::settled::SettledTime;
+
 /// The current time, the worker's start, and the last time the clock was set back. Decisions check the dates of logins
 /// and of stored data against them. All three are expressed in the server's clock as it is set now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,6 +21,8 @@ pub struct Times {
     /// Time at which the clock was last set back, or the start if it never was. A stored date after `now` was written
     /// before this time.
     pub set_back_at: Timestamp,
+    /// Time by which records of revocations are forgotten.
+    pub settled: SettledTime,
 }
 
 impl Times {

@@ -6,6 +6,7 @@ use iris_types::files::StoredFile;
 use iris_types::{ConversationId, FileId, Timestamp, UserId};
 
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
+use crate::settled::SettledTime;
 
 /// The size of all files of a conversation, and its uploads that have no message yet.
 ///
@@ -31,6 +32,12 @@ impl Unbound {
     #[must_use]
     pub fn is_expired(&self, now: Timestamp) -> bool {
         now.millis_since(self.created_at) > UNBOUND_FILE_MS
+    }
+
+    /// Returns `true` if the upload may be released.
+    #[must_use]
+    pub fn is_abandoned(&self, now: SettledTime) -> bool {
+        self.is_expired(now.get())
     }
 
     #[must_use]

@@ -3,6 +3,7 @@
 use iris_server_limits::CLOCK_STEP_MS;
 use iris_types::{Monotonic, Timestamp};
 use iris_vnode::Times;
+use iris_vnode::settled::{SettledClock, SettledTime};
 
 /// Times of the current input, and the earlier times that decisions compare with them.
 #[derive(Debug)]
@@ -15,21 +16,32 @@ pub(crate) struct Clocks {
     /// Time at which the wall clock was last set back, or at which the worker started if that never happened. A stored
     /// timestamp that lies in the future must have been written before this time.
     pub(crate) set_back: Monotonic,
+    pub(crate) settled_clock: SettledClock,
+    settling_ms: u64,
 }
 
 impl Clocks {
-    pub(crate) const fn new(now: Timestamp, mono: Monotonic) -> Self {
-        Self { now, mono, started: mono, set_back: mono }
+    pub(crate) const fn new(now: Timestamp, mono: Monotonic, settling_ms: u64) -> Self {
+        Self { now, mono, started: mono, set_back: mono, settled_clock: SettledClock::new(now), settling_ms }
     }
 
     /// Takes the times of the next input, and notices if the wall clock was set back.
     pub(crate) fn set(&mut self, now: Timestamp, mono: Monotonic) {
+        if now == self.now && mono == self.mono {
+            return;
+        }
+        self.settled_clock.advance(now, mono.millis_since(self.mono), self.settling_ms);
         let expected = self.now.plus_millis(mono.millis_since(self.mono));
         self.now = now;
         self.mono = self.mono.max(mono);
         if now.plus_millis(CLOCK_STEP_MS) < expected {
             self.set_back = self.mono;
         }
+    }
+
+    /// Returns the time by which data may be destroyed.
+    pub(crate) fn settled(&self) -> SettledTime {
+        self.settled_clock.time(self.now)
     }
 
     /// Returns the wall-clock times that a decision needs: the current time, the time at which the worker started, and
@@ -47,6 +59,7 @@ impl Clocks {
             now: self.now,
             started_at: dated(self.started.max(claimed_at)),
             set_back_at: dated(self.set_back),
+            settled: self.settled(),
         }
     }
 }

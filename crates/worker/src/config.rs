@@ -2,8 +2,8 @@
 
 use iris_server_limits::{
     ACKNOWLEDGE_INTERVAL_MS_MIN, BODY_COPIES_BYTES_MAX, CELL_QUEUE_BYTES_MAX, CHUNK_BYTES_MAX,
-    DIRTY_BYTES_MAX, EXPIRY_CAUTION_MS, FLUSH_BYTES, FLUSH_INTERVAL_MS, GROUP_MEMBERS_MAX,
-    LOG_TAIL_BYTES_MAX, MESSAGE_READS_MAX, STATE_CACHE_BYTES, UNCOMMITTED_BYTES_MAX,
+    DIRTY_BYTES_MAX, FLUSH_BYTES, FLUSH_INTERVAL_MS, GROUP_MEMBERS_MAX, LOG_TAIL_BYTES_MAX,
+    MESSAGE_READS_MAX, SETTLING_MS, STATE_CACHE_BYTES, UNCOMMITTED_BYTES_MAX,
 };
 use iris_types::VnodeId;
 use iris_types::placement::{Cells, VnodeCount};
@@ -136,10 +136,8 @@ pub struct WorkerLimits {
     /// Milliseconds during which acknowledgements and receipt markers of one user are combined into one event. While
     /// acknowledgements continue, the interval grows up to [`iris_server_limits::ACKNOWLEDGE_INTERVAL_MS_MAX`].
     pub acknowledge_interval_ms: u64,
-    /// Milliseconds for which no stored data is deleted as expired after the wall clock has jumped ahead, because the
-    /// new time may be wrong. Expiry also pauses after a start, for at most
-    /// [`iris_server_limits::EXPIRY_START_CAUTION_MS`].
-    pub expiry_caution_ms: u64,
+    /// Milliseconds for which the wall clock has to keep a lead before data are destroyed by it.
+    pub settling_ms: u64,
     /// `true` if all direct conversations are critical, like groups with [`iris_types::Policy::CRITICAL`].
     pub critical_direct_conversations: bool,
     /// `true` if the first message to a user who does not exist or is suspended is refused, and also adding such a user
@@ -181,7 +179,7 @@ impl Default for WorkerLimits {
             messages: Rate::GENEROUS,
             bot_messages: Rate::GENEROUS,
             acknowledge_interval_ms: ACKNOWLEDGE_INTERVAL_MS_MIN,
-            expiry_caution_ms: EXPIRY_CAUTION_MS,
+            settling_ms: SETTLING_MS,
             critical_direct_conversations: false,
             refuses_unknown_users: false,
             requires_encryption: false,

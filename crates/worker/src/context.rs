@@ -72,7 +72,7 @@ impl Context {
         let log = CommitLog::new(names.log());
         Self {
             format: Format::NEWEST,
-            clocks: Clocks::new(now, mono),
+            clocks: Clocks::new(now, mono, config.limits.settling_ms),
             lifecycle: Lifecycle::default(),
             calls: PendingCalls::default(),
             admission: Admission::default(),

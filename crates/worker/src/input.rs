@@ -69,6 +69,8 @@ pub enum Input {
     FileQuota(iris_vnode::files::FileQuota),
     /// The organisation keeps messages for this many days from now on, or for ever.
     Retention(Option<u32>),
+    /// An operator has confirmed the wall clock. This replaces the settled clock.
+    Clock(iris_vnode::settled::SettledClock),
     /// The format of the data has risen to this one, because an upgrade is finished.
     Format(Format),
     /// The complete list of the cells to which this core has had no link for a while.

@@ -66,6 +66,7 @@ pub use admin::{AdminAnswer, AdminCommand, AdminId, GroupCommand, HomeStatus, Mo
 pub use calls::blocks::SharedCache;
 pub use calls::call::{Call, CallId, CallQueue, CallResult};
 pub use calls::cell::{Cell, CellError, ClusterId, Generation};
+pub use calls::clock::{OldRows, StoredClock};
 pub use calls::copy::{CopiedVnode, read_run, vnodes_without_logs};
 pub use calls::directory::{named_runs, runs, unowned_entry};
 pub use calls::execute::execute;
@@ -73,6 +74,7 @@ pub use calls::isolation::{Isolation, Lift, RequestIdentity};
 pub use calls::member_names::{member_has_left, member_index};
 pub use calls::members::{MemberRecord, MemberState, Plan, ServedVnodes, change_plan};
 pub use calls::messages::{FoundMessage, MessagesSince};
+pub use calls::restored::{read_restored, store_restored};
 pub use calls::rotation::{Rotation, RotationProgress};
 pub use cluster::membership::status::{ClusterStatus, MemberStatus};
 pub use config::{MemberConfig, Placement, WorkerConfig, WorkerIndex, WorkerLimits};
@@ -81,9 +83,11 @@ pub use input::Input;
 pub use iris_vnode::account;
 pub use iris_vnode::files::{FileQuota, SEALS};
 pub use iris_vnode::home::Home;
+pub use iris_vnode::restored::{DeletedMessage, RestoredRemovals};
 pub use iris_vnode::revocation::{Revocation, Revoked};
 pub use iris_vnode::rows::{FileRow, Seal};
-pub use iris_vnode::token_bucket::Rate;
+pub use iris_vnode::settled::{ClockDoubt, SettledClock, SettledTime};
+pub use iris_vnode::token_bucket::{Rate, TokenBucket};
 pub use output::{Arrival, Output, StopReason};
 pub use pacing::Pacing;
 pub use peer_messages::{

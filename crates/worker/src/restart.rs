@@ -1,6 +1,11 @@
 //! Restart of a worker after a defect, or after it has lost its vnodes to other members: in the same process, on a new log.
+//! Also the state outside the log that a worker inherits from an earlier process.
+
+use std::sync::Arc;
 
 use iris_types::{Monotonic, RunName, Timestamp};
+use iris_vnode::restored::RestoredRemovals;
+use iris_vnode::settled::SettledClock;
 
 use crate::calls::call::{Outcome, Trimmed};
 use crate::config::WorkerConfig;
@@ -19,6 +24,25 @@ pub struct Restarted {
 }
 
 impl Worker {
+    /// Lets a new worker go on with the settled time of its data. Without this it trusts the wall clock at its start.
+    #[must_use]
+    pub fn with_settled_clock(mut self, clock: SettledClock) -> Self {
+        self.cx.clocks.settled_clock = clock;
+        self
+    }
+
+    #[must_use]
+    pub const fn settled_clock(&self) -> &SettledClock {
+        &self.cx.clocks.settled_clock
+    }
+
+    /// Gives a new worker the result of [`crate::read_restored`].
+    #[must_use]
+    pub fn with_restored(mut self, restored: Arc<RestoredRemovals>) -> Self {
+        self.vnodes.restored = restored;
+        self
+    }
+
     /// Restarts the worker after [`crate::output::Output::Stop`], from the stored state and on a new log. A worker can
     /// restart after a defect, unless there were too many in a short time, and for the rejoin of another cell. A member of a
     /// cluster can also restart after it has lost its vnodes. In all other cases, returns `None`, and the process has to exit.
@@ -42,8 +66,9 @@ impl Worker {
         self.cx.calls = old.cx.calls.restarted();
         // State that is not in the log: used logins, revoked sessions, and the inputs of the driver.
         self.vnodes.nonces = old.vnodes.nonces;
-        self.cx.clocks.started = old.cx.clocks.started;
-        self.cx.clocks.set_back = old.cx.clocks.set_back;
+        self.vnodes.restored = old.vnodes.restored;
+        self.cx.clocks = old.cx.clocks;
+        self.cx.clocks.set(now, mono);
         self.vnodes.revoked_connections = old.vnodes.revoked_connections;
         self.cx.admission.read_only = old.cx.admission.read_only;
         self.cx.admission.level = old.cx.admission.level;

@@ -143,7 +143,7 @@ impl Worker {
         Self {
             takeover: Some(Box::default()),
             vnodes: Vnodes::new(count),
-            storage: Storage::new(&config, now, mono),
+            storage: Storage::new(&config, mono),
             moves: Moves::default(),
             membership: None,
             cx: Context::new(config, now, mono),
@@ -163,6 +163,7 @@ impl Worker {
             Input::Restores(mark) => follow_mark(vnodes, cx, mark),
             Input::FileQuota(quota) => cx.config.limits.file_quota = quota,
             Input::Format(format) => cx.format = cx.format.max(format),
+            Input::Clock(clock) => cx.clocks.settled_clock = clock,
             Input::Retention(days) => {
                 cx.removal.set_retention(days, mono);
                 self.storage.purges.follow_retention(days);

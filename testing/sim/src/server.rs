@@ -45,7 +45,7 @@ use crate::world::{Event, World};
 
 /// Time in milliseconds for which the server deletes no expired data after its clock has jumped by days. It is short
 /// here, because a run takes only seconds.
-const EXPIRY_CAUTION_MS: u64 = 300;
+const SETTLING_MS: u64 = 300;
 /// Pacing of the members of a cluster: that of a database, with sizes that the few rows of a simulation reach.
 const SMALL_PACING: Pacing = Pacing {
     busy_chunk_bytes: 1_000,
@@ -145,7 +145,7 @@ impl Server {
             waits_for_recipient: options.waits_for_recipient,
             body_copies_bytes_max: options.body_copies_bytes_max,
             acknowledge_interval_ms: options.acknowledge_interval_ms,
-            expiry_caution_ms: EXPIRY_CAUTION_MS,
+            settling_ms: SETTLING_MS,
             critical_direct_conversations: options.critical_directs,
             refuses_unknown_users: options.refuses_unknown,
             first_keys: options.holds_first_keys.then_some(|secret| {

@@ -6,6 +6,7 @@ mod audit;
 mod bot;
 mod cells;
 mod certs;
+mod clock;
 mod cluster;
 mod export;
 mod files;
@@ -82,6 +83,8 @@ pub(crate) enum Admin {
     Cells(cells::Cells),
     /// Show the nodes and their problems; for a cluster also its cores, their vnodes, and the database
     Status(ClusterStatus),
+    /// Show the time by which the server deletes, or confirm a clock that has jumped
+    Clock(clock::Clock),
     /// Move a vnode to another core of the cluster. It stays there while that core is alive and not drained
     Move {
         /// Number of the vnode, as `iris admin status --vnodes` shows it
@@ -221,6 +224,7 @@ pub(crate) fn run(command: &Admin) -> Result<()> {
         Admin::Home(arguments) => homes::run(arguments),
         Admin::Cells(arguments) => cells::run(arguments),
         Admin::Salvage { from, server } => salvage::run(from, server),
+        Admin::Clock(arguments) => clock::run(arguments),
         Admin::Status(status) => cluster::status(status),
         Admin::Move { vnode, to, server, .. } => cluster::move_vnode(server, *vnode, to.as_deref()),
         Admin::Drain { node, undo, server } => cluster::drain(server, node, *undo),

@@ -8,6 +8,7 @@ use clap::Args;
 use iris_server::backup::chosen::RestoredFiles;
 use iris_server::backup::rejoin::{self, Choices};
 use iris_server::backup::restore::{DatabaseOrigin, RestoredDatabase, finish_database, restore_files};
+use iris_server::backup::retention::Retention;
 use iris_server::backup::source::listed;
 use iris_server::config::Config;
 use iris_server::storage::REPAIR;
@@ -95,13 +96,27 @@ fn finish(config: &Config, arguments: &Restore, source: &str) -> Result<()> {
         print_report(&report);
         if rejoin::has_original_of_settings(config) {
             print_line!(
-                "The settings of all regions go back to those of the backup. Check them within an hour of the start: by then \
-                 an earlier `retention_days` deletes messages."
+                "The settings of all regions go back to those of the backup, except for a longer `retention_days`."
             );
         }
     }
+    // A recovery copy is seconds old, and people are waiting for it.
+    if !arguments.recovery_copy {
+        print_line!("{}", about_retention(config));
+    }
     print_line!("Start the server. Clients notice by themselves that messages since the {source} are gone.");
     Ok(())
+}
+
+fn about_retention(config: &Config) -> String {
+    let kept = match iris_server::node::restored_retention(config) {
+        Ok(Retention::ForEver) => "messages are kept for ever".to_owned(),
+        Ok(Retention::Days(days)) => {
+            format!("{days} days. An hour after its start, the server begins to delete older messages")
+        }
+        Err(error) => format!("look it up with `iris admin settings` within an hour of the start ({error})"),
+    };
+    format!("The retention is the longer one of the backup's and the last recorded: {kept}.")
 }
 
 fn print_report(report: &Report) {

@@ -95,6 +95,7 @@ pub(super) fn action(request: &AdminRequest) -> Option<Action> {
         AdminRequest::Upgrade { finish: true } => Action::new("upgrade"),
         AdminRequest::Organisation(request) => return super::organisation::action(request),
         AdminRequest::TakeOver { confirmed: true } => Action::new("take-over"),
+        AdminRequest::Clock(request) => return super::clock::action(*request),
         AdminRequest::Node(request) => super::nodes::action(request),
         AdminRequest::Keys(request) => return super::keys::action(*request),
         AdminRequest::Bot(request) => return super::bots::action(request),

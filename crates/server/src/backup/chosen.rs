@@ -140,7 +140,7 @@ impl Chosen {
             of_copies: self.of_copies(),
             files: self.files.len(),
             generation,
-            revocations: since.revocations.len(),
+            revocations: since.revocation_count(),
             unreadable: since.unreadable,
             lost,
             lost_parts,

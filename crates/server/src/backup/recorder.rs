@@ -1,14 +1,16 @@
-//! Records the revocations of a running server in its backup directories, so that a restore cannot undo them.
+//! Records the revocations and deletions of a running server in its backup directories, so that a restore cannot undo them.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use anyhow::Result;
 use iris_admin::problem::{Problem, Severity, Subject};
 use iris_core_runtime::Core;
+use iris_edge::{Clock as _, SystemClock};
+use iris_server_files::wall;
 use iris_server_limits::{REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX};
 use iris_store::Engine;
 use iris_store::encryption::StoreKeys;
@@ -16,6 +18,7 @@ use iris_worker::Revocation;
 use tokio::sync::oneshot;
 use tokio::time::{Instant, timeout_at};
 
+use super::deletion_queue::{DeletionQueue, is_deletion};
 use super::revocation_writer::{PendingWrite, RevocationWriter, append};
 use super::revocations::directories;
 use super::since::{RecordWriter, Since};
@@ -30,11 +33,18 @@ const NO_LIST: &str = "the list of the backup directories cannot be read in time
 #[derive(Clone)]
 pub(crate) struct Recorder {
     orders: SyncSender<Order>,
-    status: Arc<OnceLock<Arc<Status>>>,
+    status: Arc<OnceLock<Outlet>>,
+}
+
+struct Outlet {
+    status: Arc<Status>,
+    posts_problems: bool,
 }
 
 enum Order {
     Record(Revocation),
+    /// The queue of deletions is no longer empty.
+    Wake,
     /// Request to reply once the writers have all earlier revocations.
     Report(oneshot::Sender<Report>),
 }
@@ -54,7 +64,8 @@ struct Dispatcher {
     configured: Option<PathBuf>,
     keys: Arc<StoreKeys>,
     places: Arc<Places>,
-    status: Arc<OnceLock<Arc<Status>>>,
+    status: Arc<OnceLock<Outlet>>,
+    deletions: Arc<Mutex<DeletionQueue>>,
     /// The known directories.
     writers: BTreeMap<PathBuf, RevocationWriter>,
     /// Revocations since the directories were last read from the store. A backup may have added one meanwhile.
@@ -67,6 +78,7 @@ impl Recorder {
     /// Starts the threads that write each new revocation of `cores`, the parts of a core, to the backup directories.
     pub(crate) fn start(cores: &[Arc<Core>], storage: &Storage, places: &Arc<Places>) -> Result<Self> {
         let status = Arc::default();
+        let deletions = Arc::default();
         let mut dispatcher = Dispatcher {
             engine: storage.engine(),
             data: storage.data_directory().map(Path::to_owned),
@@ -74,6 +86,7 @@ impl Recorder {
             keys: Arc::clone(storage.encrypted().keys()),
             places: Arc::clone(places),
             status: Arc::clone(&status),
+            deletions: Arc::clone(&deletions),
             writers: BTreeMap::new(),
             recent: Vec::new(),
             shown: None,
@@ -92,19 +105,16 @@ impl Recorder {
             .spawn(move || dispatcher.run(&received))?;
         for core in cores {
             let sender = orders.clone();
-            core.report_revocations(Box::new(move |revocation| {
-                if sender.try_send(Order::Record(revocation)).is_err() {
-                    tracing::error!("a revocation is not recorded, because {NO_LIST}: make a new backup");
-                }
-            }));
+            let deletions = Arc::clone(&deletions);
+            core.report_revocations(Box::new(move |record| take_record(&sender, &deletions, record)));
         }
         Ok(Self { orders, status })
     }
 
-    /// Shows revocations that are not recorded as a problem. A cluster needs that, because the core that answers the
-    /// operator is not always the one that records.
-    pub(crate) fn post_problems(&self, status: &Arc<Status>) {
-        self.status.get_or_init(|| Arc::clone(status));
+    /// Lets the recorder request backups. With `posts_problems` it also shows revocations that are not recorded as a problem.
+    /// A cluster needs that, because the core that answers the operator is not always the one that records.
+    pub(crate) fn report_to(&self, status: &Arc<Status>, posts_problems: bool) {
+        self.status.get_or_init(|| Outlet { status: Arc::clone(status), posts_problems });
     }
 
     /// Waits until all revocations so far are written to the backup directories, for at most `REVOCATIONS_WAIT_MS`.
@@ -130,6 +140,7 @@ impl Dispatcher {
     fn run(mut self, orders: &Receiver<Order>) {
         // If this fails, the first revocation tries again.
         let _ = self.read_directories();
+        let clock = SystemClock::new();
         loop {
             let first = match orders.recv_timeout(Duration::from_millis(REVOCATIONS_RETRY_MS)) {
                 Err(RecvTimeoutError::Disconnected) => return,
@@ -140,9 +151,11 @@ impl Dispatcher {
             for order in first.into_iter().chain(orders.try_iter().take(REVOCATIONS_WAITING_MAX)) {
                 match order {
                     Order::Record(revocation) => new.push(revocation),
+                    Order::Wake => {}
                     Order::Report(caller) => callers.push(caller),
                 }
             }
+            new.extend(lock(&self.deletions).take(clock.now().monotonic, !callers.is_empty()));
             let problem = self.record(&new).err().map(|error| format!("{error:#}"));
             for caller in callers {
                 let writes = self.writers.values().map(RevocationWriter::pending_write).collect();
@@ -150,6 +163,25 @@ impl Dispatcher {
                 let _ = caller.send(Report { problem: problem.clone(), writes });
             }
             self.show_problems(problem);
+            self.make_up_for_drops();
+        }
+    }
+
+    /// Requests a backup if records were dropped, because a restore of that backup does not need them.
+    fn make_up_for_drops(&self) {
+        let Some(Outlet { status, .. }) = self.status.get() else { return }; // The server is starting.
+        let mut has_dropped = std::mem::take(&mut lock(&self.deletions).has_dropped);
+        for writer in self.writers.values() {
+            has_dropped |= writer.take_need_for_backup();
+        }
+        let requests = &status.backup_requests;
+        if has_dropped && status.backups().is_none() {
+            tracing::error!(
+                "too many revocations or deletions have waited, so a restore would undo some: make a new backup"
+            );
+        } else if has_dropped && (requests.is_pending() || !requests.request(wall())) {
+            // A backup that has begun may lack them, so a later round asks again.
+            lock(&self.deletions).has_dropped = true;
         }
     }
 
@@ -159,7 +191,9 @@ impl Dispatcher {
         for writer in self.writers.values() {
             writer.add(new);
         }
-        append(&mut self.recent, new);
+        if append(&mut self.recent, new) {
+            lock(&self.deletions).has_dropped = true;
+        }
         // A directory that cannot be written may have left the list.
         if self.recent.is_empty() && self.writers.values().all(|writer| writer.problem().is_none()) {
             return Ok(());
@@ -216,7 +250,7 @@ impl Dispatcher {
         {
             tracing::warn!("{text}");
         }
-        if let Some(status) = self.status.get() {
+        if let Some(Outlet { status, posts_problems: true }) = self.status.get() {
             let remedy = "mount each directory of backups on all cores, and let them write there";
             let posted =
                 text.as_ref().map(|text| Problem::new(Severity::Warning, Subject::Backups, text, remedy));
@@ -224,6 +258,23 @@ impl Dispatcher {
         }
         self.shown = text;
     }
+}
+
+/// Passes a record on to the recorder's thread. A worker calls this, so it never waits for that thread.
+fn take_record(orders: &SyncSender<Order>, deletions: &Mutex<DeletionQueue>, record: Revocation) {
+    if is_deletion(&record) {
+        if lock(deletions).push(record) {
+            // If the channel is full, the thread has a round to come anyway.
+            let _ = orders.try_send(Order::Wake);
+        }
+    } else if orders.try_send(Order::Record(record)).is_err() {
+        tracing::error!("a revocation is not recorded, because {NO_LIST}: make a new backup");
+        lock(deletions).has_dropped = true;
+    }
+}
+
+fn lock(deletions: &Mutex<DeletionQueue>) -> MutexGuard<'_, DeletionQueue> {
+    deletions.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn warning(problems: &[String]) -> Option<String> {

@@ -141,7 +141,7 @@ fn repeat_in_database(config: &config::Config, storage: &Storage, found: Found) 
     Ok(format!(
         "Revocations that are recorded in {} stay in force: {}.",
         directory.display(),
-        found.revocations.len()
+        found.revocation_count()
     ))
 }
 

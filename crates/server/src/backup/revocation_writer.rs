@@ -8,12 +8,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use anyhow::Result;
-use iris_server_files::wall;
-use iris_server_limits::{REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX};
-use iris_types::Timestamp;
+use iris_server_limits::{
+    DELETIONS_WAITING_MAX, REVOCATIONS_RETRY_MS, REVOCATIONS_WAIT_MS, REVOCATIONS_WAITING_MAX,
+};
 use iris_worker::{Revocation, Revoked};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, timeout_at};
+
+use super::deletion_queue::is_deletion;
 
 /// The way to the thread of one directory. No method waits for the disk. The thread ends after this value is dropped.
 pub(super) struct RevocationWriter {
@@ -36,9 +38,13 @@ struct State {
     /// Callers that wait for the result of the next write.
     callers: Vec<oneshot::Sender<Option<String>>>,
     /// Start of the running write.
-    writing_since: Option<Timestamp>,
+    writing_since: Option<Instant>,
     /// Error message of the last write, if it has failed.
     failure: Option<String>,
+    /// `true` if `waiting` has overflowed since the last write that has succeeded.
+    has_dropped: bool,
+    /// `true` if a write has succeeded after that, so that the disk can take a backup.
+    needs_backup: bool,
 }
 
 impl RevocationWriter {
@@ -66,7 +72,8 @@ impl RevocationWriter {
     /// Queues revocations for the next write.
     pub(super) fn add(&self, new: &[Revocation]) {
         if !new.is_empty() {
-            append(&mut lock(&self.state).waiting, new);
+            let mut state = lock(&self.state);
+            state.has_dropped |= append(&mut state.waiting, new);
             self.wake();
         }
     }
@@ -84,8 +91,15 @@ impl RevocationWriter {
     /// Returns an error message if the running write hangs, or if the last one has failed.
     pub(super) fn problem(&self) -> Option<String> {
         let state = lock(&self.state);
-        let hangs = state.writing_since.is_some_and(|since| wall().millis_since(since) > REVOCATIONS_WAIT_MS);
+        let hangs = state
+            .writing_since
+            .is_some_and(|since| since.elapsed() > Duration::from_millis(REVOCATIONS_WAIT_MS));
         if hangs { Some(self.no_answer.clone()) } else { state.failure.clone() }
+    }
+
+    /// Returns `true` once after records were dropped, as soon as the directory can be written again.
+    pub(super) fn take_need_for_backup(&self) -> bool {
+        std::mem::take(&mut lock(&self.state).needs_backup)
     }
 
     fn wake(&self) {
@@ -104,13 +118,23 @@ impl PendingWrite {
     }
 }
 
-/// Appends revocations to a queue, which keeps at most [`REVOCATIONS_WAITING_MAX`].
-pub(super) fn append(queue: &mut Vec<Revocation>, new: &[Revocation]) {
+/// Appends records to a queue, which keeps at most [`REVOCATIONS_WAITING_MAX`] revocations and [`DELETIONS_WAITING_MAX`]
+/// deletions. Returns `true` if it has dropped some.
+pub(super) fn append(queue: &mut Vec<Revocation>, new: &[Revocation]) -> bool {
     queue.extend_from_slice(new);
-    if queue.len() > REVOCATIONS_WAITING_MAX {
+    let count = queue.len();
+    if count > REVOCATIONS_WAITING_MAX {
+        let deletions: Vec<Revocation> = queue.extract_if(.., |record| is_deletion(record)).collect();
         shorten(queue, REVOCATIONS_WAITING_MAX);
-        tracing::error!("a revocation will never be recorded beside the backups: make a new backup");
+        queue.extend(deletions.into_iter().take(DELETIONS_WAITING_MAX));
     }
+    let has_dropped = queue.len() < count;
+    if has_dropped {
+        tracing::error!(
+            "a revocation or deletion will never be recorded beside the backups: make a new backup"
+        );
+    }
+    has_dropped
 }
 
 fn run(state: &Mutex<State>, woken: &Receiver<()>, write: impl Fn(&[Revocation]) -> Result<()>) {
@@ -129,7 +153,7 @@ fn write_waiting(state: &Mutex<State>, write: &impl Fn(&[Revocation]) -> Result<
     let mut before = lock(state);
     let revocations = std::mem::take(&mut before.waiting);
     let callers = std::mem::take(&mut before.callers);
-    before.writing_since = Some(wall());
+    before.writing_since = Some(Instant::now());
     drop(before);
 
     let failure = write(&revocations).err().map(|error| format!("{error:#}"));
@@ -137,7 +161,9 @@ fn write_waiting(state: &Mutex<State>, write: &impl Fn(&[Revocation]) -> Result<
     let mut after = lock(state);
     if failure.is_some() {
         let newer = std::mem::replace(&mut after.waiting, revocations);
-        append(&mut after.waiting, &newer);
+        after.has_dropped |= append(&mut after.waiting, &newer);
+    } else {
+        after.needs_backup |= std::mem::take(&mut after.has_dropped);
     }
     for caller in callers {
         // If the operator has stopped waiting, nobody gets the result.
@@ -171,7 +197,7 @@ fn shorten(revocations: &mut Vec<Revocation>, count: usize) {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use iris_types::UserId;
+    use iris_types::{Timestamp, UserId};
 
     use super::*;
 
@@ -189,6 +215,24 @@ mod tests {
         assert_eq!(kept(4), [Revoked::Link, token(30), token(20), Revoked::Account]);
         assert_eq!(kept(2), [Revoked::Link, Revoked::Account]);
         assert_eq!(kept(1), [Revoked::Link]);
+    }
+
+    #[test]
+    fn flood_of_deletions_crowds_out_no_revocation_and_calls_for_a_backup_once_the_disk_is_back() {
+        let deletion = crate::backup::deletion_queue::tests::deletion();
+        let token = Revocation {
+            revoked: Revoked::Token { id: [1; 16], expires_at: Timestamp(2) },
+            ..deletion.clone()
+        };
+        let mut waiting = vec![deletion; DELETIONS_WAITING_MAX + 1];
+        waiting.push(token.clone());
+        let state = Mutex::new(State { waiting, ..State::default() });
+        write_waiting(&state, &|_| anyhow::bail!("away"));
+        assert!(lock(&state).waiting.contains(&token));
+        assert_eq!(lock(&state).waiting.len(), DELETIONS_WAITING_MAX + 1);
+        assert!(!lock(&state).needs_backup);
+        write_waiting(&state, &|_| Ok(()));
+        assert!(lock(&state).needs_backup);
     }
 
     #[test]

@@ -1,6 +1,8 @@
 //! Keeps revocations in force across a restore. A running server records each revocation in its backup directories
 //! (`recorder.rs`). A restore copies those that are newer than the backup into registers. They are applied again
 //! ("repeated") before a server accepts clients.
+//!
+//! Deletions, horizons and the retention take the same way, but have registers of their own.
 
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
@@ -12,13 +14,17 @@ use anyhow::{Context, Result, bail};
 use bytes::Bytes;
 use iris_admin::management::{finish_erasure, list};
 use iris_core_runtime::{Core, REVOCATIONS_TO_REPEAT};
-use iris_server_limits::{BACKUP_DIRECTORIES_MAX, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX};
+use iris_server_files::{date, wall};
+use iris_server_limits::{
+    BACKUP_DIRECTORIES_MAX, CLOCK_JUMP_MS, REVOCATIONS_PER_REGISTER_MAX, REVOCATIONS_REPEAT_MS_MAX,
+};
 use iris_store::{Change, Compared, Engine};
-use iris_types::UserId;
+use iris_types::{Timestamp, UserId};
 use iris_worker::account::AccountRefusal;
 use iris_worker::{AdminAnswer, Revocation, Revoked};
 use tokio::sync::oneshot;
 
+use super::retention;
 use super::upgrade::is_beside_data;
 use crate::core_operator::CoreOperator;
 
@@ -71,8 +77,19 @@ pub(super) fn record_in(engine: &Engine, data: Option<&Path>, directory: &Path) 
 }
 
 /// Stores revocations made after the restored backup in new registers, so that the next start applies them again.
-/// Revocations stored earlier are kept.
-pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
+/// Revocations stored earlier are kept. No core may run.
+pub(super) fn store(engine: &Engine, records: &[Revocation]) -> Result<()> {
+    retention::store(engine, records)?;
+    let mut removals = Vec::from_iter(latest_horizon(records, wall()).cloned());
+    let mut revocations = Vec::new();
+    for record in records {
+        match record.revoked {
+            Revoked::Message(_) => removals.push(record.clone()),
+            Revoked::Purged { .. } | Revoked::Retention { .. } => {}
+            _ => revocations.push(record.clone()),
+        }
+    }
+    iris_worker::store_restored(engine, &removals)?;
     let first = engine.registers.scan(REVOCATIONS_TO_REPEAT)?.len();
     for (number, part) in (first..).zip(revocations.chunks(REVOCATIONS_PER_REGISTER_MAX)) {
         let bytes = Revocation::encode_all(part);
@@ -81,10 +98,29 @@ pub(super) fn store(engine: &Engine, revocations: &[Revocation]) -> Result<()> {
     Ok(())
 }
 
+/// Returns the record of the latest horizon. It leaves out those that are dated after `now`: one of the two clocks is wrong,
+/// and a restore is the only way back from a purge by a wrong one.
+fn latest_horizon(records: &[Revocation], now: Timestamp) -> Option<&Revocation> {
+    let horizons = records.iter().filter_map(|record| match record.revoked {
+        Revoked::Purged { before } => Some((before, record)),
+        _ => None,
+    });
+    let (past, future): (Vec<_>, Vec<_>) =
+        horizons.partition(|(_, record)| record.at.millis_since(now) <= CLOCK_JUMP_MS);
+    if let Some(at) = future.iter().map(|(_, record)| record.at).max() {
+        tracing::warn!(
+            "a purge by the retention is not repeated, because its date has not come: {}",
+            date(at)
+        );
+    }
+    past.into_iter().max_by_key(|(before, _)| *before).map(|(_, record)| record)
+}
+
 /// Returns `true` if a restore has stored revocations that the server still has to apply again.
 pub(crate) fn has_revocations_to_repeat(engine: &Engine) -> Result<bool> {
     let none = Revocation::encode_all(&[]);
-    Ok(engine.registers.scan(REVOCATIONS_TO_REPEAT)?.iter().any(|(_, value)| value.bytes != none))
+    let registers = engine.registers.scan(REVOCATIONS_TO_REPEAT)?;
+    Ok(registers.iter().any(|(_, value)| value.bytes != none) || retention::is_pending(engine)?)
 }
 
 /// Applies again the revocations that a restore has undone. The server calls this at startup, once the core is ready
@@ -146,7 +182,7 @@ pub(crate) async fn repeat_revocations(engine: &Engine, core: &Core) -> Result<(
     if !released.is_empty() {
         list_released(core, &released).await;
     }
-    Ok(())
+    retention::repeat(engine, &operator).await
 }
 
 fn warn_of_damage(revocation: &Revocation) {
@@ -178,5 +214,21 @@ fn set(engine: &Engine, change: Change) -> Result<()> {
     match engine.registers.compare_and_set(&[change])? {
         Compared::Set => Ok(()),
         Compared::Conflict { key, .. } => bail!("another process has changed {key}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn purge_by_a_clock_that_was_ahead_is_not_repeated() {
+        let day = |day: u64| Timestamp(day * 86_400_000);
+        let records = [90, 99, 465, 96].map(|at| Revocation {
+            user: iris_types::hook::notice_author(),
+            at: day(at),
+            revoked: Revoked::Purged { before: day(at - 30) },
+        });
+        assert_eq!(latest_horizon(&records, day(100)), records.get(1));
     }
 }

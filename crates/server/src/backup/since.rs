@@ -51,6 +51,11 @@ pub(super) struct Found {
 }
 
 impl Found {
+    /// Returns the number of the records that withdraw a right, and not messages or files.
+    pub(super) fn revocation_count(&self) -> usize {
+        self.revocations.iter().filter(|record| record.revoked.is_known_to_0_3()).count()
+    }
+
     /// Adds what another folder has recorded.
     pub(super) fn extend(&mut self, other: Self) {
         let bytes_of = |record: &Revocation| Revocation::encode_all(std::slice::from_ref(record));

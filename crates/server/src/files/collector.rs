@@ -14,18 +14,18 @@ use anyhow::{Context, Result, bail};
 use futures_util::TryStreamExt as _;
 use iris_admin::operator::Operator;
 use iris_file_store::FileStore;
-use iris_server_files::wall;
 use iris_server_limits::{
     FILE_COLLECTION_MS, FILE_COLLECTION_RETRY_MS, FILE_SCAN_ROWS_MAX, FILE_SWEEP_MS, FILES_UNDELETED_MAX,
     ORPHAN_FILE_MS,
 };
+use iris_types::ErrorCode;
 use iris_types::files::StoredFile;
 use iris_types::placement::name_hash;
-use iris_types::{ErrorCode, Timestamp};
-use iris_worker::ClusterId;
 use iris_worker::account::{AccountAnswer, AccountCall, AccountRefusal, FileCursor, ListedFile};
+use iris_worker::{ClusterId, SettledTime};
 use tokio::time::{Instant, timeout};
 
+use crate::clock::Timekeeper;
 use crate::line::place::owner_text;
 use crate::line::watch::Owned;
 
@@ -66,13 +66,13 @@ impl<O: Ownership> Collector<O> {
     }
 
     /// Collects now, and then from time to time. It never returns.
-    pub(crate) async fn run(mut self, core: &impl Operator) {
+    pub(crate) async fn run(mut self, core: &impl Operator, clock: &Timekeeper) {
         let mut next_sweep = Instant::now();
         let mut retry_ms = FILE_COLLECTION_RETRY_MS;
         loop {
             let began = Instant::now();
             let sweeps = began >= next_sweep;
-            let result = self.collect(core, sweeps, wall()).await;
+            let result = self.collect(core, sweeps, clock.settled()).await;
             match &result {
                 Ok(true) => next_sweep = began + Duration::from_millis(FILE_SWEEP_MS),
                 // A cluster that is starting fails once.
@@ -114,7 +114,7 @@ impl<O: Ownership> Collector<O> {
 
     /// Collects all files, and then sweeps if `sweeps` is set. It does not sweep unless it has read every row. Returns `true` if
     /// it has swept, and no orphan waits for the ownership.
-    async fn collect(&mut self, core: &impl Operator, sweeps: bool, now: Timestamp) -> Result<bool> {
+    async fn collect(&mut self, core: &impl Operator, sweeps: bool, now: SettledTime) -> Result<bool> {
         let mut needed = Needed::new();
         let mut has_rows = false;
         let mut deleted = 0;
@@ -172,7 +172,7 @@ impl<O: Ownership> Collector<O> {
     }
 
     /// Returns the files that had no row in a scan which began at `now`, unless they are young.
-    async fn orphans(&self, needed: &Needed, now: Timestamp) -> Result<Vec<StoredFile>> {
+    async fn orphans(&self, needed: &Needed, now: SettledTime) -> Result<Vec<StoredFile>> {
         let mut orphans = BTreeSet::new();
         let mut parts = self.store.all_parts();
         while let Some((file, _)) = parts.try_next().await? {
@@ -181,7 +181,7 @@ impl<O: Ownership> Collector<O> {
             }
         }
         self.ownership.found_unknown(orphans.len());
-        orphans.retain(|file| now.millis_since(file.created_at) > ORPHAN_FILE_MS);
+        orphans.retain(|file| now.get().millis_since(file.created_at) > ORPHAN_FILE_MS);
         // To a server with other data, or with none, all files look like orphans.
         if !orphans.is_empty() && !self.has_store_alone().await? {
             tracing::warn!(
@@ -252,7 +252,8 @@ mod tests {
 
     use iris_file_store::Access;
     use iris_types::placement::Cells;
-    use iris_types::{CellId, Refusal, UserId};
+    use iris_types::{CellId, Refusal, Timestamp, UserId};
+    use iris_worker::SettledClock;
 
     use super::*;
     use crate::line::watch::Standing;
@@ -270,6 +271,10 @@ mod tests {
     struct Rows {
         files: &'static [u64],
         is_second_readable: bool,
+    }
+
+    fn settled() -> SettledTime {
+        SettledClock::new(NOW).time(NOW)
     }
 
     fn file(created_ms: u64) -> StoredFile {
@@ -325,7 +330,7 @@ mod tests {
         for (standing, files, left) in [(Standing::Copy, &[RELEASED][..], 2), (Standing::Owner, &[], 0)] {
             collector.ownership = standing;
             let has_swept =
-                collector.collect(&Rows { files, is_second_readable: true }, true, NOW).await.unwrap();
+                collector.collect(&Rows { files, is_second_readable: true }, true, settled()).await.unwrap();
             collector.repeat_deletions().await;
             assert_eq!(store.all_parts().try_collect::<Vec<_>>().await.unwrap().len(), left);
             assert_eq!(has_swept, left == 0);
@@ -342,8 +347,9 @@ mod tests {
         if let Some(owner) = owner {
             store.set_owner(owner.into()).await.unwrap();
         }
-        let result =
-            Collector::new(store.clone(), ClusterId([1; 8]), Standing::Owner).collect(&rows, true, NOW).await;
+        let result = Collector::new(store.clone(), ClusterId([1; 8]), Standing::Owner)
+            .collect(&rows, true, settled())
+            .await;
         let parts = store.all_parts().map_ok(|(file, _)| file.created_at.0);
         let mut left: Vec<u64> = parts.try_collect().await.unwrap();
         left.sort_unstable();
@@ -365,7 +371,7 @@ mod tests {
         std::fs::write(&obstacle, "no folder").unwrap();
         let mut collector = Collector::new(store.clone(), ClusterId([1; 8]), Standing::Owner);
         collector
-            .collect(&Rows { files: &[RELEASED, KEPT], is_second_readable: true }, true, NOW)
+            .collect(&Rows { files: &[RELEASED, KEPT], is_second_readable: true }, true, settled())
             .await
             .unwrap();
         assert!(store.parts(file(OLD_ORPHAN)).await.unwrap().is_empty());

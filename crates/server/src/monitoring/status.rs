@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use iris_admin::problem::{Problem, Subject};
@@ -12,6 +12,7 @@ use super::peer_reports::PeerReports;
 use crate::backup::lock_wait::LockWait;
 use crate::backup::requests::BackupRequests;
 use crate::backup::state::BackupState;
+use crate::clock::Timekeeper;
 use crate::dependencies::Dependencies;
 use crate::files::survey::FileStatus;
 use crate::line::problems::State;
@@ -67,6 +68,8 @@ pub(crate) struct Status {
     pub(crate) dependencies: Dependencies,
     /// State of the file store of this core's cell. `None` while it is unknown.
     file_store: Mutex<Option<State>>,
+    /// The settled clock, once a core has started.
+    pub(crate) clock: OnceLock<Arc<Timekeeper>>,
     /// Problems that only one thread can see, by their subject.
     posted: Mutex<BTreeMap<Subject, Vec<Problem>>>,
     reports: Mutex<PeerReports>,
@@ -88,6 +91,7 @@ impl Status {
             spans_dropped: AtomicU64::new(0),
             dependencies: Dependencies::default(),
             file_store: Mutex::default(),
+            clock: OnceLock::new(),
             posted: Mutex::default(),
             reports: Mutex::default(),
         }

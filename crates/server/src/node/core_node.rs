@@ -80,6 +80,7 @@ impl CoreNode {
         // In a cluster, the edge reaches the core of its own process like any other.
         let direct = if cluster.is_none() { inboxes } else { &[] };
         let parts = start_core(config, &storage, direct, cluster, reports, tracer)?;
+        status.clock.get_or_init(|| Arc::clone(&parts.clock));
         let cell = storage.cell(config)?;
         witness::record(config, &cell);
         let files = files::open(config, config.cells().own(), &status.dependencies)?;
@@ -110,10 +111,12 @@ impl CoreNode {
         let mut maintenance = self.storage.maintain(self.first(), status, clock_of_the_core())?;
         crate::monitoring::unfinished::watch(config, &self.storage, status, &mut maintenance)?;
         self.keys.start(&self.parts.all, &mut maintenance)?;
-        if config.is_member() {
-            self.recorder.post_problems(status);
-        }
         self.places.maintain(&mut maintenance)?;
+        let clock = Arc::clone(&self.parts.clock);
+        let engine = self.storage.engine();
+        let cores = self.parts.all.clone();
+        maintenance.start("clock", move |stop| clock.run(&engine, &cores, stop))?;
+        self.recorder.report_to(status, config.is_member());
         files::survey::start(config, &self.parts.all, status)?;
         start_schedule(config, &self.storage, self.first(), &self.places, status)?;
         Ok(maintenance)
@@ -122,7 +125,7 @@ impl CoreNode {
     /// Deletes the files that are no longer needed, for as long as it is polled. Returns at once if there are no files.
     pub(super) async fn collect_files(&self) {
         if let Some(collector) = self.collector.clone() {
-            Box::pin(collector.run(&CoreOperator(self.first()))).await;
+            Box::pin(collector.run(&CoreOperator(self.first()), &self.parts.clock)).await;
         }
     }
 

@@ -13,8 +13,10 @@ use tokio::sync::mpsc;
 use super::parts::{Parts, start_core};
 use super::process::HOW_TO_START;
 use super::region_recovery;
+use crate::backup::retention::{self, Retention};
 use crate::backup::revocations::{has_revocations_to_repeat, repeat_revocations};
 use crate::config::Config;
+use crate::core_operator::CoreOperator;
 use crate::storage::Storage;
 
 /// A ready core without clients. It stops when this value is dropped.
@@ -112,6 +114,27 @@ pub(super) async fn finish_restore(config: &Config, storage: &Storage) -> Result
 pub(crate) fn finish_rejoin(config: &Config, storage: &Storage) -> Result<()> {
     runtime()?.block_on(repeat_stored(config, storage))?;
     flush(config, storage)
+}
+
+/// Returns the retention with which restored data will be served.
+///
+/// # Errors
+/// The reason for which a server would not start, or another process has the store.
+pub fn restored_retention(config: &Config) -> Result<Retention> {
+    let mut config = config.clone();
+    if let Some(postgres) = &mut config.storage.postgres {
+        postgres.lease = iris_store_postgres::Lease::Exclusive;
+    }
+    // As in `flush`, so that the logs are not needed afterwards either.
+    config.worker.workers = 1;
+    let storage = Storage::open(&config.storage)?;
+    let found = runtime()?.block_on(async {
+        let core = OfflineCore::start(&config, &storage, None).await?;
+        let found = retention::resulting(&storage.engine(), &CoreOperator(&core.parts.first)).await;
+        core.drain().await.and(found)
+    });
+    storage.close();
+    found
 }
 
 async fn repeat_stored(config: &Config, storage: &Storage) -> Result<()> {

@@ -16,6 +16,7 @@ use tokio::sync::mpsc;
 use super::cluster::ClusterNode;
 use super::process::clock_of_the_core;
 use super::regions::Regions;
+use crate::clock::Timekeeper;
 use crate::config::Config;
 use crate::storage::{Maintenance, Storage};
 use crate::upgrade::Gate;
@@ -39,6 +40,7 @@ pub(super) fn start_core(
     let mut regions = node.map(|node| node.enter_cell(config, &cell, storage)).transpose()?.flatten();
     let members = node.map(|node| node.members(config, storage)).transpose()?.unwrap_or_default();
     let log_tail_bytes_max = if members.is_empty() { u64::MAX } else { MEMBER_LOG_TAIL_BYTES_MAX };
+    let clock = Arc::new(Timekeeper::open(&storage.engine(), &cell, clock_of_the_core())?);
     let count = members.len().max(1);
     let report = report_together(count, move |event| {
         // The channel cannot be full, because the core sends at most two events and each worker one.
@@ -58,6 +60,7 @@ pub(super) fn start_core(
             index_cache_bytes: worker.index_cache_bytes / count,
             seeds: (0..worker.workers).map(|_| random::<32>().map(|seed| *seed)).collect::<Result<_>>()?,
             clock: clock_of_the_core(),
+            settled: clock.copy(),
             edges: edges.to_vec(),
             member,
             tracer: tracer.cloned(),
@@ -71,7 +74,7 @@ pub(super) fn start_core(
     };
     let gate = Gate::new(storage, node.map(ClusterNode::node), cell.format);
     let mut members = members.into_iter();
-    let mut parts = Parts::new(start(members.next())?, gate);
+    let mut parts = Parts::new(start(members.next())?, gate, Arc::clone(&clock));
     for member in members {
         parts.add(start(Some(member))?);
     }
@@ -138,6 +141,7 @@ pub(super) struct Parts {
     /// All parts, beginning with `first`.
     pub(super) all: Vec<Arc<Core>>,
     pub(super) gate: Arc<Gate>,
+    pub(super) clock: Arc<Timekeeper>,
     /// Way to the other regions, whose threads have to run as long as the parts.
     pub(super) regions: Option<Regions>,
     /// Thread that watches the format of the data.
@@ -145,9 +149,16 @@ pub(super) struct Parts {
 }
 
 impl Parts {
-    fn new(first: Arc<Core>, gate: Arc<Gate>) -> Self {
+    fn new(first: Arc<Core>, gate: Arc<Gate>, clock: Arc<Timekeeper>) -> Self {
         gate.add(&first);
-        Self { all: vec![Arc::clone(&first)], first, gate, regions: None, watch: Maintenance::default() }
+        Self {
+            all: vec![Arc::clone(&first)],
+            first,
+            gate,
+            clock,
+            regions: None,
+            watch: Maintenance::default(),
+        }
     }
 
     fn add(&mut self, part: Arc<Core>) {

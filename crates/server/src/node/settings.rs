@@ -1,27 +1,27 @@
 //! Applies the organisation's settings to the core and the edge of this process.
 
 use std::convert::Infallible;
-use std::sync::Arc;
 use std::time::Duration;
 
 use iris_admin::limits::Limits;
 use iris_admin::organisation::Settings;
-use iris_core_runtime::Core;
 use iris_http_api::SettingsRequests;
 use iris_server_limits::SETTINGS_READ_MS;
 use tokio::time::MissedTickBehavior;
 
 use super::edge_node::EdgeNode;
 use crate::core_operator::CoreOperator;
+use crate::monitoring::health::Health;
 
 /// Reads the settings again and again, and at each request, and applies each change. While they cannot be read, the last
 /// ones stay in effect.
 pub(super) async fn follow(
     configured: Limits,
-    cores: &[Arc<Core>],
+    health: &Health,
     edge: Option<&EdgeNode<'_>>,
     mut requests: SettingsRequests,
 ) -> Infallible {
+    let cores = &health.cores;
     let (mut applied, mut ticks) =
         (Settings::default(), tokio::time::interval(Duration::from_millis(SETTINGS_READ_MS)));
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -44,6 +44,9 @@ pub(super) async fn follow(
         }
         cores.iter().for_each(|core| core.set_file_quota(limits.file_quota()));
         cores.iter().for_each(|core| core.set_retention(settings.retention_days()));
+        if let Some(clock) = health.status.clock.get() {
+            clock.note_retention(settings.retention_days());
+        }
         if let Some(EdgeNode { edge, api }) = edge {
             edge.set_login_limits(limits.admission());
             api.apply(&settings);

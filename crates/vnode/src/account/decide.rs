@@ -54,6 +54,7 @@ pub struct Decision {
 pub fn decide(state: &mut UserState, call: AccountCall, situation: Situation<'_>) -> Decision {
     let now = situation.times.now;
     if let Some(devices) = &mut state.devices {
+        devices.forget_revoked(situation.times.settled);
         devices.correct_dates(situation.times);
     }
     let mut deciding =

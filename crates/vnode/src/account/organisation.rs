@@ -60,6 +60,12 @@ impl Setting {
         self.name == Self::RETENTION_DAYS && !self.value.is_empty()
     }
 
+    /// Returns the retention that this setting gives, which is `Some(None)` if it lifts it. `None` for any other setting.
+    #[must_use]
+    pub fn retention(&self) -> Option<Option<u32>> {
+        (self.name == Self::RETENTION_DAYS).then(|| str::from_utf8(&self.value).ok()?.parse().ok())
+    }
+
     /// Returns the key of the setting's row.
     #[must_use]
     pub fn key(&self) -> Bytes {

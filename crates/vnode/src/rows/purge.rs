@@ -4,11 +4,12 @@
 //! 1  removal: conversation 16, seq, id 16, at
 //! 2  expiry: day, first day of the period
 //! 3  retention: day
+//! 4  restored: number of batches
 //! ```
 
 use bytes::BufMut;
 use iris_tables::Window;
-use iris_types::{ConversationId, MessageId, Seq, Timestamp};
+use iris_types::{ConversationId, Format, MessageId, Seq, Timestamp};
 
 use crate::codec::{Malformed, Reader, put_date, put_varint};
 
@@ -22,9 +23,14 @@ pub enum PurgeRow {
     Expiry { day: Window, period: Window },
     /// The purge has applied the retention to the messages that were sent before this day.
     Retention { before: Window },
+    /// The purge has applied this number of batches of [`crate::restored::RestoredRemovals`].
+    Restored { batches: u32 },
 }
 
 impl PurgeRow {
+    /// The first format with [`Self::Restored`].
+    pub const RESTORED_FORMAT: Format = Format(3);
+
     pub(crate) fn put(&self, bytes: &mut Vec<u8>) {
         match self {
             Self::Removal { message: (conversation, seq), id, at } => {
@@ -43,6 +49,10 @@ impl PurgeRow {
                 bytes.put_u8(3);
                 put_varint(bytes, before.0.into());
             }
+            Self::Restored { batches } => {
+                bytes.put_u8(4);
+                put_varint(bytes, (*batches).into());
+            }
         }
     }
 
@@ -55,6 +65,7 @@ impl PurgeRow {
             },
             2 => Self::Expiry { day: Window(reader.count()?), period: Window(reader.count()?) },
             3 => Self::Retention { before: Window(reader.count()?) },
+            4 => Self::Restored { batches: reader.count()? },
             _ => return Err(reader.malformed()),
         };
         reader.end().map(|()| row)

@@ -62,6 +62,11 @@ fn stored_layouts_are_unchanged() {
         (Format::REVOCATION_CAUSES, "revocation_causes_", revocation_cause_events()),
         (Format::ATTRIBUTES, "attributes_", crate::attributes::sample_events()),
         (Format::ATTRIBUTES, "purge_", purge_events()),
+        (
+            rows::PurgeRow::RESTORED_FORMAT,
+            "restored_",
+            vec![Event::Purge { row: rows::PurgeRow::Restored { batches: 300 }, is_done: false }],
+        ),
         (Format::BOTS, "bots_", crate::accounts::bots::sample_events()),
         (Format::FILES, "files_", file_events()),
         (Format::HOOKS, "hooks_", vec![Event::Group { group: GROUP, info: info_with_hooks().encode() }]),

@@ -3,12 +3,15 @@
 use iris_server_limits::{NONCES_PER_USER_MAX, NONCES_STORED_MAX, TOKEN_AHEAD_MS_MAX};
 use iris_types::request::{CursorCheck, Login, TokenInfo};
 use iris_types::{Cursor, ErrorCode, Fingerprint, Monotonic, Offset, Timestamp};
+use iris_vnode::revocation::{Revocation, Revoked};
 use iris_vnode::{
     ChunkNumber, Event, Nonces, Times, UserState, acknowledge, attach, read_inbox, revoke_tokens,
 };
 
 use crate::states::stored;
 use crate::{NOW, device, times, user};
+
+const YEAR_MS: u64 = 365 * 86_400_000;
 
 fn login() -> Login {
     let token = TokenInfo {
@@ -257,4 +260,42 @@ fn no_new_user_has_the_name_of_webhooks() {
         attach::decide(&mut state, &login, &Nonces::default(), |_| false, times(NOW), Some(ChunkNumber(1)));
     assert_eq!(decided.err(), Some(ErrorCode::BadToken));
     assert!(state.devices.is_none());
+}
+
+#[test]
+fn revoked_token_is_forgotten_only_by_the_settled_time() {
+    let mut state = state();
+    revoke_tokens::revoke_token(
+        &mut state,
+        &user("a"),
+        ([9; 16], Timestamp(NOW)),
+        Timestamp(NOW),
+        ChunkNumber(2),
+    );
+    for (settled, nonce, kept) in [(NOW, 3, 1), (NOW + YEAR_MS, 4, 0)] {
+        let ahead = Times { settled: times(settled).settled, ..times(NOW + YEAR_MS) };
+        let login = Login { at: ahead.now, nonce: [nonce; 16], ..login() };
+        attach::decide(&mut state, &login, &Nonces::default(), |_| false, ahead, Some(ChunkNumber(3)))
+            .unwrap();
+        assert_eq!(stored(&state).devices.unwrap().revoked.len(), kept);
+    }
+}
+
+#[test]
+fn repeated_revocation_holds_and_locks_nobody_out_if_either_clock_was_wrong_by_a_year() {
+    let token = Revoked::Token { id: login().token.id, expires_at: login().token.expires_at };
+    for revoked in [Revoked::AllTokens, token, Revoked::Device(device("d"))] {
+        for (made, repeated) in [(NOW + YEAR_MS, NOW), (NOW, NOW + YEAR_MS), (NOW, NOW - YEAR_MS)] {
+            let mut state = state();
+            let revocation = Revocation { user: user("a"), at: Timestamp(made), revoked: revoked.clone() };
+            revocation.repeat(&mut state, Timestamp(repeated), ChunkNumber(2));
+            let later = Times { set_back_at: Timestamp(NOW), ..times(NOW + 5_000) };
+            let token = TokenInfo { id: [2; 16], issued_at: later.now, is_bound: false, ..login().token };
+            let gets_in = [login(), Login { device: device("new"), token, ..login() }].map(|login| {
+                attach::decide(&mut state, &login, &Nonces::default(), |_| false, later, Some(ChunkNumber(3)))
+                    .is_ok()
+            });
+            assert_eq!(gets_in, [false, true], "{revocation:?}, repeated at {repeated}");
+        }
+    }
 }

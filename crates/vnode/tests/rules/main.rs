@@ -24,6 +24,7 @@ mod random_changes;
 mod references;
 mod runs;
 mod sends;
+mod settled;
 mod states;
 mod streams;
 mod user_keys;
@@ -38,7 +39,13 @@ pub(crate) const NOW: u64 = 1_790_000_000_000;
 /// Returns the times for a worker that started ten seconds before [`NOW`] and whose clock was never set.
 pub(crate) fn times(now: u64) -> Times {
     let started_at = Timestamp(NOW - 10_000);
-    Times { now: Timestamp(now), started_at, set_back_at: started_at }
+    let now = Timestamp(now);
+    Times {
+        now,
+        started_at,
+        set_back_at: started_at,
+        settled: iris_vnode::settled::SettledClock::new(now).time(now),
+    }
 }
 
 pub(crate) fn user(name: &str) -> UserId {

@@ -8,10 +8,10 @@ use iris_vnode::group::Membership;
 use crate::group::{Outcome, Sample};
 
 /// Random numbers by xorshift64*, which are the same on every machine.
-struct Random(u64);
+pub(crate) struct Random(pub(crate) u64);
 
 impl Random {
-    fn below(&mut self, bound: u64) -> u64 {
+    pub(crate) fn below(&mut self, bound: u64) -> u64 {
         self.0 ^= self.0 >> 12;
         self.0 ^= self.0 << 25;
         self.0 ^= self.0 >> 27;

@@ -354,7 +354,7 @@ pub(crate) struct Merge {
     /// again.
     pub(crate) stream_ends: StreamEnds,
     /// Date by which old entries of the audit log are left out, 0 until the wall clock can be trusted.
-    pub(crate) today: iris_types::Timestamp,
+    pub(crate) today: iris_vnode::settled::SettledTime,
     /// Rules by which removed bodies are replaced. `None` unless the vnode is being purged.
     pub(crate) redaction: Option<iris_vnode::removal::Redaction>,
 }

@@ -36,7 +36,7 @@ fn merge_runs(work: Merge, cache: &SharedCache, output: &mut Output<'_>) -> Resu
     let blocks = EngineBlocks { runs: output.engine.runs.as_ref(), cache: is_small.then_some(cache) };
     let mut keep = |key: &[u8], value: &[u8]| match (plan.table, &redaction) {
         (Table::Pending, _) if is_confirmed(key, &stream_ends) => RowFate::Drop,
-        (Table::Users, _) if AuditId::is_expired(key, today) => RowFate::Drop,
+        (Table::Users, _) if AuditId::is_expired(key, today.get()) => RowFate::Drop,
         (table, Some(redaction)) => {
             redaction.rewrite(table, key, value).map_or(RowFate::Keep, RowFate::Replace)
         }

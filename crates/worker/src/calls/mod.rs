@@ -4,6 +4,7 @@
 pub mod blocks;
 pub mod call;
 pub mod cell;
+pub mod clock;
 pub mod copy;
 pub(crate) mod cut_log;
 pub(crate) mod directory;
@@ -15,4 +16,5 @@ pub(crate) mod merge;
 pub mod messages;
 pub(crate) mod ownership;
 pub(crate) mod recover;
+pub mod restored;
 pub mod rotation;

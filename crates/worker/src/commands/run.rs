@@ -300,6 +300,7 @@ fn prepare_change(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef) 
                 is_device_revoked,
                 has_unknown_user,
                 targets,
+                is_deleted: false,
                 retention_days: cutoff(cx).retention_days,
                 requires_encryption: cx.config.limits.requires_encryption,
             })

@@ -43,7 +43,7 @@ pub(crate) fn run_collect_file(
     }
     let unbound =
         files::unbound(conversation).iter().find(|upload| upload.stored_in(conversation.id) == stored);
-    match unbound.map(|upload| (upload.is_expired(cx.clocks.now), upload.size)) {
+    match unbound.map(|upload| (upload.is_abandoned(cx.clocks.settled()), upload.size)) {
         Some((true, size)) => release(vnodes, cx, slot, &caller, stored, size),
         Some((false, _)) => keep(cx, &caller),
         None => {

@@ -2,10 +2,12 @@
 
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use iris_tables::Table;
 use iris_types::request::ConnectionId;
 use iris_types::{DeviceId, Fingerprint, Monotonic, Offset, Position, UserId, VnodeId};
+use iris_vnode::restored::RestoredRemovals;
 use iris_vnode::{Map, Nonces, UserState, rows};
 
 use crate::calls::members::ServedVnodes;
@@ -70,6 +72,7 @@ pub(crate) struct Vnodes {
     pub(crate) key_queues: BTreeMap<UserRef, KeyQueue>,
     pub(crate) direct_index: DirectIndex,
     pub(crate) nonces: Nonces,
+    pub(crate) restored: Arc<RestoredRemovals>,
     /// Connections whose login or registration is not finished. The value is `true` while the connection is open, and
     /// `false` if it was closed meanwhile and must not become a session.
     pub(crate) attaching: Map<ConnectionId, bool>,
@@ -162,6 +165,7 @@ impl Vnodes {
             conversation_index: Map::default(),
             key_queues: BTreeMap::new(),
             direct_index: DirectIndex::default(),
+            restored: Arc::default(),
             nonces: Nonces::default(),
             attaching: Map::default(),
             revoked_connections: RevokedConnections::default(),
@@ -169,7 +173,8 @@ impl Vnodes {
         }
     }
 
-    pub(crate) fn insert(&mut self, hosted: Vnode) {
+    pub(crate) fn insert(&mut self, mut hosted: Vnode) {
+        hosted.purge_rows.restored = Arc::clone(&self.restored);
         if let Some(slot) = self.by_id.get_mut(usize::from(hosted.id.0)) {
             let Checkpoint { position, log_bytes, .. } = hosted.checkpoint;
             self.checkpoints.insert((log_bytes, position, hosted.id));

@@ -96,7 +96,7 @@ impl MessagePart {
     /// Returns the part of a message that a page needs, from the message's row `value`. `None` if the row is damaged.
     fn of(self, key: MessageKey, value: Bytes, redaction: &Redaction) -> Option<MessageRow> {
         let mut row = MessageRow::decode(value).ok()?;
-        redaction.apply(key, row.id, row.sent_at, &mut row.body);
+        redaction.apply_to_row(key, &mut row);
         Some(match self {
             Self::Whole => row,
             Self::Preview => MessageRow { body: row.body.shortened(), ..row },

@@ -2,7 +2,7 @@
 
 use iris_server_limits::RETENTION_CAUTION_MS;
 use iris_types::{Format, Timestamp};
-use iris_vnode::purge::Cutoff;
+use iris_vnode::purge::{Cutoff, FinalCutoff};
 use iris_vnode::removal::Redaction;
 
 use crate::context::Context;
@@ -14,13 +14,18 @@ pub(crate) fn cutoff(cx: &Context) -> Cutoff {
     Cutoff { now: cx.clocks.now, retention_days }
 }
 
-/// Returns the cutoff for deleting data. It ignores a jump of the wall clock and a new retention for a while, because
-/// either may be a mistake.
-pub(crate) fn final_cutoff(cx: &Context) -> Cutoff {
+/// Returns the cutoff for deleting data. It follows the settled time, and ignores a new retention for a while, because
+/// that may be a mistake.
+pub(crate) fn purge_cutoff(cx: &Context) -> FinalCutoff {
     let is_settled = cx.clocks.mono.millis_since(cx.removal.retention_since) >= RETENTION_CAUTION_MS;
-    let now = cx.removal.trusted_time;
-    let retention_days = cutoff(cx).retention_days.filter(|_| is_settled && now > Timestamp(0));
-    Cutoff { now, retention_days }
+    let now = cx.removal.settled_day;
+    let retention_days = cutoff(cx).retention_days.filter(|_| is_settled && now.get() > Timestamp(0));
+    FinalCutoff { now, retention_days }
+}
+
+/// Returns [`purge_cutoff`] for a read whose result deletes data.
+pub(crate) fn final_cutoff(cx: &Context) -> Cutoff {
+    purge_cutoff(cx).into()
 }
 
 impl Vnode {

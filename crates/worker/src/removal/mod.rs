@@ -2,5 +2,6 @@
 
 pub(crate) mod cutoff;
 pub(crate) mod record;
+pub(crate) mod report;
 pub(crate) mod state;
 pub(crate) mod targets;

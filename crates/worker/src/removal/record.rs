@@ -49,7 +49,8 @@ fn commit_rows(
         return cx.defect("a removal for a vnode that is not on this worker");
     };
     cx.removal.is_check_wanted |= hosted.purge_rows.is_crowded();
-    let rows = hosted.purge_rows.rows_for(conversation, sent_at, attributes, cx.clocks.now);
+    let rows =
+        hosted.purge_rows.rows_for(conversation, sent_at, attributes, cx.clocks.now, cx.clocks.settled());
     for row in rows {
         commit(vnodes, cx, vnode, Event::Purge { row, is_done: false }, None);
     }

@@ -1,14 +1,18 @@
 //! State of the removal of messages.
 
-use iris_types::{Monotonic, Timestamp};
+use iris_types::{Epoch, Monotonic, Timestamp};
+use iris_vnode::settled::SettledTime;
 
 /// State of the removal of messages that all vnodes share.
 #[derive(Debug, Default)]
 pub(crate) struct RemovalState {
     pub(super) retention_days: Option<u32>,
     pub(super) retention_since: Monotonic,
-    /// Start of the latest day on which the wall clock was steady. It is 0 for a short time after a start.
-    pub(crate) trusted_time: Timestamp,
+    /// Start of the day of the latest expiry. It is 0 for a short time after a start.
+    pub(crate) settled_day: SettledTime,
+    /// Epoch and number of the last report of the retention.
+    pub(super) reported_retention: Option<(Epoch, u64)>,
+    pub(super) reported_horizon: Option<Timestamp>,
     /// `true` if the worker should check soon for vnodes whose purge is due.
     pub(crate) is_check_wanted: bool,
 }

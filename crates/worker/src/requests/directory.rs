@@ -25,6 +25,7 @@ use crate::loading::state::{Listing, LoadPurpose};
 use crate::log::commit::commit;
 use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
+use crate::removal::report::{report_found_retention, report_retention};
 use crate::requests::place_user::order_first_move;
 use crate::requests::update_listing::{entry_in_memory, replace_listing};
 use crate::tasks::Effect;
@@ -100,6 +101,11 @@ pub(crate) fn write_rows(
     // This also holds the answer back if there are no events.
     let chunk = prove_ownership(cx);
     for event in events {
+        if let Event::Setting(setting) = &event
+            && let Some(days) = setting.retention()
+        {
+            report_retention(vnodes, cx, vnode, days, chunk);
+        }
         commit(vnodes, cx, vnode, event, None);
     }
     let answer = AdminAnswer::Account(Box::new(AccountAnswer::Done { was_known: true }));
@@ -186,7 +192,12 @@ pub(crate) fn directory_read(
         order_first_move(cx, user, weights);
     }
     let answer = match rows.and_then(|rows| listing.answer(&rows).map_err(|_| ErrorCode::DataCorrupt)) {
-        Ok(page) => AdminAnswer::Account(Box::new(page)),
+        Ok(page) => {
+            if let AccountAnswer::Settings(settings) = &page {
+                report_found_retention(vnodes, cx, vnode, settings);
+            }
+            AdminAnswer::Account(Box::new(page))
+        }
         Err(code) => AdminAnswer::Refused(code.into()),
     };
     answer_admin(cx, id, answer);

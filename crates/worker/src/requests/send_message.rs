@@ -24,6 +24,7 @@ use crate::regions::cells::locations::record_home;
 use crate::regions::cells::queued::{end_decision, store_refusal};
 use crate::regions::cells::state::{RefusedMessage, TwinStream, is_stand_in};
 use crate::removal::record::record_removals;
+use crate::removal::report::report_deletions;
 use crate::tasks::Effect;
 
 pub(crate) fn send_message(vnodes: &mut Vnodes, cx: &mut Context, caller: Caller, send: SendMessage) {
@@ -42,7 +43,7 @@ pub(crate) fn decide_send(
     caller: &Caller,
     author: &Author,
     send: &SendMessage,
-    lookups: DedupLookup,
+    mut lookups: DedupLookup,
 ) {
     let chunk = cx.log.open_chunk(&cx.config.limits);
     let now = cx.clocks.now;
@@ -50,6 +51,8 @@ pub(crate) fn decide_send(
     let Some(conversation) = state.and_then(|state| state.conversation.as_mut()) else {
         return cx.defect("a send to a conversation that is not loaded");
     };
+    lookups.is_deleted = vnodes.restored.contains(conversation.id, send.id, author.into());
+    let targets = (!lookups.targets.is_empty()).then(|| lookups.targets.clone());
     let durability = match send.durability {
         Durability::BestEffort if is_critical(cx, conversation) => Durability::Quorum,
         asked => asked,
@@ -64,6 +67,9 @@ pub(crate) fn decide_send(
     };
     match decision {
         Decision::New { event, sent } => {
+            if let Some(targets) = targets {
+                report_deletions(cx, sent.conversation, &caller.user, &targets);
+            }
             commit_send(vnodes, cx, slot, caller, event, Sent { durability, ..sent }, chunk);
         }
         Decision::Duplicate { sent, after } => {
@@ -101,6 +107,7 @@ fn decide_among_cells(
         id: send.id,
         author: lookups.has_author_ids.then(|| author.clone()),
     };
+    let targets = lookups.targets.clone();
     let mut decision = decide(conversation, author, send, lookups, cx.clocks.now, chunk);
     if let Decision::Refused { code, after } = &mut decision
         && let Some(id_key) = id_key
@@ -118,6 +125,7 @@ fn decide_among_cells(
         |Sent { conversation, seq, sent_at, .. }| QueuedOutcome::Sent { conversation, seq, sent_at };
     let outcome = match decision {
         Decision::New { event, sent } => {
+            report_deletions(cx, sent.conversation, &caller.user, &targets);
             commit_send(vnodes, cx, slot, caller, event, sent, chunk);
             outcome(sent)
         }

@@ -18,43 +18,10 @@ use crate::storage::manifests::{ManifestChange, ManifestEdit};
 
 const DAY_MS: u64 = 24 * 3_600_000; // layout
 
-/// Milliseconds by which the wall clock may gain on the monotonic clock between two readings. A greater gain counts as
-/// a jump.
-const CLOCK_JUMP_MS: u64 = iris_server_limits::CLOCK_JUMP_MS;
-
-/// Detector of forward jumps of the wall clock. Expiry pauses for a while after a jump, because rows that were deleted
-/// due to a wrong clock cannot be restored.
-#[derive(Debug)]
-struct ClockJumpDetector {
-    read_at: (Timestamp, Monotonic),
-    /// Time of the wall clock's last jump, or of the worker's start if there was none.
-    since: Monotonic,
-    /// `true` if the wall clock has jumped since the worker started.
-    has_jumped: bool,
-}
-
-impl ClockJumpDetector {
-    fn read(&mut self, now: Timestamp, mono: Monotonic) {
-        let (before, read_at) = self.read_at;
-        let expected = before.plus_millis(mono.millis_since(read_at));
-        if now.millis_since(expected) > CLOCK_JUMP_MS {
-            self.since = mono;
-            self.has_jumped = true;
-        }
-        self.read_at = (now, mono);
-    }
-
-    fn is_steady(&self, caution_ms: u64) -> bool {
-        let caution_ms = if self.has_jumped { caution_ms } else { caution_ms.min(EXPIRY_START_CAUTION_MS) };
-        let (_, read_at) = self.read_at;
-        read_at.millis_since(self.since) >= caution_ms
-    }
-}
-
 /// State of the daily deletion of expired inbox entries and message ids.
 #[derive(Debug)]
 pub(crate) struct Expiry {
-    clock: ClockJumpDetector,
+    started: Monotonic,
     /// Day on which the latest expiry began. `None` before the first one of this worker.
     day: Option<Window>,
     /// Vnodes that still have to be checked for expired runs on `day`.
@@ -65,14 +32,8 @@ pub(crate) struct Expiry {
 }
 
 impl Expiry {
-    pub(crate) const fn new(now: Timestamp, mono: Monotonic) -> Self {
-        let clock = ClockJumpDetector { read_at: (now, mono), since: mono, has_jumped: false };
-        Self { clock, day: None, due: BTreeSet::new(), held: BTreeSet::new() }
-    }
-
-    /// Returns the day of the latest expiry. The wall clock was steady when it began.
-    pub(crate) const fn day(&self) -> Option<Window> {
-        self.day
+    pub(crate) const fn new(mono: Monotonic) -> Self {
+        Self { started: mono, day: None, due: BTreeSet::new(), held: BTreeSet::new() }
     }
 
     /// Returns `true` if an expiry of the vnode is under way. The vnode must not be flushed meanwhile.
@@ -100,10 +61,6 @@ impl Expiry {
     pub(crate) fn published(&mut self, vnode: VnodeId) {
         self.held.remove(&vnode);
     }
-
-    pub(crate) fn look(&mut self, now: Timestamp, mono: Monotonic) {
-        self.clock.read(now, mono);
-    }
 }
 
 /// Returns the day that contains the time `ms` milliseconds before the start of `day`.
@@ -112,14 +69,15 @@ fn earlier(day: Window, ms: u64) -> Window {
 }
 
 impl Storage {
-    /// Marks all vnodes as due for expiry once a day, unless the wall clock has jumped recently. Starts the expiry of
+    /// Marks all vnodes as due for expiry on each new day of the settled time. Starts the expiry of
     /// the next few due vnodes if none is under way.
     pub(crate) fn start_expiry(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
-        let day = Window::of(cx.clocks.now);
-        if self.expiring.day != Some(day) && self.expiring.clock.is_steady(cx.config.limits.expiry_caution_ms)
-        {
+        let settled = cx.clocks.settled();
+        let day = Window::of(settled.get());
+        let pause_ms = EXPIRY_START_CAUTION_MS.min(cx.config.limits.settling_ms);
+        if self.expiring.day != Some(day) && cx.clocks.mono.millis_since(self.expiring.started) >= pause_ms {
             self.expiring.day = Some(day);
-            cx.removal.trusted_time = day.start();
+            cx.removal.settled_day = settled.start_of_day();
             cx.removal.is_check_wanted = true;
             self.expiring.due = vnodes.walk().map(|hosted| hosted.id).collect();
         }

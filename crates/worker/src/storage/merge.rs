@@ -124,7 +124,6 @@ impl Storage {
 
     pub(crate) fn maintain_runs(&mut self, vnodes: &mut Vnodes, cx: &mut Context) {
         self.garbage.drop_unread(cx);
-        self.expiring.look(cx.clocks.now, cx.clocks.mono);
         cx.statistics.log_tail_bytes = log_tail_bytes(vnodes, cx);
         cx.statistics.vnodes_walked = vnodes.walked();
         if self.merging.next_look <= cx.clocks.mono {
@@ -182,7 +181,7 @@ impl Storage {
             // The directory may not know later confirms yet, and a start would then miss the forwards.
             let stream_ends = hosted.checkpoint.stream_ends.clone();
             let cached_run_bytes_max = cx.config.limits.pacing.cached_run_bytes_max;
-            let today = self.expiring.day().unwrap_or_default().start();
+            let today = cx.removal.settled_day;
             let redaction = self.purges.rewriting(vnode).map(|(_, redaction)| redaction.clone());
             merges.push(Merge {
                 vnode,

@@ -9,7 +9,7 @@ pub(crate) mod merge;
 pub(crate) mod purge;
 pub(crate) mod rekey;
 
-use iris_types::{Monotonic, Position, Timestamp};
+use iris_types::{Monotonic, Position};
 
 use crate::config::WorkerConfig;
 use crate::storage::expiry::Expiry;
@@ -33,11 +33,11 @@ pub(crate) struct Storage {
 }
 
 impl Storage {
-    pub(crate) fn new(config: &WorkerConfig, now: Timestamp, mono: Monotonic) -> Self {
+    pub(crate) fn new(config: &WorkerConfig, mono: Monotonic) -> Self {
         Self {
             flush: Flusher::new(mono, config.limits.flush_interval_ms),
             merging: MergeScheduler::new(mono),
-            expiring: Expiry::new(now, mono),
+            expiring: Expiry::new(mono),
             publishing: ManifestPublisher::default(),
             garbage: Garbage::default(),
             rekeying: Rekeying::default(),

@@ -16,10 +16,12 @@ use iris_server_limits::{
 };
 use iris_store::{RunInfo, StoreError};
 use iris_tables::{Table, Window};
-use iris_types::{Monotonic, Position, RunName, Timestamp, VnodeId};
+use iris_types::{Monotonic, Position, RunName, VnodeId};
 use iris_vnode::Event;
-use iris_vnode::purge::{Cutoff, PurgePlan};
+use iris_vnode::purge::{FinalCutoff, PurgePlan};
 use iris_vnode::removal::Redaction;
+use iris_vnode::rows::PurgeRow;
+use iris_vnode::settled::SettledTime;
 
 use crate::calls::call::Work;
 use crate::context::Context;
@@ -29,7 +31,8 @@ use crate::memory::vnode::Vnode;
 use crate::memory::vnodes::Vnodes;
 use crate::output::StopReason;
 use crate::pending_calls::CallPurpose;
-use crate::removal::cutoff::final_cutoff;
+use crate::removal::cutoff::{final_cutoff, purge_cutoff};
+use crate::removal::report::report_horizon;
 use crate::storage::Storage;
 
 /// The purges of a worker's vnodes.
@@ -41,7 +44,7 @@ pub(crate) struct Purges {
     /// Vnodes whose purge may be able to take its next step.
     changed: BTreeSet<VnodeId>,
     /// Start of the day on which the last purge of each vnode began, if it has ended on this worker.
-    swept: BTreeMap<VnodeId, Timestamp>,
+    swept: BTreeMap<VnodeId, SettledTime>,
     /// Position that all checkpoints have to reach, so that the log is trimmed up to there.
     pub(super) least_checkpoint: Position,
     last_check: Monotonic,
@@ -52,7 +55,7 @@ pub(crate) struct Purges {
 struct Purge {
     plan: PurgePlan,
     /// Cutoff with which the plan was made.
-    cutoff: Cutoff,
+    cutoff: FinalCutoff,
     /// Position that the vnode's checkpoint has to reach, so that all removed bodies are in runs.
     flushed_at: Position,
     /// The vnode's runs that the engine had when the purge began.
@@ -127,7 +130,7 @@ impl Purges {
     /// Returns `true` if the vnode may have forwards from other cells or for them in its runs, and was not swept today.
     fn needs_sweep(&self, hosted: &Vnode, cx: &Context) -> bool {
         cx.config.cells.count() > 1
-            && self.swept.get(&hosted.id).copied().unwrap_or_default() != cx.removal.trusted_time
+            && self.swept.get(&hosted.id).copied().unwrap_or_default() != cx.removal.settled_day
             && hosted.runs.manifest().runs().iter().any(|run| run.table == Table::Pending)
     }
 
@@ -147,7 +150,7 @@ impl Purges {
                 return;
             }
         };
-        let cutoff = final_cutoff(cx);
+        let cutoff = purge_cutoff(cx);
         let flushed_at = self.flush_all(cx);
         let mut stored: BTreeMap<VnodeId, BTreeSet<RunName>> = BTreeMap::new();
         for run in listed.iter().filter(|run| due.contains(&run.vnode)) {
@@ -173,10 +176,12 @@ impl Purges {
     }
 }
 
-/// Returns `true` if the removed bodies of a vnode have waited long enough, or are too many to wait.
+/// Returns `true` if the removed bodies of a vnode have waited long enough, are too many to wait, or come from a restore.
 fn has_due_removals(hosted: &Vnode, cx: &Context) -> bool {
     let rows = &hosted.purge_rows;
-    rows.days_waited(Window::of(cx.clocks.now), final_cutoff(cx)) >= PURGE_DELAY_DAYS || rows.is_crowded()
+    rows.days_waited(Window::of(cx.clocks.now), final_cutoff(cx)) >= PURGE_DELAY_DAYS
+        || rows.is_crowded()
+        || (rows.has_restored_bodies() && cx.format >= PurgeRow::RESTORED_FORMAT)
 }
 
 impl Storage {
@@ -238,7 +243,12 @@ impl Storage {
             return cx.defect("the end of a purge that is not running");
         };
         let done = plan.done.into_iter().map(|row| Event::Purge { row, is_done: true });
-        for event in done.chain(plan.retention.map(|row| Event::Purge { row, is_done: false })) {
+        let restored = plan.restored.filter(|_| cx.format >= PurgeRow::RESTORED_FORMAT);
+        if let Some(PurgeRow::Retention { before }) = plan.retention {
+            report_horizon(cx, before.start());
+        }
+        let added = plan.retention.into_iter().chain(restored);
+        for event in done.chain(added.map(|row| Event::Purge { row, is_done: false })) {
             cx.log.open_chunk(&cx.config.limits);
             commit(vnodes, cx, vnode, event, None);
         }

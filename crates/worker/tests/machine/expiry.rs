@@ -1,4 +1,3 @@
-use iris_server_limits::EXPIRY_START_CAUTION_MS;
 use iris_store::{Runs, StoreError};
 use iris_types::RunName;
 
@@ -103,9 +102,8 @@ fn nothing_expires_when_the_clock_is_wrong_for_a_short_time() {
         if restarts {
             world.restart();
         }
-        // A restarted server waits for a shorter time, because entries may have expired while it was off.
         for _ in 0..5 {
-            world.pass(if restarts { 1_000 } else { 600_000 });
+            world.pass(DAY / 2);
         }
         assert_eq!(entries(&mut world, &users[0]), 5, "expired by a clock that had just jumped");
         world.now -= 31 * DAY;
@@ -131,7 +129,7 @@ fn old_entries_expire_when_the_clock_stays_as_it_is() {
             world.restart();
         }
         world.pass(10_000);
-        world.pass(if restarts { EXPIRY_START_CAUTION_MS } else { small().expiry_caution_ms });
+        world.pass(small().settling_ms);
         world.settle();
         for user in &users {
             assert_eq!(world.inbox(user, 0), (Some((1, 5)), vec![]), "{user}");

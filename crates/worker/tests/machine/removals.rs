@@ -30,41 +30,46 @@ pub(crate) fn removing(send: SendMessage, targets: &[RemovedMessage]) -> SendMes
     })
 }
 
-fn name_of(sent: Sent) -> RemovedMessage {
+pub(crate) fn name_of(sent: Sent) -> RemovedMessage {
     RemovedMessage::new(sent.seq, sent.id)
 }
 
-fn direct(name: &str) -> Target {
+pub(crate) fn direct(name: &str) -> Target {
     Target::User(user(name))
 }
 
 impl World {
-    fn text_for(&mut self, to: &Target, text: &str) -> SendMessage {
+    pub(crate) fn text_for(&mut self, to: &Target, text: &str) -> SendMessage {
         SendMessage { to: to.clone(), ..message(self.id(), "nobody", text) }
     }
 
-    fn delete(&mut self, who: &str, to: &Target, targets: &[RemovedMessage]) -> Result<Sent, ErrorCode> {
+    pub(crate) fn delete(
+        &mut self,
+        who: &str,
+        to: &Target,
+        targets: &[RemovedMessage],
+    ) -> Result<Sent, ErrorCode> {
         let send = removing(self.text_for(to, DELETION), targets);
         self.send_as(who, send)
     }
 
     /// Returns the history's texts, after checking that the inbox has the same.
-    fn read_everywhere(&mut self, who: &str, with: &Target) -> Vec<String> {
+    pub(crate) fn read_everywhere(&mut self, who: &str, with: &Target) -> Vec<String> {
         let history = self.history_texts(who, with);
         let inbox: Vec<String> = self.inbox(who, 0).1.into_iter().map(|(_, text)| text).collect();
         assert_eq!(inbox, history, "the inbox of {who}");
         history
     }
 
-    fn history_texts(&mut self, who: &str, with: &Target) -> Vec<String> {
+    pub(crate) fn history_texts(&mut self, who: &str, with: &Target) -> Vec<String> {
         self.history_of(who, with.clone(), 50).into_iter().map(|(_, text)| text).collect()
     }
 
-    fn preview(&mut self, who: &str) -> String {
+    pub(crate) fn preview(&mut self, who: &str) -> String {
         String::from_utf8(self.list(who, 9)[0].last.text.to_vec()).unwrap()
     }
 
-    fn set_retention(&mut self, days: Option<u32>) {
+    pub(crate) fn set_retention(&mut self, days: Option<u32>) {
         (0..self.workers.len()).for_each(|index| self.tell(index, Input::Retention(days)));
         self.run();
     }
@@ -274,8 +279,10 @@ fn disappearing_message_is_a_stub_from_its_end_on_and_then_purged() {
         if is_off_meanwhile {
             world.now += 400 * DAY;
             world.restart();
+            world.pass_hours(12);
+            assert!(world.runs_contain(&text), "purged by a time that has not settled");
         }
-        world.pass_hours(if is_off_meanwhile { 12 } else { 4 * 24 });
+        world.pass_hours(if is_off_meanwhile { 72 } else { 4 * 24 });
         assert_eq!(world.history_texts("b", &direct("a")), ["timer", STUB]);
         assert!(!world.store_contains(&text));
     }

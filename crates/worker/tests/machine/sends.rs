@@ -115,7 +115,7 @@ fn start_with_a_wrong_clock_does_not_refuse_new_messages() {
     world.now += 9 * DAY;
     // The new workers have not read any key of the runs that they drop.
     world.restart();
-    world.pass(10_000);
+    world.pass(small().settling_ms);
     world.settle();
     world.now = right;
     assert_eq!(world.send_as("a", message(id, "b", "x")), Err(ErrorCode::IdTooOld), "its row is dropped");

@@ -9,7 +9,7 @@ use iris_admin::organisation::{
     Change, LimitReport, NAME, OFF, ON, PASSWORD_RECOVERY, RETENTION_DAYS, RETENTION_RANGE, Report,
 };
 use iris_admin::ownerless::{Group, Groups, Member, Members};
-use iris_stdio::print_line;
+use iris_stdio::{print_error, print_line};
 use iris_types::UserId;
 
 use crate::commands::selection::{ServerSelection, run_request};
@@ -86,7 +86,10 @@ fn change(set: &[String], reset: &[String]) -> Result<Change> {
 
 fn settings(server: &ServerSelection, change: Change) -> Result<()> {
     if change != Change::default() {
-        ask(&server.socket()?, &AdminRequest::Organisation(OrganisationRequest::ChangeSettings(change)))?;
+        let request = AdminRequest::Organisation(OrganisationRequest::ChangeSettings(change));
+        for warning in ask(&server.socket()?, &request)?.lines().skip(1) {
+            print_error!("{warning}");
+        }
     }
     let Report { name, limits, password_recovery, retention_days } = client::settings(&server.socket()?)?;
     print_line!("{NAME} = {}", name.as_deref().unwrap_or("(not set)"));
@@ -102,6 +105,13 @@ fn settings(server: &ServerSelection, change: Change) -> Result<()> {
     let (min, max) = RETENTION_RANGE.into_inner();
     let reason = "The server removes older messages and their files. After an hour, that cannot be undone.";
     print_line!("{RETENTION_DAYS} = {days} ({min} to {max})\n    {reason}");
+    if retention_days.is_some()
+        && let Some(countdown) = client::retention_countdown(&server.socket()?)?
+    {
+        print_line!(
+            "    Warning: {countdown}.\n    Until then they are only hidden, and a longer retention or none keeps them."
+        );
+    }
     Ok(())
 }
 

@@ -52,7 +52,8 @@ impl RecordWriter {
         let newest = records.iter().map(|record| record.at).max().unwrap_or_default();
         let number = self.count.fetch_add(1, Ordering::Relaxed);
         let name = format!("{}-{}-{number}-{}-{beat}", newest.0, self.name, line.id);
-        let (revocations, removals): (Vec<_>, Vec<_>) = records.iter().cloned().partition(|_record| true);
+        let (revocations, removals): (Vec<_>, Vec<_>) =
+            records.iter().cloned().partition(|record| record.revoked.is_known_to_0_3());
         let known: Vec<Revocation> = revocations.iter().filter_map(as_known_to_0_2).collect();
         // The full list comes first, so that a crash in between leaves no partial list that passes for a whole one.
         if known != revocations {
@@ -83,7 +84,13 @@ fn as_known_to_0_2(revocation: &Revocation) -> Option<Revocation> {
         | Revoked::RolesAbove(_)
         | Revoked::Erased => revocation.revoked.clone(),
         Revoked::RetiredDevice(device) => Revoked::Device(device.clone()),
-        Revoked::ApiKey(_) | Revoked::Manager | Revoked::Provider | Revoked::Hook { .. } => return None,
+        Revoked::ApiKey(_)
+        | Revoked::Manager
+        | Revoked::Provider
+        | Revoked::Hook { .. }
+        | Revoked::Message(_)
+        | Revoked::Retention { .. }
+        | Revoked::Purged { .. } => return None,
     };
     Some(Revocation { user: revocation.user.clone(), at: revocation.at, revoked })
 }

@@ -33,6 +33,7 @@ impl Health {
         found.extend(self.files.as_ref().and_then(|files| of_disk(files.free_space().ok()?)));
         found.extend(crate::sign_on::problems(&self.providers));
         found.extend(self.status.dependencies.problems());
+        found.extend(self.status.clock.get().and_then(|clock| clock.problem()));
         found.extend(self.status.files.problems());
         found.extend(self.of_stall());
         found.extend(self.of_data());

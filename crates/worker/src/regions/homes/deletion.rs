@@ -26,11 +26,11 @@ use crate::regions::homes::state::{Deletion, Scan};
 /// Continues all deletions as far as possible.
 pub(super) fn continue_deletions(vnodes: &mut Vnodes, cx: &mut Context) {
     let moves = &mut cx.regions.home_moves;
-    while let Some(user) = moves.kept.take_due(cx.clocks.now) {
+    while let Some(user) = moves.kept.take_due(cx.clocks.settled()) {
         moves.deletions.waiting.insert(user);
     }
     if let Some(at) = moves.kept.next_time() {
-        moves.retry(cx.clocks.mono.plus_millis(at.millis_since(cx.clocks.now)));
+        moves.retry(cx.clocks.mono.plus_millis(at.millis_since(cx.clocks.settled().get())));
     }
     let new = |_: &UserId| Deletion::default();
     let mut users = cx.regions.home_moves.deletions.start(new);

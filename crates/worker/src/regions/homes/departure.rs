@@ -12,6 +12,7 @@ use iris_vnode::home::{Home, Transfer};
 use iris_vnode::list_conversations::preview_of;
 use iris_vnode::move_step::{MoveStep, MovedRow};
 use iris_vnode::page::number_of;
+use iris_vnode::purge::FinalCutoff;
 use iris_vnode::rows::{self, ConversationListRow, LastMessage, ListRowKind};
 use iris_vnode::{EntryBody, item};
 
@@ -24,6 +25,7 @@ use crate::references::fetches::{fetch_body, fetch_message};
 use crate::regions::homes::deletion::{continue_deletions, may_continue_moves};
 use crate::regions::homes::row::{NOT_LOADED, home_row, send_step, store_home};
 use crate::regions::homes::state::{Changes, Departure, Scan};
+use crate::removal::cutoff::purge_cutoff;
 use crate::requests::attach::forget_sessions;
 use crate::tasks::Effect;
 
@@ -280,8 +282,9 @@ fn leave(vnodes: &mut Vnodes, cx: &mut Context, slot: UserRef, to: CellId) {
 /// Returns a row without its body if that is removed, because the new home may never get the deletion.
 fn redacted(vnodes: &Vnodes, cx: &Context, user: &UserId, row: MovedRow) -> MovedRow {
     let hosted = vnodes.get(cx.config.vnodes.of_user(user));
-    let value =
-        hosted.and_then(|hosted| hosted.redaction(cx).rewrite(row.table, &row.key_of(user), &row.value));
+    let cutoff = FinalCutoff { now: cx.clocks.settled(), ..purge_cutoff(cx) };
+    let redaction = hosted.map(|hosted| hosted.purge_rows.redaction(cutoff.into()));
+    let value = redaction.and_then(|redaction| redaction.rewrite(row.table, &row.key_of(user), &row.value));
     MovedRow { value: value.unwrap_or(row.value), ..row }
 }
 

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use iris_server_limits::HOMES_KEPT_MAX;
 use iris_types::{Timestamp, UserId};
+use iris_vnode::settled::SettledTime;
 
 /// The time at which the rows of each such user are deleted.
 #[derive(Debug, Default)]
@@ -36,8 +37,8 @@ impl KeptRows {
     }
 
     /// Removes and returns a user whose time is over, or the first one if there are too many.
-    pub(super) fn take_due(&mut self, now: Timestamp) -> Option<UserId> {
-        let is_due = self.next_time()? <= now || self.until.len() > HOMES_KEPT_MAX;
+    pub(super) fn take_due(&mut self, now: SettledTime) -> Option<UserId> {
+        let is_due = self.next_time()? <= now.get() || self.until.len() > HOMES_KEPT_MAX;
         let (_, user) = if is_due { self.by_time.pop_first()? } else { return None };
         self.until.remove(&user);
         Some(user)
@@ -53,12 +54,13 @@ mod tests {
     #[test]
     fn rows_are_due_at_their_time_or_when_too_many_are_kept() {
         let user = |number: usize| UserId::new(&format!("u{number}")).unwrap();
+        let settled = |now| crate::SettledClock::new(Timestamp(now)).time(Timestamp(now));
         let mut kept = KeptRows::default();
         for number in 0..=HOMES_KEPT_MAX {
             kept.insert(&user(number), Timestamp(10 + number as u64));
         }
-        assert_eq!([0, 0].map(|now| kept.take_due(Timestamp(now))), [Some(user(0)), None]);
+        assert_eq!([0, 0].map(|now| kept.take_due(settled(now))), [Some(user(0)), None]);
         kept.insert(&user(1), Timestamp(u64::MAX));
-        assert_eq!([11, 12].map(|now| kept.take_due(Timestamp(now))), [None, Some(user(2))]);
+        assert_eq!([11, 12].map(|now| kept.take_due(settled(now))), [None, Some(user(2))]);
     }
 }

@@ -1,0 +1,80 @@
+//! Gathers the deletions of messages on their way to the backup directories. Users make them at any rate, so they have a queue of
+//! their own, and under load many share one write.
+
+use iris_server_limits::{DELETION_WRITES_BURST, DELETION_WRITES_PER_MINUTE, DELETIONS_WAITING_MAX};
+use iris_types::Monotonic;
+use iris_worker::{Rate, Revocation, Revoked, TokenBucket};
+
+const WRITES: Rate = Rate { per_minute: DELETION_WRITES_PER_MINUTE, burst: DELETION_WRITES_BURST };
+
+#[derive(Default)]
+pub(super) struct DeletionQueue {
+    waiting: Vec<Revocation>,
+    writes: TokenBucket,
+    /// `true` if a record of any kind was dropped, and no backup has been requested since.
+    pub(super) has_dropped: bool,
+}
+
+/// Returns `true` if the record is one of those that never take the room of a revocation.
+pub(super) const fn is_deletion(record: &Revocation) -> bool {
+    matches!(record.revoked, Revoked::Message(_))
+}
+
+impl DeletionQueue {
+    /// Adds a deletion, or drops it if the queue is full. Returns `true` if the queue was empty.
+    pub(super) fn push(&mut self, deletion: Revocation) -> bool {
+        if self.waiting.len() < DELETIONS_WAITING_MAX {
+            self.waiting.push(deletion);
+        } else {
+            self.has_dropped = true;
+        }
+        self.waiting.len() == 1
+    }
+
+    /// Returns the deletions for a write. After many writes it returns none for a while, unless somebody `is_waiting`.
+    pub(super) fn take(&mut self, now: Monotonic, is_waiting: bool) -> Vec<Revocation> {
+        let is_due = !self.waiting.is_empty() && (is_waiting || self.writes.take(1, WRITES, now) == 1);
+        if is_due { std::mem::take(&mut self.waiting) } else { Vec::new() }
+    }
+}
+
+#[cfg(test)]
+pub(super) mod tests {
+    use iris_types::hook::notice_author;
+    use iris_types::{ConversationId, MessageId, Seq, Timestamp};
+    use iris_worker::DeletedMessage;
+
+    use super::*;
+
+    pub(in crate::backup) fn deletion() -> Revocation {
+        let at = Timestamp(1);
+        let id = MessageId::from_parts(at, [1; 10]);
+        let message = DeletedMessage {
+            conversation: ConversationId([1; 16]),
+            id,
+            side: None,
+            seq: Seq(1),
+            sent_at: at,
+        };
+        Revocation { user: notice_author(), at, revoked: Revoked::Message(message) }
+    }
+
+    #[test]
+    fn thousand_deletions_a_second_take_few_writes_and_all_arrive() {
+        let mut queue = DeletionQueue::default();
+        let mut writes = Vec::new();
+        for ms in 1..=60_000 {
+            queue.push(deletion());
+            writes.push(queue.take(Monotonic(ms), ms == 60_000).len());
+        }
+        assert_eq!(writes[0], 1, "a single deletion does not wait");
+        writes.retain(|count| *count > 0);
+        assert!(writes.len() as u32 <= DELETION_WRITES_BURST + DELETION_WRITES_PER_MINUTE);
+        assert_eq!(writes.iter().sum::<usize>(), 60_000);
+        for _ in 0..=DELETIONS_WAITING_MAX {
+            assert!(!queue.has_dropped);
+            queue.push(deletion());
+        }
+        assert!(queue.has_dropped);
+    }
+}

@@ -1,0 +1,100 @@
+//! Removals that a restore must not undo: deletions, and purges by a retention, from after its backup.
+//!
+//! A deletion names its message by conversation, author and id, because a message that a device has repeated has another `seq`
+//! in another backup. Any vnode may have a copy, so all share one set. It hides the messages at once, and each vnode purges
+//! them once. The set does not change while a core runs.
+
+use std::collections::BTreeSet;
+
+use iris_server_limits::RESTORED_DELETIONS_MAX;
+use iris_tables::Window;
+use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
+use iris_types::{ConversationId, MessageId, Seq, Timestamp, UserId};
+
+use crate::{Author, Side};
+
+/// A deleted message. The user of its record is its author.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DeletedMessage {
+    pub conversation: ConversationId,
+    pub id: MessageId,
+    /// The author's side in a direct conversation, whose rows have no names.
+    pub side: Option<Side>,
+    /// With `sent_at`, it identifies the message's previews, which have no id.
+    pub seq: Seq,
+    pub sent_at: Timestamp,
+}
+
+/// The author of a message, as one of its copies names it.
+#[derive(Clone, Copy, Debug)]
+pub enum AuthorName<'a> {
+    User(&'a UserId),
+    Side(Side),
+}
+
+/// The removals that all restores of the data have stored, in numbered batches.
+#[derive(Debug, Default)]
+pub struct RestoredRemovals {
+    pub(crate) batches: u32,
+    /// Ascending.
+    messages: Vec<(DeletedMessage, UserId)>,
+    previews: BTreeSet<(ConversationId, Seq, Timestamp)>,
+    /// First and last day of each span in which those messages were sent.
+    pub(crate) spans: BTreeSet<(Window, Window)>,
+    /// Number of a batch, and the time before which a retention had purged all messages.
+    horizons: Vec<(u32, Timestamp)>,
+}
+
+impl<'a> From<&'a Author> for AuthorName<'a> {
+    fn from(author: &'a Author) -> Self {
+        match author {
+            Author::Member(user) => Self::User(user),
+            Author::Side(side) => Self::Side(*side),
+        }
+    }
+}
+
+impl RestoredRemovals {
+    /// Returns the set of `batches` batches. `messages` are in the order of their batches, and have their authors.
+    #[must_use]
+    pub fn new(
+        batches: u32,
+        mut messages: Vec<(DeletedMessage, UserId)>,
+        horizons: Vec<(u32, Timestamp)>,
+    ) -> Self {
+        messages.drain(..messages.len().saturating_sub(RESTORED_DELETIONS_MAX));
+        messages.sort_unstable();
+        let previews = messages.iter().map(|(one, _)| (one.conversation, one.seq, one.sent_at)).collect();
+        let spans = messages.iter().map(|(message, _)| days_of(message.id)).collect();
+        Self { batches, messages, previews, spans, horizons }
+    }
+
+    /// Returns `true` if the message is deleted. Another author's message with the same id is not.
+    #[inline]
+    #[must_use]
+    pub fn contains(&self, conversation: ConversationId, id: MessageId, author: AuthorName<'_>) -> bool {
+        let first = self.messages.partition_point(|(one, _)| (one.conversation, one.id) < (conversation, id));
+        let later = self.messages.iter().skip(first);
+        let mut same_id = later.take_while(|(one, _)| one.conversation == conversation && one.id == id);
+        same_id.any(|(message, user)| match author {
+            AuthorName::User(name) => name == user,
+            AuthorName::Side(side) => message.side == Some(side),
+        })
+    }
+
+    pub(crate) fn has_preview(&self, conversation: ConversationId, seq: Seq, sent_at: Timestamp) -> bool {
+        self.previews.contains(&(conversation, seq, sent_at))
+    }
+
+    /// Returns the latest horizon in the batches from `first` on. A horizon ends with its purge, because it would otherwise
+    /// take the messages that are sent later, while the clock is behind.
+    pub(crate) fn horizon(&self, first: u32) -> Option<Timestamp> {
+        self.horizons.iter().filter(|(batch, _)| *batch >= first).map(|(_, before)| *before).max()
+    }
+}
+
+/// Returns the first and the last day on which a message with this id can have been accepted.
+pub(crate) fn days_of(id: MessageId) -> (Window, Window) {
+    let written = id.timestamp();
+    (Window::of(written.minus_millis(ID_AHEAD_MS_MAX)), Window::of(written.plus_millis(DEDUP_WINDOW_MS)))
+}

@@ -1,0 +1,72 @@
+//! Reports deletions, the retention and its purges to the driver, which records them so that no restore undoes them.
+
+use iris_types::hook::notice_author;
+use iris_types::{ConversationId, Timestamp, UserId, VnodeId};
+use iris_vnode::ChunkNumber;
+use iris_vnode::account::Setting;
+use iris_vnode::removal::RemovalTarget;
+use iris_vnode::revocation::{Revocation, Revoked};
+
+use crate::answers::after_commit;
+use crate::calls::cell::without_generation;
+use crate::context::Context;
+use crate::memory::vnodes::Vnodes;
+use crate::tasks::Effect;
+
+/// Reports the messages that a deletion by `sender` in the open chunk removes.
+#[cold]
+pub(crate) fn report_deletions(
+    cx: &mut Context,
+    conversation: ConversationId,
+    sender: &UserId,
+    targets: &[RemovalTarget],
+) {
+    for target in targets {
+        let (message, author) = target.deleted(conversation, sender);
+        report(cx, author, Revoked::Message(message), cx.log.open_chunk_number());
+    }
+}
+
+/// Reports that the retention has purged a vnode's messages from `before` this time. One report stands for all vnodes.
+pub(crate) fn report_horizon(cx: &mut Context, before: Timestamp) {
+    if cx.removal.reported_horizon.replace(before) != Some(before) {
+        report(cx, notice_author(), Revoked::Purged { before }, ChunkNumber::default());
+    }
+}
+
+/// Reports that `vnode` has the retention `days` once `chunk` is committed.
+pub(crate) fn report_retention(
+    vnodes: &Vnodes,
+    cx: &mut Context,
+    vnode: VnodeId,
+    days: Option<u32>,
+    chunk: ChunkNumber,
+) {
+    if let Some(epoch) = vnodes.get(vnode).map(|hosted| hosted.epoch) {
+        let number = cx.removal.reported_retention.map_or(0, |(_, number)| number + 1);
+        cx.removal.reported_retention = Some((epoch, number));
+        report(cx, notice_author(), Revoked::Retention { days, epoch, number }, chunk);
+    }
+}
+
+/// Reports the retention among the `settings` that a new owner of `vnode` reads. A restore may have changed it, or the report
+/// of the last change may be lost.
+pub(crate) fn report_found_retention(
+    vnodes: &Vnodes,
+    cx: &mut Context,
+    vnode: VnodeId,
+    settings: &[Setting],
+) {
+    let Some(epoch) = vnodes.get(vnode).map(|hosted| hosted.epoch) else { return }; // The next owner reports it.
+    let days = settings.iter().find_map(Setting::retention).flatten();
+    let is_restored = without_generation(epoch) != epoch;
+    let is_reported = cx.removal.reported_retention.is_some_and(|(reported, _)| reported == epoch);
+    if !is_reported && (days.is_some() || is_restored) {
+        report_retention(vnodes, cx, vnode, days, ChunkNumber::default());
+    }
+}
+
+fn report(cx: &mut Context, user: UserId, revoked: Revoked, chunk: ChunkNumber) {
+    let at = cx.clocks.settled().get();
+    after_commit(cx, chunk, Effect::Revoked(Box::new(Revocation { user, at, revoked })));
+}
