@@ -1,8 +1,16 @@
-//! Estimates the current time of the server's clock.
+//! Estimates the current time of the server's clock. A device hides by that time, but erases only when its own clock agrees.
 
 use iris_types::Timestamp;
+use iris_types::limits::ID_AHEAD_MS_MAX;
 
 use crate::Now;
+
+const DAY_MS: u64 = 86_400_000; // layout
+/// Milliseconds by which two clocks may differ and still agree.
+const TOLERANCE_MS: u64 = 2 * ID_AHEAD_MS_MAX;
+/// Milliseconds for which the server's clock has to keep a lead before the device's own counts as the wrong one. The server
+/// waits as long before it deletes by a clock that has jumped.
+const LEAD_WAIT_MS: u64 = 3 * DAY_MS;
 
 /// Estimator of the server's current time, based on the last timestamp received from the server. Until the first
 /// timestamp arrives, it uses the device's wall clock.
@@ -10,11 +18,30 @@ use crate::Now;
 pub(crate) struct ServerClock {
     /// Last timestamp received from the server, and the device's clocks at its arrival. `None` until the first one.
     last: Option<(Timestamp, Now)>,
+    /// `None` if the device's wall clock was not behind the last timestamp.
+    pub(crate) lead: Option<Lead>,
+    pub(crate) stored_lead: Option<Lead>,
+}
+
+/// A lead of the server's clock over the device's wall clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Lead {
+    pub(crate) ms: u64,
+    /// The device's time at the last timestamp that has added to `lasted_ms`.
+    pub(crate) seen_at: Timestamp,
+    /// One timestamp adds at most a day, so that the same mistake, made twice, does not pass for a lasting one.
+    pub(crate) lasted_ms: u64,
 }
 
 impl ServerClock {
     pub(crate) fn correct(&mut self, server_time: Timestamp, now: Now) {
         self.last = Some((server_time, now));
+        let ms = server_time.millis_since(now.wall);
+        self.lead = match self.lead {
+            _ if ms <= TOLERANCE_MS => None,
+            Some(lead) if lead.ms.abs_diff(ms) <= TOLERANCE_MS => Some(lead.seen_again(now.wall)),
+            _ => Some(Lead { ms, seen_at: now.wall, lasted_ms: 0 }),
+        };
     }
 
     /// Returns the server's estimated time, for new message ids: its last timestamp plus the time elapsed since then.
@@ -28,11 +55,30 @@ impl ServerClock {
         server_time.plus_millis(elapsed_ms)
     }
 
-    /// Returns a time that the server has certainly reached, whatever the device's wall clock says. `None` until the first
-    /// timestamp arrives.
-    pub(crate) fn confirmed(&self, now: Now) -> Option<Timestamp> {
+    /// Returns the time by which data may be erased: one that the server has certainly reached, and the device's wall clock
+    /// nearly. `None` until the first timestamp arrives.
+    pub(crate) fn agreed(&self, now: Now) -> Option<Timestamp> {
         let (server_time, at) = self.last?;
-        Some(server_time.plus_millis(now.monotonic.millis_since(at.monotonic)))
+        let reached = server_time.plus_millis(now.monotonic.millis_since(at.monotonic));
+        let accepted_ms = self.lead.filter(|_| !self.is_disputed()).map_or(0, |lead| lead.ms);
+        Some(reached.min(now.wall.plus_millis(accepted_ms).plus_millis(TOLERANCE_MS)))
+    }
+
+    /// Returns `true` if the server's clock is ahead of the device's, and either may be the wrong one.
+    pub(crate) fn is_disputed(&self) -> bool {
+        self.lead.is_some_and(|lead| lead.lasted_ms < LEAD_WAIT_MS)
+    }
+}
+
+impl Lead {
+    /// Returns the lead after a timestamp that shows it again.
+    fn seen_again(self, wall: Timestamp) -> Self {
+        let passed_ms = wall.millis_since(self.seen_at);
+        // Each change is stored, and refusals can bring many timestamps.
+        if passed_ms < TOLERANCE_MS || self.lasted_ms >= LEAD_WAIT_MS {
+            return self;
+        }
+        Self { seen_at: wall, lasted_ms: self.lasted_ms + passed_ms.min(DAY_MS), ..self }
     }
 }
 

@@ -79,7 +79,7 @@ impl ClientCore {
             has_attributes: false,
             config,
             random: fastrand::Rng::with_seed(seed),
-            clock: ServerClock::default(),
+            clock: ServerClock::restore(&mut keys),
             link: Link::default(),
             load: ServerLoad::default(),
             requests: Requests::default(),

@@ -47,7 +47,7 @@ impl PrekeySecrets {
     /// Makes the first signed prekey of a device.
     pub fn generate(device: &DeviceKey, now: Timestamp, random: &mut Random) -> Result<Self, MlsFailure> {
         let mut secrets = Self { signed_prekey: Vec::new(), signed: Vec::new(), one_time: Vec::new() };
-        secrets.maintain(device, now, random).map(|_| secrets)
+        secrets.maintain(device, now, now, random).map(|_| secrets)
     }
 
     #[must_use]
@@ -63,10 +63,12 @@ impl PrekeySecrets {
 
     /// Replaces the signed prekey after a week, and deletes the secrets of those that were replaced long ago. Returns
     /// `true` if anything has changed. The caller then stores the secrets and uploads [`Self::signed_prekey`].
+    /// Secrets are deleted only by the time `certain`, because `now` may come from a wrong clock.
     pub fn maintain(
         &mut self,
         device: &DeviceKey,
         now: Timestamp,
+        certain: Timestamp,
         random: &mut Random,
     ) -> Result<bool, MlsFailure> {
         // A prekey from the future, made while the clock was wrong, would otherwise stay in use for too long.
@@ -81,7 +83,7 @@ impl PrekeySecrets {
         }
         let successors = self.signed.iter().skip(1);
         let expired =
-            successors.take_while(|next| now.millis_since(next.made_at) >= SIGNED_PREKEY_KEPT_MS).count();
+            successors.take_while(|next| certain.millis_since(next.made_at) >= SIGNED_PREKEY_KEPT_MS).count();
         let deleted = expired.max(self.signed.len().saturating_sub(SIGNED_SECRETS_MAX));
         self.signed.drain(..deleted);
         Ok(is_due || deleted > 0)

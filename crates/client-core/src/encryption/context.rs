@@ -21,6 +21,8 @@ pub(crate) struct Context<'a> {
     pub(super) now: Monotonic,
     /// Estimated time on the server's clock.
     pub(super) time: Timestamp,
+    /// Time by which old keys are deleted. It is 0 before the first login.
+    pub(super) agreed: Timestamp,
 }
 
 impl Context<'_> {

@@ -66,8 +66,13 @@ impl Encryption {
         now: Now,
     ) -> (&'a mut Users, &'a mut ConversationKeys, Context<'a>) {
         let Self { users, conversations, requests, random, decrypted, kept, .. } = self;
-        let (time, now) = (clock.read(now), now.monotonic);
-        (users, conversations, Context { requests, random, outputs, decrypted, kept, now, time })
+        let time = clock.read(now);
+        let agreed = clock.agreed(now).unwrap_or_default();
+        (
+            users,
+            conversations,
+            Context { requests, random, outputs, decrypted, kept, now: now.monotonic, time, agreed },
+        )
     }
 
     /// Returns `true` if the device may receive its inbox. Without keys it would acknowledge messages that it cannot read,

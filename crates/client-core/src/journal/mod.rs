@@ -5,9 +5,11 @@
 //! - `comparison.rs`, `repair.rs`: the journal is compared with the history, and what that lacks is repeated.
 //! - `losses.rs`, `lost_message.rs`: what cannot be repeated is reported.
 //! - `erasure.rs`, `deleted.rs`: deleted and expired messages are forgotten, and the names of deleted ones are kept.
+//! - `clock.rs`: the stored lead of the server's clock, which delays that.
 //!
 //! This file records what the rest of the client sees.
 
+mod clock;
 mod comparison;
 mod cursor;
 mod deleted;
@@ -156,17 +158,16 @@ impl ClientCore {
 
     /// Takes the steps of the journal that are due.
     pub(crate) fn pump_journal(&mut self, now: Now) {
-        // A wrong clock of the device must not end messages early.
-        if let Some(confirmed) = self.clock.confirmed(now) {
-            self.forget_ended(confirmed);
-        }
+        self.clock.store(&mut self.outputs);
+        let Some(agreed) = self.clock.agreed(now) else { return }; // The device has not logged in yet.
+        self.forget_ended(agreed);
         if !self.link.is_ready() || !self.inbox.is_accepted() {
             return; // The sync may still show a restore.
         }
         self.check_awaited_entries(now.monotonic);
         self.pump_repairs(now);
         if self.journal.repairs.is_empty() {
-            self.journal.messages.expire(self.clock.read(now), &self.outbox, &mut self.outputs);
+            self.journal.messages.expire(agreed, &self.outbox, &mut self.outputs);
         }
         self.journal.messages.trim(&self.outbox, &mut self.outputs);
     }

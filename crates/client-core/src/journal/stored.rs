@@ -9,6 +9,7 @@
 //! j/lost/N       number 8 · target · id 16 · sent at 8 · durability 1+n · cause 1 · has a body 1 · body
 //! j/deleted/M    id 16 · conversation 16 · author 1+n
 //! j/repair/T     target · anchors before 8 · is announced 1
+//! j/lead         milliseconds 8 · seen at 8 · lasted 8
 //! j/awaited      offset 8
 //! j/cursor       offset 8 · sent at 8 · fingerprint of the entry before 1+n
 //!

@@ -153,7 +153,8 @@ impl ClientCore {
     fn run_timeline_jobs(&mut self, now: Now) {
         let Some(timeline) = &mut self.timeline else { return }; // The client has no timeline.
         let time = self.clock.read(now);
-        let confirmed = self.clock.confirmed(now);
+        let agreed = self.clock.agreed(now);
+        timeline.follow_dispute(self.clock.is_disputed(), time);
         let was_catching_up = timeline.is_catching_up;
         let is_behind = timeline.intake.is_long() || (was_catching_up && !self.inbox.is_synced());
         timeline.is_catching_up = is_behind && self.link.is_ready() && self.inbox.is_accepted();
@@ -161,14 +162,14 @@ impl ClientCore {
             timeline.answers.push(TimelineNotice::Stale);
         }
         let mut turn = Turn { me: &self.config.user, now: time, outputs: &mut self.outputs };
-        timeline.run_jobs(&mut turn, Clocks { monotonic: now.monotonic, confirmed });
+        timeline.run_jobs(&mut turn, Clocks { monotonic: now.monotonic, agreed });
         if timeline.next_hidden.take_if(|at| *at <= time).is_some() {
             timeline.answers.push(TimelineNotice::Stale);
         }
         let wait = |at: Option<Timestamp>, time: Option<Timestamp>| {
             Some(at?.millis_since(time?)).filter(|ms| *ms > 0)
         };
-        let waits = [wait(timeline.next_hidden, Some(time)), wait(timeline.table.next_expiry, confirmed)];
+        let waits = [wait(timeline.next_hidden, Some(time)), wait(timeline.table.next_expiry, agreed)];
         let wait_ms = waits.into_iter().flatten().min();
         timeline.expire_at = wait_ms.map(|ms| now.monotonic.plus_millis(ms.min(TIMELINE_CLOCK_CHECK_MS)));
         for mut answer in std::mem::take(&mut timeline.answers) {

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::task::Poll;
 
 use bytes::Bytes;
-use iris_types::limits::TIMELINE_BATCH_ROWS;
+use iris_types::limits::{TIMELINE_BATCH_ROWS, TIMELINE_CLOCK_CHECK_MS};
 use iris_types::{ConversationId, MessageId, Monotonic, Offset, Target, Timestamp, UserId};
 
 use super::api::{Anchor, TimelineNotice, TimelineQuery};
@@ -50,6 +50,8 @@ pub(crate) struct Timeline {
     /// `true` after a page that went before the waiting arrivals. The next one has to wait for a fold, because an application
     /// that asks without a pause would otherwise stop the sync.
     is_fold_next: bool,
+    /// `false` if the table records no stubs from a time at which the clocks disagreed.
+    may_have_withheld: bool,
     pub(super) fetch_at: Option<Monotonic>,
     pub(super) expire_at: Option<Monotonic>,
 }
@@ -61,6 +63,7 @@ enum Job {
     /// Folds arrivals, of which this number was written when it began.
     Fold(u64),
     Expire(Timestamp),
+    ReopenWithheld,
     StoreFetched(ConversationId),
     LookUp(Target, MessageName),
     Query(QueryNumber, TimelineQuery),
@@ -71,8 +74,8 @@ enum Job {
 #[derive(Clone, Copy)]
 pub(super) struct Clocks {
     pub(super) monotonic: Monotonic,
-    /// A time that the server has certainly reached, `None` before the first login.
-    pub(super) confirmed: Option<Timestamp>,
+    /// The time by which messages may be erased, `None` before the first login.
+    pub(super) agreed: Option<Timestamp>,
 }
 
 /// Returns `true` for a page that is of use even if it lacks some arrivals. Programs follow a conversation with
@@ -100,6 +103,7 @@ impl Timeline {
             seen_outputs: 0,
             is_catching_up: false,
             is_fold_next: false,
+            may_have_withheld: true,
             fetch_at: None,
             expire_at: None,
         }
@@ -130,6 +134,19 @@ impl Timeline {
         })
     }
 
+    /// Follows a disagreement between the clocks, during which messages end without being erased. `time` is the server's.
+    pub(super) fn follow_dispute(&mut self, is_disputed: bool, time: Timestamp) {
+        if std::mem::replace(&mut self.table.is_clock_disputed, is_disputed) != is_disputed {
+            self.may_have_withheld = true;
+            self.answers.push(TimelineNotice::Stale);
+        }
+        // No erasure tells the application that a quote, a preview or a search result has ended.
+        if is_disputed && let Some(next) = self.table.next_expiry.filter(|next| *next > Timestamp(0)) {
+            let at = if next > time { next } else { time.plus_millis(TIMELINE_CLOCK_CHECK_MS) };
+            self.next_hidden = earlier(self.next_hidden, Some(at));
+        }
+    }
+
     /// Runs jobs until one waits for the database, or none is left.
     pub(super) fn run_jobs(&mut self, turn: &mut Turn<'_>, clocks: Clocks) {
         while !self.table.is_reading()
@@ -145,6 +162,9 @@ impl Timeline {
     /// or at once for a page to show while the device catches up.
     fn next_job(&mut self, clocks: Clocks) -> Option<Job> {
         if self.is_current() {
+            if self.may_have_withheld && !self.table.is_clock_disputed {
+                return Some(Job::ReopenWithheld);
+            }
             let version = Some(self.table.version);
             let mut lookups = self.lookups.0.iter();
             let is_due = |after| self.intake.has_folded(after);
@@ -169,7 +189,7 @@ impl Timeline {
                 return Some(Job::StoreFetched(fetch.conversation));
             }
             if let Some(now) =
-                clocks.confirmed.filter(|now| self.table.next_expiry.is_some_and(|next| next <= *now))
+                clocks.agreed.filter(|now| self.table.next_expiry.is_some_and(|next| next <= *now))
             {
                 return Some(Job::Expire(now));
             }
@@ -192,6 +212,10 @@ impl Timeline {
             Job::Expire(until) => {
                 self.table.next_expiry =
                     self.table.attempt(turn, |transaction| transaction.expire(*until))?;
+            }
+            Job::ReopenWithheld => {
+                self.may_have_withheld =
+                    self.table.attempt(turn, |transaction| transaction.reopen_withheld())?;
             }
             Job::StoreFetched(conversation) => {
                 let fetch = self.fetcher.of(*conversation).filter(|fetch| fetch.base == self.table.head.base);

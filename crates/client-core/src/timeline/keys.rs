@@ -9,6 +9,7 @@
 //! o · conversation 16 · outbox number 8        the seq of a message of this device
 //! q · base 8 · start 16 · counter 8            an arrival that is not folded yet
 //! s · conversation 16 · seq 8                  a stub that no deletion explains
+//! w · conversation 16                          the first stub that a wrong clock may have caused
 //! ```
 
 use bytes::Bytes;
@@ -24,6 +25,7 @@ const NAME: u8 = b'n';
 pub(super) const OWN: u8 = b'o';
 pub(super) const INTAKE: u8 = b'q';
 pub(super) const STUB: u8 = b's';
+pub(super) const WITHHELD: u8 = b'w';
 
 fn join(kind: u8, parts: &[&[u8]]) -> Bytes {
     let mut key = vec![kind];
@@ -48,6 +50,10 @@ pub(super) fn after(key: &[u8]) -> Bytes {
 
 pub(super) fn chat(conversation: ConversationId) -> Bytes {
     join(CHAT, &[&conversation.0])
+}
+
+pub(super) fn withheld(conversation: ConversationId) -> Bytes {
+    join(WITHHELD, &[&conversation.0])
 }
 
 /// Returns a key of the kind [`ITEM`], [`STUB`] or [`OWN`].

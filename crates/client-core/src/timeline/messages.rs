@@ -137,6 +137,9 @@ impl Transaction<'_> {
         let seq = stub.entry.seq;
         let is_known = arrived.occupant.is_some() || arrived.named.seq(self.head.base) == Some(seq);
         let is_deleted_edit = arrived.named.removed_at.is_some() && stub.entry.body.attributes().quiet;
+        if !is_known || !arrived.named.is_readable {
+            self.note_stub(arrived.name.conversation, seq);
+        }
         if is_known || is_deleted_edit {
             return;
         }

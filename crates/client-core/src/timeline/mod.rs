@@ -34,6 +34,7 @@ mod table;
 mod tests;
 mod unsent;
 mod view;
+mod withheld;
 
 pub use api::{Anchor, ChatSummary, Hit, SearchBatch, TimelineNotice, TimelinePage, TimelineQuery};
 pub use current::{current_body, item_key};

@@ -32,6 +32,8 @@ pub(super) struct Table {
     pub(super) version: u64,
     /// `false` if no conversation lacks history.
     pub(super) may_have_holes: bool,
+    /// `true` while the server's clock is ahead of the device's, and may be wrong.
+    pub(super) is_clock_disputed: bool,
     pub(super) erasures: Erasures,
     reads: Reads,
 }
@@ -64,6 +66,7 @@ pub(super) struct Turn<'a> {
 pub(super) struct Transaction<'a> {
     pub(super) me: &'a UserId,
     pub(super) now: Timestamp,
+    pub(super) is_clock_disputed: bool,
     pub(super) head: Head,
     pub(super) unsent: &'a BTreeMap<MessageNumber, Unsent>,
     /// The conversations as they were before the job.
@@ -149,6 +152,7 @@ impl Table {
         let mut transaction = Transaction {
             me: turn.me,
             now: turn.now,
+            is_clock_disputed: self.is_clock_disputed,
             head: self.head,
             unsent: &self.unsent,
             chats: &self.chats,

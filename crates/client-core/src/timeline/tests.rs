@@ -338,7 +338,7 @@ fn restore_neither_prolongs_a_message_nor_hides_its_kept_body_from_erasure() {
 }
 
 #[test]
-fn wall_clock_hides_a_message_but_only_the_servers_time_erases_it() {
+fn wall_clock_hides_a_message_but_only_two_clocks_erase_it() {
     let mut device = Device::with(&[disappearing(1, "secret")]);
     assert_eq!(device.lines(), ["secret"]);
     // This is a wrong clock or a sleep. The monotonic clock shows neither.
@@ -348,9 +348,45 @@ fn wall_clock_hides_a_message_but_only_the_servers_time_erases_it() {
     device.core.clock.correct(START, device.now);
     assert_eq!(device.lines(), ["secret"]);
 
+    // A device whose own clock stays behind follows the server's after three days.
     device.now.wall = Timestamp(0);
-    device.core.clock.correct(START.plus_millis(2 * HOUR_MS), device.now);
-    assert!(device.lines().is_empty() && !device.has("secret"));
+    for day in 0..=3 {
+        device.core.clock.correct(START.plus_millis((2 + 24 * day) * HOUR_MS), device.now);
+        assert!(device.lines().is_empty());
+        assert_eq!(device.has("secret"), day < 3);
+        device.pass(24 * HOUR_MS);
+    }
+}
+
+#[test]
+fn wrong_clock_of_the_server_hides_a_message_everywhere_but_erases_nothing() {
+    let end = START.plus_millis(4_000 * HOUR_MS);
+    let retained = |seq| changed(text(seq, "secret"), |attributes| attributes.expires_at = Some(end));
+    let reply =
+        Content::Message { text: "reply".to_owned(), reply_to: Some(target(1)), file: None, lifetime: None };
+    let mut device = Device::with(&[retained(1), content(2, "bob", &reply), retained(3)]);
+    let is_secret = |item: &Item| line(item) == "secret";
+    // The same mistake is made twice, and the device runs offline in between.
+    for error_hours in [9_000, 9_000, 0] {
+        device.notices.clear();
+        device.core.clock.correct(device.now.wall.plus_millis(error_hours * HOUR_MS), device.now);
+        device.core.ask_timeline(TimelineQuery::Chats).unwrap();
+        device
+            .core
+            .ask_timeline(TimelineQuery::Search { text: "secret".to_owned(), with: None, limit: 9 })
+            .unwrap();
+        let items = device.items();
+        let mut quotes = items.iter().filter_map(|item| item.message()?.reply_to.as_ref());
+        let mut shown = vec![items.iter().any(is_secret), quotes.any(|quote| quote.text == "secret")];
+        shown.extend(device.notices.iter().filter_map(|notice| match notice {
+            TimelineNotice::Chats { chats, .. } => chats[0].last.as_ref().map(is_secret),
+            TimelineNotice::Found { batch, .. } => Some(!batch.hits.is_empty()),
+            _ => None,
+        }));
+        assert_eq!(shown, [error_hours == 0; 4]);
+        device.pass(100 * HOUR_MS);
+        assert!(device.notices.contains(&TimelineNotice::Stale));
+    }
 }
 
 #[test]

@@ -43,7 +43,7 @@ pub(crate) struct Server {
     inboxes: BTreeMap<UserId, Vec<Arc<InboxEntry>>>,
     pub(crate) trimmed_to: BTreeMap<UserId, u64>,
     cursors: BTreeMap<(UserId, DeviceId), Offset>,
-    history: BTreeMap<ConversationId, Vec<HistoryEntry>>,
+    pub(crate) history: BTreeMap<ConversationId, Vec<HistoryEntry>>,
     members: BTreeMap<ConversationId, [UserId; 2]>,
     pub(crate) groups: BTreeMap<ConversationId, Group>,
     /// Messages of groups that the asking user may not see, by seq.

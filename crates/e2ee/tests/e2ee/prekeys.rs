@@ -21,7 +21,8 @@ fn join(world: &World, key_event: &[u8]) -> Result<PrekeySecrets, KeyEventError>
 
 fn maintain(world: &mut World, later_ms: u64) -> bool {
     let bob = world.devices.get_mut("bob").unwrap();
-    let has_changed = bob.prekeys.maintain(&bob.key, NOW.plus_millis(later_ms), &mut world.random).unwrap();
+    let now = NOW.plus_millis(later_ms);
+    let has_changed = bob.prekeys.maintain(&bob.key, now, now, &mut world.random).unwrap();
     bob.prekeys = PrekeySecrets::from_stored(&bob.prekeys.to_stored()).unwrap();
     has_changed
 }

@@ -80,7 +80,7 @@ impl Conversation {
         while let Some((&number, Epoch { end: Some((_, (seq, at))), .. })) = self.epochs.first_key_value() {
             let is_passed = *seq <= self.record.seen && !self.waiting.is_retrying();
             if !is_passed
-                && w.cx.time.millis_since(*at) < EPOCH_KEPT_MS
+                && w.cx.agreed.millis_since(*at) < EPOCH_KEPT_MS
                 && self.epochs.len() <= KEPT_EPOCHS_MAX
             {
                 return;

@@ -98,7 +98,7 @@ impl Users {
 
     fn ask_for_count(&mut self, cx: &mut Context<'_>) {
         let Some((key, prekeys)) = &mut self.keys.device else { return }; // A removed device has no prekeys.
-        if prekeys.maintain(key, cx.time, cx.random) == Ok(true) {
+        if prekeys.maintain(key, cx.time, cx.agreed, cx.random) == Ok(true) {
             self.keys.store_prekeys(cx);
             // The user's other devices get the signed prekey from a shared value.
             self.check_again();

@@ -66,7 +66,10 @@ impl Device {
         let Self { users, requests, random, outputs, now, .. } = self;
         let (decrypted, time) = (&mut DecryptedEvents::default(), Timestamp(1));
         let kept = &mut Default::default();
-        step(users, &mut Context { requests, random, outputs, decrypted, kept, now: *now, time })
+        step(
+            users,
+            &mut Context { requests, random, outputs, decrypted, kept, now: *now, time, agreed: time },
+        )
     }
 
     fn append(&mut self, change: ListChange) {
