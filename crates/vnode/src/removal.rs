@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use iris_tables::Table;
+use iris_types::files::StoredFile;
 use iris_types::hook::is_notice;
 use iris_types::request::HistoryPage;
 use iris_types::{
@@ -112,6 +113,12 @@ impl Redaction {
     pub fn covers(&self, key: MessageKey, row: &MessageRow) -> bool {
         row.body.as_stub().is_some()
             || self.removes(key, row.id, (&row.author).into(), row.sent_at, &row.body)
+    }
+
+    /// Returns `true` if a restore has brought back the row of a file that an administrator had removed.
+    #[must_use]
+    pub fn covers_file(&self, file: StoredFile) -> bool {
+        self.restored.as_ref().is_some_and(|all| all.has_file(file))
     }
 
     /// Replaces `body` by its stub if its message is removed. Returns `true` if it has done so.

@@ -1,4 +1,4 @@
-//! Removals that a restore must not undo: deletions, and purges by a retention, from after its backup.
+//! Removals that a restore must not undo: deletions, removed files, and purges by a retention, from after its backup.
 //!
 //! A deletion names its message by conversation, author and id, because a message that a device has repeated has another `seq`
 //! in another backup. Any vnode may have a copy, so all share one set. It hides the messages at once, and each vnode purges
@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use iris_server_limits::RESTORED_DELETIONS_MAX;
 use iris_tables::Window;
+use iris_types::files::StoredFile;
 use iris_types::limits::{DEDUP_WINDOW_MS, ID_AHEAD_MS_MAX};
 use iris_types::{ConversationId, MessageId, Seq, Timestamp, UserId};
 
@@ -38,6 +39,7 @@ pub struct RestoredRemovals {
     pub(crate) batches: u32,
     /// Ascending.
     messages: Vec<(DeletedMessage, UserId)>,
+    files: BTreeSet<StoredFile>,
     previews: BTreeSet<(ConversationId, Seq, Timestamp)>,
     /// First and last day of each span in which those messages were sent.
     pub(crate) spans: BTreeSet<(Window, Window)>,
@@ -55,18 +57,20 @@ impl<'a> From<&'a Author> for AuthorName<'a> {
 }
 
 impl RestoredRemovals {
-    /// Returns the set of `batches` batches. `messages` are in the order of their batches, and have their authors.
+    /// Returns the set of `batches` batches. The lists are in the order of their batches, and messages have their authors.
     #[must_use]
     pub fn new(
         batches: u32,
         mut messages: Vec<(DeletedMessage, UserId)>,
+        files: Vec<StoredFile>,
         horizons: Vec<(u32, Timestamp)>,
     ) -> Self {
         messages.drain(..messages.len().saturating_sub(RESTORED_DELETIONS_MAX));
         messages.sort_unstable();
         let previews = messages.iter().map(|(one, _)| (one.conversation, one.seq, one.sent_at)).collect();
         let spans = messages.iter().map(|(message, _)| days_of(message.id)).collect();
-        Self { batches, messages, previews, spans, horizons }
+        let files = files.into_iter().rev().take(RESTORED_DELETIONS_MAX).collect();
+        Self { batches, messages, files, previews, spans, horizons }
     }
 
     /// Returns `true` if the message is deleted. Another author's message with the same id is not.
@@ -80,6 +84,11 @@ impl RestoredRemovals {
             AuthorName::User(name) => name == user,
             AuthorName::Side(side) => message.side == Some(side),
         })
+    }
+
+    #[must_use]
+    pub fn has_file(&self, file: StoredFile) -> bool {
+        self.files.contains(&file)
     }
 
     pub(crate) fn has_preview(&self, conversation: ConversationId, seq: Seq, sent_at: Timestamp) -> bool {

@@ -5,14 +5,16 @@
 //! 16, expires-at; 3 a device: its name; 4 a link; 5 credentials; 6 the account; 7 a role: the one that
 //! remains 1; 8 an erasure; 9 a retired device: its name; 10 an API key: its id 8; 11 the management by a bot;
 //! 12 a webhook: its group 16, its hash 32; 19 the connection to a provider; 20 a message: conversation 16, id 16, side 1
-//! (2 in a group), seq, sent-at; 21 the retention: days (0 for none), epoch, number; 22 a horizon: its date.
+//! (2 in a group), seq, sent-at; 21 the retention: days (0 for none), epoch, number; 22 a horizon: its date;
+//! 23 a file: conversation 16, id 16, created-at.
 
 use bytes::{BufMut, Bytes};
 use iris_server_limits::{REVOKED_DEVICES_MAX, TOKEN_AHEAD_MS_MAX};
+use iris_types::files::StoredFile;
 use iris_types::hook::HookHash;
 use iris_types::keys::RevocationCause;
 use iris_types::request::TokenInfo;
-use iris_types::{ConversationId, DeviceId, Epoch, Timestamp, UserId};
+use iris_types::{ConversationId, DeviceId, Epoch, FileId, Timestamp, UserId};
 
 use crate::account::{Account, Field as _, KeyId, Role, Session, account_event};
 use crate::codec::{Malformed, Reader, put_date, put_name, put_varint};
@@ -67,6 +69,8 @@ pub enum Revoked {
     },
     /// A message of the user.
     Message(DeletedMessage),
+    /// A file of the user, which an administrator has removed.
+    File(StoredFile),
     /// Any earlier retention: it is `days` now. The `epoch` of the settings' vnode, and then `number`, order such records
     /// without a clock. The user is the author of notices.
     Retention {
@@ -84,7 +88,7 @@ impl Revoked {
     /// Returns `true` if release 0.3 can read this kind. It refuses a whole list for one that it cannot.
     #[must_use]
     pub const fn is_known_to_0_3(&self) -> bool {
-        !matches!(self, Self::Message(_) | Self::Retention { .. } | Self::Purged { .. })
+        !matches!(self, Self::Message(_) | Self::File(_) | Self::Retention { .. } | Self::Purged { .. })
     }
 }
 
@@ -164,6 +168,7 @@ impl Revocation {
             // These are not about the user. The group's vnode repeats the first, with `hooks::revoke`.
             Revoked::Hook { .. }
             | Revoked::Message(_)
+            | Revoked::File(_)
             | Revoked::Retention { .. }
             | Revoked::Purged { .. } => Vec::new(),
             Revoked::Link | Revoked::Credentials | Revoked::Account => {
@@ -203,6 +208,7 @@ impl Revocation {
             | Revoked::Provider
             | Revoked::Hook { .. }
             | Revoked::Message(_)
+            | Revoked::File(_)
             | Revoked::Retention { .. }
             | Revoked::Purged { .. }
             | Revoked::Erased => false,
@@ -267,6 +273,12 @@ impl Revocation {
                 put_varint(bytes, epoch.0);
                 put_varint(bytes, *number);
             }
+            Revoked::File(stored) => {
+                bytes.put_u8(23);
+                bytes.put_slice(&stored.conversation.0);
+                bytes.put_slice(&stored.file.to_bytes());
+                put_date(bytes, stored.created_at);
+            }
             Revoked::Purged { before } => {
                 bytes.put_u8(22);
                 put_date(bytes, *before);
@@ -323,6 +335,11 @@ impl Revocation {
                 number: reader.varint()?,
             },
             22 => Revoked::Purged { before: reader.date()? },
+            23 => Revoked::File(StoredFile {
+                conversation: reader.conversation()?,
+                file: FileId::from_bytes(reader.array()?),
+                created_at: reader.date()?,
+            }),
             7 => Revoked::RolesAbove(Role::read(reader)?),
             _ => return Err(reader.malformed()),
         };

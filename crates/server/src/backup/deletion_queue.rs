@@ -17,7 +17,7 @@ pub(super) struct DeletionQueue {
 
 /// Returns `true` if the record is one of those that never take the room of a revocation.
 pub(super) const fn is_deletion(record: &Revocation) -> bool {
-    matches!(record.revoked, Revoked::Message(_))
+    matches!(record.revoked, Revoked::Message(_) | Revoked::File(_))
 }
 
 impl DeletionQueue {

@@ -84,7 +84,7 @@ pub(super) fn store(engine: &Engine, records: &[Revocation]) -> Result<()> {
     let mut revocations = Vec::new();
     for record in records {
         match record.revoked {
-            Revoked::Message(_) => removals.push(record.clone()),
+            Revoked::Message(_) | Revoked::File(_) => removals.push(record.clone()),
             Revoked::Purged { .. } | Revoked::Retention { .. } => {}
             _ => revocations.push(record.clone()),
         }

@@ -18,6 +18,7 @@ const PREFIX: &str = "restored/removals/";
 pub fn read_restored(engine: &Engine) -> Result<RestoredRemovals, StoreError> {
     let mut batches = 0;
     let mut messages = Vec::new();
+    let mut files = Vec::new();
     let mut horizons = Vec::new();
     for (key, value) in engine.registers.scan(PREFIX)? {
         let records = Revocation::decode_all(value.bytes)
@@ -25,13 +26,14 @@ pub fn read_restored(engine: &Engine) -> Result<RestoredRemovals, StoreError> {
         for record in records {
             match record.revoked {
                 Revoked::Message(message) => messages.push((message, record.user)),
+                Revoked::File(file) => files.push(file),
                 Revoked::Purged { before } => horizons.push((batches, before)),
                 _ => return Err(StoreError::Corrupt { what: format!("register {key}: no removal") }),
             }
         }
         batches += 1;
     }
-    Ok(RestoredRemovals::new(batches, messages, horizons))
+    Ok(RestoredRemovals::new(batches, messages, files, horizons))
 }
 
 /// Adds the horizons and the new deletions among `records`. No core may run.
@@ -48,6 +50,7 @@ pub fn store_restored(engine: &Engine, records: &[Revocation]) -> Result<(), Sto
                 !known.contains(message.conversation, message.id, AuthorName::User(&record.user))
                     && seen.insert((message, &record.user))
             }
+            Revoked::File(file) => !known.has_file(file),
             Revoked::Purged { .. } => true,
             _ => false,
         };

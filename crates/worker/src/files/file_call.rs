@@ -4,6 +4,7 @@
 
 use iris_types::{ErrorCode, Target, UserId};
 use iris_vnode::account::{AccountAnswer, FileCall, FileCursor};
+use iris_vnode::revocation::Revoked;
 use iris_vnode::rows::FileRow;
 use iris_vnode::{ChunkNumber, files, rows};
 
@@ -21,6 +22,7 @@ use crate::loading::state::Listing;
 use crate::log::commit::commit;
 use crate::memory::refs::ConversationRef;
 use crate::memory::vnodes::Vnodes;
+use crate::removal::report::report;
 use crate::requests::directory::read_listing;
 use crate::tasks::Effect;
 
@@ -134,6 +136,7 @@ fn write(vnodes: &mut Vnodes, cx: &mut Context, slot: ConversationRef, caller: &
             hosted.file_released_in = chunk;
         }
         cx.statistics.files_removed += 1;
+        report(cx, row.uploader, Revoked::File(stored), chunk);
     }
     answer(cx, caller, true, chunk);
 }

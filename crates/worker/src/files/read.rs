@@ -130,6 +130,7 @@ fn message_page(caller: Caller, vnode: VnodeId, purpose: Purpose, found: Found) 
 fn has_file(redaction: &Redaction, found: &Found, rows: &[Row]) -> Result<bool, Malformed> {
     let (_, value) = rows.first().ok_or(Malformed("message of a file"))?;
     let message = MessageRow::decode(value.clone())?;
-    let is_removed = redaction.covers((found.stored.conversation, found.row.seq), &message);
+    let is_removed = redaction.covers_file(found.stored)
+        || redaction.covers((found.stored.conversation, found.row.seq), &message);
     Ok(message.body.attributes().file == Some(found.stored.file) && !is_removed)
 }

@@ -66,7 +66,8 @@ pub(crate) fn report_found_retention(
     }
 }
 
-fn report(cx: &mut Context, user: UserId, revoked: Revoked, chunk: ChunkNumber) {
+/// Reports a record about `user` once `chunk` is committed.
+pub(crate) fn report(cx: &mut Context, user: UserId, revoked: Revoked, chunk: ChunkNumber) {
     let at = cx.clocks.settled().get();
     after_commit(cx, chunk, Effect::Revoked(Box::new(Revocation { user, at, revoked })));
 }

@@ -374,3 +374,36 @@ fn earlier_format_gets_no_seal_and_no_mark() {
     assert!(world.applies(&listed, FileCall::Remove));
     assert_eq!(world.files(), []);
 }
+
+#[test]
+fn removed_file_and_that_of_a_deleted_message_stay_gone_after_a_restore() {
+    let mut world = World::new(1, small());
+    let [_, second, _] = [1, 2, 3].map(|number| {
+        world.upload("a", &direct("b"), number, 9).unwrap();
+        world.send_file("a", &direct("b"), number).unwrap()
+    });
+    let backup = world.back_up();
+    let listed = world.files().remove(0);
+    assert!(world.applies(&listed, FileCall::Remove));
+    world.delete("a", &direct("b"), &[RemovedMessage::new(second.seq, second.id)]).unwrap();
+    world.restore(backup);
+    let opens = [1, 2, 3].map(|number| world.download("b", &direct("a"), number).is_ok());
+    assert_eq!(opens, [false, false, true]);
+    assert_eq!(world.collect_files(), [file(1), file(2)]);
+}
+
+#[test]
+fn boot_in_a_wrong_year_releases_no_file_and_no_upload_until_it_is_confirmed() {
+    let mut world = World::new(1, small());
+    for number in [1, 2] {
+        world.upload("a", &direct("b"), number, 9).unwrap();
+    }
+    world.send_file("a", &direct("b"), 1).unwrap();
+    world.now += 365 * DAY;
+    world.restart();
+    world.set_retention(Some(30));
+    world.pass_hours(3);
+    assert_eq!(world.collect_files(), []);
+    world.tell(0, Input::Clock(iris_worker::SettledClock::new(iris_types::Timestamp(world.now))));
+    assert_eq!(world.collect_files(), [file(1), file(2)]);
+}

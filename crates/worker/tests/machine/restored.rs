@@ -12,14 +12,14 @@ use crate::world::*;
 
 impl World {
     /// Goes on with a copy of the data, and returns the original.
-    fn back_up(&mut self) -> MemoryEngine {
+    pub(crate) fn back_up(&mut self) -> MemoryEngine {
         let backup = self.engine.clone();
         self.export_and_import();
         backup
     }
 
     /// Goes back to `backup` with all records so far, twice, and in both orders.
-    fn restore(&mut self, backup: MemoryEngine) {
+    pub(crate) fn restore(&mut self, backup: MemoryEngine) {
         self.engine = backup;
         assert_eq!(Revocation::decode_all(Revocation::encode_all(&self.revoked)).unwrap(), self.revoked);
         for _ in 0..2 {

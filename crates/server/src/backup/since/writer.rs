@@ -89,6 +89,7 @@ fn as_known_to_0_2(revocation: &Revocation) -> Option<Revocation> {
         | Revoked::Provider
         | Revoked::Hook { .. }
         | Revoked::Message(_)
+        | Revoked::File(_)
         | Revoked::Retention { .. }
         | Revoked::Purged { .. } => return None,
     };
