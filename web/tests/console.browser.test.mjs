@@ -373,3 +373,32 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
     }
   });
 }
+
+test('an administrator sees whose files take the room, and frees it, but not that of an owner', LIMIT, async (t) => {
+  const owner = await join(t, 'frieda', 'Frieda Lang', '--role', 'owner');
+  const page = await join(t, 'fabian', 'Fabian Roth', '--role', 'administrator');
+  for (const [sender, to, bytes] of [[owner, 'fabian', 9_000], [page, 'frieda', 3_000_000]]) {
+    await openChat(sender, to);
+    await sender.setInputFiles('.composer input[type=file]', { name: `for-${to}.bin`, mimeType: 'application/octet-stream', buffer: Buffer.alloc(bytes) });
+    await sender.getByLabel('Caption').press('Enter');
+  }
+  await page.getByRole('button', { name: 'Save for-fabian.bin' }).waitFor();
+  await owner.getByRole('button', { name: 'Save for-frieda.bin' }).waitFor();
+  await open(page, 'files', 'Files');
+  await page.waitForSelector('.row:first-child:has-text("Fabian Roth"):has-text("MiB in 1 file")');
+  await assertAccessible(page, 'files');
+  await page.selectOption('main select', '30');
+  await page.waitForSelector('text=There are no such files');
+  await page.selectOption('main select', '0');
+  assert.equal((await post(page, 'admin/files/remove', { user: 'fabian', target: 'frieda' })).code, 'owners_only');
+  await enter(page, '[aria-label="Remove the files of fabian"]');
+  await page.waitForSelector('dialog[open]:has-text("MiB in 1 file")');
+  await assertAccessible(page, 'removal of files');
+  await enter(page, '[name=word]', 'fabian');
+  await page.waitForSelector('text=Removed:');
+  await page.waitForSelector('.row:only-child:has-text("Frieda Lang")');
+  await owner.getByRole('button', { name: 'Save for-frieda.bin' }).click();
+  await owner.waitForSelector('text=This file is no longer on the server');
+  await open(page, 'audit/fabian', 'Audit log');
+  await page.waitForSelector('tbody :text("Removal of files")');
+});

@@ -20,6 +20,7 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use crate::audit::Action;
+use crate::cells::is_before_upgrade;
 use crate::operator::{Operator, UNAVAILABLE};
 
 /// The files that a request is about, as JSON. A file has to meet each condition that is given.
@@ -97,7 +98,10 @@ impl Search {
 
     /// Takes some files from their messages, and returns their room. The collector then deletes their parts.
     pub async fn remove(&self, operator: &impl Operator) -> Result<Page, AccountRefusal> {
-        self.scan(operator, true).await
+        // Some files may be gone already, so the audit log must not call this refused.
+        self.scan(operator, true)
+            .await
+            .map_err(|refusal| if is_before_upgrade(refusal) { refusal } else { UNAVAILABLE })
     }
 
     async fn scan(&self, operator: &impl Operator, removes: bool) -> Result<Page, AccountRefusal> {

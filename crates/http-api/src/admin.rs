@@ -4,6 +4,7 @@
 
 mod bots;
 mod change_user;
+mod files;
 mod groups;
 mod guard;
 mod invite;
@@ -48,6 +49,8 @@ pub(crate) fn router() -> Router<Arc<Service>> {
         .route("/bots/revoke-key", post(bots::revoke_key))
         .route("/bots/adopt", post(bots::adopt))
         .route("/bots/release", post(bots::release))
+        .route("/files", post(files::count))
+        .route("/files/remove", post(files::remove))
         .route("/groups/ownerless", post(groups::list))
         .route("/groups/members", post(groups::members))
         .route("/groups/set-owner", post(groups::set_owner))

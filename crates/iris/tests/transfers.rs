@@ -231,8 +231,10 @@ fn each_failure_has_its_name_and_reason_and_saves_nothing() {
     let part = files_below(world.server.directory()).into_iter().find(is_part).unwrap();
     let mut bytes = std::fs::read(&part).unwrap();
     bytes[500] ^= 1;
-    std::fs::write(part, bytes).unwrap();
+    std::fs::write(&part, bytes).unwrap();
     assert_eq!(world.download(&message, "copy")["name"], "file_damaged");
+    std::fs::remove_file(part).unwrap();
+    assert_eq!(world.download(&message, "copy")["name"], "file_gone");
     post(&mut world.alice, "alice", "delete", json!({"with": "bob", "message": reference(&message)}));
     event(&mut world.bob, "deleted", |_| true);
     assert_eq!(world.download(&message, "copy")["name"], "unknown_message");

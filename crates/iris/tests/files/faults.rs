@@ -6,13 +6,14 @@ use std::path::Path;
 
 use super::bucket::Bucket;
 use super::device::{Device, contents};
+use super::upkeep::wait_until_sealed;
 use super::{configuration, download, start};
 use crate::support::configured::Configured;
 use crate::support::findings::{advice, check_ok};
 use crate::support::pages::{metric, page, wait_until};
 use crate::support::{DevServer, iris, run, write_private};
 
-fn pages_of(server: &DevServer) -> SocketAddr {
+pub(super) fn pages_of(server: &DevServer) -> SocketAddr {
     server.ready()["admin_address"].as_str().unwrap().parse().unwrap()
 }
 
@@ -66,6 +67,7 @@ fn part_is_written_once_however_the_service_treats_conditions_and_connections_ar
         alice.send_message_of("bob", 0);
         assert_eq!(download(&server, 0), b"first", "{treatment}");
 
+        wait_until_sealed(&server, 1);
         bucket.state().requests.clear();
         for number in 1..=8 {
             assert_eq!(alice.create("bob", number, 4).unwrap().put(0, b"part"), 204);

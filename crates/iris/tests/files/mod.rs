@@ -12,7 +12,9 @@ mod copies;
 mod device;
 mod faults;
 mod s3;
+mod scale;
 mod seaweedfs;
+mod upkeep;
 
 use std::io::Write as _;
 use std::path::Path;
@@ -100,10 +102,12 @@ fn configuration(directory: &Path, section: &str) -> String {
     let path = |name| format!("'{}'", directory.join(name).display());
     let data = path("data");
     let key = path("master.key");
+    let socket = path("admin.sock");
     let before_admin = format!("{section}[admin]");
     let changes = [
         ("\"data\"", data.as_str()),
         ("\"master.key\"", key.as_str()),
+        ("\"admin.sock\"", socket.as_str()),
         ("vnodes = 256", "vnodes = 8"),
         ("[admin]", before_admin.as_str()),
     ];

@@ -58,6 +58,7 @@ fn advice_about_the_bucket_helps() {
 mod long {
     use serde_json::json;
 
+    use super::super::upkeep::Site;
     use super::super::{moves_every_file, needs_little_memory_for_the_largest_file};
     use super::*;
     use crate::conversations::{self, event, post};
@@ -80,6 +81,25 @@ mod long {
         let folder = tempfile::tempdir().unwrap();
         let service = SeaweedFs::start(folder.path());
         moves_every_file(folder.path(), [&service.new_bucket("old"), "", &service.new_bucket("new")]);
+    }
+
+    #[test]
+    fn backup_of_a_bucket_fills_another_bucket_or_a_directory() {
+        let folder = tempfile::tempdir().unwrap();
+        let service = SeaweedFs::start(folder.path());
+        let mut site = Site::new(folder.path(), &service.new_bucket("old"), &[9 * MIB + 1, 3]);
+        site.expect("backup --to BACKUPS", 0, "backup");
+        site.expect("backup --check BACKUPS", 0, "is whole");
+        let listing = service.objects("old");
+        let part = listing.split("<Key>").find_map(|rest| rest.split_once("/1</Key>")).unwrap().0;
+        service.damage(&format!("old/{part}/1"));
+        site.expect("doctor --verify", 1, "damaged or missing: 1");
+        site.expect("repair --from BACKUPS", 0, "repaired: 1 file");
+        site.opens_all();
+        for section in [&service.new_bucket("new"), ""] {
+            site.restore_with(section);
+            site.opens_all();
+        }
     }
 
     /// Lets each of two real clients send a file to the other.

@@ -131,6 +131,11 @@ impl SeaweedFs {
         self.request("GET", bucket, &[]).unwrap()
     }
 
+    /// Gives the object `BUCKET/KEY` other bytes.
+    pub(super) fn damage(&self, object: &str) {
+        self.request("PUT", object, &["--upload-file", CERTIFICATE]).unwrap();
+    }
+
     fn endpoint(&self) -> String {
         format!("https://127.0.0.1:{}", self.ports[3][0].address.port())
     }

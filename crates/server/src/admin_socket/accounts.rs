@@ -147,7 +147,9 @@ fn reply(user: &UserId, change: &AccountChange, was_known: bool) -> String {
         (AccountChange::Suspend, false) => {
             format!("{user} is suspended\nwarning: this name was never used here; check its spelling")
         }
-        (AccountChange::Erase { .. }, _) => format!("{user} is erased, and the name cannot be used again"),
+        (AccountChange::Erase { .. }, _) => format!(
+            "{user} is erased, and the name cannot be used again\nnote: sent files stay with their messages; `iris admin files remove --user {user}` removes them"
+        ),
         (AccountChange::Rename { .. }, _) => format!("{user} has the new display name"),
         (AccountChange::Resume, _) => format!("{user} may sign in again"),
         (AccountChange::SetRole { role }, _) if role == Role::Owner.name() => {

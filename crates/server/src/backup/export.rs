@@ -165,6 +165,30 @@ mod tests {
     }
 
     #[test]
+    fn interrupted_export_keeps_its_parts_and_no_deleted_one() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = iris_types::files::StoredFile::parse(&format!("{0}-{0}-1", "ab".repeat(16))).unwrap();
+        let reads = std::cell::Cell::new(0);
+        let read = |(_, part): (_, u32)| {
+            reads.set(reads.get() + 1);
+            (part < 9).then(|| part.to_string().into()).context("the store fails")
+        };
+        for (name, later, copied) in [("same", [0, 1, 2], 1), ("fewer", [0, 2, 3], 2)] {
+            let path = folder.path().join(name);
+            let names = |parts: [u32; 3]| parts.map(|part| (file, part)).to_vec();
+            let export = |parts| {
+                let parts = AllParts { names: names(parts), read: &read, seals: &Default::default() };
+                write(&contents(1, &[1]), &read_run, Some(&parts), &master(), &path)
+            };
+            export([0, 1, 9]).unwrap_err();
+            reads.set(0);
+            export(later).unwrap();
+            assert_eq!(reads.get(), copied + later.len(), "each is read for the comparison, too");
+            assert_eq!(Export::open(&path, &master()).unwrap().all_parts(), names(later));
+        }
+    }
+
+    #[test]
     fn file_that_appears_during_an_export_is_not_replaced() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("taken");

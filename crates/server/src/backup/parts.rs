@@ -112,16 +112,17 @@ impl BackupDirectory {
     fn restore_entry(&self, entry: Entry, store: &dyn Parts, lost: &mut Losses) -> Result<u64> {
         match entry {
             Entry::Part(cell, part) => {
-                if let Some(present) = store.read(part)? {
-                    return Ok(present.len() as u64);
-                }
                 let copies = self.copies(cell);
-                let Some(bytes) = copies.read(part)? else {
-                    lost.add(path_of(&copies, part));
-                    return Ok(0);
-                };
-                store.add(part, bytes.clone())?;
-                Ok(bytes.len() as u64)
+                let copy = copies.read(part)?;
+                let size = copy.as_ref().map_or(0, |bytes| bytes.len() as u64);
+                match (copy, store.read(part)?) {
+                    (Some(bytes), None) => store.add(part, bytes)?,
+                    (None, Some(_)) => {}
+                    (Some(bytes), Some(present)) if bytes == present => {}
+                    // Without a seal it is unknown which of two is right, and the store may be another server's.
+                    (Some(_), Some(_)) | (None, None) => lost.add(path_of(&copies, part)),
+                }
+                Ok(size)
             }
             Entry::File(cell, file) => {
                 let copies = self.copies(cell);
@@ -229,6 +230,24 @@ mod tests {
         assert_eq!(after_pruning().len(), 3);
         fs::remove_dir_all(backups.folder(FIRST)).unwrap();
         assert_eq!(after_pruning(), BTreeSet::from([2, 3].map(part)));
+    }
+
+    #[test]
+    fn neither_side_is_overwritten_by_bytes_that_may_be_damaged() {
+        let folder = tempfile::tempdir().unwrap();
+        let backups = BackupDirectory::make(folder.path()).unwrap();
+        add(&backups, FIRST, &[1]);
+        let copies = backups.copies(CellId(0));
+        let store = store_in(&folder.path().join("store"));
+        let name = CopyName::parse(&part(1)).unwrap().part;
+        store.put(name, vec![7; 10].into()).unwrap();
+        let sealed_after_damage = SealedFile::read(&store, name.0, 10).unwrap().unwrap();
+        copy_sealed(&sealed_after_damage, &store, &copies).unwrap();
+        let other = SealedFile { seal: iris_worker::Seal([0; 32]), ..sealed_after_damage };
+        assert_eq!(copy_sealed(&other, &copies, &store).unwrap(), Copied::Lost);
+        assert_eq!(backups.restore_into(FIRST, &store).unwrap(), [format!("files/{}", part(1))]);
+        assert_eq!(copies.read(name).unwrap().unwrap()[..], [1; 10]);
+        assert_eq!(store.get(name).unwrap()[..], [7; 10]);
     }
 
     #[test]

@@ -63,9 +63,9 @@ pub(super) struct CopiedParts {
 
 /// The state of one backup's copying.
 struct Copying {
-    /// `None` if the store is left out, or after a failure.
+    /// `None` if the store is left out, or if the copying has ended early.
     store: Option<BlockingStore>,
-    /// The reason for which the copying has ended early.
+    /// The last reason for which a file was not copied.
     failure: Option<anyhow::Error>,
     copies: PartCopies,
     clock: SystemClock,
@@ -285,14 +285,14 @@ impl Copying {
         list.finish()
     }
 
-    /// Calls `work`, unless the copying has ended. A failure ends it.
+    /// Calls `work`, unless the copying has ended. A failure ends it, unless it concerns only one file.
     fn with_store<T>(&mut self, work: impl FnOnce(&BlockingStore, &PartCopies) -> Result<T>) -> Option<T> {
         let store = self.store.as_ref()?;
         let is_late = self.clock.now().monotonic > self.deadline;
         match if is_late { Err(anyhow!("it has taken too long")) } else { work(store, &self.copies) } {
             Ok(result) => Some(result),
             Err(error) => {
-                self.store = None;
+                self.store.take_if(|store| !store.fails_for_one(&error));
                 self.failure = Some(error);
                 None
             }

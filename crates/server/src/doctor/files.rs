@@ -3,7 +3,7 @@
 
 use anyhow::{Result, ensure};
 use bytes::Bytes;
-use iris_file_store::Access;
+use iris_file_store::{Access, FileStoreError};
 use iris_server_files::{random, wall};
 use iris_types::files::StoredFile;
 use iris_types::{CellId, ConversationId, FileId};
@@ -67,7 +67,8 @@ pub(super) fn verify(examination: &Examination, earlier: &[Finding]) -> Option<F
         ),
         Err(error) => {
             let seen = format!("those of users are not read: {error:#}").replace(char::is_control, " ");
-            Finding::warning(WHAT, seen, Advice::VerifyAgain)
+            let verdict = if error.is::<FileStoreError>() { Verdict::Bad } else { Verdict::Warning };
+            Finding { verdict, ..Finding::warning(WHAT, seen, Advice::VerifyAgain) }
         }
     })
 }

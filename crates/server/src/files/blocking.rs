@@ -56,6 +56,11 @@ impl BlockingStore {
         Ok(())
     }
 
+    /// Returns `true` if `error` is the store's failure for one file, so that work on the others can go on.
+    pub(crate) fn fails_for_one(&self, error: &anyhow::Error) -> bool {
+        error.is::<FileStoreError>() && self.runtime.block_on(self.store.owner()).is_ok()
+    }
+
     /// Returns the directory or the bucket, for messages.
     pub(crate) fn place(&self) -> &str {
         &self.place
@@ -100,7 +105,7 @@ impl Parts for BlockingStore {
     }
 
     fn read(&self, (file, part): PartName) -> Result<Option<Bytes>> {
-        self.run("read a file", async {
+        self.run(&format!("read part {part} of {file}"), async {
             match self.store.get(file, part).await {
                 Err(error) if error.is_damage() => Ok(None),
                 result => result,

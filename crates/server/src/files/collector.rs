@@ -8,10 +8,12 @@
 //! same while this server does not own the store, because a copy of the data lacks rows that the real server has.
 
 use std::collections::{BTreeSet, VecDeque};
+use std::pin::pin;
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use futures_util::TryStreamExt as _;
+use futures_util::future::{Either, select};
 use iris_admin::operator::Operator;
 use iris_file_store::FileStore;
 use iris_server_limits::{
@@ -53,6 +55,9 @@ pub(crate) trait Ownership {
     /// Waits until an operator makes this server the owner.
     async fn taken_over(&self);
 
+    /// Waits until an administrator has removed files.
+    async fn files_removed(&self);
+
     /// Takes note that the data have no file at all.
     async fn found_no_rows(&self) -> Result<()>;
 
@@ -91,8 +96,11 @@ impl<O: Ownership> Collector<O> {
             let next = Instant::now() + pause.min(Duration::from_millis(FILE_SWEEP_MS));
             while Instant::now() < next {
                 // Either end of the wait is a reason to try again.
-                let _ = timeout(Duration::from_millis(FILE_COLLECTION_RETRY_MS), self.ownership.taken_over())
-                    .await;
+                let retry =
+                    timeout(Duration::from_millis(FILE_COLLECTION_RETRY_MS), self.ownership.taken_over());
+                if let Either::Right(_) = select(pin!(retry), pin!(self.ownership.files_removed())).await {
+                    break;
+                }
                 self.repeat_deletions().await;
             }
         }
@@ -314,6 +322,8 @@ mod tests {
         }
 
         async fn taken_over(&self) {}
+
+        async fn files_removed(&self) {}
 
         fn found_unknown(&self, _: usize) {}
     }

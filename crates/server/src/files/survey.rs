@@ -38,7 +38,7 @@ const PAUSE_FACTOR: u64 = 20; // layout
 pub(crate) struct FileStatus {
     figures: Mutex<Figures>,
     /// Tells the collector that administrators have removed files.
-    pub(crate) removed: Arc<Notify>,
+    pub(crate) removed: Notify,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -183,7 +183,8 @@ impl Surveyor {
         rows.visit(|file| {
             ensure!(self.status.phase() != Phase::Draining, "the server stops");
             all.add(Room::of_file(file.bytes()));
-            unsealed += u64::from(rows.seal(&file, &[&self.store])?.is_none());
+            let is_sealed = rows.seal(&file, &[&self.store]).map(|sealed| sealed.is_some());
+            unsealed += u64::from(!self.unless_unreadable(is_sealed)?);
             Ok(())
         })?;
         let mut figures = self.status.files.figures();
@@ -246,6 +247,12 @@ impl Surveyor {
 
     fn is_lost(&self, file: &KnownFile) -> Result<bool> {
         let Some(sealed) = file.sealed() else { return Ok(false) }; // Its sender may never have uploaded it all.
-        Ok(!sealed.is_whole(&self.store)? && Rows::Core(&self.first).is_needed(file)?)
+        Ok(!self.unless_unreadable(sealed.is_whole(&self.store))?
+            && Rows::Core(&self.first).is_needed(file)?)
+    }
+
+    /// Turns the failure to read one file into `false`, so that it hides no other.
+    fn unless_unreadable(&self, result: Result<bool>) -> Result<bool> {
+        result.or_else(|error| if self.store.fails_for_one(&error) { Ok(false) } else { Err(error) })
     }
 }

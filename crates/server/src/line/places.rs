@@ -238,6 +238,10 @@ impl Ownership for Arc<Places> {
         self.taken_over.notified().await;
     }
 
+    async fn files_removed(&self) {
+        self.shared.status.files.removed.notified().await;
+    }
+
     fn found_unknown(&self, count: usize) {
         self.unknown_files.store(count, Ordering::Relaxed);
     }

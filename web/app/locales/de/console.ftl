@@ -91,6 +91,25 @@ console-loading = Wird geladen
 console-overview = Übersicht
 console-users = Benutzer
 console-groups = Gruppen
+console-files = Dateien
+console-files-about = Der Platz, den Bilder und andere Dateien auf dem Server belegen, nach Absender.
+console-files-age = Alter der Dateien
+console-files-all = Alle Dateien
+console-files-older = Älter als { $days } Tage
+console-files-none = Es gibt keine solchen Dateien.
+console-files-room =
+    { $count ->
+        [one] { $size } in { $count } Datei
+       *[other] { $size } in { $count } Dateien
+    }
+console-files-total = Zusammen: { $room }
+console-files-remove = Entfernen
+console-files-remove-of = Dateien von { $user } entfernen
+console-files-question = Dateien von { $name } entfernen?
+console-files-warning = Das entfernt { $room }, gesendet vor dem { $date }, aus allen Chats. Die Nachrichten bleiben, aber niemand kann diese Dateien mehr herunterladen. Das lässt sich nicht rückgängig machen.
+console-files-for-ever = Endgültig entfernen
+console-files-removed = Entfernt: { $room }
+console-files-removal = Entfernen von Dateien
 console-chats = Chats
 console-go-to-chats = Zu den Chats
 console-sign-in-first = Melde dich zuerst an

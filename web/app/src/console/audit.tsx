@@ -46,6 +46,7 @@ const ACTIONS: Record<string, string> = {
   adopt: t('console-audit-adopt'),
   release: t('console-audit-release'),
   'group-owner': t('console-new-owner-of-group'),
+  'remove-files': t('console-files-removal'),
   settings: t('console-change-of-limits'),
   'back-up': t('console-backup'),
   'revoke-token': t('console-revocation-of-token'),

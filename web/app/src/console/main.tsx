@@ -14,6 +14,7 @@ import { followTheme } from '../ui/theme.js';
 import { Voice } from '../ui/voice.js';
 import { Audit } from './audit.js';
 import { Bots } from './bots.js';
+import { Files } from './files.js';
 import { Groups } from './groups.js';
 import { dropUsedLinks } from './invitations.js';
 import { Invite } from './invite.js';
@@ -29,6 +30,7 @@ const SECTIONS = [
   { name: 'users', title: t('console-users'), icon: 'person' },
   { name: 'bots', title: t('console-bots'), icon: 'bot' },
   { name: 'groups', title: t('console-groups'), icon: 'people' },
+  { name: 'files', title: t('console-files'), icon: 'disk' },
   { name: 'limits', title: t('console-limits'), icon: 'settings' },
   { name: 'audit', title: t('console-audit-log'), icon: 'list' },
 ];
@@ -79,6 +81,8 @@ function Page({ name, user }: { name: string; user: string }) {
       return <Bots />;
     case 'groups':
       return <Groups />;
+    case 'files':
+      return <Files />;
     case 'limits':
       return <Limits />;
     case 'audit':

@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::io::{BufRead as _, IsTerminal as _, Read as _};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -20,12 +19,11 @@ use iris_server_files::{date, wall};
 use iris_stdio::{print_error, print_line};
 use iris_types::{Timestamp, UserId};
 
+use crate::commands::consent;
 use crate::commands::selection::ServerSelection;
 
 /// Number of users and of conversations that are shown by default.
 const TOP: usize = 20; // layout
-/// Bytes of an answer to a question that are read.
-const ANSWER_BYTES: u64 = 64; // layout
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Files {
@@ -109,21 +107,9 @@ fn remove(socket: &Path, mut selection: Selection, is_confirmed: bool) -> Result
     }
     print_usage(&found, TOP);
     print_line!("\nThis removes {} from before {}, for all readers and for good.", found.total, date(before));
-    if !is_confirmed {
-        confirm()?;
-    }
+    consent::require(is_confirmed, "remove them")?;
     let removed = all_pages(socket, &selection, FilesRequest::Remove).context("some files may be left")?;
     print_line!("removed {}; the next collection frees their room", removed.total);
-    Ok(())
-}
-
-fn confirm() -> Result<()> {
-    let input = std::io::stdin();
-    ensure!(input.is_terminal(), "nothing was removed: add --yes, or run this in a terminal");
-    print_error!("Type yes to remove them:");
-    let mut answer = String::new();
-    input.lock().take(ANSWER_BYTES).read_line(&mut answer).context("cannot read the answer")?;
-    ensure!(answer.trim().eq_ignore_ascii_case("yes"), "nothing was removed");
     Ok(())
 }
 

@@ -1,0 +1,62 @@
+//! The room that users' files take, and their removal.
+
+use std::collections::BTreeMap;
+
+use axum::Json;
+use iris_admin::files::{InvalidField, Page, Room, Selection};
+use iris_admin::operator::Operator as _;
+use iris_vnode::account::{AccountRefusal, Role};
+use serde::Serialize;
+
+use super::guard::{Admin, Target};
+use crate::problem::Problem;
+use crate::request::Body;
+
+/// A [`Page`] without its conversations, which would show an administrator who writes to whom.
+#[derive(Serialize)]
+pub(super) struct Usage {
+    total: Room,
+    users: BTreeMap<String, Room>,
+    next: Option<String>,
+}
+
+pub(super) async fn count(admin: Admin, Body(selection): Body<Selection>) -> Result<Json<Usage>, Problem> {
+    refuse_conversation(&selection)?;
+    let page = selection.check()?.count(&admin).await;
+    Ok(usage(page.map_err(|refusal| Problem::from(refusal).or_upgrading())?))
+}
+
+pub(super) async fn remove(
+    admin: Admin,
+    Target(target): Target,
+    Body(selection): Body<Selection>,
+) -> Result<Json<Usage>, Problem> {
+    refuse_conversation(&selection)?;
+    let search = selection.check()?;
+    let removal = async {
+        match admin.summary(&target).await {
+            Ok(summary) if summary.role == Role::Owner => admin.require_owner()?,
+            Ok(_) | Err(AccountRefusal::NoAccount | AccountRefusal::Erased) => {}
+            Err(refusal) => return Err(Problem::about_target(refusal)),
+        }
+        search.remove(&admin).await.map_err(|refusal| Problem::from(refusal).or_upgrading())
+    };
+    Ok(usage(admin.audited(selection.removal(), removal).await?))
+}
+
+fn refuse_conversation(selection: &Selection) -> Result<(), Problem> {
+    match selection.conversation {
+        Some(_) => Err(Problem::field("conversation", "Only `iris admin files` selects by conversation.")),
+        None => Ok(()),
+    }
+}
+
+fn usage(Page { total, users, next, .. }: Page) -> Json<Usage> {
+    Json(Usage { total, users, next })
+}
+
+impl From<InvalidField> for Problem {
+    fn from(invalid: InvalidField) -> Self {
+        Self::field(invalid.field, invalid.expected)
+    }
+}
