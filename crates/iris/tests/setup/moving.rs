@@ -14,7 +14,7 @@ fn move_resumes_and_never_lets_both_servers_start() {
     let folder = tempfile::tempdir().unwrap();
     let [backups, files, note, saved] =
         ["backups", "files", "note", "saved"].map(|name| folder.path().join(name));
-    fs::create_dir(backups).unwrap();
+    fs::create_dir(&backups).unwrap();
     fs::create_dir(&files).unwrap();
     fs::write(&note, "contents").unwrap();
     let sections = "worker.vnodes = 4\nbackup.directory = 'backups'\n[own_authority]\n";
@@ -29,6 +29,7 @@ fn move_resumes_and_never_lets_both_servers_start() {
             found == Some(code) && (output.clone() + &errors).contains(words),
             "{words}: {output}{errors}"
         );
+        assert!(!errors.contains("cannot be restored"), "{errors}");
     };
     let check_refused = |line: &str, words: &str| {
         let (code, _, errors) = run(iris().args(line.split(' ')).current_dir(folder.path()));
@@ -53,6 +54,9 @@ fn move_resumes_and_never_lets_both_servers_start() {
         "sent",
     );
     server.kill();
+    // Backups of 0.3 have no label.
+    let labels = fs::read_dir(&backups).unwrap().map(|entry| entry.unwrap().path().join("label"));
+    assert!(labels.filter(|label| fs::remove_file(label).is_ok()).count() > 0);
 
     // The command ends between the point of no return and the switch.
     fs::create_dir(server.file("single.toml")).unwrap();

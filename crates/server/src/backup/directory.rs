@@ -236,8 +236,11 @@ impl BackupDirectory {
 
     /// Returns `true` for a backup from before an import, which has given the data another store and another key.
     fn is_of_same_data(&self, name: &str, line: &LineId) -> bool {
+        let is_of_line = |name: &String| self.beat_of(name).is_some_and(|beat| beat.line == *line);
         match self.beat_of(name) {
             Some(beat) => beat.line.cluster() == line.cluster(),
+            // A move to a cluster keeps the line. Its last backup before that has checked whose directory this is.
+            None if self.names(true).is_ok_and(|names| names.iter().rev().any(is_of_line)) => true,
             None => notes_in(&self.directory).is_ok_and(|notes| {
                 notes.iter().any(|note| note.line != *line && note.line.cluster() == line.cluster())
             }),

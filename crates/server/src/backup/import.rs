@@ -27,6 +27,16 @@ const REGISTERS_PER_CHANGE: usize = 32;
 /// Advice on how to empty the target store of an import, for error messages.
 const HOW_TO_EMPTY: &str = "move the directory away, or run DROP SCHEMA iris CASCADE in the database";
 
+/// The reason for a copy.
+#[derive(Clone, Copy)]
+pub(crate) enum Purpose<'a> {
+    /// The other server may go on, as after a test. So the copy is a new line.
+    Import,
+    /// The copy takes the other server's place, with its line and all that it owns. `retire` is called when the copy is complete
+    /// and neither server can start, and has to keep the other one from ever starting again.
+    Move { retire: &'a dyn Fn() -> Result<()> },
+}
+
 /// Copies the export `from` to the server `to`. `master_key_file` opens the export, instead of the master key of `to`.
 pub fn from_export(from: &Path, master_key_file: Option<&Path>, to: &Config) -> Result<Copied> {
     let master_key_file = master_key_file.map(Path::to_owned).or(to.storage.master_key_file.clone());
@@ -34,12 +44,12 @@ pub fn from_export(from: &Path, master_key_file: Option<&Path>, to: &Config) -> 
     let export = Export::open(from, &master)?;
     let parts =
         AllParts { names: export.all_parts(), read: &|name| export.read_part(name), seals: &BTreeMap::new() };
-    copy(&export.contents, &|name| export.read_run(name), &parts, to, &|| Ok(()))
+    copy(&export.contents, &|name| export.read_run(name), &parts, to, Purpose::Import)
 }
 
 /// Copies the data of the stopped server `from` to the server `to`.
 pub fn from_server(from: &Config, to: &Config) -> Result<Copied> {
-    hand_over(from, to, &|| Ok(()))
+    copy_server(from, to, Purpose::Import)
 }
 
 /// Keeps servers away from the empty store of `config` until an import has filled it.
@@ -49,7 +59,7 @@ pub(crate) fn reserve(config: &Config) -> Result<()> {
     if unfinished_origin(to)?.is_some() { Ok(()) } else { begin(to, AWAITED) }
 }
 
-/// Completes a [`hand_over`] that was interrupted after it had retired the other server.
+/// Completes a [`Purpose::Move`] that was interrupted after it had retired the other server.
 pub(crate) fn release(config: &Config) -> Result<()> {
     let target = Storage::open_unfinished(&config.storage)?;
     let to = &target.engine();
@@ -58,8 +68,8 @@ pub(crate) fn release(config: &Config) -> Result<()> {
     set(to, &[(REGISTER.to_owned(), WHOLE.into())])
 }
 
-/// Does the same as [`from_server`]. Calls `retire` when the copy is complete, and neither server can start.
-pub(crate) fn hand_over(from: &Config, to: &Config, retire: &dyn Fn() -> Result<()>) -> Result<Copied> {
+/// Does the same as [`from_server`], for any purpose.
+pub(crate) fn copy_server(from: &Config, to: &Config, purpose: Purpose<'_>) -> Result<Copied> {
     let source = StoppedServer::with_seals(from, "the other server", "--from")?;
     let files = BlockingStore::open(from, from.cells().own())?;
     let names = files.as_ref().map(BlockingStore::all_parts).transpose()?.unwrap_or_default();
@@ -68,7 +78,7 @@ pub(crate) fn hand_over(from: &Config, to: &Config, retire: &dyn Fn() -> Result<
         seals: &source.seals,
         read: &|name| files.as_ref().context("the other server has no files")?.get(name),
     };
-    copy(&source.contents, &|name| source.read_run(name), &parts, to, retire)
+    copy(&source.contents, &|name| source.read_run(name), &parts, to, purpose)
 }
 
 /// Copies `contents` to the store of the server `config`, and records its witness.
@@ -77,7 +87,7 @@ fn copy(
     read_run: &dyn Fn(RunName) -> Result<NewRun>,
     parts: &AllParts<'_>,
     config: &Config,
-    before_release: &dyn Fn() -> Result<()>,
+    purpose: Purpose<'_>,
 ) -> Result<Copied> {
     let Contents { origin, runs, registers } = contents;
     if origin.vnodes != config.worker.vnodes {
@@ -105,14 +115,16 @@ fn copy(
     }
     copy.write()?;
     if let Some(store) = BlockingStore::open(config, config.cells().own())? {
-        bytes += usize::try_from(parts.copy_to(&store, Present::Compared)?)?;
+        let present = if matches!(purpose, Purpose::Import) { Present::Compared } else { Present::Trusted };
+        bytes += usize::try_from(parts.copy_to(&store, present)?)?;
     }
     let list: Vec<_> = registers.clone().into_iter().collect();
     list.chunks(REGISTERS_PER_CHANGE).try_for_each(|values| set(to, values))?;
     compare(&target, runs, registers)?;
-    // The other server may go on, as after a trial.
-    Line::begin(to, None)?;
-    before_release()?;
+    match purpose {
+        Purpose::Import => drop(Line::begin(to, None)?),
+        Purpose::Move { retire } => retire()?,
+    }
     set(to, &[(REGISTER.to_owned(), WHOLE.into())])?;
     if let Some(cell) = Cell::read(to)? {
         witness::record(config, &cell);

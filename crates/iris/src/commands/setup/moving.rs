@@ -1,6 +1,5 @@
 //! `iris setup --cluster` on a single server: the order of the move's steps, and what they print.
 
-use std::io::{BufRead as _, IsTerminal as _, Read as _};
 use std::path::Path;
 
 use anyhow::{Result, ensure};
@@ -14,6 +13,7 @@ use iris_stdio::print_line;
 use super::cluster::{print_step, start_database, wait_for_database};
 use super::move_step::{self, MoveStep};
 use super::{Setup, is_service};
+use crate::commands::consent;
 
 /// Moves the server with the configuration `file`. Returns the new configuration, with which this machine has yet to start.
 pub(super) fn run(arguments: &Setup, cluster: &NewCluster<'_>, file: &Path) -> Result<Config> {
@@ -64,13 +64,7 @@ fn ask(plan: &Move<'_>, is_agreed: bool) -> Result<()> {
          \x20 3. The cluster starts. The old data stay on the disk, but no server starts on them again.\n",
         plan.old.storage.place()
     );
-    let mut answer = String::new();
-    if !is_agreed && std::io::stdin().is_terminal() {
-        print_line!("Type yes to go on:");
-        std::io::stdin().lock().take("yes\r\n".len() as u64).read_line(&mut answer)?;
-    }
-    ensure!(is_agreed || answer.trim() == "yes", "nothing is changed\n  to move the server, add --yes");
-    Ok(())
+    consent::require(is_agreed, "move the server")
 }
 
 /// Takes all steps during which the single server serves.

@@ -5,7 +5,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use iris_admin::client::give_job;
 use iris_admin::messages::Job;
 use iris_server_limits::{BACKUP_TURN_MS, BACKUP_WAIT_WARNING_MS};
@@ -14,6 +14,8 @@ use super::{NEXT, shared_places};
 use crate::backup::directory::UnderWay;
 use crate::backup::{import, without_server};
 use crate::config::{Config, Role};
+use crate::files::moving::move_files;
+use crate::line::place::hand_over_store;
 use crate::storage::{missing_data, moved_mark};
 
 /// Opens the shared places to the other machines.
@@ -34,7 +36,17 @@ pub fn confirm(file: &Path) -> Result<()> {
 /// Reserves the database, and copies the files while the single server runs.
 pub fn copy_ahead(file: &Path) -> Result<()> {
     let new = cluster(file)?;
-    import::reserve(&new)
+    import::reserve(&new)?;
+    let old = Config::read(file)?;
+    if old.file_directory().is_some() {
+        let lost = move_files(&old, &new)?.lost;
+        ensure!(
+            lost.is_empty(),
+            "the server has lost files: {}\n  get them back with `iris repair --from BACKUPS`, or use `iris repair --give-up`",
+            lost.join(", ")
+        );
+    }
+    Ok(())
 }
 
 /// Backs the stopped server up, copies its data, and lets the cores start instead of it.
@@ -46,7 +58,10 @@ pub fn hand_over(file: &Path) -> Result<()> {
         import::release(&new)?;
     } else {
         back_up(file)?;
-        import::hand_over(&old, &new, &|| moved_mark::write(data))?;
+        if old.file_directory().is_some() {
+            hand_over_store(&old, &new)?;
+        }
+        import::copy_server(&old, &new, import::Purpose::Move { retire: &|| moved_mark::write(data) })?;
     }
     shared_places::remove_receipts(&new)
 }
